@@ -1,51 +1,13 @@
-import { LOGGING, testSearchEngine } from './search-trial';
-import { installed } from './servers';
+import { elasticsearchImage } from './elasticsearch-images';
+import { testSearchEngine } from './search-trial';
 import { Engine } from '../../../src';
-import { Image } from '../../kubelet/image';
-
-const HOME = '/usr/share/elasticsearch';
-
-/**
- * The entry point of the Docker image: https://github.com/elastic/elasticsearch/tree/main/distribution/docker/src/docker/bin. It sets the initial password.
- * The server itself reads settings from variables with a dot in their name.
- */
-const ENTRYPOINT = `#!/bin/bash
-set -e
-cd ${HOME}
-if [ -n "$ELASTIC_PASSWORD" ]; then echo "$ELASTIC_PASSWORD" | elasticsearch-keystore add --force --stdin bootstrap.password; fi
-# The server refuses to start with the usual limit of open files, unless it is bound to loopback addresses only. Pods of test/kubelet have such addresses.
-exec elasticsearch "-Enetwork.bind_host=127.0.0.1,$POD_IP"`;
-
-const image = (server: string): Image => ({
-  folders: {
-    ...Object.fromEntries(['bin', 'lib', 'modules', 'plugins'].map(name => [`${HOME}/${name}`, `${server}/${name}`])),
-    '/opt/elasticsearch/config': `${server}/config`,
-    '/opt/java': `${installed('java')}/programs`,
-  },
-  users: { elasticsearch: 1000 },
-  environment: { PATH: `${HOME}/bin:/usr/bin:/bin`, ELASTIC_CONTAINER: 'true', CLI_JAVA_OPTS: '-XX:TieredStopAtLevel=1' },
-  build: `cd ${HOME}
-    ln -s /opt/java/lib/jvm jdk
-    cp -r /opt/elasticsearch/config .
-    mkdir -p config/jvm.options.d data logs
-    echo -XX:TieredStopAtLevel=1 > config/jvm.options.d/quick.options
-    cat > config/log4j2.properties <<'END'\n${LOGGING}\nEND
-    cat > /usr/local/bin/docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND
-    printf '#!/bin/bash\\nshift\\nexec "$@"\\n' > /bin/tini
-    chmod 755 /usr/local/bin/docker-entrypoint.sh /bin/tini
-    chown -R 1000:0 config data logs`,
-  entrypoint: ['/bin/tini', '--', '/usr/local/bin/docker-entrypoint.sh'],
-  command: ['eswrapper'],
-});
-
-const IMAGES: { readonly [version: string]: Image } = { '9.1.0': image(installed('elasticsearch')), '8.19.0': image(installed('elasticsearch-8.19')) };
 
 testSearchEngine({
   name: 'Elasticsearch',
   engine: Engine.elasticsearch,
   version: '9.1.0',
   earlier: '8.19.0',
-  imageOf: version => IMAGES[version],
+  imageOf: elasticsearchImage,
   user: 'elastic',
   variable: 'ELASTIC_PASSWORD',
   open: { 'xpack.security.enabled': 'false' },

@@ -1,62 +1,11 @@
-import { readdirSync } from 'node:fs';
 import { Size } from 'cdk8s';
 import { recordingArguments } from './arguments';
 import { authority } from './authority';
-import { javaAgent, metrics } from './exporter';
-import { installed } from './servers';
+import { metrics } from './exporter';
+import { kafkaImage } from './kafka-images';
 import { synthesized } from './synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { ApplicationDatabase, Engine, KafkaOptions, StatefulDatabaseProps } from '../../../src';
-import { Image } from '../../kubelet/image';
-
-/**
- * Replacements for the scripts of the distribution, for its files from Maven:
- * https://github.com/apache/kafka/tree/trunk/bin
- */
-const PROGRAMS = {
-  'kafka-storage': 'kafka.tools.StorageTool',
-  'kafka-server-start': 'kafka.Kafka',
-  'kafka-get-offsets': 'org.apache.kafka.tools.GetOffsetShell',
-  'kafka-topics': 'org.apache.kafka.tools.TopicCommand',
-  'kafka-console-consumer': 'org.apache.kafka.tools.consumer.ConsoleConsumer',
-  'kafka-console-producer': 'org.apache.kafka.tools.ConsoleProducer',
-  'kafka-reassign-partitions': 'org.apache.kafka.tools.reassign.ReassignPartitionsCommand',
-  'kafka-configs': 'kafka.admin.ConfigCommand',
-  'kafka-acls': 'org.apache.kafka.tools.AclCommand',
-  'kafka-log-dirs': 'org.apache.kafka.tools.LogDirsCommand',
-  'kafka-leader-election': 'org.apache.kafka.tools.LeaderElectionCommand',
-  'kafka-features': 'org.apache.kafka.tools.FeatureCommand',
-  'kafka-cluster': 'org.apache.kafka.tools.ClusterTool',
-  'kafka-metadata-quorum': 'org.apache.kafka.tools.MetadataQuorumCommand',
-  'kafka-verifiable-producer': 'org.apache.kafka.tools.VerifiableProducer',
-};
-
-const LOGGING = `<Configuration><Appenders><Console name="out" target="SYSTEM_ERR"><PatternLayout pattern="%d %p %m%n"/></Console></Appenders>
-  <Loggers><Root level="warn"><AppenderRef ref="out"/></Root></Loggers></Configuration>`;
-
-/** https://github.com/apache/kafka/tree/trunk/docker/jvm */
-const image = (servers: 'kafka' | 'kafka-4.0'): Image => ({
-  folders: {
-    '/opt/kafka/libs': installed(servers),
-    ...Object.fromEntries(readdirSync('/etc').filter(name => name.startsWith('java-')).map(name => [`/etc/${name}`, `/etc/${name}`])),
-  },
-  users: { appuser: 1000 },
-  build: [
-    // The image is based on Alpine.
-    'for each in nc awk find sed timeout head; do ln -s /usr/bin/busybox /usr/local/bin/$each; done',
-    'mkdir /opt/kafka/bin /opt/kafka/config',
-    `cat > /opt/kafka/config/log4j2.xml <<'END'\n${LOGGING}\nEND`,
-    ...Object.entries(PROGRAMS).map(([name, main]) => `cat > /opt/kafka/bin/${name}.sh <<'END'
-#!/bin/sh
-exec java \${KAFKA_HEAP_OPTS:--Xmx256m} $KAFKA_OPTS -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \${KAFKA_LOG4J_OPTS:--Dlog4j2.configurationFile=/opt/kafka/config/log4j2.xml} -cp '/opt/kafka/libs/*' ${main} "$@"
-END`),
-    'chmod 755 /opt/kafka/bin/*',
-  ].join('\n'),
-});
-
-const IMAGE = image('kafka');
-const EARLIER = image('kafka-4.0');
-const AGENT = javaAgent();
 
 type Props = Partial<StatefulDatabaseProps>;
 const synthesize = (replicas: number, options: Partial<KafkaOptions> = {}, props: Props = {}, application?: string): any[] => synthesized({
@@ -75,7 +24,7 @@ const tool = (name: string): string => `/opt/kafka/bin/kafka-${name}.sh --bootst
 const SUBJECT: Subject = {
   server: 'Kafka 4.3.1',
   set: 'events',
-  imageOf: name => name.startsWith('ghcr.io/') ? AGENT : name.endsWith(':4.0.0') ? EARLIER : IMAGE,
+  imageOf: kafkaImage,
   secrets: { events: { password: 'a "pass\\word\'s" of $HOME\n' }, application: { password: 'an "appli\\cation\'s", [$HOME]' }, certificate: CERTIFICATE },
   synthesize,
   prepare: async trial => { await trial.ask(0, `${tool('topics')} --create --if-not-exists --topic written --partitions 1`); },
@@ -236,7 +185,7 @@ test('a restarted server is not ready while its copies are behind', () => withNe
 }));
 
 test('the messages of the controller are in the log of the container, and the password is in no arguments', () => {
-  const recording = recordingArguments(IMAGE, 'java', '/var/lib/kafka/data/arguments');
+  const recording = recordingArguments(kafkaImage('apache/kafka:4.3.1'), 'java', '/var/lib/kafka/data/arguments');
   const objects = synthesize(1, {}, { metrics: false, tlsSecretName: 'certificate', credentialsSecretName: 'events' });
   return withNewTrial({ ...SUBJECT, imageOf: () => recording }, objects, async other => {
     expect(await other.ask(0, 'cat /var/lib/kafka/data/arguments')).not.toContain('of $HOME');

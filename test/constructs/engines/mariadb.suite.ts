@@ -1,23 +1,11 @@
 import { Size } from 'cdk8s';
 import { authority } from './authority';
-import { exporter, metrics } from './exporter';
+import { metrics } from './exporter';
+import { mariadbImage } from './mariadb-images';
 import { checkApplicationAccess, checkBackupAndRestore, checkExporterAccess, DATABASES, PASSWORD } from './mysql-checks';
-import { installed } from './servers';
 import { backedUp, synthesized } from './synthesized';
 import { repeatWrites, Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { Engine, MariadbOptions, StatefulDatabaseProps } from '../../../src';
-import { Image } from '../../kubelet/image';
-
-/** Debian's MariaDB of the same release, arranged like https://github.com/MariaDB/mariadb-docker */
-const image = (release: 'trixie' | 'bookworm'): Image => ({
-  system: installed(release),
-  users: { mysql: 999 },
-  build: 'install -d -m 1777 -o mysql /run/mysqld /var/lib/mysql',
-});
-
-const IMAGE = image('trixie');
-const EARLIER = image('bookworm');
-const EXPORTER = exporter('mysqld_exporter');
 
 const synthesize = (replicas: number, options: Partial<MariadbOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
   name: 'shop',
@@ -32,7 +20,7 @@ const synthesize = (replicas: number, options: Partial<MariadbOptions> = {}, pro
 const SUBJECT: Subject = {
   server: 'MariaDB 11.8',
   set: 'shop',
-  imageOf: name => name.startsWith('prom/') ? EXPORTER : name === 'mariadb:10.11' ? EARLIER : IMAGE,
+  imageOf: mariadbImage,
   secrets: { application: { password: PASSWORD }, shop: { password: "a \"pass\\word's\"\n" }, certificate: authority('DNS:*.shop-headless, DNS:shop-client') },
   synthesize,
   prepare: async trial => { await trial.ask(0, 'mariadb -e "CREATE DATABASE IF NOT EXISTS shop; CREATE TABLE IF NOT EXISTS shop.written (number int PRIMARY KEY)"'); },

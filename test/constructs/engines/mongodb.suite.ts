@@ -1,35 +1,11 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { authority } from './authority';
-import { exporter, metrics } from './exporter';
-import { installed } from './servers';
+import { metrics } from './exporter';
+import { mongodbImage } from './mongodb-images';
 import { backedUp, backupClaim, synthesized } from './synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { Engine, MongodbOptions, StatefulDatabaseProps } from '../../../src';
-import { Image } from '../../kubelet/image';
-
-/**
- * A server bound to all addresses treats every loopback address as its own, and all test pods have such addresses, so
- * bind it to its pod's address: https://github.com/mongodb/mongo/blob/master/src/mongo/db/repl/isself.cpp
- */
-const SERVER = `#!/bin/sh
-sed "s/^net.bindIpAll: true/net.bindIp: 127.0.0.1,$POD_IP/" /etc/mongod-settings/mongod.conf > /tmp/mongod.conf
-exec /opt/mongodb/bin/mongod "$1" --config=/tmp/mongod.conf`;
-
-/** https://github.com/docker-library/mongo */
-const image = (release: 'mongodb-8.0' | 'mongodb-7.0'): Image => ({
-  folders: { '/opt/mongodb': `${installed(release)}/programs`, '/opt/clients': installed('mongodb-clients') },
-  users: { mongodb: 999 },
-  environment: { HOME: '/data/db' },
-  build: `ln -s /opt/clients/mongodump /opt/clients/mongorestore /opt/clients/node_modules/.bin/mongosh /usr/bin
-    cat > /usr/bin/mongod <<'END'\n${SERVER}\nEND
-    chmod +x /usr/bin/mongod
-    install -d -o mongodb -g mongodb /data/db`,
-});
-
-const IMAGE = image('mongodb-8.0');
-const EARLIER = image('mongodb-7.0');
-const EXPORTER = exporter('mongodb_exporter');
 
 const synthesize = (replicas: number, options: Partial<MongodbOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
   name: 'shop',
@@ -64,7 +40,7 @@ const WRITER = `exec mongosh --quiet --nodb --eval '
 const SUBJECT: Subject = {
   server: 'MongoDB 8.0.23',
   set: 'shop',
-  imageOf: name => name.startsWith('percona/') ? EXPORTER : name === 'mongo:7.0' ? EARLIER : IMAGE,
+  imageOf: mongodbImage,
   secrets: {
     shop: { 'password': 'a "pass\\word\'s" of $HOME', 'keyfile': 'c2VjcmV0', 'exporter-password': 'another' },
     application: { password: 'appli\\cation\'s "é`' },

@@ -1,32 +1,11 @@
-import { join } from 'node:path';
 import { Size } from 'cdk8s';
 import { authority } from './authority';
-import { exporter, metrics } from './exporter';
+import { metrics } from './exporter';
 import { checkApplicationAccess, checkBackupAndRestore, checkExporterAccess, DATABASES, PASSWORD } from './mysql-checks';
-import { installed } from './servers';
+import { mysqlImage } from './mysql-images';
 import { backedUp, synthesized } from './synthesized';
 import { repeatWrites, Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from './trial';
 import { Engine, MysqlOptions, StatefulDatabaseProps } from '../../../src';
-import { Image } from '../../kubelet/image';
-
-/** Debian's MySQL of the same release, arranged like https://github.com/docker-library/mysql */
-const MYSQL: Image = {
-  system: installed('sid'),
-  users: { mysql: 999 },
-  build: 'install -d -m 1777 -o mysql /run/mysqld /var/lib/mysql /var/lib/mysql-files',
-};
-/** The earlier release in the test of updates, from conda-forge. */
-const EARLIER: Image = {
-  ...MYSQL,
-  system: undefined,
-  folders: { '/opt/mysql': join(installed('mysql-8.4'), 'programs') },
-  // In the official image, /etc/my.cnf has the path of the server's socket.
-  environment: { PATH: '/opt/mysql/bin:/usr/bin:/bin', MYSQL_UNIX_PORT: '/var/run/mysqld/mysqld.sock' },
-};
-/** https://github.com/docker-library/haproxy */
-const HAPROXY: Image = { system: MYSQL.system, users: { haproxy: 99 }, stopSignal: 'SIGUSR1' };
-
-const EXPORTER = exporter('mysqld_exporter');
 
 const synthesize = (replicas: number, options: Partial<MysqlOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
   name: 'shop',
@@ -41,7 +20,7 @@ const synthesize = (replicas: number, options: Partial<MysqlOptions> = {}, props
 const SUBJECT: Subject = {
   server: 'MySQL 9.7.4',
   set: 'shop',
-  imageOf: name => name.startsWith('haproxy') ? HAPROXY : name.startsWith('prom/') ? EXPORTER : name === 'mysql:8.4' ? EARLIER : MYSQL,
+  imageOf: mysqlImage,
   secrets: {
     application: { password: PASSWORD },
     shop: { 'password': "a \"pass\\word's\"\n", 'replication-password': "another \"pass\\word's\"\n" },

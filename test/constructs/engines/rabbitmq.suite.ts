@@ -1,28 +1,11 @@
 import { statfsSync } from 'node:fs';
-import { join } from 'node:path';
 import { Size } from 'cdk8s';
 import { authority } from './authority';
-import { installed } from './servers';
+import { rabbitmqImage } from './rabbitmq-images';
 import { synthesized } from './synthesized';
 import { repeatWrites, Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from './trial';
 import { Engine, RabbitmqOptions, StatefulDatabaseProps } from '../../../src';
-import { Image } from '../../kubelet/image';
 import { pause } from '../../kubelet/pod';
-
-/** RabbitMQ of Debian or conda-forge, arranged like https://github.com/docker-library/rabbitmq */
-const image = (programs: string, own: Partial<Image>): Image => ({
-  users: { rabbitmq: 999 },
-  environment: { HOME: '/var/lib/rabbitmq', PATH: `${programs}:/usr/bin:/bin`, LANG: 'C.UTF-8' },
-  build: 'install -d -o rabbitmq /var/lib/rabbitmq /var/log/rabbitmq /etc/rabbitmq',
-  ...own,
-  folders: { '/programs': __dirname, ...own.folders },
-});
-
-const IMAGES: { readonly [name: string]: Image } = {
-  'rabbitmq:4.0': image('/usr/lib/rabbitmq/bin', { system: installed('trixie') }),
-  'rabbitmq:4.2': image('/opt/rabbitmq/lib/rabbitmq/sbin:/opt/rabbitmq/bin', { folders: { '/opt/rabbitmq': join(installed('rabbitmq-4.2'), 'programs') } }),
-  'rabbitmq:4.3': image('/usr/lib/rabbitmq/bin', { system: installed('rabbitmq') }),
-};
 
 const DATABASES = [
   { name: 'my/shop', user: 'shop', credentialsSecretName: 'application' },
@@ -45,7 +28,7 @@ const api = (path: string, body: object, method = 'POST', host = 'work-managemen
 const SUBJECT: Subject = {
   server: 'RabbitMQ 4.3.6',
   set: 'work',
-  imageOf: name => IMAGES[name],
+  imageOf: rabbitmqImage,
   secrets: {
     application: { password: "appli\\cation's\t\"é\n" },
     work: { 'password': 'a "pass\\word\'s"', 'erlang-cookie': 'secretcookie' },

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { Size, Testing } from 'cdk8s';
 import { authority } from './authority';
-import { exporter, metrics } from './exporter';
+import { metrics } from './exporter';
 import { repeatWrites, Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { DatabaseEngine, SearchOptions, StatefulDatabase } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
@@ -18,7 +18,7 @@ export interface Product {
   readonly version: string;
   /** The earlier release in the test of updates. */
   readonly earlier: string;
-  readonly imageOf: (version: string) => Image;
+  readonly imageOf: (name: string) => Image;
   /** Name of the administrator. */
   readonly user: string;
   /** Environment variable with the administrator's password. */
@@ -34,18 +34,9 @@ export interface Product {
   readonly restored: string;
 }
 
-/** Settings of log4j2 that write to the log of the pod. */
-export const LOGGING = `appender.console.type = Console
-appender.console.name = console
-appender.console.layout.type = PatternLayout
-appender.console.layout.pattern = %d %p %c{1.} %m%n
-rootLogger.level = warn
-rootLogger.appenderRef.console.ref = console`;
-
 const PASSWORD = 'a "pass\\word" of $HOME';
 const [FIRST, CHANGED] = ['The 1st "pass\\word" of an $application.', 'Thirty letters, one of them a 7.'];
 const NODES = /^elasticsearch_cluster_health_number_of_nodes\{cluster="search"\} 3$/m;
-const EXPORTER = exporter('elasticsearch_exporter');
 const SNAPSHOTS = 'snapshots';
 
 /** Synthesizes a database with a shared volume for snapshots. */
@@ -91,7 +82,7 @@ export function testSearchEngine(product: Product): (login: string) => Promise<s
   const subject: Subject = {
     server: `${name} ${version}`,
     set: 'search',
-    imageOf: image => /search:[\d.]+$/.test(image) ? product.imageOf(image.split(':')[1]) : EXPORTER,
+    imageOf: product.imageOf,
     secrets: { search: { password: PASSWORD }, application: { password: FIRST }, certificate: authority('DNS:*.search-headless, DNS:search-client') },
     synthesize: replicas => synthesize(product, replicas),
     // The default limit of search results is lower than the number of writes.

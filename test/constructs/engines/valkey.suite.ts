@@ -3,34 +3,14 @@ import { join } from 'node:path';
 import { Cron, Testing } from 'cdk8s';
 import { recordingArguments } from './arguments';
 import { authority } from './authority';
-import { exporter, metrics } from './exporter';
-import { installed } from './servers';
+import { metrics } from './exporter';
 import { synthesized } from './synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from './trial';
+import { valkeyImage } from './valkey-images';
 import { Engine, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
-import { Image } from '../../kubelet/image';
 
-/**
- * Debian's Valkey, arranged like https://github.com/valkey-io/valkey-container. The official image also has the client
- * under its Redis name.
- */
-const valkey = (name: 'valkey' | 'valkey-8.1'): Image => ({ system: installed(name), users: { valkey: 999 }, build: 'ln -s valkey-cli /usr/bin/redis-cli' });
-
-const VALKEY = valkey('valkey');
-const EARLIER = valkey('valkey-8.1');
-/** The Redis of this machine, arranged like https://github.com/redis/docker-library-redis */
-const REDIS: Image = { users: { redis: 999 } };
-const EXPORTER = exporter('redis_exporter');
-
-const RECORDING = recordingArguments(VALKEY, 'valkey-cli', '/backups/arguments');
-
-function imageOf(name: string): Image {
-  if (name === 'recording') return RECORDING;
-  if (name.startsWith('redis:')) return REDIS;
-  if (name.startsWith('valkey/valkey:8')) return EARLIER;
-  return name.startsWith('valkey/') ? VALKEY : EXPORTER;
-}
+const RECORDING = recordingArguments(valkeyImage('valkey/valkey:9.1'), 'valkey-cli', '/backups/arguments');
 
 const DATABASES = [
   { name: 'orders', user: 'shop', credentialsSecretName: 'application' },
@@ -94,7 +74,7 @@ const PASSWORD = { name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'session
 const SUBJECT: Subject = {
   server: 'Valkey 9.1.2',
   set: 'sessions',
-  imageOf,
+  imageOf: name => name === 'recording' ? RECORDING : valkeyImage(name),
   secrets: {
     sessions: { password: 'a "pass\\word"\n' },
     application: { password: 'cucumber\'s $(POD_NAME) "\\é\n' },

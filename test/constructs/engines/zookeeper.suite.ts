@@ -1,33 +1,8 @@
-import { readdirSync } from 'node:fs';
-import { installed } from './servers';
 import { synthesized } from './synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from './trial';
+import { zookeeperImage } from './zookeeper-images';
 import { Engine, ZookeeperOptions } from '../../../src';
-import { Image } from '../../kubelet/image';
 import { pause } from '../../kubelet/pod';
-
-/**
- * Replaces the entry point of the official image. Its variables are documented there:
- * https://hub.docker.com/_/zookeeper
- */
-const ENTRYPOINT = `#!/bin/bash
-printf '%s\\n' dataDir=/data dataLogDir=/datalog tickTime=2000 initLimit=5 syncLimit=2 admin.enableServer=false \
-  "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST" $ZOO_SERVERS $ZOO_CFG_EXTRA > /conf/zoo.cfg
-[ -e /data/myid ] || echo "$ZOO_MY_ID" > /data/myid
-exec java -cp '/opt/zookeeper/*' org.apache.zookeeper.server.quorum.QuorumPeerMain /conf/zoo.cfg`;
-
-const image = (servers: 'zookeeper' | 'zookeeper-3.8'): Image => ({
-  folders: {
-    '/opt/zookeeper': installed(servers),
-    ...Object.fromEntries(readdirSync('/etc').filter(name => name.startsWith('java-')).map(name => [`/etc/${name}`, `/etc/${name}`])),
-  },
-  users: { zookeeper: 1000 },
-  environment: { ZOO_DATA_DIR: '/data' },
-  build: `install -d -o zookeeper /conf; cat > /docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND\nchmod 755 /docker-entrypoint.sh`,
-});
-
-const IMAGE = image('zookeeper');
-const EARLIER = image('zookeeper-3.8');
 
 const synthesize = (replicas: number, options: ZookeeperOptions = {}): any[] => synthesized({ name: 'zk', engine: Engine.zookeeper(options), replicas });
 
@@ -37,7 +12,7 @@ const client = (host: string): string => `java -Dsun.net.inetaddr.ttl=0 -cp '/op
 const SUBJECT: Subject = {
   server: 'ZooKeeper 3.9.3',
   set: 'zk',
-  imageOf: name => name.includes(':3.8') ? EARLIER : IMAGE,
+  imageOf: zookeeperImage,
   synthesize,
   prepare: async trial => { await trial.ask(0, `${client('zk-client')} create /written`); },
   // Keep one client for many writes, because it takes seconds to start. A client whose session has expired does not
