@@ -1,0 +1,90 @@
+/** What the file of an engine in engines/ gives. database.ts and way.ts do everything that the engines share. */
+import type { Code, Props } from './code';
+import type { SecretKey, Server } from './server';
+
+/** A chart of Bitnami that becomes a StatefulDatabase. */
+export interface Adopter {
+  /** The names of the image below `bitnami/`, such as `postgresql`. */
+  readonly images: readonly string[];
+  /**
+   * @param servers the sets of one release that run this image, in the order of their names
+   * @throws CannotAdopt if no safe way is known
+   */
+  takeOver(servers: readonly Server[]): Takeover;
+}
+
+/** Ends the command without a file. The message says what is in the way, and what to do instead. */
+export class CannotAdopt extends Error {}
+
+export interface Takeover {
+  /** The set whose name, selector, governing Service, claims, placement and resources the database gets. */
+  readonly primary: Server;
+  /** A path in the container of `primary` that lies on the claim with the data. */
+  readonly dataPath: string;
+  /** Such as `call('Engine.postgresql', { version })`. */
+  readonly engine: Code;
+  readonly replicas: number;
+  /** For each key that the engine expects in `credentialsSecretName`, its place. All have to be in one Secret. */
+  readonly credentials?: { readonly [key: string]: SecretKey };
+  /** Those of `credentials` that may not exist yet, by the engine's key. The way fills them with random passwords. */
+  readonly generated?: readonly string[];
+  /** The same for `tlsSecretName`: `tls.crt`, `tls.key` and `ca.crt`. */
+  readonly certificate?: { readonly [key: string]: SecretKey };
+  /** More properties of the StatefulDatabase, such as `metrics`. They override those of database.ts. */
+  readonly props?: Props;
+  /**
+   * By the name of an old set: the Service of the engine, such as `read-write`, whose pods take its place in the
+   * Services of the release. @default - all servers
+   */
+  readonly roles?: { readonly [set: string]: string };
+  /** By the name of a container port of the old pods: the port of the new pods. Other ports of Services stay open. */
+  readonly ports: { readonly [name: string]: number };
+  readonly way: EngineSteps;
+  /** Set if the way has not been run for a release of this kind: says for which, such as `MySQL 5.7`. */
+  readonly notTried?: string;
+}
+
+/** One numbered step. Its commands are joined by `&&`. It has to be safe when it is repeated or interrupted. */
+export interface Step {
+  readonly words: string;
+  /** Lines for a POSIX shell, typed in the folder that `adopt` writes. None for a step that a person has to take. */
+  readonly commands: readonly string[];
+  /** The moment in this step at which clients cannot write any more, or can write again. */
+  readonly writes?: 'stop' | 'resume';
+}
+
+/** The steps that one direction adds to stopping one set and starting the other. */
+export interface Direction {
+  /** While the servers still run, and change nothing that clients notice. */
+  readonly checks?: readonly Step[];
+  /** Commands that refuse writes and flush the data, before the sets are deleted. They must pass if the pods are gone. */
+  readonly beforeStop?: readonly string[];
+  /** Commands that hurry the servers while their pods terminate. They must pass if the pods are gone. */
+  readonly whileStopping?: readonly string[];
+  /** Absent if the servers can start on the volumes as they are. */
+  readonly move?: Move;
+  /** After the first pods are started, such as a restore. */
+  readonly afterStart?: readonly Step[];
+  /** Shows that the data are whole, once all pods are ready. */
+  readonly proof?: Step;
+}
+
+export interface EngineSteps {
+  readonly forth: Direction;
+  readonly back: Direction;
+  /** Files that the commands use, by name, such as a script for `kubectl exec -i POD -- sh < check.sh`. */
+  readonly files?: { readonly [name: string]: string };
+  /** What the way back loses. @default - nothing: the old servers start on the data of the new ones */
+  readonly backLoses?: string;
+}
+
+/**
+ * A script that runs as root in a pod of its own, once for each claim of `primary`, while no server runs. The claim is
+ * mounted at `/volume`, and ORDINAL has its ordinal. It runs with `sh -eu`, and must pass when it runs again.
+ */
+export interface Move {
+  readonly words: string;
+  readonly script: string;
+  /** @default - the image of the new servers */
+  readonly image?: string;
+}
