@@ -57,10 +57,10 @@ export class Bench {
    * Runs a command line in bash, with kubectl on the PATH, as a user of the cluster types it. Returns what it prints, or
    * throws that if it fails.
    */
-  public async type(commands: string, input = ''): Promise<string> {
+  public async type(commands: string, input = '', seconds = TIMEOUT): Promise<string> {
     const environment = { PATH: `${this.programs}:${process.env.PATH}`, KUBECONFIG: this.controlPlane.kubeconfig, HOME: this.folder };
     // `timeout` ends the whole command line, also when this process ends.
-    const shell = spawn('setpriv', ['--pdeathsig', 'TERM', '--', 'timeout', String(TIMEOUT), 'bash', '-c', commands], { env: environment });
+    const shell = spawn('setpriv', ['--pdeathsig', 'TERM', '--', 'timeout', String(seconds), 'bash', '-c', commands], { env: environment });
     let output = '';
     for (const stream of [shell.stdout, shell.stderr]) stream.setEncoding('utf8').on('data', (part) => { output += part; });
     shell.stdin.on('error', () => undefined).end(input);
@@ -125,7 +125,7 @@ export class Bench {
     watch('/api/v1/persistentvolumeclaims', (change) => volumes.seeClaim(change));
     watch('/api/v1/persistentvolumes', (change) => volumes.seeVolume(change));
     await volumes.createClass();
-    const nodes = await registerNodes(api);
+    const nodes = await registerNodes(api, runtime?.port);
     this.ends.push(() => nodes.end());
   }
 

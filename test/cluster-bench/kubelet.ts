@@ -4,6 +4,8 @@ import { pause } from '../kubelet/pod';
 /** Containers that run. `Pod` of test/kubelet is one, too. */
 export interface RunningPod {
   readonly ready: boolean;
+  /** The phase of a pod that is not restarted, as soon as it has ended. */
+  readonly phase?: 'Succeeded' | 'Failed';
   /** Resolves when all containers have ended. */
   delete(grace?: number): Promise<void>;
 }
@@ -12,6 +14,8 @@ export interface RunningPod {
 export interface Runtime {
   run(pod: ApiObject): RunningPod;
   end(): Promise<void>;
+  /** The port on 127.0.0.1 that serves `kubectl exec` and `kubectl logs`. */
+  readonly port?: number;
 }
 
 /** Seconds between two looks at the containers. */
@@ -50,6 +54,8 @@ export class Kubelet {
       if (pod.metadata.deletionTimestamp !== undefined) {
         await running.delete(pod.spec.terminationGracePeriodSeconds);
         await this.api.delete(path, uid);
+      } else if (running.phase !== undefined) {
+        if (pod.status.phase !== running.phase) await this.api.patch(`${path}/status`, { metadata: { uid }, status: endOf(pod, running.phase) });
       } else if (running.ready !== reported) {
         reported = running.ready;
         await this.api.patch(`${path}/status`, { metadata: { uid }, status: statusOf(pod, address, reported) });
@@ -57,6 +63,15 @@ export class Kubelet {
       await pause(PERIOD);
     }
   }
+}
+
+function endOf({ spec }: ApiObject, phase: string): object {
+  const state = { running: null, waiting: null, terminated: { exitCode: phase === 'Succeeded' ? 0 : 1 } };
+  return {
+    phase,
+    conditions: ['ContainersReady', 'Ready'].map((type) => ({ type, status: 'False', reason: 'PodCompleted' })),
+    containerStatuses: spec.containers.map(({ name, image }: any) => ({ name, image, imageID: '', ready: false, restartCount: 0, state })),
+  };
 }
 
 function statusOf({ spec }: ApiObject, address: string, isReady: boolean): object {

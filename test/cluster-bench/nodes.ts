@@ -8,8 +8,10 @@ const RENEWAL_SECONDS = 10;
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
 
 /** Registers three nodes, each in a zone of its own, and keeps them ready. */
-export async function registerNodes(api: Api): Promise<{ readonly end: () => void }> {
+export async function registerNodes(api: Api, kubeletPort?: number): Promise<{ readonly end: () => void }> {
   const nodes = ZONES.map((zone, index) => ({ name: `node-${index}`, zone }));
+  const kubelet = kubeletPort === undefined ? {}
+    : { addresses: [{ type: 'InternalIP', address: '127.0.0.1' }], daemonEndpoints: { kubeletEndpoint: { Port: kubeletPort } } };
   await Promise.all(nodes.map(async ({ name, zone }) => {
     await api.create('/api/v1/nodes', {
       apiVersion: 'v1',
@@ -18,9 +20,9 @@ export async function registerNodes(api: Api): Promise<{ readonly end: () => voi
     });
     await api.create(LEASES, { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name, namespace: 'kube-node-lease' }, spec: lease(name) });
     const now = new Date().toISOString();
-    const capacity = { cpu: '16', memory: '64Gi', pods: '110' };
+    const capacity = { 'cpu': '16', 'memory': '64Gi', 'pods': '110', 'ephemeral-storage': '100Gi' };
     await api.patch(`/api/v1/nodes/${name}/status`, {
-      status: { capacity, allocatable: capacity, conditions: [{ type: 'Ready', status: 'True', lastHeartbeatTime: now, lastTransitionTime: now }] },
+      status: { capacity, allocatable: capacity, conditions: [{ type: 'Ready', status: 'True', lastHeartbeatTime: now, lastTransitionTime: now }], ...kubelet },
     });
   }));
   const renewal = setInterval(() => nodes.forEach(({ name }) => void api.patch(`${LEASES}/${name}`, { spec: lease(name) })), RENEWAL_SECONDS * 1000);

@@ -4,10 +4,12 @@ import { connect, Server } from 'node:net';
 import { join } from 'node:path';
 import { Api, ApiObject } from './api';
 import { RunningPod, Runtime } from './kubelet';
+import { KubeletServer } from './kubelet-server';
 import { line } from '../kubelet/cluster';
 import { Image } from '../kubelet/image';
 import { pause, Pod } from '../kubelet/pod';
 import { GATEWAY, Network } from '../kubelet/sandbox';
+import { giveTo, selected } from '../kubelet/volumes';
 
 const NAMESPACE = '/api/v1/namespaces/default';
 /** The certificate of the API server has this name. */
@@ -26,7 +28,9 @@ type Files = { [name: string]: { readonly [key: string]: string } };
 export class RealPods implements Runtime {
   public static async start(api: Api, imageOf: (name: string) => Image): Promise<RealPods> {
     const network = new Network();
-    return new RealPods(api, imageOf, network, await network.listen(Number(API.KUBERNETES_SERVICE_PORT)));
+    const runtime = new RealPods(api, imageOf, network, await network.listen(Number(API.KUBERNETES_SERVICE_PORT)));
+    await runtime.server.listen();
+    return runtime;
   }
 
   /** The latest pod of each name. */
@@ -38,6 +42,9 @@ export class RealPods implements Runtime {
   /** By the names of their volumes. */
   private readonly mounted = new Map<string, string>();
   private readonly slices = new Map<string, any>();
+  private readonly server = new KubeletServer(this.pods);
+  /** The reason why the containers of a pod do not start, by its name. */
+  private readonly faults = new Map<string, string>();
   private hosts = '';
   private isEnded = false;
 
@@ -64,21 +71,32 @@ export class RealPods implements Runtime {
     });
   }
 
+  public get port(): number {
+    return this.server.port;
+  }
+
   public run(object: ApiObject): RunningPod {
     const { away, pods } = this;
     const { name } = object.metadata;
-    const started = this.start(object);
+    let isDeleted = false;
+    let phase: RunningPod['phase'];
+    const started = this.start(object, () => isDeleted);
+    void started.then((pod) => pod?.ended).then((result) => {
+      if (result !== undefined && !isDeleted) phase = result.status === 0 ? 'Succeeded' : 'Failed';
+    }).catch((error) => this.faults.set(name, error.message));
     let reported = false;
     return {
+      get phase() { return phase; },
       get ready() {
         const pod = pods.get(name);
         if (!away.has(name) && pod?.metadata.uid === object.metadata.uid) reported = pod.ready;
         return reported;
       },
       delete: async (grace) => {
-        await started;
+        isDeleted = true;
+        await started.catch(() => undefined);
         while (away.has(name) && !this.isEnded) await pause(0.1);
-        await pods.get(name)?.delete(grace);
+        await pods.get(name)?.delete(grace).catch(() => undefined);
       },
     };
   }
@@ -115,38 +133,55 @@ export class RealPods implements Runtime {
   /** The last lines of each container, for the message of a test that fails. */
   public logs(lines = 25): string {
     return [...this.pods.values()].flatMap((pod) => [...pod.spec.initContainers ?? [], ...pod.spec.containers]
-      .map(({ name }: any) => `--- ${pod.name} ${name}\n${pod.log(name).split('\n').slice(-lines).join('\n')}`)).join('\n');
+      .map(({ name }: any) => `--- ${pod.name} ${name}\n${pod.log(name).split('\n').slice(-lines).join('\n')}`))
+      .concat([...this.faults].map(([name, fault]) => `--- ${name} does not start: ${fault}`)).join('\n');
   }
 
   public async end(): Promise<void> {
     this.isEnded = true;
-    await Promise.all([...this.pods.values()].map((pod) => pod.delete(0)));
+    await Promise.all([...this.pods.values()].map((pod) => pod.delete(0).catch(() => undefined)));
+    this.server.end();
     this.gateway.close().emit(ENDED);
     this.network.end();
     for (const folder of this.mounted.values()) execFileSync('umount', ['--lazy', folder]);
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  private async start({ metadata, spec }: ApiObject): Promise<void> {
+  /** Like the kubelet, it waits for the Secrets and ConfigMaps that the pod needs. */
+  private async start({ metadata, spec }: ApiObject, isDeleted = (): boolean => false): Promise<Pod | undefined> {
     const { network, store, folder, imageOf } = this;
     const dataOf = async (kind: string, encoding: BufferEncoding): Promise<Files> =>
       Object.fromEntries((await this.api.get(`${NAMESPACE}/${kind}`)).items.map(({ metadata: { name }, data = {} }: any) =>
         [name, Object.fromEntries(Object.entries<string>(data).map(([key, text]) => [key, Buffer.from(text, encoding).toString()]))]));
-    Object.assign(store.secrets, await dataOf('secrets', 'base64'));
-    Object.assign(store.configMaps, await dataOf('configmaps', 'utf8'));
-    const volumes = await Promise.all((spec.volumes ?? []).map((volume: any) => this.volumeOf(volume, spec.serviceAccountName)));
-    if (this.isEnded) return;
+    for (; ; await pause(1)) {
+      if (this.isEnded || isDeleted()) return undefined;
+      const [secrets, configMaps] = [await dataOf('secrets', 'base64'), await dataOf('configmaps', 'utf8')];
+      Object.assign(store.secrets, secrets);
+      Object.assign(store.configMaps, configMaps);
+      const missing = missingIn(spec, secrets, configMaps);
+      if (missing.length === 0) break;
+      this.faults.set(metadata.name, `there is no ${missing.join(', no ')}`);
+    }
+    this.faults.delete(metadata.name);
+    const volumes = await Promise.all((spec.volumes ?? []).map((volume: any) => this.volumeOf(volume, spec)));
+    if (this.isEnded) return undefined;
     const withApi = (name: string): Image => ({ ...imageOf(name), environment: { ...imageOf(name).environment, ...API } });
     const pod = new Pod(metadata.name, metadata, { ...spec, volumes }, { network, store, folder, imageOf: withApi });
     this.pods.set(metadata.name, pod);
     this.resolve();
     pod.resolve(this.hosts);
+    return pod;
   }
 
   /** The volume in a form that test/kubelet knows. */
-  private async volumeOf(volume: any, account: string): Promise<object> {
+  private async volumeOf(volume: any, { serviceAccountName: account, securityContext }: any): Promise<object> {
     const { name, projected, persistentVolumeClaim } = volume;
-    // The only projected volume is the one that the API server adds for the ServiceAccount.
+    if (projected && !projected.sources.some(({ serviceAccountToken }: any) => serviceAccountToken)) {
+      this.store.secrets[name] = Object.assign({}, ...projected.sources.map(({ secret, configMap }: any) =>
+        selected(secret ? this.store.secrets[secret.name] : this.store.configMaps[configMap.name], (secret ?? configMap).items)));
+      return { name, secret: { secretName: name, defaultMode: projected.defaultMode } };
+    }
+    // The API server adds this volume for the ServiceAccount.
     if (projected) {
       const { status: { token } } = await this.api.create(`${NAMESPACE}/serviceaccounts/${account}/token`, { spec: { expirationSeconds: 86_400 } });
       this.store.secrets[name] = { token, 'namespace': 'default', 'ca.crt': this.api.server.certificate };
@@ -160,6 +195,8 @@ export class RealPods implements Runtime {
       execFileSync('mount', ['-t', 'tmpfs', '-o', `size=${VOLUME_MEBIBYTES}m`, 'claim', folder]);
       this.mounted.set(volumeName, folder);
     }
+    const { fsGroup, fsGroupChangePolicy = 'Always' } = securityContext ?? {};
+    if (fsGroup !== undefined && fsGroupChangePolicy === 'Always') giveTo(this.mounted.get(volumeName)!, fsGroup);
     return { name, persistentVolumeClaim: { claimName: volumeName } };
   }
 
@@ -176,4 +213,21 @@ export class RealPods implements Runtime {
     this.hosts = hosts;
     for (const pod of this.pods.values()) pod.resolve(hosts);
   }
+}
+
+/** The Secrets and ConfigMaps that a pod needs and that do not exist. */
+function missingIn(spec: any, secrets: Files, configMaps: Files): string[] {
+  const containers: any[] = [...spec.initContainers ?? [], ...spec.containers];
+  const sources: any[] = [
+    ...(spec.volumes ?? []).flatMap((volume: any) => volume.projected?.sources ?? [volume]),
+    ...containers.flatMap(({ env = [], envFrom = [] }) => [...envFrom, ...env.map(({ valueFrom = {} }: any) => valueFrom)]),
+  ];
+  const missing = (kind: string, existing: Files, reference?: any): string[] => {
+    const name = reference?.secretName ?? reference?.name;
+    return name === undefined || reference.optional || name in existing ? [] : [`${kind} ${name}`];
+  };
+  return sources.flatMap((source) => [
+    ...missing('Secret', secrets, source.secret ?? source.secretRef ?? source.secretKeyRef),
+    ...missing('ConfigMap', configMaps, source.configMap ?? source.configMapRef ?? source.configMapKeyRef),
+  ]);
 }

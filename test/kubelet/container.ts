@@ -1,4 +1,4 @@
-import { ChildProcess, spawn } from 'node:child_process';
+import { ChildProcess, ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { Image } from './image';
 import { spawnTied } from './sandbox';
@@ -18,6 +18,7 @@ export interface ContainerProps {
   readonly groups: readonly number[];
   readonly noNewPrivileges: boolean;
   readonly dropAll: boolean;
+  readonly readOnlyRoot: boolean;
   readonly workingDirectory: string;
   /** An empty folder on this machine, for the root file system. */
   readonly folder: string;
@@ -86,10 +87,17 @@ export class Container {
     if (!this.result && this.pid !== undefined) send(this.pid);
   }
 
+  /** Starts a command in the container, with pipes for its three streams. Undefined if the container is not running. */
+  public enter(command: readonly string[]): ChildProcessWithoutNullStreams | undefined {
+    if (this.result || this.pid === undefined) return undefined;
+    return spawn('nsenter', ['-t', String(this.pid), '-m', '-p', '-n', '-u', '-i', '-r', '-w', ...asUser(this.props, command)]);
+  }
+
   /** Runs a command in the container, like `kubectl exec` or a probe. */
   public async exec(command: readonly string[], timeout = 60): Promise<Result> {
-    if (this.result || this.pid === undefined) return { status: null, stdout: '', stderr: 'the container is not running' };
-    const child = spawn('nsenter', ['-t', String(this.pid), '-m', '-p', '-n', '-u', '-i', '-r', '-w', ...asUser(this.props, command)], { stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = this.enter(command);
+    if (child === undefined) return { status: null, stdout: '', stderr: 'the container is not running' };
+    child.stdin.destroy();
     let timeoutMessage = '';
     const timer = setTimeout(() => {
       timeoutMessage = `killed, because it did not end within ${timeout} seconds`;
@@ -159,6 +167,7 @@ function rootOf(props: ContainerProps): string {
     ...image.build ? [`chroot . /bin/sh -ec ${quote(image.build)}`] : [],
     // Mount parent folders first: a volume may be mounted inside another one.
     ...[...props.mounts].sort((a, b) => a.path.length - b.path.length).flatMap(bind),
+    ...props.readOnlyRoot ? ['mount -o remount,bind,ro usr; mount -o remount,bind,ro .'] : [],
     `exec chroot . /usr/bin/env -C ${quote(props.workingDirectory)} ${asUser(props, props.command).map(quote).join(' ')}`,
   ].join('\n');
 }

@@ -1,3 +1,4 @@
+import { GATEWAY } from './sandbox';
 import { Store } from './volumes';
 
 /** Fields of a pod that the downward API can read. */
@@ -26,7 +27,9 @@ export function expand(text: string, environment: { readonly [name: string]: str
 function from({ fieldRef, secretKeyRef, configMapKeyRef }: any, { metadata, address }: Facts, store: Store): string | undefined {
   if (fieldRef) {
     const [, field, key] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(fieldRef.fieldPath) ?? [];
-    const simple: { [path: string]: string } = { 'metadata.name': metadata.name, 'metadata.namespace': 'default', 'status.podIP': address };
+    const simple: { [path: string]: string } = {
+      'metadata.name': metadata.name, 'metadata.namespace': 'default', 'status.podIP': address, 'status.hostIP': GATEWAY,
+    };
     return field ? metadata[field]?.[key] ?? '' : simple[fieldRef.fieldPath] ?? unknown(fieldRef);
   }
   const reference = secretKeyRef ?? configMapKeyRef ?? unknown(fieldRef);

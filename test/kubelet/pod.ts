@@ -5,7 +5,7 @@ import { Container, ContainerProps, Result } from './container';
 import { environmentOf, expand } from './environment';
 import { Image } from './image';
 import { Attachment, Network } from './sandbox';
-import { folderOf, Store } from './volumes';
+import { folderOf, Store, subPathOf } from './volumes';
 
 /**
  * Speed-up of waits that only delay a test: the intervals of probes until they succeed, and pauses between restarts. Timeouts, grace periods and the
@@ -121,7 +121,7 @@ export class Pod {
 
   private async stop(spec: any, grace: number): Promise<void> {
     const container = this.containers.get(spec.name);
-    const hook = spec.lifecycle?.preStop?.exec.command;
+    const hook = spec.lifecycle?.preStop?.exec?.command;
     if (hook) await container?.exec(hook, grace);
     container?.signal(this.cluster.imageOf(spec.image).stopSignal ?? 'SIGTERM');
   }
@@ -230,12 +230,13 @@ export class Pod {
       command: command.map(word => expand(word, environment)),
       environment: { HOSTNAME: this.name, ...environment },
       mounts: (spec.volumeMounts ?? []).map(({ name, mountPath, subPath = '', readOnly = false }: any) =>
-        ({ path: mountPath, folder: join(folders.get(name) ?? fail(`there is no volume '${name}'`), subPath), readOnly })),
+        ({ path: mountPath, folder: subPathOf(folders.get(name) ?? fail(`there is no volume '${name}'`), subPath), readOnly })),
       user: context.runAsUser ?? 0,
       group: context.runAsGroup ?? 0,
       groups: fsGroup === undefined ? supplementalGroups : [fsGroup, ...supplementalGroups],
       noNewPrivileges: context.allowPrivilegeEscalation === false,
       dropAll: context.capabilities?.drop?.includes('ALL') ?? false,
+      readOnlyRoot: context.readOnlyRootFilesystem === true,
       workingDirectory: spec.workingDir ?? '/',
       folder,
       hosts,

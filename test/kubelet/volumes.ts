@@ -1,4 +1,4 @@
-import { chmodSync, chownSync, cpSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, cpSync, existsSync, lstatSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** Claims, Secrets and ConfigMaps of the cluster. */
@@ -18,8 +18,26 @@ export function folderOf(volume: any, pod: { readonly folder: string; readonly m
   if (!source) throw new Error(`the harness does not know the volume ${JSON.stringify(volume)}`);
   const [objects, name] = volume.secret ? [store.secrets, source.secretName] : [store.configMaps, source.name];
   if (!(name in objects) && !source.optional) throw new Error(`there is no ${volume.secret ? 'Secret' : 'ConfigMap'} '${name}'`);
-  writeFiles(folder, objects[name] ?? {}, source.defaultMode ?? 0o644, pod.fsGroup);
+  writeFiles(folder, selected(objects[name] ?? {}, source.items), source.defaultMode ?? 0o644, pod.fsGroup);
   return folder;
+}
+
+/** With `items`, a volume has only these keys, under other names. */
+export function selected(data: Store['secrets'][string], items?: readonly { key: string; path: string }[]): Store['secrets'][string] {
+  if (items === undefined) return data;
+  const missing = items.find(({ key }) => !(key in data));
+  if (missing) throw new Error(`a volume refers to the key '${missing.key}', which does not exist`);
+  return Object.fromEntries(items.map(({ key, path }) => [path, data[key]]));
+}
+
+/** A file or folder in a volume. The kubelet creates a missing one as a folder, with the mode of the volume. */
+export function subPathOf(volume: string, subPath: string): string {
+  const path = join(volume, subPath);
+  if (!existsSync(path)) {
+    mkdirSync(path, { recursive: true });
+    chmodSync(path, statSync(volume).mode);
+  }
+  return path;
 }
 
 /** The folder of a claim. It is created when the first pod uses the claim. */
@@ -49,7 +67,9 @@ function owned(folder: string, fsGroup: number | undefined, mode: number): strin
   return folder;
 }
 
-function giveTo(path: string, group: number): void {
+/** Lets a group read and write all files below a path, as the kubelet does for fsGroup. */
+export function giveTo(path: string, group: number): void {
+  if (lstatSync(path).isSymbolicLink()) return;
   const { uid, mode } = statSync(path);
   chownSync(path, uid, group);
   const isFolder = statSync(path).isDirectory();
