@@ -140,6 +140,7 @@ const STEPS = {
   'rclone': () => conda('/opt/rclone', 'rclone=1.73.3'),
   'promtool': () => debian('trixie', 'promtool'),
   'patroni': patroni,
+  'helm': () => conda('/opt/helm', 'kubernetes-helm=4.2.0'),
   'kubernetes-1.34': () => conda('/opt/kubernetes', 'kubernetes-server=1.34.3', 'kubernetes-client=1.34.3', 'etcd'),
 };
 

@@ -1,0 +1,17 @@
+import { mysqlClient } from './mysql-client';
+import { imageOf } from './mysql-images';
+import { testTakeOvers } from './take-over';
+import { authority } from '../../constructs/engines/authority';
+
+const program = 'mariadb';
+
+testTakeOvers(
+  { name: 'mariadb-default', imageOf, client: mysqlClient({ program, hosts: ['shop-mariadb'] }) },
+  { name: 'mariadb-replicated', imageOf, client: mysqlClient({ program, hosts: ['shop-mariadb-primary', 'shop-mariadb-secondary'] }) },
+  {
+    name: 'mariadb-tls-metrics',
+    imageOf,
+    secrets: { 'shop-certificate': authority('DNS:shop-mariadb') },
+    client: mysqlClient({ program, hosts: ['shop-mariadb'], certificates: 'shop-certificate' }),
+  },
+);

@@ -1,0 +1,95 @@
+import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { exporter } from '../../constructs/engines/exporter';
+import { mariadbImage } from '../../constructs/engines/mariadb-images';
+import { mysqlImage } from '../../constructs/engines/mysql-images';
+import { Image } from '../../kubelet/image';
+
+type Product = 'mariadb' | 'mysql';
+
+/**
+ * Starts a server as libmariadb.sh and libmysql.sh do. The only administrator is `root@%`. A secondary has no accounts
+ * until it has read the binary log of the primary from its beginning, and each start takes a random server id.
+ */
+const run = (product: Product): string => String.raw`setting() { printenv "${product.toUpperCase()}_$1" || true; }
+data=/bitnami/${product}/data
+server=(${product === 'mariadb' ? 'mariadbd' : 'mysqld'} --defaults-file=/opt/bitnami/${product}/conf/my.cnf --datadir=$data)
+role=$(setting REPLICATION_MODE)
+if [ -n "$role" ]; then server+=("--server-id=$((RANDOM % 900 + 100))" --log-bin=mysql-bin --sync-binlog=1); fi
+if [ "$role" = slave ]; then server+=(--relay-log=mysql-relay-bin --log-slave-updates=1 --read-only=1); fi
+if [ -n "$role" ] && [ ${product} = mariadb ]; then server+=(--binlog-format=ROW); fi
+server+=($(setting EXTRA_FLAGS))
+
+statements() {
+  echo "SET sql_log_bin = OFF; DROP USER IF EXISTS root@localhost, root@'127.0.0.1', root@'::1', root@'$HOSTNAME'; SET sql_log_bin = ON;"
+  if [ "$role" = slave ]; then
+    echo "${product === 'mariadb' ? 'CHANGE MASTER TO' : 'CHANGE REPLICATION SOURCE TO GET_SOURCE_PUBLIC_KEY = 1,'}"
+    echo "@_HOST = '$(setting MASTER_HOST)', @_USER = '$(setting REPLICATION_USER)', @_CONNECT_RETRY = 10," | sed s/@_/${product === 'mariadb' ? 'MASTER' : 'SOURCE'}_/g
+    echo "${product === 'mariadb' ? 'MASTER' : 'SOURCE'}_PASSWORD = '$(setting REPLICATION_PASSWORD)';"
+    return
+  fi
+  if [ -n "$role" ]; then echo '${product === 'mariadb' ? 'RESET MASTER' : 'RESET BINARY LOGS AND GTIDS'};'; fi
+  echo "CREATE USER root@'%' IDENTIFIED BY '$(setting ROOT_PASSWORD)'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;"
+  echo "CREATE DATABASE $(setting DATABASE);"
+  if [ -n "$(setting USER)" ]; then
+    echo "CREATE USER $(setting USER)@'%' IDENTIFIED BY '$(setting PASSWORD)'; GRANT ALL ON $(setting DATABASE).* TO $(setting USER)@'%';"
+  fi
+  if [ -n "$role" ]; then
+    echo "CREATE USER $(setting REPLICATION_USER)@'%' IDENTIFIED BY '$(setting REPLICATION_PASSWORD)';"
+    echo "GRANT REPLICATION SLAVE ON *.* TO $(setting REPLICATION_USER)@'%' WITH GRANT OPTION;"
+  fi
+}
+
+if [ ! -e $data/mysql ]; then
+  mkdir -p $data
+  ${product === 'mariadb'
+    ? 'mariadb-install-db --no-defaults --datadir=$data --auth-root-authentication-method=normal --skip-test-db > /dev/null'
+    : '"${server[@]}" --initialize-insecure'}
+  "${'$'}{server[@]}" --skip-networking --socket=/tmp/first.sock &
+  until ${product} -u root -S /tmp/first.sock -e '' 2> /dev/null; do sleep 0.5; done
+  statements | ${product} -u root -S /tmp/first.sock
+  kill $!
+  wait
+fi
+tail -F /opt/bitnami/${product}/logs/mysqld.log 2> /dev/null &
+exec "${'$'}{server[@]}" "$@"`;
+
+/** Debian's servers, below the folder that the configuration of the charts names as `basedir`. */
+function server(product: Product, base: Image): Image {
+  const home = `/opt/bitnami/${product}`;
+  const plugins = base.system === undefined ? '/opt/mysql/lib/plugin' : '/usr/lib/mysql/plugin';
+  return bitnamiImage(product, {
+    ...base,
+    build: `mkdir ${home}/lib; ln -s ${plugins} ${home}/plugin; ln -s ${plugins} ${home}/lib/plugin
+      ln -s ${base.system === undefined ? '/opt/mysql' : '/usr'}/share ${home}/share; ln -s ${home}/conf/my.cnf /etc/my.cnf
+      install -d -m 777 /var/lib/mysql-files`,
+  }, run(product));
+}
+
+/**
+ * The part of the official entry points that runs if the folder has data. Both images read /etc/mysql/conf.d:
+ * https://github.com/MariaDB/mariadb-docker and https://github.com/docker-library/mysql
+ */
+function official(program: string, base: Image): Image {
+  const entrypoint = `#!/bin/bash\nif [[ $1 = -* ]]; then set -- ${program} "$@"; fi\nexec "$@"`;
+  const settings = ['[client]', 'socket=/run/mysqld/mysqld.sock', '[mysqld]', 'socket=/run/mysqld/mysqld.sock', 'pid-file=/run/mysqld/mysqld.pid',
+    'datadir=/var/lib/mysql', 'skip-name-resolve', '!includedir /etc/mysql/conf.d/'];
+  return {
+    ...base,
+    build: [base.build, file('/usr/local/bin/docker-entrypoint.sh', entrypoint), 'mkdir -p /etc/mysql/conf.d', file('/etc/my.cnf', settings.join('\n'))].join('\n'),
+    entrypoint: ['/usr/local/bin/docker-entrypoint.sh'],
+    command: [program],
+  };
+}
+
+function mysqldExporter(): Image {
+  const image = exporter('mysqld_exporter');
+  return { ...image, build: 'ln -s /opt/bin/mysqld_exporter /usr/bin' };
+}
+
+/** The stand-ins for the images of MariaDB and MySQL, by Bitnami and by their makers. */
+export function imageOf(name: string): Image {
+  if (name.includes('exporter')) return mysqldExporter();
+  const product = name.includes('mariadb') ? 'mariadb' : 'mysql';
+  const base = product === 'mariadb' ? mariadbImage(name.includes(':10.') ? 'mariadb:10.11' : name) : mysqlImage(name.includes(':8.') ? 'mysql:8.4' : name);
+  return isBitnami(name) ? server(product, base) : official(product === 'mariadb' ? 'mariadbd' : 'mysqld', base);
+}

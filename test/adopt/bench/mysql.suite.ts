@@ -1,0 +1,17 @@
+import { mysqlClient } from './mysql-client';
+import { imageOf } from './mysql-images';
+import { testTakeOvers } from './take-over';
+import { authority } from '../../constructs/engines/authority';
+
+const program = 'mysql';
+
+testTakeOvers(
+  { name: 'mysql-default', imageOf, client: mysqlClient({ program, hosts: ['shop-mysql'] }) },
+  { name: 'mysql-replicated', imageOf, client: mysqlClient({ program, hosts: ['shop-mysql-primary', 'shop-mysql-secondary'] }) },
+  {
+    name: 'mysql-tls-metrics',
+    imageOf,
+    secrets: { 'shop-certificate': authority('DNS:shop-mysql') },
+    client: mysqlClient({ program, hosts: ['shop-mysql'], certificates: 'shop-certificate' }),
+  },
+);

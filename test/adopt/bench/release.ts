@@ -1,0 +1,30 @@
+import { Image } from '../../kubelet/image';
+
+/** A release of one of Bitnami's charts, called `shop`, and an application that uses it. */
+export interface Release {
+  /** Its rendering is releases/NAME.yaml. */
+  readonly name: string;
+  /** The stand-ins for Bitnami's images, and for those that `adopt` writes. */
+  readonly imageOf: (name: string) => Image;
+  /** Secrets that exist before the release, such as certificates. */
+  readonly secrets?: { readonly [name: string]: { readonly [key: string]: string } };
+  readonly client: Client;
+}
+
+/** Bash scripts that run in a pod of their own. They know only the Services and the passwords of the release. */
+export interface Client {
+  readonly image: string;
+  /** A Secret that is mounted at /certificates. */
+  readonly certificates?: string;
+  /** Creates tables, and users that the chart does not know. It is repeated until it succeeds. */
+  readonly prepare: string;
+  /** Writes one number after another, repeats each until it is acknowledged, and then prints it. See `repeatWrites`. */
+  readonly writer: string;
+  /** Each prints the written numbers that one server or Service returns, one on a line. */
+  readonly readers: readonly string[];
+  /**
+   * Prints everything else that has to stay the same, such as users, rights and settings. It fails if a login fails, or
+   * if a wrong password is accepted.
+   */
+  readonly facts: string;
+}
