@@ -39,3 +39,4 @@ export * from './constructs/stateful-workload-props';
 export * from './constructs/topology-spread';
 export * from './constructs/update-strategy';
 export * from './constructs/volume-claim-template';
+export * from './constructs/zones';

@@ -9,6 +9,7 @@ import * as kplus from './kplus';
 import { KubernetesVersion } from './kubernetes-version';
 import { TopologySpreadConstraint } from './topology-spread';
 import { UpdateStrategy } from './update-strategy';
+import { Zones } from './zones';
 
 /**
  * Properties of a StatefulDatabase.
@@ -58,8 +59,8 @@ export interface StatefulDatabaseProps {
   /**
    * The name of an existing Secret with the certificate of the servers, in the namespace of the chart: `tls.crt`,
    * `tls.key` and `ca.crt`, as cert-manager writes them. The certificate must be valid for the names in
-   * `certificateNames`. Servers read it when they start, so restart them after a renewal. The StatefulSet has the
-   * annotation with which Reloader does that, if it is installed: https://github.com/stakater/Reloader
+   * `certificateNames`. Engines with `reloadsCertificates` take a renewed one by themselves. The others need a restart,
+   * and have the annotation with which Reloader does that, if it is installed: https://github.com/stakater/Reloader
    *
    * @default - none: connections are not encrypted
    */
@@ -172,9 +173,17 @@ export interface StatefulDatabaseProps {
   /**
    * Spreads the servers evenly, for example over zones.
    *
-   * @default - none
+   * @default - none; with `zones`, over the zones as far as nodes and volumes allow
    */
   readonly topologySpreadConstraints?: TopologySpreadConstraint[];
+
+  /**
+   * Tells each server its zone, so that the copies of the same data are placed in different zones. Only for engines that
+   * place copies on some of their servers, such as Kafka. A server that cannot learn its zone does not start.
+   *
+   * @default - servers do not know their zones: with more servers than copies, one zone may have all copies
+   */
+  readonly zones?: Zones;
 
   /**
    * The PriorityClass of the servers.

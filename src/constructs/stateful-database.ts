@@ -17,6 +17,8 @@ import { clientService, metricsService } from './services';
 import { StatefulDatabaseProps } from './stateful-database-props';
 import { StatefulWorkload } from './stateful-workload';
 import { Task } from './task';
+import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
+import { Zones } from './zones';
 import { QUORUM_ANNOTATION } from '../manifest/annotations';
 
 /** Small requests for scheduling. No limits: dumping a large row may need more. */
@@ -27,6 +29,11 @@ const TASK_RESOURCES: kplus.ContainerResources = {
 
 /** Reloader restarts the pods when this Secret changes: https://github.com/stakater/Reloader */
 const RELOAD_ANNOTATION = 'secret.reloader.stakater.com/reload';
+
+/** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
+const OVER_ZONES: TopologySpreadConstraint[] = [
+  { topology: kplus.Topology.ZONE, whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY },
+];
 
 /** The folder where a task mounts the claim with the backups. */
 const BACKUPS = '/backups';
@@ -72,6 +79,7 @@ export class StatefulDatabase extends Construct {
       resources: props.resources,
       credentials: this.secret('Credentials', props.credentialsSecretName),
       tls: this.certificate(),
+      zones: this.zones(),
       metrics: props.metrics,
       restore: props.restore !== undefined,
     };
@@ -79,7 +87,9 @@ export class StatefulDatabase extends Construct {
     if (voters < props.replicas) {
       this.workload.metadata.addAnnotation(QUORUM_ANNOTATION, `majority-of-first-${voters}`);
     }
-    if (props.tlsSecretName) this.workload.metadata.addAnnotation(RELOAD_ANNOTATION, props.tlsSecretName);
+    if (props.tlsSecretName && !engine.reloadsCertificates) {
+      this.workload.metadata.addAnnotation(RELOAD_ANNOTATION, props.tlsSecretName);
+    }
     engine.addTo(this.workload, this.request);
     const services = engine.clientServices(this.request);
     for (const service of services) clientService(this, this.workload, service, props.clientServices);
@@ -161,7 +171,7 @@ export class StatefulDatabase extends Construct {
       updateStrategy: props.updateStrategy,
       disruptionBudget: props.disruptionBudget,
       antiAffinity: props.antiAffinity ?? engine.antiAffinity,
-      topologySpreadConstraints: props.topologySpreadConstraints,
+      topologySpreadConstraints: props.topologySpreadConstraints ?? (props.zones && OVER_ZONES),
       priorityClassName: props.priorityClassName,
       imagePullSecretNames: props.imagePullSecretNames,
       serviceAccount: props.serviceAccount,
@@ -187,6 +197,28 @@ export class StatefulDatabase extends Construct {
       );
     }
     return this.secret('Certificate', tlsSecretName);
+  }
+
+  private zones(): Zones | undefined {
+    const { engine, zones, kubernetes } = this.props;
+    if (zones === undefined) return undefined;
+    if (!engine.supportsZones) {
+      refuse(
+        this,
+        `the engine ${engine.applicationName} does not place copies by zone`,
+        'zones would have no effect',
+        'Leave zones out, and spread the servers with topologySpreadConstraints: [{ topology: Topology.ZONE }]',
+      );
+    }
+    if (zones.image === undefined && kubernetes?._isBefore(35)) {
+      refuse(
+        this,
+        `Kubernetes ${kubernetes.version} does not copy the zone of a node to its pods`,
+        'no server would start',
+        'Write zones: Zones.fromNode()',
+      );
+    }
+    return zones;
   }
 
   private createTasks(backup: BackupOptions | undefined, restore: RestoreOptions | undefined): void {

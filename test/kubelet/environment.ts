@@ -2,7 +2,7 @@ import { GATEWAY } from './sandbox';
 import { Store } from './volumes';
 
 /** Fields of a pod that the downward API can read. */
-export interface Facts { readonly metadata: any; readonly address: string }
+export interface Facts { readonly metadata: any; readonly address: string; readonly node?: string }
 
 /** Environment variables of a container. `$(NAME)` is replaced with the value of an earlier variable. */
 export function environmentOf(container: any, pod: Facts, store: Store): { [name: string]: string } {
@@ -24,11 +24,11 @@ export function expand(text: string, environment: { readonly [name: string]: str
   return text.replace(/\$(\$|\(([^)]*)\))/g, (whole, dollar: string, name?: string) => dollar === '$' ? '$' : environment[name!] ?? whole);
 }
 
-function from({ fieldRef, secretKeyRef, configMapKeyRef }: any, { metadata, address }: Facts, store: Store): string | undefined {
+function from({ fieldRef, secretKeyRef, configMapKeyRef }: any, { metadata, address, node = 'node' }: Facts, store: Store): string | undefined {
   if (fieldRef) {
     const [, field, key] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(fieldRef.fieldPath) ?? [];
     const simple: { [path: string]: string } = {
-      'metadata.name': metadata.name, 'metadata.namespace': 'default', 'status.podIP': address, 'status.hostIP': GATEWAY,
+      'metadata.name': metadata.name, 'metadata.namespace': 'default', 'status.podIP': address, 'status.hostIP': GATEWAY, 'spec.nodeName': node,
     };
     return field ? metadata[field]?.[key] ?? '' : simple[fieldRef.fieldPath] ?? unknown(fieldRef);
   }

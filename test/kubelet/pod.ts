@@ -218,7 +218,7 @@ export class Pod {
     const image = imageOf(spec.image);
     const { fsGroup, supplementalGroups = [], ...own } = this.spec.securityContext ?? {};
     const context = { ...own, ...spec.securityContext };
-    const environment = environmentOf(spec, { metadata: { ...this.metadata, name: this.name }, address: this.address }, store);
+    const environment = environmentOf(spec, { metadata: { ...this.metadata, name: this.name }, address: this.address, node: this.spec.nodeName }, store);
     // If the manifest has a command, the arguments of the image are ignored too.
     const command = [...spec.command ?? image.entrypoint ?? [], ...spec.args ?? (spec.command ? [] : image.command ?? [])];
     const place = { folder: this.folder, memory: this.memory, fsGroup };

@@ -46,6 +46,12 @@ export abstract class DatabaseEngine {
   /** Whether the engine can use the certificates in `request.tls`. If not, asking for certificates is an error. */
   public readonly supportsTls: boolean = false;
 
+  /** Whether the servers take a renewed certificate by themselves. If not, Reloader is asked to restart them. */
+  public readonly reloadsCertificates: boolean = false;
+
+  /** Whether the engine places copies by `request.zones`. If not, asking for zones is an error. */
+  public readonly supportsZones: boolean = false;
+
   /**
    * The number of voting servers, if only the first ones vote, such as the controllers of Kafka. A majority of them has
    * to run.

@@ -1,5 +1,6 @@
 import { Size } from 'cdk8s';
 import * as kplus from '../kplus';
+import { Zones } from '../zones';
 
 /** The options of a database that its engine needs. */
 export interface DatabaseRequest {
@@ -39,6 +40,13 @@ export interface DatabaseRequest {
    * @default - none: connections are unencrypted
    */
   readonly tls?: kplus.ISecret;
+
+  /**
+   * The way in which servers learn their zones. Undefined unless the engine sets `supportsZones`.
+   *
+   * @default - they do not
+   */
+  readonly zones?: Zones;
 
   /**
    * Whether metrics are enabled. `addMetrics` then adds an exporter.

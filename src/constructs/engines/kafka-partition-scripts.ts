@@ -1,10 +1,10 @@
 import { IS_OPEN } from './empty-voter';
 
-/** Exists from the start of a server until its copies are in sync. */
+/** Exists from the start of a server until its copies are in sync, and before it restarts by itself. */
 export const BEHIND = '/tmp/behind';
 
 /**
- * The beginning of both scripts. `describe` sets `partitions`, and fails after three attempts, for example because the
+ * The beginning of these scripts. `describe` sets `partitions`, and fails after three attempts, for example because the
  * advertised names are not reachable from here. The scripts then go on without their check.
  *
  * Variables: POD_NAME. The scripts set `server`.
@@ -100,4 +100,47 @@ while describe; do
   sleep 5
 done
 exit 0
+`;
+
+/**
+ * Restarts the container for a renewed certificate, if it is its turn: renew.sh OTHER_CONTROLLERS. Kafka can reload the
+ * certificate of a listener, but up to 4.3 a server goes on showing the old one to the controllers, and is locked out
+ * when that has expired: https://github.com/apache/kafka/pull/23288
+ *
+ * It is the turn of a server when all with a lower ordinal show the new certificate, and the cluster can do without it.
+ * So a certificate with which the first server cannot start stops no other.
+ *
+ * Variables: POD_HOST, CONTROLLERS, CERTIFICATES, SERVER (its process id).
+ */
+export const KAFKA_RENEW_SCRIPT = String.raw`${TOOLS}
+server=$POD_HOST controllers=$*
+first_certificate() { sed -n '/BEGIN CERTIFICATE/,$p' | sed '/END CERTIFICATE/q' | tr -d ' \r\n'; }
+wanted=$(first_certificate < "$CERTIFICATES/tls.crt")
+if [ "$(first_certificate < /tmp/server.pem)" = "$wanted" ]; then
+  echo "The certificate is the same. For a changed ca.crt, run: kubectl rollout restart statefulset/${'$'}{POD_NAME%-*}"
+  exit 0
+fi
+
+waits() { echo "This server restarts for the new certificate when $1."; return 1; }
+is_its_turn() {
+  for ((earlier = id - 1; earlier >= 0; earlier--)); do
+    name=${'$'}{POD_NAME%-*}-$earlier
+    shown=$(timeout 60 keytool -J-Xmx32m -printcert -rfc -sslserver "$name.${'$'}{POD_HOST#*.}:$((earlier < CONTROLLERS ? 9093 : 9092))" | first_certificate)
+    [ "$shown" = "$wanted" ] || waits "$name shows it" || return
+  done
+  for host in $controllers; do is_open "$host" 9093 || waits "$host runs" || return; done
+  # This fails if the authority is new, or the old certificate has expired. The servers then cannot catch up with each
+  # other before a majority has restarted.
+  describe --under-replicated-partitions || return 0
+  for host in $controllers; do is_open "$host" 9092 || waits "$host has joined" || return; done
+  [ "$(scan 'field("Replicas") { count++ } END { print count + 0 }')" = 0 ] || waits 'all copies are in sync'
+}
+
+is_its_turn || exit
+# First become unready, so that the disruption budget lets no drain take another server.
+touch ${BEHIND}
+sleep 20
+if ! is_its_turn; then rm -f ${BEHIND}; exit 1; fi
+echo 'This server restarts for the new certificate.'
+kill "$SERVER"
 `;

@@ -1,5 +1,7 @@
+import { onRenewal, writeKeystore } from './certificates';
 import { awaitOtherVoters, IS_OPEN } from './empty-voter';
 import { BEHIND } from './kafka-partition-scripts';
+import { READ_ZONE } from './zone';
 
 /** A controller without data says so at this port. */
 export const EMPTY_PORT = 9099;
@@ -14,6 +16,7 @@ export const KAFKA_START_SCRIPT = String.raw`set -eu
 umask 077
 ordinal="${'$'}{POD_NAME##*-}"
 properties=/tmp/server.properties
+${READ_ZONE}
 
 # Servers that vote with another number of others could each find a majority, and forget what the others have.
 known=/var/lib/kafka/data/controllers
@@ -48,10 +51,8 @@ if [ -n "${'$'}{PASSWORD:-}" ]; then
   printf '%s\n' security.protocol=SASL_SSL sasl.mechanism=SCRAM-SHA-512 "sasl.jaas.config=$login" \
     ssl.truststore.type=PEM "ssl.truststore.location=$CERTIFICATES/ca.crt" > /tmp/admin.properties
 fi
+if [ -n "${'$'}{ZONE:-}" ]; then echo "broker.rack=$ZONE" >> "$properties"; fi
 printf '%s\n' "node.id=$ordinal" "$@" >> "$properties"
-
-# The server wants its key and its certificate in one file.
-if [ -n "${'$'}{CERTIFICATES:-}" ]; then cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > /tmp/server.pem; fi
 
 setting() { sed -n "s/^$1=//p" "$properties" | tail -n 1; }
 metadata=$(setting metadata.log.dir)
@@ -69,6 +70,9 @@ if [ -n "$others" ] && [ "$founds" = no ] && ! has_data; then
   trap 'exit 143' TERM
   bash "$(dirname "$0")/hand-over.sh" $others & wait "$!"
 fi
+
+${onRenewal('SERVER=$$ bash "$(dirname "$0")/renew.sh" $others')}
+if [ -n "${'$'}{CERTIFICATES:-}" ]; then ${writeKeystore('/tmp/server.pem')}; fi
 
 set -- format --ignore-formatted --cluster-id "$CLUSTER_ID" --config "$properties"
 if [ -z "$user" ]; then

@@ -5,7 +5,7 @@ import { DatabaseRequest } from './database-request';
 import { identityOf } from './identity';
 import { addJavaAgent } from './java-agent';
 import { KAFKA_AUTHORIZER, KAFKA_DATABASES_SCRIPT, KAFKA_NAMING } from './kafka-databases';
-import { KAFKA_CATCH_UP_SCRIPT, KAFKA_HAND_OVER_SCRIPT } from './kafka-partition-scripts';
+import { KAFKA_CATCH_UP_SCRIPT, KAFKA_HAND_OVER_SCRIPT, KAFKA_RENEW_SCRIPT } from './kafka-partition-scripts';
 import { EMPTY_PORT, KAFKA_LOGGING, KAFKA_READY, KAFKA_START_SCRIPT } from './kafka-scripts';
 import { heap } from './memory';
 import { clientPorts, officialImage } from './official-image';
@@ -78,6 +78,8 @@ export class Kafka extends SharedEngine {
   public readonly terminationGracePeriod = Duration.minutes(5);
   public readonly securityContext: kplus.PodSecurityContextProps = officialImage('apache/kafka').securityContext;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
+  public readonly supportsZones: boolean = true;
 
   private readonly options: KafkaOptions;
 
@@ -126,6 +128,7 @@ export class Kafka extends SharedEngine {
         'start.sh': KAFKA_START_SCRIPT,
         'catch-up.sh': KAFKA_CATCH_UP_SCRIPT,
         'hand-over.sh': KAFKA_HAND_OVER_SCRIPT,
+        'renew.sh': KAFKA_RENEW_SCRIPT,
         'log4j2.properties': KAFKA_LOGGING,
         ...(this.databases.length > 0 ? { 'databases.sh': KAFKA_DATABASES_SCRIPT } : {}),
       },

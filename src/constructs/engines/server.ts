@@ -3,6 +3,7 @@ import { configuration } from './configuration';
 import { DatabaseRequest } from './database-request';
 import { UNPRIVILEGED } from './unprivileged';
 import { values } from './values';
+import { addZone } from './zone';
 import * as kplus from '../kplus';
 import { StatefulWorkload } from '../stateful-workload';
 
@@ -51,6 +52,7 @@ export function addServer(workload: StatefulWorkload, request: DatabaseRequest, 
   const { files, filesPath = `/etc/${name}` } = server;
   if (files) container.mount(filesPath, configuration(workload, files), { readOnly: true });
   mountCertificates(container, workload, request, server.certificatesPath ?? CERTIFICATES);
+  if (request.zones) addZone(workload, container, request.zones);
   return container;
 }
 

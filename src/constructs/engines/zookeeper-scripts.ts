@@ -1,3 +1,4 @@
+import { onRenewal, writeKeystore } from './certificates';
 import { awaitOtherVoters, IS_OPEN } from './empty-voter';
 import { memberPorts } from './official-image';
 
@@ -66,8 +67,9 @@ if [ -n "$others" ] && ! has_data; then
   export ZOO_CFG_EXTRA="db.autocreate=false \${ZOO_CFG_EXTRA:-}"
 fi
 
-# The server wants its key and its certificate in one file.
-if [ -n "\${KEYSTORE:-}" ]; then cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > "$KEYSTORE"; fi
+# The server watches this file, and reads ca.crt again with it.
+${onRenewal(writeKeystore('$KEYSTORE'))}
+if [ -n "\${KEYSTORE:-}" ]; then ${writeKeystore('$KEYSTORE')}; fi
 
 # Java keeps the address of a name for 30 seconds, and a pod that was replaced has a new one.
 export JAVA_TOOL_OPTIONS="-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 \${JAVA_TOOL_OPTIONS:-}"

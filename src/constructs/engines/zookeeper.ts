@@ -70,6 +70,7 @@ export class Zookeeper extends DatabaseEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean;
 
   private readonly options: ZookeeperOptions;
 
@@ -77,6 +78,8 @@ export class Zookeeper extends DatabaseEngine {
     super();
     this.options = options;
     this.image = `zookeeper:${options.version ?? '3.9'}`;
+    // Before 3.9, the port for clients keeps its first certificate.
+    this.reloadsCertificates = !/^3\.[0-8]\b/.test(options.version ?? '');
   }
 
   public clientServices(request: DatabaseRequest): ClientService[] {
@@ -180,6 +183,8 @@ function encryption(): { [name: string]: string } {
     'serverCnxnFactory': 'org.apache.zookeeper.server.NettyServerCnxnFactory',
     'secureClientPort': String(SECURE_CLIENT_PORT),
     'sslQuorum': 'true',
+    'sslQuorumReloadCertFiles': 'true',
+    'client.certReload': 'true',
     ...stores('ssl'),
     ...stores('ssl.quorum'),
     // Servers would look up the name of a peer by its address, and the addresses of pods have no names. A certificate

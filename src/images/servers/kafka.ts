@@ -91,7 +91,8 @@ export const KAFKA: Engine = {
   },
   reloadCertificates: {
     command: 'kafka-configs --alter with the location of the keystore',
-    matches: /kafka-configs/,
+    // Or a script that compares the certificate at a port with the file, and restarts the server.
+    matches: /kafka-configs|-printcert\b.{0,20}-sslserver/,
     source: 'github.com/apache/kafka, docs/configuration.html: "Updating SSL Keystore of an Existing Listener"',
   },
   images: [

@@ -1,8 +1,9 @@
 import { Size } from 'cdk8s';
 import { recordingArguments } from './arguments';
-import { authority } from './authority';
+import { authority, withRenewal } from './authority';
 import { metrics } from './exporter';
 import { kafkaImage } from './kafka-images';
+import { renew } from './renewal';
 import { synthesized } from './synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { ApplicationDatabase, Engine, KafkaOptions, StatefulDatabaseProps } from '../../../src';
@@ -17,7 +18,8 @@ const synthesize = (replicas: number, options: Partial<KafkaOptions> = {}, props
   ...props,
 }, application);
 
-const CERTIFICATE = authority('DNS:*.events-headless, DNS:events-client');
+const NAMES = 'DNS:*.events-headless, DNS:events-client';
+const [CERTIFICATE, RENEWED] = withRenewal(NAMES);
 
 const tool = (name: string): string => `/opt/kafka/bin/kafka-${name}.sh --bootstrap-server events-client:9092`;
 
@@ -192,5 +194,31 @@ test('the messages of the controller are in the log of the container, and the pa
     expect(logOf(other, 'events-0')).toMatch(/ INFO .*\(org\.apache\.kafka\.controller\./);
     expect(logOf(other, 'events-0')).not.toContain('Cannot check');
     expect(await other.ask(0, `${tool('topics')} --command-config /tmp/admin.properties --create --topic orders`)).toContain('Created');
+  });
+});
+
+const PODS = ['events-0', 'events-1', 'events-2'];
+
+test('after a renewal the servers restart one by one, also for a new authority, and a broken certificate stops only the first', () => {
+  const objects = synthesize(3, {}, { metrics: false, tlsSecretName: 'certificate', credentialsSecretName: 'events' });
+  return withNewTrial(SUBJECT, objects, async other => {
+    const { cluster } = other;
+    const admin = (name: string): string => `${at(1, name)} --command-config /tmp/admin.properties`;
+    const restarts = (): number[] => PODS.map(pod => cluster.pod(pod).restarts);
+    await other.ask(1, `${admin('topics')} --create --if-not-exists --topic orders; seq 500 | ${admin('console-producer')} --topic orders`);
+    let fewest = PODS.length;
+    const timer = setInterval(() => { fewest = Math.min(fewest, PODS.filter(pod => cluster.areReady(pod)).length); }, 100);
+    await renew(cluster, RENEWED, PODS, [9092, 9093]).finally(() => clearInterval(timer));
+    await cluster.settled('events');
+    expect([fewest, restarts()]).toEqual([2, [1, 1, 1]]);
+
+    cluster.setSecret('certificate', { ...RENEWED, 'tls.crt': authority(NAMES)['tls.crt'] });
+    cluster.apply([]);
+    await cluster.until('events-0 has failed again and again', () => restarts()[0] > 4);
+    expect(restarts().slice(1)).toEqual([1, 1]);
+
+    await renew(cluster, authority(NAMES), PODS, [9092, 9093]);
+    await cluster.settled('events');
+    expect(await other.ask(1, `${admin('get-offsets')} --topic orders | grep :`)).toBe('orders:0:500');
   });
 });

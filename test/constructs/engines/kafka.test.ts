@@ -10,7 +10,8 @@ const OBJECTS = synthesized({ name: 'db', engine: Engine.kafka({ version: '4.3.1
 function start(PASSWORD: string): { readonly status: number | null; readonly stderr: string } {
   const folder = mkdtempSync(join('/tmp', 'kafka-'));
   for (const file of ['tls.key', 'tls.crt']) writeFileSync(join(folder, file), '');
-  const script = OBJECTS.find(({ kind }) => kind === 'ConfigMap').data['start.sh'].replaceAll(/\/(var\/lib\/kafka\/data|tmp)\//g, `${folder}/`).replaceAll(/\/opt\/kafka\/bin\S+|\b(java|bash)(?= [-"])/g, 'true');
+  const script = OBJECTS.find(({ kind }) => kind === 'ConfigMap').data['start.sh'].replaceAll(/\/(var\/lib\/kafka\/data|tmp)\//g, `${folder}/`).replaceAll(/\/opt\/kafka\/bin\S+|\b(java|bash)(?= [-"])/g, 'true')
+    .replace('while sleep 10', 'while false');
   const { status, stderr } = spawnSync('sh', ['-c', script], { env: { PATH: process.env.PATH, POD_NAME: 'db-0', CONTROLLERS: '1', CLUSTER_ID: 'K', CERTIFICATES: folder, PASSWORD }, encoding: 'utf8' });
   rmSync(folder, { recursive: true });
   return { status, stderr };

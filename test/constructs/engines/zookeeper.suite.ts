@@ -1,3 +1,5 @@
+import { withRenewal } from './authority';
+import { renew } from './renewal';
 import { synthesized } from './synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { zookeeperImage } from './zookeeper-images';
@@ -31,6 +33,8 @@ done`,
     return `zk-${modes.findIndex(mode => mode.includes('Mode: leader'))}`;
   },
 };
+
+const PODS = ['zk-0', 'zk-1', 'zk-2'];
 
 let trial: Trial;
 beforeAll(() => { trial = new Trial(SUBJECT); });
@@ -128,3 +132,15 @@ test('a restarted server is not ready before it has joined the others', () => wi
   await pause(15);
   expect([cluster.areReady('zk-2'), await serves(other, 'zk-0'), await serves(other, 'zk-1')]).toEqual([false, true, true]);
 }));
+
+test('a renewed certificate is in use without a restart, for clients and between servers', () => {
+  const [certificate, renewed] = withRenewal('DNS:*.zk-headless, DNS:zk-client');
+  const objects = synthesized({ name: 'zk', engine: Engine.zookeeper(), replicas: 3, tlsSecretName: 'certificate' });
+  return withNewTrial({ ...SUBJECT, secrets: { certificate } }, objects, async other => {
+    await other.ask(2, `${client('127.0.0.1')} create /kept`);
+    await renew(other.cluster, renewed, PODS, [2281, 3888]);
+    expect(PODS.map(pod => other.cluster.pod(pod).restarts)).toEqual([0, 0, 0]);
+    await other.cluster.delete('zk-1');
+    await expectNode(other, 'kept');
+  });
+});
