@@ -1,3 +1,5 @@
+import { CURL_IMAGE } from './engines/curl-image';
+
 /** Options of `Zones.fromNode`. */
 export interface NodeZonesOptions {
   /**
@@ -24,7 +26,7 @@ export class Zones {
    * namespace, and gets a ClusterRole to read nodes. Only the init container has the token.
    */
   public static fromNode(options: NodeZonesOptions = {}): Zones {
-    return new Zones(options.image ?? 'curlimages/curl:8.16.0');
+    return new Zones(options.image ?? CURL_IMAGE);
   }
 
   /** The image of the init container that reads the node. Undefined with `fromPodLabel`. */

@@ -1,4 +1,56 @@
+import { IS_OPEN } from './empty-voter';
 import { JSON_TEXT } from './json-text';
+import { memberPorts } from './official-image';
+
+const DISTRIBUTION_PORT = memberPorts('rabbitmq').distribution;
+
+/**
+ * Encrypts the connections between servers, and those of the command-line tools:
+ * https://www.rabbitmq.com/docs/clustering-ssl
+ *
+ * A server with encryption cannot talk to one without, so a rolling update could not turn it on. A server that has never
+ * used it therefore follows the others, until all of them start at once. Once it has used it, it never falls back.
+ */
+const ENCRYPT = String.raw`${IS_OPEN}
+encrypted=$HOME/encrypts-distribution
+others_are_unencrypted() {
+  for host in $(sed 's/.*@//' "$RABBITMQ_CONFIG_FILES/members.conf"); do
+    if is_open "$host" ${DISTRIBUTION_PORT} && rabbitmq-diagnostics --node "rabbit@$host" --timeout 20 ping > /dev/null 2>&1; then return 0; fi
+  done
+  return 1
+}
+flags=
+if [ -z "${'$'}{CERTIFICATES:-}" ]; then
+  rm -f "$encrypted"
+elif [ ! -e "$encrypted" ] && others_are_unencrypted; then
+  echo "The traffic between the servers is not encrypted, because the others do not encrypt it yet. To change that, stop all servers at once: kubectl scale statefulset/${'$'}{POD_NAME%-*} --replicas=0, wait until the pods are gone, and scale it back." >&2
+else
+  both="{cacertfile, \"$CERTIFICATES/ca.crt\"}, {certfile, \"$CERTIFICATES/tls.crt\"}, {keyfile, \"$CERTIFICATES/tls.key\"}, {verify, verify_peer}"
+  wildcards='{customize_hostname_check, [{match_fun, public_key:pkix_verify_hostname_match_fun(https)}]}'
+  echo "[{server, [$both, {fail_if_no_peer_cert, true}]}, {client, [$both, $wildcards]}]." > /tmp/distribution.config
+  flags='-proto_dist inet_tls -ssl_dist_optfile /tmp/distribution.config'
+  echo "CTL_ERL_ARGS='$flags'" > "$RABBITMQ_CONF_ENV_FILE"
+fi
+# Erlang looks for changed certificates by itself, by default every two minutes.
+export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 $flags ${'$'}{RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS:-}"`;
+
+/**
+ * Two things that rabbitmq.conf cannot say, in Erlang for `rabbitmqctl eval`. New virtual hosts get the policy
+ * keep-messages: the file accepts no negative limit. And the HTTP API takes no request bodies during a disk alarm: it
+ * publishes regardless of alarms (rabbit_mgmt_wm_exchange_publish.erl), and would fill the volumes.
+ */
+const GUARDS = `Defaults = application:get_env(rabbit, default_policies, []),
+Policy = {<<"keep-messages">>, [{<<"apply_to">>, <<"quorum_queues">>}, {<<"delivery_limit">>, -1}]},
+Policies = lists:keystore(<<"keep-messages">>, 1, proplists:get_value(operator, Defaults, []), Policy),
+application:set_env(rabbit, default_policies, [{operator, Policies}]),
+Usual = application:get_env(rabbitmq_management, max_http_body_size, 10000000),
+Watch = fun Again() ->
+  Limit = try [disk || {{resource_limit, disk, _}, _} <- rabbit_alarm:get_alarms()] of [] -> Usual; _ -> -1 catch _:_ -> Usual end,
+  application:set_env(rabbitmq_management, max_http_body_size, Limit),
+  timer:sleep(200),
+  Again()
+end,
+whereis(http_disk_guard) =/= undefined orelse register(http_disk_guard, spawn(Watch)).`;
 
 /**
  * Starts a server. When it runs, creates the virtual hosts and users of applications, from the variables of
@@ -7,6 +59,8 @@ import { JSON_TEXT } from './json-text';
 export const RABBITMQ_START_SCRIPT = String.raw`set -euo pipefail
 
 ${JSON_TEXT}
+
+${ENCRYPT}
 
 # https://www.rabbitmq.com/docs/definitions
 definitions() {
@@ -22,18 +76,23 @@ definitions() {
   echo "{\"vhosts\":[$hosts],\"users\":[$users],\"permissions\":[$permissions]}"
 }
 
-# By default, a quorum queue deletes a message after 20 deliveries, such as to a consumer that crashes. Only one policy
-# applies to a queue, so every policy of the user has to have a higher priority.
+# By default, a quorum queue deletes a message after 20 deliveries, such as to a consumer that crashes. An operator
+# policy applies together with the policy and the arguments of a queue, and a limit in those wins.
 keep_messages() {
   rabbitmqctl --silent list_vhosts name | while IFS= read -r host; do
-    rabbitmqctl --silent set_policy --vhost "$host" --apply-to quorum_queues --priority=-1000 keep-messages '.*' '{"delivery-limit":-1}' < /dev/null || exit
+    rabbitmqctl --silent set_operator_policy --vhost "$host" --apply-to quorum_queues --priority=-1000 keep-messages '.*' '{"delivery-limit":-1}' < /dev/null || exit
   done
 }
 
 {
   # Before there is a node to talk to, rabbitmqctl would only take the server's time.
-  until (: < /dev/tcp/localhost/25672) 2> /dev/null; do sleep 1; done
+  until (: < /dev/tcp/localhost/${DISTRIBUTION_PORT}) 2> /dev/null; do sleep 1; done
   until rabbitmqctl --silent await_startup > /dev/null 2>&1; do sleep 1; done
+  if [ -n "$flags" ]; then touch "$encrypted"; fi
+  until said=$(rabbitmqctl --silent eval '${GUARDS}' 2>&1); do
+    echo "Cannot guard the volume against publishers that use the HTTP API, and will try again: $said" >&2
+    sleep 30
+  done
   if [ -n "${'$'}{DATABASES:-}" ]; then
     # Not through a pipe: rabbitmqctl 4.0 never reads it.
     until said=$(rabbitmqctl --silent import_definitions <(definitions) 2>&1); do

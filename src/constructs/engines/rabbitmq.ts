@@ -1,9 +1,13 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { ApplicationDatabase, databaseVariables, userOf } from './application-databases';
+import { certificates } from './certificates';
 import { requireCredentials } from './credentials';
+import { CURL_IMAGE } from './curl-image';
 import { DatabaseRequest } from './database-request';
+import { DatabaseTask } from './database-task';
 import { plannedMemory } from './memory';
 import { clientPorts, memberPorts, officialImage } from './official-image';
+import { RABBITMQ_BACKUP_SCRIPT, RABBITMQ_RESTORE_SCRIPT } from './rabbitmq-backup-scripts';
 import { RABBITMQ_NAMING } from './rabbitmq-databases';
 import { RABBITMQ_START_SCRIPT, RABBITMQ_STOP } from './rabbitmq-scripts';
 import { requireRelease } from './release';
@@ -46,6 +50,13 @@ export interface RabbitmqOptions {
    * @see https://www.rabbitmq.com/docs/configure
    */
   readonly configuration?: { [name: string]: string };
+
+  /**
+   * An image with `sh` and `curl`, for backups and restores.
+   *
+   * @default 'curlimages/curl:8.16.0'
+   */
+  readonly backupImage?: string;
 }
 
 /**
@@ -64,6 +75,7 @@ export class Rabbitmq extends SharedEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
 
   private readonly options: RabbitmqOptions;
 
@@ -88,7 +100,7 @@ export class Rabbitmq extends SharedEngine {
       why: 'before 4.0 queues of the kind that is the default there are not replicated',
       example: '4.1',
     });
-    const credentials = requireCredentials(workload, request, 'RabbitMQ', ['password', 'erlang-cookie']);
+    const credentials = credentialsOf(workload, request);
     const server = addServer(workload, request, {
       name: 'rabbitmq',
       command: ['bash', `${SETTINGS}/start.sh`],
@@ -109,6 +121,7 @@ export class Rabbitmq extends SharedEngine {
           // Log to the container, not to files.
           RABBITMQ_LOGS: '-',
           RABBITMQ_DEFAULT_USER: 'admin',
+          ...(request.tls ? { CERTIFICATES, RABBITMQ_CONF_ENV_FILE: '/tmp/rabbitmq-env.conf' } : {}),
         }),
         RABBITMQ_DEFAULT_PASS: credentials.envValue('password'),
         RABBITMQ_ERLANG_COOKIE: credentials.envValue('erlang-cookie'),
@@ -150,6 +163,39 @@ export class Rabbitmq extends SharedEngine {
   public addMetrics(_workload: StatefulWorkload, _request: DatabaseRequest): number {
     return METRICS_PORT;
   }
+
+  /** Only definitions: RabbitMQ cannot copy messages while it runs. */
+  public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    return this.task(workload, request, RABBITMQ_BACKUP_SCRIPT, {});
+  }
+
+  public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    const variables = { SERVERS: request.replicas < 3 ? '1' : '3', USERS: String(this.databases.length + 1) };
+    return this.task(workload, request, RABBITMQ_RESTORE_SCRIPT, variables);
+  }
+
+  private task(
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    script: string,
+    variables: { [name: string]: string },
+  ): DatabaseTask {
+    const URL = `${request.tls ? 'https' : 'http'}://${workload.name}-management:${MANAGEMENT_PORT}`;
+    return {
+      image: this.options.backupImage ?? CURL_IMAGE,
+      command: ['sh', '-c', script],
+      environment: {
+        ...values({ NAME: workload.name, URL, ...variables }),
+        ...(request.tls ? values({ CURL_CA_BUNDLE: `${CERTIFICATES}/ca.crt` }) : {}),
+        PASSWORD: credentialsOf(workload, request).envValue('password'),
+      },
+      mounts: certificates(workload, request, CERTIFICATES),
+    };
+  }
+}
+
+function credentialsOf(workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret {
+  return requireCredentials(workload, request, 'RabbitMQ', ['password', 'erlang-cookie']);
 }
 
 function clientPort({ tls }: DatabaseRequest): number {

@@ -11,6 +11,8 @@ const WAITING = '/tmp/waiting';
 /** Exists once the server has been in the majority. */
 const JOINED = '/tmp/joined';
 
+export const WRITE_KEYSTORE = `if [ -n "\${KEYSTORE:-}" ]; then ${writeKeystore('$KEYSTORE')}; fi`;
+
 /** Sets `others` to the hosts of the other members, and defines `have_leader`. Only a leader opens the server port. */
 const ENSEMBLE = `${IS_OPEN}
 others=
@@ -58,9 +60,19 @@ if has_data && [ ! -d "$log/version-2" ] && [ ! -e "$log/initialize" ]; then
 fi
 
 ${ENSEMBLE}
+founds=yes
 if [ -n "$others" ] && ! has_data; then
   touch ${WAITING}${awaitOtherVoters({ port: EMPTY_PORT, listen: `nc -l "$POD_NAME" ${EMPTY_PORT}`, override: '$log/initialize' })}
-  rm ${WAITING}
+fi
+# This script exists only with a backup to restore.
+receive=$(dirname "$0")/receive.sh
+if [ "$founds" = yes ] && [ -e "$receive" ] && [ ! -e "$log/initialize" ] && ! has_data; then
+  touch ${WAITING}
+  trap 'exit 143' TERM
+  bash "$receive" "$data" "$log" & wait "$!"
+fi
+rm -f ${WAITING}
+if [ -n "$others" ] && ! has_data; then
   # Without this file, the server does not vote until a leader has sent it the data: "Enabling db existence validation"
   # in the administrator's guide.
   if [ "$founds" = yes ]; then touch "$log/initialize"; fi
@@ -69,7 +81,7 @@ fi
 
 # The server watches this file, and reads ca.crt again with it.
 ${onRenewal(writeKeystore('$KEYSTORE'))}
-if [ -n "\${KEYSTORE:-}" ]; then ${writeKeystore('$KEYSTORE')}; fi
+${WRITE_KEYSTORE}
 
 # Java keeps the address of a name for 30 seconds, and a pod that was replaced has a new one.
 export JAVA_TOOL_OPTIONS="-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 \${JAVA_TOOL_OPTIONS:-}"

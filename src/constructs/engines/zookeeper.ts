@@ -1,13 +1,17 @@
 import { Duration, Size } from 'cdk8s';
-import { mountCertificates } from './certificates';
+import { certificates, mountCertificates } from './certificates';
 import { configuration } from './configuration';
 import { DatabaseEngine } from './database-engine';
 import { DatabaseRequest } from './database-request';
+import { DatabaseTask } from './database-task';
 import { plannedMemory } from './memory';
 import { clientPorts, memberPorts, officialImage } from './official-image';
 import { CERTIFICATES, members } from './server';
 import { UNPRIVILEGED } from './unprivileged';
 import { values } from './values';
+import {
+  RESTORE_PORT, ZOOKEEPER_BACKUP_SCRIPT, ZOOKEEPER_RECEIVE_SCRIPT, ZOOKEEPER_RESTORE_SCRIPT,
+} from './zookeeper-backup-scripts';
 import { EMPTY_PORT, READY_SCRIPT, readyWith, RUNNING, START_SCRIPT } from './zookeeper-scripts';
 import { ClientService } from '../client-service';
 import * as kplus from '../kplus';
@@ -26,6 +30,9 @@ const SCRIPTS = '/scripts';
  * In memory, not on the claim, because it contains the private key. ZooKeeper recognizes the format by the extension.
  */
 const KEYSTORE = '/run/zookeeper/server.pem';
+
+/** Settings of the observer that makes a backup. Its log grows by 1 MiB instead of 64. */
+const OBSERVER = { peerType: 'observer', quorumListenOnAllIPs: 'false', preAllocSize: '1024' };
 
 /** Options of `Engine.zookeeper`. */
 export interface ZookeeperOptions {
@@ -91,7 +98,6 @@ export class Zookeeper extends DatabaseEngine {
     const data = workload.addClaim('data', { storage, storageClassName });
     const log = workload.addClaim('datalog', { storage: this.options.logStorage ?? storage, storageClassName });
 
-    const heap = plannedMemory(request);
     const server = workload.addContainer({
       name: 'zookeeper',
       image: request.image,
@@ -99,17 +105,8 @@ export class Zookeeper extends DatabaseEngine {
       resources: request.resources,
       envVariables: {
         POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
-        ...values({
-          ZOO_SERVERS: ensemble(workload, request),
-          ZOO_4LW_COMMANDS_WHITELIST: 'ruok,srvr,mntr',
-          ZOO_CFG_EXTRA: configurationLines(workload, { ...settings(request), ...this.options.configuration }),
-          // In hours. By default, old snapshots and logs are never deleted, and fill the volume.
-          ZOO_AUTOPURGE_PURGEINTERVAL: '24',
-          // By default the heap is 1000 MB, whatever the limit is:
-          // https://github.com/apache/zookeeper/blob/master/bin/zkEnv.sh
-          ...(heap ? { ZK_SERVER_HEAP: String(heap) } : {}),
-          ...(request.tls ? { CERTIFICATES, KEYSTORE } : {}),
-        }),
+        ...serverVariables(workload, request, { ...settings(request, KEYSTORE), ...this.options.configuration }),
+        ...(request.tls ? values({ CERTIFICATES, KEYSTORE }) : {}),
       },
       ports: [
         { number: clientPort(request), name: 'client' },
@@ -127,7 +124,11 @@ export class Zookeeper extends DatabaseEngine {
     });
     server.mount(DATA, data);
     server.mount(DATA_LOG, log);
-    const scripts = configuration(workload, { 'start.sh': START_SCRIPT, 'ready.sh': READY_SCRIPT });
+    const scripts = configuration(workload, {
+      'start.sh': START_SCRIPT,
+      'ready.sh': READY_SCRIPT,
+      ...(request.restore ? { 'receive.sh': ZOOKEEPER_RECEIVE_SCRIPT } : {}),
+    });
     server.mount(SCRIPTS, scripts, { readOnly: true });
     mountCertificates(server, workload, request, CERTIFICATES);
     if (request.tls) {
@@ -143,6 +144,61 @@ export class Zookeeper extends DatabaseEngine {
     for (const server of workload.containers) server.addPort({ number: METRICS_PORT, name: 'metrics' });
     return METRICS_PORT;
   }
+
+  public taskPorts(_request: DatabaseRequest): number[] {
+    return [SERVER_PORT, ELECTION_PORT, RESTORE_PORT];
+  }
+
+  public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    const keystore = '/tmp/server.pem';
+    // The observer needs the settings of the user, such as `jute.maxbuffer`, but it has folders of its own.
+    const own = Object.entries(this.options.configuration ?? {}).filter(([name]) => !/^data(Log)?Dir$/.test(name));
+    const lines: { [name: string]: string } = {
+      ...settings({ ...request, metrics: false }, keystore), ...Object.fromEntries(own), ...OBSERVER,
+    };
+    delete lines.secureClientPort;
+    return task(workload, request, ZOOKEEPER_BACKUP_SCRIPT, {
+      ...serverVariables(workload, request, lines),
+      ...(request.tls ? values({ KEYSTORE: keystore }) : {}),
+    });
+  }
+
+  public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    const HOSTS = members(workload, request, (host) => host).join(' ');
+    return task(workload, request, ZOOKEEPER_RESTORE_SCRIPT, values({ HOSTS }));
+  }
+}
+
+function task(
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  script: string,
+  variables: { [name: string]: kplus.EnvValue },
+): DatabaseTask {
+  return {
+    command: ['bash', '-c', script],
+    environment: { ...values({ NAME: workload.name, ...(request.tls ? { CERTIFICATES } : {}) }), ...variables },
+    mounts: certificates(workload, request, CERTIFICATES),
+  };
+}
+
+/** The variables from which the entry point of the image writes the configuration. */
+function serverVariables(
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  lines: { [name: string]: string },
+): { [name: string]: kplus.EnvValue } {
+  const heap = plannedMemory(request);
+  return values({
+    ZOO_SERVERS: ensemble(workload, request),
+    ZOO_4LW_COMMANDS_WHITELIST: 'ruok,srvr,mntr',
+    ZOO_CFG_EXTRA: configurationLines(workload, lines),
+    // In hours. By default, old snapshots and logs are never deleted, and fill the volume.
+    ZOO_AUTOPURGE_PURGEINTERVAL: '24',
+    // By default the heap is 1000 MB, whatever the limit is:
+    // https://github.com/apache/zookeeper/blob/master/bin/zkEnv.sh
+    ...(heap ? { ZK_SERVER_HEAP: String(heap) } : {}),
+  });
 }
 
 function clientPort(request: DatabaseRequest): number {
@@ -156,15 +212,19 @@ function ensemble(workload: StatefulWorkload, request: DatabaseRequest): string 
     `server.${ordinal + 1}=${host}:${SERVER_PORT}:${ELECTION_PORT};${client}`).join(' ');
 }
 
-function settings(request: DatabaseRequest): { [name: string]: string } {
+function settings(request: DatabaseRequest, keystore: string): { [name: string]: string } {
   return {
     // Listen on every address, because the own DNS name may not resolve yet when a server starts.
-    quorumListenOnAllIPs: 'true',
+    'quorumListenOnAllIPs': 'true',
+    // Since 3.9, everybody at its port 8080 can download and replace all data, whatever the ACLs of the nodes are.
+    'admin.enableServer': 'false',
+    // A standalone server has no port at which a backup could get its data.
+    'standaloneEnabled': 'false',
     ...(request.metrics ? {
       'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
       'metricsProvider.httpPort': String(METRICS_PORT),
     } : {}),
-    ...(request.tls ? encryption() : {}),
+    ...(request.tls ? encryption(keystore) : {}),
   };
 }
 
@@ -172,9 +232,9 @@ function settings(request: DatabaseRequest): { [name: string]: string } {
  * Encrypts connections between servers and from clients:
  * https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_authOptions
  */
-function encryption(): { [name: string]: string } {
+function encryption(keystore: string): { [name: string]: string } {
   const stores = (prefix: string) => ({
-    [`${prefix}.keyStore.location`]: KEYSTORE,
+    [`${prefix}.keyStore.location`]: keystore,
     [`${prefix}.trustStore.location`]: `${CERTIFICATES}/ca.crt`,
     // ZooKeeper cannot recognize the format by the extension .crt.
     [`${prefix}.trustStore.type`]: 'PEM',

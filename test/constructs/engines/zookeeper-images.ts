@@ -7,9 +7,9 @@ import { Image } from '../../kubelet/image';
  * https://hub.docker.com/_/zookeeper
  */
 const ENTRYPOINT = `#!/bin/bash
-printf '%s\\n' dataDir=/data dataLogDir=/datalog tickTime=2000 initLimit=5 syncLimit=2 admin.enableServer=false \
+printf '%s\\n' dataDir=$ZOO_DATA_DIR dataLogDir=\${ZOO_DATA_LOG_DIR:-/datalog} tickTime=2000 initLimit=5 syncLimit=2 admin.enableServer=false \
   "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST" $ZOO_SERVERS $ZOO_CFG_EXTRA > /conf/zoo.cfg
-[ -e /data/myid ] || echo "$ZOO_MY_ID" > /data/myid
+[ -e $ZOO_DATA_DIR/myid ] || echo "$ZOO_MY_ID" > $ZOO_DATA_DIR/myid
 exec java -cp '/opt/zookeeper/*' org.apache.zookeeper.server.quorum.QuorumPeerMain /conf/zoo.cfg`;
 
 const image = (servers: 'zookeeper' | 'zookeeper-3.8'): Image => ({
