@@ -66,7 +66,7 @@ test('an ensemble synthesizes these objects', () => {
                   value: 'server.1=zk-0.zk-headless:2888:3888;2181 server.2=zk-1.zk-headless:2888:3888;2181 server.3=zk-2.zk-headless:2888:3888;2181',
                 },
                 { name: 'ZOO_4LW_COMMANDS_WHITELIST', value: 'ruok,srvr,mntr' },
-                { name: 'ZOO_CFG_EXTRA', value: 'quorumListenOnAllIPs=true' },
+                { name: 'ZOO_CFG_EXTRA', value: 'quorumListenOnAllIPs=true admin.enableServer=false standaloneEnabled=false' },
                 { name: 'ZOO_AUTOPURGE_PURGEINTERVAL', value: '24' },
               ],
               ports: [
@@ -174,7 +174,7 @@ test('ZooKeeper serves its metrics itself', () => {
 });
 
 test('settings of the user override the defaults, and a value with white space is refused', () => {
-  expect(configurationOf(ensemble({ configuration: { quorumListenOnAllIPs: 'false', maxSessionTimeout: '60000' } }))).toEqual(['quorumListenOnAllIPs=false', 'maxSessionTimeout=60000']);
+  expect(configurationOf(ensemble({ configuration: { quorumListenOnAllIPs: 'false', maxSessionTimeout: '60000' } }))).toEqual(['quorumListenOnAllIPs=false', 'admin.enableServer=false', 'standaloneEnabled=false', 'maxSessionTimeout=60000']);
   expect(() => ensemble({ configuration: { a: '1 b=2' } })).toThrow("test/zk/Workload: the ZooKeeper setting 'a' is '1 b=2': the image splits its settings at white space.");
 });
 
@@ -188,7 +188,8 @@ test.each([2, 4])('an ensemble of %i servers is refused', replicas => {
   expect(() => ensemble({}, { replicas })).toThrow(`test/zk: ${replicas} zookeeper servers are no safer than ${replicas - 1}`);
 });
 
-test('a backup is refused, because the engine does not support it', () => {
+test('a backup and a restore do not restart the servers', () => {
   const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', 'backups');
-  expect(() => ensemble({}, { backup: { schedule: Cron.daily(), claim } })).toThrow('test/zk/Workload: the engine zookeeper has no backup of its own');
+  const setOf = (props: Partial<StatefulDatabaseProps>): any => ensemble({}, props).find(({ kind }) => kind === 'StatefulSet');
+  expect(setOf({ backup: { schedule: Cron.daily(), claim }, restore: { claim, file: 'zk.tar.gz' } })).toEqual(setOf({}));
 });
