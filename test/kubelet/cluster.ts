@@ -2,7 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { Result } from './container';
+import { Disk } from './disk';
 import { Image } from './image';
+import { firewallOf, hasLabels } from './network-policy';
 import { pause, Pod } from './pod';
 import { Network } from './sandbox';
 import { copyClaim, loseClaim, Store } from './volumes';
@@ -16,6 +18,10 @@ const TIMEOUT = Number(process.env.KUBELET_TIMEOUT ?? 900);
 export interface ClusterProps {
   readonly imageOf: (name: string) => Image;
   readonly secrets?: Store['secrets'];
+  /** Gives each claim a disk of this size. `powerOff` is then a real power cut: what was not synced is lost. */
+  readonly diskMebibytes?: number;
+  /** Makes this cluster another namespace in the network of a first one. */
+  readonly beside?: { readonly cluster: Cluster; readonly namespace: string };
 }
 
 /**
@@ -31,12 +37,14 @@ export class Cluster {
   public absence = 0;
   /** Names of pods that are not recreated, because their volume is on a lost node. */
   public readonly absent = new Set<string>();
-  /**
-   * In memory, for speed. These tests kill processes and not the machine, so written data does not have to reach a
-   * disk.
-   */
+  /** Addresses for the next pods of these names, which pods that are gone have had. */
+  public readonly addresses = new Map<string, string>();
+  /** Whether the network plugin enforces NetworkPolicies. This takes nftables. */
+  public enforcesPolicies = false;
+  /** In memory, for speed. */
   private readonly folder = mkdtempSync('/dev/shm/cluster-');
-  private readonly network = new Network();
+  private readonly network: Network;
+  private readonly disks = new Map<string, Disk>();
   private hosts = '';
   private readonly secrets: { [name: string]: { readonly [key: string]: string } };
   private readonly configMaps: { [name: string]: { readonly [key: string]: string } } = {};
@@ -47,6 +55,7 @@ export class Cluster {
   private ended = false;
 
   constructor(private readonly props: ClusterProps) {
+    this.network = props.beside?.cluster.network ?? new Network();
     this.secrets = { ...props.secrets };
     mkdirSync(join(this.folder, 'claims'));
     this.control = this.reconcile();
@@ -108,7 +117,11 @@ export class Cluster {
   /** Kills pods at the same moment, as a power cut does. They stay away until `bringBack`. */
   public async powerOff(...names: readonly string[]): Promise<void> {
     for (const name of names) this.absent.add(name);
+    const pods = names.map(name => this.pod(name));
+    // Otherwise the kernel would close the connections of the killed processes.
+    if (this.props.diskMebibytes !== undefined) for (const pod of pods) pod.setCutOff(true);
     await Promise.all(names.map(name => this.delete(name, 0)));
+    for (const claim of pods.flatMap(({ spec }) => claimsOf(spec))) this.disks.get(claim)?.cutPower();
   }
 
   public bringBack(...names: readonly string[]): void {
@@ -128,6 +141,8 @@ export class Cluster {
   }
 
   public loseClaim(name: string): void {
+    this.disks.get(name)?.remove();
+    this.disks.delete(name);
     loseClaim(this.store, name);
   }
 
@@ -144,7 +159,8 @@ export class Cluster {
     this.ended = true;
     await this.control;
     await Promise.all([...this.pods.values()].map(pod => pod.delete(0)));
-    this.network.end();
+    if (!this.props.beside) this.network.end();
+    for (const disk of this.disks.values()) disk.remove();
     for (const folder of this.mounted) execFileSync('umount', ['--lazy', folder]);
     rmSync(this.folder, { recursive: true, force: true });
   }
@@ -154,8 +170,13 @@ export class Cluster {
   }
 
   private start(name: string, metadata: any, spec: any): Pod {
-    const { network, store, folder, props: { imageOf } } = this;
-    const pod = new Pod(name, metadata, spec, { network, store, folder, imageOf });
+    const { network, store, folder, props: { imageOf, diskMebibytes, beside } } = this;
+    for (const claim of claimsOf(spec)) {
+      if (diskMebibytes !== undefined && !this.disks.has(claim)) this.disks.set(claim, new Disk(this.claim(claim), diskMebibytes));
+    }
+    const address = this.addresses.get(name);
+    this.addresses.delete(name);
+    const pod = new Pod(name, { ...metadata, namespace: beside?.namespace }, spec, { network, store, folder, imageOf, address });
     this.pods.set(name, pod);
     this.resolve();
     pod.resolve(this.hosts);
@@ -235,12 +256,15 @@ export class Cluster {
       && names.every(name => this.pods.get(name)?.ready && this.pods.get(name)?.metadata.revision === revisionOf(set));
   }
 
-  /** Updates the names that the DNS of the cluster resolves, in all pods. */
+  /** Updates the names that the DNS of the cluster resolves, and the firewalls, in all pods. */
   private resolve(): void {
+    const policies = this.enforcesPolicies ? [...this.objects.values()].filter(({ kind }) => kind === 'NetworkPolicy') : [];
+    for (const pod of this.pods.values()) pod.setFirewall(firewallOf(pod, policies, [...this.pods.values()]));
+    const namespace = this.props.beside?.namespace;
     const lines = [...this.objects.values()].filter(({ kind, spec }) => kind === 'Service' && spec.selector).flatMap(({ metadata: { name }, spec }) => {
       const pods = [...this.pods.values()].filter(({ metadata, ready, stopping }) => (ready || spec.publishNotReadyAddresses && !stopping)
-        && Object.entries(spec.selector).every(([key, value]) => metadata?.labels?.[key] === value));
-      return pods.flatMap(pod => [line(pod.address, name), ...spec.clusterIP === 'None' ? [line(pod.address, `${pod.name}.${name}`)] : []]);
+        && hasLabels(metadata?.labels, spec.selector));
+      return pods.flatMap(pod => [name, ...spec.clusterIP === 'None' ? [`${pod.name}.${name}`] : []].map(each => line(pod.address, each, namespace)));
     });
     const hosts = lines.join('\n');
     if (hosts === this.hosts) return;
@@ -248,7 +272,8 @@ export class Cluster {
     for (const pod of this.pods.values()) pod.resolve(hosts);
   }
 
-  private describe(): string {
+  /** The state and the last lines of each pod, for the message of a test that fails. */
+  public describe(): string {
     return [...this.pods.values()].map(pod => [`--- ${pod.name}${pod.ready ? '' : ' is not ready'}, restarted ${pod.restarts} times`,
       ...[...pod.spec.initContainers ?? [], ...pod.spec.containers].map(({ name }: any) => `${name}: ${excerpt(pod.log(name))}`)].join('\n')).join('\n');
   }
@@ -260,9 +285,14 @@ function excerpt(log: string): string {
   return [...lines.slice(0, -15).filter(each => /ERROR|FATAL|\[error\]/.test(each)).slice(-10), ...lines.slice(-15)].join('\n');
 }
 
-/** A line of /etc/hosts, with the names that a Service or pod has in the namespace `default`. */
-export function line(address: string, name: string): string {
-  return `${address} ${['', '.default', '.default.svc', '.default.svc.cluster.local'].map(ending => name + ending).join(' ')}`;
+/** A line of /etc/hosts, with the names that a Service or pod has in its namespace. */
+export function line(address: string, name: string, namespace = 'default'): string {
+  return `${address} ${['', `.${namespace}`, `.${namespace}.svc`, `.${namespace}.svc.cluster.local`].map(ending => name + ending).join(' ')}`;
+}
+
+/** The names of the claims that a pod uses. */
+export function claimsOf(spec: any): string[] {
+  return (spec.volumes ?? []).flatMap(({ persistentVolumeClaim }: any) => persistentVolumeClaim?.claimName ?? []);
 }
 
 function revisionOf({ spec }: any): string {

@@ -28,7 +28,7 @@ function from({ fieldRef, secretKeyRef, configMapKeyRef }: any, { metadata, addr
   if (fieldRef) {
     const [, field, key] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(fieldRef.fieldPath) ?? [];
     const simple: { [path: string]: string } = {
-      'metadata.name': metadata.name, 'metadata.namespace': 'default', 'status.podIP': address, 'status.hostIP': GATEWAY, 'spec.nodeName': node,
+      'metadata.name': metadata.name, 'metadata.namespace': metadata.namespace ?? 'default', 'status.podIP': address, 'status.hostIP': GATEWAY, 'spec.nodeName': node,
     };
     return field ? metadata[field]?.[key] ?? '' : simple[fieldRef.fieldPath] ?? unknown(fieldRef);
   }

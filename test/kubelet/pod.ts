@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Container, ContainerProps, Result } from './container';
 import { environmentOf, expand } from './environment';
@@ -19,6 +19,8 @@ export interface PodCluster {
   readonly store: Store;
   readonly folder: string;
   readonly imageOf: (name: string) => Image;
+  /** The address for the pod. By default, it gets a new one. */
+  readonly address?: string;
 }
 
 export const pause = (seconds: number): Promise<void> => new Promise(resolve => setTimeout(resolve, seconds * 1000));
@@ -41,13 +43,15 @@ export class Pod {
   private readonly readiness = new Map<string, boolean>();
   private runs = 0;
   private isFrozen = false;
+  private hasLeft = false;
 
   constructor(public readonly name: string, public readonly metadata: any, public readonly spec: any, private readonly cluster: PodCluster) {
     this.folder = mkdtempSync(join(cluster.folder, `${name}-`));
     this.memory = mkdtempSync(join(cluster.folder, `${name}-memory-`));
-    this.network = cluster.network.join(name);
+    this.network = cluster.network.join(name, cluster.address);
     this.address = this.network.address;
     this.ended = this.run().finally(() => {
+      this.hasLeft = true;
       this.network.leave();
       for (const folder of [this.memory, this.folder]) rmSync(folder, { recursive: true, force: true });
     });
@@ -79,6 +83,14 @@ export class Pod {
     clearTimeout(deadline);
   }
 
+  /** The TCP ports at which the pod listens for other pods. */
+  public listeningPorts(): number[] {
+    const rows = ['tcp', 'tcp6'].flatMap(table => readFileSync(`/proc/${this.network.pid}/net/${table}`, 'utf8').split('\n')).map(row => row.trim().split(/\s+/));
+    // 0A is the state LISTEN. The kernel writes 127.0.0.1 and ::1 with their bytes reversed.
+    const addresses = rows.filter(row => row[3] === '0A' && !/(0100007F|01000000):/.test(row[1])).map(row => row[1]);
+    return [...new Set(addresses.map(address => parseInt(address.split(':')[1], 16)))].sort((a, b) => a - b);
+  }
+
   /** Runs another container in the pod until it ends, like `kubectl debug`. */
   public debug(spec: any): Promise<Result> {
     return new Container(this.propsOf(spec)).ended;
@@ -86,12 +98,16 @@ export class Pod {
 
   /** Drops all packets from and to other pods, without an error for the sender, or lets them pass again. */
   public setCutOff(isCutOff: boolean): void {
-    this.network.setCutOff(isCutOff);
+    if (!this.hasLeft) this.network.setCutOff(isCutOff);
   }
 
   /** The same for some addresses only. */
   public setUnreachable(addresses: readonly string[]): void {
-    this.network.setUnreachable(addresses);
+    if (!this.hasLeft) this.network.setUnreachable(addresses);
+  }
+
+  public setFirewall(rules: string): void {
+    if (!this.hasLeft) this.network.setFirewall(rules);
   }
 
   /**
@@ -114,9 +130,10 @@ export class Pod {
 
   /** Writes /etc/hosts as the kubelet does. It also has the names that the DNS of the cluster would resolve. */
   public resolve(hosts: string): void {
-    const { subdomain } = this.spec;
-    const own = [...subdomain ? [`${this.name}.${subdomain}.default.svc.cluster.local`] : [], this.name];
-    if (existsSync(this.folder)) writeFileSync(this.hosts, ['127.0.0.1 localhost', `${this.address} ${own.join(' ')}`, hosts, ''].join('\n'));
+    const { subdomain, hostAliases = [] } = this.spec;
+    const aliases = hostAliases.map(({ ip, hostnames }: any) => `${ip} ${hostnames.join(' ')}`);
+    const own = [...subdomain ? [`${this.name}.${subdomain}.${this.metadata?.namespace ?? 'default'}.svc.cluster.local`] : [], this.name];
+    if (existsSync(this.folder)) writeFileSync(this.hosts, ['127.0.0.1 localhost', `${this.address} ${own.join(' ')}`, ...aliases, hosts, ''].join('\n'));
   }
 
   private async stop(spec: any, grace: number): Promise<void> {

@@ -20,8 +20,8 @@ export function spawnTied(command: readonly string[], options: Parameters<typeof
   return spawn(program, args, options);
 }
 
-function run(command: readonly string[]): SpawnSyncReturns<string> {
-  const result = spawnSync(command[0], command.slice(1), { encoding: 'utf8' });
+function run(command: readonly string[], input?: string): SpawnSyncReturns<string> {
+  const result = spawnSync(command[0], command.slice(1), { encoding: 'utf8', input });
   if (result.status !== 0) throw new Error(`${command.join(' ')}: ${result.stderr || result.error}`);
   return result;
 }
@@ -37,6 +37,8 @@ export interface Attachment {
   readonly setCutOff: (isCutOff: boolean) => void;
   /** Silently drops the packets to these addresses, and to no others. */
   readonly setUnreachable: (addresses: readonly string[]) => void;
+  /** Loads rules of nftables. */
+  readonly setFirewall: (rules: string) => void;
   readonly leave: () => void;
 }
 
@@ -54,13 +56,19 @@ export class Network {
       sysctl -qw net.ipv4.conf.pods.route_localnet=1`]);
   }
 
-  /** Creates the namespaces that the containers of a pod share: network, host name and shared memory. */
-  public join(hostname: string): Attachment {
+  /**
+   * Creates the namespaces that the containers of a pod share: network, host name and shared memory.
+   *
+   * @param freeAddress the address of a pod that is gone; by default, a new one
+   */
+  public join(hostname: string, freeAddress?: string): Attachment {
     const pod = hold(['--net', '--uts', '--ipc']);
     const number = ++this.last;
-    const address = `127.1.${Math.floor(number / 250)}.${number % 250 + 1}`;
+    const address = freeAddress ?? `127.1.${Math.floor(number / 250)}.${number % 250 + 1}`;
+    // It follows from the address, so the neighbour tables of other pods stay right when an address is used again.
+    const hardware = ['02', '00', ...address.split('.').map(byte => Number(byte).toString(16).padStart(2, '0'))].join(':');
     run(['nsenter', '-t', String(this.holder.pid), '-n', 'sh', '-ec', `ip link add pod${number} type veth peer name eth0 netns ${pod.pid}; ip link set pod${number} master pods up`]);
-    run(['nsenter', '-t', String(pod.pid), '-n', '-u', 'sh', '-ec', `${LOOPBACK} ip addr add ${address}/16 dev eth0; ip link set eth0 up
+    run(['nsenter', '-t', String(pod.pid), '-n', '-u', 'sh', '-ec', `${LOOPBACK} ip addr add ${address}/16 dev eth0; ip link set eth0 address ${hardware} up
       sysctl -qw net.ipv4.conf.eth0.route_localnet=1; hostname ${hostname}`]);
     const setCutOff = (isCutOff: boolean): void => {
       run(['nsenter', '-t', String(this.holder.pid), '-n', 'ip', 'link', 'set', `pod${number}`, ...isCutOff ? ['nomaster'] : ['master', 'pods']]);
@@ -70,7 +78,12 @@ export class Network {
       const wrong = addresses.map(each => `ip neigh replace ${each} lladdr 02:00:00:00:00:01 nud permanent dev eth0`);
       run(['nsenter', '-t', String(pod.pid), '-n', 'sh', '-ec', ['ip neigh flush dev eth0 nud permanent', ...wrong].join('\n')]);
     };
-    return { pid: pod.pid!, address, setCutOff, setUnreachable, leave: () => pod.kill('SIGKILL') };
+    let loaded = 'flush ruleset';
+    const setFirewall = (rules: string): void => {
+      if (rules !== loaded) run(['nsenter', '-t', String(pod.pid), '-n', 'sh', '-c', 'cat | nft -f -'], `${rules}\n`);
+      loaded = rules;
+    };
+    return { pid: pod.pid!, address, setCutOff, setUnreachable, setFirewall, leave: () => pod.kill('SIGKILL') };
   }
 
   /** A socket at the gateway, on which this process accepts the connections of pods. */
