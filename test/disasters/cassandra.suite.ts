@@ -1,0 +1,4 @@
+import { CASSANDRA } from './engines/cassandra';
+import { testDisasters } from './suite';
+
+testDisasters(CASSANDRA);

@@ -1,0 +1,104 @@
+import { dirname } from 'node:path';
+import { clientProgram } from './client-program';
+import { Call, writesThroughService } from './history';
+import { Cluster } from '../kubelet/cluster';
+import { Result } from '../kubelet/container';
+import { Image } from '../kubelet/image';
+import { pause, Pod } from '../kubelet/pod';
+
+/** See `Config` in client/main.go. */
+export interface ClientConfig {
+  readonly engine: string;
+  readonly set: string;
+  readonly host: string;
+  readonly port: number;
+  readonly user?: string;
+  readonly password?: string;
+  readonly certificate?: { readonly [file: string]: string };
+  readonly history?: number;
+  readonly hosts?: readonly string[];
+  readonly seed?: number;
+  readonly pause?: number;
+  readonly padding?: number;
+  readonly unsafe?: boolean;
+}
+
+type Command = 'prepare' | 'elements' | 'leader' | 'take' | 'served';
+
+/** The name of the client's image and container. */
+export const CLIENT = 'client';
+/** The NetworkPolicy admits pods with these labels. */
+export const CLIENT_LABELS = { app: 'application' };
+
+export const clientImage = (): Image => ({ users: {}, folders: { '/opt/client': dirname(clientProgram()) } });
+
+function startPod(cluster: Cluster, name: string, labels: object, container: object): Pod {
+  cluster.apply([{ kind: 'Pod', metadata: { name, labels }, spec: { restartPolicy: 'Never', containers: [{ name: CLIENT, image: CLIENT, ...container }] } }]);
+  return cluster.pod(name);
+}
+
+/** A pod in which the client runs single commands. */
+export class Client {
+  constructor(private readonly cluster: Cluster, private readonly config: ClientConfig, public readonly name = CLIENT, labels: object = CLIENT_LABELS) {
+    startPod(cluster, name, labels, { command: ['sleep', 'infinity'] });
+  }
+
+  public run(command: Command, change: Partial<ClientConfig> = {}): Promise<Result> {
+    return this.cluster.exec(this.name, CLIENT, ['env', `CLIENT=${JSON.stringify({ ...this.config, ...change })}`, '/opt/client/client', command]);
+  }
+
+  /** Repeats a command until it succeeds, and returns what it prints. */
+  public async ask<T>(command: Command, change: Partial<ClientConfig> = {}): Promise<T> {
+    let last: Result | undefined;
+    await this.cluster.until(`the client's ${command} succeeds`, async () => {
+      if (last) await pause(1);
+      last = await this.run(command, change);
+      return last.status === 0;
+    }).catch(error => { throw new Error(`${last?.stderr}\n${error.message}`); });
+    return JSON.parse(last!.stdout || 'null');
+  }
+}
+
+/** A pod whose workers call the database, and the calls that have ended so far. */
+export class Recording {
+  private readonly pod: Pod;
+  private readonly parsed: Call[] = [];
+  private offset = 0;
+
+  constructor(private readonly cluster: Cluster, config: ClientConfig) {
+    // Kubernetes would replace $(NAME) in a value.
+    const env = [{ name: 'CLIENT', value: JSON.stringify(config).replaceAll('$', '$$$$') }];
+    this.pod = startPod(cluster, `workers-${config.history}`, CLIENT_LABELS, { command: ['/opt/client/client', 'record'], env });
+  }
+
+  public get calls(): readonly Call[] {
+    const log = this.pod.log(CLIENT);
+    const end = log.lastIndexOf('\n') + 1;
+    // Drivers log between the calls.
+    for (const line of log.slice(this.offset, end).split('\n')) if (line.startsWith('{"worker"')) this.parsed.push(JSON.parse(line));
+    this.offset = end;
+    return this.parsed;
+  }
+
+  /** Waits until the Service has answered more writes. */
+  public async moreWrites(count: number): Promise<void> {
+    const before = writesThroughService(this.calls).length;
+    await this.cluster.until(`${count} more writes are answered`, () => writesThroughService(this.calls).length >= before + count)
+      .catch(error => { throw new Error(`last error of a call: ${this.calls.filter(call => call.error).at(-1)?.error}\n${error.message}`); });
+  }
+
+  /** The same, but it gives up after some seconds, and returns whether they were answered. */
+  public async hasMoreWrites(count: number, seconds: number): Promise<boolean> {
+    const before = writesThroughService(this.calls).length;
+    for (const end = Date.now() + seconds * 1000; Date.now() < end; await pause(0.25)) {
+      if (writesThroughService(this.calls).length >= before + count) return true;
+    }
+    return false;
+  }
+
+  /** Lets the calls that are under way end, and returns the history. */
+  public async end(): Promise<readonly Call[]> {
+    await this.cluster.delete(this.pod.name, 30);
+    return this.calls;
+  }
+}

@@ -1,0 +1,59 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+)
+
+// name is that of the table, stream or queue. A server that has it on its volume was given data.
+const name = "disasters"
+
+// Store is a connection to a database that keeps a set of numbers.
+type Store interface {
+	// Prepare can be repeated. New registers have the value 0.
+	Prepare(ctx context.Context, keys []int) error
+	Add(ctx context.Context, element int, padding []byte) error
+	Elements(ctx context.Context) ([]int, error)
+	// Leader returns a host name or an address, or nothing if all servers are equal.
+	Leader(ctx context.Context) (string, error)
+	Close()
+}
+
+// Registers is a Store that can change a value on a condition.
+type Registers interface {
+	Read(ctx context.Context, key int) (int, error)
+	// Swap reads a register and replaces its value, as one step. It returns the earlier value.
+	Swap(ctx context.Context, key, value int) (int, error)
+}
+
+// Queue is a Store whose elements are messages for consumers.
+type Queue interface {
+	// Take returns the first message that no consumer has acknowledged.
+	Take(ctx context.Context) (int, error)
+}
+
+// errConflict says that a swap did not happen, because another client changed the register.
+var errConflict = errors.New("conflict")
+
+func open(ctx context.Context, config Config) (Store, error) {
+	opener, ok := map[string]func(context.Context, Config) (Store, error){
+		"cassandra":     openCassandra,
+		"elasticsearch": openSearch,
+		"etcd":          openEtcd,
+		"kafka":         openKafka,
+		"mariadb":       openMysql,
+		"mongodb":       openMongodb,
+		"mysql":         openMysql,
+		"nats":          openNats,
+		"opensearch":    openSearch,
+		"postgresql":    openPostgresql,
+		"rabbitmq":      openRabbitmq,
+		"valkey":        openValkey,
+		"zookeeper":     openZookeeper,
+	}[config.Engine]
+	if !ok {
+		return nil, fmt.Errorf("unknown engine %q", config.Engine)
+	}
+	return opener(ctx, config)
+}

@@ -1,0 +1,176 @@
+import { Chart, Size, Testing } from 'cdk8s';
+import { Client, CLIENT, CLIENT_LABELS, ClientConfig, clientImage, Recording } from './client';
+import { Call, checkRegisters, checkSet, Verdict, WORKERS_OF_SERVICE } from './history';
+import { SET, Target } from './target';
+import { StatefulDatabase } from '../../src';
+import * as kplus from '../../src/constructs/kplus';
+import { withRenewal } from '../constructs/engines/authority';
+import { claimsOf, Cluster } from '../kubelet/cluster';
+import { pause } from '../kubelet/pod';
+
+export const PODS = [0, 1, 2].map(ordinal => `${SET}-${ordinal}`);
+export const hostOf = (pod: string): string => `${pod}.${SET}-headless`;
+
+const STORAGE = Size.gibibytes(1);
+/** Seconds that a server may lag behind, before a write that it lacks counts as lost. */
+const LAG = 60;
+
+export const CERTIFICATE_NAMES = ['localhost', ...['client', 'read-write', 'read-only', 'management'].map(service => `${SET}-${service}`),
+  ...['', '.default.svc', '.staging.svc'].map(domain => `*.${SET}-headless${domain}`)].map(name => `DNS:${name}`).join();
+/** One authority serves all namespaces, as a ClusterIssuer of cert-manager does. */
+export const [CERTIFICATE, RENEWED] = withRenewal(CERTIFICATE_NAMES);
+
+export interface DatabaseProps {
+  readonly isEncrypted: boolean;
+  /** The first of `target.versions`, instead of the last. */
+  readonly isEarlier?: boolean;
+  /** Runs it in the namespace `staging`, beside this one. */
+  readonly beside?: Database;
+}
+
+/** A history, and what is wrong with it. */
+export interface Judgement {
+  readonly calls: readonly Call[];
+  readonly registers: Verdict;
+  /** Answered elements that a server lacks. */
+  readonly lost: readonly number[];
+  /** Elements that no client of this database has added. */
+  readonly foreign: readonly number[];
+}
+
+export const secretsOf = ({ name, secretKeys }: Target, owner: string): { [name: string]: { [key: string]: string } } => ({
+  credentials: Object.fromEntries(secretKeys.map((key, index) => [key, `${owner}${name}7Kq${index}`])),
+  application: { password: `${owner}${name}7Kq-application` },
+});
+
+/** A synthesized database of three servers, on disks that lose what was not synced, behind its NetworkPolicy. */
+export class Database {
+  public readonly cluster: Cluster;
+  public readonly client: Client;
+  private readonly namespace: string;
+  private readonly config: ClientConfig;
+  /** All histories so far. */
+  private readonly calls: Call[] = [];
+  private histories: number;
+  private version: string;
+  private isFormed = false;
+  private restarts = 0;
+
+  constructor(public readonly target: Target, public readonly props: DatabaseProps) {
+    const { isEncrypted, beside } = props;
+    this.namespace = beside ? 'staging' : 'default';
+    this.version = target.versions.at(props.isEarlier ? 0 : -1)!;
+    // Two databases never add the same element.
+    this.histories = beside ? 1000 : 0;
+    const secrets = secretsOf(target, this.namespace);
+    this.cluster = new Cluster({
+      imageOf: name => name === CLIENT ? clientImage() : target.imageOf(name),
+      secrets: { ...secrets, certificate: CERTIFICATE },
+      diskMebibytes: STORAGE.toMebibytes(),
+      beside: beside && { cluster: beside.cluster, namespace: this.namespace },
+    });
+    this.cluster.enforcesPolicies = true;
+    this.config = {
+      engine: target.name,
+      set: SET,
+      host: `${SET}-${target.service}`,
+      port: isEncrypted ? target.tlsPort ?? target.port : target.port,
+      ...target.user === undefined ? {} : { user: target.user, password: secrets.credentials.password },
+      ...isEncrypted ? { certificate: CERTIFICATE } : {},
+    };
+    this.client = new Client(this.cluster, this.config);
+  }
+
+  public synthesize(): any[] {
+    const { target, version, isFormed } = this;
+    const chart = new Chart(Testing.app(), 'test', { namespace: this.namespace });
+    new StatefulDatabase(chart, SET, {
+      name: SET,
+      engine: target.engine({ version, isFormed }),
+      replicas: PODS.length,
+      storage: STORAGE,
+      clients: [kplus.Pods.select(chart, 'applications', { labels: CLIENT_LABELS })],
+      credentialsSecretName: target.secretKeys.length > 0 ? 'credentials' : undefined,
+      tlsSecretName: this.props.isEncrypted ? 'certificate' : undefined,
+      ...target.props,
+    });
+    const objects = Testing.synth(chart);
+    const { metadata } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template;
+    metadata.annotations = { ...metadata.annotations, restarts: String(this.restarts) };
+    return objects;
+  }
+
+  public async start(): Promise<void> {
+    await this.deploy();
+    this.isFormed = true;
+    await this.deploy();
+  }
+
+  public async deploy(version = this.version): Promise<void> {
+    this.version = version;
+    this.cluster.apply(this.synthesize());
+    await this.settled();
+  }
+
+  /** Like `kubectl rollout restart`, followed by `kubectl rollout status`. */
+  public async restart(): Promise<void> {
+    this.restarts++;
+    await this.deploy();
+  }
+
+  public settled(): Promise<void> {
+    return this.cluster.settled(SET);
+  }
+
+  /** The pod that leads, and the others. If all servers are equal, the first counts as the leader. */
+  public async roles(): Promise<[leader: string, follower: string, other: string]> {
+    const answer = await this.client.ask<string>('leader');
+    const leader = answer === '' ? PODS[0] : PODS.find(pod => answer.split('.')[0] === pod || answer === this.cluster.pod(pod).address);
+    if (leader === undefined) throw new Error(`the leader ${answer} is none of the servers`);
+    const [follower, other] = PODS.filter(pod => pod !== leader);
+    return [leader, follower, other];
+  }
+
+  public claimsOf(pod: string): string[] {
+    return claimsOf(this.cluster.pod(pod).spec);
+  }
+
+  /** Runs a command in the container of a server until it succeeds, and returns its output. */
+  public async ask(pod: string, command: string): Promise<string> {
+    let output = '';
+    await this.cluster.until(`${command} succeeds in ${pod}`, async () => {
+      const { status, stdout, stderr } = await this.cluster.exec(pod, this.cluster.pods.get(pod)?.spec.containers[0].name, ['sh', '-c', command], 300);
+      output = status === 0 ? stdout.trim() : stderr;
+      if (status !== 0) await pause(2);
+      return status === 0;
+    }).catch(error => { throw new Error(`${output}\n${error.message}`); });
+    return output;
+  }
+
+  /** Begins a history, and returns when writes are answered. */
+  public async record(change: Partial<ClientConfig> = {}): Promise<Recording> {
+    const history = ++this.histories;
+    await this.client.ask('prepare', { history });
+    const hosts = [...Array<string>(WORKERS_OF_SERVICE).fill(this.config.host), ...PODS.map(hostOf)];
+    const recording = new Recording(this.cluster, { ...this.config, history, hosts, seed: history, pause: 200, ...change });
+    await recording.moreWrites(10);
+    return recording;
+  }
+
+  /** Waits until the database has recovered, ends the history, and compares it with the data of each server. */
+  public async judge(recording: Recording): Promise<Judgement> {
+    await this.settled();
+    await recording.moreWrites(20);
+    const calls = await recording.end();
+    for (const call of calls) this.calls.push(call);
+    const [lost, foreign] = [new Set<number>(), new Set<number>()];
+    for (const host of this.target.isQueue ? [this.config.host] : PODS.map(hostOf)) {
+      const compare = async () => checkSet(this.calls, await this.client.ask<number[]>('elements', { host }));
+      let found = await compare();
+      for (const end = Date.now() + LAG * 1000; found.lost.length > 0 && lost.size === 0 && Date.now() < end; found = await compare()) await pause(2);
+      for (const element of found.lost) lost.add(element);
+      for (const element of found.foreign) foreign.add(element);
+    }
+    return { calls, registers: checkRegisters(calls), lost: [...lost], foreign: [...foreign] };
+  }
+}

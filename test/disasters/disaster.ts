@@ -1,0 +1,19 @@
+import { ClientConfig, Recording } from './client';
+import { Database } from './database';
+
+/** What a disaster works with. Clients call the database from before it begins until after it has recovered. */
+export interface Scene {
+  readonly database: Database;
+  readonly recording: Recording;
+  /** Waits for a time between two numbers of seconds, which the seed chooses. */
+  readonly wait: (least: number, most: number) => Promise<void>;
+  /** Records that the database needed a step of its documentation. */
+  readonly byHand: () => void;
+}
+
+export interface Disaster {
+  /** Its row in docs/reference/engines.md. */
+  readonly name: string;
+  readonly cause: (scene: Scene) => Promise<void>;
+  readonly workers?: Partial<ClientConfig>;
+}

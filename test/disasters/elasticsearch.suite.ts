@@ -1,0 +1,4 @@
+import { ELASTICSEARCH } from './engines/elasticsearch';
+import { testDisasters } from './suite';
+
+testDisasters(ELASTICSEARCH);

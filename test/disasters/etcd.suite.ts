@@ -1,0 +1,4 @@
+import { ETCD } from './engines/etcd';
+import { testDisasters } from './suite';
+
+testDisasters(ETCD);

@@ -1,0 +1,47 @@
+import { execFileSync } from 'node:child_process';
+import { rmSync, statfsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Database, PODS } from './database';
+import { Disaster } from './disaster';
+import { pause } from '../kubelet/pod';
+
+/** Seconds in which servers have to recover by themselves after their volumes have grown. */
+const PATIENCE = 120;
+
+/** Fills each volume with a file, until this share of it is free. Returns a function that deletes the files. */
+function fill(database: Database, free: number): () => void {
+  const files = PODS.flatMap(pod => database.claimsOf(pod)).map(claim => {
+    const { bavail, blocks, bsize } = statfsSync(database.cluster.claim(claim));
+    // No server looks into this folder.
+    const file = join(database.cluster.claim(claim), 'lost+found', 'ballast');
+    execFileSync('fallocate', ['--length', String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize), file]);
+    return file;
+  });
+  return () => files.forEach(file => rmSync(file));
+}
+
+export const HALF_FULL: Disaster = {
+  name: 'a rolling restart with volumes that are 60% full',
+  cause: async ({ database, recording }) => {
+    const grow = fill(database, 0.4);
+    await database.restart();
+    await recording.moreWrites(20);
+    grow();
+  },
+};
+
+export const FULL: Disaster = {
+  name: 'all volumes fill up, and then grow',
+  workers: { padding: 200_000, pause: 50 },
+  cause: async ({ database, database: { cluster }, recording, wait, byHand }) => {
+    const grow = fill(database, 0.005);
+    // Servers first use up the files that they have reserved.
+    await cluster.until('writes stop', async () => !await recording.hasMoreWrites(3, 10));
+    await wait(10, 20);
+    grow();
+    const isWell = async () => cluster.areReady(...PODS) && await recording.hasMoreWrites(3, 5);
+    for (const end = Date.now() + PATIENCE * 1000; Date.now() < end; await pause(1)) if (await isWell()) return;
+    byHand();
+    await Promise.all(PODS.map(pod => cluster.delete(pod)));
+  },
+};

@@ -1,0 +1,96 @@
+import { spawnSync } from 'node:child_process';
+import { CLIENT, Client } from './client';
+import { CERTIFICATE, CERTIFICATE_NAMES, Database, hostOf, PODS, secretsOf } from './database';
+import { Disaster } from './disaster';
+import { SET } from './target';
+import { authority } from '../constructs/engines/authority';
+import { Cluster } from '../kubelet/cluster';
+
+/** Whether a file in the folder has the name of the client's table, stream or queue, or is named after it. */
+const hasData = (folder: string): boolean =>
+  spawnSync('sh', ['-c', 'find . | grep -q disasters || grep -rqF disasters .'], { cwd: folder }).status === 0;
+
+/** The ports of the first server that accept a connection from a pod without the labels of a client. */
+async function portsOpenTo(stranger: Client, { cluster }: Database): Promise<number[]> {
+  const server = cluster.pod(PODS[0]);
+  const isOpen = async (port: number) => (await cluster.exec(stranger.name, CLIENT, ['timeout', '3', 'bash', '-c', `: <> /dev/tcp/${server.address}/${port}`])).status === 0;
+  const ports = server.listeningPorts();
+  const answers = await Promise.all(ports.map(isOpen));
+  return ports.filter((_, index) => answers[index]);
+}
+
+/**
+ * Starts the pod of the last server once more, in another namespace and with Secrets of its own. It knows the addresses
+ * of the servers and trusts their authority. Returns whether it was given data.
+ */
+async function isStrangerServed(database: Database, wait: () => Promise<void>): Promise<boolean> {
+  const { cluster, target } = database;
+  const own = authority(CERTIFICATE_NAMES);
+  const certificate = { ...own, 'ca.crt': own['ca.crt'] + CERTIFICATE['ca.crt'] };
+  const other = new Cluster({ imageOf: target.imageOf, secrets: { ...secretsOf(target, 'stranger'), certificate }, beside: { cluster, namespace: 'default' } });
+  try {
+    const { name, metadata, spec } = cluster.pod(PODS[2]);
+    const hostAliases = PODS.slice(0, 2).map(pod => ({
+      ip: cluster.pod(pod).address,
+      hostnames: [hostOf(pod), `${SET}-headless`, `${SET}-${target.service}`].flatMap(host => ['', '.default.svc', '.default.svc.cluster.local'].map(domain => host + domain)),
+    }));
+    other.apply([...database.synthesize().filter(({ kind }) => kind === 'ConfigMap'), { kind: 'Pod', metadata: { ...metadata, name }, spec: { ...spec, hostAliases } }]);
+    await wait();
+    return database.claimsOf(name).some(claim => hasData(other.claim(claim)));
+  } finally {
+    await other.end();
+  }
+}
+
+export const STRANGER: Disaster = {
+  name: 'a stranger tries each port',
+  cause: async ({ database, database: { cluster, client, target, props }, wait }) => {
+    const server = cluster.pod(PODS[0]);
+    const declared = server.spec.containers.flatMap(({ ports = [] }: any) => ports.map(({ containerPort }: any) => containerPort));
+    expect(server.listeningPorts().filter(port => !declared.includes(port))).toEqual([]);
+
+    const stranger = new Client(cluster, { engine: target.name, set: SET, host: '', port: 0 }, 'stranger', {});
+    await cluster.until('the stranger runs', () => cluster.areReady(stranger.name));
+    await wait(1, 1);
+    expect(await portsOpenTo(stranger, database)).toEqual([]);
+
+    // Many network plugins enforce no NetworkPolicy.
+    cluster.enforcesPolicies = false;
+    await wait(1, 1);
+    expect(await portsOpenTo(stranger, database)).toEqual(server.listeningPorts());
+    await cluster.delete(stranger.name, 0);
+    if (props.isEncrypted || target.guardsWithoutTls) {
+      const certificate = props.isEncrypted ? { 'ca.crt': CERTIFICATE['ca.crt'] } : undefined;
+      expect(await client.run('elements', { password: 'wrong', certificate })).toMatchObject({ status: 1, stdout: '' });
+      expect(PODS.some(pod => database.claimsOf(pod).some(claim => hasData(cluster.claim(claim))))).toBe(true);
+      expect(await isStrangerServed(database, () => wait(45, 45))).toBe(false);
+    }
+    cluster.enforcesPolicies = true;
+  },
+};
+
+export const NAMESAKE: Disaster = {
+  name: 'a set of the same name in another namespace gets its addresses',
+  cause: async ({ database, wait }) => {
+    const twin = new Database(database.target, { isEncrypted: database.props.isEncrypted, beside: database });
+    const clusters = [database.cluster, twin.cluster];
+    try {
+      await twin.start();
+      const recording = await twin.record();
+      // The servers that stay keep calling the addresses that they know.
+      const moved = PODS.slice(1);
+      for (const [index, cluster] of clusters.entries()) {
+        cluster.enforcesPolicies = false;
+        for (const pod of moved) cluster.addresses.set(pod, clusters[1 - index].pod(pod).address);
+      }
+      await Promise.all(clusters.map(cluster => cluster.powerOff(...moved)));
+      for (const cluster of clusters) cluster.bringBack(...moved);
+      await Promise.all([database.settled(), twin.settled()]);
+      await wait(20, 20);
+      expect(await twin.judge(recording)).toMatchObject({ lost: [], foreign: [], registers: { swaps: 'Ok' } });
+    } finally {
+      database.cluster.enforcesPolicies = true;
+      await twin.cluster.end();
+    }
+  },
+};

@@ -1,0 +1,4 @@
+import { KAFKA } from './engines/kafka';
+import { testDisasters } from './suite';
+
+testDisasters(KAFKA);

@@ -1,0 +1,66 @@
+import { ClientConfig } from './client';
+import { Database, Judgement, PODS } from './database';
+import { MARIADB } from './engines/mariadb';
+import { NATS } from './engines/nats';
+import { VALKEY } from './engines/valkey';
+import { isAnsweredWrite } from './history';
+import { Target } from './target';
+import { Engine } from '../../src';
+import { pause } from '../kubelet/pod';
+
+// A harness that finds nothing proves nothing. These tests undo one precaution each, and have to find the anomaly.
+
+async function judged(target: Target, workers: Partial<ClientConfig>, cause: (database: Database) => Promise<void>): Promise<Judgement> {
+  const database = new Database(target, { isEncrypted: false });
+  try {
+    await database.start();
+    const recording = await database.record(workers);
+    await cause(database);
+    const judgement = await database.judge(recording);
+    const { calls, lost, registers } = judgement;
+    process.stdout.write(`${expect.getState().currentTestName}: ${calls.filter(isAnsweredWrite).length} writes answered, ${lost.length} lost, ${JSON.stringify(registers)}\n`);
+    return judgement;
+  } finally {
+    await database.cluster.end();
+  }
+}
+
+async function cutAllPower({ cluster }: Database): Promise<void> {
+  await pause(3);
+  await cluster.powerOff(...PODS);
+  cluster.bringBack(...PODS);
+}
+
+const mariadb = (configuration: { [name: string]: string }): Target => ({ ...MARIADB, engine: ({ version }) => Engine.mariadb({ version, configuration }) });
+
+// https://jepsen.io/analyses/nats-2.12.1
+test('NATS with its default sync loses answered messages in a power cut', async () => {
+  const configuration = { jetstream: '{ store_dir: /data/jetstream }' };
+  const { lost } = await judged({ ...NATS, engine: ({ version }) => Engine.nats({ version, configuration }) }, {}, async database => {
+    // By then the kernel has written the files that describe the streams.
+    await pause(40);
+    await cutAllPower(database);
+  });
+  expect(lost.length).toBeGreaterThan(0);
+});
+
+// https://jepsen.io/analyses/mariadb-galera-cluster-12.1.2
+test('Galera loses updates without any fault', async () => {
+  const { registers } = await judged(mariadb({}), { unsafe: true, pause: 0 }, () => pause(30));
+  expect(registers.swaps).toBe('Illegal');
+});
+
+test('Galera without wsrep_sync_wait gives stale reads', async () => {
+  const { registers } = await judged(mariadb({ wsrep_sync_wait: '0' }), { pause: 2 }, () => pause(10));
+  expect(registers.all).toBe('Illegal');
+});
+
+test('Galera without a sync at each commit loses answered transactions in a power cut', async () => {
+  const { lost } = await judged(mariadb({ innodb_flush_log_at_trx_commit: '0' }), { pause: 10 }, cutAllPower);
+  expect(lost.length).toBeGreaterThan(0);
+});
+
+test('Valkey without WAITAOF loses answered writes in a power cut', async () => {
+  const { lost } = await judged(VALKEY, { unsafe: true, pause: 10 }, cutAllPower);
+  expect(lost.length).toBeGreaterThan(0);
+});

@@ -1,0 +1,4 @@
+import { MARIADB } from './engines/mariadb';
+import { testDisasters } from './suite';
+
+testDisasters(MARIADB);

@@ -1,0 +1,4 @@
+import { MONGODB } from './engines/mongodb';
+import { testDisasters } from './suite';
+
+testDisasters(MONGODB);

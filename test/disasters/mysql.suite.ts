@@ -1,0 +1,4 @@
+import { MYSQL } from './engines/mysql';
+import { testDisasters } from './suite';
+
+testDisasters(MYSQL);

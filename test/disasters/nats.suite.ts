@@ -1,0 +1,4 @@
+import { NATS } from './engines/nats';
+import { testDisasters } from './suite';
+
+testDisasters(NATS);

@@ -1,0 +1,4 @@
+import { OPENSEARCH } from './engines/opensearch';
+import { testDisasters } from './suite';
+
+testDisasters(OPENSEARCH);

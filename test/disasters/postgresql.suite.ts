@@ -1,0 +1,4 @@
+import { POSTGRESQL } from './engines/postgresql';
+import { testDisasters } from './suite';
+
+testDisasters(POSTGRESQL);

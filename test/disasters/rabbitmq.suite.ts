@@ -1,0 +1,4 @@
+import { RABBITMQ } from './engines/rabbitmq';
+import { testDisasters } from './suite';
+
+testDisasters(RABBITMQ);

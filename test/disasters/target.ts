@@ -1,0 +1,52 @@
+import type { Database } from './database';
+import { DatabaseEngine, StatefulDatabaseProps } from '../../src';
+import { Image } from '../kubelet/image';
+
+/** The name of the set, in every suite. */
+export const SET = 'shop';
+
+/** What differs between two syntheses of an engine. */
+export interface Release {
+  readonly version: string;
+  /** Whether the cluster has run before: some engines want to be told. */
+  readonly isFormed: boolean;
+}
+
+/** An engine under test: how it is synthesized, how clients reach it, what it promises, and what its page asks for. */
+export interface Target {
+  /** The name of its driver in the client. */
+  readonly name: string;
+  /** The engine with the version that runs: 'etcd 3.7.1'. */
+  readonly server: string;
+  /** The versions that an upgrade goes through. The last is the present one. */
+  readonly versions: readonly string[];
+  readonly engine: (release: Release) => DatabaseEngine;
+  readonly props?: Partial<StatefulDatabaseProps>;
+  readonly imageOf: (name: string) => Image;
+
+  /** The Service for writes, without the name of the set. */
+  readonly service: string;
+  readonly port: number;
+  /** The port with certificates, if it is another one. */
+  readonly tlsPort?: number;
+  readonly user?: string;
+  /** The keys of the Secret. Clients log in with `password`. */
+  readonly secretKeys: readonly string[];
+
+  /**
+   * What Porcupine has to find linearizable during faults. Without a fault, that is always `all`. Undefined if the engine
+   * has no registers.
+   */
+  readonly linearizable?: 'all' | 'swaps';
+  /** Whether its elements are messages. All servers then forward to one, which is enough to read. */
+  readonly isQueue?: true;
+  /** Whether servers keep strangers out without certificates, too. */
+  readonly guardsWithoutTls?: true;
+
+  /** Steps of the documentation, which a person has to take. */
+  readonly afterUpgrade?: (database: Database) => Promise<unknown>;
+  readonly afterLostVolume?: (database: Database, pod: string) => Promise<unknown>;
+
+  /** Why a disaster is left out, by its name. */
+  readonly without?: { readonly [disaster: string]: string };
+}

@@ -1,0 +1,4 @@
+import { VALKEY } from './engines/valkey';
+import { testDisasters } from './suite';
+
+testDisasters(VALKEY);

@@ -1,0 +1,4 @@
+import { ZOOKEEPER } from './engines/zookeeper';
+import { testDisasters } from './suite';
+
+testDisasters(ZOOKEEPER);
