@@ -1,4 +1,5 @@
 import { Construct } from 'constructs';
+import type { TaskAccess } from './database-tasks';
 import * as kplus from './kplus';
 import { plainObject } from './plain-object';
 import type { StatefulWorkload } from './stateful-workload';
@@ -10,8 +11,8 @@ export interface DatabaseAccess {
   /** The variables that `clientEnvironment` has returned so far. */
   readonly variables: ReadonlySet<kplus.EnvValue>;
   readonly clientPorts: number[];
-  /** The roles of Jobs that connect as clients do, such as `backup`. */
-  readonly roles: string[];
+  /** The Jobs that connect as clients do, such as `backup`. */
+  readonly tasks: readonly TaskAccess[];
   readonly metricsPort?: number;
 }
 
@@ -34,7 +35,10 @@ export function databaseNetworkPolicy(
   const clientPorts = access.clientPorts.map((port) => kplus.NetworkPolicyPort.tcp(port));
   policy.addIngressRule(servers);
   for (const client of access.clients) policy.addIngressRule(client, clientPorts);
-  for (const role of access.roles) policy.addIngressRule(pods(`Task-${role}`, taskLabels(workload, role)), clientPorts);
+  for (const { role, ports } of access.tasks) {
+    const more = ports.map((port) => kplus.NetworkPolicyPort.tcp(port));
+    policy.addIngressRule(pods(`Task-${role}`, taskLabels(workload, role)), [...clientPorts, ...more]);
+  }
   if (access.metricsPort !== undefined) {
     // The namespace of the metrics collector is not known here, and metrics contain no data: open this port to all
     // pods.

@@ -1,14 +1,10 @@
-import { ApiObject, Size } from 'cdk8s';
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { BackupOptions, RestoreOptions, TaskScheduling } from './backup';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
+import { createTasks } from './database-tasks';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
-import { DatabaseTask } from './engines/database-task';
-import { UNPRIVILEGED } from './engines/unprivileged';
-import { values } from './engines/values';
 import * as kplus from './kplus';
-import { download, Transfer, upload } from './object-store';
 import { setProbeTimeouts } from './probe-timeouts';
 import { requireQuorum } from './quorum';
 import { refuse } from './refuse';
@@ -16,16 +12,9 @@ import { requireWhole } from './require';
 import { clientService, metricsService } from './services';
 import { StatefulDatabaseProps } from './stateful-database-props';
 import { StatefulWorkload } from './stateful-workload';
-import { Task } from './task';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
 import { Zones } from './zones';
 import { QUORUM_ANNOTATION } from '../manifest/annotations';
-
-/** Small requests for scheduling. No limits: dumping a large row may need more. */
-const TASK_RESOURCES: kplus.ContainerResources = {
-  cpu: { request: kplus.Cpu.millis(100) },
-  memory: { request: Size.mebibytes(128) },
-};
 
 /** Reloader restarts the pods when this Secret changes: https://github.com/stakater/Reloader */
 const RELOAD_ANNOTATION = 'secret.reloader.stakater.com/reload';
@@ -34,9 +23,6 @@ const RELOAD_ANNOTATION = 'secret.reloader.stakater.com/reload';
 const OVER_ZONES: TopologySpreadConstraint[] = [
   { topology: kplus.Topology.ZONE, whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY },
 ];
-
-/** The folder where a task mounts the claim with the backups. */
-const BACKUPS = '/backups';
 
 /**
  * A database: servers that replicate each other, a claim for each server, Services for clients, and a disruption
@@ -57,7 +43,6 @@ export class StatefulDatabase extends Construct {
 
   private readonly props: StatefulDatabaseProps;
   private readonly request: DatabaseRequest;
-  private readonly tasks: string[] = [];
   private readonly clientVariables = new Set<kplus.EnvValue>();
 
   /** @throws if the engine does not support these properties */
@@ -82,6 +67,8 @@ export class StatefulDatabase extends Construct {
       zones: this.zones(),
       metrics: props.metrics,
       restore: props.restore !== undefined,
+      backupClaim: props.backup?.claim,
+      restoreClaim: props.restore?.claim,
     };
     const voters = engine.voters(this.request) ?? props.replicas;
     if (voters < props.replicas) {
@@ -101,7 +88,7 @@ export class StatefulDatabase extends Construct {
     const metricsPort = props.metrics ? engine.addMetrics(this.workload, this.request) : undefined;
     if (metricsPort !== undefined) metricsService(this, this.workload, metricsPort);
     setProbeTimeouts(this.workload, props);
-    this.createTasks(props.backup, props.restore);
+    const tasks = createTasks(this, this.workload, props, this.request);
     const privatePorts = engine.privatePorts(this.request);
     if (props.clients) {
       const clientPorts = [...new Set(services.map((service) => service.port))];
@@ -109,7 +96,7 @@ export class StatefulDatabase extends Construct {
         clients: props.clients,
         variables: this.clientVariables,
         clientPorts,
-        roles: this.tasks,
+        tasks,
         metricsPort,
       });
     } else if (privatePorts.length > 0) {
@@ -221,81 +208,9 @@ export class StatefulDatabase extends Construct {
     return zones;
   }
 
-  private createTasks(backup: BackupOptions | undefined, restore: RestoreOptions | undefined): void {
-    const { engine, replicas } = this.props;
-    if (backup) {
-      requireWhole(this, 'backup.keep', backup.keep, 1);
-      const { objectStore, resources = TASK_RESOURCES } = backup;
-      const mount = this.mountBackups('backup', backup.claim);
-      const variables = { KEEP: String(backup.keep ?? 7), FOLDER: BACKUPS };
-      const write = { ...this.containerOf(engine.backup(this.workload, this.request), variables, mount), resources };
-      const copy = objectStore ? [transfer(upload(this, objectStore, BACKUPS, this.workload.name), mount)] : [];
-      // Suspend backups while the database is stopped: there is nothing to dump, and rotation would delete the last
-      // good ones.
-      this.run('backup', [write, ...copy], backup.scheduling, { cron: backup.schedule, suspend: replicas === 0 });
-    }
-    if (restore) {
-      const { objectStore, file } = restore;
-      requireFile(this, file);
-      const mount = this.mountBackups('restore', restore.claim);
-      const copy = objectStore ? [transfer(download(this, objectStore, BACKUPS, file), mount)] : [];
-      const variables = { FILE: file, FOLDER: BACKUPS };
-      const read = this.containerOf(engine.restore(this.workload, this.request), variables, mount);
-      this.run('restore', [...copy, read], restore.scheduling);
-    }
-    const initialize = engine.initialize(this.workload, this.request);
-    if (initialize) this.run('initialize', [this.containerOf(initialize, {})]);
-  }
-
-  private mountBackups(role: string, claim: kplus.IPersistentVolumeClaim): kplus.VolumeMount {
-    const volume = kplus.Volume.fromPersistentVolumeClaim(this, `Volume-${role}`, claim, { name: 'backups' });
-    return { path: BACKUPS, volume };
-  }
-
-  private containerOf(
-    task: DatabaseTask,
-    variables: { [name: string]: string },
-    ...mounts: kplus.VolumeMount[]
-  ): kplus.ContainerProps {
-    return {
-      image: task.image ?? this.request.image,
-      command: task.command,
-      resources: TASK_RESOURCES,
-      envVariables: { ...values(variables), ...task.environment },
-      volumeMounts: [...mounts, ...(task.mounts ?? [])],
-      securityContext: UNPRIVILEGED,
-    };
-  }
-
-  private run(
-    role: string,
-    containers: kplus.ContainerProps[],
-    scheduling?: TaskScheduling,
-    schedule?: ConstructorParameters<typeof Task>[2],
-  ): void {
-    const { engine, securityContext = engine.securityContext, serviceAccount, imagePullSecretNames } = this.props;
-    this.tasks.push(role);
-    const pod = { role, containers, scheduling, securityContext, serviceAccount, imagePullSecretNames };
-    new Task(this.workload, pod, schedule);
-  }
-
   private addLabels(labels: { [key: string]: string }): void {
     for (const object of this.node.findAll().filter((construct) => ApiObject.isApiObject(construct)) as ApiObject[]) {
       for (const [key, value] of Object.entries(labels)) object.metadata.addLabel(key, value);
     }
   }
-}
-
-function transfer(container: Transfer, backups: kplus.VolumeMount): kplus.ContainerProps {
-  return { ...container, resources: TASK_RESOURCES, volumeMounts: [backups], securityContext: UNPRIVILEGED };
-}
-
-function requireFile(where: Construct, file: string): void {
-  if (/^[A-Za-z0-9][A-Za-z0-9._-]*$/.test(file)) return;
-  refuse(
-    where,
-    `the backup to restore is '${file}'`,
-    'the restore looks for a file with this name in the claim',
-    "Write the name of a file, such as 'orders-20260102T030000Z.sql.gz'",
-  );
 }

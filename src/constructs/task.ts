@@ -19,7 +19,7 @@ const MAX_CRON_JOB_NAME = 52;
 
 /** The pod of a task. */
 export interface TaskProps {
-  /** `backup`, `restore` or `initialize`. */
+  /** `backup`, `restore`, `initialize`, or the name of a maintenance task. */
   readonly role: string;
   /** They run one after the other. A container without a name has that of the role. */
   readonly containers: readonly kplus.ContainerProps[];
@@ -27,6 +27,14 @@ export interface TaskProps {
   readonly serviceAccount?: kplus.IServiceAccount;
   readonly imagePullSecretNames?: readonly string[];
   readonly scheduling?: TaskScheduling;
+}
+
+/** The schedule of a CronJob. */
+export interface TaskSchedule {
+  readonly cron: Cron;
+  readonly suspend: boolean;
+  /** Whether the user did not ask for it. A name that is too long is then shortened instead of refused. */
+  readonly isImplied?: boolean;
 }
 
 /**
@@ -41,7 +49,7 @@ export class Task extends kplus.AbstractPod {
   constructor(
     workload: StatefulWorkload,
     private readonly props: TaskProps,
-    schedule?: { readonly cron: Cron; readonly suspend: boolean },
+    schedule?: TaskSchedule,
   ) {
     super(workload, props.role, {
       // With `Never`, a failed pod and its log are kept. But a new pod would repeat the steps that succeeded: each
@@ -62,7 +70,7 @@ export class Task extends kplus.AbstractPod {
         'Resource',
         'batch/v1',
         'CronJob',
-        { ...metadata, name: this.requireName(`${workload.name}-${props.role}`, MAX_CRON_JOB_NAME) },
+        { ...metadata, name: this.cronJobName(workload.name, schedule) },
         () =>
           kplus.k8s.KubeCronJob.manifest({
             spec: {
@@ -103,7 +111,14 @@ export class Task extends kplus.AbstractPod {
 
   /** A Job is immutable, so a change of its pod has to change its name. */
   private checksum(): string {
-    return createHash('sha256').update(JSON.stringify(this.podSpec())).digest('hex').slice(0, 8);
+    return shortHash(JSON.stringify(this.podSpec()));
+  }
+
+  private cronJobName(database: string, { isImplied }: TaskSchedule): string {
+    const name = `${database}-${this.props.role}`;
+    if (!isImplied || name.length <= MAX_CRON_JOB_NAME) return this.requireName(name, MAX_CRON_JOB_NAME);
+    const ending = `-${shortHash(database)}-${this.props.role}`;
+    return database.slice(0, MAX_CRON_JOB_NAME - ending.length) + ending;
   }
 
   private requireName(name: string, limit: number): string {
@@ -116,6 +131,8 @@ export class Task extends kplus.AbstractPod {
     );
   }
 }
+
+const shortHash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 8);
 
 /** The labels of the pods of a task. */
 export function taskLabels(workload: StatefulWorkload, role: string): { [key: string]: string } {

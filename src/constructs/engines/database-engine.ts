@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { DatabaseRequest } from './database-request';
-import { DatabaseTask } from './database-task';
+import { DatabaseTask, MaintenanceTask } from './database-task';
 import { AntiAffinity } from '../anti-affinity';
 import { ClientService } from '../client-service';
 import * as kplus from '../kplus';
@@ -172,6 +172,16 @@ export abstract class DatabaseEngine {
    */
   public initialize(_workload: StatefulWorkload, _request: DatabaseRequest): DatabaseTask | undefined {
     return undefined;
+  }
+
+  /**
+   * Returns the tasks that the servers need regularly, such as repairs. Each becomes a CronJob.
+   *
+   * @param _workload the StatefulSet
+   * @param _request the options of the user
+   */
+  public maintenance(_workload: StatefulWorkload, _request: DatabaseRequest): MaintenanceTask[] {
+    return [];
   }
 }
 

@@ -61,4 +61,18 @@ export interface DatabaseRequest {
    * @default false
    */
   readonly restore?: boolean;
+
+  /**
+   * The claim that backups are written to, for engines whose servers write them.
+   *
+   * @default - there are no backups
+   */
+  readonly backupClaim?: kplus.IPersistentVolumeClaim;
+
+  /**
+   * The claim with the backup to restore, for engines whose servers read it.
+   *
+   * @default - nothing is restored
+   */
+  readonly restoreClaim?: kplus.IPersistentVolumeClaim;
 }
