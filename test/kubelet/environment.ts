@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { GATEWAY } from './sandbox';
 import { Store } from './volumes';
 
@@ -25,6 +26,7 @@ export function expand(text: string, environment: { readonly [name: string]: str
 }
 
 function from({ fieldRef, secretKeyRef, configMapKeyRef }: any, { metadata, address, node = 'node' }: Facts, store: Store): string | undefined {
+  if (fieldRef?.fieldPath === 'metadata.uid') return uidOf(`${metadata.name} ${address}`);
   if (fieldRef) {
     const [, field, key] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(fieldRef.fieldPath) ?? [];
     const simple: { [path: string]: string } = {
@@ -35,6 +37,11 @@ function from({ fieldRef, secretKeyRef, configMapKeyRef }: any, { metadata, addr
   const reference = secretKeyRef ?? configMapKeyRef ?? unknown(fieldRef);
   const value = (secretKeyRef ? store.secrets : store.configMaps)[reference.name]?.[reference.key];
   return value === undefined && !reference.optional ? unknown(reference) : value;
+}
+
+/** A UUID that is another for each pod, because no address is given out twice. */
+function uidOf(pod: string): string {
+  return createHash('md5').update(pod).digest('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 
 function unknown(reference: unknown): never {
