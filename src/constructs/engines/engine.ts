@@ -8,6 +8,7 @@ import { Kafka, KafkaOptions } from './kafka';
 import { Mariadb, MariadbOptions } from './mariadb';
 import { Mongodb, MongodbOptions } from './mongodb';
 import { Mysql, MysqlOptions } from './mysql';
+import { AsynchronousMysql } from './mysql-asynchronous';
 import { Nats, NatsOptions } from './nats';
 import { OPENSEARCH } from './opensearch';
 import { Patroni } from './patroni';
@@ -145,7 +146,7 @@ export class Engine {
    * @throws if the number of servers is even, or if the version is older than 10.11
    */
   public static mariadb(options: MariadbOptions): DatabaseEngine {
-    return new Mariadb(options);
+    return options.asynchronous ? new AsynchronousMysql('mariadb', options) : new Mariadb(options);
   }
 
   /**
@@ -191,7 +192,7 @@ export class Engine {
    * less than 1 GiB
    */
   public static mysql(options: MysqlOptions): DatabaseEngine {
-    return new Mysql(options);
+    return options.asynchronous ? new AsynchronousMysql('mysql', options) : new Mysql(options);
   }
 
   /**

@@ -29,6 +29,19 @@ export interface MariadbOptions {
   readonly version: string;
 
   /**
+   * Runs one primary, ordinal 0, and replicas that read its binary log, instead of Galera. Any number of servers and
+   * all kinds of tables work, from 10.5 on. There is no failover: writes stop while the primary is away, and the replicas
+   * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
+   * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
+   *
+   * The settings are the defaults of the server, whatever the memory limit is, and binary logs are kept for 30 days. Do
+   * not change this option for a database that exists.
+   *
+   * @default false
+   */
+  readonly asynchronous?: boolean;
+
+  /**
    * Databases for applications, each with a role that has all rights in it, and none elsewhere. They are created when
    * servers start, and never deleted. `database.clientEnvironment(name)` has the connection settings for an
    * application.
