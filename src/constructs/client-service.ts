@@ -58,3 +58,25 @@ export interface ClientServiceOptions {
    */
   readonly loadBalancerSourceRanges?: string[];
 }
+
+/**
+ * A Service of a database under a name of your choice.
+ */
+export interface NamedServiceOptions extends ClientServiceOptions {
+  /** The ports. `targetPort` is that of the servers, if it is another than `port`. */
+  readonly ports: kplus.ServicePort[];
+
+  /**
+   * The Service of the engine that leads to the same servers, such as `read-write`.
+   *
+   * @default - all servers that are ready
+   */
+  readonly like?: string;
+
+  /**
+   * Labels of the Service, beside those of the database.
+   *
+   * @default - none
+   */
+  readonly labels?: { [key: string]: string };
+}

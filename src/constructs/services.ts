@@ -1,6 +1,6 @@
 import { ApiObject, ApiObjectMetadata } from 'cdk8s';
 import { Construct } from 'constructs';
-import { ClientService, ClientServiceOptions } from './client-service';
+import { ClientService, ClientServiceOptions, NamedServiceOptions } from './client-service';
 import * as kplus from './kplus';
 import { plainObject } from './plain-object';
 import { refuse } from './refuse';
@@ -36,7 +36,21 @@ export function clientService(
   scope: Construct,
   workload: kplus.Workload,
   service: ClientService,
-  { type = kplus.ServiceType.CLUSTER_IP, annotations, loadBalancerSourceRanges }: ClientServiceOptions = {},
+  options: ClientServiceOptions = {},
+): ApiObject {
+  const ports = [{ name: service.portName ?? service.name, port: service.port }];
+  const name = `${workload.name}-${service.name}`;
+  return namedService(scope, `Service-${service.name}`, name, workload, service, { ...options, ports });
+}
+
+/** @param like the Service of the engine whose servers it selects. Without one, it selects all */
+export function namedService(
+  scope: Construct,
+  id: string,
+  name: string,
+  workload: kplus.Workload,
+  like: ClientService | undefined,
+  { type = kplus.ServiceType.CLUSTER_IP, annotations, loadBalancerSourceRanges, labels, ports }: NamedServiceOptions,
 ): ApiObject {
   if (type === kplus.ServiceType.EXTERNAL_NAME) {
     refuse(
@@ -55,22 +69,23 @@ export function clientService(
     );
   }
   // The controller sets this label on every pod: https://kubernetes.io/docs/reference/labels-annotations-taints/
-  const ordinal0: { [key: string]: string } = service.onlyOrdinal0
+  const ordinal0: { [key: string]: string } = like?.onlyOrdinal0
     ? { 'statefulset.kubernetes.io/pod-name': `${workload.name}-0` }
     : {};
   return plainObject(
     scope,
-    `Service-${service.name}`,
+    id,
     'v1',
     'Service',
-    { ...serviceMetadata(workload, service.name), annotations },
+    { name, namespace: workload.metadata.namespace, labels: { ...workload.matchLabels, ...labels }, annotations },
     () =>
       kplus.k8s.KubeService.manifest({
         spec: {
           type,
           loadBalancerSourceRanges,
-          selector: { ...workload.matchLabels, ...ordinal0, ...service.roleLabels },
-          ports: [{ name: service.portName ?? service.name, port: service.port }],
+          selector: { ...workload.matchLabels, ...ordinal0, ...like?.roleLabels },
+          ports: ports.map(({ targetPort, ...port }) =>
+            ({ ...port, targetPort: targetPort === undefined ? undefined : kplus.k8s.IntOrString.fromNumber(targetPort) })),
         },
       }).spec,
   );
@@ -84,7 +99,7 @@ export function metricsService(scope: Construct, workload: kplus.Workload, port:
     'Metrics',
     'v1',
     'Service',
-    serviceMetadata(workload, 'metrics'),
+    { name: `${workload.name}-metrics`, namespace: workload.metadata.namespace, labels: workload.matchLabels },
     () =>
       kplus.k8s.KubeService.manifest({
         spec: {
@@ -95,10 +110,6 @@ export function metricsService(scope: Construct, workload: kplus.Workload, port:
         },
       }).spec,
   );
-}
-
-function serviceMetadata(workload: kplus.Workload, suffix: string): ApiObjectMetadata {
-  return { name: `${workload.name}-${suffix}`, namespace: workload.metadata.namespace, labels: workload.matchLabels };
 }
 
 function servicePorts(ports: kplus.ContainerPort[]): kplus.k8s.ServicePort[] | undefined {

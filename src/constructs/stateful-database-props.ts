@@ -5,6 +5,7 @@ import { PersistentVolumeClaimRetentionPolicy } from './claim-retention';
 import { ClientServiceOptions } from './client-service';
 import { DisruptionBudget } from './disruption-budget';
 import { DatabaseEngine } from './engines/database-engine';
+import { GoverningService } from './governing-service';
 import * as kplus from './kplus';
 import { KubernetesVersion } from './kubernetes-version';
 import { TopologySpreadConstraint } from './topology-spread';
@@ -35,6 +36,29 @@ export interface StatefulDatabaseProps {
   readonly name?: string;
 
   /**
+   * The labels by which the set, its Services and its budget select the pods. They cannot be changed once the set
+   * exists. Write them to keep those of a set that the database replaces.
+   *
+   * @default - `app.kubernetes.io/name` with the engine, and `app.kubernetes.io/instance` with the name of the set
+   */
+  readonly matchLabels?: { [key: string]: string };
+
+  /**
+   * The headless Service that gives the servers their DNS names. It cannot be changed once the set exists.
+   *
+   * @default GoverningService.create()
+   */
+  readonly service?: GoverningService;
+
+  /**
+   * The name of the template for the claims with the data, which are called `<claimName>-<name>-<ordinal>`. If you
+   * change it, the servers get new, empty claims.
+   *
+   * @default 'data'
+   */
+  readonly claimName?: string;
+
+  /**
    * The storage class of every claim.
    *
    * @default - the default class of the cluster
@@ -57,6 +81,13 @@ export interface StatefulDatabaseProps {
   readonly credentialsSecretName?: string;
 
   /**
+   * The keys of that Secret, if they are not those that the engine expects: `{ password: 'postgres-password' }`.
+   *
+   * @default - the keys of the engine
+   */
+  readonly credentialsSecretKeys?: { [key: string]: string };
+
+  /**
    * The name of an existing Secret with the certificate of the servers, in the namespace of the chart: `tls.crt`,
    * `tls.key` and `ca.crt`, as cert-manager writes them. The certificate must be valid for the names in
    * `certificateNames`. Engines with `reloadsCertificates` take a renewed one by themselves. The others need a restart,
@@ -65,6 +96,14 @@ export interface StatefulDatabaseProps {
    * @default - none: connections are not encrypted
    */
   readonly tlsSecretName?: string;
+
+  /**
+   * The keys of that Secret, if they have other names: `{ 'tls.crt': 'cert.pem', 'tls.key': 'key.pem' }`. The servers
+   * get only the files that are named here.
+   *
+   * @default - `tls.crt`, `tls.key` and `ca.crt`
+   */
+  readonly tlsSecretKeys?: { [key: string]: string };
 
   /**
    * Whether the servers expose metrics for Prometheus, which finds them through the headless Service `<name>-metrics`.

@@ -1,19 +1,22 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { ClientService, NamedServiceOptions } from './client-service';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
 import { createTasks } from './database-tasks';
+import { renameCertificates } from './engines/certificates';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import * as kplus from './kplus';
 import { setProbeTimeouts } from './probe-timeouts';
 import { requireQuorum } from './quorum';
 import { refuse } from './refuse';
-import { requireWhole } from './require';
-import { clientService, metricsService } from './services';
+import { requireName, requireWhole } from './require';
+import { clientService, metricsService, namedService } from './services';
 import { StatefulDatabaseProps } from './stateful-database-props';
 import { StatefulWorkload } from './stateful-workload';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
 import { Zones } from './zones';
+import { dns1035Label } from '../admission/names';
 import { QUORUM_ANNOTATION } from '../manifest/annotations';
 
 /** Reloader restarts the pods when this Secret changes: https://github.com/stakater/Reloader */
@@ -53,6 +56,7 @@ export class StatefulDatabase extends Construct {
     requireWhole(this, 'replicas', props.replicas);
     if (engine.needsMajority) requireQuorum(this, engine.applicationName, props);
     this.workload = this.createWorkload(props.name ?? id.toLowerCase());
+    this.workload._dataClaimName = props.claimName;
     this.node.defaultChild = this.workload;
     if (engine.needsMajority) this.workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
 
@@ -62,7 +66,7 @@ export class StatefulDatabase extends Construct {
       storageClassName: props.storageClassName,
       image: props.image ?? engine.image,
       resources: props.resources,
-      credentials: this.secret('Credentials', props.credentialsSecretName),
+      credentials: this.credentials(),
       tls: this.certificate(),
       zones: this.zones(),
       metrics: props.metrics,
@@ -77,6 +81,7 @@ export class StatefulDatabase extends Construct {
     if (props.tlsSecretName && !engine.reloadsCertificates) {
       this.workload.metadata.addAnnotation(RELOAD_ANNOTATION, props.tlsSecretName);
     }
+    if (props.tlsSecretKeys) renameCertificates(this.workload, this.request, props.tlsSecretKeys);
     engine.addTo(this.workload, this.request);
     const services = engine.clientServices(this.request);
     for (const service of services) clientService(this, this.workload, service, props.clientServices);
@@ -112,14 +117,27 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine has no such Service
    */
   public clientHost(service: string): string {
-    const names = this.props.engine.clientServices(this.request).map((each) => each.name);
-    if (names.includes(service)) return `${this.workload.name}-${service}`;
-    return refuse(
-      this,
-      `the engine ${this.props.engine.applicationName} has no Service '${service}'`,
-      'clients could not resolve the name',
-      `Write one of ${names.join(', ')}`,
-    );
+    return `${this.workload.name}-${this.serviceOfEngine(service).name}`;
+  }
+
+  /**
+   * Adds a Service under a name that clients know already, such as that of a chart which the database replaces. If the
+   * database has a Service of this name, such as `<name>-metrics`, the new one takes its place.
+   *
+   * @param name the whole name of the Service
+   * @param options its ports, and the servers that it leads to
+   * @returns the Service, for JSON patches
+   * @throws if the name is not valid, or if the engine has no Service as in `like`
+   */
+  public addService(name: string, options: NamedServiceOptions): ApiObject {
+    requireName(this, 'the name of a Service', name, dns1035Label);
+    const like = options.like === undefined ? undefined : this.serviceOfEngine(options.like);
+    const namesake = this.node.children.filter(ApiObject.isApiObject)
+      .find((each) => each.kind === 'Service' && each.name === name);
+    if (namesake) this.node.tryRemoveChild(namesake.node.id);
+    const labels = { ...this.props.labels, ...options.labels };
+    this.certificateNames.push(...this.certificateNames.includes(name) || name.endsWith('-metrics') ? [] : [name]);
+    return namedService(this, `NamedService-${name}`, name, this.workload, like, { ...options, labels });
   }
 
   /**
@@ -151,7 +169,9 @@ export class StatefulDatabase extends Construct {
     return new StatefulWorkload(this, 'Workload', {
       name,
       replicas: props.replicas,
-      matchLabels: { 'app.kubernetes.io/name': engine.applicationName, 'app.kubernetes.io/instance': name },
+      service: props.service,
+      matchLabels: props.matchLabels
+        ?? { 'app.kubernetes.io/name': engine.applicationName, 'app.kubernetes.io/instance': name },
       podMetadata: { labels: props.labels },
       podManagementPolicy: props.podManagementPolicy ?? policyFor(engine.readinessModel),
       persistentVolumeClaimRetentionPolicy: props.persistentVolumeClaimRetentionPolicy,
@@ -167,6 +187,26 @@ export class StatefulDatabase extends Construct {
       readinessModel: engine.readinessModel,
       kubernetes: props.kubernetes,
     });
+  }
+
+  private serviceOfEngine(name: string): ClientService {
+    const services = this.props.engine.clientServices(this.request);
+    return services.find((each) => each.name === name) ?? refuse(
+      this,
+      `the engine ${this.props.engine.applicationName} has no Service '${name}'`,
+      'clients could not resolve the name',
+      `Write one of ${services.map((each) => each.name).join(', ')}`,
+    );
+  }
+
+  /** Engines read their passwords with `envValue`, so that is where the keys get their other names. */
+  private credentials(): kplus.ISecret | undefined {
+    const { credentialsSecretName, credentialsSecretKeys: keys = {} } = this.props;
+    const secret = this.secret('Credentials', credentialsSecretName);
+    if (secret) {
+      secret.envValue = (key, options) => kplus.EnvValue.fromSecretValue({ secret, key: keys[key] ?? key }, options);
+    }
+    return secret;
   }
 
   private secret(id: string, name: string | undefined): kplus.ISecret | undefined {

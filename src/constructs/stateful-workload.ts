@@ -52,6 +52,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Whether an autoscaler sets the number of pods. */
   public hasAutoscaler = false;
 
+  /**
+   * The name that `addClaim` gives to the claim `data` of an engine.
+   *
+   * @internal
+   */
+  public _dataClaimName?: string;
+
   protected readonly apiObject: ApiObject;
 
   private readonly props: StatefulWorkloadProps;
@@ -212,27 +219,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if a claim of that name exists
    */
   public addClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
-    if (this.claimTemplates.some(template => template.name === name)) {
-      refuse(
-        this,
-        `there are two claims named '${name}'`,
-        'a pod has only one volume of a name',
-        'Mount the claim that the first call returned, or give the second another name',
-      );
-    }
-    if (options.volumeAttributesClassName !== undefined) {
-      requireSince(
-        this,
-        this.props.kubernetes,
-        34,
-        `volumeAttributesClassName of claim '${name}'`,
-        'there the API server drops or refuses it',
-      );
-    }
-    const template = new VolumeClaimTemplate(this, `claim-${name}`, name, options);
-    this.claimTemplates.push(template);
-    this.claimTemplates.sort((a, b) => (a.name < b.name ? -1 : 1));
-    return template;
+    return this.createClaim(name === 'data' ? this._dataClaimName ?? name : name, options);
   }
 
   /**
@@ -387,6 +374,30 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
         ? this.claimTemplates.map((template) => template._toJson())
         : undefined,
     };
+  }
+
+  private createClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
+    if (this.claimTemplates.some(template => template.name === name)) {
+      refuse(
+        this,
+        `there are two claims named '${name}'`,
+        'a pod has only one volume of a name',
+        'Mount the claim that the first call returned, or give the second another name',
+      );
+    }
+    if (options.volumeAttributesClassName !== undefined) {
+      requireSince(
+        this,
+        this.props.kubernetes,
+        34,
+        `volumeAttributesClassName of claim '${name}'`,
+        'there the API server drops or refuses it',
+      );
+    }
+    const template = new VolumeClaimTemplate(this, `claim-${name}`, name, options);
+    this.claimTemplates.push(template);
+    this.claimTemplates.sort((a, b) => (a.name < b.name ? -1 : 1));
+    return template;
   }
 
   private templateMetadata(): any {

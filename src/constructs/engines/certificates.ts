@@ -2,15 +2,26 @@ import { DatabaseRequest } from './database-request';
 import * as kplus from '../kplus';
 import { StatefulWorkload } from '../stateful-workload';
 
+const VOLUME = 'Certificates';
+
+const createVolume = (workload: StatefulWorkload, tls: kplus.ISecret, items?: { [key: string]: kplus.PathMapping }): kplus.Volume =>
+  kplus.Volume.fromSecret(workload, VOLUME, tls, { name: 'certificates', defaultMode: 0o440, items });
+
+/** Makes the volume, before an engine asks for it. @param keys for each file, the key of the Secret */
+export function renameCertificates(
+  workload: StatefulWorkload, { tls }: DatabaseRequest, keys: { [file: string]: string },
+): void {
+  if (tls) createVolume(workload, tls, Object.fromEntries(Object.entries(keys).map(([path, key]) => [key, { path }])));
+}
+
 /**
  * The volume with the certificate of the servers, if there is one. Some servers refuse a key that everybody may read,
  * so only root and, with `fsGroup`, the group of the servers may.
  */
 export function certificates(workload: StatefulWorkload, { tls }: DatabaseRequest, path: string): kplus.VolumeMount[] {
   if (!tls) return [];
-  const id = 'Certificates';
-  const volume = workload.node.tryFindChild(id) as kplus.Volume | undefined
-    ?? kplus.Volume.fromSecret(workload, id, tls, { name: 'certificates', defaultMode: 0o440 });
+  const volume = workload.node.tryFindChild(VOLUME) as kplus.Volume | undefined
+    ?? createVolume(workload, tls);
   return [{ path, volume, readOnly: true }];
 }
 
