@@ -41,7 +41,7 @@ export class Account {
 
   /** Marks a field with everything below it. The first mark of a field counts, and so do marks further down. */
   public mark(object: WrittenObject, path: Path, fate: Fate, words = ''): void {
-    let marks = this.marks.get(object) ?? { below: new Map() };
+    let marks: Marks = this.marks.get(object) ?? { below: new Map() };
     this.marks.set(object, marks);
     for (const key of path) {
       const next: Marks = marks.below.get(key) ?? { below: new Map() };

@@ -71,7 +71,7 @@ export class Server {
 
   /** The literal value of the first of these variables that has one. Marks nothing. */
   public peek(...names: string[]): string | undefined {
-    const variables = list(this.container, 'env').reverse();
+    const variables = [...list(this.container, 'env')].reverse();
     return names.map((name) => textIf(variables.find((each) => each.name === name) ?? {}, 'value'))
       .find((value) => value !== undefined);
   }

@@ -1,8 +1,8 @@
 /** Builds the commands of steps. Every word that comes from a manifest is quoted. */
 import type { Server } from './server';
+import { shellWord } from '../prove/format';
 
-export const quoted = (word: string): string =>
-  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll('\'', '\'\\\'\'')}'`;
+export const quoted = shellWord;
 
 /** Always names the namespace: the current one of the user may be another. */
 export const kubectl = ({ namespace }: { readonly namespace: string }, words: string): string =>

@@ -1,8 +1,9 @@
 /** What the file of an engine in engines/ gives. database.ts and way.ts do everything that the engines share. */
 import type { Code, Props } from './code';
 import type { SecretKey, Server } from './server';
+import type { JsonObject } from '../manifest/objects';
 
-/** A chart of Bitnami that becomes a StatefulDatabase. */
+/** A chart of Bitnami whose data an official image can take over. */
 export interface Adopter {
   /** The names of the image below `bitnami/`, such as `postgresql`. */
   readonly images: readonly string[];
@@ -10,12 +11,23 @@ export interface Adopter {
    * @param servers the sets of one release that run this image, in the order of their names
    * @throws CannotAdopt if no safe way is known
    */
-  takeOver(servers: readonly Server[]): Takeover;
+  takeOver(servers: readonly Server[]): Takeover | Rewrite;
 }
 
 /** Ends the command without a file. The message says what is in the way, and what to do instead. */
 export class CannotAdopt extends Error {}
 
+/** Each set becomes a StatefulWorkload with other pods. Fields that stay as they are need no mark in the account. */
+export interface Rewrite extends Pick<Takeover, 'dataPath' | 'way' | 'notTried'> {
+  /** The whole new StatefulSets, in the order in which they replace the old ones. */
+  readonly sets: readonly { readonly server: Server; readonly set: JsonObject }[];
+  /** New objects that the pods need, such as ConfigMaps. */
+  readonly added?: readonly JsonObject[];
+  /** Whether the sets are updated while they run. Otherwise they are deleted and created, with `move` in between. */
+  readonly isRolling: boolean;
+}
+
+/** The sets become one StatefulDatabase. */
 export interface Takeover {
   /** The set whose name, selector, governing Service, claims, placement and resources the database gets. */
   readonly primary: Server;
@@ -80,7 +92,8 @@ export interface EngineSteps {
 
 /**
  * A script that runs as root in a pod of its own, once for each claim of `primary`, while no server runs. The claim is
- * mounted at `/volume`, and ORDINAL has its ordinal. It runs with `sh -eu`, and must pass when it runs again.
+ * mounted at `/volume`; DATA has the place of `dataPath` there, and ORDINAL the ordinal. It runs with `sh -eu`, and must
+ * pass when it runs again.
  */
 export interface Move {
   readonly words: string;

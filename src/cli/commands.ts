@@ -1,11 +1,12 @@
 /** The commands and their options. docs/explanation/architecture.md lists the other places that a new option needs. */
 import { Command } from 'commander';
+import type { AdoptFlags } from './adopt-command';
 import type { Core } from './core';
 import type { DiagnoseFlags } from './diagnose-command';
 import type { ExportFlags } from './export-command';
 import * as help from './help';
 import type { MergeFlags } from './merge-command';
-import { DIAGNOSE_FORMATS, REPLAY_FORMATS, REPORT_FORMATS } from './outputs';
+import { ADOPT_FORMATS, DIAGNOSE_FORMATS, REPLAY_FORMATS, REPORT_FORMATS } from './outputs';
 import type { PlanFlags } from './plan-command';
 import type { ProveFlags } from './prove-flags';
 import type { ReplayFlags } from './replay-command';
@@ -30,6 +31,7 @@ const load = {
   prove: () => module.require('./prove-command') as typeof import('./prove-command'),
   plan: () => module.require('./plan-command') as typeof import('./plan-command'),
   diagnose: () => module.require('./diagnose-command') as typeof import('./diagnose-command'),
+  adopt: () => module.require('./adopt-command') as typeof import('./adopt-command'),
   replay: () => module.require('./replay-command') as typeof import('./replay-command'),
   export: () => module.require('./export-command') as typeof import('./export-command'),
   verify: () => module.require('./verify-command') as typeof import('./verify-command'),
@@ -93,6 +95,20 @@ function addDiagnose(root: Command, { terminal, end }: Invocation): void {
     .action((paths: string[], flags: DiagnoseFlags) => end(load.diagnose().diagnoseCommand(paths, flags, terminal)));
 }
 
+function addAdopt(root: Command, { terminal, end }: Invocation): void {
+  withUnitOptions(configure(root.command('adopt'), terminal)
+    .description('write a running release or StatefulSet as a construct, with the steps that keep its data')
+    .argument('[path...]', 'output of helm get manifest or kubectl get, manifests, or a chart (default: standard input)')
+    .option('--out <folder>', 'the folder for the program and the files of the steps (default: adopt-NAME)')
+    .option('--yaml', 'write only manifests, and no TypeScript')
+    .option('--set <name>', 'the StatefulSet, as name or namespace/name (default: those of the only release)')
+    .option('--namespace <name>', 'the namespace of objects that name none (default: default)'))
+    .option('--output <format>', outputHelp(ADOPT_FORMATS, 'json=adoption.json'), collect)
+    .option('--verbose', 'list every field that is taken over or replaced')
+    .addHelpText('after', () => `\n${help.ADOPT_EXAMPLE}\n${help.ADOPT_EXIT_CODES}`)
+    .action((paths: string[], flags: AdoptFlags) => end(load.adopt().adoptCommand(paths, flags, terminal)));
+}
+
 function addReplay(root: Command, { core, terminal, end }: Invocation): void {
   withUnitOptions(configure(root.command('replay'), terminal)
     .description('show the pods, events, claims and rollout status of a scenario without faults, or of a counterexample')
@@ -151,6 +167,7 @@ export const COMMANDS = [
   addProve,
   addPlan,
   addDiagnose,
+  addAdopt,
   addReplay,
   addExport,
   addVerify,

@@ -50,3 +50,16 @@ export const DIAGNOSE_PIPE = `kubectl get ${LIVE_KINDS.join(',')} -o yaml | npx 
 export const DIAGNOSE_EXAMPLE = `Example:
   ${DIAGNOSE_PIPE}
 `;
+
+export const ADOPT_PIPE = 'helm get manifest RELEASE | npx cdk8s-stateful adopt';
+
+export const ADOPT_EXAMPLE = `Example:
+  ${ADOPT_PIPE}
+`;
+
+export const ADOPT_EXIT_CODES = exitCodes({
+  passed: 'the construct and the steps are written',
+  failed: 'they are written, but `plan` finds a reason not to take the steps',
+  unreadable: 'usage error, unreadable input, or no safe way is known',
+  inconclusive: 'they are written, but the steps have not been tried for such a release',
+});

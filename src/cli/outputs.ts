@@ -18,6 +18,8 @@ export type DiagnoseFormat = (typeof DIAGNOSE_FORMATS)[number];
 /** The formats of `replay`. */
 export const REPLAY_FORMATS = [...FORMATS, 'html'] as const;
 
+export const ADOPT_FORMATS = FORMATS;
+
 /** One `--output`: a format, and a file or standard output. */
 export interface Output<F extends string = ReportFormat> {
   readonly format: F;

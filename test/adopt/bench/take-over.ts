@@ -80,7 +80,8 @@ class TakeOver {
     const { name, secrets = {}, client } = this.release;
     const chart = join(this.folder, 'chart');
     mkdirSync(join(chart, 'templates'), { recursive: true });
-    writeFileSync(join(chart, 'Chart.yaml'), 'apiVersion: v2\nname: rendering\nversion: 1.0.0\n');
+    const [, chartName, version] = /chart: (\S+)-(\d[\d.]*)$/m.exec(readFileSync(join(__dirname, 'releases', `${name}.yaml`), 'utf8'))!;
+    writeFileSync(join(chart, 'Chart.yaml'), `apiVersion: v2\nname: ${chartName}\nversion: ${version}\n`);
     writeFileSync(join(chart, 'rendering.yaml'), readFileSync(join(__dirname, 'releases', `${name}.yaml`), 'utf8').replace(/^(#.*\n)+/, ''));
     writeFileSync(join(chart, 'templates', 'all.yaml'), '{{ .Files.Get "rendering.yaml" }}');
     await this.type('kubectl wait serviceaccount default --for=create');

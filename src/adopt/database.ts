@@ -1,0 +1,177 @@
+/** Writes the sets of a release as one StatefulDatabase, and accounts for everything that is not about the engine. */
+import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
+import { isOfHelm, withoutHelm } from './helm';
+import { type Patch, patchStatement } from './patches';
+import { without } from './plain';
+import { antiAffinity, disruptionBudget, placement, resources, seconds, size, tolerations, topologySpread, updateStrategy } from './properties';
+import { podLabelsOf } from './labels';
+import { type Release } from './release';
+import { POD, type SecretKey, type Server } from './server';
+import { keptServices } from './services';
+import { CannotAdopt, type Takeover } from './takeover';
+import { storageOf } from './volumes';
+import { budgetOf, type Written } from './workload';
+import type { Path } from '../manifest/fields';
+import type { JsonObject } from '../manifest/objects';
+import { list, number, object, objectIf, same, text, textIf } from '../manifest/values';
+
+const OWN = 'the construct has its own';
+
+/** Fields of the pod that mean the same for any image, and have no property. */
+const PATCHED = ['nodeSelector', 'schedulerName', 'runtimeClassName', 'hostAliases', 'dnsConfig', 'dnsPolicy'];
+
+export function database(release: Release, servers: readonly Server[], takeover: Takeover): Written {
+  const { primary } = takeover;
+  const { spec, pod, set } = primary;
+  const storage = storageOf(primary, takeover.dataPath);
+  const claim = object(storage.template ?? primary.find('PersistentVolumeClaim', storage.claims[0])?.raw ?? {}, 'spec');
+  if (storage.template === undefined && takeover.replicas > 1) {
+    throw new CannotAdopt(`StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, but in one set either every `
+      + 'server has a claim from a template, or none. Adopt the release without its replicas');
+  }
+  const selector = objectIf(object(spec, 'selector'), 'matchLabels');
+  const budget = budgetOf(set.raw, release.objects);
+  const services = keptServices(release, servers, takeover);
+  const patches = podPatches(primary);
+  const props: Props = {
+    engine: takeover.engine,
+    replicas: takeover.replicas,
+    storage: size(object(object(claim, 'resources'), 'requests').storage ?? '8Gi'),
+    storageClassName: storage.template && textIf(claim, 'storageClassName'),
+    claimName: storage.name === 'data' ? undefined : storage.name,
+    matchLabels: selector as Value,
+    labels: unlessEmpty(without(withoutHelm(podLabelsOf(set.raw)), Object.keys(selector ?? {}))) as Value,
+    service: spec.serviceName ? call('GoverningService.create', { name: text(spec, 'serviceName') }) : undefined,
+    ...secretProps('credentials', takeover.credentials),
+    ...secretProps('tls', takeover.certificate),
+    resources: resources(primary.container),
+    updateStrategy: updateStrategy(spec),
+    terminationGracePeriod: number(pod, 'terminationGracePeriodSeconds') > 300 ? seconds(pod.terminationGracePeriodSeconds) : undefined,
+    disruptionBudget: budget && disruptionBudget(budget.raw),
+    antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.NONE'),
+    ...placement(spec, pod, primary.name),
+    ...takeover.props,
+  };
+  const existingClaim: Patch[] = storage.template
+    ? []
+    : [
+      { path: ['spec', 'volumeClaimTemplates'], value: undefined },
+      { path: [...POD, 'volumes', '-'], value: { name: storage.name, persistentVolumeClaim: { claimName: storage.claims[0] } } },
+    ];
+  const target = call('ApiObject.of', name('database'));
+  const rest: Statement[] = [
+    ...tolerations('database.workload', pod),
+    ...patchStatement(target, patches),
+    ...patchStatement(target, existingClaim, 'The claim is not one of a template, so this database can have only one server.'),
+    ...services.statements,
+  ];
+  for (const server of servers) accountFor(server, takeover);
+  return {
+    statements: [{ constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, primary.name, props) }, ...rest],
+    taken: [...services.taken, ...budget ? [budget] : []],
+  };
+}
+
+function secretProps(prefix: string, keys: { readonly [key: string]: SecretKey } = {}): Props {
+  const secrets = [...new Set(Object.values(keys).map(({ secret }) => secret))];
+  if (secrets.length > 1) {
+    throw new CannotAdopt(`the servers read from the Secrets ${secrets.join(' and ')}, and the construct from one. Put the keys into one Secret first`);
+  }
+  const all = Object.entries(keys).map(([wanted, { key }]) => [wanted, key]);
+  const different = all.filter(([wanted, key]) => wanted !== key);
+  // With tlsSecretKeys, the servers get only the files that it names.
+  const renamed = prefix === 'tls' && different.length > 0 ? all : different;
+  return { [`${prefix}SecretName`]: secrets[0], [`${prefix}SecretKeys`]: unlessEmpty(Object.fromEntries(renamed)) };
+}
+
+function podPatches({ spec, pod }: Server): Patch[] {
+  const affinity = object(pod, 'affinity');
+  const hasProperty = antiAffinity(spec, pod) !== undefined;
+  const terms = hasProperty && affinity.podAntiAffinity
+    ? ['nodeAffinity', 'podAffinity'].map((field) => ({ path: [...POD, 'affinity', field], value: affinity[field] }))
+    : [{ path: [...POD, 'affinity'], value: pod.affinity }];
+  return [
+    ...Object.entries(withoutHelm(object(object(object(spec, 'template'), 'metadata'), 'annotations')))
+      .map(([key, value]) => ({ path: ['spec', 'template', 'metadata', 'annotations', key], value })),
+    ...PATCHED.map((field) => ({ path: [...POD, field], value: pod[field] })),
+    ...terms,
+    { path: [...POD, 'topologySpreadConstraints'], value: topologySpread(spec, pod) ? undefined : pod.topologySpreadConstraints },
+  ].filter(({ value }) => value !== undefined);
+}
+
+/** Marks what `database` has taken over or replaced. The marks of the engine come first, and count. */
+function accountFor(server: Server, { primary, dataPath }: Takeover): void {
+  const { set, account, spec, pod } = server;
+  const replaced = (path: Path, words: string): void => account.mark(set, path, 'replaced', words);
+  const other = `the servers are one set now, and all have the setting of ${primary.name}`;
+  /** The value of another set counts as taken if the primary has the same. */
+  const taken = (path: Path, own: JsonObject = {}, first: JsonObject = own): void => {
+    const isSame = same(own[path.at(-1)!], first[path.at(-1)!]);
+    account.mark(set, path, isSame ? 'taken' : 'open', isSame ? '' : `${other}: check that it fits these servers, too`);
+  };
+  const ofPrimary = (path: Path): void => server === primary ? taken(path) : replaced(path, other);
+
+  for (const path of [['apiVersion'], ['kind'], ['metadata', 'namespace'], ['spec', 'replicas']]) taken(path);
+  for (const path of [['metadata', 'name'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName']]) ofPrimary(path);
+  for (const [owner, path] of [[set.raw, ['metadata']], [object(spec, 'template'), ['spec', 'template', 'metadata']]] as const) {
+    for (const field of ['labels', 'annotations']) {
+      for (const key of Object.keys(object(object(owner, 'metadata'), field))) {
+        if (isOfHelm(key)) replaced([...path, field, key], 'Helm no longer manages the set');
+        else if (field === 'labels' ? key in podLabelsOf(set.raw) : owner !== set.raw) ofPrimary([...path, field, key]);
+        else account.mark(set, [...path, field, key], 'open', `add it with database.workload.metadata.add${field === 'labels' ? 'Label' : 'Annotation'}`);
+      }
+    }
+  }
+  replaced(['spec', 'template', 'metadata', 'name'], 'it has no effect');
+  taken(['spec', 'updateStrategy'], spec, primary.spec);
+  replaced(['spec', 'podManagementPolicy'], OWN);
+  account.mark(set, ['spec', 'persistentVolumeClaimRetentionPolicy'], 'open',
+    'the way back would delete the claims. After the last step, write persistentVolumeClaimRetentionPolicy');
+  for (const field of [...PATCHED, 'tolerations', 'priorityClassName', 'imagePullSecrets']) taken([...POD, field], pod, primary.pod);
+  for (const field of ['affinity', 'topologySpreadConstraints', 'serviceAccountName']) ofPrimary([...POD, field]);
+  for (const field of ['securityContext', 'terminationGracePeriodSeconds', 'automountServiceAccountToken', 'enableServiceLinks']) {
+    replaced([...POD, field], OWN);
+  }
+  for (const field of ['sysctls', 'supplementalGroups', 'seLinuxOptions']) {
+    account.mark(set, [...POD, 'securityContext', field], 'open', 'if the new servers need it, add it with a JSON patch');
+  }
+  accountForContainer(server, primary);
+  server.containers(/^(?:init-chmod-data|volume-permissions)$/, 'replaced', 'the way gives the files to the user of the new servers');
+  server.containers(/./, 'open', 'add it with database.workload.addContainer or addInitContainer');
+  replaced([...POD, 'volumes'], 'see the mounts of the volumes');
+
+  const mount = server.mountAt(dataPath);
+  if (mount) ofPrimary([...server.path, 'volumeMounts', mount.index]);
+  server.mounts(/./, 'open', 'if the new servers need it, mount it in a container of database.workload');
+  list(spec, 'volumeClaimTemplates').forEach((template, index) => {
+    const path = ['spec', 'volumeClaimTemplates', index];
+    if (object(template, 'metadata').name !== mount?.name) return account.mark(set, path, 'open', 'add it with database.workload.addClaim');
+    if (server !== primary) return replaced(path, other);
+    for (const field of [['metadata', 'name'], ['spec', 'resources'], ['spec', 'storageClassName']]) taken([...path, ...field]);
+    replaced([...path, 'metadata', 'labels'], 'existing claims keep them');
+    if (same(object(template, 'spec').accessModes, ['ReadWriteOnce'])) taken([...path, 'spec', 'accessModes']);
+    return account.mark(set, path, 'open', 'existing claims keep it. For the claims of new servers, add it with a JSON patch');
+  });
+}
+
+function accountForContainer(server: Server, primary: Server): void {
+  for (const field of ['name', 'image', 'imagePullPolicy', 'securityContext', 'ports', 'startupProbe', 'livenessProbe', 'readinessProbe']) {
+    server.mark([field], 'replaced', OWN);
+  }
+  const [own, first] = [server, primary].map(({ container }) => object(container, 'resources'));
+  if (!same(own, first)) server.mark(['resources'], 'open', `all servers get the resources of ${primary.name}: check that they fit these, too`);
+  for (const field of ['requests', 'limits']) {
+    for (const key of same(own, first) ? Object.keys(object(own, field)) : []) {
+      const isTaken = key === 'cpu' || key === 'memory' || key === 'ephemeral-storage' && /^\d+[GT]i$/.test(text(object(own, field), key));
+      if (isTaken) server.mark(['resources', field, key], 'taken');
+      else if (key === 'ephemeral-storage' && field === 'requests') server.mark(['resources', field, key], 'replaced', 'cdk8s-plus writes only whole gibibytes');
+    }
+  }
+  server.variables(/BITNAMI_DEBUG|OPENSSL_FIPS/, 'replaced', 'only the images of Bitnami read it');
+  server.variables(/.*/, 'open', 'the new servers do not get it. If they need it, use an option of the engine, or add it to their container');
+  server.mark(['envFrom'], 'open', 'its variables were not read. If they configure the server, use options of the engine');
+  list(server.container, 'volumeMounts').forEach((mount, index) => {
+    const isScratch = list(server.pod, 'volumes').some((volume) => volume.name === mount.name && volume.emptyDir !== undefined);
+    if (isScratch) server.mark(['volumeMounts', index], 'replaced', OWN);
+  });
+}

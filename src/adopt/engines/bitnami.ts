@@ -1,0 +1,29 @@
+/** Facts and steps that the charts of Bitnami share. */
+import { number, numberIf, object, textIf } from '../../manifest/values';
+import { labelsOf } from '../labels';
+import type { Server } from '../server';
+import { kubectl, quoted } from '../shell';
+import { CannotAdopt } from '../takeover';
+
+/** libvalidations.sh:is_boolean_yes */
+export const isYes = (value: string | undefined): boolean => /^(?:1|yes|true)$/i.test(value ?? '');
+
+/** The release of the server, from the tag or, for `latest` and digests, from the label of the chart. */
+export function versionOf(server: Server): number[] {
+  const written = /^\d+(?:\.\d+)*/.exec(server.tag) ?? /^\d+(?:\.\d+)*/.exec(textIf(labelsOf(server.set), 'app.kubernetes.io/version') ?? '');
+  if (written) return written[0].split('.').map(Number);
+  throw new CannotAdopt(`the image ${server.image} does not tell its version, and an older server cannot read the data of a newer one. `
+    + 'Write the version that runs into the label app.kubernetes.io/version of the set in the input');
+}
+
+/** The user and group of the old server, for chown. */
+export function ownerOf({ container, pod }: Server): string {
+  const [own, shared] = [container, pod].map((each) => object(each, 'securityContext'));
+  return `${numberIf(own, 'runAsUser') ?? numberIf(shared, 'runAsUser') ?? 1001}:${number(shared, 'fsGroup')}`;
+}
+
+/** Runs a command only if the pod runs. A pod that cannot be asked for is an error, and not a missing one. */
+export function ifRunning(server: Server, pod: string, command: string): string {
+  const get = kubectl(server, `get pod ${quoted(pod)} --ignore-not-found -o 'jsonpath={.metadata.deletionTimestamp}{.status.phase}'`);
+  return `state=$(${get}) && { test "$state" != Running || ${command}; }`;
+}

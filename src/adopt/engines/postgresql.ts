@@ -1,0 +1,203 @@
+/**
+ * The chart `postgresql`, alone or with read replicas. The data folder stays if an official image has the same release
+ * of Debian, and so sorts text in the same way. Otherwise the data are dumped and restored.
+ *
+ * bitnami/charts, postgresql/templates; bitnami/containers, libpostgresql.sh
+ */
+import { ifRunning, isYes, ownerOf, versionOf } from './bitnami';
+import {
+  checkScript, dumpScript, hurry, moveBackScript, moveScript, newConnection, oldConnection, type OldServer, proofScript, restoreScript,
+  unrestoreScript,
+} from './postgresql-scripts';
+import { parametersOf, spellings } from './postgresql-settings';
+import { list, object, text } from '../../manifest/values';
+import { call, commented, unlessEmpty } from '../code';
+import type { SecretKey, Server } from '../server';
+import { exec, execFile, kubectl, quoted } from '../shell';
+import { type Adopter, CannotAdopt, type EngineSteps, type Step, type Takeover } from '../takeover';
+import { storageOf } from '../volumes';
+
+const DEBIAN: { readonly [release: string]: string } = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' };
+
+/** The oldest release of the engine, and the one that older data are restored to. */
+const [OLDEST, UPGRADED] = [14, 17];
+
+/** The user of the official image. */
+const USER = 999;
+
+export const postgresql: Adopter = {
+  images: ['postgresql'],
+  takeOver(servers): Takeover {
+    const primaries = servers.filter((each) => !/^(?:slave|replica)$/.test(each.take(...spellings('REPLICATION_MODE')) ?? ''));
+    const [primary] = primaries;
+    if (primaries.length !== 1 || primary.replicas > 1) {
+      throw new CannotAdopt(`${servers[0].name} has ${primaries.length === 0 ? 'no primary in the input' : 'several primaries'}, and a StatefulDatabase has one. `
+        + 'Give the command the whole release of the primary');
+    }
+    const all = servers.map(read);
+    const { old, password, replication, certificate, parameters, hasMetrics } = all[servers.indexOf(primary)];
+    noteOtherParameters(servers, all.map((each) => each.parameters), parameters);
+    const replicas = servers.reduce((sum, each) => sum + each.replicas, 0);
+    const [major, minor] = versionOf(primary);
+    const release = /-debian-(\d+)/.exec(primary.tag)?.[1] ?? '';
+    const debian = major >= OLDEST && minor !== undefined && Object.hasOwn(DEBIAN, release) ? Number(release) : undefined;
+    const target = major >= OLDEST ? major : UPGRADED;
+    if (target !== major) {
+      primary.mark(['image'], 'open', `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. Test your applications and parameters with it`);
+    }
+    const synchronous = Number(primary.take(...spellings('NUM_SYNCHRONOUS_REPLICAS')) ?? 0);
+    const steps = way(primary, old, target, debian, certificate !== undefined);
+    const names = certificate && replicas > 1 ? [certificateCheck(primary, certificate['tls.crt'])] : [];
+    return {
+      primary,
+      dataPath: old.data,
+      engine: call('Engine.postgresql', {
+        version: debian === undefined
+          ? `${target}-trixie`
+          : commented('Another release of Debian sorts text differently, and breaks the indexes.', `${major}.${minor}-${DEBIAN[debian]}`),
+        parameters: unlessEmpty({ ...parameters, synchronous_standby_names: synchronous > 0 ? `ANY ${synchronous} (*)` : undefined }),
+      }),
+      replicas,
+      credentials: { 'password': password, 'replication-password': replication ?? { secret: password.secret, key: 'replication-password' } },
+      generated: replication ? [] : ['replication-password'],
+      certificate: certificate && { ...certificate, ...names.length > 0 && { 'ca.crt': { ...certificate['tls.crt'], key: 'ca.crt' } } },
+      props: { metrics: hasMetrics || undefined },
+      roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
+      ports: { 'tcp-postgresql': 5432, 'postgresql': 5432, ...hasMetrics && { 'http-metrics': 9187, 'metrics': 9187 } },
+      way: { ...steps, forth: { ...steps.forth, checks: [...steps.forth.checks!, ...names] } },
+    };
+  },
+};
+
+interface Settings {
+  readonly old: OldServer;
+  readonly password: SecretKey;
+  readonly replication?: SecretKey;
+  readonly certificate?: { readonly [key: string]: SecretKey };
+  readonly parameters: { readonly [name: string]: string };
+  readonly hasMetrics: boolean;
+}
+
+function read(server: Server): Settings {
+  const variables = (names: string): RegExp => new RegExp(`POSTGRES(?:QL)?_(?:${names})`);
+  if (isYes(server.take('POSTGRESQL_ENABLE_LDAP'))) {
+    throw new CannotAdopt(`the clients of ${server.name} log in through LDAP, and the construct knows only passwords. Give their roles passwords first`);
+  }
+  const volume = server.take('POSTGRESQL_VOLUME_DIR') ?? '/bitnami/postgresql';
+  const data = server.take('POSTGRESQL_DATA_DIR', 'PGDATA') ?? `${volume}/data`;
+  const user = server.peek('POSTGRESQL_USERNAME', ...spellings('USER')) ?? 'postgres';
+  const passwords = spellings(user === 'postgres' ? 'PASSWORD' : 'POSTGRES_PASSWORD');
+  const password = server.secret(...passwords);
+  if (password === undefined && server.peek(...spellings('MASTER_HOST')) === undefined) {
+    throw new CannotAdopt(`the superuser postgres of ${server.name} has no password in a Secret. The construct needs one, and so does the check `
+      + 'of the data: set one, and name it in auth.existingSecret or auth.postgresPassword');
+  }
+  const inData = 'the data have the role, its password and its database';
+  server.secret(...spellings('PASSWORD'));
+  server.variables(variables('USER(?:NAME)?|DATABASE|DB|PASSWORD(?:_FILE)?'), 'replaced', inData);
+  server.variables(variables('INITDB_ARGS|INITSCRIPTS_\\w+'), 'replaced', 'it is only for a new database');
+  server.mounts(/^\/docker-entrypoint-(?:pre)?initdb\.d/, 'replaced', 'it is only for a new database');
+  server.variables(variables('REPLICATION_USER|CLUSTER_APP_NAME|MASTER_(?:HOST|PORT_NUMBER)'), 'replaced', 'the construct sets up the replication');
+  server.variables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
+  server.variables(/POSTGRESQL_PGAUDIT_\w+/, 'open', 'the official image has no pgaudit, so the audit log ends. Give the construct an image that has it, and add its parameters');
+  const [exporter] = server.containers(/^metrics$/, 'taken');
+  if (exporter?.args) {
+    server.account.note(server.set, 'containers[metrics].args', 'open', 'the exporter of the construct has the default collectors. Add yours with a JSON patch');
+  }
+  return {
+    old: { volume, data, passwords, port: server.take(...spellings('PORT_NUMBER')) ?? '5432', major: versionOf(server)[0] },
+    password: password!,
+    replication: server.secret(...spellings('REPLICATION_PASSWORD')),
+    certificate: isYes(server.take('POSTGRESQL_ENABLE_TLS')) ? certificateOf(server) : undefined,
+    parameters: parametersOf(server, volume),
+    hasMetrics: exporter !== undefined,
+  };
+}
+
+/** An init container of the chart copies the Secret to the folder that the variables name. */
+function certificateOf(server: Server): Settings['certificate'] {
+  if (server.peek('POSTGRESQL_TLS_CA_FILE') !== undefined) {
+    throw new CannotAdopt(`the clients of ${server.name} log in with certificates (tls.certCAFilename), and the construct knows only passwords. `
+      + 'Give their roles passwords, and remove that value first');
+  }
+  const source = list(server.pod, 'volumes').find(({ name }) => name === 'raw-certificates') ?? {};
+  const [certificate, key] = ['CERT', 'KEY'].map((name): SecretKey => {
+    const path = server.take(`POSTGRESQL_TLS_${name}_FILE`) ?? '';
+    const found = server.secretAt(path) ?? { secret: text(object(source, 'secret'), 'secretName'), key: path.replace(/.*\//, '') };
+    if (found.secret === '' || found.key === '') throw new CannotAdopt(`the certificate of ${server.name} is not in a Secret. Put it into one first`);
+    return found;
+  });
+  server.containers(/^copy-certs$/, 'replaced', 'the servers read the Secret');
+  if (isYes(server.peek('POSTGRESQL_TLS_PREFER_SERVER_CIPHERS'))) server.take('POSTGRESQL_TLS_PREFER_SERVER_CIPHERS');
+  return { 'tls.crt': certificate, 'tls.key': key };
+}
+
+function noteOtherParameters(servers: readonly Server[], all: readonly Settings['parameters'][], taken: Settings['parameters']): void {
+  servers.forEach((server, index) => {
+    for (const [name, value] of Object.entries(all[index])) {
+      if (taken[name] !== value) server.account.note(server.set, `parameter ${name}`, 'open', 'all servers get the parameters of the primary');
+    }
+  });
+}
+
+/** Standbys verify the certificate of the primary, which those of the chart do not. */
+function certificateCheck(primary: Server, { secret, key }: SecretKey): Step {
+  const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}`;
+  const get = (field: string): string => kubectl(primary, `get secret ${quoted(secret)} -o ${quoted(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`);
+  return {
+    words: `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that name. `
+      + 'Those that the chart generates lack it, so issue a new one.',
+    commands: [`${get('ca.crt')} | grep -q .`, `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${quoted(host)} | grep 'does match'`],
+  };
+}
+
+function way(primary: Server, old: OldServer, major: number, debian: number | undefined, isEncrypted: boolean): EngineSteps {
+  const { within } = storageOf(primary, old.data);
+  if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within)) {
+    throw new CannotAdopt(`the data of ${primary.name} lie in /${within} of their volume, where the steps cannot move them aside. Restore a dump to a new database`);
+  }
+  // The places of the engine, which follow the official image.
+  const [mount, folder] = major >= 18 ? ['/var/lib/postgresql', `${major}/docker`] : ['/var/lib/postgresql/data', 'pgdata'];
+  const root = storageOf(primary, old.volume).within;
+  const check: Step = {
+    words: 'Check that the official image can take the data: password, extensions, locales, tablespaces.',
+    commands: [execFile(primary, 'check.sh')],
+  };
+  const proof = (file: string, container?: string): Step => ({
+    words: 'Prove that this is the same database, and that it goes on from the last checkpoint of the stopped server.',
+    commands: [execFile(primary, file, { container })],
+  });
+  const forth = {
+    checks: [check],
+    whileStopping: [`{ ${exec(primary, hurry(old))} 2> /dev/null || true; }`],
+    proof: proof('prove.sh', 'postgresql'),
+  };
+  const files = { 'check.sh': checkScript(old, debian, isEncrypted), 'prove.sh': proofScript(newConnection, mount) };
+  const owner = ownerOf(primary);
+  if (debian !== undefined) {
+    return {
+      forth: { ...forth, move: { words: 'Rename the data folder, and give it to the user of the official image.', script: moveScript(folder, USER) } },
+      back: {
+        move: { words: 'Rename the data folder, and give it to its old user.', script: moveBackScript(folder, owner) },
+        // With a subPath, the old pod does not see the root of the volume.
+        proof: root === '' ? proof('prove-back.sh') : undefined,
+      },
+      files: { ...files, ...root === '' && { 'prove-back.sh': proofScript(oldConnection(old), old.volume) } },
+    };
+  }
+  const dump = root === '' ? 'dump' : `${root}/dump`;
+  return {
+    forth: {
+      ...forth,
+      beforeStop: [ifRunning(primary, `${primary.name}-0`, execFile(primary, 'dump.sh'))],
+      move: {
+        words: 'No official image can use this data folder, so restore the dump of the last step into a new one, and count the rows of each table. '
+          + 'The time grows with the data. The old folder stays on the claim, in before-adopt.',
+        script: restoreScript(folder, USER, dump),
+      },
+    },
+    back: { move: { words: 'Put the old data folder back. The new one stays on the claim, in given-up-*.', script: unrestoreScript(folder, owner, dump) } },
+    files: { ...files, 'dump.sh': dumpScript(old) },
+    backLoses: 'what was written to the new servers',
+  };
+}

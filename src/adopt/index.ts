@@ -1,0 +1,175 @@
+/**
+ * Takes over running StatefulSets: writes them as constructs, accounts for each of their fields, and finds the steps
+ * from the old objects to the new ones, and back.
+ */
+import { dump } from 'js-yaml';
+import { type Entry, titleOf } from './account';
+import type { Program, Statement } from './code';
+import { evaluate, type Library } from './evaluate';
+import { lettingGo } from './helm';
+import { judge, type Judgement } from './judgement';
+import { closedPorts, type Leftover, leftoverOf, missingIn, othersOf } from './leftovers';
+import { movePods, runScript, trialPod } from './move';
+import { podOf } from './labels';
+import { type Choice, type Release, releaseIn } from './release';
+import { CannotAdopt, type Step } from './takeover';
+import { type Translation, translate } from './translation';
+import { typescript } from './typescript';
+import { FILES, type Route, wayBack, wayForth } from './way';
+import { nameOf } from './workload';
+import { withdrawalOf } from '../images/registries';
+import { EXIT, type ReportExitCode } from '../manifest/exit-code';
+import type { JsonObject, WrittenObject } from '../manifest/objects';
+import { list, numberIf, object, text } from '../manifest/values';
+import { TOOL_VERSION } from '../prove/report';
+import type { ClusterOptions } from '../prove/subject/cluster/options';
+
+export { CannotAdopt, type Library };
+
+/** The result of `adopt`. Every output is rendered from this record alone. */
+export interface Adoption {
+  readonly formatVersion: '1.0';
+  readonly tool: { readonly name: 'cdk8s-stateful'; readonly version: string };
+  /** The first new set. */
+  readonly name: string;
+  readonly namespace: string;
+  readonly construct: 'StatefulDatabase' | 'StatefulWorkload';
+  /** The names of the old sets. */
+  readonly sets: readonly string[];
+  /** The file with the new objects. */
+  readonly manifest: string;
+  readonly account: readonly Entry[];
+  /** Whether the last step makes Helm let go. The way back holds until then. */
+  readonly isOfHelm: boolean;
+  readonly way: readonly Step[];
+  readonly back: readonly Step[];
+  readonly backLoses?: string;
+  readonly leftovers: readonly Leftover[];
+  readonly judgement: Judgement;
+  /** The kind of release for which the steps have not been run. */
+  readonly notTried?: string;
+  readonly exitCode: ReportExitCode;
+}
+
+export interface Adopted {
+  readonly adoption: Adoption;
+  /** By their path within the folder in which the steps are typed. */
+  readonly files: { readonly [path: string]: string };
+}
+
+export interface AdoptOptions extends Choice, ClusterOptions {
+  /** Whether to write only manifests. @default false */
+  readonly yaml?: boolean;
+}
+
+export const PROGRAM = 'main.ts';
+export const KEPT = 'kept.yaml';
+
+/** @throws CannotAdopt */
+export function adopt(objects: readonly WrittenObject[], library: Library, options: AdoptOptions = {}): Adopted {
+  const release = releaseIn(objects, options);
+  const { namespace } = release;
+  const programOf = (statements: readonly Statement[], name = 'chart'): Program => ({ name, namespace, statements });
+  const translation = translate(release, (statements) => synthesized(programOf(statements), library), options);
+  const [name] = translation.names;
+  const program = programOf(translation.statements, name);
+  const written = synthesized(program, library);
+  const isWritten = (each: WrittenObject): boolean => written.some((other) => other.kind === each.kind && nameOf(other) === each.name);
+  // A new object may have the name of an old one that does something else, such as a ConfigMap.
+  const old = [...new Set([...release.objects.filter((each) => each.kind !== 'StatefulSet' && isWritten(each)), ...translation.taken, ...translation.old])];
+  const isOld = (each: JsonObject): boolean => old.some((other) => other.kind === each.kind && other.name === nameOf(each));
+  const route: Route = {
+    ...translation,
+    namespace,
+    old: translation.old.map(({ raw }) => raw),
+    new: translation.names.map((own) => written.find((each) => each.kind === 'StatefulSet' && nameOf(each) === own)!),
+    manifest: options.yaml ? `${name}.k8s.yaml` : `dist/${name}.k8s.yaml`,
+    added: written.filter((each) => !isOld(each)),
+    hasTrial: translation.moved.length > 0,
+  };
+  const others = othersOf(release, old);
+  const leftovers = others.map((each) => leftoverOf(each, release, route.new));
+  const needed = others.filter((_, index) => leftovers[index].isNeeded);
+  noteClosedPorts(release, others, route.new);
+  const inNamespace = ({ raw }: WrittenObject): JsonObject => ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace } });
+  const back = old.map(inNamespace).map((each) => release.bitnami ? withPullableImages(each) : each);
+  const judged = judge(route, { old: old.map(inNamespace), new: written, back, staying: needed.map(inNamespace) }, options);
+  const judgement = { ...judged, failures: [...missingIn(release, route), ...judged.failures] };
+  const last = lettingGo(release, [...old.filter(isWritten), ...needed]);
+  const kept = needed.filter(({ kind }) => kind !== 'Secret').map(inNamespace);
+  return {
+    adoption: {
+      formatVersion: '1.0',
+      tool: { name: 'cdk8s-stateful', version: TOOL_VERSION },
+      name,
+      namespace,
+      construct: translation.construct,
+      sets: release.sets.map((each) => each.name),
+      manifest: route.manifest,
+      account: release.account.entries(),
+      isOfHelm: last.length > 0,
+      way: [...wayForth(route), ...last],
+      back: wayBack(route),
+      backLoses: route.steps.backLoses,
+      leftovers: [...leftovers, ...translation.unused.map((claim) => (
+        { object: titleOf({ kind: 'PersistentVolumeClaim', name: claim }), isNeeded: false, words: 'the copy of an old replica' }))],
+      judgement,
+      notTried: translation.notTried,
+      exitCode: judgement.failures.length > 0 ? EXIT.failed : translation.notTried ? EXIT.inconclusive : EXIT.passed,
+    },
+    files: {
+      ...options.yaml ? {} : { [PROGRAM]: typescript(program) },
+      [route.manifest]: yaml(written),
+      [FILES.back]: yaml(back),
+      ...kept.length > 0 ? { [KEPT]: yaml(kept) } : {},
+      ...podFiles(translation, route),
+      ...route.steps.files,
+    },
+  };
+}
+
+function synthesized(program: Program, library: Library): JsonObject[] {
+  try {
+    return evaluate(program, library);
+  } catch (error) {
+    const reason = (error as Error).message.replace(/^Validation failed with the following errors:/, '').replace(/\s+/g, ' ').trim();
+    throw new CannotAdopt(`the construct refuses this set, so correct it first: ${reason}`);
+  }
+}
+
+/** The compatible schema quotes `on` and `no`, which Kubernetes reads as booleans. */
+const yaml = (objects: readonly JsonObject[]): string =>
+  objects.map((each) => dump(JSON.parse(JSON.stringify(each)), { lineWidth: -1, noRefs: true })).join('---\n');
+
+function podFiles({ moved, steps: { forth, back } }: Translation, route: Route): Adopted['files'] {
+  if (moved.length === 0) return {};
+  const image = text(list(podOf(route.new[0]), 'containers')[0], 'image');
+  const pods = (move: NonNullable<typeof forth.move>): string =>
+    yaml(moved.flatMap(({ server, storage }) => movePods(server, storage, move, image)));
+  return {
+    [FILES.run]: runScript(route),
+    [FILES.trial]: yaml([trialPod(moved[0].server, image, forth.move !== undefined)]),
+    ...forth.move && { [FILES.move]: pods(forth.move) },
+    ...back.move && { [FILES.moveBack]: pods(back.move) },
+  };
+}
+
+/** On the way back, a pod may come to a node that has no copy of an image that its registry has lost. */
+function withPullableImages(raw: JsonObject): JsonObject {
+  if (raw.kind !== 'StatefulSet') return raw;
+  const [spec, pod] = [object(raw, 'spec'), podOf(raw)];
+  const containers = (field: string): JsonObject[] | undefined => pod[field] === undefined
+    ? undefined
+    : list(pod, field).map((each) => ({ ...each, image: withdrawalOf(text(each, 'image')) ? text(each, 'image').replace('bitnami/', 'bitnamilegacy/') : each.image }));
+  const changed = { ...pod, containers: containers('containers'), initContainers: containers('initContainers') };
+  return { ...raw, spec: { ...spec, template: { ...object(spec, 'template'), spec: changed } } };
+}
+
+function noteClosedPorts(release: Release, others: readonly WrittenObject[], sets: readonly JsonObject[]): void {
+  for (const set of release.bitnami ? sets.filter((each) => (numberIf(object(each, 'spec'), 'replicas') ?? 1) > 1) : []) {
+    const closed = closedPorts(others, set);
+    if (closed === undefined) continue;
+    const words = `the new servers cannot reach each other at port ${closed.ports.join(', ')}. Allow that first, for pods with the labels of ${nameOf(set)}`;
+    release.account.note(closed.policy, 'spec.ingress', 'open', words, ['spec', 'ingress']);
+  }
+}

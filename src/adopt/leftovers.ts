@@ -1,0 +1,95 @@
+/** The objects and claims of a release that the program does not have. */
+import { titleOf } from './account';
+import { chartOf, instanceOf, labelsOf, podLabelsOf, podOf } from './labels';
+import { type Release } from './release';
+import type { Route } from './way';
+import { nameOf } from './workload';
+import type { Json, JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';
+import { selects } from '../manifest/selector';
+import { list, object } from '../manifest/values';
+
+export interface Leftover {
+  readonly object: string;
+  /** Whether it has to stay. */
+  readonly isNeeded: boolean;
+  readonly words: string;
+}
+
+/** Objects that controllers make. */
+const DERIVED = ['Pod', 'ControllerRevision', 'Endpoints', 'EndpointSlice', 'Event', 'ReplicaSet', 'PersistentVolumeClaim', 'PersistentVolume'];
+
+const REFERENCES: { readonly [field: string]: readonly [kind: string, key: string] } = {
+  secret: ['Secret', 'secretName'],
+  secretKeyRef: ['Secret', 'name'],
+  secretRef: ['Secret', 'name'],
+  imagePullSecrets: ['Secret', 'name'],
+  configMap: ['ConfigMap', 'name'],
+  configMapKeyRef: ['ConfigMap', 'name'],
+  configMapRef: ['ConfigMap', 'name'],
+};
+
+/** The Secrets, ConfigMaps and service account that the pods of a set name, such as `Secret db`. */
+function namedBy(set: JsonObject): string[] {
+  const below = (value: Json | undefined, field: string): string[] => {
+    if (typeof value !== 'object' || value === null) return [];
+    if (Array.isArray(value)) return value.flatMap((item) => below(item, field));
+    const [kind, key] = Object.hasOwn(REFERENCES, field) ? REFERENCES[field] : [];
+    return key === undefined
+      ? Object.entries(value).flatMap(([name, item]) => below(item, name))
+      : [`${kind} ${value[key] ?? value.name}`];
+  };
+  return [...below(podOf(set), ''), `ServiceAccount ${podOf(set).serviceAccountName}`];
+}
+
+/** The other objects of the release: those that the pods name, and those with its labels. */
+export function othersOf(release: Release, taken: readonly WrittenObject[]): WrittenObject[] {
+  const named = new Set(release.sets.flatMap(({ raw }) => namedBy(raw)));
+  const [set] = release.sets;
+  const isOfRelease = (each: WrittenObject): boolean => instanceOf(set) === undefined
+    ? instanceOf(each) === undefined
+    : instanceOf(each) === instanceOf(set) && (chartOf(each) ?? chartOf(set)) === chartOf(set);
+  return release.objects.filter((each) => !taken.includes(each) && !release.sets.includes(each) && !DERIVED.includes(each.kind)
+    && labelsOf(each).owner !== 'helm' && (named.has(titleOf(each)) || isOfRelease(each)));
+}
+
+export function leftoverOf(each: WrittenObject, release: Release, sets: readonly JsonObject[]): Leftover {
+  const title = titleOf(each);
+  const leftover = (isNeeded: boolean, words: string): Leftover => ({ object: title, isNeeded, words });
+  if (sets.some((set) => namedBy(set).includes(title))) return leftover(true, 'the new pods use it');
+  if (each.kind === 'Secret') return leftover(true, 'the new pods do not use it, but clients may, and it may have the only copy of a password');
+  if (release.sets.some(({ raw }) => namedBy(raw).includes(title))) return leftover(false, 'only the old pods use it');
+  const spec = object(each.raw, 'spec');
+  if (each.kind === 'NetworkPolicy' || each.kind === 'PodDisruptionBudget') {
+    const selector = (spec.podSelector ?? spec.selector ?? {}) as LabelSelector;
+    const covers = (set: JsonObject): boolean => selects(selector, podLabelsOf(set));
+    if (sets.some(covers)) return leftover(true, 'it selects the new pods, too');
+    if (release.sets.some(({ raw }) => covers(raw))) return leftover(false, 'it selects only old pods');
+  }
+  return leftover(true, 'it stays as it is, and was not checked against the new pods');
+}
+
+/** Objects that the input lacks, and that the steps would break or overwrite. */
+export function missingIn(release: Release, route: Route): string[] {
+  if (release.bitnami === undefined) return [];
+  const named = release.sets.flatMap(({ raw }) => namedBy(raw));
+  const missing = [
+    ...release.objects.some(({ kind }) => kind === 'Service') ? [] : ['Service'],
+    ...route.added.map((each) => `${each.kind} ${nameOf(each)}`).filter((title) => named.includes(title)),
+  ];
+  return missing.map((what) => `The input has no ${what}, so the steps could neither keep nor restore it. Run adopt again with the whole release: `
+    + 'helm get manifest RELEASE, or kubectl get statefulset,service,configmap,pdb,networkpolicy,serviceaccount -o yaml');
+}
+
+/** The ports at which a NetworkPolicy of the release would keep new servers from reaching each other. */
+export function closedPorts(policies: readonly WrittenObject[], set: JsonObject): { policy: WrittenObject; ports: number[] } | undefined {
+  const labels = podLabelsOf(set);
+  const applying = policies.filter(({ kind, raw }) =>
+    kind === 'NetworkPolicy' && selects(object(object(raw, 'spec'), 'podSelector') as LabelSelector, labels));
+  const rules = applying.flatMap(({ raw }) => list(object(raw, 'spec'), 'ingress')).filter((rule) => list(rule, 'from').length === 0
+    || list(rule, 'from').some((peer) => peer.ipBlock === undefined && selects(object(peer, 'podSelector') as LabelSelector, labels)));
+  const ports = list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')).filter(({ name }) => name !== 'metrics')
+    .filter(({ name, containerPort }) => !rules.some((rule) => list(rule, 'ports').length === 0
+      || list(rule, 'ports').some(({ port }) => port === undefined || port === containerPort || port === name)))
+    .map(({ containerPort }) => containerPort as number);
+  return applying.length === 0 || ports.length === 0 ? undefined : { policy: applying[0], ports };
+}

@@ -1,0 +1,82 @@
+/** Keeps the Services of a release under their names and addresses, and leads them to the new servers. */
+import { call, type Statement, unlessEmpty, type Value } from './code';
+import { withoutHelm } from './helm';
+import { patchStatement, portNumber } from './patches';
+import { without } from './plain';
+import { member } from './properties';
+import type { Release } from './release';
+import type { Server } from './server';
+import type { Takeover } from './takeover';
+import { selectsPodsOf, type Written } from './workload';
+import type { JsonObject, WrittenObject } from '../manifest/objects';
+import { list, numberIf, object, text, textIf } from '../manifest/values';
+
+export function keptServices(release: Release, servers: readonly Server[], takeover: Takeover): Written {
+  const taken = release.objects.filter((each) => servers.some(({ set }) => selectsPodsOf(each, set.raw)));
+  const statements = taken.flatMap((service): Statement[] => {
+    const selected = servers.filter(({ set }) => selectsPodsOf(service, set.raw));
+    const ports = portsOf(service, selected[0], takeover);
+    release.account.mark(service, [], 'taken');
+    if (service.name === takeover.primary.spec.serviceName) {
+      release.account.mark(service, ['spec', 'ports'], 'replaced', 'the governing Service has the ports of the new servers');
+      if (unlessEmpty(annotationsOf(service))) release.account.mark(service, ['metadata', 'annotations'], 'open', 'add them with a JSON patch');
+      return [];
+    }
+    return serviceStatements(service, ports, selected, takeover);
+  });
+  return { statements, taken };
+}
+
+/** Clusters ignore this annotation since Kubernetes 1.24. */
+const annotationsOf = ({ raw }: WrittenObject): JsonObject =>
+  without(withoutHelm(object(object(raw, 'metadata'), 'annotations')), ['service.alpha.kubernetes.io/tolerate-unready-endpoints']);
+
+interface Port {
+  readonly written: JsonObject;
+  readonly name: string;
+  readonly target: number | undefined;
+}
+
+function portsOf(service: WrittenObject, server: Server, { ports }: Takeover): Port[] {
+  const declared = list(server.pod, 'containers').flatMap((each) => list(each, 'ports'));
+  return list(object(service.raw, 'spec'), 'ports').map((written, index) => {
+    const old = portNumber({ ports: declared }, written.targetPort ?? written.port);
+    const name = text(declared.find(({ containerPort }) => containerPort === old) ?? {}, 'name');
+    const target = Object.hasOwn(ports, name) ? ports[name] : Object.values(ports).find((each) => each === old);
+    if (target === undefined) {
+      server.account.mark(service, ['spec', 'ports', index], 'open', 'the new servers do not listen there, unless you add the container that did');
+    }
+    return { written, name, target: target ?? (typeof old === 'number' ? old : undefined) };
+  });
+}
+
+function serviceStatements(
+  service: WrittenObject, ports: readonly Port[], selected: readonly Server[], { roles = {}, primary }: Takeover,
+): Statement[] {
+  const { selector, ports: _ports, type, loadBalancerSourceRanges, ...rest } = object(service.raw, 'spec');
+  const isForMetrics = ports.every(({ name }) => name.includes('metrics'));
+  const pod = textIf(selector as JsonObject, 'statefulset.kubernetes.io/pod-name');
+  const known = Object.keys(object(object(primary.spec, 'selector'), 'matchLabels'));
+  const code = call('database.addService', service.name, {
+    like: selected.length === 1 && !isForMetrics && Object.hasOwn(roles, selected[0].name) ? roles[selected[0].name] : undefined,
+    ports: ports.map(({ written, target }) => ({
+      name: textIf(written, 'name'),
+      port: numberIf(written, 'port'),
+      targetPort: target === written.port ? undefined : target,
+      nodePort: numberIf(written, 'nodePort'),
+    })),
+    type: member('kplus.ServiceType', type),
+    loadBalancerSourceRanges: loadBalancerSourceRanges as Value,
+    // Monitors select Services by their labels.
+    labels: unlessEmpty(Object.fromEntries(Object.entries(withoutHelm(object(object(service.raw, 'metadata'), 'labels')))
+      .filter(([key, value]) => !known.includes(key) || object(object(primary.spec, 'selector'), 'matchLabels')[key] !== value))) as Value,
+    annotations: unlessEmpty(annotationsOf(service)) as Value,
+  });
+  const patches = [
+    ...Object.entries(rest).map(([field, value]) => ({ path: ['spec', field], value })),
+    ...pod === undefined ? [] : [{ path: ['spec', 'selector', 'statefulset.kubernetes.io/pod-name'], value: pod }],
+    ...ports.flatMap(({ written }, index) => ['protocol', 'appProtocol'].filter((field) => written[field] !== undefined)
+      .map((field) => ({ path: ['spec', 'ports', index, field], value: written[field] }))),
+  ];
+  return patches.length === 0 ? [{ code }] : patchStatement(code, patches);
+}

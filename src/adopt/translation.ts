@@ -1,0 +1,153 @@
+/** Chooses the construct for a release, and brings the three kinds of result into one form. */
+import type { Account } from './account';
+import { database } from './database';
+import { isOfHelm } from './helm';
+import { podOf } from './labels';
+import { bitnamiName, type Release } from './release';
+import { POD, type SecretKey, type Server } from './server';
+import { CannotAdopt, type EngineSteps, type Rewrite, type Takeover } from './takeover';
+import { type Storage, storageIf, storageOf } from './volumes';
+import { type Synthesize, workloads, type Written } from './workload';
+import { admitted } from '../admission/admitted';
+import type { Path } from '../manifest/fields';
+import { emptyLists, isObject, type Json, type WrittenObject } from '../manifest/objects';
+import { list, object, same, text } from '../manifest/values';
+import { isLiteralSecret } from '../prove/rules/literal-secret';
+import { type ClusterOptions, whereOf } from '../prove/subject/cluster/options';
+
+export interface Translation extends Written {
+  readonly construct: 'StatefulDatabase' | 'StatefulWorkload';
+  /** The old sets, and the names of the new ones, in the order in which they are replaced. */
+  readonly old: readonly WrittenObject[];
+  readonly names: readonly string[];
+  readonly isRolling: boolean;
+  readonly steps: EngineSteps;
+  /** The sets whose data another image takes over, and their claims. */
+  readonly moved: readonly { readonly server: Server; readonly storage: Storage }[];
+  readonly claims: readonly string[];
+  /** The claims that no new pod mounts. */
+  readonly unused: readonly string[];
+  readonly generated: readonly SecretKey[];
+  readonly notTried?: string;
+}
+
+/** @throws CannotAdopt */
+export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation {
+  const { refusals: [refusal] } = admitted({ ...emptyLists(), statefulSets: release.sets }, whereOf(where).kubernetes);
+  if (refusal) throw new CannotAdopt(`no cluster runs StatefulSet ${refusal.object.name} as it is written: ${refusal.diagnostics[0].message}`);
+  if (release.bitnami === undefined) return unchanged(release, synthesize);
+  const { adopter, servers } = release.bitnami;
+  const result = adopter.takeOver(servers);
+  return 'sets' in result ? rewritten(release, result, synthesize) : merged(release, servers, result);
+}
+
+function unchanged(release: Release, synthesize: Synthesize): Translation {
+  const { sets, objects, account } = release;
+  const written = workloads(sets.map(({ raw }) => raw), objects, [], synthesize);
+  for (const set of sets) {
+    for (const field of ['initContainers', 'containers']) {
+      list(podOf(set.raw), field).forEach((container, index) => {
+        if (bitnamiName(container) !== undefined) {
+          account.mark(set, [...POD, field, index, 'image'], 'open', 'the image of Bitnami stays: no way to another image has been tried for this one');
+        }
+        list(container, 'env').forEach((each, at) => {
+          if (!isLiteralSecret(text(each, 'name'), text(each, 'value'))) return;
+          account.mark(set, [...POD, field, index, 'env', at], 'open', 'its value is written in the program and its manifests: move it to a Secret before you commit them');
+        });
+      });
+    }
+  }
+  for (const each of [...sets, ...written.taken]) markWhole(account, each);
+  return {
+    ...written,
+    construct: 'StatefulWorkload',
+    old: sets,
+    names: sets.map(({ name }) => name),
+    isRolling: true,
+    steps: { forth: {}, back: {} },
+    moved: [],
+    claims: [],
+    unused: [],
+    generated: [],
+  };
+}
+
+function markHelm(account: Account, each: WrittenObject): void {
+  for (const field of ['labels', 'annotations']) {
+    for (const key of Object.keys(object(object(each.raw, 'metadata'), field)).filter(isOfHelm)) {
+      account.mark(each, ['metadata', field, key], 'replaced', 'Helm no longer manages the object');
+    }
+  }
+}
+
+function markWhole(account: Account, each: WrittenObject): void {
+  markHelm(account, each);
+  account.mark(each, [], 'taken');
+}
+
+function rewritten(release: Release, rewrite: Rewrite, synthesize: Synthesize): Translation {
+  const written = workloads(rewrite.sets.map(({ set }) => set), release.objects, rewrite.added ?? [], synthesize);
+  for (const { server, set } of rewrite.sets) {
+    markHelm(release.account, server.set);
+    markEqual(server, server.set.raw, set, []);
+  }
+  for (const each of written.taken) markWhole(release.account, each);
+  // A set without a claim, such as that of an arbiter, has no data.
+  const moved = rewrite.sets.flatMap(({ server }, index) => {
+    const storage = index === rewrite.sets.length - 1 && !rewrite.sets.some((each) => storageIf(each.server, rewrite.dataPath))
+      ? storageOf(server, rewrite.dataPath)
+      : storageIf(server, rewrite.dataPath);
+    return storage ? [{ server, storage }] : [];
+  });
+  return {
+    ...written,
+    construct: 'StatefulWorkload',
+    old: rewrite.sets.map(({ server }) => server.set),
+    names: rewrite.sets.map(({ server }) => server.name),
+    isRolling: rewrite.isRolling,
+    steps: rewrite.way,
+    moved,
+    claims: moved.flatMap(({ storage }) => storage.claims),
+    unused: [],
+    generated: [],
+    notTried: rewrite.notTried,
+  };
+}
+
+/** Marks the fields of the old set that the new one has, too. Items of lists are paired by their path or name. */
+function markEqual(server: Server, old: Json | undefined, written: Json | undefined, path: Path): void {
+  const keyOf = (item: Json): Json | undefined => isObject(item) ? item.mountPath ?? item.name : undefined;
+  if (same(old, written)) {
+    server.account.mark(server.set, path, 'taken');
+  } else if (isObject(old) && isObject(written)) {
+    for (const key of Object.keys(old)) markEqual(server, old[key], written[key], [...path, key]);
+  } else if (Array.isArray(old) && Array.isArray(written)) {
+    old.forEach((item, index) => {
+      if (keyOf(item) !== undefined) markEqual(server, item, written.find((each) => keyOf(each) === keyOf(item)), [...path, index]);
+    });
+  }
+}
+
+function merged(release: Release, servers: readonly Server[], takeover: Takeover): Translation {
+  const { primary, dataPath, credentials = {} } = takeover;
+  if (primary.replicas === 0 || primary.spec.ordinals !== undefined) {
+    throw new CannotAdopt(`StatefulSet ${primary.name} has no pod ${primary.name}-0, and the steps ask that server. Start it first`);
+  }
+  const written = database(release, servers, takeover);
+  for (const each of written.taken) markWhole(release.account, each);
+  const storage = storageOf(primary, dataPath);
+  const rest = servers.filter((each) => each !== primary);
+  return {
+    ...written,
+    construct: 'StatefulDatabase',
+    old: [primary, ...rest].map(({ set }) => set),
+    names: [primary.name],
+    isRolling: false,
+    steps: takeover.way,
+    moved: [{ server: primary, storage }],
+    claims: storage.claims,
+    unused: rest.flatMap((each) => storageIf(each, dataPath)?.claims ?? []),
+    generated: (takeover.generated ?? []).map((key) => credentials[key]),
+    notTried: takeover.notTried,
+  };
+}

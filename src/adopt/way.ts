@@ -1,0 +1,167 @@
+/**
+ * The steps from the old sets to the new ones, and back. test/adopt types them against a real control plane.
+ *
+ * No step deletes a claim or a Secret with a password, and each can be repeated.
+ */
+import { resourceOf } from './helm';
+import type { SecretKey } from './server';
+import { kubectl, quoted } from './shell';
+import type { Direction, EngineSteps, Step } from './takeover';
+import { nameOf } from './workload';
+import type { JsonObject } from '../manifest/objects';
+import { list, number, numberIf, object, text } from '../manifest/values';
+
+/** The files of the way. */
+export const FILES = { back: 'back.yaml', trial: 'trial.yaml', move: 'move.yaml', moveBack: 'move-back.yaml', run: 'run.sh' };
+
+export interface Route {
+  readonly namespace: string;
+  /** The sets, in the order in which they are replaced. */
+  readonly old: readonly JsonObject[];
+  readonly new: readonly JsonObject[];
+  /** The file with the new objects. */
+  readonly manifest: string;
+  /** The new objects that replace none. */
+  readonly added: readonly JsonObject[];
+  /** The claims that the new sets start on. */
+  readonly claims: readonly string[];
+  /** Passwords that the new servers need, and that may not exist. */
+  readonly generated: readonly SecretKey[];
+  readonly steps: EngineSteps;
+  /** Whether the sets are updated while they run. */
+  readonly isRolling: boolean;
+  /** Whether the images change. */
+  readonly hasTrial: boolean;
+}
+
+const PAUSE: Step = {
+  words: 'If Argo CD or Flux deploys these objects, pause it (automated sync off, or suspend), or it undoes the next steps.',
+  commands: [],
+};
+
+export function wayForth(route: Route): Step[] {
+  const { forth } = route.steps;
+  return [
+    identity(route),
+    ...forth.checks ?? [],
+    PAUSE,
+    preparation(route),
+    ...route.isRolling ? rolling(route, route.manifest, route.new) : replacing(route, forth, route.old, route.new, route.manifest, FILES.move),
+    ...forth.proof ? [forth.proof] : [],
+  ];
+}
+
+export function wayBack(route: Route): Step[] {
+  const { back } = route.steps;
+  const added = route.added.map((each) => resourceOf({ apiVersion: text(each, 'apiVersion'), kind: text(each, 'kind'), name: nameOf(each) }));
+  return [
+    ...back.checks ?? [],
+    ...route.isRolling
+      ? rolling(route, FILES.back, [...route.old].reverse())
+      : replacing(route, back, route.new, route.old, FILES.back, FILES.moveBack),
+    ...back.proof ? [back.proof] : [],
+    ...added.length === 0
+      ? []
+      : [{ words: 'Delete the objects that only the new servers needed.', commands: [kubectl(route, `delete ${added.join(' ')} --ignore-not-found`)] }],
+  ];
+}
+
+const names = (sets: readonly JsonObject[]): string => sets.map((set) => quoted(nameOf(set))).join(' ');
+
+function podsOf(set: JsonObject): string[] {
+  const spec = object(set, 'spec');
+  const first = number(object(spec, 'ordinals'), 'start');
+  return Array.from({ length: numberIf(spec, 'replicas') ?? 1 }, (_, index) => `${nameOf(set)}-${first + index}`);
+}
+
+/** The input may be older than the cluster, or rendered with other values. */
+function identity(route: Route): Step {
+  const same = route.old.map((set) => {
+    const spec = object(set, 'spec');
+    const images = list(object(object(spec, 'template'), 'spec'), 'containers').map((each) => text(each, 'image'));
+    // Without replicas in the manifest, an autoscaler may have set them.
+    const [path, value] = spec.replicas === undefined ? ['', ''] : ['{.spec.replicas} ', `${spec.replicas} `];
+    const get = kubectl(route, `get statefulset ${quoted(nameOf(set))} -o 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
+    // The way back names the images where they can still be pulled.
+    const moved = images.some((each) => each.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
+    return `test "$(${get}${moved})" = ${quoted(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'))}`;
+  });
+  return {
+    words: `Check that the cluster has the replicas and images of the input${route.hasTrial ? ', and can run the new image' : ''}. `
+      + 'Then make a backup.',
+    commands: [
+      ...same,
+      ...route.claims.length === 0 ? [] : [kubectl(route, `get pvc ${route.claims.map(quoted).join(' ')}`)],
+      ...route.hasTrial ? [`sh ${FILES.run} ${FILES.trial}`] : [],
+    ],
+  };
+}
+
+function preparation(route: Route): Step {
+  const passwords = route.generated.map(({ secret, key }) => {
+    const get = kubectl(route, `get secret ${quoted(secret)} -o ${quoted(`go-template={{if not (index .data "${key}")}}missing{{end}}`)}`);
+    const patch = kubectl(route, `patch secret ${quoted(secret)} --patch-file /dev/stdin`);
+    return `{ test "$(${get})" != missing || printf ${quoted(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1 /dev/urandom | tr -d ' \\n')" | ${patch}; }`;
+  });
+  const added = route.generated.map(({ secret, key }) => ` Add a random ${key} to the Secret ${secret}, unless it has one.`).join('');
+  return {
+    words: `Record the old objects as applied, so that \`kubectl apply\` replaces their fields. No pod restarts.${added}`,
+    commands: [
+      kubectl(route, `apply set-last-applied --create-annotation -f ${FILES.back}`),
+      ...passwords,
+    ],
+  };
+}
+
+function ready(route: Route, set: JsonObject): string {
+  const spec = object(set, 'spec');
+  // `rollout status` refuses this strategy.
+  return object(spec, 'updateStrategy').type === 'OnDelete'
+    ? kubectl(route, `wait statefulset ${quoted(nameOf(set))} '--for=jsonpath={.status.readyReplicas}=${podsOf(set).length}' --timeout=1h`)
+    : kubectl(route, `rollout status statefulset ${quoted(nameOf(set))}`);
+}
+
+function rolling(route: Route, file: string, sets: readonly JsonObject[]): Step[] {
+  return [{
+    words: 'Apply the objects. The pods are replaced by their update strategy, and a single server is away until it is ready again.',
+    commands: [kubectl(route, `apply -f ${file}`), ...sets.map((set) => ready(route, set))],
+  }];
+}
+
+function replacing(
+  route: Route, direction: Direction, from: readonly JsonObject[], to: readonly JsonObject[], file: string, moveFile: string,
+): Step[] {
+  const pods = [...new Set([...route.old, ...route.new].flatMap(podsOf))];
+  const gone = (seconds: number): string => kubectl(route, `wait pod ${pods.map(quoted).join(' ')} --for=delete --timeout=${seconds}s`);
+  const sets = [...new Map([...from, ...to].map((set) => [nameOf(set), set])).values()];
+  const owners = kubectl(route, `get pvc ${route.claims.map(quoted).join(' ')} -o 'jsonpath={..ownerReferences[*].kind}'`);
+  const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
+  const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';
+  return [
+    ...deleting.length === 0 ? [] : [{
+      words: 'Keep the claims when their set is deleted. The controller then removes itself as their owner.',
+      commands: [kubectl(route, `patch statefulset ${names(deleting)} -p ${retain}`), `until test -z "$(${owners})"; do sleep 1; done`],
+    }],
+    {
+      words: 'Stop the servers, and delete their sets. The claims stay: the step ends at once if one has an owner.',
+      writes: 'stop',
+      commands: [
+        `owners=$(${owners})`,
+        'test -z "$owners"',
+        ...direction.beforeStop ?? [],
+        kubectl(route, `delete statefulset ${names(sets)} --ignore-not-found`),
+        ...direction.whileStopping ?? [],
+        gone(600),
+      ],
+    },
+    ...direction.move ? [{ words: direction.move.words, commands: [gone(0), `sh ${FILES.run} ${moveFile}`] }] : [],
+    {
+      words: 'Start the servers on the same claims. Clients can write as soon as the first is ready.',
+      writes: 'resume',
+      commands: [kubectl(route, `apply -f ${file}`), ...direction.afterStart ? [] : to.map((set) => ready(route, set))],
+    },
+    ...direction.afterStart
+      ? [...direction.afterStart, { words: 'Wait until all servers are ready.', commands: to.map((set) => ready(route, set)) }]
+      : [],
+  ];
+}

@@ -1,0 +1,94 @@
+/** The result of `adopt` for a terminal: the construct, what is open, the steps, and what stays behind. */
+import { counted, wrap } from './layout';
+import type { Palette } from './palette';
+import { join, visible } from './safe';
+import { type Adopted, type Adoption, KEPT, PROGRAM } from '../adopt';
+import type { Entry } from '../adopt/account';
+import type { Step } from '../adopt/takeover';
+import { groupedBy } from '../manifest/grouped';
+import { inProse, shellWord } from '../prove/format';
+
+export interface AdoptionOptions {
+  readonly folder: string;
+  readonly files: Adopted['files'];
+  readonly palette: Palette;
+  readonly verbose?: boolean;
+}
+
+/** A longer program is only in its file. */
+const MOST_LINES = 80;
+
+const paragraph = (text: string, first = '  ', rest?: string): string[] => wrap(visible(text), first, rest);
+
+export function adoptionText(adoption: Adoption, options: AdoptionOptions): string {
+  const { palette, folder, files } = options;
+  const section = (title: string, lines: readonly string[]): string[] => lines.length === 0 ? [] : ['', palette.strong(title), ...lines];
+  const { sets, name, construct, namespace, judgement, notTried, way, back } = adoption;
+  const program = (files[PROGRAM] ?? '').split('\n').slice(0, -1);
+  return join([
+    ...paragraph(`${inProse(sets)} in namespace ${namespace} ${sets.length === 1 ? 'becomes' : 'become'} `
+      + `${construct === 'StatefulDatabase' ? `the StatefulDatabase ${name}` : sets.length === 1 ? 'a StatefulWorkload' : 'StatefulWorkloads'}. `
+      + `Nothing in the cluster was read or changed. Written to ${folder}: ${Object.keys(files).join(', ')}.`, ''),
+    ...section('DO NOT TAKE THE STEPS', judgement.failures.flatMap((each) => paragraph(each))),
+    ...section('NOT TRIED', notTried === undefined ? [] : paragraph(`These steps have not been run for ${notTried}. Try them on a copy first.`)),
+    ...section(PROGRAM, program.length > MOST_LINES ? [] : program.map((line) => `  ${visible(line)}`)),
+    ...section('Not taken over: decide before the first step', entries(adoption.account.filter(({ fate }) => fate === 'open'))),
+    ...section('Taken over', account(adoption, options)),
+    ...section('The way', [
+      ...paragraph(`Type the steps in the folder (cd ${shellWord(folder)}). Go on only if a step says that it is done. `
+        + `A step that was interrupted can be typed again.${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`),
+      ...steps(way, '', palette),
+    ]),
+    ...section('The way back', [
+      ...paragraph(`From any step${adoption.isOfHelm ? ' before the last' : ''}.${adoption.backLoses ? ` It loses ${adoption.backLoses}.` : ''}`),
+      ...steps(back, 'B', palette),
+    ]),
+    ...section('What stays behind', leftovers(adoption, KEPT in files)),
+    ...section('What was checked', [
+      ...[...judgement.holds, ...judgement.findings].flatMap((each) => paragraph(each, '  ', '    ')),
+      ...paragraph('Not looked at: the cluster, and the files on the volumes. Only the steps see them.', '  ', '    '),
+    ]),
+  ]);
+}
+
+/** Fields with the same words share a paragraph, also those of several objects. */
+function entries(all: readonly Entry[]): string[] {
+  return [...groupedBy(all, ({ words }) => words).values()].flatMap((group) => [
+    ...[...groupedBy(group, ({ object }) => object).values()].flatMap((fields) =>
+      paragraph(`${fields[0].object}: ${fields.map(({ field }) => field || 'all fields').join(', ')}`, '  ', '    ')),
+    ...group[0].words === '' ? [] : paragraph(group[0].words, '      -> '),
+  ]);
+}
+
+function account({ account: all }: Adoption, { verbose }: AdoptionOptions): string[] {
+  const [taken, replaced] = ['taken', 'replaced'].map((wanted) => all.filter(({ fate }) => fate === wanted));
+  if (verbose) return entries([...taken, ...replaced]);
+  return paragraph(`${counted(taken.length, 'setting')} as ${taken.length === 1 ? 'it is' : 'they are'}, and ${replaced.length} that the construct `
+    + 'or the new image has in its own way, such as probes and folders. --verbose lists them.');
+}
+
+/** Commands are not wrapped, so that they can be pasted. */
+function steps(all: readonly Step[], prefix: string, palette: Palette): string[] {
+  return all.flatMap(({ words, commands, writes }, index) => {
+    const lead = `  ${prefix}${index + 1}. `;
+    const indent = ' '.repeat(lead.length);
+    return [
+      '',
+      ...paragraph(words, lead),
+      ...writes === undefined ? [] : [indent + palette.doubtful(writes === 'stop' ? 'WRITES STOP HERE' : 'WRITES RESUME HERE')],
+      ...commands.map((each) => `${indent}  ${visible(each)} &&`),
+      ...commands.length === 0 ? [] : [`${indent}  echo Step ${prefix}${index + 1} is done.`],
+    ];
+  });
+}
+
+function leftovers({ leftovers: all }: Adoption, hasFile: boolean): string[] {
+  const lines = (isNeeded: boolean): string[] =>
+    [...groupedBy(all.filter((each) => each.isNeeded === isNeeded), ({ words }) => words).values()]
+      .flatMap((group) => paragraph(`${group.map(({ object }) => object).join(', ')}: ${group[0].words}`, '    ', '      '));
+  const [needed, unneeded] = [lines(true), lines(false)];
+  return [
+    ...needed.length === 0 ? [] : [`  Keep${hasFile ? ` (${KEPT} has all but the Secrets, for your repository)` : ''}:`, ...needed],
+    ...unneeded.length === 0 ? [] : ['  Delete once you no longer need the way back:', ...unneeded],
+  ];
+}
