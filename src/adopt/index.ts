@@ -95,7 +95,9 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const back = old.map(inNamespace).map((each) => release.bitnami ? withPullableImages(each) : each);
   const judged = judge(route, { old: old.map(inNamespace), new: written, back, staying: needed.map(inNamespace) }, options);
   const judgement = { ...judged, failures: [...missingIn(release, route), ...judged.failures] };
-  const last = lettingGo(release, [...old.filter(isWritten), ...needed]);
+  // Helm deletes a claim that is an object of the chart.
+  const claims = release.objects.filter((each) => each.kind === 'PersistentVolumeClaim' && route.claims.includes(each.name));
+  const last = lettingGo(release, [...old.filter(isWritten), ...needed, ...claims]);
   const kept = needed.filter(({ kind }) => kind !== 'Secret').map(inNamespace);
   return {
     adoption: {
@@ -156,7 +158,7 @@ function podFiles({ moved, steps: { forth, back } }: Translation, route: Route):
 
 /** On the way back, a pod may come to a node that has no copy of an image that its registry has lost. */
 function withPullableImages(raw: JsonObject): JsonObject {
-  if (raw.kind !== 'StatefulSet') return raw;
+  if (raw.kind !== 'StatefulSet' && raw.kind !== 'Deployment') return raw;
   const [spec, pod] = [object(raw, 'spec'), podOf(raw)];
   const containers = (field: string): JsonObject[] | undefined => pod[field] === undefined
     ? undefined

@@ -83,7 +83,7 @@ export function plain(raw: JsonObject): JsonObject {
   const { status: _status, ...rest } = raw;
   const { [LAST_APPLIED]: _applied, ...annotations } = object(object(raw, 'metadata'), 'annotations');
   const metadata = pruned({ ...without(object(raw, 'metadata'), ADDED_METADATA), annotations }, 'metadata');
-  if (raw.kind !== 'StatefulSet' && raw.kind !== 'Service') return { ...rest, metadata };
+  if (!['StatefulSet', 'Deployment', 'Service'].includes(text(raw, 'kind'))) return { ...rest, metadata };
   const spec = object(raw, 'spec');
   // Only a live object has a uid. In a manifest, an address is the choice of its author.
   const assigned = object(raw, 'metadata').uid === undefined

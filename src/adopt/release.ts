@@ -41,7 +41,7 @@ export function bitnamiName(container: JsonObject): string | undefined {
 /** @throws CannotAdopt unless the choice leads to one release */
 export function releaseIn(written: readonly WrittenObject[], choice: Choice): Release {
   const all = written.map((each) => cleaned(each, choice.namespace));
-  const sets = all.filter(({ kind, apiVersion }) => kind === 'StatefulSet' && apiVersion === 'apps/v1')
+  const sets = all.filter(isSet)
     .sort((a, b) => a.name < b.name ? -1 : 1);
   const chosen = choice.set === undefined
     ? sets
@@ -75,6 +75,9 @@ function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject
     : raw;
   return { apiVersion, kind, name, namespace, raw: kept, at: (...path) => each.at(...path) };
 }
+
+const isSet = (each: WrittenObject): boolean => each.apiVersion === 'apps/v1'
+  && (each.kind === 'StatefulSet' || each.kind === 'Deployment' && serverIn(each)?.adopter.hasDeployments === true);
 
 function serverIn(set: WrittenObject): { adopter: Adopter; index: number } | undefined {
   return list(podOf(set.raw), 'containers').flatMap((container, index) =>

@@ -59,6 +59,11 @@ export class Server {
     return Array.from({ length: this.replicas }, (_, ordinal) => `${this.name}-${ordinal}`);
   }
 
+  /** The first pod, for `kubectl exec`. */
+  public get target(): string {
+    return this.set.kind === 'Deployment' ? `deployment/${this.name}` : `${this.name}-0`;
+  }
+
   /** The command and the arguments of the server. */
   public get commandLine(): string[] {
     return [...texts(this.container, 'command'), ...texts(this.container, 'args')];

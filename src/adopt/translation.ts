@@ -33,7 +33,7 @@ export interface Translation extends Written {
 
 /** @throws CannotAdopt */
 export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation {
-  const { refusals: [refusal] } = admitted({ ...emptyLists(), statefulSets: release.sets }, whereOf(where).kubernetes);
+  const { refusals: [refusal] } = admitted({ ...emptyLists(), statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet') }, whereOf(where).kubernetes);
   if (refusal) throw new CannotAdopt(`no cluster runs StatefulSet ${refusal.object.name} as it is written: ${refusal.diagnostics[0].message}`);
   if (release.bitnami === undefined) return unchanged(release, synthesize);
   const { adopter, servers } = release.bitnami;

@@ -68,6 +68,10 @@ export function wayBack(route: Route): Step[] {
 
 const names = (sets: readonly JsonObject[]): string => sets.map((set) => quoted(nameOf(set))).join(' ');
 
+/** A chart may run a single server as a Deployment. */
+const isDeployment = (set: JsonObject): boolean => set.kind === 'Deployment';
+const titleOf = (set: JsonObject): string => `${isDeployment(set) ? 'deployment' : 'statefulset'} ${quoted(nameOf(set))}`;
+
 function podsOf(set: JsonObject): string[] {
   const spec = object(set, 'spec');
   const first = number(object(spec, 'ordinals'), 'start');
@@ -81,7 +85,7 @@ function identity(route: Route): Step {
     const images = list(object(object(spec, 'template'), 'spec'), 'containers').map((each) => text(each, 'image'));
     // Without replicas in the manifest, an autoscaler may have set them.
     const [path, value] = spec.replicas === undefined ? ['', ''] : ['{.spec.replicas} ', `${spec.replicas} `];
-    const get = kubectl(route, `get statefulset ${quoted(nameOf(set))} -o 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
+    const get = kubectl(route, `get ${titleOf(set)} -o 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
     // The way back names the images where they can still be pulled.
     const moved = images.some((each) => each.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
     return `test "$(${get}${moved})" = ${quoted(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'))}`;
@@ -118,7 +122,7 @@ function ready(route: Route, set: JsonObject): string {
   // `rollout status` refuses this strategy.
   return object(spec, 'updateStrategy').type === 'OnDelete'
     ? kubectl(route, `wait statefulset ${quoted(nameOf(set))} '--for=jsonpath={.status.readyReplicas}=${podsOf(set).length}' --timeout=1h`)
-    : kubectl(route, `rollout status statefulset ${quoted(nameOf(set))}`);
+    : kubectl(route, `rollout status ${titleOf(set)}`);
 }
 
 function rolling(route: Route, file: string, sets: readonly JsonObject[]): Step[] {
@@ -133,7 +137,8 @@ function replacing(
 ): Step[] {
   const pods = [...new Set([...route.old, ...route.new].flatMap(podsOf))];
   const gone = (seconds: number): string => kubectl(route, `wait pod ${pods.map(quoted).join(' ')} --for=delete --timeout=${seconds}s`);
-  const sets = [...new Map([...from, ...to].map((set) => [nameOf(set), set])).values()];
+  const deployments = route.old.filter(isDeployment);
+  const sets = [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
   const owners = kubectl(route, `get pvc ${route.claims.map(quoted).join(' ')} -o 'jsonpath={..ownerReferences[*].kind}'`);
   const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
   const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';
@@ -150,6 +155,8 @@ function replacing(
         'test -z "$owners"',
         ...direction.beforeStop ?? [],
         kubectl(route, `delete statefulset ${names(sets)} --ignore-not-found`),
+        // The names of its pods are not known, so the Deployment itself has to wait for them.
+        ...deployments.map((each) => kubectl(route, `delete ${titleOf(each)} --ignore-not-found --cascade=foreground`)),
         ...direction.whileStopping ?? [],
         gone(600),
       ],

@@ -6,6 +6,8 @@ export interface Image {
   readonly folders?: { readonly [path: string]: string };
   /** Users besides root, with their ids. */
   readonly users: { readonly [name: string]: number };
+  /** USER in a Dockerfile. Default: root. */
+  readonly user?: number;
   readonly environment?: { readonly [name: string]: string };
   /** Shell commands that run as root in the new root file system, like RUN in a Dockerfile. */
   readonly build?: string;

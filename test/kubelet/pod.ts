@@ -248,7 +248,7 @@ export class Pod {
       environment: { HOSTNAME: this.name, ...environment },
       mounts: (spec.volumeMounts ?? []).map(({ name, mountPath, subPath = '', readOnly = false }: any) =>
         ({ path: mountPath, folder: subPathOf(folders.get(name) ?? fail(`there is no volume '${name}'`), subPath), readOnly })),
-      user: context.runAsUser ?? 0,
+      user: context.runAsUser ?? image.user ?? 0,
       group: context.runAsGroup ?? 0,
       groups: fsGroup === undefined ? supplementalGroups : [fsGroup, ...supplementalGroups],
       noNewPrivileges: context.allowPrivilegeEscalation === false,

@@ -41,6 +41,7 @@ export function bitnamiImage(product: string, base: Omit<Image, 'users'>, run: s
     ...base,
     // The user 1001 has no name.
     users: {},
+    user: 1001,
     build: [
       `install -d -m 777 ${writable.join(' ')} /bitnami/${product}`,
       ...LIBRARIES.map((library) => file(`${scripts}/${library}.sh`, LIBRARY)),

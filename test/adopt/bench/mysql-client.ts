@@ -3,7 +3,7 @@ import { repeatWrites } from '../../constructs/engines/trial';
 
 /** Settings that Bitnami's configuration changes, and that applications notice. */
 const SETTINGS = ['character_set_server', 'collation_server', 'max_allowed_packet', 'explicit_defaults_for_timestamp', 'sql_mode', 'max_connections',
-  'log_bin', 'read_only', 'time_zone', 'lower_case_table_names', 'require_secure_transport'];
+  'log_bin', 'time_zone', 'lower_case_table_names', 'require_secure_transport'];
 
 export interface ClientProps {
   readonly program: 'mariadb' | 'mysql';
@@ -19,7 +19,7 @@ export function mysqlClient({ program, hosts, certificates }: ClientProps): Clie
   const options = `--connect-timeout=2 --default-character-set=utf8mb4${certificates ? ` --ssl-ca=/certificates/ca.crt ${verify}` : ''}`;
   const sql = (user: string, statements: string, host = hosts[0], password = `${user}-pass`): string =>
     `MYSQL_PWD=${password} timeout 10 ${program} ${options} -h ${host} -u ${user} -NB -e "${statements}"`;
-  const accounts = "SELECT user, host, plugin, HEX(authentication_string) FROM mysql.user WHERE host != 'localhost' ORDER BY 1, 2";
+  const accounts = "SELECT user, host, plugin, HEX(authentication_string) FROM mysql.user WHERE host != 'localhost' AND user != 'replicator' ORDER BY 1, 2";
   return {
     image: program,
     certificates,

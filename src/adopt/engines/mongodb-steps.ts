@@ -1,0 +1,95 @@
+/** The checks around the takeover of MongoDB. They run in the old pods and in the new ones, with either shell. */
+import type { Options } from './mongodb-options';
+import { requireSameServer, type User } from './same-server';
+import type { Server } from '../server';
+import { execFile, quoted } from '../shell';
+import type { Step } from '../takeover';
+
+export const SCRIPT = 'mongodb.sh';
+
+export interface Expected extends Options {
+  readonly version: string;
+  readonly user: User;
+  /** The administrator, unless the server asks for no password. */
+  readonly root?: string;
+}
+
+/** The shell reads the password from a variable, so that it is in no list of processes. */
+export function script({ version, user, root, clientFlags, storage, replicaSet, hasAuthorization }: Expected): string {
+  const login = root === undefined
+    ? ''
+    : `db.getSiblingDB('admin').auth(${JSON.stringify(root)}, typeof process === 'undefined' ? _getEnv('PASSWORD') : process.env.PASSWORD);\n`;
+  const expected = JSON.stringify([storage.dbPath, storage.directoryPerDB, storage.directoryForIndexes, replicaSet ?? null, hasAuthorization]);
+  return String.raw`# Runs in a pod of the database: bash -s check | inventory | members
+set -eo pipefail
+export HOME=/tmp PASSWORD="$MONGODB_ROOT_PASSWORD"
+if [ -f "$MONGODB_ROOT_PASSWORD_FILE" ]; then PASSWORD=$(cat "$MONGODB_ROOT_PASSWORD_FILE"); fi
+login=$(cat << 'END'
+${login}db.getMongo().setReadPref('primaryPreferred');
+END
+)
+run() { "$(command -v mongosh || command -v mongo)" --quiet ${clientFlags.map(quoted).join(' ')} --eval "$login $1" < /dev/null; }
+
+check() {
+${requireSameServer(version, '$(run \'print(db.version())\')', user).replace(/^/gm, '  ')}
+  found=$(run 'const { storage = {}, replication = {}, security = {} } = db.adminCommand({ getCmdLineOpts: 1 }).parsed;
+    const { directoryForIndexes } = (storage.wiredTiger || {}).engineConfig || {};
+    print(JSON.stringify([storage.dbPath, !!storage.directoryPerDB, !!directoryForIndexes, replication.replSetName || replication.replSet,
+      security.authorization === "enabled" || !!security.keyFile]))')
+  expected=${quoted(expected)}
+  if [ "$found" != "$expected" ]; then
+    echo "dbPath, directoryPerDB, directoryForIndexes, replSetName and authorization are $found, but in the input $expected." >&2
+    echo 'Correct the input, and run adopt again.' >&2
+    exit 1
+  fi
+}
+
+# A collection that is created anew gets another UUID.
+inventory() {
+  run 'for (const { name } of db.adminCommand({ listDatabases: 1, nameOnly: true }).databases.filter(each => !/^(local|config)$/.test(each.name))) {
+      const database = db.getSiblingDB(name);
+      for (const each of database.getCollectionInfos({ name: { $not: /^system\./ } })) {
+        const indexes = each.type === "collection" ? database.getCollection(each.name).getIndexes().map(index => index.name).sort() : [];
+        print(each.type + " " + name + "." + each.name + " " + (each.info.uuid || "") + " " + indexes);
+      }
+    }
+    db.adminCommand({ usersInfo: { forAllDBs: true } }).users
+      .forEach(each => print("user " + each._id + " " + each.roles.map(role => role.db + "." + role.role).sort()))' | LC_ALL=C sort
+}
+
+# A server can be replaced without a loss only if all others are up, and have the writes of the primary.
+members() {
+  run 'let wrong;
+    for (let tries = 0; tries < 120; tries++, sleep(1000)) {
+      const { members } = rs.status();
+      const primary = members.find(each => each.stateStr === "PRIMARY");
+      const delayed = rs.conf().members.filter(each => Number(each.secondaryDelaySecs || each.slaveDelay) > 0).map(each => each.host);
+      wrong = members.filter(each => !primary || each !== primary && each.stateStr !== "ARBITER"
+        && (each.stateStr !== "SECONDARY" || primary.optimeDate - each.optimeDate > 10000 && !delayed.includes(each.name)));
+      if (wrong.length === 0) quit(0);
+    }
+    wrong.forEach(each => print(each.name + " does not follow a primary: " + each.stateStr));
+    quit(1)'
+}
+
+"$1"
+`;
+}
+
+/** Runs a function of the script. */
+export const run = (server: Server, action: string, pod?: string): string => execFile(server, SCRIPT, { pod }, `bash -s ${action}`);
+
+export const record = (server: Server): Step => ({
+  words: 'Record the collections with their UUIDs, the indexes and the users.',
+  commands: [`inventory=$(${run(server, 'inventory', server.target)})`, 'printf \'%s\\n\' "$inventory" > inventory.txt'],
+});
+
+export const proof = (server: Server, isReplicaSet: boolean, pod: string): Step => ({
+  words: `Check that ${isReplicaSet ? 'all members follow the primary, and that ' : ''}the collections, indexes and users are the recorded ones. `
+    + 'The only differences may be changes that your applications have made since.',
+  commands: [
+    ...isReplicaSet ? [run(server, 'members', pod)] : [],
+    `inventory=$(${run(server, 'inventory', pod)})`,
+    'printf \'%s\\n\' "$inventory" | diff inventory.txt -',
+  ],
+});
