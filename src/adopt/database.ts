@@ -7,7 +7,7 @@ import { antiAffinity, disruptionBudget, placement, resources, seconds, size, to
 import { podLabelsOf } from './labels';
 import { type Release } from './release';
 import { POD, type SecretKey, type Server } from './server';
-import { keptServices } from './services';
+import { governingName, keptServices } from './services';
 import { CannotAdopt, type Takeover } from './takeover';
 import { storageOf } from './volumes';
 import { budgetOf, type Written } from './workload';
@@ -33,6 +33,7 @@ export function database(release: Release, servers: readonly Server[], takeover:
   const budget = budgetOf(set.raw, release.objects);
   const services = keptServices(release, servers, takeover);
   const patches = podPatches(primary);
+  const governing = governingName(primary);
   const props: Props = {
     engine: takeover.engine,
     replicas: takeover.replicas,
@@ -41,7 +42,7 @@ export function database(release: Release, servers: readonly Server[], takeover:
     claimName: storage.name === 'data' ? undefined : storage.name,
     matchLabels: selector as Value,
     labels: unlessEmpty(without(withoutHelm(podLabelsOf(set.raw)), Object.keys(selector ?? {}))) as Value,
-    service: spec.serviceName ? call('GoverningService.create', { name: text(spec, 'serviceName') }) : undefined,
+    service: governing === undefined ? undefined : call('GoverningService.create', { name: governing }),
     ...secretProps('credentials', takeover.credentials),
     ...secretProps('tls', takeover.certificate),
     resources: resources(primary.container),
@@ -84,7 +85,7 @@ function secretProps(prefix: string, keys: { readonly [key: string]: SecretKey }
   return { [`${prefix}SecretName`]: secrets[0], [`${prefix}SecretKeys`]: unlessEmpty(Object.fromEntries(renamed)) };
 }
 
-function podPatches({ spec, pod }: Server): Patch[] {
+export function podPatches({ spec, pod }: Server): Patch[] {
   const affinity = object(pod, 'affinity');
   const hasProperty = antiAffinity(spec, pod) !== undefined;
   const terms = hasProperty && affinity.podAntiAffinity
@@ -100,7 +101,7 @@ function podPatches({ spec, pod }: Server): Patch[] {
 }
 
 /** Marks what `database` has taken over or replaced. The marks of the engine come first, and count. */
-function accountFor(server: Server, { primary, dataPath }: Takeover): void {
+export function accountFor(server: Server, { primary, dataPath }: Pick<Takeover, 'primary' | 'dataPath'>): void {
   const { set, account, spec, pod } = server;
   const replaced = (path: Path, words: string): void => account.mark(set, path, 'replaced', words);
   const other = `the servers are one set now, and all have the setting of ${primary.name}`;

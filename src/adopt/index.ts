@@ -7,7 +7,7 @@ import { type Entry, titleOf } from './account';
 import type { Program, Statement } from './code';
 import { evaluate, type Library } from './evaluate';
 import { lettingGo } from './helm';
-import { judge, type Judgement } from './judgement';
+import { judge, judgeAlone, type Judgement } from './judgement';
 import { closedPorts, type Leftover, leftoverOf, missingIn, othersOf } from './leftovers';
 import { movePods, runScript, trialPod } from './move';
 import { podOf } from './labels';
@@ -44,6 +44,8 @@ export interface Adoption {
   readonly way: readonly Step[];
   readonly back: readonly Step[];
   readonly backLoses?: string;
+  /** Present if there are no steps, and the new database starts empty: how the engine itself copies data. */
+  readonly ownMeans?: string;
   readonly leftovers: readonly Leftover[];
   readonly judgement: Judgement;
   /** The kind of release for which the steps have not been run. */
@@ -71,6 +73,7 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const { namespace } = release;
   const programOf = (statements: readonly Statement[], name = 'chart'): Program => ({ name, namespace, statements });
   const translation = translate(release, (statements) => synthesized(programOf(statements), library), options);
+  if ('ownMeans' in translation) return beside(release, programOf(translation.statements, translation.name), translation.ownMeans, library, options);
   const [name] = translation.names;
   const program = programOf(translation.statements, name);
   const written = synthesized(program, library);
@@ -83,7 +86,7 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
     namespace,
     old: translation.old.map(({ raw }) => raw),
     new: translation.names.map((own) => written.find((each) => each.kind === 'StatefulSet' && nameOf(each) === own)!),
-    manifest: options.yaml ? `${name}.k8s.yaml` : `dist/${name}.k8s.yaml`,
+    manifest: manifestOf(name, options),
     added: written.filter((each) => !isOld(each)),
     hasTrial: translation.moved.length > 0,
   };
@@ -101,8 +104,7 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const kept = needed.filter(({ kind }) => kind !== 'Secret').map(inNamespace);
   return {
     adoption: {
-      formatVersion: '1.0',
-      tool: { name: 'cdk8s-stateful', version: TOOL_VERSION },
+      ...HEADER,
       name,
       namespace,
       construct: translation.construct,
@@ -127,6 +129,36 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
       ...podFiles(translation, route),
       ...route.steps.files,
     },
+  };
+}
+
+const HEADER = { formatVersion: '1.0', tool: { name: 'cdk8s-stateful', version: TOOL_VERSION } } as const;
+
+const manifestOf = (name: string, options: AdoptOptions): string => `${options.yaml ? '' : 'dist/'}${name}.k8s.yaml`;
+
+/** The result for an engine without a way: a database, and no steps. */
+function beside(release: Release, program: Program, ownMeans: string, library: Library, options: AdoptOptions): Adopted {
+  const written = synthesized(program, library);
+  const manifest = manifestOf(program.name, options);
+  const words = 'the new database does not need it. `helm uninstall` deletes the objects of the release, and leaves the claims of its sets';
+  return {
+    adoption: {
+      ...HEADER,
+      name: program.name,
+      namespace: release.namespace,
+      construct: 'StatefulDatabase',
+      sets: release.sets.map((each) => each.name),
+      manifest,
+      account: release.account.entries(),
+      isOfHelm: false,
+      way: [],
+      back: [],
+      ownMeans,
+      leftovers: [...release.sets, ...othersOf(release, [])].map((each) => ({ object: titleOf(each), isNeeded: false, words })),
+      judgement: judgeAlone(written, manifest, options),
+      exitCode: EXIT.inconclusive,
+    },
+    files: { ...options.yaml ? {} : { [PROGRAM]: typescript(program) }, [manifest]: yaml(written) },
   };
 }
 

@@ -37,23 +37,32 @@ export function judge(route: Route, sides: Sides, where: ClusterOptions): Judgem
     const keys = route.generated.filter(({ secret }) => each.kind === 'Secret' && secret === nameOf(each)).map(({ key }) => [key, 'cmFuZG9t']);
     return keys.length === 0 ? each : { ...each, data: { ...object(each, 'data'), ...Object.fromEntries(keys) } };
   });
-  const read = (objects: readonly JsonObject[]): ReadResult => {
-    const text = [...staying, ...objects].map((each) => JSON.stringify(each)).join('\n---\n');
-    return readManifests([{ path: route.manifest, bytes: new TextEncoder().encode(text) }]);
-  };
+  const read = (objects: readonly JsonObject[]): ReadResult => readObjects([...staying, ...objects], route.manifest);
   const between = (old: readonly JsonObject[], written: readonly JsonObject[]): Plan => plan(read(old), read(written), where);
   const { holds, failures } = route.isRolling ? rolling(sides, between) : replacing(route, sides, between);
-  const report = prove({ ...read(sides.new), files: 1 }, where);
+  const proof = proved(read(sides.new), route.manifest, where);
+  return { ...proof, holds: [...holds, ...proof.holds], failures };
+}
+
+/** Judges new objects that replace none. */
+export const judgeAlone = (objects: readonly JsonObject[], manifest: string, where: ClusterOptions): Judgement =>
+  proved(readObjects(objects, manifest), manifest, where);
+
+const readObjects = (objects: readonly JsonObject[], path: string): ReadResult =>
+  readManifests([{ path, bytes: new TextEncoder().encode(objects.map((each) => JSON.stringify(each)).join('\n---\n')) }]);
+
+function proved(read: ReadResult, manifest: string, where: ClusterOptions): Judgement {
+  const report = prove({ ...read, files: 1 }, where);
   const cells = report.sets.flatMap((set) => set.cells);
-  const proved = cells.filter(({ verdict }) => verdict === 'PROVED').length;
+  const count = cells.filter(({ verdict }) => verdict === 'PROVED').length;
   const errors = [...report.sets.flatMap((set) => set.diagnostics), ...cells.flatMap((cell) => cell.diagnostic ?? [])]
     .filter(({ severity }) => severity === 'error');
   return {
-    holds: [...holds, ...report.exitCode === 0 ? [`prove: the new manifest passes, with ${plural(proved, 'proof')}.`] : []],
-    failures,
+    holds: report.exitCode === 0 ? [`prove: the new manifest passes, with ${plural(count, 'proof')}.`] : [],
+    failures: [],
     findings: report.exitCode === 0
       ? []
-      : [...new Set(errors.map(({ rule, message }) => `${rule}: ${message}`)), `For the details: npx cdk8s-stateful prove ${route.manifest}`],
+      : [...new Set(errors.map(({ rule, message }) => `${rule}: ${message}`)), `For the details: npx cdk8s-stateful prove ${manifest}`],
   };
 }
 

@@ -133,13 +133,13 @@ export class Server {
   /** The file at this path, if a ConfigMap is mounted there and may have it. The caller accounts for its lines. */
   public file(path: string): MountedFile | undefined {
     const found = this.sourceAt(path, 'configMap');
-    if (found === undefined) return undefined;
-    const configMap = this.find('ConfigMap', found.name);
-    const content = configMap && textIf(object(configMap.raw, 'data'), found.key);
-    if (configMap !== undefined && content === undefined) return undefined;
-    const note = (setting: string, fate: Fate, words = ''): void =>
-      this.account.note(configMap ?? this.set, `${found.key}: ${setting}`, fate, words, ['data', found.key]);
-    return { path, text: content, note };
+    return found && this.fileOf(found, path);
+  }
+
+  /** The same for a volume that only another container of the pod mounts. */
+  public fileOfVolume(volume: string, key: string): MountedFile | undefined {
+    const name = text(object(list(this.pod, 'volumes').find((each) => each.name === volume) ?? {}, 'configMap'), 'name');
+    return name === '' ? undefined : this.fileOf({ name, key }, key);
   }
 
   /** The files of the ConfigMaps that are mounted in this folder. Empty for one that is not in the input. */
@@ -165,6 +165,15 @@ export class Server {
     const volume = list(this.pod, 'volumes').find((each) => each.name === name) ?? {};
     const within = posix(`/${text(mount.each, 'subPath')}/${wanted.slice(mount.at.length)}`).slice(1);
     return { index: mount.index, name, volume, within };
+  }
+
+  private fileOf(found: { readonly name: string; readonly key: string }, path: string): MountedFile | undefined {
+    const configMap = this.find('ConfigMap', found.name);
+    const content = configMap && textIf(object(configMap.raw, 'data'), found.key);
+    if (configMap !== undefined && content === undefined) return undefined;
+    const note = (setting: string, fate: Fate, words = ''): void =>
+      this.account.note(configMap ?? this.set, `${found.key}: ${setting}`, fate, words, ['data', found.key]);
+    return { path, text: content, note };
   }
 
   private sourceAt(path: string, kind: 'secret' | 'configMap'): { name: string; key: string; mount: number } | undefined {

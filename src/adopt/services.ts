@@ -11,13 +11,23 @@ import { selectsPodsOf, type Written } from './workload';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { list, numberIf, object, text, textIf } from '../manifest/values';
 
+/** Older charts name their Service for clients in serviceName. It has an address, which a governing Service cannot have. */
+export function governingName(primary: Server): string | undefined {
+  const named = textIf(primary.spec, 'serviceName') || undefined;
+  const isHeadless = ({ raw }: WrittenObject): boolean => object(raw, 'spec').clusterIP === 'None';
+  const service = primary.find('Service', named ?? '');
+  if (service === undefined || isHeadless(service)) return named;
+  primary.account.mark(primary.set, ['spec', 'serviceName'], 'replaced', 'the servers find each other by a headless Service');
+  return primary.objects.find((each) => selectsPodsOf(each, primary.set.raw) && isHeadless(each))?.name;
+}
+
 export function keptServices(release: Release, servers: readonly Server[], takeover: Takeover): Written {
   const taken = release.objects.filter((each) => servers.some(({ set }) => selectsPodsOf(each, set.raw)));
   const statements = taken.flatMap((service): Statement[] => {
     const selected = servers.filter(({ set }) => selectsPodsOf(service, set.raw));
     const ports = portsOf(service, selected[0], takeover);
     release.account.mark(service, [], 'taken');
-    if (service.name === takeover.primary.spec.serviceName) {
+    if (service.name === governingName(takeover.primary)) {
       release.account.mark(service, ['spec', 'ports'], 'replaced', 'the governing Service has the ports of the new servers');
       if (unlessEmpty(annotationsOf(service))) release.account.mark(service, ['metadata', 'annotations'], 'open', 'add them with a JSON patch');
       return [];

@@ -13,7 +13,7 @@ export interface Adopter {
    * @param servers the sets of one release that run this image, in the order of their names
    * @throws CannotAdopt if no safe way is known
    */
-  takeOver(servers: readonly Server[]): Takeover | Rewrite;
+  takeOver(servers: readonly Server[]): Takeover | Rewrite | Successor;
 }
 
 /** Ends the command without a file. The message says what is in the way, and what to do instead. */
@@ -27,6 +27,12 @@ export interface Rewrite extends Pick<Takeover, 'dataPath' | 'way' | 'notTried'>
   readonly added?: readonly JsonObject[];
   /** Whether the sets are updated while they run. Otherwise they are deleted and created, with `move` in between. */
   readonly isRolling: boolean;
+}
+
+/** No way to the same claims has been tried, so a new StatefulDatabase gets the settings, and the user copies the data. */
+export interface Successor extends Pick<Takeover, 'primary' | 'dataPath' | 'engine' | 'replicas' | 'props'> {
+  /** The means of the engine to copy the data, in whole sentences. */
+  readonly ownMeans: string;
 }
 
 /** The sets become one StatefulDatabase. */
@@ -53,6 +59,8 @@ export interface Takeover {
   readonly roles?: { readonly [set: string]: string };
   /** By the name of a container port of the old pods: the port of the new pods. Other ports of Services stay open. */
   readonly ports: { readonly [name: string]: number };
+  /** Ports between the new servers that a NetworkPolicy of the chart would close. */
+  readonly memberPorts?: readonly number[];
   readonly way: EngineSteps;
   /** Set if the way has not been run for a release of this kind: says for which, such as `MySQL 5.7`. */
   readonly notTried?: string;

@@ -4,7 +4,9 @@ import { database } from './database';
 import { isOfHelm } from './helm';
 import { podOf } from './labels';
 import { bitnamiName, type Release } from './release';
+import { keptPolicies } from './policies';
 import { POD, type SecretKey, type Server } from './server';
+import { successor, successorName } from './successor';
 import { CannotAdopt, type EngineSteps, type Rewrite, type Takeover } from './takeover';
 import { type Storage, storageIf, storageOf } from './volumes';
 import { type Synthesize, workloads, type Written } from './workload';
@@ -31,14 +33,24 @@ export interface Translation extends Written {
   readonly notTried?: string;
 }
 
+/** A database that runs beside the release. See Successor. */
+export interface Beside extends Pick<Written, 'statements'> {
+  readonly name: string;
+  readonly ownMeans: string;
+}
+
 /** @throws CannotAdopt */
-export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation {
+export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation | Beside {
   const { refusals: [refusal] } = admitted({ ...emptyLists(), statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet') }, whereOf(where).kubernetes);
   if (refusal) throw new CannotAdopt(`no cluster runs StatefulSet ${refusal.object.name} as it is written: ${refusal.diagnostics[0].message}`);
   if (release.bitnami === undefined) return unchanged(release, synthesize);
   const { adopter, servers } = release.bitnami;
   const result = adopter.takeOver(servers);
-  return 'sets' in result ? rewritten(release, result, synthesize) : merged(release, servers, result);
+  if ('ownMeans' in result) return { name: successorName(result.primary), statements: successor(release, servers, result), ownMeans: result.ownMeans };
+  const translation = 'sets' in result ? rewritten(release, result, synthesize) : merged(release, servers, result);
+  const policies = keptPolicies(release, 'sets' in result ? [] : result.memberPorts);
+  for (const each of policies.taken) markWhole(release.account, each);
+  return { ...translation, statements: [...translation.statements, ...policies.statements], taken: [...translation.taken, ...policies.taken] };
 }
 
 function unchanged(release: Release, synthesize: Synthesize): Translation {

@@ -60,7 +60,7 @@ const metadataProps = (raw: JsonObject, known: JsonObject = {}): Props => {
 const beyond = (labels: JsonObject, known: JsonObject): Props =>
   Object.fromEntries(Object.entries(labels).filter(([key, value]) => known[key] !== value)) as Props;
 
-const apiObject = (raw: JsonObject): Statement => ({
+export const apiObject = (raw: JsonObject): Statement => ({
   code: create('ApiObject', CHART, `${nameOf(raw)}-${text(raw, 'kind').toLowerCase()}`, {
     ...raw as Props, metadata: { name: nameOf(raw), ...metadataProps(raw) },
   }),

@@ -60,6 +60,8 @@ export interface Reading {
   /** The values of --unit: folders that are one unit, whatever they contain. */
   readonly unit?: readonly string[];
   readonly settings?: Settings;
+  /** Whether the command itself says what it lacks in an input without a StatefulSet. */
+  readonly mayLackSets?: boolean;
 }
 
 export const readingOf = ({ render, unit, settings }: SettingsFlags, where: ClusterOptions): Reading =>
@@ -75,7 +77,7 @@ export function readInput(paths: readonly string[], terminal: Terminal, reading:
 /** Parses the manifests, groups them into units, and adds the construct paths that cdk8s-cli wrote beside them. */
 export function parseFiles(
   { files, metadata, profile, named, unread }: Files,
-  { where, render = true, unit = [] }: Reading,
+  { where, render = true, unit = [], mayLackSets = false }: Reading,
 ): CommandInput {
   const chosen = unit.map((each) => chosenAt(each, named));
   const { kubernetes: { version }, profile: cluster } = whereOf(where);
@@ -88,7 +90,7 @@ export function parseFiles(
   const input = combined({ ...read, units, leftOut }, files.length, unread, named);
   // Most repositories have no set. In a file, a pipe or a folder of rendered manifests, one is expected.
   const isRepositoryPart = named.some((path) => isFolder(path) && [...foldersUpFrom(path)].some(isRepository));
-  if (!isRepositoryPart && !mayBeRendered(files) && leftOut.length === 0) refuseWithoutSet(input);
+  if (!mayLackSets && !isRepositoryPart && !mayBeRendered(files) && leftOut.length === 0) refuseWithoutSet(input);
   const constructed = metadata.reduce((known, file) => withConstructsIn(file, known), input);
   const paths = [...pathsOf({ files, profile }), ...chosen.flatMap(({ values }) => values)];
   const dependent = units.flatMap(({ unit: name, needsOthers }) => needsOthers && name !== undefined ? name : []);

@@ -23,23 +23,22 @@ const paragraph = (text: string, first = '  ', rest?: string): string[] => wrap(
 export function adoptionText(adoption: Adoption, options: AdoptionOptions): string {
   const { palette, folder, files } = options;
   const section = (title: string, lines: readonly string[]): string[] => lines.length === 0 ? [] : ['', palette.strong(title), ...lines];
-  const { sets, name, construct, namespace, judgement, notTried, way, back } = adoption;
+  const { judgement, notTried, ownMeans, way, back } = adoption;
   const program = (files[PROGRAM] ?? '').split('\n').slice(0, -1);
   return join([
-    ...paragraph(`${inProse(sets)} in namespace ${namespace} ${sets.length === 1 ? 'becomes' : 'become'} `
-      + `${construct === 'StatefulDatabase' ? `the StatefulDatabase ${name}` : sets.length === 1 ? 'a StatefulWorkload' : 'StatefulWorkloads'}. `
-      + `Nothing in the cluster was read or changed. Written to ${folder}: ${Object.keys(files).join(', ')}.`, ''),
+    ...paragraph(`${summary(adoption)} Nothing in the cluster was read or changed. Written to ${folder}: ${Object.keys(files).join(', ')}.`, ''),
     ...section('DO NOT TAKE THE STEPS', judgement.failures.flatMap((each) => paragraph(each))),
     ...section('NOT TRIED', notTried === undefined ? [] : paragraph(`These steps have not been run for ${notTried}. Try them on a copy first.`)),
+    ...section('NO TRIED WAY', ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this engine. ${ownMeans}`)),
     ...section(PROGRAM, program.length > MOST_LINES ? [] : program.map((line) => `  ${visible(line)}`)),
     ...section('Not taken over: decide before the first step', entries(adoption.account.filter(({ fate }) => fate === 'open'))),
     ...section('Taken over', account(adoption, options)),
-    ...section('The way', [
+    ...section('The way', way.length === 0 ? [] : [
       ...paragraph(`Type the steps in the folder (cd ${shellWord(folder)}). Go on only if a step says that it is done. `
         + `A step that was interrupted can be typed again.${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`),
       ...steps(way, '', palette),
     ]),
-    ...section('The way back', [
+    ...section('The way back', back.length === 0 ? [] : [
       ...paragraph(`From any step${adoption.isOfHelm ? ' before the last' : ''}.${adoption.backLoses ? ` It loses ${adoption.backLoses}.` : ''}`),
       ...steps(back, 'B', palette),
     ]),
@@ -49,6 +48,13 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
       ...paragraph('Not looked at: the cluster, and the files on the volumes. Only the steps see them.', '  ', '    '),
     ]),
   ]);
+}
+
+function summary({ sets, name, construct, namespace, ownMeans }: Adoption): string {
+  const old = `${inProse(sets)} in namespace ${namespace}`;
+  if (ownMeans !== undefined) return `The StatefulDatabase ${name} gets the settings of ${old}, but not the data.`;
+  const result = construct === 'StatefulDatabase' ? `the StatefulDatabase ${name}` : sets.length === 1 ? 'a StatefulWorkload' : 'StatefulWorkloads';
+  return `${old} ${sets.length === 1 ? 'becomes' : 'become'} ${result}.`;
 }
 
 /** Fields with the same words share a paragraph, also those of several objects. */

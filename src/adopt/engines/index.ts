@@ -1,11 +1,23 @@
+import { elasticsearch } from './elasticsearch';
+import { etcd } from './etcd';
+import { galera } from './galera';
+import { kafka } from './kafka';
 import { mongodb } from './mongodb';
 import { mariadb, mysql } from './mysql';
 import { postgresql } from './postgresql';
+import { rabbitmq } from './rabbitmq';
+import { zookeeper } from './zookeeper';
 import type { Adopter } from '../takeover';
 
 export const ADOPTERS: readonly Adopter[] = [
+  elasticsearch,
+  etcd,
+  galera,
+  kafka,
   mariadb,
   mongodb,
   mysql,
   postgresql,
+  rabbitmq,
+  zookeeper,
 ];

@@ -33,7 +33,7 @@ function takeOver(product: Product, servers: readonly Server[]): Takeover {
   const dataPath = `/bitnami/${product}/data`;
   const { within } = storageOf(primary, dataPath);
   const settings = settingsOf(primary, product, version);
-  const certificate = certificateOf(primary, settings);
+  const certificate = certificateOf(primary, ['ssl_cert', 'ssl_key', 'ssl_ca'].map((name) => settings.filter((each) => each.name === name).at(-1)?.value));
   const written = configurationOf(primary, settings);
   const isReplicated = primary.peek(`${prefix}_REPLICATION_MODE`) === 'master';
   const replicas = secondaries.reduce((sum, each) => sum + each.replicas, 1);
@@ -103,15 +103,17 @@ function replicationPassword(primary: Server, prefix: string): SecretKey {
   throw new CannotAdopt(`StatefulSet ${primary.name} has no password for replication in a Secret. Put it into the Secret with that of root`);
 }
 
-/** Without an authority, the certificate takes its place, which changes nothing for clients that log in with passwords. */
-export function certificateOf(primary: Server, settings: readonly Setting[]): Takeover['certificate'] {
-  const [certificate, key, authority] = ['ssl_cert', 'ssl_key', 'ssl_ca']
-    .map((name) => settings.filter((each) => each.name === name).at(-1)?.value)
-    .map((path) => {
-      const found = path ? primary.secretAt(path) : undefined;
-      if (found !== undefined || !path) return found;
-      throw new CannotAdopt(`${path} of StatefulSet ${primary.name} does not come from a Secret. Put the certificate into one, and name it in tls.existingSecret`);
-    });
+/**
+ * Without an authority, the certificate takes its place, which changes nothing for clients that log in with passwords.
+ *
+ * @param paths of the certificate, its key and the authority
+ */
+export function certificateOf(primary: Server, paths: readonly (string | undefined)[]): Takeover['certificate'] {
+  const [certificate, key, authority] = paths.map((path) => {
+    const found = path ? primary.secretAt(path) : undefined;
+    if (found !== undefined || !path) return found;
+    throw new CannotAdopt(`${path} of StatefulSet ${primary.name} does not come from a Secret. Put the certificate into one, and mount that`);
+  });
   return certificate && key && { 'tls.crt': certificate, 'tls.key': key, 'ca.crt': authority ?? certificate };
 }
 

@@ -7,11 +7,16 @@ const program = 'mariadb';
 
 testTakeOvers(
   { name: 'mariadb-default', imageOf, client: mysqlClient({ program, hosts: ['shop-mariadb'] }) },
-  { name: 'mariadb-replicated', imageOf, client: mysqlClient({ program, hosts: ['shop-mariadb-primary', 'shop-mariadb-secondary'] }) },
+  { name: 'mariadb-replicated', imageOf, client: mysqlClient({ program, image: 'mariadb:10.11', hosts: ['shop-mariadb-primary', 'shop-mariadb-secondary'] }) },
   {
     name: 'mariadb-tls-metrics',
     imageOf,
     secrets: { 'shop-certificate': authority('DNS:shop-mariadb') },
     client: mysqlClient({ program, hosts: ['shop-mariadb'], certificates: 'shop-certificate' }),
+  },
+  {
+    name: 'mariadb-galera',
+    imageOf,
+    client: mysqlClient({ program, hosts: ['', '-0', '-1', '-2'].map((pod) => `shop-mariadb-galera${pod && `${pod}.shop-mariadb-galera-headless`}`) }),
   },
 );

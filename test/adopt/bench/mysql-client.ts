@@ -7,6 +7,8 @@ const SETTINGS = ['character_set_server', 'collation_server', 'max_allowed_packe
 
 export interface ClientProps {
   readonly program: 'mariadb' | 'mysql';
+  /** Clients of MariaDB 11.4 and later refuse an older server without a certificate. Default: the latest release. */
+  readonly image?: string;
   /** The Service for writes, and then the other hosts to read from. */
   readonly hosts: readonly string[];
   /** A Secret with the authority by which the client verifies the servers. */
@@ -14,14 +16,14 @@ export interface ClientProps {
 }
 
 /** An application with the passwords that the renderings have. `auditor` is a user that the chart does not know. */
-export function mysqlClient({ program, hosts, certificates }: ClientProps): Client {
+export function mysqlClient({ program, image = program, hosts, certificates }: ClientProps): Client {
   const verify = program === 'mariadb' ? '--ssl-verify-server-cert' : '--ssl-mode=VERIFY_IDENTITY';
   const options = `--connect-timeout=2 --default-character-set=utf8mb4${certificates ? ` --ssl-ca=/certificates/ca.crt ${verify}` : ''}`;
   const sql = (user: string, statements: string, host = hosts[0], password = `${user}-pass`): string =>
     `MYSQL_PWD=${password} timeout 10 ${program} ${options} -h ${host} -u ${user} -NB -e "${statements}"`;
   const accounts = "SELECT user, host, plugin, HEX(authentication_string) FROM mysql.user WHERE host != 'localhost' AND user != 'replicator' ORDER BY 1, 2";
   return {
-    image: program,
+    image,
     certificates,
     prepare: sql('root', `USE my_database; CREATE TABLE IF NOT EXISTS written (number int PRIMARY KEY);
       CREATE TABLE IF NOT EXISTS names (name varchar(20) PRIMARY KEY); REPLACE INTO names VALUES ('Ärger'), ('zebra'), ('Apfel');

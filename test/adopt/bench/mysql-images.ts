@@ -1,7 +1,9 @@
-import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { join } from 'node:path';
+import { bitnamiImage, isBitnami } from './bitnami-image';
 import { exporter } from '../../constructs/engines/exporter';
 import { mariadbImage } from '../../constructs/engines/mariadb-images';
 import { mysqlImage } from '../../constructs/engines/mysql-images';
+import { installed } from '../../constructs/engines/servers';
 import { Image } from '../../kubelet/image';
 
 type Product = 'mariadb' | 'mysql';
@@ -10,7 +12,7 @@ type Product = 'mariadb' | 'mysql';
  * Starts a server as libmariadb.sh and libmysql.sh do. The only administrator is `root@%`. A secondary has no accounts
  * until it has read the binary log of the primary from its beginning, and each start takes a random server id.
  */
-const run = (product: Product): string => String.raw`setting() { printenv "${product.toUpperCase()}_$1" || true; }
+const run = (product: Product, isOld: boolean): string => String.raw`setting() { printenv "${product.toUpperCase()}_$1" || true; }
 data=/bitnami/${product}/data
 server=(${product === 'mariadb' ? 'mariadbd' : 'mysqld'} --defaults-file=/opt/bitnami/${product}/conf/my.cnf --datadir=$data)
 role=$(setting REPLICATION_MODE)
@@ -27,7 +29,7 @@ statements() {
     echo "${product === 'mariadb' ? 'MASTER' : 'SOURCE'}_PASSWORD = '$(setting REPLICATION_PASSWORD)';"
     return
   fi
-  if [ -n "$role" ]; then echo '${product === 'mariadb' ? 'RESET MASTER' : 'RESET BINARY LOGS AND GTIDS'};'; fi
+  if [ -n "$role" ]; then echo '${product === 'mariadb' || isOld ? 'RESET MASTER' : 'RESET BINARY LOGS AND GTIDS'};'; fi
   echo "CREATE USER root@'%' IDENTIFIED BY '$(setting ROOT_PASSWORD)'; GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;"
   echo "CREATE DATABASE $(setting DATABASE);"
   if [ -n "$(setting USER)" ]; then
@@ -53,32 +55,49 @@ fi
 tail -F /opt/bitnami/${product}/logs/mysqld.log 2> /dev/null &
 exec "${'$'}{server[@]}" "$@"`;
 
+/**
+ * Starts a server as libmariadbgalera.sh does. It founds the cluster if the name of no other pod resolves, which Galera
+ * refuses unless it was the last to leave.
+ */
+const GALERA = String.raw`data=/bitnami/mariadb/data
+conf=/opt/bitnami/mariadb/conf/my.cnf
+address=gcomm://
+for host in $(tr , ' ' <<< "${'$'}{MARIADB_GALERA_CLUSTER_ADDRESS#*//}"); do
+  if [ "${'$'}{host%%.*}" != "$HOSTNAME" ] && getent hosts "$host" > /dev/null; then address=$MARIADB_GALERA_CLUSTER_ADDRESS; fi
+done
+cat /bitnami/conf/my.cnf - > $conf << END
+[galera]
+wsrep_cluster_address=$address
+wsrep_node_name=$HOSTNAME
+wsrep_node_address=$(hostname -i | cut -d ' ' -f 1)
+wsrep_sst_auth=mariabackup:$MARIADB_GALERA_MARIABACKUP_PASSWORD
+END
+mkdir -p $data
+if [ ! -e $data/mysql ] && [ $address = gcomm:// ]; then
+  mariadb-install-db --no-defaults --datadir=$data --auth-root-authentication-method=normal --skip-test-db > /dev/null
+  mariadbd --no-defaults --datadir=$data --bootstrap << END
+FLUSH PRIVILEGES;
+DELETE FROM mysql.global_priv WHERE user = 'root';
+CREATE USER root@'%' IDENTIFIED BY '$MARIADB_ROOT_PASSWORD';
+GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;
+CREATE USER mariabackup@localhost IDENTIFIED BY '$MARIADB_GALERA_MARIABACKUP_PASSWORD';
+GRANT RELOAD, PROCESS, LOCK TABLES, REPLICATION CLIENT ON *.* TO mariabackup@localhost;
+CREATE DATABASE $MARIADB_DATABASE;
+END
+fi
+tail -F /opt/bitnami/mariadb/logs/mysqld.log 2> /dev/null &
+exec mariadbd --defaults-file=$conf`;
+
 /** Debian's servers, below the folder that the configuration of the charts names as `basedir`. */
-function server(product: Product, base: Image): Image {
+function server(product: Product, base: Image, script: string, name: string = product): Image {
   const home = `/opt/bitnami/${product}`;
   const plugins = base.system === undefined ? '/opt/mysql/lib/plugin' : '/usr/lib/mysql/plugin';
-  return bitnamiImage(product, {
+  return bitnamiImage(name, {
     ...base,
-    build: `mkdir ${home}/lib; ln -s ${plugins} ${home}/plugin; ln -s ${plugins} ${home}/lib/plugin
+    build: `mkdir -p ${home}/lib ${home}/logs; ln -s /usr/lib/galera/libgalera_smm.so ${home}/lib; ln -s /usr/bin ${home}/bin; ln -s ${plugins} ${home}/plugin; ln -s ${plugins} ${home}/lib/plugin
       ln -s ${base.system === undefined ? '/opt/mysql' : '/usr'}/share ${home}/share; ln -s ${home}/conf/my.cnf /etc/my.cnf
-      install -d -m 777 /var/lib/mysql-files`,
-  }, run(product));
-}
-
-/**
- * The part of the official entry points that runs if the folder has data. Both images read /etc/mysql/conf.d:
- * https://github.com/MariaDB/mariadb-docker and https://github.com/docker-library/mysql
- */
-function official(program: string, base: Image): Image {
-  const entrypoint = `#!/bin/bash\nif [[ $1 = -* ]]; then set -- ${program} "$@"; fi\nexec "$@"`;
-  const settings = ['[client]', 'socket=/run/mysqld/mysqld.sock', '[mysqld]', 'socket=/run/mysqld/mysqld.sock', 'pid-file=/run/mysqld/mysqld.pid',
-    'datadir=/var/lib/mysql', 'skip-name-resolve', '!includedir /etc/mysql/conf.d/'];
-  return {
-    ...base,
-    build: [base.build, file('/usr/local/bin/docker-entrypoint.sh', entrypoint), 'mkdir -p /etc/mysql/conf.d', file('/etc/my.cnf', settings.join('\n'))].join('\n'),
-    entrypoint: ['/usr/local/bin/docker-entrypoint.sh'],
-    command: [program],
-  };
+      install -d -m 777 /var/lib/mysql-files; [ ${product} = mysql ] || { ln -sf mariadb /usr/bin/mysql; ln -sf mariadb-admin /usr/bin/mysqladmin; }`,
+  }, script);
 }
 
 function mysqldExporter(): Image {
@@ -90,6 +109,11 @@ function mysqldExporter(): Image {
 export function imageOf(name: string): Image {
   if (name.includes('exporter')) return mysqldExporter();
   const product = name.includes('mariadb') ? 'mariadb' : 'mysql';
-  const base = product === 'mariadb' ? mariadbImage(name.includes(':10.') ? 'mariadb:10.11' : name) : mysqlImage(name.includes(':8.') ? 'mysql:8.4' : name);
-  return isBitnami(name) ? server(product, base) : official(product === 'mariadb' ? 'mariadbd' : 'mysqld', base);
+  const isOld = name.includes(':8.0.');
+  const release = product === 'mariadb' ? mariadbImage(name.includes(':10.') ? 'mariadb:10.11' : name) : mysqlImage(name.includes(':8.') ? 'mysql:8.4' : name);
+  const base = isOld ? { ...release, folders: { '/opt/mysql': join(installed('mysql-8.0'), 'programs') } } : release;
+  if (!isBitnami(name)) return base;
+  // MYSQL_UNIX_PORT has the socket of the official image.
+  const own = { ...base, environment: { PATH: base.environment?.PATH ?? '/usr/sbin:/usr/bin' } };
+  return name.includes('galera') ? server(product, own, GALERA, 'mariadb-galera') : server(product, own, run(product, isOld));
 }

@@ -8,6 +8,7 @@ const program = 'mysql';
 testTakeOvers(
   { name: 'mysql-default', imageOf, client: mysqlClient({ program, hosts: ['shop-mysql'] }) },
   { name: 'mysql-replicated', imageOf, client: mysqlClient({ program, hosts: ['shop-mysql-primary', 'shop-mysql-secondary'] }) },
+  { name: 'mysql-8.0', imageOf, client: mysqlClient({ program, hosts: ['shop-mysql-primary', 'shop-mysql-secondary'] }) },
   {
     name: 'mysql-tls-metrics',
     imageOf,

@@ -131,6 +131,8 @@ const STEPS = {
   'bookworm': () => debian('bookworm', 'mariadb-server', 'mariadb-backup', 'galera-4', 'socat', 'procps'),
   /** Only Debian unstable has MySQL. */
   'sid': () => debian('sid', 'mysql-server-core', 'mysql-client-core', 'haproxy'),
+  /** The release that most charts have installed. */
+  'mysql-8.0': () => conda('/opt/mysql', 'mysql-server=8.0.33', 'mysql-client=8.0.33'),
   /** The previous long-term release. */
   'mysql-8.4': () => conda('/opt/mysql', 'mysql-server=8.4.2', 'mysql-client=8.4.2'),
   'rabbitmq': () => debian('sid', 'rabbitmq-server', 'curl', 'python3'),

@@ -1,0 +1,96 @@
+/**
+ * Bitnami's chart mariadb-galera. All servers stop, and start again from their folders as `Engine.mariadb`, which lets
+ * the one with the most recent data go first.
+ *
+ * Source: libmariadbgalera.sh in github.com/bitnami/containers.
+ */
+import { ownerOf } from './bitnami';
+import { accountFor, certificateOf, rootPassword } from './mysql';
+import { configurationOf, settingsOf } from './mysql-settings';
+import { checks, proof, run, script, SCRIPT } from './mysql-steps';
+import { exactVersion, userOf } from './same-server';
+import { call, unlessEmpty } from '../code';
+import type { Server } from '../server';
+import { kubectl, quoted } from '../shell';
+import { type Adopter, CannotAdopt, type Takeover } from '../takeover';
+import { storageOf } from '../volumes';
+
+const DATA = '/bitnami/mariadb/data';
+/** The user of the official image. The scripts of the engine log in as it. */
+const USER = 999;
+/** At this port, waiting servers compare their data. */
+const POSITIONS = 4569;
+
+export const galera: Adopter = {
+  images: ['mariadb-galera'],
+  takeOver([server]): Takeover {
+    const version = exactVersion(server);
+    requireSupport(server);
+    const settings = settingsOf(server, 'mariadb', version);
+    const certificate = certificateOf(server, ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)));
+    const configuration = { ...certificate ? { require_secure_transport: 'OFF' } : {}, ...configurationOf(server, settings) };
+    server.variables(/MY_POD_NAME|MARIADB_(?:GALERA_\w+|ENABLE_TLS|ENABLE_LDAP)/, 'replaced', 'the servers find each other, and choose the first one, by themselves');
+    server.mounts(/\/\.bootstrap$/, 'replaced', 'only the scripts of the image used it');
+    if (server.commandLine.join(' ').includes('mariadb-galera/run.sh')) server.mark(['command'], 'replaced', 'the construct has its own');
+    const metrics = accountFor(server, 'MARIADB');
+    return {
+      primary: server,
+      dataPath: DATA,
+      engine: call('Engine.mariadb', { version, configuration: unlessEmpty(configuration) }),
+      replicas: server.replicas,
+      credentials: { password: rootPassword(server, 'MARIADB') },
+      certificate,
+      props: { metrics: metrics || undefined },
+      ports: { mysql: 3306, galera: 4567, ist: 4568, sst: 4444, ...metrics ? { metrics: 9104 } : {} },
+      memberPorts: [POSITIONS],
+      way: {
+        forth: {
+          checks: [
+            ...checks(server),
+            { words: 'Create the account mysql@localhost, which only the user of the new servers can use.', commands: [run(server, 'administrator')] },
+          ],
+          beforeStop: leaveFirst(server),
+          move: { words: 'Give the files to the user of the official image.', script: `chown -hR ${USER}:${USER} /volume` },
+          proof: proof(server, 'mariadb', []),
+        },
+        back: {
+          beforeStop: leaveFirst(server),
+          // The list has the addresses of the new pods, and would keep out the old ones.
+          move: { words: 'Give the files back, and empty the list of addresses that may join.', script: moveBack(server) },
+          proof: proof(server, server.containerName, []),
+        },
+        files: { [SCRIPT]: script({ product: 'mariadb', version, user: userOf(server), dataPath: DATA, configuration }) },
+      },
+      // Bitnami's image then does not start by itself on the way back.
+      notTried: server.spec.podManagementPolicy === 'Parallel' ? 'Galera with podManagementPolicy: Parallel' : undefined,
+    };
+  },
+};
+
+function requireSupport(server: Server): void {
+  const instead = 'Deploy a StatefulDatabase under another name, and load a dump into it';
+  if (storageOf(server, DATA).within !== 'data') throw new CannotAdopt(`StatefulSet ${server.name} has its data in a subPath of its claims. ${instead}`);
+  if (server.peek('MARIADB_ENABLE_LDAP') === 'yes') throw new CannotAdopt(`the users of StatefulSet ${server.name} are in LDAP, which the official image cannot ask`);
+}
+
+/**
+ * After a stop, Bitnami's image starts only if ordinal 0 was the last to leave, because the others wait for its turn.
+ * So it also holds if the way is given up before the new servers have run.
+ */
+function leaveFirst(server: Server): string[] {
+  const others = server.pods.slice(1).map(quoted).join(' ');
+  const set = `statefulset ${quoted(server.name)}`;
+  return others === ''
+    ? []
+    : [
+      `found=$(${kubectl(server, `get ${set} --ignore-not-found -o name`)})`,
+      `{ test -z "$found" || ${kubectl(server, `scale ${set} --replicas=1`)}; }`,
+      kubectl(server, `wait pod ${others} --for=delete --timeout=600s`),
+    ];
+}
+
+const moveBack = (server: Server): string => `if [ -e /volume/guarded ] && [ -e "$DATA/mysql/wsrep_allowlist.frm" ]; then
+  echo 'DELETE FROM mysql.wsrep_allowlist;' | mariadbd --no-defaults --user=mysql "--datadir=$DATA" --bootstrap
+fi
+rm -f /volume/guarded
+chown -hR ${ownerOf(server)} /volume`;

@@ -1,0 +1,75 @@
+/** Writes a new, empty StatefulDatabase with the settings of a release. It runs beside the release, and shares no object with it. */
+import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
+import { accountFor, podPatches } from './database';
+import { withoutHelm } from './helm';
+import { podLabelsOf } from './labels';
+import { patchStatement } from './patches';
+import { without } from './plain';
+import { antiAffinity, placement, resources, size, tolerations, topologySpread, updateStrategy } from './properties';
+import type { Release } from './release';
+import { POD, type Server } from './server';
+import type { Successor } from './takeover';
+import { storageIf } from './volumes';
+import { selectsPodsOf } from './workload';
+import { object, textIf } from '../manifest/values';
+
+/** The longest name that leaves room for the suffixes of the construct. */
+const MAX_NAME = 37;
+
+export const successorName = ({ name: old }: Server): string => `${old.slice(0, MAX_NAME - 5).replace(/-+$/, '')}-next`;
+
+export function successor(release: Release, servers: readonly Server[], result: Successor): Statement[] {
+  const { primary, dataPath } = result;
+  const { spec, pod, set } = primary;
+  const id = successorName(primary);
+  const storage = storageIf(primary, dataPath);
+  const claim = object(storage?.template ?? primary.find('PersistentVolumeClaim', storage?.claims[0] ?? '')?.raw ?? {}, 'spec');
+  const selector = Object.keys(object(object(spec, 'selector'), 'matchLabels'));
+  const props: Props = {
+    engine: result.engine,
+    replicas: result.replicas,
+    storage: size(object(object(claim, 'resources'), 'requests').storage ?? '8Gi'),
+    storageClassName: textIf(claim, 'storageClassName'),
+    // With the labels of the old selector, the old Services would lead to the empty servers.
+    labels: unlessEmpty(without(withoutHelm(podLabelsOf(set.raw)), [...selector, 'app', 'app.kubernetes.io/part-of'])) as Value,
+    resources: resources(primary.container),
+    updateStrategy: updateStrategy(spec),
+    antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.PREFERRED'),
+    ...placement(spec, pod, id),
+    serviceAccount: undefined,
+    ...result.props,
+  };
+  // Terms about other pods name the old ones.
+  const patches = podPatches(primary).filter(({ path }) => !path.includes('affinity') && !path.includes('topologySpreadConstraints'));
+  const { nodeAffinity } = object(pod, 'affinity');
+  const rest = [
+    ...tolerations('database.workload', pod),
+    ...patchStatement(call('ApiObject.of', name('database')), [...patches, ...nodeAffinity ? [{ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity }] : []]),
+  ];
+  for (const server of servers) accountForNames(server, id, server === primary, dataPath);
+  for (const server of servers) accountFor(server, result);
+  for (const service of release.objects.filter((each) => servers.some((server) => selectsPodsOf(each, server.set.raw)))) {
+    const isOpen = object(service.raw, 'spec').type !== undefined;
+    release.account.mark(service, [], isOpen ? 'open' : 'replaced',
+      `it stays with the old servers. Clients of the new ones use the Services of ${id}${isOpen ? ': set their type in clientServices' : ''}`);
+  }
+  return [{ constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, props) }, ...rest];
+}
+
+/** The fields that a database on the same claims would keep. */
+function accountForNames(server: Server, id: string, isPrimary: boolean, dataPath: string): void {
+  const { set, account, spec, pod } = server;
+  const selector = Object.keys(object(object(spec, 'selector'), 'matchLabels'));
+  const own = [
+    ['metadata', 'name'], ['spec', 'selector'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName'], [...POD, 'serviceAccountName'],
+    ...selector.flatMap((key) => [['metadata', 'labels', key], ['spec', 'template', 'metadata', 'labels', key]]),
+  ];
+  for (const path of own) account.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
+  const mount = server.mountAt(dataPath);
+  if (mount) server.mark(['volumeMounts', mount.index], 'replaced', `${id} has claims of its own`);
+  if (!isPrimary) return;
+  const others = 'it refers to the old pods. Write it for the new ones';
+  if (antiAffinity(spec, pod) === undefined) account.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'replaced', 'the new servers prefer different nodes');
+  account.mark(set, [...POD, 'affinity', 'podAffinity'], 'open', others);
+  if (topologySpread(spec, pod) === undefined) account.mark(set, [...POD, 'topologySpreadConstraints'], 'open', others);
+}
