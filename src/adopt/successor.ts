@@ -39,8 +39,8 @@ export function successor(release: Release, servers: readonly Server[], result: 
     serviceAccount: undefined,
     ...result.props,
   };
-  // Terms about other pods name the old ones.
-  const patches = podPatches(primary).filter(({ path }) => !path.includes('affinity') && !path.includes('topologySpreadConstraints'));
+  // These name the old pods, and their ports.
+  const patches = podPatches(primary).filter(({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$|^prometheus\.io\//.test(String(key))));
   const { nodeAffinity } = object(pod, 'affinity');
   const rest = [
     ...tolerations('database.workload', pod),
@@ -67,6 +67,9 @@ function accountForNames(server: Server, id: string, isPrimary: boolean, dataPat
   for (const path of own) account.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
   const mount = server.mountAt(dataPath);
   if (mount) server.mark(['volumeMounts', mount.index], 'replaced', `${id} has claims of its own`);
+  for (const key of Object.keys(object(object(object(spec, 'template'), 'metadata'), 'annotations')).filter((each) => each.startsWith('prometheus.io/'))) {
+    account.mark(set, ['spec', 'template', 'metadata', 'annotations', key], 'open', `let Prometheus read the Service ${id}-metrics`);
+  }
   if (!isPrimary) return;
   const others = 'it refers to the old pods. Write it for the new ones';
   if (antiAffinity(spec, pod) === undefined) account.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'replaced', 'the new servers prefer different nodes');

@@ -38,7 +38,7 @@ export const elasticsearch: Adopter = {
         }),
       }),
       replicas: running.reduce((sum, { replicas }) => sum + replicas, 0) <= 1 ? 1 : Math.max(3, count),
-      props: { ...isSecure ? { ...newSecret(primary, 'credentials', 'password'), ...newCertificate(primary) } : {}, metrics: hasMetrics(primary) },
+      props: { ...isSecure ? { ...newSecret(primary, 'credentials', 'the key password'), ...newCertificate(primary) } : {}, metrics: hasMetrics(primary) },
       ownMeans: 'Deploy the new cluster, take a snapshot with the old one, and restore it in the new one. Stop the writers before the last snapshot.',
     };
   },

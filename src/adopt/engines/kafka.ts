@@ -42,7 +42,7 @@ export const kafka: Adopter = {
       engine: call('Engine.kafka', { version: supportedVersion(primary, '4.0', '4.3.1'), configuration: unlessEmpty(configuration) }),
       replicas: Math.max(1, brokers.reduce((sum, { server }) => sum + server.replicas, 0)),
       props: {
-        ...protocol.startsWith('SASL') ? newSecret(primary, 'credentials', 'password') : {},
+        ...protocol.startsWith('SASL') ? newSecret(primary, 'credentials', 'the key password') : {},
         .../SASL|SSL/.test(protocol) ? newCertificate(primary) : {},
         metrics: servers.map(hasMetrics).find(Boolean),
       },

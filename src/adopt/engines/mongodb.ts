@@ -38,7 +38,7 @@ function takeOver(servers: readonly Server[]): Rewrite {
     commands: [run(server, 'check', before), ...isReplicaSet ? [run(server, 'members', before)] : []],
   };
   return {
-    sets: [...members.filter((each) => each !== main), main]
+    sets: [main, ...members.filter((each) => each !== main)]
       .map((each) => ({ server: each.server, set: rewritten(each.server, each.options, version, each.mode === 'arbiter') })),
     added: members.flatMap((each) => each.options.file === undefined
       ? []
@@ -83,7 +83,7 @@ function rewritten(server: Server, options: Options, version: string, isArbiter:
     env: [
       ...list(container, 'env').filter((each) => isKeptVariable(each, /MONGODB_.*|K8S_SERVICE_NAME|SHARED_FILE/)),
       { name: 'HOME', value: '/tmp' },
-      ...password ? [fromSecret('MONGODB_ROOT_PASSWORD', password)] : [],
+      ...password ? [{ name: 'MONGODB_ROOT_USER', value: server.take('MONGODB_ROOT_USER') ?? 'root' }, fromSecret('MONGODB_ROOT_PASSWORD', password)] : [],
       ...options.key ? [fromSecret('KEY', options.key)] : [],
     ],
     volumeMounts: [
@@ -111,7 +111,7 @@ const DROPPED = /^(?:log-dir|volume-permissions|auto-discovery|dns-check)$/;
 
 function accountFor(server: Server, { replicaSet }: Options): void {
   const variables = (names: string, words: string): void => server.variables(new RegExp(`(?:${names})(?:_FILE)?`), 'replaced', words);
-  variables('MONGODB_(?:(?:EXTRA_)?(?:USERNAME|PASSWORD|DATABASE)S?|METRICS_(?:USERNAME|PASSWORD)|ROOT_USER)|ALLOW_EMPTY_PASSWORD',
+  variables('MONGODB_(?:(?:EXTRA_)?(?:USERNAME|PASSWORD|DATABASE)S?|METRICS_(?:USERNAME|PASSWORD))|ALLOW_EMPTY_PASSWORD',
     'it was read only for the first start. Users and databases are in the data');
   variables('MONGODB_(?:REPLICA_SET_MODE|(?:INITIAL_)?PRIMARY_\\w+|ADVERTISED?_\\w+)|K8S_SERVICE_NAME|SHARED_FILE',
     'the members and their addresses are in the configuration of the replica set');

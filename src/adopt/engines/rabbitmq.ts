@@ -32,7 +32,7 @@ export const rabbitmq: Adopter = {
       engine: call('Engine.rabbitmq', { version: supportedVersion(server, '4.0', '4.1'), configuration: unlessEmpty(configurationOf(settings, OWN)) }),
       replicas: voters(server),
       props: {
-        ...newSecret(server, 'credentials', 'password and erlang-cookie'),
+        ...newSecret(server, 'credentials', 'the keys password and erlang-cookie'),
         ...hasTls ? newCertificate(server) : {},
         metrics: hasMetrics(server) ?? (/rabbitmq_prometheus/.test(server.peek('RABBITMQ_PLUGINS') ?? '') || undefined),
       },

@@ -1,7 +1,7 @@
 /** Decisions that all engines with a Successor share. */
 import { versionOf } from './bitnami';
 import type { Fate } from '../account';
-import { commented, type Props, type Value } from '../code';
+import { commented, type Props } from '../code';
 import type { MountedFile, Server } from '../server';
 import { successorName } from '../successor';
 import { compared, parsed } from '../../images/versions';
@@ -68,11 +68,11 @@ export function configurationOf(settings: readonly Setting[], own: RegExp): { [n
 /** A new Secret, because `helm uninstall` deletes that of the release. */
 export function newSecret(server: Server, kind: 'credentials' | 'tls', keys: string): Props {
   const name = `${successorName(server)}-${kind}`;
-  server.account.note(server.set, `${kind}SecretName`, 'open', `create the Secret ${name} with the keys ${keys}`, server.path);
-  return { [`${kind}SecretName`]: commented(`Create it first, with the keys ${keys}.`, name) as Value };
+  server.account.note(server.set, `${kind}SecretName`, 'open', `create the Secret ${name} with ${keys}`, server.path);
+  return { [`${kind}SecretName`]: commented(`Create it first, with ${keys}.`, name) };
 }
 
-export const newCertificate = (server: Server): Props => newSecret(server, 'tls', 'tls.crt, tls.key and ca.crt');
+export const newCertificate = (server: Server): Props => newSecret(server, 'tls', 'the keys tls.crt, tls.key and ca.crt');
 
 /**
  * Marks what only the scripts of a chart and its image need.

@@ -136,7 +136,7 @@ export const MONGODB: Engine = {
     source: 'mongodb.com/docs/manual/reference/method/db.rotateCertificates: from 5.0 on',
   },
   images: [
-    bitnami('mongodb', { movedBy: MOVED_BY, amd64Only: { source: 'bitnami/containers#40947' } }),
+    bitnami('mongodb', { folder: 'mongodb/data/db', movedBy: MOVED_BY, amd64Only: { source: 'bitnami/containers#40947' } }),
     {
       repository: /^library\/mongo$/,
       example: 'mongo:8.0',

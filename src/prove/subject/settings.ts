@@ -30,7 +30,9 @@ function readSettings(container: Container, place: Place): Settings {
   const files = filesOf(container, place);
   const variables = variablesOf(container, place, files);
   const command = expand(commandLine(container), (name) => variables.get(name));
-  const options = new Map(optionsOf(command));
+  // The images of Bitnami append these variables to the command line of the server.
+  const extra = [...variables].filter(([name]) => /^(?:MONGODB|MYSQL|MARIADB)_EXTRA_FLAGS$/.test(name));
+  const options = new Map([...optionsOf(command), ...extra.flatMap(([, flags = '']) => optionsOf(flags))]);
   const cache = cacheOf(place.manifests).lines;
   for (const file of files.values()) if (!cache.has(file)) cache.set(file, linesOf(file));
   const lines = new Map([...files.values()].flatMap((file) => cache.get(file)!));
