@@ -29,7 +29,7 @@ ${backupTo('.json', 'api definitions --retry 5 --retry-all-errors --output "$new
  */
 export const RABBITMQ_RESTORE_SCRIPT = String.raw`${API}
 ${REQUIRE_BACKUP}
-count() { grep -o "$1" | wc -l; }
+count() { printf %s "$2" | grep -o "$1" | wc -l; }
 admin=$login
 secret=$(printf %s "$FILE $PASSWORD" | sha256sum | cut -d ' ' -f 1)
 restorer="unfinished-restore:$secret"
@@ -39,8 +39,8 @@ echo "Waiting for $URL."
 until login=$restorer; api whoami > /dev/null 2>&1; do
   login=$admin
   # Queues get their copies on the servers that run. The servers set the policy after they have created the users.
-  if [ "$(api nodes 2> /dev/null | count '"running":true')" -lt "$SERVERS" ] || ! api operator-policies | grep -q keep-messages; then
-    sleep 2
+  if [ "$(count '"running":true' "$(api nodes)")" -lt "$SERVERS" ] || ! api operator-policies | grep -q keep-messages; then
+    sleep 5
     continue
   fi
   if api global-parameters/restored 2> /dev/null | grep -qF "\"$FILE\""; then
@@ -48,7 +48,8 @@ until login=$restorer; api whoami > /dev/null 2>&1; do
     exit 0
   fi
   definitions=$(api definitions)
-  if [ "$(printf %s "$definitions" | count '"queues":\[\]\|"exchanges":\[\]')" -lt 2 ] || [ "$(printf %s "$definitions" | count '"password_hash"')" -gt "$USERS" ]; then
+  # Each queue and exchange has the field auto_delete. Those whose names begin with "amq." are the server's own.
+  if [ "$(count '"auto_delete":' "$definitions")" -gt "$(count '"name":"amq\.' "$definitions")" ] || [ "$(count '"password_hash":' "$definitions")" -gt "$USERS" ]; then
     echo "$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
     exit 1
   fi

@@ -36,16 +36,19 @@ export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 $flag
 
 /**
  * Two things that rabbitmq.conf cannot say, in Erlang for `rabbitmqctl eval`. New virtual hosts get the policy
- * keep-messages: the file accepts no negative limit. And the HTTP API takes no request bodies during a disk alarm: it
- * publishes regardless of alarms (rabbit_mgmt_wm_exchange_publish.erl), and would fill the volumes.
+ * keep-messages: the file accepts no negative limit. And the HTTP API takes only short requests during a disk alarm: it
+ * publishes regardless of alarms (rabbit_mgmt_wm_exchange_publish.erl), and would fill the volumes. A request that
+ * publishes has at least 76 bytes. Before 4.2.5 the limit is checked only before a body is read, so it has to be -1.
  */
 const GUARDS = `Defaults = application:get_env(rabbit, default_policies, []),
 Policy = {<<"keep-messages">>, [{<<"apply_to">>, <<"quorum_queues">>}, {<<"delivery_limit">>, -1}]},
 Policies = lists:keystore(<<"keep-messages">>, 1, proplists:get_value(operator, Defaults, []), Policy),
 application:set_env(rabbit, default_policies, [{operator, Policies}]),
 Usual = application:get_env(rabbitmq_management, max_http_body_size, 10000000),
+Release = [element(1, string:to_integer(Part)) || Part <- string:lexemes(rabbit_misc:version(), ".")],
+Alarmed = case Release < [4, 2, 5] of true -> -1; false -> 75 end,
 Watch = fun Again() ->
-  Limit = try [disk || {{resource_limit, disk, _}, _} <- rabbit_alarm:get_alarms()] of [] -> Usual; _ -> -1 catch _:_ -> Usual end,
+  Limit = try [disk || {{resource_limit, disk, _}, _} <- rabbit_alarm:get_alarms()] of [] -> Usual; _ -> Alarmed catch _:_ -> Usual end,
   application:set_env(rabbitmq_management, max_http_body_size, Limit),
   timer:sleep(200),
   Again()

@@ -17,6 +17,9 @@ const IMAGES: { readonly [name: string]: () => Image } = {
   'rabbitmq:4.3': () => image('/usr/lib/rabbitmq/bin', { system: installed('rabbitmq') }),
 };
 
+/** Alpine with curl. */
+const CURL: Image = { users: {}, environment: { PATH: '/busybox:/usr/bin' }, build: 'mkdir /busybox; busybox --install -s /busybox' };
+
 /** The stand-in for an image that the manifests name. */
 export const rabbitmqImage = (name: string): Image =>
-  IMAGES[name]();
+  name.startsWith('curlimages/') ? CURL : IMAGES[name]();

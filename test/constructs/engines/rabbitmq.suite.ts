@@ -1,7 +1,10 @@
+import { execFileSync } from 'node:child_process';
 import { statfsSync } from 'node:fs';
 import { Size } from 'cdk8s';
-import { authority } from './authority';
+import { authority, withRenewal } from './authority';
 import { rabbitmqImage } from './rabbitmq-images';
+import { renew, shownAt } from './renewal';
+import { runRestore, storeBackup, toStore, withRclone } from './stored-backup';
 import { synthesized } from './synthesized';
 import { repeatWrites, Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from './trial';
 import { Engine, RabbitmqOptions, StatefulDatabaseProps } from '../../../src';
@@ -113,18 +116,23 @@ test('with certificates, clients can connect with TLS to AMQP and to the managem
 
 test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('rabbitmq'));
 
-const amqp = (command: string): string =>
-  `RABBITMQ_HOST=$POD_HOST RABBITMQ_PORT=5672 RABBITMQ_VHOST=/ RABBITMQ_USER=admin RABBITMQ_PASSWORD="$RABBITMQ_DEFAULT_PASS" python3 /programs/amqp.py ${command}`;
+const logOf = ({ cluster }: Trial, pod: string): string => cluster.pods.get(pod)?.log('rabbitmq') ?? '';
+const amqp = (command: string, host = '/'): string =>
+  `RABBITMQ_HOST=$POD_HOST RABBITMQ_PORT=5672 RABBITMQ_VHOST=${host} RABBITMQ_USER=admin RABBITMQ_PASSWORD="$RABBITMQ_DEFAULT_PASS" python3 /programs/amqp.py ${command}`;
 const publish = (queue: string): string =>
   `${api('exchanges/%2f/amq.default/publish', { properties: { delivery_mode: 2 }, routing_key: queue, payload: 'order', payload_encoding: 'string' }, 'POST', '$POD_HOST')} | grep '"routed":true'`;
 
-test.each(['4.0', '4.2', '4.3'])('with %s, a message survives a consumer that crashes again and again', version =>
+test.each(['4.0', '4.2', '4.3'])('with %s, a message survives a consumer that crashes again and again, also with a policy and in a new virtual host', version =>
   withNewTrial(SUBJECT, synthesize(1, { version }), async other => {
-    await other.ask(0, amqp('declare orders'));
-    await other.ask(0, publish('orders'));
-    await other.ask(0, 'rabbitmqctl --silent list_queues name policy | grep keep-messages');
-    // The consumer ends without an acknowledgement. The server returns the message a moment later.
-    for (let crashes = 0; crashes < 25; crashes++) await other.ask(0, `${amqp('read orders')} | grep order`);
+    await other.cluster.until('the server has prepared itself', () => logOf(other, 'work-0').includes('Virtual hosts of applications are there'));
+    await other.ask(0, 'rabbitmqctl add_vhost later && rabbitmqctl set_permissions -p later admin ".*" ".*" ".*"');
+    await other.ask(0, `rabbitmqctl set_policy own '.*' '{"max-length":1000}'`);
+    for (const host of ['/', 'later']) {
+      await other.ask(0, amqp('declare orders', host));
+      await other.ask(0, publish('orders').replace('%2f', encodeURIComponent(host)));
+      // The consumer ends without an acknowledgement. The server returns the message a moment later.
+      for (let crashes = 0; crashes < 25; crashes++) await other.ask(0, `${amqp('read orders', host)} | grep order`);
+    }
     expect(await other.ask(0, 'rabbitmqctl --silent list_queues name type')).toBe('orders\tquorum');
   }));
 
@@ -160,3 +168,92 @@ test('a server does not stop while a queue needs it for its majority', () => wit
   await stopped;
   await cluster.settled('work');
 }));
+
+const PODS = ['work-0', 'work-1', 'work-2'];
+
+/** Publishes messages of 4 MB through the HTTP API until one is refused, and prints the number of the others. */
+const FLOOD = `printf '{"properties":{"delivery_mode":2},"routing_key":"large","payload":"%04000000d","payload_encoding":"string"}' 0 > /tmp/body
+  count=0
+  while ${api('exchanges/%2f/amq.default/publish', {}, 'POST', '$POD_HOST').replace("'{}'", '@/tmp/body')} | grep -q '"routed":true'; do count=$((count + 1)); done
+  echo $count`;
+
+test.each(['4.0', '4.3'])('with %s, the HTTP API publishes nothing during a disk alarm', version => withEmptyCluster(SUBJECT, async other => {
+  other.cluster.provision('data-work-0', 600);
+  await other.deploy(1, synthesize(1, { version }, { storage: Size.mebibytes(600), resources: undefined }));
+  await other.ask(0, amqp('declare large'));
+  // The server first looks at its volume 10 seconds after its start, and this volume is as fast as memory.
+  await pause(10);
+  expect(Number(await other.ask(0, FLOOD))).toBeGreaterThan(10);
+  expect(logOf(other, 'work-0')).not.toContain('enospc');
+  await other.ask(0, api('queues/%2f/large', {}, 'DELETE'));
+  await other.ask(0, amqp('declare orders'));
+  await other.ask(0, publish('orders'));
+}));
+
+test('a cluster whose volumes did fill comes back with the steps in the documentation', () => withEmptyCluster(SUBJECT, async other => {
+  const { cluster } = other;
+  for (const pod of PODS) cluster.provision(`data-${pod}`, 200);
+  await other.deploy(3, synthesize(3, { configuration: { 'disk_free_limit.absolute': '1' } }, { resources: undefined }));
+  await other.ask(0, `${amqp('declare large')} && rabbitmq-queues quorum_status large | grep -c voter | grep 3`);
+  const confirmed = Number(await other.ask(0, FLOOD));
+  expect(PODS.map(pod => logOf(other, pod)).join()).toContain('enospc');
+
+  for (const pod of PODS) execFileSync('mount', ['-o', 'remount,size=1500m', cluster.claim(`data-${pod}`)]);
+  await Promise.all(PODS.map(pod => cluster.delete(pod)));
+  await cluster.settled('work');
+  await other.ask(0, publish('large'));
+  await other.ask(0, `[ "$(rabbitmqctl --silent list_queues messages)" -gt ${confirmed} ]`);
+}));
+
+const NAMES = 'DNS:*.work-headless, DNS:work-client, DNS:work-management, DNS:*.again-headless, DNS:again-management';
+
+test.each(['4.0', '4.3'])('with %s, servers encrypt their own traffic after a stop of all, and take a renewed certificate', version => {
+  const [certificate, renewed] = withRenewal(NAMES);
+  const sealed = (replicas: number): any[] => synthesize(replicas, { version }, { tlsSecretName: 'certificate' });
+  return withNewTrial({ ...SUBJECT, secrets: { ...SUBJECT.secrets, certificate } }, synthesize(3, { version }), async other => {
+    const { cluster } = other;
+    const expectWhole = async (): Promise<void> => {
+      await cluster.settled('work');
+      expect(JSON.parse(await other.ask(2, 'rabbitmqctl cluster_status --formatter json')).running_nodes).toHaveLength(3);
+      await other.ask(2, 'rabbitmqctl --silent list_queues name messages | grep -x "orders.1"');
+    };
+    await other.ask(0, amqp('declare orders'));
+    await other.ask(0, publish('orders'));
+    await other.deploy(3, sealed(3));
+    await expectWhole();
+    expect(logOf(other, 'work-0')).toContain('kubectl scale statefulset/work --replicas=0');
+
+    await other.deploy(0, sealed(0));
+    await other.deploy(3, sealed(3));
+    await expectWhole();
+    for (const pod of PODS) expect(await shownAt(cluster, pod, 25672)).toBe(certificate['tls.crt']);
+
+    await renew(cluster, renewed, PODS, [5671, 15672, 25672]);
+    await renew(cluster, authority(NAMES), PODS, [5671, 15672, 25672]);
+    expect(PODS.map(pod => cluster.pod(pod).restarts)).toEqual([0, 0, 0]);
+    await cluster.delete('work-1');
+    await expectWhole();
+  });
+});
+
+test('definitions are restored from an object store, only to an empty cluster, and its users keep their passwords', () => {
+  const secrets = { ...SUBJECT.secrets, certificate: authority(NAMES), again: { 'password': 'another', 'erlang-cookie': 'anothercookie' } };
+  const tls = { tlsSecretName: 'certificate' };
+  return withNewTrial({ ...SUBJECT, imageOf: withRclone(SUBJECT.imageOf), secrets }, synthesize(1, {}, { ...tls, backup: toStore() }), async other => {
+    const { cluster } = other;
+    await other.ask(0, api('queues/%2f/orders', { durable: true }, 'PUT').replace('http://', 'https://').replace('curl', 'curl --cacert /certificates/ca.crt'));
+    await other.ask(0, 'rabbitmqctl add_user clerk 1234');
+    const restore = await storeBackup(cluster, 'work');
+    expect(await runRestore(cluster, synthesize(1, {}, { ...tls, restore }))).toMatch(/^1: .*work has data/s);
+
+    cluster.setSecret('application', { password: 'changed' });
+    const again = synthesize(3, {}, { ...tls, name: 'again', credentialsSecretName: 'again', restore });
+    cluster.apply(again);
+    expect(await runRestore(cluster, again)).toMatch(/^0: .*Restored work-/s);
+    const run = async (script: string): Promise<string> => (await cluster.exec('again-2', 'rabbitmq', ['sh', '-c', script], 120)).stdout;
+    expect(await run('rabbitmq-queues quorum_status orders | grep -c voter')).toBe('3\n');
+    expect(await run('for each in "admin another" "shop changed" "clerk 1234"; do rabbitmqctl --silent authenticate_user $each; done')).toBe('Success\n'.repeat(3));
+    expect(await run('rabbitmqctl --silent list_users | cut -f 1 | sort | xargs')).toBe('admin another clerk shop\n');
+    expect(await runRestore(cluster, again)).toMatch(/^0: .*is restored already/s);
+  });
+});

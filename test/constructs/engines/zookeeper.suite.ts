@@ -1,9 +1,10 @@
-import { withRenewal } from './authority';
+import { authority, withRenewal } from './authority';
 import { renew } from './renewal';
+import { runRestore, storeBackup, toStore, withRclone } from './stored-backup';
 import { synthesized } from './synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { zookeeperImage } from './zookeeper-images';
-import { Engine, ZookeeperOptions } from '../../../src';
+import { Engine, StatefulDatabaseProps, ZookeeperOptions } from '../../../src';
 import { pause } from '../../kubelet/pod';
 
 const synthesize = (replicas: number, options: ZookeeperOptions = {}): any[] => synthesized({ name: 'zk', engine: Engine.zookeeper(options), replicas });
@@ -142,5 +143,45 @@ test('a renewed certificate is in use without a restart, for clients and between
     expect(PODS.map(pod => other.cluster.pod(pod).restarts)).toEqual([0, 0, 0]);
     await other.cluster.delete('zk-1');
     await expectNode(other, 'kept');
+  });
+});
+
+test.each([
+  { version: '3.9', replicas: 3, tlsSecretName: 'certificate' },
+  { version: '3.8', replicas: 1, tlsSecretName: undefined },
+])('a backup of $replicas with $version is restored from an object store with its ACLs and counters, and only to an empty ensemble', ({ version, ...rest }) => {
+  const objects = (name: string, props: Partial<StatefulDatabaseProps>): any[] => synthesized({ name, engine: Engine.zookeeper({ version }), ...rest, ...props });
+  const subject = { ...SUBJECT, imageOf: withRclone(SUBJECT.imageOf), secrets: { certificate: authority('DNS:*.zk-headless, DNS:*.again-headless') } };
+  return withNewTrial(subject, objects('zk', { backup: toStore() }), async other => {
+    const { cluster } = other;
+    const run = async (pod: string, ...commands: string[]): Promise<string> =>
+      (await cluster.exec(pod, 'zookeeper', ['sh', '-c', `printf '%s\\n' "$@" | ${client('127.0.0.1')} 2>&1`, 'sh', ...commands], 120)).stdout;
+    await run('zk-0', 'create /queue', 'create -s /queue/job-', 'delete /queue/job-0000000000', 'addauth digest shop:1234', 'create /shop sold auth::cdrwa');
+    const restore = await storeBackup(cluster, 'zk');
+    await run('zk-0', 'create /later');
+
+    cluster.apply(objects('zk', { restore }));
+    expect(await runRestore(cluster, objects('zk', { restore }))).toMatch(/^1: .*zk has data/s);
+    expect(await run('zk-0', 'ls /')).toContain('[later, queue, shop, zookeeper]');
+
+    const again = objects('again', { restore });
+    cluster.apply(again);
+    expect(await runRestore(cluster, again)).toMatch(/^0: .*Restored zk-/s);
+    const last = `again-${rest.replicas - 1}`;
+    expect(await run(last, 'ls /', 'get /shop')).toMatch(/\[queue, shop, zookeeper\].*Insufficient permission/s);
+    expect(await run(last, 'addauth digest shop:1234', 'get /shop', 'create -s /queue/job-')).toMatch(/^sold$.*job-0000000001/ms);
+
+    await cluster.delete(last, 0);
+    expect(await runRestore(cluster, again)).toMatch(/^0: .*is restored already/s);
+    expect(await run(last, 'ls /queue')).toContain('[job-0000000001]');
+  });
+});
+
+test('a server that ran standalone keeps its data', () => {
+  return withNewTrial(SUBJECT, synthesize(1, { configuration: { standaloneEnabled: 'true' } }), async other => {
+    await other.ask(0, `${client('127.0.0.1')} create /kept`);
+    await other.deploy(1);
+    expect(await other.ask(0, `${client('127.0.0.1')} ls / 2>&1`)).toContain('[kept, zookeeper]');
+    expect(await other.ask(0, 'echo srvr | nc -w 2 127.0.0.1 2181')).toContain('Mode: leader');
   });
 });
