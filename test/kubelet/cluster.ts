@@ -262,7 +262,7 @@ export class Cluster {
     for (const pod of this.pods.values()) pod.setFirewall(firewallOf(pod, policies, [...this.pods.values()]));
     const namespace = this.props.beside?.namespace;
     const lines = [...this.objects.values()].filter(({ kind, spec }) => kind === 'Service' && spec.selector).flatMap(({ metadata: { name }, spec }) => {
-      const pods = [...this.pods.values()].filter(({ metadata, ready, stopping }) => (ready || spec.publishNotReadyAddresses && !stopping)
+      const pods = [...this.pods.values()].filter(({ metadata, ready }) => (ready || spec.publishNotReadyAddresses)
         && hasLabels(metadata?.labels, spec.selector));
       return pods.flatMap(pod => [name, ...spec.clusterIP === 'None' ? [`${pod.name}.${name}`] : []].map(each => line(pod.address, each, namespace)));
     });
