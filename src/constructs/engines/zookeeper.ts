@@ -145,10 +145,6 @@ export class Zookeeper extends DatabaseEngine {
     return METRICS_PORT;
   }
 
-  public taskPorts(_request: DatabaseRequest): number[] {
-    return [SERVER_PORT, ELECTION_PORT, RESTORE_PORT];
-  }
-
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const keystore = '/tmp/server.pem';
     // The observer needs the settings of the user, such as `jute.maxbuffer`, but it has folders of its own.
@@ -179,6 +175,7 @@ function task(
     command: ['bash', '-c', script],
     environment: { ...values({ NAME: workload.name, ...(request.tls ? { CERTIFICATES } : {}) }), ...variables },
     mounts: certificates(workload, request, CERTIFICATES),
+    ports: [SERVER_PORT, ELECTION_PORT, RESTORE_PORT],
   };
 }
 

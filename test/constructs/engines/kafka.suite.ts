@@ -222,3 +222,27 @@ test('after a renewal the servers restart one by one, also for a new authority, 
     expect(await other.ask(1, `${admin('get-offsets')} --topic orders | grep :`)).toBe('orders:0:500');
   });
 });
+
+test('an emptied last leader waits while a copy is down or larger, and the steps in the documentation keep the larger one', () => withNewTrial(SUBJECT, plain(4), async other => {
+  const { cluster } = other;
+  const logs = (pattern: RegExp): Promise<void> => cluster.until(`the log has ${pattern}`, () => pattern.test(logOf(other, 'events-3')));
+  await other.ask(2, `${at(2, 'topics')} --create --if-not-exists --topic orders --replica-assignment 3:0:1`);
+  cluster.absent.add('events-0');
+  await cluster.delete('events-0');
+  await other.ask(2, `seq 500 | ${at(2, 'console-producer')} --topic orders`);
+  await cluster.powerOff('events-1', 'events-3');
+  cluster.loseClaim('data-events-3');
+  cluster.bringBack('events-0', 'events-3');
+  await logs(/would lead orders-0, server 0 has 0 bytes, server 1 is down/);
+  cluster.bringBack('events-1');
+  await logs(/would lead orders-0, server 0 has 0 bytes, server 1 has [1-9]\d* bytes/);
+
+  cluster.absent.add('events-0');
+  await cluster.delete('events-0');
+  await logs(/would lead orders-0, server 0 is down, server 1 has [1-9]/);
+  await other.ask(3, /kubectl exec events-3 -- (.*)/.exec(logOf(other, 'events-3'))![1]);
+  await cluster.until('events-3 is ready', () => cluster.areReady('events-3'));
+  cluster.bringBack('events-0');
+  await cluster.settled('events');
+  expect(await other.ask(2, `${at(2, 'get-offsets')} --topic orders | grep :`)).toBe('orders:0:500');
+}));
