@@ -9,6 +9,8 @@ export interface Release {
   /** Secrets that exist before the release, such as certificates. */
   readonly secrets?: { readonly [name: string]: { readonly [key: string]: string } };
   readonly client: Client;
+  /** Whether the way back returns to the data as they were when the old servers stopped. */
+  readonly backLoses?: boolean;
 }
 
 /** Bash scripts that run in a pod of their own. They know only the Services and the passwords of the release. */

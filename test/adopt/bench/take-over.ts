@@ -43,6 +43,8 @@ class TakeOver {
   private readonly folder = mkdtempSync(join(tmpdir(), 'take-over-'));
   private readonly begin = Date.now();
   private facts = '';
+  /** The writes that the way back gives up, as `adopt` has said. */
+  private givenUp: string[] = [];
 
   private constructor(private readonly release: Release, private readonly bench: Bench, private readonly runtime: RealPods) {}
 
@@ -51,9 +53,13 @@ class TakeOver {
     const volumes = await this.bench.volumes('default');
     const way = await adopt((commands) => this.type(commands), this.folder);
 
+    const before = this.written().length;
     const forth = await this.survives('all steps but the last', () => this.typeAll(way.steps.slice(0, -1)));
     expect((await this.images()).filter(isBitnami)).toEqual([]);
-    const back = await this.survives('the way back', () => this.typeAll(way.back));
+    const back = await this.survives('the way back', async () => {
+      await this.typeAll(way.back);
+      if (this.release.backLoses) this.givenUp = this.written().slice(before);
+    });
     expect((await this.images()).filter((image) => !isBitnami(image))).toEqual([]);
     await this.survives('each step twice', () => this.typeAll(way.steps.flatMap((step) => [step, step])));
     // Pods need their Secrets, ConfigMaps and ServiceAccounts only when they start.
@@ -137,7 +143,7 @@ class TakeOver {
     for (const reader of this.release.client.readers) {
       await this.until(async () => {
         const found = new Set((await this.ask(reader)).split('\n'));
-        const lost = written.filter((number) => !found.has(number));
+        const lost = written.filter((number) => !found.has(number) && !this.givenUp.includes(number));
         return lost.length === 0 ? undefined : `${reader} lacks ${lost.length} of ${written.length} writes: ${lost.slice(0, 20).join(' ')}`;
       });
     }
