@@ -17,7 +17,8 @@ export interface ContainerProps {
   readonly group: number;
   readonly groups: readonly number[];
   readonly noNewPrivileges: boolean;
-  readonly dropAll: boolean;
+  /** The capabilities that are added after all are dropped. Undefined if none are dropped. */
+  readonly capabilities?: readonly string[];
   readonly readOnlyRoot: boolean;
   readonly workingDirectory: string;
   /** An empty folder on this machine, for the root file system. */
@@ -131,7 +132,7 @@ function asUser(props: ContainerProps, command: readonly string[]): string[] {
   return ['env', '-i', ...Object.entries(environment).map(([name, value]) => `${name}=${value}`),
     // The kernel clears the parent-death signal when the user changes, so set it again.
     '/usr/bin/setpriv', '--pdeathsig=KILL', `--reuid=${props.user}`, `--regid=${props.group}`, props.groups.length ? `--groups=${props.groups.join()}` : '--clear-groups',
-    '--inh-caps=-all', ...props.dropAll ? ['--bounding-set=-all'] : [], ...props.noNewPrivileges ? ['--no-new-privs'] : [], ...command];
+    '--inh-caps=-all', ...props.capabilities ? [`--bounding-set=${['-all', ...props.capabilities.map((name) => `+${name.toLowerCase()}`)].join()}`] : [], ...props.noNewPrivileges ? ['--no-new-privs'] : [], ...command];
 }
 
 /** A shell script that builds the root file system and then becomes process 1 of the container. */

@@ -252,7 +252,7 @@ export class Pod {
       group: context.runAsGroup ?? 0,
       groups: fsGroup === undefined ? supplementalGroups : [fsGroup, ...supplementalGroups],
       noNewPrivileges: context.allowPrivilegeEscalation === false,
-      dropAll: context.capabilities?.drop?.includes('ALL') ?? false,
+      capabilities: context.capabilities?.drop?.includes('ALL') ? context.capabilities.add ?? [] : undefined,
       readOnlyRoot: context.readOnlyRootFilesystem === true,
       workingDirectory: spec.workingDir ?? '/',
       folder,
