@@ -43,7 +43,7 @@ export class Engine {
 
   /**
    * Valkey with Sentinel: one primary and its replicas. Each pod also runs a Sentinel; together they replace a primary
-   * that is lost. To run Redis 7.0 or later, set the image of the database, such as `image: 'redis:7.4'`.
+   * that is lost. With `sentinel: false`, ordinal 0 is always the primary, behind the Service `<name>-read-write`.
    *
    * Needs a Secret with the key `password`, for the servers and for Sentinel. Clients have to support Sentinel: they
    * ask the Service `<name>-sentinel`, at port 26379, for the primary of `<name>`, and ask again when they lose the
@@ -57,6 +57,15 @@ export class Engine {
    */
   public static valkey(options: ValkeyOptions): DatabaseEngine {
     return new Valkey(options);
+  }
+
+  /**
+   * Redis, from its official image. Everything else is as for `Engine.valkey`.
+   *
+   * @throws if there are Sentinels and the number of servers is even, or if the version is older than 6.2
+   */
+  public static redis(options: ValkeyOptions): DatabaseEngine {
+    return new Valkey(options, 'redis');
   }
 
   /**

@@ -29,13 +29,15 @@ ${backupTo('.rdb', 'ask -h "$NAME-read-only" --rdb "$new"')}`;
  * each key to the primary.
  *
  * Another variable: FILE. It may run again: the key `restored-from` records which file is restored.
+ *
+ * @param primaryName the name of the primary for Sentinel
  */
-export const RESTORE_SCRIPT = String.raw`${CONNECTION}
+export const restoreScript = (hasSentinel: boolean, primaryName = '$NAME'): string => String.raw`${CONNECTION}
 ${REQUIRE_BACKUP}
 echo "Waiting for the primary of $NAME."
-primary=
+primary=${hasSentinel ? '' : '$NAME-read-write\nuntil ask -h "$primary" ping > /dev/null 2>&1; do sleep 1; done'}
 until [ -n "$primary" ]; do
-  primary=$(ask -h "$NAME-sentinel" -p 26379 sentinel get-master-addr-by-name "$NAME" 2> /dev/null | head -n 1)
+  primary=$(ask -h "$NAME-sentinel" -p 26379 sentinel get-master-addr-by-name "${primaryName}" 2> /dev/null | head -n 1)
   sleep 1
 done
 state=$(ask -h "$primary" get restored-from)
