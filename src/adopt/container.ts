@@ -8,7 +8,7 @@ import { list, numberIf, object, objectIf, text, textIf, texts } from '../manife
 /** Gives the constant for an existing Secret or ConfigMap, and declares it at its first use. */
 export type Existing = (kind: 'Secret' | 'ConfigMap', name: string) => Code;
 
-export function containerProps(container: JsonObject, existing: Existing): Props {
+export function containerProps(container: JsonObject, pod: JsonObject, existing: Existing): Props {
   const hooks = object(container, 'lifecycle');
   return {
     name: text(container, 'name'),
@@ -17,7 +17,7 @@ export function containerProps(container: JsonObject, existing: Existing): Props
     command: nonEmpty(texts(container, 'command')),
     args: nonEmpty(texts(container, 'args')),
     workingDir: textIf(container, 'workingDir'),
-    ports: nonEmpty(distinctPorts(container).map((port) => ({
+    ports: nonEmpty(list(container, 'ports').filter((port) => distinctPorts(pod).includes(port)).map((port) => ({
       name: textIf(port, 'name'),
       number: numberIf(port, 'containerPort'),
       protocol: member('kplus.Protocol', port.protocol),
@@ -39,9 +39,10 @@ export function containerProps(container: JsonObject, existing: Existing): Props
   };
 }
 
-/** cdk8s-plus refuses a second port with the same number or name, which Kubernetes accepts. */
-const distinctPorts = (container: JsonObject): JsonObject[] => list(container, 'ports').filter((port, index, all) =>
-  all.findIndex((each) => each.containerPort === port.containerPort || port.name !== undefined && each.name === port.name) === index);
+/** The constructs refuse a second port with the same number or name, which Kubernetes accepts. */
+export const distinctPorts = (pod: JsonObject): JsonObject[] => [...list(pod, 'containers'), ...list(pod, 'initContainers')]
+  .flatMap((container) => list(container, 'ports'))
+  .filter((port, index, all) => all.findIndex((each) => each.containerPort === port.containerPort || port.name !== undefined && each.name === port.name) === index);
 
 const FIELDS = new Map([
   ['metadata.name', 'POD_NAME'], ['metadata.namespace', 'POD_NAMESPACE'], ['metadata.uid', 'POD_UID'], ['status.podIP', 'POD_IP'],

@@ -15,7 +15,7 @@ ${kubectl(place, 'delete -f "$1" --ignore-not-found')}
 ${kubectl(place, 'create -f "$1"')}
 pods=$(${kubectl(place, 'get -f "$1" -o name')})
 for pod in $pods; do
-  last=
+  last= tries=0
   while true; do
     state=$(${kubectl(place, 'get "$pod" -o \'jsonpath={.status.phase} {.status.containerStatuses[*].state.waiting.reason}\'')})
     if [ "$state" != "$last" ]; then echo "$pod: $state"; fi
@@ -23,7 +23,7 @@ for pod in $pods; do
     case $state in
       Succeeded*) ${kubectl(place, 'logs "$pod"')}; break ;;
       Failed*) ${kubectl(place, 'logs "$pod"')}; exit 1 ;;
-      *ImagePullBackOff | *InvalidImageName) exit 1 ;;
+      *Image*) tries=$((tries + 1)); if [ "$tries" -gt 60 ]; then exit 1; fi ;;
     esac
     sleep 1
   done

@@ -3,7 +3,7 @@ import { call, type Code, method, type Statement, type Value } from './code';
 import { plain, without } from './plain';
 import { isObject, type Json, type JsonObject } from '../manifest/objects';
 import { parseQuantity } from '../manifest/quantity';
-import { list, object } from '../manifest/values';
+import { list, object, same } from '../manifest/values';
 
 export interface Patch {
   readonly path: readonly (string | number)[];
@@ -27,7 +27,9 @@ export function patchStatement(target: Code, patches: readonly Patch[], comment?
 
 /** The differences of the specs that change what the object does. */
 export const patchesBetween = (got: JsonObject, wanted: JsonObject): Patch[] =>
-  differences(comparable(got), comparable(wanted), ['spec'], plain(wanted).spec);
+  differences(comparable(got), comparable(wanted), ['spec'], plain(wanted).spec).filter(({ path, value }) =>
+    // cdk8s-plus names the namespace of the set in a term of an affinity, which is what a term without one means.
+    !(value === undefined && path.at(-1) === 'namespaces' && path.includes('podAntiAffinity')));
 
 /** The spec, with one spelling for values that the constructs spell in another way than people do. */
 function comparable(raw: JsonObject): JsonObject {
@@ -72,6 +74,8 @@ function differences(got: Json | undefined, wanted: Json | undefined, path: Patc
       .flatMap((key) => differences(got[key], wanted[key], [...path, key], isObject(written) ? written[key] : undefined));
   }
   if (Array.isArray(got) && Array.isArray(wanted) && Array.isArray(written)) {
+    // cdk8s-plus sorts the files of a volume.
+    if (path.at(-1) === 'items' && got.length === wanted.length && wanted.every((item) => got.some((each) => same(each, item)))) return [];
     const places = placesOf(got, wanted, path.at(-1) === 'volumes');
     if (places !== undefined) {
       return wanted.flatMap((item, index) => places[index] < 0

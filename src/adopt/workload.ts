@@ -1,6 +1,6 @@
 /** Writes any StatefulSet as a StatefulWorkload that synthesizes to the same spec, with its Services and its budget. */
 import { call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty, type Value } from './code';
-import { containerProps, type Existing, mountOptions, volumeCode } from './container';
+import { containerProps, distinctPorts, type Existing, mountOptions, volumeCode } from './container';
 import { withoutHelm } from './helm';
 import { patchesBetween, patchStatement, portNumber } from './patches';
 import {
@@ -37,8 +37,9 @@ export const budgetOf = (set: JsonObject, objects: readonly WrittenObject[]): Wr
 
 /** @param added new objects that the pods need */
 export function workloads(
-  sets: readonly JsonObject[], objects: readonly WrittenObject[], added: readonly JsonObject[], synthesize: Synthesize,
+  written: readonly JsonObject[], objects: readonly WrittenObject[], added: readonly JsonObject[], synthesize: Synthesize,
 ): Written {
+  const sets = written.map((set) => withToken(set, objects));
   const writer = new Writer(objects, added);
   const constants = sets.map((set) => writer.addSet(set));
   const services = objects.filter((each) => !writer.taken.includes(each) && sets.some((set) => selectsPodsOf(each, set)));
@@ -66,6 +67,21 @@ export const apiObject = (raw: JsonObject): Statement => ({
   }),
 });
 
+function blocksDrains(budget: JsonObject | undefined, replicas: number | undefined): boolean {
+  const { maxUnavailable, minAvailable } = object(budget ?? {}, 'spec');
+  const count = typeof minAvailable === 'string' ? Math.ceil(Number.parseInt(minAvailable, 10) * (replicas ?? 100) / 100) : Number(minAvailable ?? NaN);
+  return replicas !== 0 && (maxUnavailable === 0 || maxUnavailable === '0%' || count >= (replicas ?? 100));
+}
+
+/** A pod that does not say whether it gets a token leaves that to its service account. */
+function withToken(set: JsonObject, objects: readonly WrittenObject[]): JsonObject {
+  const [spec, pod] = [object(set, 'spec'), podOf(set)];
+  const account = objects.find(({ kind, name: own }) => kind === 'ServiceAccount' && own === (pod.serviceAccountName ?? 'default'));
+  if (account === undefined) return set;
+  const automountServiceAccountToken = pod.automountServiceAccountToken ?? account.raw.automountServiceAccountToken ?? true;
+  return { ...set, spec: { ...spec, template: { ...object(spec, 'template'), spec: { ...pod, automountServiceAccountToken } } } };
+}
+
 class Writer {
   public readonly statements: Statement[] = [];
   public readonly taken: WrittenObject[] = [];
@@ -84,11 +100,11 @@ class Writer {
     const [id, spec, pod] = [nameOf(set), object(set, 'spec'), podOf(set)];
     const workload = this.declare(id, 'set', create('StatefulWorkload', CHART, id, this.props(set)));
     const volumes = new Map<string, string>();
-    for (const template of list(spec, 'volumeClaimTemplates')) {
+    const containers = [...list(pod, 'initContainers'), ...list(pod, 'containers')];
+    const mounted = new Set(containers.flatMap((each) => [...list(each, 'volumeMounts'), ...list(each, 'volumeDevices')].map((mount) => mount.name)));
+    for (const template of list(spec, 'volumeClaimTemplates').filter((each) => mounted.has(nameOf(each)))) {
       volumes.set(nameOf(template), this.declare(nameOf(template), 'claim', call(`${workload}.addClaim`, nameOf(template), claimOptions(template))));
     }
-    const containers = [...list(pod, 'initContainers'), ...list(pod, 'containers')];
-    const mounted = new Set(containers.flatMap((each) => list(each, 'volumeMounts').map((mount) => mount.name)));
     for (const volume of list(pod, 'volumes').filter((each) => mounted.has(each.name) && !volumes.has(text(each, 'name')))) {
       const own = text(volume, 'name');
       volumes.set(own, this.declare(own, 'volume', volumeCode(volume, `${id}-${own}-volume`, this.existing)));
@@ -96,11 +112,14 @@ class Writer {
     for (const container of containers) {
       const isInit = list(pod, 'initContainers').includes(container);
       const adder = !isInit ? 'addContainer' : container.restartPolicy === 'Always' ? 'addSidecar' : 'addInitContainer';
-      this.addContainer(call(`${workload}.${adder}`, containerProps(container, this.existing)), container, volumes);
+      this.addContainer(call(`${workload}.${adder}`, containerProps(container, pod, this.existing)), container, volumes);
     }
     this.statements.push(...tolerations(workload, pod));
     if (containers.some((each) => list(each, 'env').some((variable) => isLiteralSecret(text(variable, 'name'), text(variable, 'value'))))) {
       this.statements.push({ code: call(`${workload}.accept`, 'hygiene/literal-secret', 'taken over from the old manifest: move it to a Secret') });
+    }
+    if (blocksDrains(budgetOf(set, this.objects)?.raw, numberIf(spec, 'replicas'))) {
+      this.statements.push({ code: call(`${workload}.accept`, 'hygiene/disruption-budget', 'taken over from the old manifest: it blocks every drain') });
     }
     return workload;
   }
@@ -125,7 +144,6 @@ class Writer {
     if (budget) this.taken.push(budget);
     const retention = objectIf(spec, 'persistentVolumeClaimRetentionPolicy');
     const replicas = numberIf(spec, 'replicas');
-    const account = this.objects.find(({ kind, name: own }) => kind === 'ServiceAccount' && own === pod.serviceAccountName);
     return {
       replicas,
       matchLabels: selector as Value,
@@ -146,7 +164,7 @@ class Writer {
       disruptionBudget: budget ? disruptionBudget(budget.raw) : (replicas ?? 2) > 1 ? call('DisruptionBudget.none') : undefined,
       antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.NONE'),
       ...placement(spec, pod, id),
-      automountServiceAccountToken: (pod.automountServiceAccountToken ?? account?.raw.automountServiceAccountToken) !== false || undefined,
+      automountServiceAccountToken: pod.automountServiceAccountToken !== false || undefined,
       enableServiceLinks: pod.enableServiceLinks === undefined || undefined,
       terminationGracePeriod: seconds(pod.terminationGracePeriodSeconds),
       hostNetwork: pod.hostNetwork as Value,
@@ -173,7 +191,8 @@ class Writer {
     const service = this.objects.find((each) => each.name === serviceName && selectsPodsOf(each, set) && !this.taken.includes(each));
     const { publishNotReadyAddresses, ports: _ports, ...spec } = object(service?.raw ?? {}, 'spec');
     const selector = object(object(object(set, 'spec'), 'selector'), 'matchLabels');
-    const all = { ports: list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')) };
+    const distinct = distinctPorts(podOf(set));
+    const all = { ports: list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')).filter((each) => distinct.includes(each)) };
     const declared = all.ports.map(({ name: own, containerPort, protocol }) => [own ?? null, containerPort!, containerPort!, protocol ?? null]);
     const served = list(object(service?.raw ?? {}, 'spec'), 'ports')
       .map(({ name: own, port, targetPort, protocol }) => [own ?? null, port!, portNumber(all, targetPort ?? port)!, protocol ?? null]);

@@ -6,6 +6,7 @@ import { mongodb } from './mongodb';
 import { mariadb, mysql } from './mysql';
 import { postgresql } from './postgresql';
 import { rabbitmq } from './rabbitmq';
+import { redis, valkey } from './redis';
 import { zookeeper } from './zookeeper';
 import type { Adopter } from '../takeover';
 
@@ -19,5 +20,7 @@ export const ADOPTERS: readonly Adopter[] = [
   mysql,
   postgresql,
   rabbitmq,
+  redis,
+  valkey,
   zookeeper,
 ];

@@ -25,10 +25,10 @@ done
 export PGPASSWORD PGHOST=127.0.0.1 PGPORT=${quoted(port)} PGUSER=postgres
 ask() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@" < /dev/null; }`;
 
-/** Runs a query in each database. In a connection string, any name stays a name. */
+/** Runs a query in each database. In PGDATABASE, no name is taken for a connection string. */
 const IN_EACH = String.raw`in_each() {
-  ask -d postgres -c "SELECT datname FROM pg_database WHERE datallowconn ORDER BY datname COLLATE \"C\"" |
-    while IFS= read -r database; do PGDATABASE=$database ask -c "$1" || exit 1; done
+  databases=$(ask -d postgres -c 'SELECT datname FROM pg_database WHERE datallowconn ORDER BY datname') || exit 1
+  printf '%s\n' "$databases" | while IFS= read -r database; do PGDATABASE=$database ask -c "$1" || exit 1; done
 }`;
 
 /** https://www.postgresql.org/docs/current/contrib.html: the official image has these and no others. */
@@ -159,7 +159,7 @@ as_server() { setpriv --reuid ${user} --regid ${user} --clear-groups "$@"; }
 ask() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 -U postgres -h /tmp "$@" < /dev/null; }
 ${COUNT_ROWS}
 cd /tmp
-as_server initdb -D "$new.new" -U postgres -E UTF8 --locale=en_US.UTF-8 --auth=trust --data-checksums > /dev/null
+as_server initdb -D "$new.new" -U postgres -E UTF8 --auth=trust --data-checksums > /dev/null
 as_server pg_ctl start -D "$new.new" -w -s -l /tmp/log -o "-c listen_addresses= -c unix_socket_directories=/tmp"
 sed '0,/^CREATE ROLE postgres;$/{//d}' "$dump.sql" | psql -X -q -v ON_ERROR_STOP=1 -U postgres -h /tmp -d postgres > /dev/null
 count_rows > /tmp/rows

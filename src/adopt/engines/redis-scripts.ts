@@ -1,0 +1,117 @@
+/** The scripts that take the data of Bitnami's Redis or Valkey to the official image, and back. */
+import type { Server } from '../server';
+import { kubectl, quoted } from '../shell';
+
+/** The old servers, as scripts in their containers see them. */
+export interface OldServers {
+  /** `REDIS` or `VALKEY`. */
+  readonly prefix: string;
+  readonly port: string;
+  readonly data: string;
+  readonly isAppendOnly: boolean;
+  /** Present if Sentinels watch the servers. */
+  readonly sentinel?: { readonly name: string; readonly port: string };
+}
+
+/** The file on the first claim with the number of keys without an expiry time, for each database. */
+const MARK = 'keys-when-stopped';
+
+const COUNT = String.raw`awk -F '[:=,]' '/^db/ && $3 > $5 { print $1, $3 - $5 }'`;
+
+/** Runs the client in an old or a new pod. Arguments: the old port, the new port, and a command. */
+const client = (prefix: string): string => String.raw`cli=$(command -v valkey-cli || command -v redis-cli)
+if [ -d /opt/bitnami ]; then
+  port=$1 password=$(printenv ${prefix}_PASSWORD || cat "$(printenv ${prefix}_PASSWORD_FILE)" 2> /dev/null)
+  tls=${'$'}{${prefix}_TLS_CERT_FILE:+--tls --insecure --cert $${prefix}_TLS_CERT_FILE --key $${prefix}_TLS_KEY_FILE}
+else
+  port=$2 password=$(printf %s "$PASSWORD") tls=${'$'}{CERTIFICATES:+--tls --insecure}
+fi
+shift 2
+if [ -n "$password" ]; then export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"; fi
+exec "$cli" --raw -h 127.0.0.1 -p "$port" $tls "$@"`;
+
+const library = (server: Server, { prefix, port }: OldServers): string => String.raw`set -eu
+fail() { echo "$*" >&2; exit 1; }
+client=${quoted(client(prefix))}
+at() { pod=$1; shift; ${kubectl(server, `exec "$pod" -c ${prefix.toLowerCase()} -- sh -c "$client" client "$@"`)} | tr -d '\r'; }
+ask() { pod=$1; shift; at "$pod" ${quoted(port)} 6379 "$@"; }
+must() { answer=$(ask "$@"); [ "$answer" = OK ] || fail "$*: $answer"; }
+field() { ask "$1" info "$2" | sed -n "s/^$3://p"; }`;
+
+export const checkScript = (server: Server, old: OldServers, hasModules: boolean): string => String.raw`${library(server, old)}
+pod=${quoted(server.pods[0])}
+[ "$(ask "$pod" ping)" = PONG ] || fail "$pod does not accept the password of the Secret."
+[ "$(field "$pod" persistence aof_enabled)" = ${old.isAppendOnly ? 1 : 0} ] || fail 'appendonly is not as in the input, so the new server would load another file.'
+if ask "$pod" info persistence | grep -q '_status:err'; then fail "$pod cannot write its data to the volume."; fi
+[ "$(ask "$pod" acl users | grep -cvx default)" = 0 ] || fail 'There are other users than default, which the new servers would not have. Declare them with databases of the engine, and leave out this step.'${hasModules ? '' : String.raw`
+if ask "$pod" info modules | grep -vE 'name=(vectorset|lua),' | grep '^module:'; then fail 'The new servers would not load these modules.'; fi`}
+echo 'The official image can take these data.'
+`;
+
+/**
+ * Makes all claims equal, and complete. A paused server answers no write until it stops, or for an hour if the step is
+ * given up. Pods that are not ready are left out: they copy the first one when they start.
+ */
+export const stopScript = (server: Server, old: OldServers): string => String.raw`${library(server, old)}
+first=${quoted(server.pods[0])}
+ready=
+for pod in ${server.pods.map(quoted).join(' ')}; do
+  state=$(${kubectl(server, 'get pod "$pod" --ignore-not-found -o \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'')})
+  if [ "$state" = True ]; then ready="$ready $pod"; fi
+done
+if [ -z "$ready" ]; then echo 'No server is ready, so the files stay as they are.'; exit 0; fi
+case "$ready " in " $first "*) ;; *) fail "$first is not ready, and it will be the primary. Wait for it." ;; esac
+primary=$(for each in $ready; do if [ "$(field "$each" replication role)" = master ]; then echo "$each"; fi; done)
+[ "$(echo "$primary" | wc -w)" -eq 1 ] || fail "There has to be one primary, and there are: $primary"
+${old.sentinel ? `# Otherwise a Sentinel would open another primary while the pods stop.
+for each in $ready; do
+  answer=$(at "$each" ${quoted(old.sentinel.port)} 26379 sentinel remove ${quoted(old.sentinel.name)})
+  case $answer in OK | *'No such master'*) ;; *) fail "The Sentinel of $each answers: $answer" ;; esac
+done
+` : ''}must "$primary" client pause 3600000 write
+offset=$(field "$primary" replication master_repl_offset)
+for each in $ready; do
+  if [ "$each" != "$primary" ]; then
+    until [ "$(field "$each" replication master_repl_offset)" -ge "$offset" ]; do echo "$each is behind."; sleep 1; done
+  fi${old.isAppendOnly ? '' : String.raw`
+  while [ "$(field "$each" persistence rdb_bgsave_in_progress)" = 1 ]; do sleep 1; done
+  must "$each" save`}
+done
+keys=$(ask "$primary" info keyspace)
+case $keys in *Keyspace*) ;; *) fail "$primary does not tell its keys." ;; esac
+echo "$keys" | ${COUNT} | ${kubectl(server, `exec -i "$first" -c ${old.prefix.toLowerCase()} -- sh -c ${quoted(`cd ${quoted(old.data)} 2> /dev/null || cd /data; cat > ${MARK}`)}`)}
+echo "Writes have stopped at offset $offset."
+`;
+
+/** The files of the construct. server.conf has the password. */
+const OWN_FILES = 'rm -f primary empty server.conf sentinel.conf';
+
+/**
+ * @param configuration lines that decide which files the server loads, and how
+ * @param primary the host name of the first server
+ */
+export const moveScript = (configuration: readonly string[], primary: string, user: number): string => String.raw`cd /volume
+if [ -e ${MARK} ] && [ "$ORDINAL" = 0 ]; then
+  ask() { "$(command -v valkey-cli || command -v redis-cli)" -s /tmp/socket --raw "$@"; }
+  printf '%s\n' ${configuration.map(quoted).join(' ')} 'dir /volume' 'port 0' 'unixsocket /tmp/socket' 'loglevel warning' > /tmp/server.conf
+  "$(command -v valkey-server || command -v redis-server)" /tmp/server.conf --save '' &
+  until [ "$(ask ping 2> /dev/null)" = PONG ]; do kill -0 "$!"; sleep 0.2; done
+  ask info keyspace | ${COUNT} > /tmp/keys
+  kill "$!"
+  wait
+  if [ "$(cat /tmp/keys)" != "$(cat ${MARK})" ]; then
+    echo "The new server loads these keys: $(cat /tmp/keys). The old one had: $(cat ${MARK}). Take the way back." >&2
+    exit 1
+  fi
+  echo "The new server loads as many keys without an expiry time as the old one had: $(xargs < /tmp/keys)"
+elif [ "$ORDINAL" = 0 ]; then
+  echo 'The keys were not counted now: either that is done, or no server was ready when the set was deleted.'
+fi
+${OWN_FILES} ${MARK}
+echo ${quoted(primary)} > primary
+chown -R ${user}:${user} .`;
+
+/** @param owner such as `1001:1001` */
+export const moveBackScript = (owner: string): string => `cd /volume
+${OWN_FILES} ${MARK}
+chown -R ${owner} .`;

@@ -1,0 +1,67 @@
+import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { Client } from './release';
+import { testTakeOvers } from './take-over';
+import { authority } from '../../constructs/engines/authority';
+import { exporter } from '../../constructs/engines/exporter';
+import { installed } from '../../constructs/engines/servers';
+import { repeatWrites } from '../../constructs/engines/trial';
+import { valkeyImage } from '../../constructs/engines/valkey-images';
+import { Image } from '../../kubelet/image';
+
+/** The other functions of Bitnami's libraries that the scripts of these charts call. */
+const FUNCTIONS = String.raw`retry_while() { for _ in $(seq "$2"); do $1 && return; sleep "$3"; done; return 1; }
+replace_in_file() { sed -i -E "s|$2|$3|" "$1"; }`;
+
+/** The charts start the servers with their own scripts, so Bitnami's images need little more than the programs. */
+function imageOf(name: string): Image {
+  if (name.includes('exporter')) return exporter('redis_exporter');
+  const product = name.includes('valkey') ? 'valkey' : 'redis';
+  const base = product === 'valkey' ? valkeyImage('valkey/valkey:8') : { system: installed('redis'), users: { redis: 999 } };
+  if (!isBitnami(name)) return base;
+  const build = `${file('/tmp/functions', FUNCTIONS)}\ncat /tmp/functions >> /opt/bitnami/scripts/libos.sh`;
+  return bitnamiImage(product, { ...base, build }, '');
+}
+
+const SETTINGS = ['appendonly', 'save', 'maxmemory', 'maxmemory-policy'];
+
+interface ClientProps {
+  /** The host for writes, and then the others to read from. */
+  readonly hosts: readonly string[];
+  readonly password?: string;
+  readonly certificates?: string;
+}
+
+function client({ hosts, password, certificates }: ClientProps): Client {
+  const options = `--raw -e${certificates ? ' --tls --cacert /certificates/ca.crt' : ''}`;
+  const ask = (command: string, host = hosts[0], secret = password): string =>
+    `${secret ? `REDISCLI_AUTH=${secret} ` : ''}timeout 3 redis-cli ${options} -h "${host}" ${command}`;
+  return {
+    image: 'redis:8',
+    certificates,
+    prepare: [ask('-n 3 hset names first Ärger second zebra'), ask('set session open ex 100000')].join('\n'),
+    writer: repeatWrites(`${ask('sadd written $number')} 2> /dev/null | grep -qx '[01]'`, 0.2),
+    readers: hosts.map((host) => ask('smembers written', host)),
+    facts: hosts.flatMap((host) => [
+      ask('-n 3 hmget names first second', host),
+      ask('expiretime session', host),
+      ...SETTINGS.map((name) => ask(`config get ${name}`, host)),
+      `if ${ask('flushall', host)} > /dev/null 2>&1; then exit 1; fi`,
+      ...password ? [`if ${ask('ping', host, 'wrong')} > /dev/null 2>&1; then exit 1; fi`] : [],
+    ]).join('\n'),
+  };
+}
+
+const password = 'default-pass';
+const primary = `$(REDISCLI_AUTH=${password} timeout 3 redis-cli --raw -h shop-redis -p 26379 sentinel get-master-addr-by-name mymaster | head -n 1)`;
+
+testTakeOvers(
+  { name: 'redis-default', imageOf, client: client({ hosts: ['shop-redis-master', 'shop-redis-replicas'], password }) },
+  { name: 'redis-sentinel', imageOf, client: client({ hosts: [primary, 'shop-redis'], password }) },
+  {
+    name: 'redis-tls-metrics',
+    imageOf,
+    secrets: { 'shop-certificate': authority('DNS:shop-redis-master') },
+    client: client({ hosts: ['shop-redis-master'], password, certificates: 'shop-certificate' }),
+  },
+  { name: 'valkey-snapshots', imageOf, client: client({ hosts: ['shop-valkey-primary'] }) },
+);
