@@ -11,6 +11,8 @@ export const LIBRARY = String.raw`set -eu
 umask 077
 here=$(dirname "$0")
 me="$POD_NAME.$SERVICE"
+# The name by which Sentinel knows the primary.
+watched=${'$'}{PRIMARY_NAME:-$DATABASE}
 replicas=$(cat "$here/replicas")
 server=$(command -v valkey-server || command -v redis-server)
 cli=$(command -v valkey-cli || command -v redis-cli)
@@ -19,7 +21,7 @@ waiting_port=26380
 
 # A line's end at the end of a Secret is a slip.
 password=$(printf %s "$PASSWORD" | tr -d '\r')
-export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"
+if [ -n "$password" ]; then export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"; fi
 quoted=$(printf %s "$password" | sed 's/["\\]/\\&/g')
 
 # ask HOST PORT COMMAND...
@@ -74,7 +76,7 @@ export const START_SCRIPT = String.raw`. "$(dirname "$0")/library.sh"
 # What the Sentinels of the others know, the newest first: when the primary was chosen, its name, and how it is.
 look() {
   for each in $(others); do
-    ask "$each" 26379 sentinel master "$DATABASE" | awk '
+    ask "$each" 26379 sentinel master "$watched" | awk '
       NR % 2 { name = $0; next }
       { values[name] = $0 }
       END { print values["config-epoch"], values["ip"], values["flags"] }'
@@ -169,7 +171,7 @@ primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
 {
   listen 26379
   printf '%s\n' 'dir /tmp' "sentinel sentinel-pass \"$quoted\"" 'sentinel resolve-hostnames yes' 'sentinel announce-hostnames yes' "sentinel announce-ip $me"
-  printf "sentinel %s $DATABASE %s\n" monitor "${'$'}{primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))" auth-pass "\"$quoted\"" \
+  printf "sentinel %s $watched %s\n" monitor "${'$'}{primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))" auth-pass "\"$quoted\"" \
     down-after-milliseconds 5000 failover-timeout 30000 parallel-syncs "$replicas"
   users allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe '+sentinel|get-master-addr-by-name' \
     '+sentinel|master' '+sentinel|masters' '+sentinel|replicas' '+sentinel|slaves' '+sentinel|sentinels'
