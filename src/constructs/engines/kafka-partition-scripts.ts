@@ -86,7 +86,7 @@ while describe; do
     if [ "$is_safe" = yes ] || [ -e /tmp/elect ]; then
       chosen="$chosen${'$'}{chosen:+,}{\"topic\":\"$topic\",\"partition\":$partition}"
     else
-      echo "This server has no data, and would lead $topic-$partition$copies. Start the servers that are down. To elect the first one that runs, which deletes what only the others have: kubectl exec $POD_NAME -- touch /tmp/elect"
+      echo "This server has no data, and would lead $topic-$partition$copies. Start the servers that are down, and reassign the partition so that the largest copy is first. To elect the first one that runs, which deletes what only the others have: kubectl exec $POD_NAME -- touch /tmp/elect"
     fi
   done <<< "$endangered"
 

@@ -2,6 +2,7 @@ import { Duration } from 'cdk8s';
 import { ApplicationDatabase, databaseVariables, userOf } from './application-databases';
 import { requireCredentials } from './credentials';
 import { DatabaseRequest } from './database-request';
+import { DatabaseTask } from './database-task';
 import { identityOf } from './identity';
 import { addJavaAgent } from './java-agent';
 import { KAFKA_AUTHORIZER, KAFKA_DATABASES_SCRIPT, KAFKA_NAMING } from './kafka-databases';
@@ -155,6 +156,15 @@ export class Kafka extends SharedEngine {
 
   public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
     return addJavaAgent(workload, { image: this.options.exporterImage, system: 'experimental-kafka-broker' });
+  }
+
+  public backup(workload: StatefulWorkload, _request: DatabaseRequest): DatabaseTask {
+    return refuse(
+      workload,
+      'the engine kafka has no backup of its own',
+      'the tools of its image cannot write records with their offsets to a file and back',
+      'Leave backup out, and copy the topics to another cluster with MirrorMaker',
+    );
   }
 
   private settings(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {

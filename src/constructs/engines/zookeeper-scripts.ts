@@ -51,6 +51,8 @@ data=$ZOO_DATA_DIR log=\${ZOO_DATA_LOG_DIR:-/datalog}
 for setting in \${ZOO_CFG_EXTRA:-}; do
   case $setting in dataDir=*) data=\${setting#*=} ;; dataLogDir=*) log=\${setting#*=} ;; esac
 done
+# The entry point writes this file only if it is missing, and a power cut can leave it empty.
+echo "$ZOO_MY_ID" > "$ZOO_DATA_DIR/myid"
 has_data() {
   grep -qs '^[1-9]' "$data/version-2/currentEpoch" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
 }

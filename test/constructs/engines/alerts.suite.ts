@@ -27,7 +27,7 @@ const HEALTHY: Series = {
   [`kube_statefulset_replicas${SET}`]: 3,
   [`kubelet_volume_stats_capacity_bytes${CLAIM}`]: 100,
   [`kube_cronjob_created${BACKUP}`]: 0,
-  'kube_pod_start_time{namespace="shop", pod="orders-0"}': 1000,
+  'kube_pod_container_state_started{namespace="shop", pod="orders-0", container="postgresql"}': 1000,
   [READY]: 3,
   [FREE]: 50,
   [SUCCESS]: 4 * 3600,

@@ -223,13 +223,14 @@ test('after a renewal the servers restart one by one, also for a new authority, 
   });
 });
 
-test('an emptied last leader waits while a copy is down or larger, and the steps in the documentation keep the larger one', () => withNewTrial(SUBJECT, plain(4), async other => {
+test('an emptied last leader waits while a copy is down or larger, and the steps in the documentation choose one', () => withNewTrial(SUBJECT, plain(4), async other => {
   const { cluster } = other;
   const logs = (pattern: RegExp): Promise<void> => cluster.until(`the log has ${pattern}`, () => pattern.test(logOf(other, 'events-3')));
-  await other.ask(2, `${at(2, 'topics')} --create --if-not-exists --topic orders --replica-assignment 3:0:1`);
+  const topics = ['orders', 'visits'];
+  for (const topic of topics) await other.ask(2, `${at(2, 'topics')} --create --if-not-exists --topic ${topic} --replica-assignment 3:0:1`);
   cluster.absent.add('events-0');
   await cluster.delete('events-0');
-  await other.ask(2, `seq 500 | ${at(2, 'console-producer')} --topic orders`);
+  for (const topic of topics) await other.ask(2, `seq 500 | ${at(2, 'console-producer')} --topic ${topic}`);
   await cluster.powerOff('events-1', 'events-3');
   cluster.loseClaim('data-events-3');
   cluster.bringBack('events-0', 'events-3');
@@ -237,12 +238,11 @@ test('an emptied last leader waits while a copy is down or larger, and the steps
   cluster.bringBack('events-1');
   await logs(/would lead orders-0, server 0 has 0 bytes, server 1 has [1-9]\d* bytes/);
 
-  cluster.absent.add('events-0');
-  await cluster.delete('events-0');
-  await logs(/would lead orders-0, server 0 is down, server 1 has [1-9]/);
+  await other.ask(2, `echo '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,0]}]}' > /tmp/plan
+    ${at(2, 'reassign-partitions')} --reassignment-json-file /tmp/plan --execute`);
+  await logs(/elections? .*orders-0/);
+  expect(cluster.areReady('events-3')).toBe(false);
   await other.ask(3, /kubectl exec events-3 -- (.*)/.exec(logOf(other, 'events-3'))![1]);
-  await cluster.until('events-3 is ready', () => cluster.areReady('events-3'));
-  cluster.bringBack('events-0');
   await cluster.settled('events');
-  expect(await other.ask(2, `${at(2, 'get-offsets')} --topic orders | grep :`)).toBe('orders:0:500');
+  expect(await other.ask(2, `${at(2, 'get-offsets')} | grep :0:`)).toBe('orders:0:500\nvisits:0:0');
 }));

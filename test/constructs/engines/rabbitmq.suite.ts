@@ -166,7 +166,7 @@ test('a server does not stop while a queue needs it for its majority', () => wit
   await other.ask(0, publish('orders'));
   cluster.bringBack('work-2');
   await stopped;
-  expect(server.result?.stdout).toContain('put into maintenance mode');
+  expect(server.result?.stdout).toContain('being put into maintenance');
   await cluster.settled('work');
 }));
 
