@@ -126,10 +126,24 @@ function ready(route: Route, set: JsonObject): string {
 }
 
 function rolling(route: Route, file: string, sets: readonly JsonObject[]): Step[] {
+  const unblocking = file === FILES.back && route.hasTrial ? sets.flatMap((set) => unblock(route, set)) : [];
   return [{
     words: 'Apply the objects. The pods are replaced by their update strategy, and a single server is away until it is ready again.',
-    commands: [kubectl(route, `apply -f ${file}`), ...sets.map((set) => ready(route, set))],
+    commands: [kubectl(route, `apply -f ${file}`), ...unblocking, ...sets.map((set) => ready(route, set))],
   }];
+}
+
+/** After a revert, the controller waits for ever for a pod of the new template that is not ready: kubernetes/kubernetes#67250. */
+function unblock(route: Route, set: JsonObject): string[] {
+  const field = (path: string): string => `$(${kubectl(route, `get ${titleOf(set)} -o 'jsonpath={${path}}'`)})`;
+  const selector = `"statefulset.kubernetes.io/pod-name in (${podsOf(set).join()}),controller-revision-hash!=$revision"`;
+  const states = '\'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status} {.metadata.name}{"\\n"}{end}\'';
+  return [
+    kubectl(route, `wait ${titleOf(set)} "--for=jsonpath={.status.observedGeneration}=${field('.metadata.generation')}"`),
+    `revision=${field('.status.updateRevision')}`,
+    `stuck=$(${kubectl(route, `get pod -l ${selector} -o ${states}`)} | sed '/^True/d; s/.* //')`,
+    `{ test -z "$stuck" || echo "$stuck" | xargs ${kubectl(route, 'delete pod --ignore-not-found --wait=false')}; }`,
+  ];
 }
 
 function replacing(

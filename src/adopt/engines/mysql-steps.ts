@@ -28,7 +28,7 @@ export function script({ product, version, user, dataPath, configuration }: Expe
   return String.raw`# Runs in a pod of the database: bash -s check | inventory | position | replica | administrator
 set -eo pipefail
 password() { if [ -f "$(printenv "$1_FILE")" ]; then cat "$(printenv "$1_FILE")"; else printenv "$1"; fi; }
-export MYSQL_PWD="$(password ${prefix}_ROOT_PASSWORD || password PASSWORD)"
+export MYSQL_PWD="$(password ${prefix}_ROOT_PASSWORD || password ${prefix}_MASTER_ROOT_PASSWORD || password PASSWORD)"
 sql() { ${product} -u root --default-character-set=utf8mb4 -NB "$@" < /dev/null; }
 
 check() {

@@ -6,7 +6,7 @@ import { authority } from '../../constructs/engines/authority';
 const program = 'mariadb';
 
 testTakeOvers(
-  { name: 'mariadb-default', imageOf, client: mysqlClient({ program, hosts: ['shop-mariadb'] }) },
+  { name: 'mariadb-default', imageOf, failsOnce: true, client: mysqlClient({ program, hosts: ['shop-mariadb'] }) },
   { name: 'mariadb-replicated', imageOf, client: mysqlClient({ program, image: 'mariadb:10.11', hosts: ['shop-mariadb-primary', 'shop-mariadb-secondary'] }) },
   {
     name: 'mariadb-tls-metrics',
@@ -17,6 +17,7 @@ testTakeOvers(
   {
     name: 'mariadb-galera',
     imageOf,
+    failsOnce: true,
     client: mysqlClient({ program, hosts: ['', '-0', '-1', '-2'].map((pod) => `shop-mariadb-galera${pod && `${pod}.shop-mariadb-galera-headless`}`) }),
   },
 );

@@ -11,6 +11,8 @@ export interface Release {
   readonly client: Client;
   /** Whether the way back returns to the data as they were when the old servers stopped. */
   readonly backLoses?: boolean;
+  /** Whether to try the way back from new servers that do not start, too. */
+  readonly failsOnce?: boolean;
 }
 
 /** Bash scripts that run in a pod of their own. They know only the Services and the passwords of the release. */

@@ -9,10 +9,14 @@ import { Bench } from '../../cluster-bench/bench';
 import { EXEC_GATES } from '../../cluster-bench/kubelet-server';
 import { RealPods } from '../../cluster-bench/real-pods';
 import { installed } from '../../constructs/engines/servers';
+import { Image } from '../../kubelet/image';
 import { pause } from '../../kubelet/pod';
 
 /** Seconds until a wait or a command fails. */
 const TIMEOUT = Number(process.env.KUBELET_TIMEOUT ?? 600);
+
+/** An image whose containers do not start. */
+const BROKEN = 'broken';
 
 /**
  * Defines a test for each release. It installs the release with helm on a real control plane, and types the steps of
@@ -34,8 +38,9 @@ export function testTakeOvers(...releases: readonly Release[]): void {
 class TakeOver {
   public static async start(release: Release): Promise<TakeOver> {
     installed('helm');
+    const imageOf = (name: string): Image => name === BROKEN ? { users: {}, build: 'exit 1' } : release.imageOf(name);
     let runtime!: RealPods;
-    const bench = await Bench.start(EXEC_GATES, async ({ api }) => runtime = await RealPods.start(api, release.imageOf));
+    const bench = await Bench.start(EXEC_GATES, async ({ api }) => runtime = await RealPods.start(api, imageOf));
     return new TakeOver(release, bench, runtime);
   }
 
@@ -52,6 +57,7 @@ class TakeOver {
     await this.install();
     const volumes = await this.bench.volumes('default');
     const way = await adopt((commands) => this.type(commands), this.folder);
+    if (this.release.failsOnce) await this.survives('the way back from servers that do not start', () => this.fail(way));
 
     const before = this.written().length;
     const forth = await this.survives('all steps but the last', () => this.typeAll(way.steps.slice(0, -1)));
@@ -115,14 +121,23 @@ class TakeOver {
     await this.type(`kubectl wait pod ${name} --for=condition=Ready --timeout=${TIMEOUT}s`);
   }
 
+  /** Types the steps with another image in the manifests, gives up as soon as a pod has it, and types the way back. */
+  private async fail({ steps, back }: Way): Promise<void> {
+    const start = steps.findIndex((commands) => commands.includes('apply -f dist/'));
+    await this.typeAll(steps.slice(0, start));
+    await this.type(`sed 's/ image: .*/ image: ${BROKEN}/' ${OUT}/dist/*.yaml | kubectl apply -f -
+      until kubectl get pod -o 'jsonpath={..spec.containers[*].image}' | grep -qw ${BROKEN}; do sleep 1; done`);
+    await this.typeAll(back);
+  }
+
   /** Checks the data after an event, and returns the longest time in seconds without an acknowledged write. */
   private async survives(event: string, cause: () => Promise<unknown>): Promise<number> {
     const watch = { last: Date.now(), length: 0, longest: 0 };
     const timer = setInterval(() => {
-      const { length } = this.runtime.pod('writer').log('writer');
+      const { length } = this.written();
       watch.longest = Math.max(watch.longest, Date.now() - watch.last);
       if (length !== watch.length) Object.assign(watch, { last: Date.now(), length });
-    }, 50);
+    }, 100);
     try {
       await cause();
       await this.rolledOut();
