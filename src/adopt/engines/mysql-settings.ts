@@ -118,8 +118,10 @@ export function configurationOf(server: Server, settings: readonly Setting[]): {
     if (OWN.test(name)) {
       note('replaced', 'the construct has its own');
     } else if (isPath && Object.hasOwn(LOGS, name)) {
+      const [last] = settings.filter((each) => each.name === LOGS[name]).slice(-1);
       off.push(LOGS[name]);
-      note('open', `this log is off now, because the file does not exist. To read it in a table, set ${LOGS[name]} and log_output: 'TABLE'`);
+      if (last === undefined || /^(?:0|off|false)$/i.test(last.value ?? '')) note('replaced', 'this log is off');
+      else note('open', `this log is off now, because the file does not exist. To read it in a table, set ${LOGS[name]} and log_output: 'TABLE'`);
     } else if (isPath) {
       note('open', 'the new servers do not have this path. Mount a volume there, and add the setting to `configuration`');
     } else if (REPEATED.test(name) && configuration.has(written)) {

@@ -1,0 +1,36 @@
+/** The engines for which no way to the same claims has been tried. */
+import { EXIT } from '../../../src/manifest/exit-code';
+import { adopted, fieldsOf, find, manifestOf, rendering, serverOf } from '../adopted';
+
+describe.each([
+  { name: 'rabbitmq', replicas: 3, setting: 'consumer_timeout' },
+  { name: 'zookeeper', replicas: 3, setting: 'tickTime=3000' },
+  { name: 'etcd', replicas: 3, setting: 'auto-compaction-retention=5m' },
+  { name: 'kafka', replicas: 3, setting: 'log.retention.hours=24' },
+  { name: 'elasticsearch', replicas: 4, setting: 'action.auto_create_index' },
+])('$name', ({ name, replicas, setting }) => {
+  const old = rendering(name);
+  const result = adopted(old);
+  const objects = manifestOf(result);
+
+  test('the database has the settings of the release, and there are no steps', () => {
+    expect(find(objects, 'StatefulSet').spec.replicas).toBe(replicas);
+    expect(JSON.stringify(objects)).toContain(setting);
+    expect(result.adoption).toMatchObject({ way: [], back: [], ownMeans: expect.any(String), exitCode: EXIT.inconclusive });
+  });
+
+  test('applying it changes no old object, and no old Service leads to its pods', () => {
+    const titles = (some: any[]): string[] => some.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
+    expect(titles(objects).filter((title) => titles(old).includes(title))).toEqual([]);
+    const { labels } = find(objects, 'StatefulSet').spec.template.metadata;
+    for (const { spec } of old.filter(({ kind }) => kind === 'Service')) expect(labels).not.toMatchObject(spec.selector);
+  });
+});
+
+test('an unknown variable is open, and one that may have a password is not copied', () => {
+  const objects = rendering('kafka');
+  serverOf(objects).env.push({ name: 'TZ', value: 'UTC' }, { name: 'KAFKA_CFG_DELEGATION_TOKEN_SECRET_KEY', value: 'hidden-5f81' });
+  const result = adopted(objects);
+  expect(fieldsOf(result, 'open')).toEqual(expect.arrayContaining(['TZ', 'KAFKA_CFG_DELEGATION_TOKEN_SECRET_KEY'].map((each) => `containers[kafka].env[${each}]`)));
+  expect(JSON.stringify(result)).not.toContain('hidden-5f81');
+});
