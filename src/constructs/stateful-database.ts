@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { ClientService, NamedServiceOptions } from './client-service';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
 import { createTasks } from './database-tasks';
-import { renameCertificates } from './engines/certificates';
+import { RELOAD_ANNOTATION, renameCertificates } from './engines/certificates';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import * as kplus from './kplus';
@@ -18,9 +18,6 @@ import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
 import { Zones } from './zones';
 import { dns1035Label } from '../admission/names';
 import { QUORUM_ANNOTATION } from '../manifest/annotations';
-
-/** Reloader restarts the pods when this Secret changes: https://github.com/stakater/Reloader */
-const RELOAD_ANNOTATION = 'secret.reloader.stakater.com/reload';
 
 /** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
 const OVER_ZONES: TopologySpreadConstraint[] = [

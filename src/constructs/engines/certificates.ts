@@ -14,6 +14,9 @@ export function renameCertificates(
   if (tls) createVolume(workload, tls, Object.fromEntries(Object.entries(keys).map(([path, key]) => [key, { path }])));
 }
 
+/** Reloader restarts the pods when this Secret changes: https://github.com/stakater/Reloader */
+export const RELOAD_ANNOTATION = 'secret.reloader.stakater.com/reload';
+
 /**
  * The volume with the certificate of the servers, if there is one. Some servers refuse a key that everybody may read,
  * so only root and, with `fsGroup`, the group of the servers may.
@@ -51,6 +54,14 @@ export const onRenewal = (load: string): string => `if [ -n "\${CERTIFICATES:-}"
     if ${load}; then loaded=$mounted; fi
   done &
 fi`;
+
+/**
+ * Marks the pods of an engine whose template says nothing else of `onRenewal`. Servers read their scripts only when
+ * they start, so those of an earlier release of this library have to restart once.
+ */
+export function restartForRenewals(workload: StatefulWorkload, { tls }: DatabaseRequest): void {
+  if (tls) workload.podMetadata.addAnnotation('renewed-certificates', 'loaded');
+}
 
 /**
  * A shell command that writes the key and the certificate to one file, as Java's servers want them. It renames the file

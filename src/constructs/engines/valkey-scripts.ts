@@ -1,3 +1,8 @@
+import { onRenewal } from './certificates';
+
+/** Seconds for which a replica that has restarted leaves the primary time to return. */
+const PATIENCE = 300;
+
 /**
  * Functions for the scripts below, which need only a shell and the programs of the image, valkey-* or redis-*.
  *
@@ -5,7 +10,8 @@
  * (empty without encryption), and those of `databaseVariables`. The file `replicas` beside the scripts has the number
  * of servers.
  *
- * The file `primary` on the claim exists once the server has joined, and names the first primary that it followed.
+ * The file `primary` on the claim exists once the server has joined, and names the first primary that it followed. The
+ * file `empty` exists until it has had the data of a primary.
  */
 export const LIBRARY = String.raw`set -eu
 umask 077
@@ -65,6 +71,23 @@ others() {
   done
 }
 
+# Replaces a file with standard input. After a power cut it has the old text or the new one.
+save() {
+  cat > "$1.new"
+  sync "$1.new"
+  mv "$1.new" "$1"
+  sync "$DATA"
+}
+
+# A power cut can leave zeros at the end of the append-only file, and the server would never start again.
+repair_log() {
+  for file in "$DATA"/appendonlydir/*.incr.aof; do
+    if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
+    echo "$file ends with a write that a power cut has interrupted, which is removed."
+    echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
+  done
+}
+
 # Process 1 gets no signal that it has not asked for, and a shell acts on one only while it waits.
 trap 'exit 143' TERM INT
 pause() { sleep 1 & wait "$!"; }
@@ -111,8 +134,23 @@ rejoin() {
   until [ "$(ask 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
 }
 
+# A replica that has restarted does not know how far its data go, so Sentinel could elect it although it is hours behind.
+# It stands for election when it has caught up, or when the primary has lost its data or stays away.
+stand_for_election() {
+  waited=0
+  until ask 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; do
+    waited=$((waited + 1))
+    if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt ${PATIENCE} ] || [ "$(ask "$primary" "$waiting_port" ping)" = PONG ]; }; then break; fi
+    pause
+  done
+  rm -f "$DATA/empty"
+  until [ "$(ask 127.0.0.1 6379 config set replica-priority 100)" = OK ]; do pause; done
+}
+
+repair_log
 waiting=
 if [ ! -e "$DATA/primary" ]; then
+  touch "$DATA/empty"
   { listen "$waiting_port"; printf '%s\n' 'save ""' 'dir /tmp' 'loglevel warning'; } | "$server" - &
   waiting=$!
 fi
@@ -140,25 +178,31 @@ if [ -n "$waiting" ]; then
   wait "$waiting" || true
 fi
 
-# Who was the primary may have been replaced. Until that is known it follows itself: it takes no writes, and nobody gets its data.
+# Who was the primary may have been replaced. Until that is known it follows a closed port: it takes no writes, and nobody gets its data.
 follows=
 if [ "$primary" != "$me" ]; then
-  follows=$primary
+  follows="$primary 6379"
 elif [ -e "$DATA/primary" ] && [ "$replicas" -gt 1 ]; then
   say "This server was the primary. It stays closed until a majority agrees that it still is. If that does not happen, ask another that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
-  follows=$me
+  # Not its own port: it would wait for its own TLS handshake, for so long that Sentinel replaces it.
+  follows='127.0.0.1 1'
   rejoin &
 fi
+case " $* " in
+  *-priority' '*) priority= ;;
+  *) priority='replica-priority 0'; stand_for_election & ;;
+esac
+${onRenewal(`[ "$(ask 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]`)}
 {
   listen 6379
-  printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me"
+  printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$priority"
   # A primary that nobody follows may have been replaced.
   if [ "$replicas" -gt 1 ]; then echo 'min-replicas-to-write 1'; fi
-  if [ -n "$follows" ]; then echo "replicaof $follows 6379"; fi
+  if [ -n "$follows" ]; then echo "replicaof $follows"; fi
   # Functions are everybody's. Libraries ask for the other two when they connect.
   users +@all -@admin -@dangerous -function -script '+script|load' '+script|exists' +role +info
 } > "$DATA/server.conf"
-echo "$primary" > "$DATA/primary"
+echo "$primary" | save "$DATA/primary"
 exec "$server" "$DATA/server.conf" "$@"
 `;
 
@@ -180,13 +224,24 @@ primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
     /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
     /^sentinel known-(replica|sentinel) / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
   ' "$file"
-} > "$file.new"
-mv "$file.new" "$file"
-exec "$server" "$file" --sentinel
+} | save "$file"
+if [ -z "$CERTIFICATES" ]; then exec "$server" "$file" --sentinel; fi
+
+# Sentinel has no command that loads a certificate. It starts again within the container, which takes a moment only.
+${onRenewal('touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"')}
+while true; do
+  "$server" "$file" --sentinel &
+  echo "$!" > /tmp/sentinel.pid
+  wait "$!"
+  rm /tmp/renewed
+done
 `;
 
 /** Makes a replica the primary, without the consent of the other Sentinels. Only an administrator should run it. */
 export const TAKE_OVER_SCRIPT = String.raw`. "$(dirname "$0")/library.sh"
+ask 127.0.0.1 6379 config set replica-priority 100 > /dev/null
+# Sentinel asks a replica without a primary for its priority every second.
+sleep 2
 ask 127.0.0.1 26379 sentinel failover "$DATABASE"
 `;
 

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { ApplicationDatabase, databaseVariables, Naming, userOf } from './application-databases';
-import { certificates, mountCertificates } from './certificates';
+import { certificates, mountCertificates, restartForRenewals } from './certificates';
 import { configuration } from './configuration';
 import { requireCredentials } from './credentials';
 import { DatabaseRequest } from './database-request';
@@ -133,6 +133,7 @@ export class Valkey extends SharedEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
 
   private readonly options: ValkeyOptions;
   private readonly hasSentinel: boolean;
@@ -189,6 +190,7 @@ export class Valkey extends SharedEngine {
       }),
       ...hasSentinel ? [workload.addContainer({ ...common, ...sentinelContainer() })] : [],
     ];
+    restartForRenewals(workload, request);
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
     const files = configuration(workload, {
       'library.sh': LIBRARY,
