@@ -1,3 +1,4 @@
+import { onRenewal } from './certificates';
 import { EXPORTER_ACCOUNT } from './mysql-protocol';
 
 const EXPORTER_USER = `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED VIA unix_socket; GRANT SLAVE MONITOR ON *.* TO ${EXPORTER_ACCOUNT}`;
@@ -8,7 +9,8 @@ export const MARIADB_READY = "mariadb -NBe \"SHOW STATUS LIKE 'wsrep_ready'\" | 
 
 /**
  * Shell functions for the list of addresses that may connect to the ports of Galera. Galera has no password: without
- * this list or a certificate, any server that connects becomes a member and is sent all data.
+ * this list, any server that connects becomes a member and is sent all data. With certificates, that still holds for
+ * each server of the same authority.
  *
  * Variables: POD_IP, DATABASE (prefix of pod names), SERVICE. The file `replicas` beside the script has the number of
  * servers.
@@ -31,7 +33,8 @@ allow() {
  * and the one with the most recent data starts first, as an administrator would do after a crash of all servers. When
  * the server is ready, it creates the databases of applications.
  *
- * Variables: POD_NAME, PASSWORD, METRICS with an exporter, and those of MEMBERS. Arguments: settings of the server.
+ * Variables: POD_NAME, PASSWORD, METRICS with an exporter, CERTIFICATES with encryption, and those of MEMBERS.
+ * Arguments: settings of the server.
  */
 export const MARIADB_START_SCRIPT = String.raw`set -eu
 umask 077
@@ -40,9 +43,8 @@ replicas=$(cat "$(dirname "$0")/replicas")
 ${MEMBERS}
 hosts=$(hosts)
 
-# A certificate keeps other servers out, and so does a list in the settings of the user.
+# Also with certificates: a set of the same name in another namespace may have the same authority.
 guards=yes
-if [ -e /certificates ]; then guards=no; fi
 for setting; do case $setting in wsrep[-_]allowlist=*) guards=no ;; esac; done
 
 # In a file, because mariadb-backup, which copies the data to a new server, refuses some of them as arguments.
@@ -57,9 +59,10 @@ for setting; do case $setting in wsrep[-_]allowlist=*) guards=no ;; esac; done
 } > /tmp/server.cnf
 
 # How far the data of this server goes: the cluster that it is of, and its last transaction.
-if [ -e "$data/sst_in_progress" ]; then
+if [ -e "$data/sst_in_progress" ] || [ -e /var/lib/mysql/copying ]; then
   echo 'The copy of another server was cut short: it is made anew.'
   rm -rf "$data"
+  rm -f /var/lib/mysql/copying
 fi
 position=
 found=-1
@@ -129,6 +132,7 @@ if [ "$first" = yes ]; then
     quoted=$(printf %s "$PASSWORD" | sed "s/\\\\/\\\\\\\\/g; s/'/''/g")
     printf '%s\n' 'FLUSH PRIVILEGES;' "CREATE USER root@'%' IDENTIFIED BY '$quoted';" "GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;" \
       | mariadbd --no-defaults --datadir="$data.new" --bootstrap --log-warnings=0
+    sync -f "$data.new"
     rm -rf "$data"
     mv "$data.new" "$data"
   elif [ "$told" != "$replicas" ]; then
@@ -163,6 +167,7 @@ set -- --defaults-extra-file=/tmp/server.cnf
 if [ "$first" = yes ]; then set -- "$@" --wsrep-new-cluster; fi
 # With it, the others send what is missing, and not everything.
 if [ -n "$position" ]; then set -- "$@" "--wsrep-start-position=$position"; fi
+${onRenewal("mariadb -e 'FLUSH LOCAL SSL'")}
 # Not as process 1, which no other process of the container could kill.
 mariadbd "$@" & server=$!
 trap 'kill -TERM "$server"' TERM
@@ -205,7 +210,10 @@ since=$SECONDS
 allowed=
 while sleep 1; do
   component=$(status wsrep_cluster_status)
+  # mariadb-backup does not sync its copy, and a power cut would leave files empty. So it counts only after a sync.
+  if [ -e /var/lib/mysql/data/sst_in_progress ] && [ ! -e /var/lib/mysql/copying ]; then touch /var/lib/mysql/copying; sync /var/lib/mysql; fi
   if [ -n "$component" ]; then
+    if [ -e /var/lib/mysql/copying ]; then sync -f /var/lib/mysql; rm /var/lib/mysql/copying; sync /var/lib/mysql; fi
     first=done
     status wsrep_gcomm_uuid > /tmp/id.new
     mv /tmp/id.new /tmp/id

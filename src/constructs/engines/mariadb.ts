@@ -84,6 +84,7 @@ export class Mariadb extends SharedEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
 
   private readonly options: MariadbOptions;
 
@@ -113,6 +114,7 @@ export class Mariadb extends SharedEngine {
       environment: {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName }),
+        ...(request.tls ? values({ CERTIFICATES }) : {}),
         PASSWORD: passwordOf(workload, request),
         ...databaseVariables(workload, this.databases, MARIADB_NAMING),
       },
