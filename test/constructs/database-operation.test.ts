@@ -92,10 +92,12 @@ test('a new server of MariaDB has a week to copy another one', () => {
   expect(failureThreshold * periodSeconds).toBe(Duration.days(7).toSeconds());
 });
 
-test('Reloader is asked to restart the servers when their certificate is renewed', () => {
+test('Reloader is asked to restart servers that cannot load a renewed certificate', () => {
   const annotationsOf = (props: Props): object => synthesize(props).find(({ kind }) => kind === 'StatefulSet').metadata.annotations;
-  expect(annotationsOf({ tlsSecretName: 'certificate' })).toMatchObject({ 'secret.reloader.stakater.com/reload': 'certificate' });
-  expect(Object.keys(annotationsOf({})).join()).not.toContain('reloader');
+  const nats = { engine: Engine.nats({ version: '2.14.2' }), tlsSecretName: 'certificate' };
+  const withoutShell = { ...nats, image: 'example.com/nats:2.14.2' };
+  expect(annotationsOf(withoutShell)).toMatchObject({ 'secret.reloader.stakater.com/reload': 'certificate' });
+  for (const props of [{}, { tlsSecretName: 'certificate' }, nats]) expect(Object.keys(annotationsOf(props)).join()).not.toContain('reloader');
 });
 
 describe('the NetworkPolicy', () => {

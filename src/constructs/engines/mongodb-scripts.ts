@@ -1,3 +1,8 @@
+import { onRenewal, writeKeystore } from './certificates';
+
+const LOCAL = 'mongodb://127.0.0.1/admin?directConnection=true&tlsAllowInvalidHostnames=true$OPTIONS';
+const ROTATE = `mongosh --quiet "${LOCAL}" --eval 'db.auth("root", process.env.PASSWORD); db.rotateCertificates()'`;
+
 /**
  * Starts a server. In the background, it runs MONGODB_JOIN_SCRIPT until nothing is left to do, and then
  * MONGODB_EXPORTER_SCRIPT.
@@ -14,8 +19,9 @@ export REPLICAS=$(cat "$here/replicas") OPTIONS=
 # The server refuses a key that others may read, and wants that of its certificate in one file with it.
 printf '%s\n' "$KEY" > /tmp/key
 if [ -n "$CERTIFICATES" ]; then
-  cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > /tmp/server.pem
   OPTIONS="&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"
+  ${onRenewal(`${writeKeystore('/tmp/server.pem')} && ${ROTATE}`)}
+  ${writeKeystore('/tmp/server.pem')}
 fi
 
 # Process 1 gets no signal that it has not asked for.
@@ -29,7 +35,7 @@ done
 
 {
   until (: < /dev/tcp/127.0.0.1/27017) 2> /dev/null; do sleep 1; done
-  until mongosh --quiet "mongodb://127.0.0.1/admin?directConnection=true&tlsAllowInvalidHostnames=true$OPTIONS" "$here/join.js"; do sleep 5; done
+  until mongosh --quiet "${LOCAL}" "$here/join.js"; do sleep 5; done
   [ -z "${'$'}{EXPORTER_PASSWORD:-}" ] || until mongosh --quiet --nodb "$here/exporter.js"; do sleep 5; done
 } &
 exec mongod "$@"

@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { ApplicationDatabase, databaseVariables, Naming, userOf } from './application-databases';
 import { backupTask } from './backup-task';
+import { restartForRenewals } from './certificates';
 import { requireCredentials } from './credentials';
 import { DatabaseRequest } from './database-request';
 import { DatabaseTask } from './database-task';
@@ -87,6 +88,7 @@ export class Mongodb extends SharedEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
 
   private readonly options: MongodbOptions;
 
@@ -150,6 +152,7 @@ export class Mongodb extends SharedEngine {
         timeoutSeconds: Duration.seconds(5),
       }),
     });
+    restartForRenewals(workload, request);
     const settings = workload.addConfigurationFiles('settings', { 'mongod.conf': this.settings(request) });
     server.mount(SETTINGS, settings, { readOnly: true });
   }

@@ -1,9 +1,11 @@
+import { onRenewal } from './certificates';
 import { EXPORTER_ACCOUNT } from './mysql-protocol';
 
 /**
  * Starts a server, with MYSQL_MEMBER_SCRIPT in the background.
  *
- * Variables: POD_NAME, PASSWORD, REPLICATION_PASSWORD. Arguments: settings of the server.
+ * Variables: POD_NAME, PASSWORD, REPLICATION_PASSWORD, and CERTIFICATES with encryption. Arguments: settings of the
+ * server.
  */
 export const MYSQL_START_SCRIPT = String.raw`set -eu
 umask 077
@@ -37,8 +39,10 @@ SHUTDOWN;
 END
   mysqld "$@" "--datadir=$data.new" --skip-networking --init-file=/tmp/accounts.sql
   rm /tmp/accounts.sql
+  sync -f "$data.new"
   mv "$data.new" "$data"
 fi
+${onRenewal("mysql -e 'ALTER INSTANCE RELOAD TLS'")}
 bash "$(dirname "$0")/member.sh" &
 exec mysqld "$@" "--datadir=$data" --super-read-only=ON
 `;
@@ -124,7 +128,7 @@ find_group() {
 
 # What the proxy is told over its port for commands.
 lead() {
-  if exec 3<> /dev/tcp/127.0.0.1/3308; then echo "$1" >&3; cat <&3; exec 3>&-; fi 2> /dev/null
+  if exec 3<> /dev/tcp/127.0.0.1/3308; then echo "$1" >&3; cat <&3 > /dev/null; exec 3>&-; fi 2> /dev/null
 }
 
 # Deletes the oldest binary logs that do not fit into LOG_BYTES.

@@ -111,6 +111,7 @@ export class Mysql extends SharedEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
 
   private readonly options: MysqlOptions;
 
@@ -145,6 +146,7 @@ export class Mysql extends SharedEngine {
       ports: { server: PORT },
       environment: {
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName }),
+        ...(request.tls ? values({ CERTIFICATES }) : {}),
         // Users who set a retention may have readers of the log that rely on it.
         ...(RETENTION in (this.options.configuration ?? {}) ? {} : values({ LOG_BYTES: String(logBytes(request)) })),
         PASSWORD: credentials.envValue('password'),

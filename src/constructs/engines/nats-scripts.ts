@@ -1,3 +1,5 @@
+import { onRenewal } from './certificates';
+
 /** Lines of `nats.conf` that NATS_PREPARE_SCRIPT replaces. They are comments, so the file is also valid as it is. */
 export const FILE_STORE = '# prepare.sh: max_file_store';
 export const ROUTES = '# prepare.sh: authorization and routes';
@@ -28,4 +30,9 @@ while IFS= read -r line; do
     *) printf '%s\n' "$line" ;;
   esac
 done < "$1" > "$2"
+`;
+
+/** Starts the server with the arguments, and has it load a renewed certificate. Variables: CERTIFICATES. */
+export const NATS_START_SCRIPT = `${onRenewal('kill -HUP $$')}
+exec nats-server "$@"
 `;

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { ApplicationDatabase, databaseVariables, userOf } from './application-databases';
-import { certificates } from './certificates';
+import { certificates, RELOAD_ANNOTATION } from './certificates';
 import { configMap } from './configuration';
 import { requireCredentials } from './credentials';
 import { DatabaseRequest } from './database-request';
@@ -9,7 +9,7 @@ import { addExporter } from './exporter';
 import { plannedMemory } from './memory';
 import { NATS_BACKUP_SCRIPT, NATS_RESTORE_SCRIPT } from './nats-backup-scripts';
 import { NATS_NAMING, natsAccounts, natsVariables } from './nats-databases';
-import { FILE_STORE, NATS_PREPARE_SCRIPT, ROUTES } from './nats-scripts';
+import { FILE_STORE, NATS_PREPARE_SCRIPT, NATS_START_SCRIPT, ROUTES } from './nats-scripts';
 import { clientPorts, memberPorts } from './official-image';
 import { requireRelease } from './release';
 import { addServer, CERTIFICATES, members } from './server';
@@ -91,6 +91,7 @@ export class Nats extends SharedEngine {
   public readonly securityContext: kplus.PodSecurityContextProps = { user: 1000, group: 1000, fsGroup: 1000 };
   public readonly needsMajority: boolean = true;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
 
   private readonly options: NatsOptions;
 
@@ -122,13 +123,18 @@ export class Nats extends SharedEngine {
     // A block `cluster` of the user replaces ours, with the routes in it.
     const hasOwnCluster = 'cluster' in configuration;
     const memory = plannedMemory(request);
-    const server = addServer(workload, request, {
+    // The server loads certificates on SIGHUP, and it takes a shell to send one.
+    const hasShell = request.image === this.image || request.image.includes('alpine');
+    const renews = request.tls !== undefined && hasShell;
+    if (request.tls && !hasShell) workload.metadata.addAnnotation(RELOAD_ANNOTATION, request.tls.name);
+    const server = addServer(workload, renews ? { ...request, image: this.shellImage(request) } : request, {
       name: 'nats',
-      command: ['nats-server'],
+      command: renews ? ['sh', `${SETTINGS}/start.sh`] : ['nats-server'],
       args: [`--config=${PREPARED}/nats.conf`, ...(hasOwnCluster ? ['--routes=$(ROUTES)'] : [])],
       ports: { client: CLIENT_PORT, cluster: CLUSTER_PORT, monitor: MONITOR_PORT },
       environment: {
         ...(hasOwnCluster ? { ROUTES: routes } : {}),
+        ...(renews ? values({ CERTIFICATES }) : {}),
         // The garbage collector of Go does not know the limit of the container.
         ...(memory ? values({ GOMEMLIMIT: `${memory}MiB` }) : {}),
         PASSWORD: credentials.envValue('password'),
@@ -149,7 +155,9 @@ export class Nats extends SharedEngine {
     const settings = workload.addConfigurationFiles('settings', {
       'nats.conf': configurationFile(workload, request, this.databases, configuration),
       'prepare.sh': NATS_PREPARE_SCRIPT,
+      ...(renews ? { 'start.sh': NATS_START_SCRIPT } : {}),
     });
+    if (renews) server.mount(SETTINGS, settings, { readOnly: true });
     const prepare = workload.addInitContainer({
       name: 'prepare',
       image: this.shellImage(request),

@@ -47,6 +47,7 @@ const TIMEOUTS = { wal_sender_timeout: '15s', wal_receiver_timeout: '15s' };
 export class Patroni extends Postgresql {
   /** After all servers were lost, only the last primary or its synchronous standby can take over. */
   public readonly readinessModel: ReadinessModel = ReadinessModel.PEERS_OF_LAST_RUN;
+  public readonly reloadsCertificates: boolean = false;
 
   public clientServices(request: DatabaseRequest): ClientService[] {
     return super.clientServices(request).map(({ onlyOrdinal0, ...service }) =>

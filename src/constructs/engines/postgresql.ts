@@ -138,6 +138,7 @@ export class Postgresql extends SharedEngine {
   public readonly terminationGracePeriod = Duration.minutes(5);
   public readonly securityContext: kplus.PodSecurityContextProps;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
 
   protected readonly options: PostgresqlOptions;
 
@@ -297,7 +298,7 @@ export class Postgresql extends SharedEngine {
         args,
         name: 'postgresql',
         command: ['sh', `${CONFIGURATION}/start.sh`],
-        envVariables: environment,
+        envVariables: { ...environment, ...(request.tls ? values({ CERTIFICATES }) : {}) },
         ports: [{ number: PORT, name: 'postgresql' }],
         ...probes(),
       }),

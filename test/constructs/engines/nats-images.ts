@@ -40,7 +40,7 @@ const TOOLS: { readonly [repository: string]: () => Image } = {
 
 /** The stand-in for an image that the manifests name. */
 export function natsImage(name: string): Image {
-  if (name.endsWith('-alpine')) return ALPINE;
-  if (name.startsWith('nats:')) return image(name === 'nats:2.11.0' ? 'nats-2.11' : 'nats');
-  return TOOLS[name.split(':')[0]]?.() ?? exporter('prometheus-nats-exporter');
+  if (!name.startsWith('nats:')) return TOOLS[name.split(':')[0]]?.() ?? exporter('prometheus-nats-exporter');
+  const plain = image(name.startsWith('nats:2.11.0') ? 'nats-2.11' : 'nats');
+  return name.endsWith('-alpine') ? { ...plain, environment: { PATH: '/busybox:/usr/local/bin:/usr/bin' }, build: `${plain.build}\n${ALPINE.build}` } : plain;
 }

@@ -56,7 +56,7 @@ describe.each(RELEASES.filter(isInstalled))('PostgreSQL %s', release => {
     report('two rolling updates', `${answered.length} writes answered, none lost, at most ${pause} s without one`);
   });
 
-  test('a standby that is too far behind is not ready, and copies the primary after its pod is deleted', async () => {
+  test('a standby that is too far behind copies the primary by itself', async () => {
     const { cluster } = orders;
     await orders.deploy({ parameters: { wal_keep_size: '32MB' } });
     await orders.deploy({ parameters: { wal_keep_size: '32MB' } }, { replicas: 2 });
@@ -68,10 +68,8 @@ describe.each(RELEASES.filter(isInstalled))('PostgreSQL %s', release => {
     }
     await orders.ask(0, 'CHECKPOINT');
     orders.apply({ parameters: { wal_keep_size: '32MB' } });
-    const asked = () => cluster.exec('orders-2', 'postgresql', ['sh', '/etc/postgresql-configuration/ready.sh']);
-    await cluster.until('the probe reports the reason', async () => (await asked()).stderr.includes('Delete the pod'));
-    expect(cluster.pod('orders-2').ready).toBe(false);
-    await cluster.delete('orders-2');
+    await cluster.settled('orders');
+    expect(cluster.pod('orders-2').log('postgresql')).toContain('no longer has the log that this standby needs');
     await orders.deploy();
     await orders.answers(2, 'SELECT count(*) FROM orders', '3');
     await orders.ask(0, 'DELETE FROM orders WHERE id = 3');

@@ -136,7 +136,7 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
   });
 
   test('supported versions are accepted, and others are refused', () => {
-    for (const each of accepted) expect(templateOf(synthesize(engine({ version: each }))).spec.containers[0].image).toMatch(new RegExp(`:v?${each}$`));
+    for (const each of accepted) expect(templateOf(synthesize(engine({ version: each }))).spec.containers[0].image).toMatch(new RegExp(`:v?${each}(-alpine)?$`));
     for (const each of refused) expect(() => synthesize(engine({ version: each }))).toThrow(`version is '${each}'`);
   });
 
