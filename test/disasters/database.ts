@@ -22,8 +22,8 @@ export const [CERTIFICATE, RENEWED] = withRenewal(CERTIFICATE_NAMES);
 
 export interface DatabaseProps {
   readonly isEncrypted: boolean;
-  /** The first of `target.versions`, instead of the last. */
-  readonly isEarlier?: boolean;
+  /** The version at the start. By default, the present one. */
+  readonly version?: string;
   /** Runs it in the namespace `staging`, beside this one. */
   readonly beside?: Database;
 }
@@ -59,7 +59,7 @@ export class Database {
   constructor(public readonly target: Target, public readonly props: DatabaseProps) {
     const { isEncrypted, beside } = props;
     this.namespace = beside ? 'staging' : 'default';
-    this.version = target.versions.at(props.isEarlier ? 0 : -1)!;
+    this.version = props.version ?? target.versions.at(-1)!;
     // Two databases never add the same element.
     this.histories = beside ? 1000 : 0;
     const secrets = secretsOf(target, this.namespace);
@@ -75,7 +75,7 @@ export class Database {
       set: SET,
       host: `${SET}-${target.service}`,
       port: isEncrypted ? target.tlsPort ?? target.port : target.port,
-      ...target.user === undefined ? {} : { user: target.user, password: secrets.credentials.password },
+      ...target.user === undefined ? {} : { user: target.user, password: secrets[target.isApplication ? 'application' : 'credentials'].password },
       ...isEncrypted ? { certificate: CERTIFICATE } : {},
     };
     this.client = new Client(this.cluster, this.config);
@@ -171,6 +171,7 @@ export class Database {
       for (const element of found.lost) lost.add(element);
       for (const element of found.foreign) foreign.add(element);
     }
-    return { calls, registers: checkRegisters(calls), lost: [...lost], foreign: [...foreign] };
+    const judged = calls.filter(({ kind, worker }) => !this.target.hasStandbys || kind !== 'read' || worker < WORKERS_OF_SERVICE);
+    return { calls, registers: checkRegisters(judged), lost: [...lost], foreign: [...foreign] };
   }
 }

@@ -15,5 +15,7 @@ export interface Disaster {
   /** Its row in docs/reference/engines.md. */
   readonly name: string;
   readonly cause: (scene: Scene) => Promise<void>;
+  /** Whether it needs a new database, with the present version or with the first of `target.versions`. */
+  readonly startsWith?: 'present' | 'earliest';
   readonly workers?: Partial<ClientConfig>;
 }

@@ -98,3 +98,10 @@ export const FAULTS: readonly Disaster[] = [
     },
   },
 ];
+
+/** Files that servers write only once, such as a copy of another server, may not be on the disk yet. */
+export const FIRST_MINUTE: Disaster = {
+  name: 'all lose power right after their first start',
+  startsWith: 'present',
+  cause: scene => cutPower(scene, ...PODS),
+};

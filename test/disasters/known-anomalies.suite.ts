@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { ClientConfig } from './client';
 import { Database, Judgement, PODS } from './database';
 import { MARIADB } from './engines/mariadb';
@@ -25,7 +26,9 @@ async function judged(target: Target, workers: Partial<ClientConfig>, cause: (da
   }
 }
 
+/** Only the writes of the last seconds are not on the disks. */
 async function cutAllPower({ cluster }: Database): Promise<void> {
+  for (const pod of PODS) execFileSync('sync', ['-f', cluster.claim(`data-${pod}`)]);
   await pause(3);
   await cluster.powerOff(...PODS);
   cluster.bringBack(...PODS);
@@ -36,11 +39,7 @@ const mariadb = (configuration: { [name: string]: string }): Target => ({ ...MAR
 // https://jepsen.io/analyses/nats-2.12.1
 test('NATS with its default sync loses answered messages in a power cut', async () => {
   const configuration = { jetstream: '{ store_dir: /data/jetstream }' };
-  const { lost } = await judged({ ...NATS, engine: ({ version }) => Engine.nats({ version, configuration }) }, {}, async database => {
-    // By then the kernel has written the files that describe the streams.
-    await pause(40);
-    await cutAllPower(database);
-  });
+  const { lost } = await judged({ ...NATS, engine: ({ version }) => Engine.nats({ version, configuration }) }, {}, cutAllPower);
   expect(lost.length).toBeGreaterThan(0);
 });
 

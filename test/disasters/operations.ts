@@ -8,9 +8,9 @@ const RELOAD = 150;
 /** RabbitMQ's default is to delete a message after 20 deliveries. */
 const CRASHES = 25;
 
-/** The database has to run the first of its versions. */
 export const UPGRADE: Disaster = {
   name: 'each upgrade step',
+  startsWith: 'earliest',
   cause: async ({ database, database: { target }, recording }) => {
     for (const version of target.versions.slice(1)) {
       await database.deploy(version);

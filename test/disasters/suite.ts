@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Database, Judgement } from './database';
 import { Disaster } from './disaster';
-import { FAULTS } from './faults';
+import { FAULTS, FIRST_MINUTE } from './faults';
 import { FULL, HALF_FULL } from './full-volumes';
 import { isAnsweredWrite, longestPause } from './history';
 import { NAMESAKE, STRANGER } from './intruders';
@@ -56,8 +56,11 @@ export function testDisasters(target: Target): void {
     running = undefined;
   }
 
-  async function start(isEarlier: boolean): Promise<Database> {
-    const database = running = new Database(target, { isEncrypted: IS_ENCRYPTED, isEarlier });
+  async function databaseFor({ startsWith }: Disaster): Promise<Database> {
+    if (startsWith) await end();
+    if (running) return running;
+    const version = startsWith === 'earliest' ? target.versions[0] : undefined;
+    const database = running = new Database(target, { isEncrypted: IS_ENCRYPTED, version });
     leaks = await leaksDuring(database, () => database.start());
     return database;
   }
@@ -65,7 +68,7 @@ export function testDisasters(target: Target): void {
   async function survives(disaster: Disaster): Promise<void> {
     let calls = (): readonly object[] => [];
     try {
-      const database = running ?? await start(disaster === UPGRADE);
+      const database = await databaseFor(disaster);
       const recording = await database.record({ seed: Math.floor(random() * 2 ** 31), ...disaster.workers });
       calls = () => recording.calls;
       let isByHand = false;
@@ -99,8 +102,8 @@ export function testDisasters(target: Target): void {
   };
   const applies = (disaster: Disaster): boolean => disaster === CRASHING_CONSUMER ? target.isQueue === true
     : disaster === passwords ? target.secretKeys.length > 0 : disaster !== RENEWAL || IS_ENCRYPTED;
-  // The last one leaves large elements behind.
-  for (const disaster of [UPGRADE, QUIET, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, passwords, STRANGER, RENEWAL, NAMESAKE, FULL].filter(applies)) {
+  // FULL leaves large elements behind, so it is the last with its database.
+  for (const disaster of [UPGRADE, QUIET, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, passwords, STRANGER, RENEWAL, NAMESAKE, FULL, FIRST_MINUTE].filter(applies)) {
     const reason = target.without?.[disaster.name];
     if (reason) test.skip(`${disaster.name}: ${reason}`, () => survives(disaster));
     else test(disaster.name, () => survives(disaster));

@@ -30,6 +30,8 @@ export interface Target {
   /** The port with certificates, if it is another one. */
   readonly tlsPort?: number;
   readonly user?: string;
+  /** Whether that is the user of the database `orders`, and not an administrator. */
+  readonly isApplication?: true;
   /** The keys of the Secret. Clients log in with `password`. */
   readonly secretKeys: readonly string[];
 
@@ -38,6 +40,8 @@ export interface Target {
    * has no registers.
    */
   readonly linearizable?: 'all' | 'swaps';
+  /** Whether a server other than the leader answers reads with old data. Only reads through the Service are judged then. */
+  readonly hasStandbys?: true;
   /** Whether its elements are messages. All servers then forward to one, which is enough to read. */
   readonly isQueue?: true;
   /** Whether servers keep strangers out without certificates, too. */

@@ -118,8 +118,11 @@ export class Cluster {
   public async powerOff(...names: readonly string[]): Promise<void> {
     for (const name of names) this.absent.add(name);
     const pods = names.map(name => this.pod(name));
-    // Otherwise the kernel would close the connections of the killed processes.
-    if (this.props.diskMebibytes !== undefined) for (const pod of pods) pod.setCutOff(true);
+    if (this.props.diskMebibytes !== undefined) {
+      // First stop them all, which is quick. Then cut them off, or the kernel would close their connections.
+      for (const pod of pods) pod.setFrozen(true);
+      for (const pod of pods) pod.setCutOff(true);
+    }
     await Promise.all(names.map(name => this.delete(name, 0)));
     for (const claim of pods.flatMap(({ spec }) => claimsOf(spec))) this.disks.get(claim)?.cutPower();
   }

@@ -31,7 +31,7 @@ func tables(bytes string) []string {
 }
 
 func openPostgresql(ctx context.Context, config Config) (Store, error) {
-	settings, err := pgx.ParseConfig("sslmode=disable dbname=postgres")
+	settings, err := pgx.ParseConfig("sslmode=disable dbname=orders")
 	if err != nil {
 		return nil, err
 	}

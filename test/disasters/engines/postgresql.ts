@@ -10,9 +10,11 @@ export const POSTGRESQL: Target = {
   imageOf: debianPostgresqlImage,
   service: 'read-write',
   port: 5432,
-  user: 'postgres',
+  user: 'orders',
+  isApplication: true,
   secretKeys: ['password', 'replication-password'],
-  linearizable: 'swaps',
+  linearizable: 'all',
+  hasStandbys: true,
   guardsWithoutTls: true,
   without: { 'each upgrade step': 'another release needs a backup and a restore, which test:postgresql runs' },
 };
