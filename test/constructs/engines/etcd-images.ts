@@ -1,4 +1,5 @@
 import { installed } from './servers';
+import { toolImage } from './tool-images';
 import { Image } from '../../kubelet/image';
 
 /** The official image has only these programs. */
@@ -10,4 +11,7 @@ const image = (name: 'etcd' | 'etcd-3.6'): Image => ({
 
 export const ETCD_IMAGE = image('etcd');
 /** The earlier release in the test of updates. */
-export const EARLIER_ETCD_IMAGE = image('etcd-3.6');
+const EARLIER = image('etcd-3.6');
+
+/** The stand-in for an image that the manifests name. */
+export const etcdImage = (name: string): Image => toolImage(name) ?? (name.includes(':v3.6') ? EARLIER : ETCD_IMAGE);

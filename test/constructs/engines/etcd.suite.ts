@@ -1,5 +1,5 @@
 import { authority } from './authority';
-import { EARLIER_ETCD_IMAGE, ETCD_IMAGE } from './etcd-images';
+import { etcdImage } from './etcd-images';
 import { synthesized } from './synthesized';
 import { repeatWrites, Subject, testCommonFailures, Trial, withNewTrial } from './trial';
 import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
@@ -12,7 +12,7 @@ const synthesize = (replicas: number, options: Partial<EtcdOptions> = {}, props:
 const SUBJECT: Subject = {
   server: 'etcd 3.7.1',
   set: 'locks',
-  imageOf: name => name.includes(':v3.6') ? EARLIER_ETCD_IMAGE : ETCD_IMAGE,
+  imageOf: etcdImage,
   secrets: { certificate: authority('DNS:*.locks-headless, DNS:locks-client, DNS:localhost') },
   synthesize,
   writer: repeatWrites('etcdctl --endpoints=http://locks-client:2379 --command-timeout=2s put "written/$number" . > /dev/null 2>&1'),
@@ -52,16 +52,11 @@ test('servers can be removed with the steps in the documentation, together with 
   });
 });
 
-test('a server that lost its volume can be replaced with the steps in the documentation', async () => {
+test('a server that lost its volume replaces itself', async () => {
   await trial.survives('a lost volume', async () => {
-    const lose = async () => {
-      await trial.cluster.delete('locks-1', 0);
-      trial.cluster.loseClaim('data-locks-1');
-    };
-    await lose();
-    await trial.ask(0, `etcdctl member remove ${await numberOf(1)}`);
-    await trial.ask(0, `etcdctl member add locks-1 --peer-urls=${urlOf(1)}`);
-    await lose();
+    await trial.cluster.powerOff('locks-1');
+    trial.cluster.loseClaim('data-locks-1');
+    trial.cluster.bringBack('locks-1');
     await trial.cluster.settled('locks');
   });
 });
@@ -89,16 +84,6 @@ test('users for applications can be created with the steps in the documentation,
   await closed.restart();
 }));
 
-test('a backup can be made and restored with the steps in the documentation', async () => {
-  await trial.ask(0, 'etcdctl put before 1; etcdctl snapshot save /tmp/locks.db; etcdctl del before');
-  expect(await trial.ask(0, 'etcdctl get before')).toBe('');
-  await trial.ask(0, `cd /tmp; etcdutl snapshot restore locks.db --data-dir=restored
-    etcd --data-dir=restored --listen-client-urls=http://127.0.0.1:12379 --advertise-client-urls=http://127.0.0.1:12379 --listen-peer-urls=http://127.0.0.1:12380 2> /dev/null & server=$!
-    until etcdctl --endpoints=http://127.0.0.1:12379 get before | grep -q 1; do sleep 0.2; done
-    timeout 5 etcdctl --endpoints=http://127.0.0.1:12379 make-mirror http://127.0.0.1:2379; kill $server`);
-  expect(await trial.ask(1, 'etcdctl get before')).toBe('before\n1');
-});
-
 test('a cluster that has reached its quota takes writes again after the steps in the documentation', () =>
   withNewTrial(SUBJECT, synthesize(3, { configuration: { 'quota-backend-bytes': '16000000' } }), async full => {
     expect(await full.ask(0, 'while head -c 500000 /dev/zero | tr "\\0" x | etcdctl put large 2>&1; do :; done')).toContain('database space exceeded');
@@ -108,13 +93,3 @@ test('a cluster that has reached its quota takes writes again after the steps in
     await full.ask(0, 'etcdctl alarm disarm');
     expect(await full.ask(1, 'etcdctl put small 1')).toBe('OK');
   }));
-
-test('clusters of one name have different ids if they have different tokens', async () => {
-  const ids = new Set<string>();
-  for (const token of ['locks.staging', 'locks.production']) {
-    await withNewTrial(SUBJECT, synthesize(3, { configuration: { 'initial-cluster-token': token } }), async other => {
-      ids.add(await other.ask(0, 'etcdctl endpoint status --write-out=fields | grep ClusterID'));
-    });
-  }
-  expect(ids.size).toBe(2);
-});

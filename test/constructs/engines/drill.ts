@@ -1,0 +1,62 @@
+import { readdirSync } from 'node:fs';
+import { ObjectStore } from '../../../src';
+import { Cluster, ClusterProps } from '../../kubelet/cluster';
+import { Result } from '../../kubelet/container';
+
+/** Runs a check with a cluster in which nothing is deployed yet. */
+export async function withCluster(props: ClusterProps, check: (cluster: Cluster) => Promise<void>): Promise<void> {
+  const cluster = new Cluster(props);
+  try {
+    await check(cluster);
+  } finally {
+    await cluster.end();
+  }
+}
+
+/** Like `kubectl apply` followed by `kubectl rollout status`. */
+export async function deploy(cluster: Cluster, objects: any[]): Promise<void> {
+  cluster.apply(objects);
+  await cluster.settled(objects.find(({ kind }) => kind === 'StatefulSet').metadata.name);
+}
+
+/** Runs a shell command in the container of a server until it succeeds, and returns its output. */
+export async function ask(cluster: Cluster, pod: string, command: string): Promise<string> {
+  let last: Result | undefined;
+  await cluster.until(`${command} succeeds in ${pod}`, async () => {
+    last = await cluster.exec(pod, cluster.pods.get(pod)?.spec.containers[0].name, ['sh', '-c', command], 300);
+    return last.status === 0;
+  }).catch(error => { throw new Error(`${last?.stdout}${last?.stderr}\n${error.message}`); });
+  return last!.stdout.trim();
+}
+
+/** Starts the S3 server of rclone in a pod, and creates the Secret for it. */
+export function startObjectStore(cluster: Cluster): ObjectStore {
+  const command = ['sh', '-c', 'mkdir /tmp/bucket; exec rclone serve s3 --config= --addr=:9000 --auth-key=key,secret /tmp'];
+  cluster.apply([{ kind: 'Pod', metadata: { name: 's3' }, spec: { containers: [{ name: 's3', image: 'rclone/rclone', command }] } }]);
+  cluster.setSecret('store', { TYPE: 's3', PROVIDER: 'Rclone', ENDPOINT: `http://${cluster.pod('s3').address}:9000`, ACCESS_KEY_ID: 'key', SECRET_ACCESS_KEY: 'secret' });
+  return { path: 'bucket/production', secretName: 'store' };
+}
+
+/** The names of the backups in the claim. */
+export const backupsIn = (cluster: Cluster): string[] => readdirSync(cluster.claim('backups')).filter(name => /^\w+-\d{8}T/.test(name));
+
+/** Runs the Job or CronJob of these manifests whose pod has this role. Returns its exit status and all of its output. */
+export async function runTask(cluster: Cluster, objects: any[], role: string): Promise<string> {
+  const { spec } = objects.find(({ kind, metadata }) => kind.endsWith('Job') && metadata.labels['app.kubernetes.io/name'] === role);
+  const { status, stdout, stderr } = await cluster.run(role, (spec.jobTemplate?.spec ?? spec).template);
+  return `${status}: ${stdout}${stderr}`.trim();
+}
+
+/** Deletes the pods of a set and keeps its claims. */
+export async function stop(cluster: Cluster, objects: any[]): Promise<void> {
+  const set = objects.find(({ kind }) => kind === 'StatefulSet');
+  await deploy(cluster, [{ ...set, spec: { ...set.spec, replicas: 0 } }]);
+}
+
+/** The manifests as pods see them in another namespace. */
+export const inNamespace = (namespace: string, objects: any[]): any[] => JSON.parse(JSON.stringify(objects), (_, value) =>
+  value?.valueFrom?.fieldRef?.fieldPath === 'metadata.namespace' ? { name: value.name, value: namespace } : value);
+
+/** The manifests as pods see them if each is in a zone of its own. */
+export const inOwnZones = (objects: any[]): any[] => JSON.parse(JSON.stringify(objects), (_, value) =>
+  value?.name === 'ZONE' ? { name: 'ZONE', value: 'zone-of-$(POD_NAME)' } : value);
