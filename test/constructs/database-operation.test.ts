@@ -128,7 +128,8 @@ describe('the NetworkPolicy', () => {
     const { podSelector, ingress } = specOf(synthesize({ engine }), 'NetworkPolicy');
     expect(podSelector).toEqual(specOf(synthesize({ engine }), 'StatefulSet').selector);
     expect(ingress).toEqual([{ from: [{ podSelector }] }, { ports: [...open.map(([port, endPort]) => ({ protocol: 'TCP', port, endPort })), { protocol: 'UDP' }] }]);
-    expect(specOf(synthesize({ engine, clients: [] }), 'NetworkPolicy').ingress).toEqual([{ from: [{ podSelector }], ports: [] }]);
+    const rules = specOf(synthesize({ engine, clients: [] }), 'NetworkPolicy').ingress;
+    expect(rules.filter(({ from }: any) => from[0].podSelector.matchLabels['app.kubernetes.io/name'] !== 'repair')).toEqual([{ from: [{ podSelector }], ports: [] }]);
   });
 
   test('does not exist without clients if the servers check their peers', () => {

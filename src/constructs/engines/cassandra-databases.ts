@@ -16,7 +16,7 @@ export const CASSANDRA_NAMING: Naming = {
  * clients. It retries until it succeeds, which takes a majority of the servers. It may run at any time, and on all
  * servers at once.
  */
-const DATABASES_SCRIPT = String.raw`set -euo pipefail
+export const CASSANDRA_DATABASES_SCRIPT = String.raw`set -euo pipefail
 here=$(dirname "$0")
 
 # A role that was made or changed takes no other password for five seconds, so each is told its own once.
@@ -54,7 +54,7 @@ done
 echo 'Keyspaces of applications are there, and their roles have the passwords of the Secrets.'
 `;
 
-/** The server is in the same pod, so its certificate need not be verified. */
+/** The server is in the same pod, so its certificate need not be verified. Jobs set SSL_VALIDATE. */
 const CQLSHRC = `[auth_provider]
 module = login
 classname = login
@@ -69,4 +69,5 @@ def login():
     return PlainTextAuthProvider('cassandra', os.environ['PASSWORD'])
 `;
 
-export const CASSANDRA_DATABASES_FILES = { 'databases.sh': DATABASES_SCRIPT, 'cqlshrc': CQLSHRC, 'login.py': LOGIN };
+/** The files with which `cqlsh` logs in as the administrator. */
+export const CASSANDRA_LOGIN_FILES = { 'cqlshrc': CQLSHRC, 'login.py': LOGIN };

@@ -1,17 +1,28 @@
+import { onRenewal, writeKeystore } from './certificates';
+import { READ_ZONE } from './zone';
+
+const KEYSTORE = writeKeystore('/tmp/server.pem');
+
 /**
  * Starts a server. Existing members start independently. New servers join one at a time, because two at once may both
  * miss data. If all servers are new, the first one creates the database.
  *
- * Variables: POD_NAME, POD_IP, DATABASE (prefix of pod names), SERVICE, PASSWORD, COPIES, CERTIFICATES with encryption,
- * and JAVA_AGENT with metrics. The file `replicas` beside the script has the number of servers. Arguments: lines of
- * cassandra.yaml.
+ * Cassandra refuses to start with another cluster name or rack than it had, so both are kept on the volume. Without
+ * these files, a server has the name in the arguments and the rack of the image.
+ *
+ * Variables: POD_NAME, POD_IP, DATABASE (prefix of pod names), SERVICE, PASSWORD, COPIES, NEW_CLUSTER_NAME unless the
+ * user chose a name, CERTIFICATES with encryption, JAVA_AGENT with metrics, and those of READ_ZONE. The file `replicas`
+ * beside the script has the number of servers. Arguments: lines of cassandra.yaml.
  */
 export const CASSANDRA_START_SCRIPT = String.raw`set -eu
 umask 077
 trap 'exit 1' TERM
 storage=/var/lib/cassandra
 ordinal="${'$'}{POD_NAME##*-}"
-replicas=$(cat "$(dirname "$0")/replicas")
+here=$(dirname "$0")
+replicas=$(cat "$here/replicas")
+racks=
+${READ_ZONE}
 
 answers() { timeout 2 bash -c "exec 3<> /dev/tcp/$DATABASE-$1.$SERVICE/$2" 2> /dev/null; }
 
@@ -32,14 +43,56 @@ are_all_new() {
 configure() {
   echo "seed_provider: [{class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{seeds: '$1'}]}]"
   shift
-  printf '%s\n' "$@"
+  for line in "$@"; do
+    case $line in
+      cluster_name:*) if [ -n "$CLUSTER_NAME" ]; then line="cluster_name: '$CLUSTER_NAME'"; fi ;;
+      # With more than one rack and fewer than this number, Cassandra finds no tokens: TokenAllocation.java
+      'allocate_tokens_for_local_replication_factor: 3') if [ "$racks" = 2 ]; then line="${'$'}{line% *} 2"; fi ;;
+    esac
+    printf '%s\n' "$line"
+  done
 }
 
-run() { exec cassandra -f -D cassandra.config=file:///tmp/cassandra.yaml -D "cassandra.storagedir=$storage" "$@"; }
+# remember NAME RACK
+remember() {
+  printf %s "$1" > "$storage/cluster-name"
+  printf %s "$2" > "$storage/rack"
+  sync "$storage/cluster-name" "$storage/rack" "$storage"
+}
+
+recall() {
+  CLUSTER_NAME=$(cat "$storage/cluster-name" 2> /dev/null || true)
+  RACK=$(cat "$storage/rack" 2> /dev/null || true)
+  export CLUSTER_NAME RACK
+}
+
+# A server has a rack only if the others have. Alone in its rack, it would get a copy of every row.
+join_cluster() {
+  until cluster=$(python3 "$here/tasks.py" cluster); do sleep 5; done
+  racks=${'$'}{cluster%% *}
+  if [ "$racks" = 0 ]; then
+    remember "${'$'}{cluster#* }" ''
+  elif [ -n "${'$'}{ZONE:-}" ]; then
+    remember "${'$'}{cluster#* }" "$ZONE"
+  else
+    echo 'The other servers are in racks, and this one does not know its zone. Write zones again, and delete this pod.' >&2
+    exit 1
+  fi
+}
+
+run() {
+  if [ -n "$RACK" ]; then
+    printf 'dc=dc1\nrack=%s\n' "$RACK" > /tmp/rack.properties
+    set -- -D cassandra-rackdc.properties=file:///tmp/rack.properties "$@"
+  fi
+  exec cassandra -f -D cassandra.config=file:///tmp/cassandra.yaml -D "cassandra.storagedir=$storage" "$@"
+}
 
 # Makes the first role, and lets nobody else connect before it has the password.
 make_database() {
   for part in data commitlog hints saved_caches; do rm -rf "${'$'}{storage:?}/$part"; done
+  remember "${'$'}{NEW_CLUSTER_NAME:-}" "${'$'}{ZONE:-}"
+  recall
   # With more copies than servers there is no majority for the role.
   { configure "$POD_IP" "$@" | grep -vE '^(rpc_address|broadcast_rpc_address|client_encryption_options|default_keyspace_rf):'
     echo 'rpc_address: 127.0.0.1'; } > /tmp/cassandra.yaml
@@ -59,8 +112,8 @@ END
   touch "$storage/member"
 }
 
-# The server wants its key and its certificate in one file.
-if [ -n "${'$'}{CERTIFICATES:-}" ]; then cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > /tmp/server.pem; fi
+${onRenewal(`${KEYSTORE} && nodetool reloadssl`)}
+if [ -n "${'$'}{CERTIFICATES:-}" ]; then ${KEYSTORE}; fi
 
 if [ ! -e "$storage/member" ]; then
   echo 'This server is new: it waits until the one before it takes clients, or, if it is the first, until all have started.'
@@ -75,6 +128,11 @@ if [ ! -e "$storage/member" ]; then
     sleep 1
   done
   kill "$waiting"
+  if [ ! -e "$storage/member" ]; then join_cluster; fi
+fi
+recall
+if [ -n "${'$'}{ZONE:-}" ] && [ "$RACK" != "$ZONE" ]; then
+  echo "This server is in the zone $ZONE, and stays in the rack ${'$'}{RACK:-of the image}: racks cannot be changed. To place copies by zone, restore a backup to a new database." >&2
 fi
 
 seeds=
@@ -82,7 +140,8 @@ for seed in 0 1 2; do if [ "$seed" != "$ordinal" ]; then seeds="$seeds${'$'}{see
 # A member is a seed of its own, so that it can start alone. A new server that was one would join without data.
 if [ -e "$storage/member" ]; then seeds="$seeds,$POD_IP"; fi
 configure "$seeds" "$@" > /tmp/cassandra.yaml
-if [ -n "${'$'}{DATABASES:-}" ]; then bash "$(dirname "$0")/databases.sh" & fi
+if [ -n "${'$'}{DATABASES:-}" ]; then bash "$here/databases.sh" & fi
+while true; do python3 "$here/agent.py" || sleep 1; done &
 if [ -n "${'$'}{JAVA_AGENT:-}" ]; then export JVM_EXTRA_OPTS="-javaagent:$JAVA_AGENT ${'$'}{JVM_EXTRA_OPTS:-}"; fi
 run
 `;

@@ -1,9 +1,13 @@
-import { Duration } from 'cdk8s';
+import { Cron, Duration } from 'cdk8s';
 import { ApplicationDatabase, databaseVariables, userOf } from './application-databases';
-import { CASSANDRA_DATABASES_FILES, CASSANDRA_NAMING } from './cassandra-databases';
+import { AGENT_PORT, CASSANDRA_AGENT } from './cassandra-agent';
+import { CASSANDRA_DATABASES_SCRIPT, CASSANDRA_LOGIN_FILES, CASSANDRA_NAMING } from './cassandra-databases';
 import { CASSANDRA_READY, CASSANDRA_START_SCRIPT } from './cassandra-scripts';
+import { CASSANDRA_BACKUP_SCRIPT, CASSANDRA_RESTORE_SCRIPT, CASSANDRA_TASKS, SCRIPTS } from './cassandra-tasks';
+import { certificates } from './certificates';
 import { requireCredentials } from './credentials';
 import { DatabaseRequest } from './database-request';
+import { DatabaseTask, MaintenanceTask } from './database-task';
 import { addJavaAgent } from './java-agent';
 import { plannedMemory } from './memory';
 import { clientPorts, memberPorts, officialImage } from './official-image';
@@ -14,14 +18,16 @@ import { values } from './values';
 import { ClientService } from '../client-service';
 import * as kplus from '../kplus';
 import { ReadinessModel } from '../readiness-model';
+import { refuse } from '../refuse';
 import { StatefulWorkload } from '../stateful-workload';
 
 const IMAGE = officialImage('cassandra');
 const PORT = clientPorts('cassandra').client;
-const SCRIPTS = '/scripts';
 
 /** The number of copies of each row. */
 const COPIES = 3;
+
+const SUNDAY_NIGHT = Cron.schedule({ minute: '0', hour: '3', weekDay: '0' });
 
 /** Options of `Engine.cassandra`. */
 export interface CassandraOptions {
@@ -45,6 +51,21 @@ export interface CassandraOptions {
    * @see https://cassandra.apache.org/doc/latest/cassandra/managing/configuration/cass_yaml_file.html
    */
   readonly configuration?: { [name: string]: string };
+
+  /**
+   * Whether the CronJob `<name>-repair` compares the copies of all rows. Turn it off only if something else repairs,
+   * such as Reaper: without repairs, deleted rows can reappear.
+   *
+   * @default - true with more than one server
+   */
+  readonly repair?: boolean;
+
+  /**
+   * The schedule of repairs. Each has to end within `gc_grace_seconds` of the one before, by default ten days.
+   *
+   * @default - Sundays at 03:00
+   */
+  readonly repairSchedule?: Cron;
 
   /**
    * An image that contains `/javaagent.jar` of OpenTelemetry, for metrics.
@@ -71,6 +92,8 @@ export class Cassandra extends SharedEngine {
   public readonly terminationGracePeriod = Duration.minutes(10);
   public readonly securityContext: kplus.PodSecurityContextProps = IMAGE.securityContext;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean = true;
+  public readonly supportsZones: boolean = true;
 
   private readonly options: CassandraOptions;
 
@@ -80,10 +103,7 @@ export class Cassandra extends SharedEngine {
     this.image = `cassandra:${options.version}`;
   }
 
-  /**
-   * Servers accept every peer that has the name of the cluster and, with certificates, the same authority. That
-   * includes a cluster of the same name in another namespace, if one of its pods gets an address that a server knows.
-   */
+  /** Servers accept every peer that has the name of the cluster and, with certificates, the same authority. */
   public privatePorts(_request: DatabaseRequest): number[] {
     return [memberPorts('cassandra').internode];
   }
@@ -105,17 +125,17 @@ export class Cassandra extends SharedEngine {
       name: 'cassandra',
       command: ['bash', `${SCRIPTS}/start.sh`],
       args: Object.entries(this.settings(workload, request)).map(([name, value]) => `${name}: ${value}`),
-      ports: { client: PORT, internode: memberPorts('cassandra').internode, waiting: 7009 },
+      ports: { client: PORT, internode: memberPorts('cassandra').internode, waiting: 7009, agent: AGENT_PORT },
       environment: {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
+        POD_NAMESPACE: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE),
         ...values({
-          DATABASE: workload.name,
-          SERVICE: workload.serviceName,
+          // The name is all that keeps a server out of another cluster, whose pod may have got the address of a peer.
+          ...(this.options.configuration?.cluster_name ? {} : { NEW_CLUSTER_NAME: `${workload.name}.$(POD_NAMESPACE)` }),
           COPIES: copies(request),
-          ...(request.tls ? { CERTIFICATES } : {}),
           ...this.heap(request),
         }),
-        PASSWORD: requireCredentials(workload, request, 'Cassandra', ['password']).envValue('password'),
+        ...clusterVariables(workload, request),
         ...databaseVariables(workload, this.databases, CASSANDRA_NAMING),
       },
       dataPath: IMAGE.dataPath,
@@ -123,7 +143,10 @@ export class Cassandra extends SharedEngine {
       files: {
         'start.sh': CASSANDRA_START_SCRIPT,
         'replicas': String(request.replicas),
-        ...(this.databases.length > 0 ? CASSANDRA_DATABASES_FILES : {}),
+        'agent.py': CASSANDRA_AGENT,
+        'tasks.py': CASSANDRA_TASKS,
+        ...CASSANDRA_LOGIN_FILES,
+        ...(this.databases.length > 0 ? { 'databases.sh': CASSANDRA_DATABASES_SCRIPT } : {}),
       },
       filesPath: SCRIPTS,
       readiness: kplus.Probe.fromCommand(['bash', '-c', CASSANDRA_READY], {
@@ -135,6 +158,29 @@ export class Cassandra extends SharedEngine {
 
   public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
     return addJavaAgent(workload, { image: this.options.exporterImage, system: 'experimental-cassandra' });
+  }
+
+  public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    if (this.options.configuration?.data_file_directories !== undefined) {
+      refuse(
+        workload,
+        "Cassandra has a backup, and its configuration has 'data_file_directories'",
+        `the backup reads only ${IMAGE.dataPath}/data, and would miss the rows in other folders`,
+        'Leave that setting or backup out',
+      );
+    }
+    return task(workload, request, ['bash', '-c', CASSANDRA_BACKUP_SCRIPT]);
+  }
+
+  public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    return task(workload, request, ['bash', '-c', CASSANDRA_RESTORE_SCRIPT]);
+  }
+
+  public maintenance(workload: StatefulWorkload, request: DatabaseRequest): MaintenanceTask[] {
+    // A stopped database keeps its CronJob, suspended: `kubectl apply` would leave it running if it were missing here.
+    const { repair = request.replicas !== 1, repairSchedule: schedule = SUNDAY_NIGHT } = this.options;
+    if (!repair) return [];
+    return [{ name: 'repair', schedule, task: task(workload, request, ['python3', `${SCRIPTS}/tasks.py`, 'repair']) }];
   }
 
   protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
@@ -184,6 +230,25 @@ export class Cassandra extends SharedEngine {
       JVM_EXTRA_OPTS: `-XX:MaxDirectMemorySize=${Math.floor(memory / 4)}m`,
     };
   }
+}
+
+/** The variables with which scripts reach all servers. */
+function clusterVariables(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: kplus.EnvValue } {
+  return {
+    ...values({ DATABASE: workload.name, SERVICE: workload.serviceName, ...(request.tls ? { CERTIFICATES } : {}) }),
+    PASSWORD: requireCredentials(workload, request, 'Cassandra', ['password']).envValue('password'),
+  };
+}
+
+/** A task that asks the agents of the servers. */
+function task(workload: StatefulWorkload, request: DatabaseRequest, command: string[]): DatabaseTask {
+  const scripts = workload.containers[0].mounts.find(({ path }) => path === SCRIPTS)!;
+  return {
+    command,
+    environment: { ...values({ NAME: workload.name }), ...clusterVariables(workload, request) },
+    mounts: [scripts, ...certificates(workload, request, CERTIFICATES)],
+    ports: [AGENT_PORT],
+  };
 }
 
 const copies = ({ replicas }: DatabaseRequest): string => String(Math.min(COPIES, replicas));

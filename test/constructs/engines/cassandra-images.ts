@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { javaAgent } from './exporter';
 import { installed } from './servers';
+import { toolImage } from './tool-images';
 import { Image } from '../../kubelet/image';
 
 const LOGGING = `<configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%d %level %msg%n%ex{short}</pattern></encoder></appender>
@@ -52,5 +53,5 @@ const image = (release: 'cassandra' | 'cassandra-4.1'): Image => ({
 });
 
 /** The stand-in for an image that the manifests name. */
-export const cassandraImage = (name: string): Image =>
-  name.startsWith('ghcr.io/') ? javaAgent() : image(name === 'cassandra:4.1' ? 'cassandra-4.1' : 'cassandra');
+export const cassandraImage = (name: string): Image => toolImage(name)
+  ?? (name.startsWith('ghcr.io/') ? javaAgent() : image(name === 'cassandra:4.1' ? 'cassandra-4.1' : 'cassandra'));

@@ -150,15 +150,6 @@ test('servers that create a keyspace at the same time agree on its schema', asyn
   expect(await trial.ask(2, cql('DESCRIBE KEYSPACE at_once;'))).toContain("'dc1': '3'");
 });
 
-test('a backup can be made and restored with the steps in the documentation', async () => {
-  await trial.ask(0, cql("CREATE KEYSPACE old WITH replication = {'class': 'NetworkTopologyStrategy'}; CREATE TABLE old.t (a int PRIMARY KEY); CONSISTENCY ALL; INSERT INTO old.t (a) VALUES (7);"));
-  await trial.ask(0, 'nodetool snapshot --tag monday old && mkdir /tmp/old && cp -r /var/lib/cassandra/data/old/t-*/snapshots/monday /tmp/old/t');
-  await trial.ask(0, cql('TRUNCATE old.t;'));
-  expect(await trial.ask(0, cql('SELECT a FROM old.t;'))).toContain('(0 rows)');
-  await trial.ask(0, 'sstableloader -d "$POD_IP" -u cassandra -pw "$PASSWORD" /tmp/old/t');
-  expect(await trial.ask(1, cql('SELECT a FROM old.t;'))).toContain('(1 rows)');
-});
-
 test('with certificates, connections must be encrypted, and the servers log in with the current password in the Secret', () =>
   withNewTrial(SUBJECT, synthesize(2, {}, { tlsSecretName: 'certificate' }), async sealed => {
     const sealedCql = (statement: string): Promise<string> =>
@@ -173,8 +164,8 @@ test('with certificates, connections must be encrypted, and the servers log in w
     await keeps(sealed, `ENCRYPTED=1 CASSANDRA_PASSWORD=${CHANGED}`);
   }));
 
-test('a repair with the steps in the documentation loses no acknowledged writes', () => trial.survives('a repair', async () => {
-  for (const ordinal of [0, 1, 2]) await trial.ask(ordinal, 'nodetool repair');
+test('the scheduled repair loses no acknowledged writes', () => trial.survives('a repair', async () => {
+  expect(await trial.cluster.run('orders-repair')).toMatchObject({ status: 0 });
 }));
 
 test('after all servers stop and the first does not return, the others continue', () => trial.survives('a stop of all, and one that stays away', async () => {
