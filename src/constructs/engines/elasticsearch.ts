@@ -1,5 +1,5 @@
 import { CERTIFICATES, SearchProduct } from './search';
-import { LOGIN_ACTION } from './search-databases';
+import { LOGIN_ACTION, MONITOR_ACTIONS } from './search-databases';
 
 const certificates = (layer: string): { [name: string]: string } => ({
   [`xpack.security.${layer}.ssl.enabled`]: 'true',
@@ -28,7 +28,11 @@ export const ELASTICSEARCH: SearchProduct = {
     users: '_security/user',
     rolesOfUser: 'roles',
     role: (names) => ({ cluster: [LOGIN_ACTION], indices: [{ names, privileges: ['all'] }] }),
+    monitor: { cluster: MONITOR_ACTIONS },
   },
+  restoresGlobalState: true,
+  // It watches the files by default: SSLConfigurationReloader.java
+  reload: { since: [8, 0, 0], settings: {} },
   open: ['xpack.security.enabled', 'false'],
   closed: {
     'xpack.security.enabled': 'true',

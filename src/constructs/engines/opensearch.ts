@@ -1,5 +1,5 @@
 import { CERTIFICATES, SearchProduct } from './search';
-import { LOGIN_ACTION } from './search-databases';
+import { LOGIN_ACTION, MONITOR_ACTIONS } from './search-databases';
 
 /** Only `admin`. The image has more users, with public passwords. */
 const USERS = `_meta: { type: internalusers, config_version: 2 }
@@ -35,6 +35,19 @@ export const OPENSEARCH: SearchProduct = {
       cluster_permissions: [LOGIN_ACTION, 'cluster_composite_ops'],
       index_permissions: [{ index_patterns: names, allowed_actions: ['indices_all'] }],
     }),
+    monitor: { cluster_permissions: MONITOR_ACTIONS },
+  },
+  // The security plugin refuses it: SnapshotRestoreEvaluator.java
+  restoresGlobalState: false,
+  reload: {
+    // 2.19.0 has the feature, and refuses its setting.
+    since: [2, 19, 1],
+    settings: {
+      'plugins.security.ssl.certificates_hot_reload.enabled': 'true',
+      // Otherwise a certificate with another name is ignored, until the old one expires.
+      'plugins.security.ssl.http.enforce_cert_reload_dn_verification': 'false',
+      'plugins.security.ssl.transport.enforce_cert_reload_dn_verification': 'false',
+    },
   },
   open: ['plugins.security.disabled', 'true'],
   closed: {

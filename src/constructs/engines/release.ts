@@ -15,13 +15,18 @@ interface Release {
   readonly example: string;
 }
 
+const numbersOf = (tag: string): number[] => /^\d+(?:\.\d+)*/.exec(tag)?.[0].split('.').map(Number) ?? [];
+
+/** Whether a tag begins with this release or a later one. Missing numbers count as 0. */
+export function isAtLeast(tag: string, release: readonly number[]): boolean {
+  const numbers = numbersOf(tag);
+  return (release.map((number, index) => (numbers[index] ?? 0) - number).find((difference) => difference !== 0) ?? 0) >= 0;
+}
+
 /** @throws if the tag does not begin with a supported release */
 export function requireRelease(workload: StatefulWorkload, release: Release): void {
   const { engine, version, since, parts = 1, why, example } = release;
-  const numbers = /^\d+(?:\.\d+)*/.exec(version)?.[0].split('.').map(Number) ?? [];
-  const [major, minor = 0] = numbers;
-  const isLater = major > since[0] || major === since[0] && minor >= since[1];
-  if (isLater && numbers.length >= parts) return;
+  if (isAtLeast(version, since) && numbersOf(version).length >= parts) return;
   refuse(
     workload,
     `the ${engine} version is '${version}'`,

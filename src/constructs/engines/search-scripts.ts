@@ -20,8 +20,9 @@ const REFUSED = `  *401) # It does not know its users yet, or the password is an
  * A script that succeeds if a server of OpenSearch or Elasticsearch is ready.
  *
  * After a start, the server is ready once it has joined the cluster and has its copies of the data, so that a rollout
- * can safely restart the next server. From then on, it is ready as long as it answers, because it can serve reads
- * without the others.
+ * can safely restart the next server. If it was away for long, other servers are rebuilding its copies, and it waits
+ * for these, too, unless clients would have no server meanwhile. From then on, it is ready as long as it answers,
+ * because it can serve reads without the others.
  */
 export function searchReady(login?: SearchLogin): string {
   const [scheme, curl] = login
@@ -31,7 +32,10 @@ export function searchReady(login?: SearchLogin): string {
 if [ -e /tmp/joined ]; then ask > /dev/null; exit; fi
 case $(ask '_cluster/health?wait_for_events=high&timeout=3s&filter_path=timed_out,delayed_unassigned_shards,number_of_in_flight_fetch') in
   '{"timed_out":false,"delayed_unassigned_shards":0,"number_of_in_flight_fetch":0}200')
-    if ask '_cat/shards?h=state,node' | grep -q "^INITIALIZING *$POD_NAME *$"; then exit 1; fi;;
+    shards=$(ask '_cat/shards?h=state,node')
+    case $shards in *200) ;; *) exit 1;; esac
+    if echo "$shards" | grep -q "^INITIALIZING *$POD_NAME *$"; then exit 1; fi
+    if echo "$shards" | grep -q ^INITIALIZING && curl -sk -m 1 -o /dev/null "${scheme}://\${POD_NAME%-*}-client:9200"; then exit 1; fi;;
 ${login?.refusesEarly ? REFUSED : '  *401) ;; # The password is another by now. That is an answer, too.'}
   *) exit 1;;
 esac

@@ -2,11 +2,14 @@ import { Duration } from 'cdk8s';
 import { ApplicationDatabase, databaseVariables, userOf } from './application-databases';
 import { configMap } from './configuration';
 import { DatabaseRequest } from './database-request';
+import { DatabaseTask } from './database-task';
 import { addExporter } from './exporter';
 import { heap } from './memory';
 import { clientPorts, memberPorts, OfficialImage, officialImage } from './official-image';
-import { requireRelease } from './release';
-import { searchDatabasesFiles, searchNaming, SearchSecurity } from './search-databases';
+import { isAtLeast, requireRelease } from './release';
+import { mountRepositories, repositorySetting, snapshotTask } from './search-backup';
+import { SEARCH_BACKUP_SCRIPT, SEARCH_RESTORE_SCRIPT } from './search-backup-scripts';
+import { EXPORTER, searchNaming, SearchSecurity, searchStartFiles } from './search-databases';
 import { searchReady } from './search-scripts';
 import { addServer, members } from './server';
 import { Login, SharedEngine } from './shared-engine';
@@ -20,6 +23,12 @@ import { StatefulWorkload } from '../stateful-workload';
 const PORT = clientPorts('elasticsearch').client;
 const METRICS_PORT = 9114;
 const SCRIPTS = '/scripts';
+
+/**
+ * The id of the pod: the only random value that its containers share without a Secret. Whoever may read the pod knows
+ * it, and gets with it no more than the port of the metrics shows to everybody.
+ */
+const EXPORTER_PASSWORD = kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_UID);
 
 /** The number of servers that form a new cluster. Later ones join it. */
 const FOUNDERS = 3;
@@ -65,6 +74,13 @@ export interface SearchOptions {
    * @see https://github.com/prometheus-community/elasticsearch_exporter
    */
   readonly exporterImage?: string;
+
+  /**
+   * An image with a statically linked BusyBox, for backups and restores. Some images of the servers have no `tar`.
+   *
+   * @default 'busybox:1.37.0-musl'
+   */
+  readonly shellImage?: string;
 }
 
 /** The differences between OpenSearch and Elasticsearch. */
@@ -91,6 +107,10 @@ export interface SearchProduct {
   /** Settings that require passwords and encryption. */
   readonly closed: { readonly [name: string]: string };
   readonly security: SearchSecurity;
+  /** Whether the administrator may restore the templates and settings in a snapshot. */
+  readonly restoresGlobalState: boolean;
+  /** The first release that takes a renewed certificate without a restart, and the settings that it needs for that. */
+  readonly reload: { readonly since: readonly number[]; readonly settings: { readonly [name: string]: string } };
   /** More variables for the image. */
   readonly environment?: { readonly [name: string]: string };
   /** Replaces the content of `opensearch-security/internal_users.yml` in the image. */
@@ -108,6 +128,8 @@ export class Search extends SharedEngine {
   public readonly terminationGracePeriod = Duration.minutes(2);
   public readonly securityContext: kplus.PodSecurityContextProps;
   public readonly supportsTls: boolean = true;
+  public readonly reloadsCertificates: boolean;
+  public readonly supportsZones: boolean = true;
 
   private readonly officialImage: OfficialImage;
   private readonly product: SearchProduct;
@@ -119,6 +141,7 @@ export class Search extends SharedEngine {
     this.options = options;
     this.applicationName = product.name.toLowerCase();
     this.image = `${product.image}:${options.version}`;
+    this.reloadsCertificates = isAtLeast(options.version, product.reload.since);
     this.officialImage = officialImage(product.image);
     this.securityContext = this.officialImage.securityContext;
   }
@@ -139,23 +162,24 @@ export class Search extends SharedEngine {
     });
     requireNames(workload, product.settings, this.options.configuration);
     const password = this.password(workload, request);
+    const hasExporterUser = password !== undefined && request.metrics === true;
+    const hasScript = this.databases.length > 0 || hasExporterUser || request.zones !== undefined;
     // Servers read this only when they start without data. In the pod template, a change would restart all.
     const files = configMap(workload, {
       ...(this.options.isFormed ? {} : { founders: founders(workload, request) }),
-      ...(this.databases.length > 0 ? searchDatabasesFiles(product, this.databases) : {}),
+      ...(hasScript ? searchStartFiles(product, this.databases) : {}),
     });
     const container = addServer(workload, request, {
       name: this.applicationName,
-      ...(this.databases.length > 0
-        ? { command: ['bash', `${SCRIPTS}/start.sh`], args: [...product.security.entrypoint] }
-        : {}),
+      ...(hasScript ? { command: ['bash', `${SCRIPTS}/start.sh`], args: [...product.security.entrypoint] } : {}),
       ports: { client: PORT, transport: memberPorts(this.product.image).transport },
       environment: {
         POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
         ...(password ? { [product.password]: password } : {}),
+        ...(hasExporterUser ? { EXPORTER_PASSWORD } : {}),
         [product.founders]: kplus.EnvValue.fromConfigMap(files, 'founders', { optional: true }),
         ...values({ ...environment, ...heap(request, product.javaOptions) }),
-        ...values({ ...this.settings(workload), ...(password ? product.closed : {}), ...this.options.configuration }),
+        ...values(this.settings(workload, request, password !== undefined)),
         ...databaseVariables(workload, this.databases, searchNaming(name)),
       },
       dataPath: this.officialImage.dataPath,
@@ -165,7 +189,20 @@ export class Search extends SharedEngine {
         { periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(10) },
       ),
     });
-    this.mountFiles(workload, container, files, password !== undefined);
+    if (hasScript) {
+      const volume = kplus.Volume.fromConfigMap(workload, 'ConfigurationVolume', files, { name: 'configuration' });
+      container.mount(SCRIPTS, volume, { readOnly: true });
+    }
+    if (password) this.mountUsers(workload, container);
+    mountRepositories(workload, request, container);
+  }
+
+  public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    return this.task(workload, request, SEARCH_BACKUP_SCRIPT, request.backupClaim!);
+  }
+
+  public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    return this.task(workload, request, SEARCH_RESTORE_SCRIPT, request.restoreClaim!);
   }
 
   protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
@@ -186,38 +223,53 @@ export class Search extends SharedEngine {
       image: this.options.exporterImage ?? 'quay.io/prometheuscommunity/elasticsearch-exporter:v1.9.0',
       // The server is in the same pod, so its certificate need not be verified.
       args: [`--es.uri=${password ? 'https' : 'http'}://127.0.0.1:${PORT}`, '--es.ssl-skip-verify'],
-      envVariables: password && { ...values({ ES_USERNAME: this.product.user }), ES_PASSWORD: password },
+      envVariables: password && {
+        POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
+        ...values({ ES_USERNAME: `${EXPORTER}-$(POD_NAME)` }),
+        ES_PASSWORD: EXPORTER_PASSWORD,
+      },
       port: METRICS_PORT,
     });
   }
 
-  /** Mounts the script that creates users, and the file with the initial users. */
-  private mountFiles(
+  private task(
     workload: StatefulWorkload,
-    container: kplus.Container,
-    files: kplus.ConfigMap,
-    hasPassword: boolean,
-  ): void {
-    if (this.databases.length > 0) {
-      const volume = kplus.Volume.fromConfigMap(workload, 'ConfigurationVolume', files, { name: 'configuration' });
-      container.mount(SCRIPTS, volume, { readOnly: true });
-    }
-    if (!hasPassword || !this.product.users) return;
+    request: DatabaseRequest,
+    script: string,
+    claim: kplus.IPersistentVolumeClaim,
+  ): DatabaseTask {
+    const { product: { user, restoresGlobalState }, options: { shellImage } } = this;
+    const password = this.password(workload, request);
+    return snapshotTask(workload, request, { script, claim, user, password, restoresGlobalState, shellImage });
+  }
+
+  /** Mounts the file with the initial users. */
+  private mountUsers(workload: StatefulWorkload, container: kplus.Container): void {
+    if (!this.product.users) return;
     const file = 'internal_users.yml';
     const users = workload.addConfigurationFiles('users', { [file]: this.product.users });
     const folder = `${this.officialImage.configuration}/opensearch-security`;
     container.mount(`${folder}/${file}`, users, { subPath: file, readOnly: true });
   }
 
-  private settings({ name, serviceName }: StatefulWorkload): { [name: string]: string } {
+  private settings(
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    isClosed: boolean,
+  ): { [name: string]: string } {
+    const { product: { closed, reload }, options: { configuration } } = this;
     return {
-      'cluster.name': name,
+      'cluster.name': workload.name,
       'node.name': '$(POD_NAME)',
       'network.host': '0.0.0.0',
       'network.publish_host': '$(POD_IP)',
-      'discovery.seed_hosts': serviceName,
+      'discovery.seed_hosts': workload.serviceName,
       // Otherwise it needs a higher vm.max_map_count than most nodes have, which only a privileged container can set.
       'node.store.allow_mmap': 'false',
+      ...(request.zones ? { 'cluster.routing.allocation.awareness.attributes': 'zone' } : {}),
+      ...(isClosed ? { ...closed, ...(this.reloadsCertificates ? reload.settings : {}) } : {}),
+      ...configuration,
+      ...repositorySetting(workload, request, configuration?.['path.repo']),
     };
   }
 

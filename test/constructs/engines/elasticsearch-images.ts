@@ -1,6 +1,7 @@
 import { exporter } from './exporter';
 import { SEARCH_LOGGING } from './search-logging';
 import { installed } from './servers';
+import { toolImage } from './tool-images';
 import { Image } from '../../kubelet/image';
 
 const HOME = '/usr/share/elasticsearch';
@@ -39,5 +40,5 @@ const image = (server: string): Image => ({
 });
 
 /** The stand-in for an image that the manifests name. */
-export const elasticsearchImage = (name: string): Image =>
-  name.includes('exporter') ? exporter('elasticsearch_exporter') : image(installed(name.endsWith(':8.19.0') ? 'elasticsearch-8.19' : 'elasticsearch'));
+export const elasticsearchImage = (name: string): Image => toolImage(name)
+  ?? (name.includes('exporter') ? exporter('elasticsearch_exporter') : image(installed(name.endsWith(':8.19.0') ? 'elasticsearch-8.19' : 'elasticsearch')));

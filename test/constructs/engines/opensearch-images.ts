@@ -1,6 +1,7 @@
 import { exporter } from './exporter';
 import { SEARCH_LOGGING } from './search-logging';
 import { installed } from './servers';
+import { toolImage } from './tool-images';
 import { Image } from '../../kubelet/image';
 
 const HOME = '/usr/share/opensearch';
@@ -48,5 +49,5 @@ const IMAGES: { readonly [version: string]: () => Image } = {
 };
 
 /** The stand-in for an image that the manifests name. */
-export const opensearchImage = (name: string): Image =>
-  name.startsWith('opensearchproject/') ? IMAGES[name.split(':')[1]]() : exporter('elasticsearch_exporter');
+export const opensearchImage = (name: string): Image => toolImage(name)
+  ?? (name.startsWith('opensearchproject/') ? IMAGES[name.split(':')[1]]() : exporter('elasticsearch_exporter'));
