@@ -16,6 +16,12 @@ export const portsOf = ({ tls }: DatabaseRequest): { client: number; http: numbe
   ? { client: 9440, http: 8443, interserver: 9010 }
   : { client: 9000, http: 8123, interserver: 9009 };
 
+/**
+ * With certificates, the port for queries between servers. It has to be `tcp_port_secure`, by which a server finds
+ * itself in a query ON CLUSTER (Context::getTCPPortSecure), and so cannot be that for clients without a certificate.
+ */
+export const CLUSTER_PORT = 9441;
+
 /** A configuration file of ClickHouse: https://clickhouse.com/docs/operations/configuration-files */
 export const file = (...parts: string[]): string => `<clickhouse>\n${parts.join('\n')}\n</clickhouse>\n`;
 
@@ -42,7 +48,9 @@ export function serverFile(workload: StatefulWorkload, request: DatabaseRequest)
   <remote_servers replace="replace" incl="remote_servers"/>
   <keeper_server incl="keeper_server" optional="true"/>
   <zookeeper>
-${keepers}  </zookeeper>
+${keepers}    <!-- With it, only the servers can read and change what they create in Keeper. -->
+    <identity from_env="KEEPER_IDENTITY" optional="true" hide_in_preprocessed="true"/>
+  </zookeeper>
 
   <!-- An insert is on the disk before it is answered. -->
   <merge_tree>
@@ -79,9 +87,26 @@ ${keepers}  </zookeeper>
 /** Encrypts connections to another server. */
 const secure = ({ tls }: DatabaseRequest): string => tls ? '<secure>1</secure>' : '';
 
-/** https://clickhouse.com/docs/concepts/features/security/tls/configuring-tls */
+/**
+ * Keeper, Raft and the ports between servers share `openSSL.server`, and accept only certificates of the authority.
+ * Clients log in with passwords, so their ports are layers with settings of their own: src/Server/TLSHandler.cpp
+ *
+ * @see https://clickhouse.com/docs/operations/settings/composable-protocols
+ */
 function encryption(request: DatabaseRequest): string {
   const { client, http, interserver } = portsOf(request);
+  const files = `<certificateFile>${CERTIFICATES}/tls.crt</certificateFile>
+      <privateKeyFile>${CERTIFICATES}/tls.key</privateKeyFile>`;
+  const forClients = (protocol: string, port: number): string => `
+    <plain_${protocol}><type>${protocol}</type></plain_${protocol}>
+    <secure_${protocol}>
+      <type>tls</type>
+      <impl>plain_${protocol}</impl>
+      <port>${port}</port>
+      ${files}
+      <verificationMode>none</verificationMode>
+      <disableProtocols>sslv2,sslv3,tlsv1,tlsv1_1</disableProtocols>
+    </secure_${protocol}>`;
   return `
   <!-- Those of the file of the image that are not encrypted. -->
   <tcp_port remove="remove"/>
@@ -89,16 +114,20 @@ function encryption(request: DatabaseRequest): string {
   <interserver_http_port remove="remove"/>
   <mysql_port remove="remove"/>
   <postgresql_port remove="remove"/>
-  <tcp_port_secure>${client}</tcp_port_secure>
-  <https_port>${http}</https_port>
+  <tcp_port_secure>${CLUSTER_PORT}</tcp_port_secure>
+  <protocols>${forClients('tcp', client)}${forClients('http', http)}
+  </protocols>
   <interserver_https_port>${interserver}</interserver_https_port>
   <openSSL>
     <server>
-      <certificateFile>${CERTIFICATES}/tls.crt</certificateFile>
-      <privateKeyFile>${CERTIFICATES}/tls.key</privateKeyFile>
+      ${files}
+      <caConfig>${CERTIFICATES}/ca.crt</caConfig>
+      <loadDefaultCAFile>false</loadDefaultCAFile>
+      <verificationMode>strict</verificationMode>
     </server>
     <!-- The other servers, beside whom the image trusts: backups go to object stores. -->
     <client>
+      ${files}
       <caConfig>${CERTIFICATES}/ca.crt</caConfig>
     </client>
   </openSSL>`;
@@ -123,9 +152,9 @@ export const usersFile = (hasDatabases: boolean): string => file(`  <profiles><d
  * without a restart.
  */
 export function memberFiles(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
-  const { client } = portsOf(request);
+  const port = request.tls ? CLUSTER_PORT : portsOf(request).client;
   const replicas = members(workload, request, (host) =>
-    `        <replica><host>${host}</host><port>${client}</port>${secure(request)}</replica>\n`).join('');
+    `        <replica><host>${host}</host><port>${port}</port>${secure(request)}</replica>\n`).join('');
   const cluster = `  <remote_servers>
     <${workload.name}>
       <secret from_env="INTERSERVER_PASSWORD" hide_in_preprocessed="true"/>

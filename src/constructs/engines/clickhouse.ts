@@ -1,7 +1,8 @@
 import { Duration } from 'cdk8s';
 import { ApplicationDatabase, userOf } from './application-databases';
 import {
-  KEEPER_PORT, memberFiles, MEMBERS, METRICS_PORT, portsOf, RAFT_PORT, serverFile, settingsFile, usersFile,
+  CLUSTER_PORT, KEEPER_PORT, memberFiles, MEMBERS, METRICS_PORT, portsOf, RAFT_PORT, serverFile, settingsFile,
+  usersFile,
 } from './clickhouse-configuration';
 import { clickhouseUsers, databasesFile } from './clickhouse-databases';
 import { requireCredentials } from './credentials';
@@ -78,7 +79,7 @@ export class Clickhouse extends SharedEngine {
     return voters(request);
   }
 
-  /** Keeper has the users of the servers, and asks for neither a password nor a certificate. */
+  /** Keeper has the users of the servers, and without certificates, Raft lets in everybody. */
   public privatePorts(_request: DatabaseRequest): number[] {
     return [KEEPER_PORT, RAFT_PORT];
   }
@@ -106,11 +107,18 @@ export class Clickhouse extends SharedEngine {
     const server = addServer(workload, request, {
       name: 'clickhouse',
       command: ['clickhouse-server', '--config-file=/etc/clickhouse-server/config.xml'],
-      ports: { ...ports, keeper: KEEPER_PORT, raft: RAFT_PORT, metrics: METRICS_PORT },
+      ports: {
+        ...ports,
+        ...(request.tls ? { cluster: CLUSTER_PORT } : {}),
+        keeper: KEEPER_PORT,
+        raft: RAFT_PORT,
+        metrics: METRICS_PORT,
+      },
       environment: {
         // `clickhouse-client` reads this variable, too.
         CLICKHOUSE_PASSWORD: credentials.envValue('password'),
         INTERSERVER_PASSWORD: credentials.envValue('interserver-password'),
+        KEEPER_IDENTITY: credentials.envValue('keeper-identity', { optional: true }),
         ...values({
           MEMBER: `${MEMBERS}/$(POD_NAME).xml`,
           // Without the watchdog process, the server itself receives the signal to stop.

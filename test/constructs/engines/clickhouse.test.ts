@@ -69,11 +69,21 @@ test('with certificates, all connections are encrypted, also between servers and
   // Ports that the image's own configuration opens:
   // https://github.com/ClickHouse/ClickHouse/blob/master/programs/server/config.xml
   for (const port of ['tcp_port', 'http_port', 'interserver_http_port', 'mysql_port', 'postgresql_port']) expect(server[port]).toEqual({ '@remove': 'remove' });
-  expect(server).toMatchObject({ tcp_port_secure: '9440', https_port: '8443', interserver_https_port: '9010', interserver_https_host: { '@from_env': 'POD_HOST' } });
-  expect(server.openSSL).toEqual({
-    server: { certificateFile: '/certificates/tls.crt', privateKeyFile: '/certificates/tls.key' }, client: { caConfig: '/certificates/ca.crt' },
-  });
-  for (const replica of cluster.shard.replica) expect(replica).toMatchObject({ port: '9440', secure: '1' });
+  expect(server).toMatchObject({ tcp_port_secure: '9441', interserver_https_port: '9010', interserver_https_host: { '@from_env': 'POD_HOST' } });
+  for (const replica of cluster.shard.replica) expect(replica).toMatchObject({ port: server.tcp_port_secure, secure: '1' });
   for (const node of server.zookeeper.node) expect(node).toMatchObject({ port: keeper.tcp_port_secure, secure: '1' });
   expect([keeper.tcp_port, keeper.raft_configuration.secure]).toEqual([undefined, 'true']);
+});
+
+test('with certificates, Keeper and the ports between servers ask for one of the authority, and those for clients do not', () => {
+  const { openSSL, protocols } = filesOf({ tlsSecretName: 'certificate' })['server.xml'];
+  const own = { certificateFile: '/certificates/tls.crt', privateKeyFile: '/certificates/tls.key' };
+  expect(openSSL).toEqual({
+    server: { ...own, caConfig: '/certificates/ca.crt', loadDefaultCAFile: 'false', verificationMode: 'strict' },
+    client: { ...own, caConfig: '/certificates/ca.crt' },
+  });
+  // A layer has its own verificationMode only if it names both files.
+  const layers = Object.values<any>(protocols).filter(({ port }) => port);
+  expect(layers).toMatchObject(['9440', '8443'].map(port => ({ ...own, port, type: 'tls', verificationMode: 'none' })));
+  expect(layers.map(({ impl }) => protocols[impl].type)).toEqual(['tcp', 'http']);
 });
