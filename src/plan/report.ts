@@ -84,7 +84,7 @@ export const PLAN_RULES = [
   'rejected', 'recreated', 'data-loss', 'new-volume', 'engine-version', 'engine-setting', 'failover',
   'missing-configuration', 'lost-items',
   'service', 'stuck', 'quorum', 'first-pods', 'renamed', 'removed', 'way', 'rollout', 'scaling', 'waiting', 'created', 'claim-policy',
-  'configuration', 'around',
+  'configuration', 'around', 'image',
 ] as const;
 
 /** One consequence of a change for a set. */

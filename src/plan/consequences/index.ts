@@ -1,4 +1,5 @@
 /** The rules that look for consequences of a change, and those that they find for one set. */
+import { bitnamiImage } from './bitnami-image';
 import { brokenGuarantees } from './broken-guarantees';
 import { claimPolicy, dataLoss } from './data-loss';
 import { dataPlace } from './data-place';
@@ -49,6 +50,7 @@ const RULES: readonly Rule[] = [
   claimPolicy,
   configuration,
   reach,
+  bitnamiImage,
   brokenGuarantees,
 ];
 
