@@ -1,3 +1,5 @@
+import { RENEW_SERVER } from './valkey-scripts';
+
 /**
  * Starts a server without Sentinel: ordinal 0 is the primary, and the others follow it. It uses LIBRARY of
  * valkey-scripts.ts. Arguments: settings of the server.
@@ -20,12 +22,13 @@ if [ "$me" = "$primary" ]; then
     pause
   done
 fi
+${RENEW_SERVER}
 {
   listen 6379
   printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me"
   if [ "$me" != "$primary" ]; then echo "replicaof $primary 6379"; fi
   users +@all -@admin -@dangerous -function -script '+script|load' '+script|exists' +role +info
 } > "$DATA/server.conf"
-echo "$primary" > "$DATA/primary"
+echo "$primary" | save "$DATA/primary"
 exec "$server" "$DATA/server.conf" "$@"
 `;

@@ -93,6 +93,9 @@ trap 'exit 143' TERM INT
 pause() { sleep 1 & wait "$!"; }
 `;
 
+/** Lets the server load a renewed certificate. */
+export const RENEW_SERVER = onRenewal(`[ "$(ask 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]`);
+
 /** Starts the server, as primary or replica. Arguments: settings of the server. */
 export const START_SCRIPT = String.raw`. "$(dirname "$0")/library.sh"
 
@@ -192,7 +195,7 @@ case " $* " in
   *-priority' '*) priority= ;;
   *) priority='replica-priority 0'; stand_for_election & ;;
 esac
-${onRenewal(`[ "$(ask 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]`)}
+${RENEW_SERVER}
 {
   listen 6379
   printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$priority"
@@ -242,7 +245,7 @@ export const TAKE_OVER_SCRIPT = String.raw`. "$(dirname "$0")/library.sh"
 ask 127.0.0.1 6379 config set replica-priority 100 > /dev/null
 # Sentinel asks a replica without a primary for its priority every second.
 sleep 2
-ask 127.0.0.1 26379 sentinel failover "$DATABASE"
+ask 127.0.0.1 26379 sentinel failover "$watched"
 `;
 
 /** Succeeds if the server runs. That includes loading its data: a restart would begin it again. */
