@@ -61,6 +61,7 @@ export function database(release: Release, servers: readonly Server[], takeover:
     ];
   const target = call('ApiObject.of', name('database'));
   const rest: Statement[] = [
+    ...annotations(primary),
     ...tolerations('database.workload', pod),
     ...patchStatement(target, patches),
     ...patchStatement(target, existingClaim, 'The claim is not one of a template, so this database can have only one server.'),
@@ -85,6 +86,13 @@ function secretProps(prefix: string, keys: { readonly [key: string]: SecretKey }
   return { [`${prefix}SecretName`]: secrets[0], [`${prefix}SecretKeys`]: unlessEmpty(Object.fromEntries(renamed)) };
 }
 
+/** @param isWanted by the key of an annotation */
+export function annotations({ set, spec }: Server, isWanted: (key: string) => boolean = () => true): Statement[] {
+  return ([['metadata', set.raw], ['podMetadata', object(spec, 'template')]] as const).flatMap(([member, owner]) =>
+    Object.entries(withoutHelm(object(object(owner, 'metadata'), 'annotations'))).filter(([key]) => isWanted(key))
+      .map(([key, value]) => ({ code: call(`database.workload.${member}.addAnnotation`, key, value as Value) })));
+}
+
 export function podPatches({ spec, pod }: Server): Patch[] {
   const affinity = object(pod, 'affinity');
   const hasProperty = antiAffinity(spec, pod) !== undefined;
@@ -92,8 +100,6 @@ export function podPatches({ spec, pod }: Server): Patch[] {
     ? ['nodeAffinity', 'podAffinity'].map((field) => ({ path: [...POD, 'affinity', field], value: affinity[field] }))
     : [{ path: [...POD, 'affinity'], value: pod.affinity }];
   return [
-    ...Object.entries(withoutHelm(object(object(object(spec, 'template'), 'metadata'), 'annotations')))
-      .map(([key, value]) => ({ path: ['spec', 'template', 'metadata', 'annotations', key], value })),
     ...PATCHED.map((field) => ({ path: [...POD, field], value: pod[field] })),
     ...terms,
     { path: [...POD, 'topologySpreadConstraints'], value: topologySpread(spec, pod) ? undefined : pod.topologySpreadConstraints },
@@ -118,8 +124,8 @@ export function accountFor(server: Server, { primary, dataPath }: Pick<Takeover,
     for (const field of ['labels', 'annotations']) {
       for (const key of Object.keys(object(object(owner, 'metadata'), field))) {
         if (isOfHelm(key)) replaced([...path, field, key], 'Helm no longer manages the set');
-        else if (field === 'labels' ? key in podLabelsOf(set.raw) : owner !== set.raw) ofPrimary([...path, field, key]);
-        else account.mark(set, [...path, field, key], 'open', `add it with database.workload.metadata.add${field === 'labels' ? 'Label' : 'Annotation'}`);
+        else if (field === 'annotations' || key in podLabelsOf(set.raw)) ofPrimary([...path, field, key]);
+        else account.mark(set, [...path, field, key], 'open', 'add it with database.workload.metadata.addLabel');
       }
     }
   }

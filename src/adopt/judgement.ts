@@ -104,6 +104,6 @@ function replacing(route: Route, sides: Sides, between: Between): Answer {
     ...route.claims.filter((claim) => !mounted.includes(claim)).map((claim) => `No new pod would mount the claim ${claim}.`),
   ];
   const holds = `plan: deleting the sets deletes no claim, Kubernetes ${forth.kubernetes} accepts the objects of both directions, `
-    + `and the new pods are scheduled on ${inProse(route.claims)}.`;
+    + `and the new pods mount ${inProse(route.claims)}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }

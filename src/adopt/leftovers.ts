@@ -41,6 +41,10 @@ function namedBy(set: JsonObject): string[] {
   return [...below(podOf(set), ''), `ServiceAccount ${podOf(set).serviceAccountName}`];
 }
 
+/** The records of a release, and hooks, which exist only while Helm works. */
+const isOfHelmItself = (each: WrittenObject): boolean =>
+  labelsOf(each).owner === 'helm' || object(object(each.raw, 'metadata'), 'annotations')['helm.sh/hook'] !== undefined;
+
 /** The other objects of the release: those that the pods name, and those with its labels. */
 export function othersOf(release: Release, taken: readonly WrittenObject[]): WrittenObject[] {
   const named = new Set(release.sets.flatMap(({ raw }) => namedBy(raw)));
@@ -49,7 +53,7 @@ export function othersOf(release: Release, taken: readonly WrittenObject[]): Wri
     ? instanceOf(each) === undefined
     : instanceOf(each) === instanceOf(set) && (chartOf(each) ?? chartOf(set)) === chartOf(set);
   return release.objects.filter((each) => !taken.includes(each) && !release.sets.includes(each) && !DERIVED.includes(each.kind)
-    && labelsOf(each).owner !== 'helm' && (named.has(titleOf(each)) || isOfRelease(each)));
+    && !isOfHelmItself(each) && (named.has(titleOf(each)) || isOfRelease(each)));
 }
 
 export function leftoverOf(each: WrittenObject, release: Release, sets: readonly JsonObject[]): Leftover {

@@ -1,6 +1,6 @@
 /** Writes a new, empty StatefulDatabase with the settings of a release. It runs beside the release, and shares no object with it. */
 import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
-import { accountFor, podPatches } from './database';
+import { accountFor, annotations, podPatches } from './database';
 import { withoutHelm } from './helm';
 import { podLabelsOf } from './labels';
 import { patchStatement } from './patches';
@@ -40,9 +40,10 @@ export function successor(release: Release, servers: readonly Server[], result: 
     ...result.props,
   };
   // These name the old pods, and their ports.
-  const patches = podPatches(primary).filter(({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$|^prometheus\.io\//.test(String(key))));
+  const patches = podPatches(primary).filter(({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$/.test(String(key))));
   const { nodeAffinity } = object(pod, 'affinity');
   const rest = [
+    ...annotations(primary, (key) => !key.startsWith('prometheus.io/')),
     ...tolerations('database.workload', pod),
     ...patchStatement(call('ApiObject.of', name('database')), [...patches, ...nodeAffinity ? [{ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity }] : []]),
   ];

@@ -25,6 +25,7 @@ export interface AdoptFlags extends ClusterFlags {
   readonly yaml?: boolean;
   readonly set?: string;
   readonly namespace?: string;
+  readonly release?: string;
   readonly verbose?: boolean;
 }
 
@@ -37,10 +38,14 @@ export function adoptCommand(paths: readonly string[], flags: AdoptFlags, termin
     throw new UsageError(`--namespace ${namespace}: a namespace has lower-case letters, digits and hyphens`);
   }
   if (paths.length === 0 && terminal.isTyped) throw new UsageError(`there is no input: pipe it in, as in ${ADOPT_PIPE}`);
-  const reading = { ...readingOf(flags, where), mayLackSets: true };
+  const reading = { ...readingOf(flags, where), mayLackSets: true, release: { name: flags.release, namespace } };
   const { input, paths: read } = parseFiles(filesAt(paths.length === 0 ? ['-'] : paths, terminal, reading), reading);
   checkOutputs(outputs, read);
   const { adoption, files } = adopted(objectsOf(input), { ...where, set, namespace, yaml });
+  // The name that `helm template` makes up.
+  if (flags.release === undefined && /^release-name(?:-|$)/.test(adoption.name)) {
+    throw new UsageError('the chart is rendered without the name of its release, which is part of the names of its claims: add --release NAME, or give the name to helm template');
+  }
   const folder = flags.out ?? `adopt-${adoption.name}`;
   writeFolder(folder, files);
   writeOutputs(outputs, terminal, ({ format, file }) => format === 'json'

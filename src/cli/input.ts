@@ -7,7 +7,7 @@ import { chosenAt } from '../input/chosen-at';
 import { constructPaths, parseConstructMetadata, withConstructs } from '../input/construct-paths';
 import { type InputFile, type InputFiles, readFiles, type Unread } from '../input/files';
 import { realPath } from '../input/real-path';
-import { foldersUpFrom, isRepository, mayBeRendered, readRepository } from '../input/repository';
+import { foldersUpFrom, isRepository, mayBeRendered, readRepository, type RepositoryOptions } from '../input/repository';
 import type { Chosen } from '../input/units/chosen';
 import { fetchedCharts } from '../input/units/fetched-charts';
 import { notRead, notSynthesized } from '../input/units/left-out';
@@ -59,6 +59,7 @@ export interface Reading {
   readonly render?: boolean;
   /** The values of --unit: folders that are one unit, whatever they contain. */
   readonly unit?: readonly string[];
+  readonly release?: RepositoryOptions['release'];
   readonly settings?: Settings;
   /** Whether the command itself says what it lacks in an input without a StatefulSet. */
   readonly mayLackSets?: boolean;
@@ -77,11 +78,11 @@ export function readInput(paths: readonly string[], terminal: Terminal, reading:
 /** Parses the manifests, groups them into units, and adds the construct paths that cdk8s-cli wrote beside them. */
 export function parseFiles(
   { files, metadata, profile, named, unread }: Files,
-  { where, render = true, unit = [], mayLackSets = false }: Reading,
+  { where, render = true, unit = [], release, mayLackSets = false }: Reading,
 ): CommandInput {
   const chosen = unit.map((each) => chosenAt(each, named));
   const { kubernetes: { version }, profile: cluster } = whereOf(where);
-  const read = readRepository(named, files, { kubernetes: version, renders: render, chosen });
+  const read = readRepository(named, files, { kubernetes: version, renders: render, chosen, release });
   const minor = /^v?1\.(\d+)/.exec(where.kubernetes ?? cluster?.kubernetes ?? '')?.[1];
   const units: ReadUnit[] = read.units
     .map((each) => withSuccessors(each, minor === undefined ? undefined : Number(minor)))

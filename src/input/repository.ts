@@ -23,6 +23,8 @@ export interface RepositoryOptions {
   readonly rendered?: Map<string, Written>;
   /** The folders of `--unit`. */
   readonly chosen?: readonly Chosen[];
+  /** The name and namespace with which charts are rendered. @default - those of Flux or Argo CD, or of helm */
+  readonly release?: { readonly name?: string; readonly namespace?: string };
   /** Folders with changes. Units in them are read even if they have no StatefulSet. */
   readonly changed?: ChangedFolders;
   /** Files that count as missing, because the version that they are compared with cannot have them. */
@@ -33,12 +35,15 @@ export interface RepositoryOptions {
 export function readRepository(
   paths: readonly string[],
   files: readonly InputFile[],
-  { kubernetes, renders, rendered, chosen = [], changed, isHidden = () => false }: RepositoryOptions,
+  { kubernetes, renders, rendered, chosen = [], release, changed, isHidden = () => false }: RepositoryOptions,
 ): ReadUnits {
   const folders = paths.filter((path) => existsSync(path));
   const repository = repositoryOf(folders[0] ?? '.');
   const values = new Set(chosen.flatMap((each) => each.values));
-  const { render } = rendererOn({ proved: folders, kubernetes });
+  const renderer = rendererOn({ proved: folders, kubernetes });
+  const render: typeof renderer.render = (unit, sources) => renderer.render(unit.kind === 'chart'
+    ? { ...unit, release: release?.name ?? unit.release, namespace: release?.namespace ?? unit.namespace }
+    : unit, sources);
   const rendering = rendered === undefined ? render : remembered(render, rendered);
   return readUnits(files.map(({ path, bytes }) => ({ path: withSlashes(path), bytes })), {
     named: paths.map((path) => posix.normalize(withSlashes(path)).replace(/(.)\/$/, '$1')),

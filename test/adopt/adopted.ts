@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as cdk8s from 'cdk8s';
 import { loadAll } from 'js-yaml';
 import * as constructs from '../../src';
-import { adopt, Adopted } from '../../src/adopt';
+import { adopt, Adopted, AdoptOptions } from '../../src/adopt';
 import { Fate } from '../../src/adopt/account';
 import * as kplus from '../../src/constructs/kplus';
 import type { WrittenObject } from '../../src/manifest/objects';
@@ -12,13 +12,15 @@ import { readManifests } from '../../src/manifest/read';
 const objectsIn = (bytes: Uint8Array): WrittenObject[] =>
   Object.values<readonly WrittenObject[]>(readManifests([{ path: 'release.yaml', bytes }]).manifests as any).flat();
 
+export const renderingFile = (name: string): string => join(__dirname, 'bench', 'releases', `${name}.yaml`);
+
 /** The objects of a rendering in bench/releases. Tests change them as other values would. */
 export const rendering = (name: string): any[] =>
-  objectsIn(readFileSync(join(__dirname, 'bench', 'releases', `${name}.yaml`))).map(({ raw }) => structuredClone(raw));
+  objectsIn(readFileSync(renderingFile(name))).map(({ raw }) => structuredClone(raw));
 
-export function adopted(objects: readonly any[]): Adopted {
+export function adopted(objects: readonly any[], options?: AdoptOptions): Adopted {
   const bytes = new TextEncoder().encode(objects.map((each) => JSON.stringify(each)).join('\n---\n'));
-  return adopt(objectsIn(bytes), { ...cdk8s, ...constructs, kplus });
+  return adopt(objectsIn(bytes), { ...cdk8s, ...constructs, kplus }, options);
 }
 
 /** The new objects. */
@@ -26,6 +28,9 @@ export const manifestOf = ({ adoption, files }: Adopted): any[] => loadAll(files
 
 export const find = (objects: readonly any[], kind: string, name?: string): any =>
   objects.find((each) => each.kind === kind && (name === undefined || each.metadata.name === name));
+
+export const setIn = (objects: readonly any[]): any => find(objects, 'StatefulSet');
+export const podIn = (objects: readonly any[]): any => setIn(objects).spec.template.spec;
 
 /** The first container of a StatefulSet or Deployment. */
 export const serverOf = (objects: readonly any[], name?: string): any =>

@@ -97,7 +97,7 @@ function read(server: Server): Settings {
   server.variables(variables('USER(?:NAME)?|DATABASE|DB|PASSWORD(?:_FILE)?'), 'replaced', inData);
   server.variables(variables('INITDB_ARGS|INITSCRIPTS_\\w+'), 'replaced', 'it is only for a new database');
   server.mounts(/^\/docker-entrypoint-(?:pre)?initdb\.d/, 'replaced', 'it is only for a new database');
-  server.variables(variables('REPLICATION_USER|CLUSTER_APP_NAME|MASTER_(?:HOST|PORT_NUMBER)'), 'replaced', 'the construct sets up the replication');
+  server.variables(variables('REPLICATION_USER|CLUSTER_APP_NAME|POSTGRES_PASSWORD(?:_FILE)?|MASTER_(?:HOST|PORT_NUMBER)'), 'replaced', 'the construct sets up the replication');
   server.variables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
   server.variables(/POSTGRESQL_PGAUDIT_\w+/, 'open', 'the official image has no pgaudit, so the audit log ends. Give the construct an image that has it, and add its parameters');
   const [exporter] = server.containers(/^metrics$/, 'taken');

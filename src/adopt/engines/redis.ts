@@ -32,6 +32,12 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly Server[]): Take
       + 'and a StatefulDatabase has one. Give the command the whole release of the primary');
   }
   const version = versionOf(primary);
+  if (version[0] * 100 + (version[1] ?? 99) < 602) {
+    throw new CannotAdopt(`${primary.name} runs Redis ${version.join('.')}, which cannot pause its writes. Upgrade it to 6.2 or later first: bitnamilegacy has the images`);
+  }
+  if (watcher && primary.replicas % 2 === 0) {
+    throw new CannotAdopt(`${primary.name} has ${primary.replicas} Sentinels, and the construct needs an odd number for their votes. Add a replica first`);
+  }
   const all = servers.map((each) => read(each, product, version[0]));
   const { settings, password, certificate, hasMetrics, port, data } = all[servers.indexOf(primary)];
   servers.forEach((server, index) => noteOthers(server, all[index].settings, settings));
@@ -102,7 +108,7 @@ function read(server: Server, product: string, major: number): Read {
     throw new CannotAdopt(`the password of ${server.name} is not in a Secret. Move it to one first: auth.existingSecret`);
   }
   server.variables(/ALLOW_EMPTY_PASSWORD/, 'taken');
-  server.variables(new RegExp(`POD_NAME|${prefix}_(?:(?:MASTER|PRIMARY)_(?:HOST|PORT_NUMBER|PASSWORD(?:_FILE)?)|SENTINEL_TLS_\\w+)`),
+  server.variables(new RegExp(`POD_NAME|${prefix}_(?:(?:MASTER|PRIMARY)_(?:HOST|PORT_NUMBER|PASSWORD(?:_FILE)?)|SENTINEL_(?:PORT|TLS_\\w+))`),
     'replaced', 'the construct sets up the replication');
   if (JSON.stringify(server.container.lifecycle ?? {}).includes('/prestop-')) server.mark(['lifecycle', 'preStop'], 'replaced', 'the construct has its own');
   const settings = settingsOf(server, product, product === 'redis' && major >= 8);

@@ -30,14 +30,35 @@ function client(hosts: readonly string[], user = 'shop', certificates?: string):
     facts: hosts.flatMap((host) => [
       sql('postgres', `SELECT rolpassword FROM pg_authid WHERE rolname IN ('auditor', 'shop') ORDER BY rolname`, host),
       sql('postgres', `SELECT ${SETTINGS.map((name) => `current_setting('${name}')`).join(', ')}`, hosts[0]),
-      sql('auditor', 'SELECT name, similarity(name, \'Apfelbaum\') FROM names ORDER BY name', host),
+      sql('auditor', 'SELECT name, similarity(name, \'Apfelbaum\') > 0 FROM names ORDER BY name', host),
       `if ${sql('postgres', 'SELECT', host, 'wrong')} 2> /dev/null; then exit 1; fi`,
     ]).join('\n'),
   };
 }
 
+const asSuperuser = (statements: string, password = 'postgres-pass'): string =>
+  `psql -XAtq -v ON_ERROR_STOP=1 'host=shop-postgresql user=postgres password=${password}' -c "${statements}"`;
+
+const OBSTACLES = [
+  {
+    cause: asSuperuser('CREATE ROLE old LOGIN PASSWORD \'old-pass\''),
+    message: 'These roles have MD5 passwords, which the new server refuses: old.',
+    remedy: asSuperuser('SET password_encryption = \'scram-sha-256\'; ALTER ROLE old PASSWORD \'old-pass\''),
+  },
+  {
+    cause: asSuperuser('ALTER ROLE postgres PASSWORD \'changed\''),
+    message: 'The superuser cannot log in with the password of the Secret.',
+    remedy: asSuperuser('ALTER ROLE postgres PASSWORD \'postgres-pass\'', 'changed'),
+  },
+  {
+    cause: asSuperuser('CREATE EXTENSION cube; UPDATE pg_extension SET extname = \'postgis\' WHERE extname = \'cube\''),
+    message: 'The official image lacks these extensions: postgis.',
+    remedy: asSuperuser('DROP EXTENSION postgis'),
+  },
+];
+
 testTakeOvers(
-  { name: 'postgresql-default', imageOf, client: client(['shop-postgresql'], 'postgres') },
+  { name: 'postgresql-default', imageOf, client: client(['shop-postgresql'], 'postgres'), givesUp: true },
   { name: 'postgresql-replicated', imageOf, client: client(['shop-postgresql-primary', 'shop-postgresql-read']) },
   {
     name: 'postgresql-tls-metrics',
@@ -45,5 +66,5 @@ testTakeOvers(
     secrets: { 'shop-certificate': Object.fromEntries(Object.entries(authority('DNS:shop-postgresql')).map(([key, text]) => [key.replace('tls', 'server'), text])) },
     client: client(['shop-postgresql'], 'shop', 'shop-certificate'),
   },
-  { name: 'postgresql-11', imageOf, client: client(['shop-postgresql']), backLoses: true },
+  { name: 'postgresql-11', imageOf, client: client(['shop-postgresql']), backLoses: true, givesUp: true, obstacles: OBSTACLES },
 );

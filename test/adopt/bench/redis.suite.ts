@@ -12,13 +12,17 @@ import { Image } from '../../kubelet/image';
 const FUNCTIONS = String.raw`retry_while() { for _ in $(seq "$2"); do $1 && return; sleep "$3"; done; return 1; }
 replace_in_file() { sed -i -E "s|$2|$3|" "$1"; }`;
 
+/** The chart makes the id of a Sentinel with `openssl sha1`. */
+const OPENSSL = '#!/bin/sh\necho "sha1= $(sha1sum | cut -c 1-40)"';
+
 /** The charts start the servers with their own scripts, so Bitnami's images need little more than the programs. */
 function imageOf(name: string): Image {
   if (name.includes('exporter')) return exporter('redis_exporter');
   const product = name.includes('valkey') ? 'valkey' : 'redis';
   const base = product === 'valkey' ? valkeyImage('valkey/valkey:8') : { system: installed('redis'), users: { redis: 999 } };
   if (!isBitnami(name)) return base;
-  const build = `${file('/tmp/functions', FUNCTIONS)}\ncat /tmp/functions >> /opt/bitnami/scripts/libos.sh`;
+  const build = `${file('/tmp/functions', FUNCTIONS)}\ncat /tmp/functions >> /opt/bitnami/scripts/libos.sh
+${file('/usr/local/bin/openssl', OPENSSL)}`;
   return bitnamiImage(product, { ...base, build }, '');
 }
 
@@ -63,5 +67,13 @@ testTakeOvers(
     secrets: { 'shop-certificate': authority('DNS:shop-redis-master') },
     client: client({ hosts: ['shop-redis-master'], password, certificates: 'shop-certificate' }),
   },
-  { name: 'valkey-snapshots', imageOf, client: client({ hosts: ['shop-valkey-primary'] }) },
+  {
+    name: 'valkey-snapshots',
+    imageOf,
+    client: client({ hosts: ['shop-valkey-primary'] }),
+    givesUp: true,
+    obstacles: [
+      { cause: 'redis-cli -h shop-valkey-primary acl setuser other', message: 'There are other users', remedy: 'redis-cli -h shop-valkey-primary acl deluser other' },
+    ],
+  },
 );

@@ -11,6 +11,10 @@ export interface Release {
   readonly client: Client;
   /** Whether the way back returns to the data as they were when the old servers stopped. */
   readonly backLoses?: boolean;
+  /** Whether the way back is also typed after each step between the stop of the old servers and the start of the new. */
+  readonly givesUp?: boolean;
+  /** States of the server at which the checks have to stop, each with scripts of the client that cause and remove it. */
+  readonly obstacles?: readonly { readonly cause: string; readonly message: string; readonly remedy: string }[];
   /** Whether to try the way back from new servers that do not start, too. */
   readonly failsOnce?: boolean;
 }

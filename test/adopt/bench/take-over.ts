@@ -57,6 +57,17 @@ class TakeOver {
     await this.install();
     const volumes = await this.bench.volumes('default');
     const way = await adopt((commands) => this.type(commands), this.folder);
+    for (const { cause, message, remedy } of this.release.obstacles ?? []) {
+      await this.ask(cause);
+      await expect(this.typeAll(way.steps.filter((step) => step.includes('check.sh')))).rejects.toThrow(message);
+      await this.ask(remedy);
+    }
+    if (this.release.givesUp) {
+      const [stop, start] = [' delete statefulset ', ' apply -f '].map((words) => way.steps.findIndex((step) => step.includes(words)));
+      for (let count = stop + 1; count <= start; count += 1) {
+        await this.survives(`the way back after ${count} steps`, () => this.typeAll([...way.steps.slice(0, count), ...way.back]));
+      }
+    }
     if (this.release.failsOnce) await this.survives('the way back from servers that do not start', () => this.fail(way));
 
     const before = this.written().length;

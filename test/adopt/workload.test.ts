@@ -1,0 +1,153 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import * as cdk8s from 'cdk8s';
+import * as kplus from 'cdk8s-plus-28';
+import * as ts from 'typescript';
+import { adopted, fieldsOf, manifestOf, rendering, setIn } from './adopted';
+import { differences } from './differences';
+import * as constructs from '../../src';
+import { defaulted } from '../../src/admission/admit';
+
+const labels = { app: 'web' };
+const claim = (name: string, spec = {}): object =>
+  ({ metadata: { name }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec } });
+
+const set = (container = {}, pod = {}, spec = {}): any => ({
+  apiVersion: 'apps/v1',
+  kind: 'StatefulSet',
+  metadata: { name: 'web', namespace: 'shop' },
+  spec: {
+    replicas: 3,
+    serviceName: 'nginx',
+    selector: { matchLabels: labels },
+    template: {
+      metadata: { labels },
+      spec: {
+        containers: [{ name: 'nginx', image: 'nginx:1.27', ports: [{ name: 'web', containerPort: 80 }], volumeMounts: [{ name: 'www', mountPath: '/www' }], ...container }],
+        ...pod,
+      },
+    },
+    volumeClaimTemplates: [claim('www')],
+    ...spec,
+  },
+});
+
+const service = {
+  apiVersion: 'v1', kind: 'Service', metadata: { name: 'nginx', namespace: 'shop' }, spec: { clusterIP: 'None', selector: labels, ports: [{ name: 'web', port: 80 }] },
+};
+const mounts = (...names: string[]): object => ({ volumeMounts: names.map((name) => ({ name, mountPath: `/${name}` })) });
+const TEXT = 'a `b` ${c} \\d \'e\'\n*/ \u202e\r\n\tf';
+
+const SETS: { readonly [name: string]: object } = {
+  'the example of the documentation': set(),
+  'probes and hooks': set({
+    readinessProbe: { httpGet: { path: '/ready', port: 'web', httpHeaders: [{ name: 'Host', value: 'web' }] }, periodSeconds: 3 },
+    livenessProbe: { grpc: { port: 9000 } },
+    lifecycle: { preStop: { sleep: { seconds: 5 } }, postStart: { exec: { command: ['true'] } } },
+  }),
+  'variables of each kind': set({
+    env: [
+      { name: 'Z', value: TEXT },
+      { name: '1', value: '$(Z)' },
+      { name: 'Z', value: 'again' },
+      { name: 'KEY', valueFrom: { secretKeyRef: { name: 'default', key: 'key', optional: true } } },
+      { name: 'ZONE', valueFrom: { fieldRef: { fieldPath: 'metadata.labels[\'zone\']' } } },
+    ],
+    envFrom: [{ configMapRef: { name: 'class' } }],
+  }),
+  'decimal sizes': set({ resources: { requests: { 'memory': '500M', 'cpu': 0.25, 'ephemeral-storage': '50Mi' } } }, {}, {
+    volumeClaimTemplates: [claim('www', { resources: { requests: { storage: '1G' } } })],
+  }),
+  'claims out of order, one of them unused': set(mounts('www', 'logs'), {}, { volumeClaimTemplates: [claim('www'), claim('logs'), claim('unused')] }),
+  'volumes of each kind': set(mounts('www', 'this', 'files', 'token'), {
+    volumes: [
+      { name: 'token', projected: { sources: [{ serviceAccountToken: { path: 'token' } }] } },
+      { name: 'this', emptyDir: { sizeLimit: '1G' } },
+      { name: 'files', secret: { secretName: 'files', defaultMode: 0o400, items: [{ key: 'b', path: 'b' }, { key: 'a', path: 'x/a' }] } },
+      { name: 'unused', hostPath: { path: '/var' } },
+    ],
+  }),
+  'a port that two containers declare': set({}, {
+    containers: [set().spec.template.spec.containers[0], { name: 'metrics', image: 'exporter:1', ports: [{ name: 'web', containerPort: 80 }] }],
+  }),
+  'a pod without root whose container keeps its capabilities': set({}, { securityContext: { runAsNonRoot: true, runAsUser: 1000 } }),
+  'placement and a selector with expressions': set({}, {
+    nodeSelector: { disk: 'ssd' },
+    tolerations: [{ key: 'a', value: 'b', effect: 'NoExecute', tolerationSeconds: 0 }, { operator: 'Exists' }],
+    terminationGracePeriodSeconds: 0,
+    hostNetwork: true,
+  }, { selector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['web'] }] }, updateStrategy: { type: 'OnDelete' } }),
+};
+
+describe.each(Object.entries(SETS))('%s', (_name, old) => {
+  const result = adopted([old, service]);
+
+  test('synthesizes to the same spec', () => {
+    expect(differences(old, setIn(manifestOf(result)))).toEqual([]);
+    expect(result.adoption.judgement.failures).toEqual([]);
+  });
+
+  test('the text of the program synthesizes the manifest', () => {
+    expect(run(result.files['main.ts'])).toEqual(manifestOf(result));
+  });
+});
+
+/** Runs main.ts, and returns its objects instead of writing them. */
+function run(text: string): object[] {
+  let objects: object[] = [];
+  class App extends cdk8s.App {
+    public synth(): void { objects = JSON.parse(JSON.stringify(this.charts[0].toJson())); }
+  }
+  const modules: { [name: string]: object } = { 'cdk8s': { ...cdk8s, App }, 'cdk8s-plus-28': kplus, 'cdk8s-stateful': constructs };
+  const { outputText } = ts.transpileModule(text, { compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022 } });
+  new Function('require', 'exports', outputText)((name: string) => modules[name], {});
+  return objects;
+}
+
+test('all programs compile, without an unused name', () => {
+  const root = resolve(__dirname, '../..');
+  const folder = mkdtempSync(join(root, 'test', 'adopt', 'programs-'));
+  const releases = ['postgresql-replicated', 'postgresql-tls-metrics', 'redis-sentinel', 'redis-tls-metrics', 'valkey-snapshots'].map(rendering);
+  try {
+    const files = [...Object.values(SETS).map((each) => [each, service]), ...releases].map((objects, index) => {
+      writeFileSync(join(folder, `${index}.ts`), adopted(objects).files['main.ts'].replace('\'cdk8s-stateful\'', '\'../../../src\''));
+      return `${index}.ts`;
+    });
+    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ extends: '../../tsconfig.json', include: files }));
+    const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
+    expect(execFileSync(process.execPath, [tsc, '--noEmit', '--noUnusedLocals', '-p', folder], { encoding: 'utf8' })).toBe('');
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+});
+
+test('an ordinary set needs no patch, and gets its governing Service from the construct', () => {
+  const { files } = adopted([set(), service]);
+  expect(files['main.ts']).not.toContain('JsonPatch');
+  expect(files['main.ts']).toContain('GoverningService.create({ name: \'nginx\', publishNotReadyAddresses: false })');
+});
+
+test('a live object gives the same program as its manifest', () => {
+  const live = (each: any, more = {}): object => {
+    const filled: any = defaulted('1.34', each.kind, each);
+    const metadata = { ...filled.metadata, uid: 'u', resourceVersion: '7', annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}' } };
+    return { ...filled, metadata, spec: { ...filled.spec, ...more }, status: { replicas: 3 } };
+  };
+  const addresses = { clusterIPs: ['None'], ipFamilies: ['IPv4'], ipFamilyPolicy: 'SingleStack' };
+  expect(adopted([live(set()), live(service, addresses)]).files['main.ts']).toBe(adopted([set(), service]).files['main.ts']);
+});
+
+test('a password in a variable is named, and so is an image of Bitnami that no engine takes over', () => {
+  const old = set({ image: 'bitnami/solr:9', env: [{ name: 'ADMIN_PASSWORD', value: 'hunter2hunter2' }] });
+  expect(fieldsOf(adopted([old]), 'open')).toEqual(['containers[nginx].image', 'containers[nginx].env[ADMIN_PASSWORD]']);
+});
+
+test('a budget that blocks every drain is kept, and accepted', () => {
+  const budget = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'all', namespace: 'shop' }, spec: { minAvailable: 3, selector: { matchLabels: labels } } };
+  expect(manifestOf(adopted([set(), budget])).find(({ kind }) => kind === budget.kind)).toMatchObject(budget);
+});
+
+test('a set that the API server refuses is not adopted', () => {
+  expect(() => adopted([set({}, { restartPolicy: 'Never' })])).toThrow(/no cluster runs StatefulSet web as it is written.*restartPolicy/);
+});
