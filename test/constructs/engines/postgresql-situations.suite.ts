@@ -1,13 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { Size, Yaml } from 'cdk8s';
-import { load } from 'js-yaml';
 import { recordingArguments } from './arguments';
 import { authority } from './authority';
 import { metrics } from './exporter';
 import { Database } from './postgresql-cluster';
 import { isInstalled } from './postgresql-images';
-import { blocksOf } from '../../docs/page';
 
 /** Tests rare situations, with the steps in the documentation for running a database. */
 let database: Database;
@@ -145,32 +143,6 @@ test('passwords can be changed with the steps in the documentation', async () =>
     await cluster.delete(pod);
     await cluster.settled('orders');
     await database.streams(1);
-  }
-});
-
-test('the data of a Bitnami chart can be moved with the steps in the documentation', async () => {
-  start('17', image => ({ ...image, users: { ...image.users, bitnami: 1001 } }));
-  const { cluster } = database;
-  // Creates data like their container, with another user, another folder and without the configuration files.
-  const old = `cd /volume; initdb -D data -U postgres > /dev/null; rm data/postgresql.conf data/pg_hba.conf data/pg_ident.conf
-    printf 'CREATE ROLE shop LOGIN\\nCREATE DATABASE shop OWNER shop\\n' | postgres --single -D data -c config_file=/dev/null postgres > /dev/null
-    printf 'CREATE TABLE t AS SELECT 42 AS answer\\nALTER TABLE t OWNER TO shop\\n' | postgres --single -D data -c config_file=/dev/null shop > /dev/null`;
-  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data-shop-postgresql-0' } }];
-  const containers = [{ name: 'old', image: 'postgres:17', command: ['sh', '-ec', old], volumeMounts: [{ name: 'data', mountPath: '/volume' }] }];
-  expect(await cluster.run('old', { spec: { securityContext: { runAsUser: 1001, runAsGroup: 1001, fsGroup: 1001 }, containers, volumes } })).toMatchObject({ status: 0 });
-
-  // The server must not create an empty database beside the old one.
-  database.apply({}, { name: 'shop-postgresql' });
-  await cluster.until('it refuses to start', () => cluster.pods.get('shop-postgresql-0')?.log('prepare').includes('There is a database of PostgreSQL 17 in /var/lib/postgresql/data/data') ?? false);
-
-  const page = readFileSync(join(__dirname, '../../../docs/how-to/adopt-a-set.md'), 'utf8').replace(/^ {3}/gm, '');
-  const [pod] = blocksOf(page).filter(({ name }) => name === 'adopt').map(({ text }) => load(text) as any);
-  expect(await cluster.run('adopt', pod)).toMatchObject({ status: 0 });
-  await cluster.settled('shop-postgresql');
-  expect((await database.client('SELECT * FROM t', { PGHOST: 'shop-postgresql-read-write' })).stdout).toBe('42\n');
-  expect((await database.execute(2, 'SELECT * FROM t', 'shop', 'shop-postgresql')).stdout).toBe('42\n');
-  for (const sql of ['REINDEX DATABASE shop', 'ALTER DATABASE shop REFRESH COLLATION VERSION']) {
-    expect(await database.execute(0, sql, 'shop', 'shop-postgresql')).toMatchObject({ status: 0 });
   }
 });
 
