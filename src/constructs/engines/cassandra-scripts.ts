@@ -103,7 +103,7 @@ make_database() {
     sleep 1
   done
   quoted=$(printf %s "$PASSWORD" | sed "s/'/''/g")
-  cqlsh -u cassandra -p cassandra --request-timeout=120 127.0.0.1 << END
+  cqlsh -u cassandra -p cassandra --connect-timeout=60 --request-timeout=120 127.0.0.1 << END
 ALTER ROLE cassandra WITH PASSWORD = '$quoted';
 ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': $COPIES};
 END

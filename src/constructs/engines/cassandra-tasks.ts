@@ -66,7 +66,7 @@ def cql(statements):
     variables = dict(os.environ, PYTHONPATH=str(HERE), HOME='/tmp', LC_ALL='C.UTF-8')
     if CERTIFICATES:
         variables.update(SSL_CERTFILE=CERTIFICATES + '/ca.crt', SSL_VALIDATE='true')
-    command = ['cqlsh', '--cqlshrc=%s/cqlshrc' % HERE, '--request-timeout=300', *(['--ssl'] if CERTIFICATES else []), host_of(PODS[0])]
+    command = ['cqlsh', '--cqlshrc=%s/cqlshrc' % HERE, '--connect-timeout=60', '--request-timeout=300', *(['--ssl'] if CERTIFICATES else []), host_of(PODS[0])]
     return subprocess.run(command, input=statements, stdout=subprocess.PIPE, env=variables, encoding='utf-8', check=True).stdout
 
 
