@@ -12,7 +12,8 @@ import { CannotAdopt, type Takeover } from './takeover';
 import { storageOf } from './volumes';
 import { budgetOf, type Written } from './workload';
 import type { Path } from '../manifest/fields';
-import type { JsonObject } from '../manifest/objects';
+import type { JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';
+import { selects } from '../manifest/selector';
 import { list, number, object, objectIf, same, text, textIf } from '../manifest/values';
 
 const OWN = 'the construct has its own';
@@ -30,7 +31,7 @@ export function database(release: Release, servers: readonly Server[], takeover:
       + 'server has a claim from a template, or none. Adopt the release without its replicas');
   }
   const selector = objectIf(object(spec, 'selector'), 'matchLabels');
-  const budget = budgetOf(set.raw, release.objects);
+  const budget = budgetOf(set.raw, release.objects) ?? budgetOfPods(primary);
   const services = keptServices(release, servers, takeover);
   const patches = podPatches(primary);
   const governing = governingName(primary);
@@ -74,6 +75,11 @@ export function database(release: Release, servers: readonly Server[], takeover:
   };
 }
 
+/** A budget with fewer labels than the selector of the set. Beside one of the construct, it would forbid every eviction. */
+const budgetOfPods = ({ set, objects }: Server): WrittenObject | undefined => objects.find(({ kind, name: own, raw }) =>
+  kind === 'PodDisruptionBudget' && own === set.name && disruptionBudget(raw) !== undefined
+    && selects(object(object(raw, 'spec'), 'selector') as LabelSelector, podLabelsOf(set.raw)));
+
 function secretProps(prefix: string, keys: { readonly [key: string]: SecretKey } = {}): Props {
   const secrets = [...new Set(Object.values(keys).map(({ secret }) => secret))];
   if (secrets.length > 1) {
@@ -93,7 +99,10 @@ export function annotations({ set, spec }: Server, isWanted: (key: string) => bo
       .map(([key, value]) => ({ code: call(`database.workload.${member}.addAnnotation`, key, value as Value) })));
 }
 
-export function podPatches({ spec, pod }: Server): Patch[] {
+export function podPatches(server: Server): Patch[] {
+  const { spec, pod } = server;
+  // It decides which time a server stores for `now`.
+  const zone = server.take('TZ');
   const affinity = object(pod, 'affinity');
   const hasProperty = antiAffinity(spec, pod) !== undefined;
   const terms = hasProperty && affinity.podAntiAffinity
@@ -102,6 +111,7 @@ export function podPatches({ spec, pod }: Server): Patch[] {
   return [
     ...PATCHED.map((field) => ({ path: [...POD, field], value: pod[field] })),
     ...terms,
+    { path: [...POD, 'containers', 0, 'env', '-'], value: zone === undefined ? undefined : { name: 'TZ', value: zone } },
     { path: [...POD, 'topologySpreadConstraints'], value: topologySpread(spec, pod) ? undefined : pod.topologySpreadConstraints },
   ].filter(({ value }) => value !== undefined);
 }

@@ -17,7 +17,7 @@ export const etcd: Adopter = {
     server.variables(/ETCD_CONFIG_FILE/, 'open', 'the file was not read. Add its settings to `configuration`');
     if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) server.variables(/ETCD_DISASTER_RECOVERY/, 'open', 'for snapshots, write `backup`');
     const configuration = configurationOf(settings, OWN);
-    accountForScripts(server, /ETCD_\w+|ALLOW_NONE_AUTHENTICATION/, /init-snapshot/);
+    accountForScripts(server, /ETCD(?:CTL)?_\w+|ALLOW_NONE_AUTHENTICATION/, /init-snapshot/);
     const hasTls = server.peek('ETCD_LISTEN_CLIENT_URLS')?.startsWith('https:');
     return {
       primary: server,

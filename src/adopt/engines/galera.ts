@@ -8,7 +8,7 @@ import { ownerOf } from './bitnami';
 import { accountFor, certificateOf, rootPassword } from './mysql';
 import { configurationOf, settingsOf } from './mysql-settings';
 import { checks, proof, run, script, SCRIPT } from './mysql-steps';
-import { exactVersion, userOf } from './same-server';
+import { exactVersion, requireSince, userOf } from './same-server';
 import { call, unlessEmpty } from '../code';
 import type { Server } from '../server';
 import { kubectl, quoted } from '../shell';
@@ -25,6 +25,7 @@ export const galera: Adopter = {
   images: ['mariadb-galera'],
   takeOver([server]): Takeover {
     const version = exactVersion(server);
+    requireSince(server, version, '10.11');
     requireSupport(server);
     const settings = settingsOf(server, 'mariadb', version);
     const certificate = certificateOf(server, ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)));

@@ -98,7 +98,7 @@ function rewritten(server: Server, options: Options, version: string, isArbiter:
   };
   accountFor(server, options);
   // The script of the chart needs only bash and openssl.
-  const certificates = (each: JsonObject): JsonObject => each.name === 'generate-tls-certs' ? { ...each, image, securityContext } : each;
+  const certificates = (each: JsonObject): JsonObject => CERTIFICATES.test(text(each, 'name')) ? { ...each, image, securityContext } : each;
   return withPod(server, {
     initContainers: list(pod, 'initContainers').filter((each) => !DROPPED.test(text(each, 'name'))).map(certificates),
     containers: list(pod, 'containers').map((each, index) => each === container ? mongod : each.name === 'metrics' ? exporter(server, index, options) : each),
@@ -107,13 +107,14 @@ function rewritten(server: Server, options: Options, version: string, isArbiter:
 }
 
 const OF_THE_IMAGE = /^\/(?:opt\/bitnami|bitnami|scripts|shared|\.mongodb|docker-entrypoint-initdb\.d)(?:\/|$)/;
+const CERTIFICATES = /^generate-(?:tls-certs|client)$/;
 const DROPPED = /^(?:log-dir|volume-permissions|auto-discovery|dns-check)$/;
 
 function accountFor(server: Server, { replicaSet }: Options): void {
   const variables = (names: string, words: string): void => server.variables(new RegExp(`(?:${names})(?:_FILE)?`), 'replaced', words);
   variables('MONGODB_(?:(?:EXTRA_)?(?:USERNAME|PASSWORD|DATABASE)S?|METRICS_(?:USERNAME|PASSWORD))|ALLOW_EMPTY_PASSWORD',
     'it was read only for the first start. Users and databases are in the data');
-  variables('MONGODB_(?:REPLICA_SET_MODE|(?:INITIAL_)?PRIMARY_\\w+|ADVERTISED?_\\w+)|K8S_SERVICE_NAME|SHARED_FILE',
+  variables('MONGODB_(?:REPLICA_SET_MODE|(?:INITIAL_)?PRIMARY_\\w+|ADVERTISED?_\\w+|POD_NAME)|K8S_SERVICE_NAME|SHARED_FILE',
     'the members and their addresses are in the configuration of the replica set');
   variables('MONGODB_ENABLE_(?:JOURNAL|MAJORITY_READ)', 'it is on by default');
   server.variables(/MONGODB_.*/, 'open', 'only the image of Bitnami reads it. If you need it, add an argument of mongod');
@@ -121,7 +122,7 @@ function accountFor(server: Server, { replicaSet }: Options): void {
   server.mounts(/^\/bitnami\/mongodb$/, 'replaced', `the folder with the data is mounted at ${DATA}`);
   server.mounts(OF_THE_IMAGE, 'replaced', 'only the scripts of the image and the chart used it');
   server.containers(DROPPED, 'replaced', 'only the scripts of the image and the chart needed it');
-  server.containers(/^generate-tls-certs$/, 'replaced', 'it runs the same script in the image of the server');
+  server.containers(CERTIFICATES, 'replaced', 'it runs the same script in the image of the server');
   server.mark(['command'], replicaSet === undefined ? 'replaced' : 'open',
     `the container starts mongod itself${replicaSet === undefined ? '' : '. If you add a server, also call rs.add() with its name on the primary'}`);
 }

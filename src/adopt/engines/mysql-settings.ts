@@ -14,7 +14,7 @@ export interface Setting {
 }
 
 /** The defaults in the my.cnf of the images that differ from those of the servers: `mysql_create_default_config`. */
-const DEFAULTS = { max_allowed_packet: '16M', explicit_defaults_for_timestamp: 'ON' };
+const DEFAULTS = { skip_name_resolve: 'ON', max_allowed_packet: '16M', explicit_defaults_for_timestamp: 'ON' };
 
 /** Variables that the images write into their own my.cnf, but not into one that is mounted: `mysql_update_custom_config`. */
 const VARIABLES = {

@@ -30,6 +30,7 @@ set -eo pipefail
 password() { if [ -f "$(printenv "$1_FILE")" ]; then cat "$(printenv "$1_FILE")"; else printenv "$1"; fi; }
 export MYSQL_PWD="$(password ${prefix}_ROOT_PASSWORD || password ${prefix}_MASTER_ROOT_PASSWORD || password PASSWORD)"
 sql() { ${product} -u root --default-character-set=utf8mb4 -NB "$@" < /dev/null; }
+replication() { sql --column-names -E -e 'SHOW REPLICA STATUS' 2> /dev/null || sql --column-names -E -e 'SHOW SLAVE STATUS'; }
 
 check() {
   folder=$(sql -e 'SELECT @@datadir')
@@ -38,6 +39,7 @@ ${requireSameServer(version, '$(sql -e \'SELECT VERSION()\')', user).replace(/^/
   if [ "$(sql -e 'SELECT @@lower_case_table_names')" != ${quoted(lowerCase.replace(/^ON$/, '1'))} ]; then
     echo 'The input lacks the lower_case_table_names of the server. Add it to my.cnf there, and run adopt again.' >&2; exit 1
   fi
+  if [ -n "$(replication)" ]; then echo 'This server is itself a replica, so another one may have newer data.' >&2; exit 1; fi
   if [ -n "$(sql -e "SELECT 1 FROM information_schema.plugins WHERE plugin_name RLIKE 'key_management|keyring_(file|okv|aws|vault)'")" ]; then
     echo 'The server encrypts its data, and the new servers would not have the keys.' >&2; exit 1
   fi
@@ -58,7 +60,7 @@ position() { sql -r -e 'SHOW ENGINE INNODB STATUS' | sed -n 's/^Log sequence num
 
 replica() {
   for try in $(seq 60); do
-    status=$(sql --column-names -E -e 'SHOW REPLICA STATUS' 2> /dev/null || sql --column-names -E -e 'SHOW SLAVE STATUS')
+    status=$(replication)
     if [ "$(grep -c '_Running: Yes' <<< "$status")" = 2 ]; then return; fi
     sleep 1
   done

@@ -6,7 +6,7 @@
  */
 import { configurationOf, type Product, type Setting, settingsOf } from './mysql-settings';
 import { checks, proof, script, SCRIPT } from './mysql-steps';
-import { exactVersion, userOf } from './same-server';
+import { exactVersion, requireSince, userOf } from './same-server';
 import { call, commented, unlessEmpty } from '../code';
 import type { SecretKey, Server } from '../server';
 import { type Adopter, CannotAdopt, type Takeover } from '../takeover';
@@ -14,8 +14,8 @@ import { storageOf } from '../volumes';
 import { compared, parsed } from '../../images/versions';
 
 const PRODUCTS = {
-  mariadb: { title: 'MariaDB', triedSince: '10.11' },
-  mysql: { title: 'MySQL', triedSince: '8.0' },
+  mariadb: { title: 'MariaDB', since: '10.5', triedSince: '10.11' },
+  mysql: { title: 'MySQL', since: '5.7', triedSince: '8.0.26' },
 };
 
 /** The mount path of the claim in the new pods. */
@@ -29,6 +29,8 @@ function takeOver(product: Product, servers: readonly Server[]): Takeover {
   const secondaries = servers.filter((each) => each.take(`${prefix}_REPLICATION_MODE`) === 'slave');
   const primary = primaryOf(servers.filter((each) => !secondaries.includes(each)), servers);
   const version = exactVersion(primary);
+  const { title, since, triedSince } = PRODUCTS[product];
+  requireSince(primary, version, since);
   const user = userOf(primary);
   const dataPath = `/bitnami/${product}/data`;
   const { within } = storageOf(primary, dataPath);
@@ -41,6 +43,8 @@ function takeOver(product: Product, servers: readonly Server[]): Takeover {
     ...within === 'data' ? {} : { datadir: `${VOLUME}/${within}` },
     // For replication, the image names the log as the engine does, whatever my.cnf says.
     ...isReplicated ? {} : binaryLog(product, version, written),
+    ...product === 'mariadb' && (isReplicated || 'log_bin' in written) ? logDefaults(isReplicated, written) : {},
+    ...settings.some(({ name }) => name === 'skip_name_resolve') ? {} : { skip_name_resolve: 'OFF' },
     ...certificate ? { require_secure_transport: 'OFF' } : {},
     ...written,
     ...isReplicated && 'log_bin' in written ? { log_bin: flaggedLog(primary, prefix) } : {},
@@ -52,7 +56,6 @@ function takeOver(product: Product, servers: readonly Server[]): Takeover {
   for (const secondary of secondaries) accountForSecondary(secondary, product, version, settings);
   const metrics = servers.map((server) => accountFor(server, prefix)).includes(true);
   const copies = Array.from({ length: replicas - 1 }, (_, index) => `${primary.name}-${index + 1}`);
-  const { title, triedSince } = PRODUCTS[product];
   return {
     primary,
     dataPath,
@@ -84,6 +87,12 @@ function binaryLog(product: Product, version: string, written: object): { [name:
   if ('log_bin' in written || 'skip_log_bin' in written) return {};
   return product === 'mysql' && !version.startsWith('5.') && !('disable_log_bin' in written) ? { log_bin: 'binlog' } : { skip_log_bin: 'ON' };
 }
+
+/** The defaults of MariaDB that the engine changes. For replication, the image sets the last two as the engine does. */
+const logDefaults = (isReplicated: boolean, written: object): { [name: string]: string } => ({
+  ...'binlog_expire_logs_seconds' in written ? {} : { expire_logs_days: '0' },
+  ...isReplicated ? {} : { binlog_format: 'MIXED', sync_binlog: '0' },
+});
 
 /** Only extra flags come after the `--log-bin` of the image. */
 const flaggedLog = (primary: Server, prefix: string): string =>

@@ -1,6 +1,7 @@
 /** A folder can go to another image, and back, without any change if the version and the user stay the same. */
 import type { Server } from '../server';
 import { CannotAdopt } from '../takeover';
+import { compared, parsed } from '../../images/versions';
 import { numberIf, object, text } from '../../manifest/values';
 
 /** USER in the Dockerfiles of github.com/bitnami/containers. */
@@ -20,6 +21,13 @@ export function exactVersion({ tag, set, name }: Server): string {
   if (version !== undefined) return version;
   throw new CannotAdopt(`the image of StatefulSet ${name} does not name its exact version. A newer server would upgrade the data, and close `
     + 'the way back. Ask the running server for its version, and write that as the tag in the input, such as 8.0.41');
+}
+
+/** @throws CannotAdopt if the engine does not run this version */
+export function requireSince({ name }: Server, version: string, since: string): void {
+  if (compared(parsed(version), parsed(since)) >= 0) return;
+  throw new CannotAdopt(`StatefulSet ${name} runs ${version}, and the construct needs ${since} or later. Upgrade the release first, with an image `
+    + 'of bitnamilegacy, or deploy a StatefulDatabase under another name and load a dump into it');
 }
 
 export interface User {

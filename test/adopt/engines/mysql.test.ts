@@ -82,10 +82,26 @@ test('the servers of Galera may compare their data through the NetworkPolicy of 
   expect(fieldsOf(result, 'open')).toEqual(['my.cnf: slow_query_log_file']);
 });
 
+test('the time zone stays, and so does the lookup of host names', () => {
+  const objects = rendering('mysql-default');
+  serverOf(objects).env.push({ name: 'TZ', value: 'Europe/Berlin' });
+  const { data } = find(objects, 'ConfigMap');
+  data['my.cnf'] = data['my.cnf'].replace('skip-name-resolve', '');
+  const { env, args } = serverOf(manifestOf(adopted(objects)));
+  expect(env).toContainEqual({ name: 'TZ', value: 'Europe/Berlin' });
+  expect(args).toContain('--skip_name_resolve=OFF');
+});
+
+test('a budget with fewer labels than the set is replaced, and gets no second one beside it', () => {
+  const result = adopted(rendering('mariadb-default'));
+  expect(find(manifestOf(result), 'PodDisruptionBudget').metadata.name).toBe('shop-mariadb');
+  expect(result.adoption.leftovers.map(({ object }) => object)).not.toContain('PodDisruptionBudget shop-mariadb');
+});
+
 test('a release that has not been tried says so', () => {
   const objects = rendering('mysql-default');
   serverOf(objects).image = 'bitnamilegacy/mysql:5.7.43-debian-11-r0';
-  expect(adopted(objects).adoption).toMatchObject({ notTried: 'MySQL before 8.0', exitCode: EXIT.inconclusive });
+  expect(adopted(objects).adoption).toMatchObject({ notTried: 'MySQL before 8.0.26', exitCode: EXIT.inconclusive });
 });
 
 test.each<[string, (objects: any[]) => unknown, RegExp]>([
@@ -93,6 +109,7 @@ test.each<[string, (objects: any[]) => unknown, RegExp]>([
   ['a log in a folder of the image', (objects) => find(objects, 'ConfigMap').data['my.cnf'] += '\n[mysqld]\nlog_bin=/bitnami/mariadb/logs/bin', /log_bin/],
   ['a missing ConfigMap', (objects) => objects.splice(objects.indexOf(find(objects, 'ConfigMap')), 1), /kubectl get configmap/],
   ['a tag that disagrees with the label', (objects) => serverOf(objects).image = 'bitnami/mariadb:11.4', /exact version/],
+  ['an old release', (objects) => serverOf(objects).image = 'bitnami/mariadb:10.3.23', /needs 10.5 or later/],
   ['root as the user', (objects) => Object.assign(serverOf(objects).securityContext, { runAsUser: 0, runAsNonRoot: false }), /starts as root/],
   ['no password in a Secret', (objects) => serverOf(objects).env = [], /no password for the account root/],
   ['two primaries', (objects) => find(objects, 'StatefulSet').spec.replicas = 2, /2 servers accept writes/],

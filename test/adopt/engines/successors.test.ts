@@ -29,8 +29,8 @@ describe.each([
 
 test('an unknown variable is open, and one that may have a password is not copied', () => {
   const objects = rendering('kafka');
-  serverOf(objects).env.push({ name: 'TZ', value: 'UTC' }, { name: 'KAFKA_CFG_DELEGATION_TOKEN_SECRET_KEY', value: 'hidden-5f81' });
+  serverOf(objects).env.push({ name: 'COLOUR', value: 'red' }, { name: 'KAFKA_CFG_DELEGATION_TOKEN_SECRET_KEY', value: 'hidden-5f81' });
   const result = adopted(objects);
-  expect(fieldsOf(result, 'open')).toEqual(expect.arrayContaining(['TZ', 'KAFKA_CFG_DELEGATION_TOKEN_SECRET_KEY'].map((each) => `containers[kafka].env[${each}]`)));
+  expect(fieldsOf(result, 'open')).toEqual(expect.arrayContaining(['COLOUR', 'KAFKA_CFG_DELEGATION_TOKEN_SECRET_KEY'].map((each) => `containers[kafka].env[${each}]`)));
   expect(JSON.stringify(result)).not.toContain('hidden-5f81');
 });
