@@ -182,7 +182,7 @@ function podFiles({ moved, steps: { forth, back } }: Translation, route: Route):
     yaml(moved.flatMap(({ server, storage }) => movePods(server, storage, move, image)));
   return {
     [FILES.run]: runScript(route),
-    [FILES.trial]: yaml([trialPod(moved[0].server, image, forth.move !== undefined)]),
+    [FILES.trial]: yaml([trialPod(moved[0].server, image, route.steps)]),
     ...forth.move && { [FILES.move]: pods(forth.move) },
     ...back.move && { [FILES.moveBack]: pods(back.move) },
   };

@@ -2,7 +2,7 @@
 import { without } from './plain';
 import type { Server } from './server';
 import { kubectl } from './shell';
-import type { Move } from './takeover';
+import type { EngineSteps, Move } from './takeover';
 import type { Storage } from './volumes';
 import type { JsonObject } from '../manifest/objects';
 import { object } from '../manifest/values';
@@ -75,8 +75,8 @@ function pod(server: Server, name: string, container: JsonObject, volumes?: Json
 }
 
 /** Has no volume, so it can run beside the servers: it shows that the image exists, and that such a pod is admitted. */
-export const trialPod = (server: Server, image: string, asRoot: boolean): JsonObject => pod(server, `${server.name}-trial`, {
-  image, command: ['sh', '-c', 'echo The image runs.'], securityContext: asRoot ? OWNER : NOBODY,
+export const trialPod = (server: Server, image: string, { forth, trial }: EngineSteps): JsonObject => pod(server, `${server.name}-trial`, {
+  image, command: [...trial ?? ['sh', '-c', 'echo The image runs.']], securityContext: forth.move ? OWNER : NOBODY,
 });
 
 /** Both directions use the same names, so that one ends an interrupted pod of the other. */

@@ -96,6 +96,8 @@ export interface EngineSteps {
   readonly back: Direction;
   /** Files that the commands use, by name, such as a script for `kubectl exec -i POD -- sh < check.sh`. */
   readonly files?: { readonly [name: string]: string };
+  /** The command that shows that the new image runs, if it has no shell. */
+  readonly trial?: readonly string[];
   /** What the way back loses. @default - nothing: the old servers start on the data of the new ones */
   readonly backLoses?: string;
 }

@@ -29,7 +29,7 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
     ...paragraph(`${summary(adoption)} Nothing in the cluster was read or changed. Written to ${folder}: ${Object.keys(files).join(', ')}.`, ''),
     ...section('DO NOT TAKE THE STEPS', judgement.failures.flatMap((each) => paragraph(each))),
     ...section('NOT TRIED', notTried === undefined ? [] : paragraph(`These steps have not been run for ${notTried}. Try them on a copy first.`)),
-    ...section('NO TRIED WAY', ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this engine. ${ownMeans}`)),
+    ...section('NO TRIED WAY', ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this release. ${ownMeans}`)),
     ...section(PROGRAM, program.length > MOST_LINES ? [] : program.map((line) => `  ${visible(line)}`)),
     ...section('Not taken over: decide before the first step', entries(adoption.account.filter(({ fate }) => fate === 'open'))),
     ...section('Taken over', account(adoption, options)),

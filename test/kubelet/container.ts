@@ -1,5 +1,6 @@
 import { ChildProcess, ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { Image } from './image';
 import { spawnTied } from './sandbox';
 
@@ -142,7 +143,7 @@ function rootOf(props: ContainerProps): string {
   const users = Object.entries({ nobody: 65534, ...image.users });
   const bind = ({ path, folder, readOnly }: Mount) => [
     // With a subPath, the source may be a file.
-    `if [ -d ${quote(folder)} ]; then mkdir -p .${path}; else touch .${path}; fi`, `mount --bind ${quote(folder)} .${path}`, ...readOnly ? [`mount -o remount,bind,ro .${path}`] : [],
+    `if [ -d ${quote(folder)} ]; then mkdir -p .${path}; else mkdir -p .${dirname(path)}; touch .${path}; fi`, `mount --bind ${quote(folder)} .${path}`, ...readOnly ? [`mount -o remount,bind,ro .${path}`] : [],
   ];
   return [
     `mount -t tmpfs -o mode=755 tmpfs ${quote(props.folder)}`,

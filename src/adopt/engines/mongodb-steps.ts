@@ -1,9 +1,7 @@
 /** The checks around the takeover of MongoDB. They run in the old pods and in the new ones, with either shell. */
 import type { Options } from './mongodb-options';
 import { requireSameServer, type User } from './same-server';
-import type { Server } from '../server';
-import { execFile, quoted } from '../shell';
-import type { Step } from '../takeover';
+import { quoted } from '../shell';
 
 export const SCRIPT = 'mongodb.sh';
 
@@ -75,21 +73,3 @@ members() {
 "$1"
 `;
 }
-
-/** Runs a function of the script. */
-export const run = (server: Server, action: string, pod?: string): string => execFile(server, SCRIPT, { pod }, `bash -s ${action}`);
-
-export const record = (server: Server): Step => ({
-  words: 'Record the collections with their UUIDs, the indexes and the users.',
-  commands: [`inventory=$(${run(server, 'inventory', server.target)})`, 'printf \'%s\\n\' "$inventory" > inventory.txt'],
-});
-
-export const proof = (server: Server, isReplicaSet: boolean, pod: string): Step => ({
-  words: `Check that ${isReplicaSet ? 'all members follow the primary, and that ' : ''}the collections, indexes and users are the recorded ones. `
-    + 'The only differences may be changes that your applications have made since.',
-  commands: [
-    ...isReplicaSet ? [run(server, 'members', pod)] : [],
-    `inventory=$(${run(server, 'inventory', pod)})`,
-    'printf \'%s\\n\' "$inventory" | diff inventory.txt -',
-  ],
-});

@@ -4,17 +4,18 @@
  *
  * It does not become `Engine.mongodb`, whose replica set has another name, which clients have in their addresses.
  */
+import { Inventory } from './inventory';
 import { DATA, KEY_FILE, type Options, optionsOf, SETTINGS } from './mongodb-options';
-import { proof, record, run, script, SCRIPT } from './mongodb-steps';
-import { fromSecret, isKeptVariable, withPod } from './rewritten-pod';
+import { script, SCRIPT } from './mongodb-steps';
+import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
 import { exactVersion, requireOneVersion, userOf } from './same-server';
 import { Server } from '../server';
 import { quoted } from '../shell';
-import { type Adopter, CannotAdopt, type Rewrite } from '../takeover';
+import { type Adopter, CannotAdopt, type Rewrite, type Step } from '../takeover';
 import { storageIf } from '../volumes';
 import { compared, parsed } from '../../images/versions';
 import type { JsonObject } from '../../manifest/objects';
-import { list, numberIf, object, text, texts } from '../../manifest/values';
+import { list, numberIf, text, texts } from '../../manifest/values';
 
 const TRIED_SINCE = '7.0';
 const EXPORTER = 'percona/mongodb_exporter:0.47.2';
@@ -32,10 +33,13 @@ function takeOver(servers: readonly Server[]): Rewrite {
   if (root !== undefined && server.secret('MONGODB_ROOT_PASSWORD') === undefined) {
     throw new CannotAdopt(`no Secret has the password of ${root} for ${server.name}, and the steps log in with it. Name one in auth.existingSecret`);
   }
+  const inventory = new Inventory(server, SCRIPT, 'the collections with their UUIDs, the indexes and the users');
+  const following = (pod: string): Step | undefined =>
+    isReplicaSet ? { words: 'all members follow the primary', commands: [inventory.run('members', pod)] } : undefined;
   const [before, after] = [server.target, `${server.name}-0`];
   const check = {
     words: `Check that the server has the version, user, folder and settings of the input${isReplicaSet ? ', and that all members follow the primary' : ''}.`,
-    commands: [run(server, 'check', before), ...isReplicaSet ? [run(server, 'members', before)] : []],
+    commands: [inventory.run('check'), ...following(before)?.commands ?? []],
   };
   return {
     sets: [main, ...members.filter((each) => each !== main)]
@@ -43,12 +47,11 @@ function takeOver(servers: readonly Server[]): Rewrite {
     added: members.flatMap((each) => each.options.file === undefined
       ? []
       : [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: settingsName(each.server) }, data: { 'mongod.conf': each.options.file } }]),
-    // With OnDelete or a partition, old pods would stay.
-    isRolling: servers.every(({ set, spec }) => set.kind === 'StatefulSet' && spec.updateStrategy === undefined),
+    isRolling: servers.every(isReplacedWhileRunning),
     dataPath: options.storage.dbPath,
     way: {
-      forth: { checks: [check, record(server)], proof: proof(server, isReplicaSet, after) },
-      back: { proof: proof(server, isReplicaSet, before) },
+      forth: { checks: [check, inventory.record()], proof: inventory.proof(after, following(after)) },
+      back: { proof: inventory.proof(before, following(before)) },
       files: { [SCRIPT]: script({ ...options, version, user: userOf(server), root }) },
     },
     notTried: compared(parsed(version), parsed(TRIED_SINCE)) < 0 ? `MongoDB before ${TRIED_SINCE}` : undefined,
@@ -60,9 +63,7 @@ const settingsName = ({ name }: Server): string => `${name}-mongod`;
 function rewritten(server: Server, options: Options, version: string, isArbiter: boolean): JsonObject {
   const { container, pod } = server;
   const image = `mongo:${version}`;
-  const { user, group } = userOf(server);
-  // The official image would start as root.
-  const securityContext = { ...object(container, 'securityContext'), runAsUser: user, runAsGroup: group };
+  const securityContext = sameUser(server);
   const mount = server.mountAt(options.storage.dbPath);
   if (!isArbiter && storageIf(server, options.storage.dbPath) === undefined) {
     throw new CannotAdopt(`the data of ${server.name} are not on a claim, so they end with its pods. Deploy a StatefulDatabase under another `
@@ -140,7 +141,7 @@ function exporter({ set, objects, account }: Server, index: number, { port, clie
   return {
     ...container,
     image: EXPORTER,
-    securityContext: { ...object(container, 'securityContext'), runAsUser: userOf(old).user },
+    securityContext: sameUser(old),
     command: undefined,
     args: [...flags, `--web.listen-address=:${listening}`],
     env: [

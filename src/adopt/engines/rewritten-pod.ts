@@ -1,4 +1,5 @@
 /** Parts of a `Rewrite` that do not depend on the engine. */
+import { userOf } from './same-server';
 import { withoutHelm } from '../helm';
 import { without } from '../plain';
 import { bitnamiName } from '../release';
@@ -16,6 +17,15 @@ const OF_ALL_CHARTS = /BITNAMI_DEBUG|OPENSSL_FIPS|ALLOW_EMPTY_PASSWORD|MY_POD_\w
 /** Whether a variable is one that the user added, such as TZ. @param own the variables of the image */
 export const isKeptVariable = (variable: JsonObject, own: RegExp): boolean =>
   !new RegExp(`^(?:${own.source}|${OF_ALL_CHARTS.source})$`).test(text(variable, 'name'));
+
+/** The official images would start as root. */
+export function sameUser(server: Server): JsonObject {
+  const { user, group } = userOf(server);
+  return { ...object(server.container, 'securityContext'), runAsUser: user, runAsGroup: group };
+}
+
+/** With OnDelete or a partition, old pods would stay. */
+export const isReplacedWhileRunning = ({ set, spec }: Server): boolean => set.kind === 'StatefulSet' && spec.updateStrategy === undefined;
 
 interface Changes {
   readonly initContainers: JsonObject[];

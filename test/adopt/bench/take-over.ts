@@ -26,7 +26,7 @@ export function testTakeOvers(...releases: readonly Release[]): void {
   test.each(releases)('$name is taken over and given back without a loss', async (release) => {
     const trial = await TakeOver.start(release);
     try {
-      await trial.run();
+      await Promise.race([trial.run(), trial.crashLoop()]);
     } catch (error) {
       throw new Error(`${(error as Error).message}\n${await trial.describe()}`);
     } finally {
@@ -48,6 +48,7 @@ class TakeOver {
   private readonly folder = mkdtempSync(join(tmpdir(), 'take-over-'));
   private readonly begin = Date.now();
   private facts = '';
+  private isEnded = false;
   /** The writes that the way back gives up, as `adopt` has said. */
   private givenUp: string[] = [];
 
@@ -88,12 +89,21 @@ class TakeOver {
     process.stdout.write(`| ${this.release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.written().length} | 0 |\n`);
   }
 
+  /** Fails as soon as a server keeps crashing, instead of at the timeout of a step. */
+  public async crashLoop(): Promise<void> {
+    for (; !this.isEnded; await pause(1)) {
+      const crashing = [...this.runtime.pods.values()].find(({ restarts, stopping, spec }) => restarts > 2 && !stopping && spec.containers[0].image !== BROKEN);
+      if (crashing) throw new Error(`${crashing.name} keeps crashing`);
+    }
+  }
+
   public async describe(): Promise<string> {
     const objects = await this.type('kubectl get statefulset,deployment,job,pod,pvc; kubectl events --types=Warning | tail -n 5').catch(String);
     return `${objects}\n${this.runtime.logs()}`;
   }
 
   public async end(): Promise<void> {
+    this.isEnded = true;
     await this.bench.end();
     rmSync(this.folder, { recursive: true, force: true });
   }
@@ -195,7 +205,8 @@ class TakeOver {
     for (const end = Date.now() + TIMEOUT * 1000; ; await pause(1)) {
       const reason = await obstacle();
       if (reason === undefined) return;
-      if (Date.now() > end) throw new Error(`after ${TIMEOUT} seconds: ${reason}`);
+      if (process.env.VERBOSE) this.note(`waiting: ${reason.trim().split('\n').at(-1)}`);
+      if (Date.now() > end || this.isEnded) throw new Error(`after ${TIMEOUT} seconds: ${reason}`);
     }
   }
 

@@ -1,15 +1,16 @@
-/** The engines for which no way to the same claims has been tried. */
+/** The releases for which no way to the same claims has been tried. */
 import { EXIT } from '../../../src/manifest/exit-code';
 import { adopted, fieldsOf, find, manifestOf, rendering, serverOf } from '../adopted';
 
 describe.each([
-  { name: 'rabbitmq', replicas: 3, setting: 'consumer_timeout' },
-  { name: 'zookeeper', replicas: 3, setting: 'tickTime=3000' },
-  { name: 'etcd', replicas: 3, setting: 'auto-compaction-retention=5m' },
+  { name: 'rabbitmq-3.8', replicas: 3, setting: 'consumer_timeout', obstacle: [{ name: 'RABBITMQ_COMMUNITY_PLUGINS', value: 'https://example.com/a.ez' }] },
+  { name: 'zookeeper', replicas: 3, setting: 'tickTime=3000', obstacle: [{ name: 'ZOO_ENABLE_AUTH', value: 'yes' }] },
+  { name: 'etcd', replicas: 3, setting: 'auto-compaction-retention=5m', obstacle: [{ name: 'ETCD_DISASTER_RECOVERY', value: 'yes' }] },
   { name: 'kafka', replicas: 3, setting: 'log.retention.hours=24' },
   { name: 'elasticsearch', replicas: 4, setting: 'action.auto_create_index' },
-])('$name', ({ name, replicas, setting }) => {
+])('$name', ({ name, replicas, setting, obstacle = [] }) => {
   const old = rendering(name);
+  serverOf(old).env.push(...obstacle);
   const result = adopted(old);
   const objects = manifestOf(result);
 

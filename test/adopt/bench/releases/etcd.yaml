@@ -1,5 +1,5 @@
 # Rendered from https://github.com/bitnami/charts. Copyright Broadcom, Inc. SPDX-License-Identifier: Apache-2.0
-# render.sh REPOSITORY 5165628ae0 etcd etcd --set replicaCount=3,auth.rbac.rootPassword=root-pass,auth.token.enabled=false,autoCompactionRetention=5m,preUpgradeJob.enabled=false
+# render.sh REPOSITORY 5165628ae0 etcd etcd --set replicaCount=3,auth.rbac.rootPassword=root-pass,auth.token.enabled=false,autoCompactionRetention=5m,preUpgradeJob.enabled=false,image.tag=3.6.0-debian-12-r0
 ---
 # Source: etcd/templates/networkpolicy.yaml
 kind: NetworkPolicy
@@ -201,7 +201,7 @@ spec:
       serviceAccountName: "shop-etcd"
       containers:
         - name: etcd
-          image: docker.io/bitnami/etcd:3.6.4-debian-12-r3
+          image: docker.io/bitnami/etcd:3.6.0-debian-12-r0
           imagePullPolicy: "IfNotPresent"
           securityContext:
             allowPrivilegeEscalation: false

@@ -1,0 +1,139 @@
+/**
+ * Bitnami's chart rabbitmq on the official image. Node names, folders, cookie and rabbitmq.conf stay as they are, so the
+ * servers are replaced one at a time.
+ *
+ * Sources: librabbitmq.sh and rabbitmq-env.sh in github.com/bitnami/containers.
+ */
+import { isYes } from './bitnami';
+import { Inventory } from './inventory';
+import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
+import { exactVersion, requireSameServer, userOf } from './same-server';
+import type { Server } from '../server';
+import { quoted } from '../shell';
+import type { Rewrite } from '../takeover';
+import { storageIf } from '../volumes';
+import { compared, parsed } from '../../images/versions';
+import type { JsonObject } from '../../manifest/objects';
+import { list, numberIf, text } from '../../manifest/values';
+
+const SCRIPT = 'rabbitmq.sh';
+const CONFIGURATION = '/bitnami/rabbitmq/conf';
+
+/** The variables that the server does not read, or gets under another name. */
+const OF_THE_IMAGE = /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES|LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS|CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/;
+
+/** The folder with the data of all node names, which is the mount path of the claim. */
+export const dataPathOf = (server: Server): string | undefined =>
+  ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia'].find((path) => storageIf(server, path) !== undefined);
+
+/** The reason why the claims cannot be taken over, if there is one. */
+export function obstacleOf(server: Server): string | undefined {
+  const names = list(server.container, 'env').map((each) => text(each, 'name'));
+  if (dataPathOf(server) === undefined) return 'its data are not on a claim';
+  if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
+  if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
+  const isKnown = server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) && server.peek('RABBITMQ_NODE_NAME') && server.secret('RABBITMQ_ERL_COOKIE');
+  return isKnown ? undefined : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
+}
+
+export function inPlace(server: Server): Rewrite {
+  const version = exactVersion(server);
+  const dataPath = dataPathOf(server)!;
+  const inventory = new Inventory(server, SCRIPT, 'the nodes, plugins, feature flags, users and durable queues');
+  const members = { words: 'all nodes run', commands: server.pods.map((pod) => inventory.run('member', pod)) };
+  const check = {
+    words: 'Check that the nodes run with the version, user and folder of the input. As at any restart, a node loses transient messages and '
+      + 'queues, and its classic queues are away until it is back.',
+    commands: [inventory.run('check'), ...members.commands],
+  };
+  const proof = inventory.proof(server.target, members);
+  return {
+    sets: [{ server, set: rewritten(server, version, dataPath) }],
+    isRolling: isReplacedWhileRunning(server),
+    dataPath,
+    way: { forth: { checks: [check, inventory.record()], proof }, back: { proof }, files: { [SCRIPT]: script(server, version, dataPath) } },
+    notTried: compared(parsed(version), [4]) < 0 ? 'RabbitMQ before 4.0' : undefined,
+  };
+}
+
+function rewritten(server: Server, version: string, dataPath: string): JsonObject {
+  const { container, pod } = server;
+  const password = server.secret('RABBITMQ_PASSWORD');
+  const plugins = new Set(['rabbitmq_management_agent', 'rabbitmq_prometheus', ...(server.take('RABBITMQ_PLUGINS') ?? 'rabbitmq_management').split(/[\s,;]+/)]);
+  const values = {
+    HOME: '/tmp',
+    RABBITMQ_NODENAME: server.take('RABBITMQ_NODE_NAME')!,
+    RABBITMQ_MNESIA_BASE: dataPath,
+    RABBITMQ_LOG_BASE: '/tmp',
+    RABBITMQ_CONFIG_FILE: `${CONFIGURATION}/rabbitmq.conf`,
+    RABBITMQ_CONFIG_FILES: `${CONFIGURATION}/custom*.conf`,
+    RABBITMQ_ADVANCED_CONFIG_FILE: `${CONFIGURATION}/advanced.config`,
+    RABBITMQ_ENABLED_PLUGINS: [...plugins].filter((each) => each !== '').join(),
+    RABBITMQ_ENABLED_PLUGINS_FILE: '/tmp/enabled_plugins',
+  };
+  const isScratch = (mount: JsonObject): boolean => text(mount, 'mountPath').startsWith('/opt/bitnami/')
+    && (/\/secrets\/?$/.test(text(mount, 'mountPath')) || list(pod, 'volumes').some(({ name, emptyDir }) => name === mount.name && emptyDir !== undefined));
+  const ports = list(container, 'ports');
+  const amqp = ports.find(({ name }) => name === 'amqp') ?? ports.find(({ name }) => String(name).startsWith('amqp'));
+  const own = {
+    ...container,
+    image: `rabbitmq:${version}-management`,
+    securityContext: sameUser(server),
+    // Erlang refuses a cookie that its group can read, as in the volume of a Secret.
+    command: ['bash', '-ec', '(umask 077; printenv COOKIE > ~/.erlang.cookie); exec rabbitmq-server'],
+    args: undefined,
+    env: [
+      ...list(container, 'env').filter((each) => isKeptVariable(each, OF_THE_IMAGE) || text(each, 'name').startsWith('MY_POD_')),
+      ...Object.entries(values).map(([name, value]) => ({ name, value })),
+      fromSecret('COOKIE', server.secret('RABBITMQ_ERL_COOKIE')!),
+      // Otherwise a node that starts without data would have the password `guest`.
+      ...password ? [fromSecret('RABBITMQ_DEFAULT_PASS', password)] : [],
+    ],
+    volumeMounts: list(container, 'volumeMounts').filter((each) => !isScratch(each)),
+    lifecycle: { preStop: { exec: { command: ['rabbitmq-upgrade', 'await_online_quorum_plus_one'] } } },
+    startupProbe: undefined,
+    livenessProbe: undefined,
+    readinessProbe: { tcpSocket: { port: numberIf(amqp ?? {}, 'containerPort') ?? 5672 } },
+  };
+  for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE'].filter((each) => isYes(server.peek(each)))) {
+    server.variables(new RegExp(name), 'open', 'the new servers do not do this at each start. Use rabbitmqctl when you need it');
+  }
+  server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
+  server.variables(/MY_POD_\w+/, 'taken');
+  server.mark(['lifecycle'], 'replaced', 'a node waits until each quorum queue can do without it');
+  server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'open', 'these scripts no longer run. Run them in a Job');
+  list(container, 'volumeMounts').forEach((each, index) => {
+    if (isScratch(each)) server.mark(['volumeMounts', index], 'replaced', 'only the image used it');
+  });
+  const dropped = server.containers(/^(?:prepare-plugins-dir|volume-permissions)$/, 'replaced', 'only the image needed it');
+  return withPod(server, {
+    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
+    containers: list(pod, 'containers').map((each) => each === container ? own : each),
+    volumes: [],
+  });
+}
+
+const script = (server: Server, version: string, dataPath: string): string => `# Runs in a pod of the cluster: bash -s check | inventory | member
+set -eo pipefail
+ask() { rabbitmqctl --silent "$@" < /dev/null; }
+
+check() {
+${requireSameServer(version, '$(ask eval \'rabbit_misc:version().\' | tr -d \'"\')', userOf(server)).replace(/^/gm, '  ')}
+  node=$(ask eval 'atom_to_list(node()).' | tr -d '"')
+  folder=$(ask eval 'mnesia:system_info(directory).' | tr -d '"')
+  if [ "$(realpath "$folder")" != "$(realpath ${quoted(dataPath)})/$node" ] || [ ! -e ${quoted(dataPath)}/"$node-feature_flags" ]; then
+    echo "The data of $node are in $folder, not in ${dataPath}, or its feature flags are not there." >&2; exit 1
+  fi
+}
+
+inventory() {
+  ask eval 'Queues = [amqqueue:get_name(Each) || Each <- rabbit_amqqueue:list(), amqqueue:is_durable(Each)],
+    Flags = maps:keys(rabbit_feature_flags:list(enabled)),
+    [lists:sort(Each) || Each <- [rabbit_nodes:all_running(),
+      rabbit_plugins:active(), Flags, rabbit_auth_backend_internal:list_users(), Queues]].'
+}
+
+member() { ask await_startup; }
+
+"$1"
+`;

@@ -1,0 +1,143 @@
+/**
+ * Bitnami's chart zookeeper on the official image, with the zoo.cfg that `zookeeper_generate_conf` writes: libzookeeper.sh
+ * in github.com/bitnami/containers. Ids and folders stay as they are, so the servers are replaced one at a time.
+ */
+import { isYes } from './bitnami';
+import { isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
+import { exactVersion, requireSameServer, userOf } from './same-server';
+import { variablesOf } from './successor-settings';
+import type { Server } from '../server';
+import { execFile } from '../shell';
+import type { Rewrite, Step } from '../takeover';
+import { storageIf } from '../volumes';
+import { compared, parsed } from '../../images/versions';
+import { list, text } from '../../manifest/values';
+
+export const DATA = '/bitnami/zookeeper/data';
+const SCRIPT = 'zookeeper.sh';
+
+/** The settings of zoo.cfg by their variables. */
+const SETTINGS = new Map([
+  ['TICK_TIME', 'tickTime'], ['INIT_LIMIT', 'initLimit'], ['SYNC_LIMIT', 'syncLimit'], ['PRE_ALLOC_SIZE', 'preAllocSize'], ['SNAPCOUNT', 'snapCount'],
+  ['MAX_CNXNS', 'maxCnxns'], ['MAX_CLIENT_CNXNS', 'maxClientCnxns'], ['MAX_SESSION_TIMEOUT', 'maxSessionTimeout'],
+  ['AUTOPURGE_INTERVAL', 'autopurge.purgeInterval'], ['AUTOPURGE_RETAIN_COUNT', 'autopurge.snapRetainCount'], ['DATA_LOG_DIR', 'dataLogDir'],
+  ['4LW_COMMANDS_WHITELIST', '4lw.commands.whitelist'], ['ADMIN_SERVER_PORT_NUMBER', 'admin.serverPort'],
+]);
+
+export const settingOf = (rest: string): string | undefined => SETTINGS.get(rest) ?? /^CFG_(.+)/.exec(rest)?.[1].replaceAll('_', '.');
+
+/** The reason why the claims cannot be taken over, if there is one. */
+export function obstacleOf(server: Server): string | undefined {
+  const isOn = (...names: string[]): boolean => names.some((name) => isYes(server.peek(`ZOO_${name}`)));
+  if (storageIf(server, DATA) === undefined) return 'its data are not on a claim';
+  if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) return 'the image writes its files for SASL or TLS';
+  const isOwn = server.file('/opt/bitnami/zookeeper/conf/zoo.cfg') || isOn('RECONFIG_ENABLED') || server.peek('ZOO_PEER_TYPE') || server.container.envFrom
+    || variablesOf(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
+  return isOwn ? 'not all of its settings are variables in the input' : undefined;
+}
+
+export function inPlace(server: Server): Rewrite {
+  const { container, pod } = server;
+  const version = exactVersion(server);
+  const port = Number(server.take('ZOO_PORT_NUMBER') ?? 2181);
+  const heap = server.take('ZOO_HEAP_SIZE') ?? '1024';
+  const flags = server.take('JVMFLAGS', 'ZOO_JVMFLAGS') ?? '';
+  const configuration = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `${server.name}-settings` }, data: { 'zoo.cfg': fileOf(server, port) } };
+  const ofImage = /^\/(?:opt\/bitnami|scripts)\//;
+  const tcpSocket = { port };
+  const own = {
+    ...container,
+    image: `zookeeper:${version}`,
+    securityContext: sameUser(server),
+    command: ['zkServer.sh', 'start-foreground'],
+    args: undefined,
+    env: [
+      ...list(container, 'env').filter((each) => isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/)),
+      { name: 'JVMFLAGS', value: `-Xms${heap}m -Xmx${heap}m -Dzookeeper.electionPortBindRetry=0 ${flags}`.trim() },
+      { name: 'ZOO_LOG_DIR', value: '/tmp' },
+    ],
+    volumeMounts: [
+      ...list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+      { name: 'settings', mountPath: '/conf/zoo.cfg', subPath: 'zoo.cfg' },
+    ],
+    startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
+    livenessProbe: { tcpSocket, failureThreshold: 6 },
+    readinessProbe: { exec: { command: ['bash', '-c', `exec 3<> /dev/tcp/127.0.0.1/${port}; echo srvr >&3; grep -q ^Mode <&3`] }, timeoutSeconds: 5 },
+  };
+  server.mark(['command'], 'open', `the container starts the server itself. If you add one, add it to zoo.cfg, and write its id to ${DATA}/myid`);
+  server.variables(/POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/, 'replaced', 'only the scripts of the image read it');
+  server.variables(/ZOO_\w+/, 'open', 'only the image of Bitnami reads it. If you need it, add its setting to zoo.cfg');
+  server.mounts(ofImage, 'replaced', 'only the scripts of the image and the chart used it');
+  const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  const set = withPod(server, {
+    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
+    containers: list(pod, 'containers').map((each) => each === container ? own : each),
+    volumes: [{ name: 'settings', configMap: { name: configuration.metadata.name } }],
+  });
+  return {
+    sets: [{ server, set }],
+    added: [configuration],
+    isRolling: isReplacedWhileRunning(server),
+    dataPath: DATA,
+    way: { ...steps(server), files: { [SCRIPT]: script(server, version, port) } },
+    notTried: compared(parsed(version), [3, 9]) < 0 ? 'ZooKeeper before 3.9' : undefined,
+  };
+}
+
+function fileOf(server: Server, port: number): string {
+  const settings = variablesOf(server, 'ZOO_', settingOf);
+  for (const { note } of settings) note('taken');
+  const members = (server.take('ZOO_SERVERS') ?? '').split(/[\s,;]+/).filter((each) => each !== '').map((each) => each.split('::'));
+  const hasMetrics = isYes(server.take('ZOO_ENABLE_PROMETHEUS_METRICS'));
+  const lines = {
+    'dataDir': DATA,
+    'clientPort': port,
+    'tickTime': 2000,
+    'initLimit': 10,
+    'syncLimit': 5,
+    'quorumListenOnAllIPs': isYes(server.take('ZOO_LISTEN_ALLIPS_ENABLED')),
+    'admin.enableServer': isYes(server.take('ZOO_ENABLE_ADMIN_SERVER') ?? 'yes'),
+    ...hasMetrics && {
+      'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
+      'metricsProvider.httpPort': server.take('ZOO_PROMETHEUS_METRICS_PORT_NUMBER') ?? 7000,
+    },
+    ...Object.fromEntries(settings.filter(({ value }) => value).map(({ name, value }) => [name, value])),
+    ...members.length > 1 && Object.fromEntries(members.map(([address, id], index) => [`server.${id ?? index + 1}`, `${address};${port}`])),
+  };
+  return Object.entries(lines).map(([name, value]) => `${name}=${value}\n`).join('');
+}
+
+function steps(server: Server): Pick<Rewrite['way'], 'forth' | 'back'> {
+  const run = (action: string, pod?: string): string => execFile(server, SCRIPT, { pod }, `bash -s ${action}`);
+  const check: Step = {
+    words: 'Check that all servers have a leader, and the version, user and folder of the input. Record the id of the last transaction.',
+    commands: [...server.pods.map((pod) => run('check', pod)), `position=$(${run('position')})`, 'echo "$position" > position.txt'],
+  };
+  const proof: Step = {
+    words: 'Check that each server has a leader, and all transactions up to the recorded one.',
+    commands: server.pods.map((pod) => `test "$(${run('position', pod)})" -ge "$(cat position.txt)"`),
+  };
+  return { forth: { checks: [check], proof }, back: { proof } };
+}
+
+const script = (server: Server, version: string, port: number): string => String.raw`# Runs in a pod of the ensemble: bash -s check | position
+set -eo pipefail
+field() { exec 3<> /dev/tcp/127.0.0.1/${port}; echo srvr >&3; sed -n "s/^$1: //p" <&3 | grep .; }
+
+check() {
+  field Mode
+${requireSameServer(version, '$(field \'Zookeeper version\')', userOf(server)).replace(/^/gm, '  ')}
+  if ! grep -qx 'dataDir=${DATA}' /opt/bitnami/zookeeper/conf/zoo.cfg; then echo 'The data are not in ${DATA}.' >&2; exit 1; fi
+}
+
+position() {
+  for try in $(seq 60); do
+    if found=$(field Zxid); then echo $((found)); return; fi
+    sleep 1
+  done
+  echo "$HOSTNAME has no leader." >&2
+  exit 1
+}
+
+"$1"
+`;

@@ -1,0 +1,45 @@
+import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { testTakeOvers } from './take-over';
+import { zookeeperImage } from '../../constructs/engines/zookeeper-images';
+import { Image } from '../../kubelet/image';
+
+const java = (main: string): string => `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '/opt/zookeeper/*' org.apache.zookeeper.${main}`;
+const SERVER = java('server.quorum.QuorumPeerMain');
+
+/** As in libzookeeper.sh, the transaction log is in the folder of the snapshots. */
+const RUN = String.raw`data=/bitnami/zookeeper/data
+if is_dir_empty $data; then mkdir -p $data; echo "$ZOO_SERVER_ID" > $data/myid; fi
+{
+  printf '%s\n' dataDir=$data clientPort=2181 tickTime=$ZOO_TICK_TIME initLimit=$ZOO_INIT_LIMIT syncLimit=$ZOO_SYNC_LIMIT
+  printf '%s\n' maxSessionTimeout=$ZOO_MAX_SESSION_TIMEOUT preAllocSize=$ZOO_PRE_ALLOC_SIZE "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST"
+  for server in $ZOO_SERVERS; do echo "server.${'$'}{server#*::}=${'$'}{server%::*};2181"; done
+} > /opt/bitnami/zookeeper/conf/zoo.cfg
+exec ${SERVER} /opt/bitnami/zookeeper/conf/zoo.cfg`;
+
+function imageOf(name: string): Image {
+  const base = zookeeperImage(name);
+  // The jar files lack the scripts of the distribution.
+  if (!isBitnami(name)) return { ...base, build: `${base.build}\n${file('/usr/local/bin/zkServer.sh', `#!/bin/sh\nexec ${SERVER} /conf/zoo.cfg`)}` };
+  const health = file('/opt/bitnami/scripts/zookeeper/healthcheck.sh', '#!/bin/bash\nexec 3<> /dev/tcp/127.0.0.1/2181; echo ruok >&3; grep -q imok <&3');
+  return bitnamiImage('zookeeper', { folders: base.folders, build: `${health}\nln -s /opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh /` }, RUN);
+}
+
+const shell = (host: string): string => `${java('ZooKeeperMain')} -server ${host}`;
+
+testTakeOvers({
+  name: 'zookeeper',
+  imageOf,
+  client: {
+    image: 'zookeeper',
+    prepare: `printf '%s\\n' 'create /written' 'create /kept secret digest:auditor:0aI2mVZC8RxFqvC7bCBZrXCx4Nk=:ra' 'ls /' | ${shell('shop-zookeeper')} 2>&1 | grep 'kept, written'`,
+    // The shell ends when it loses its server.
+    writer: `echo 0 > /tmp/number
+      while : > /tmp/over; do
+        while [ ! -s /tmp/over ] && sleep 0.3; do
+          number=$(($(cat /tmp/number) + 1)); echo "$number" > /tmp/number; echo "create /written/$number"
+        done | ${shell('shop-zookeeper')} 2>&1 | sed -un 's,^Created /written/,,p; /^Not connected/w /tmp/over'
+      done`,
+    readers: [0, 2].map((ordinal) => `${shell(`shop-zookeeper-${ordinal}.shop-zookeeper-headless`)} ls /written 2>&1 | grep '^\\[' | grep -o '[0-9]*'`),
+    facts: `printf '%s\\n' config 'get /kept' | ${shell('shop-zookeeper')} 2>&1 | grep '^server\\.\\|^Insufficient'`,
+  },
+});
