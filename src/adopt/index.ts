@@ -93,7 +93,8 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const others = othersOf(release, old);
   const leftovers = others.map((each) => leftoverOf(each, release, route.new));
   const needed = others.filter((_, index) => leftovers[index].isNeeded);
-  noteClosedPorts(release, others, route.new);
+  // A StatefulWorkload has the ports of the old pods.
+  if (translation.construct === 'StatefulDatabase') noteClosedPorts(release, others, route.new);
   const inNamespace = ({ raw }: WrittenObject): JsonObject => ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace } });
   const back = old.map(inNamespace).map((each) => release.bitnami ? withPullableImages(each) : each);
   const judged = judge(route, { old: old.map(inNamespace), new: written, back, staying: needed.map(inNamespace) }, options);

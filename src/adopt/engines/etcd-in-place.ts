@@ -5,7 +5,7 @@
  * Source: libetcd.sh in github.com/bitnami/containers.
  */
 import { isYes } from './bitnami';
-import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
+import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import type { Server } from '../server';
 import { exec, execFile, quoted } from '../shell';
@@ -30,7 +30,7 @@ export function obstacleOf(server: Server): string | undefined {
   if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) return 'the image replaces the data with a snapshot if a majority is away';
   if (portOf(server) === undefined) return 'its clients use TLS';
   const hasFile = server.peek('ETCD_CONFIG_FILE') !== undefined || list(server.container, 'env').some((each) => text(each, 'name').startsWith('ETCD_CFG_'));
-  return hasFile ? 'it has a configuration file' : undefined;
+  return hasFile ? 'it has a configuration file' : strategyObstacle(server);
 }
 
 export function inPlace(server: Server): Rewrite {

@@ -6,7 +6,7 @@
  */
 import { isYes } from './bitnami';
 import { Inventory } from './inventory';
-import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
+import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import type { Server } from '../server';
 import { quoted } from '../shell';
@@ -33,7 +33,7 @@ export function obstacleOf(server: Server): string | undefined {
   if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
   const isKnown = server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) && server.peek('RABBITMQ_NODE_NAME') && server.secret('RABBITMQ_ERL_COOKIE');
-  return isKnown ? undefined : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
+  return isKnown ? strategyObstacle(server) : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
 }
 
 export function inPlace(server: Server): Rewrite {

@@ -27,6 +27,10 @@ export function sameUser(server: Server): JsonObject {
 /** With OnDelete or a partition, old pods would stay. */
 export const isReplacedWhileRunning = ({ set, spec }: Server): boolean => set.kind === 'StatefulSet' && spec.updateStrategy === undefined;
 
+/** The obstacle for servers that may wait for each other after a stop of all. */
+export const strategyObstacle = (server: Server): string | undefined =>
+  server.replicas > 1 && !isReplacedWhileRunning(server) ? 'its update strategy is not a plain RollingUpdate' : undefined;
+
 interface Changes {
   readonly initContainers: JsonObject[];
   readonly containers: JsonObject[];

@@ -3,7 +3,7 @@
  * in github.com/bitnami/containers. Ids and folders stay as they are, so the servers are replaced one at a time.
  */
 import { isYes } from './bitnami';
-import { isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
+import { isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { variablesOf } from './successor-settings';
 import type { Server } from '../server';
@@ -33,7 +33,7 @@ export function obstacleOf(server: Server): string | undefined {
   if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) return 'the image writes its files for SASL or TLS';
   const isOwn = server.file('/opt/bitnami/zookeeper/conf/zoo.cfg') || isOn('RECONFIG_ENABLED') || server.peek('ZOO_PEER_TYPE') || server.container.envFrom
     || variablesOf(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
-  return isOwn ? 'not all of its settings are variables in the input' : undefined;
+  return isOwn ? 'not all of its settings are variables in the input' : strategyObstacle(server);
 }
 
 export function inPlace(server: Server): Rewrite {
