@@ -15,7 +15,7 @@ import { type Adopter, CannotAdopt, type Rewrite, type Step } from '../takeover'
 import { storageIf } from '../volumes';
 import { compared, parsed } from '../../images/versions';
 import type { JsonObject } from '../../manifest/objects';
-import { list, numberIf, text, texts } from '../../manifest/values';
+import { list, number, numberIf, object, text, texts } from '../../manifest/values';
 
 const TRIED_SINCE = '7.0';
 const EXPORTER = 'percona/mongodb_exporter:0.47.2';
@@ -75,6 +75,8 @@ function rewritten(server: Server, options: Options, version: string, isArbiter:
   const tcpSocket = { port: options.port };
   const shell = [compared(parsed(version), [5]) < 0 ? 'mongo' : 'mongosh', '--quiet', ...options.clientFlags];
   const hello = ['--eval', 'const { ismaster, secondary } = db.isMaster(); quit(ismaster || secondary ? 0 : 1)'];
+  // The shell takes seconds to start.
+  const timeoutSeconds = Math.max(10, number(object(container, 'readinessProbe'), 'timeoutSeconds'));
   const mongod = {
     ...container,
     image,
@@ -95,7 +97,7 @@ function rewritten(server: Server, options: Options, version: string, isArbiter:
     // The port opens after recovery.
     startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
     livenessProbe: { tcpSocket, failureThreshold: 6 },
-    readinessProbe: isArbiter ? { tcpSocket } : { exec: { command: [...shell, ...hello] }, timeoutSeconds: 10 },
+    readinessProbe: isArbiter ? { tcpSocket } : { exec: { command: [...shell, ...hello] }, timeoutSeconds },
   };
   accountFor(server, options);
   // The script of the chart needs only bash and openssl.

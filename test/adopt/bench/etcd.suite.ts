@@ -1,6 +1,6 @@
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { testTakeOvers } from './take-over';
-import { EARLIER_ETCD_IMAGE } from '../../constructs/engines/etcd-images';
+import { etcdImage } from '../../constructs/engines/etcd-images';
 import { repeatWrites } from '../../constructs/engines/trial';
 import { Image } from '../../kubelet/image';
 
@@ -14,8 +14,8 @@ exec etcd`;
 const HEALTH = '#!/bin/bash\n. /opt/bitnami/scripts/etcd-env.sh\nexec etcdctl --user "root:$ETCD_ROOT_PASSWORD" endpoint health';
 
 const imageOf = (name: string): Image => isBitnami(name)
-  ? bitnamiImage('etcd', { ...EARLIER_ETCD_IMAGE, build: file('/opt/bitnami/scripts/etcd/healthcheck.sh', HEALTH) }, RUN)
-  : EARLIER_ETCD_IMAGE;
+  ? bitnamiImage('etcd', { ...etcdImage('etcd:v3.6.0'), build: file('/opt/bitnami/scripts/etcd/healthcheck.sh', HEALTH) }, RUN)
+  : etcdImage('etcd:v3.6.0');
 
 const etcdctl = (user: string, host = 'shop-etcd'): string => `etcdctl --endpoints=${host}:2379 --user ${user}:${user}-pass`;
 

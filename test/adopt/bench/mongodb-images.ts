@@ -48,7 +48,7 @@ if is_dir_empty $data; then
   case $MONGODB_REPLICA_SET_MODE in secondary | arbiter) host=$MONGODB_INITIAL_PRIMARY_HOST ;; *) host=127.0.0.1 ;; esac
   {
     until (: < /dev/tcp/127.0.0.1/27017) 2> /dev/null; do sleep 1; done
-    until mongosh --quiet --host $host $MONGODB_CLIENT_EXTRA_FLAGS ${'$'}{MONGODB_CLIENT_EXTRA_FLAGS:+--tlsAllowInvalidHostnames} admin /first-start.js; do sleep 3; done
+    until mongosh --quiet --host $host $MONGODB_CLIENT_EXTRA_FLAGS ${'$'}{MONGODB_CLIENT_EXTRA_FLAGS:+--tlsAllowInvalidHostnames} admin /first-start.js; do sleep 10; done
   } &
 fi
 exec mongod --bind_ip_all "${'$'}{flags[@]}" $MONGODB_EXTRA_FLAGS`;

@@ -41,6 +41,7 @@ statements() {
   fi
 }
 
+trap "cat /opt/bitnami/${product}/logs/mysqld.log" ERR
 if [ ! -e $data/mysql ]; then
   mkdir -p $data
   ${product === 'mariadb'

@@ -13,7 +13,7 @@ const argumentsOf = (objects: any[]): string[] => serverOf(manifestOf(adopted(ob
 
 test.each([
   ['mariadb-default', 'mariadb:11.8.9', 1], ['mariadb-replicated', 'mariadb:10.11.18', 2], ['mariadb-tls-metrics', 'mariadb:11.8.9', 1],
-  ['mysql-default', 'mysql:9.7.4', 1], ['mysql-replicated', 'mysql:8.4.2', 2], ['mysql-8.0', 'mysql:8.0.33', 2], ['mysql-tls-metrics', 'mysql:9.7.4', 1],
+  ['mysql-default', 'mysql:8.4.2', 1], ['mysql-replicated', 'mysql:8.4.2', 2], ['mysql-8.0', 'mysql:8.0.33', 2], ['mysql-tls-metrics', 'mysql:9.7.4', 1],
 ])('%s keeps its version and user, leaves nothing open, and shows no password', (name, image, replicas) => {
   const result = adopted(rendering(name));
   const { spec } = find(manifestOf(result), 'StatefulSet');

@@ -1,75 +1,5 @@
 # Rendered from https://github.com/bitnami/charts. Copyright Broadcom, Inc. SPDX-License-Identifier: Apache-2.0
-# render.sh REPOSITORY 0d5e4f85cd mongodb mongodb-replicated --set auth.rootPassword=root-pass,auth.usernames={shop},auth.passwords={shop-pass},auth.databases={shop} --set architecture=replicaset,auth.replicaSetKey=c2VjcmV0,image.tag=7.0.34-debian-12-r0
----
-# Source: mongodb/templates/networkpolicy.yaml
-kind: NetworkPolicy
-apiVersion: networking.k8s.io/v1
-metadata:
-  name: shop-mongodb
-  namespace: "default"
-  labels:
-    app.kubernetes.io/instance: shop
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
-    app.kubernetes.io/component: mongodb
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/instance: shop
-      app.kubernetes.io/name: mongodb
-      app.kubernetes.io/component: mongodb
-  policyTypes:
-    - Ingress
-    - Egress
-  egress:
-    - {}
-  ingress:
-    - ports:
-        - port: 27017
----
-# Source: mongodb/templates/arbiter/pdb.yaml
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: shop-mongodb-arbiter
-  namespace: "default"
-  labels:
-    app.kubernetes.io/instance: shop
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
-    app.kubernetes.io/component: arbiter
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: shop
-      app.kubernetes.io/name: mongodb
-      app.kubernetes.io/component: arbiter
----
-# Source: mongodb/templates/replicaset/pdb.yaml
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata:
-  name: shop-mongodb
-  namespace: "default"
-  labels:
-    app.kubernetes.io/instance: shop
-    app.kubernetes.io/managed-by: Helm
-    app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
-    app.kubernetes.io/component: mongodb
-spec:
-  maxUnavailable: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: shop
-      app.kubernetes.io/name: mongodb
-      app.kubernetes.io/component: mongodb
+# render.sh REPOSITORY 9a3c18b1a7 mongodb mongodb-replicated --set auth.rootPassword=root-pass,auth.usernames={shop},auth.passwords={shop-pass},auth.databases={shop},readinessProbe.timeoutSeconds=60,livenessProbe.enabled=false --set architecture=replicaset,auth.replicaSetKey=c2VjcmV0,image.tag=7.0.34-debian-12-r0
 ---
 # Source: mongodb/templates/serviceaccount.yaml
 apiVersion: v1
@@ -81,11 +11,11 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
 secrets:
   - name: shop-mongodb
-automountServiceAccountToken: false
+automountServiceAccountToken: true
 ---
 # Source: mongodb/templates/secrets.yaml
 apiVersion: v1
@@ -97,8 +27,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
     app.kubernetes.io/component: mongodb
 type: Opaque
 data:
@@ -116,13 +46,13 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
     app.kubernetes.io/component: mongodb
 data:
   startup-probe.sh: |
     #!/bin/bash
-    exec mongosh  $TLS_OPTIONS --port $MONGODB_PORT_NUMBER --eval 'if (!(db.hello().isWritablePrimary || db.hello().secondary)) { throw new Error("Not ready") }'
+    mongosh  $TLS_OPTIONS --port $MONGODB_PORT_NUMBER --eval 'db.hello().isWritablePrimary || db.hello().secondary' | grep 'true'
   readiness-probe.sh: |
     #!/bin/bash
     # Run the proper check depending on the version
@@ -135,10 +65,10 @@ data:
     if [[ ( "$VERSION_MAJOR" -ge 5 ) || ( "$VERSION_MAJOR" -ge 4 && "$VERSION_MINOR" -ge 4 && "$VERSION_PATCH" -ge 2 ) ]]; then
         readiness_test='db.hello().isWritablePrimary || db.hello().secondary'
     fi
-    exec mongosh  $TLS_OPTIONS --port $MONGODB_PORT_NUMBER --eval "if (!(${readiness_test})) { throw new Error(\"Not ready\") }"
+    mongosh  $TLS_OPTIONS --port $MONGODB_PORT_NUMBER --eval "${readiness_test}" | grep 'true'
   ping-mongodb.sh: |
     #!/bin/bash
-    exec mongosh  $TLS_OPTIONS --port $MONGODB_PORT_NUMBER --eval "db.adminCommand('ping')"
+    mongosh  $TLS_OPTIONS --port $MONGODB_PORT_NUMBER --eval "db.adminCommand('ping')"
 ---
 # Source: mongodb/templates/replicaset/scripts-configmap.yaml
 apiVersion: v1
@@ -150,8 +80,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
     app.kubernetes.io/component: mongodb
 data:
   setup.sh: |-
@@ -236,8 +166,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
     app.kubernetes.io/component: arbiter
 spec:
   type: ClusterIP
@@ -261,8 +191,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
     app.kubernetes.io/component: mongodb
 spec:
   type: ClusterIP
@@ -287,8 +217,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
     app.kubernetes.io/component: arbiter
 spec:
   serviceName: shop-mongodb-arbiter-headless
@@ -306,8 +236,8 @@ spec:
         app.kubernetes.io/instance: shop
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: mongodb
-        app.kubernetes.io/version: 7.0.14
-        helm.sh/chart: mongodb-15.6.22
+        app.kubernetes.io/version: 7.0.4
+        helm.sh/chart: mongodb-14.4.9
         app.kubernetes.io/component: arbiter
     spec:
       serviceAccountName: shop-mongodb
@@ -324,11 +254,8 @@ spec:
                 topologyKey: kubernetes.io/hostname
               weight: 1
         nodeAffinity:
-      automountServiceAccountToken: false
       securityContext:
         fsGroup: 1001
-        fsGroupChangePolicy: Always
-        supplementalGroups: []
         sysctls: []
       enableServiceLinks: true
       initContainers:
@@ -342,11 +269,9 @@ spec:
               drop:
               - ALL
             privileged: false
-            readOnlyRootFilesystem: true
-            runAsGroup: 1001
+            readOnlyRootFilesystem: false
             runAsNonRoot: true
             runAsUser: 1001
-            seLinuxOptions: {}
             seccompProfile:
               type: RuntimeDefault
           env:
@@ -365,7 +290,7 @@ spec:
             - name: MONGODB_REPLICA_SET_MODE
               value: "arbiter"
             - name: MONGODB_INITIAL_PRIMARY_HOST
-              value: "shop-mongodb-0.$(K8S_SERVICE_NAME).$(MY_POD_NAMESPACE).svc.cluster.local"
+              value: shop-mongodb-0.shop-mongodb-headless.$(MY_POD_NAMESPACE).svc.cluster.local
             - name: MONGODB_REPLICA_SET_NAME
               value: "rs0"
             - name: MONGODB_ADVERTISED_HOSTNAME
@@ -397,10 +322,8 @@ spec:
             periodSeconds: 20
             successThreshold: 1
             timeoutSeconds: 10
-            exec:
-              command:
-                - pgrep
-                - mongod
+            tcpSocket:
+              port: mongodb
           readinessProbe:
             failureThreshold: 6
             initialDelaySeconds: 5
@@ -410,33 +333,8 @@ spec:
             tcpSocket:
               port: mongodb
           resources:
-            limits:
-              cpu: 750m
-              ephemeral-storage: 2Gi
-              memory: 768Mi
-            requests:
-              cpu: 500m
-              ephemeral-storage: 50Mi
-              memory: 512Mi
-          volumeMounts:
-            - name: empty-dir
-              mountPath: /tmp
-              subPath: tmp-dir
-            - name: empty-dir
-              mountPath: /opt/bitnami/mongodb/conf
-              subPath: app-conf-dir
-            - name: empty-dir
-              mountPath: /opt/bitnami/mongodb/tmp
-              subPath: app-tmp-dir
-            - name: empty-dir
-              mountPath: /opt/bitnami/mongodb/logs
-              subPath: app-logs-dir
-            - name: empty-dir
-              mountPath: /bitnami/mongodb
-              subPath: app-volume-dir
-      volumes:
-        - name: empty-dir
-          emptyDir: {}
+            limits: {}
+            requests: {}
 ---
 # Source: mongodb/templates/replicaset/statefulset.yaml
 apiVersion: apps/v1
@@ -448,8 +346,8 @@ metadata:
     app.kubernetes.io/instance: shop
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/name: mongodb
-    app.kubernetes.io/version: 7.0.14
-    helm.sh/chart: mongodb-15.6.22
+    app.kubernetes.io/version: 7.0.4
+    helm.sh/chart: mongodb-14.4.9
     app.kubernetes.io/component: mongodb
 spec:
   serviceName: shop-mongodb-headless
@@ -468,12 +366,11 @@ spec:
         app.kubernetes.io/instance: shop
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: mongodb
-        app.kubernetes.io/version: 7.0.14
-        helm.sh/chart: mongodb-15.6.22
+        app.kubernetes.io/version: 7.0.4
+        helm.sh/chart: mongodb-14.4.9
         app.kubernetes.io/component: mongodb
     spec:
       serviceAccountName: shop-mongodb
-      automountServiceAccountToken: false
       affinity:
         podAffinity:
         podAntiAffinity:
@@ -489,46 +386,8 @@ spec:
         nodeAffinity:
       securityContext:
         fsGroup: 1001
-        fsGroupChangePolicy: Always
-        supplementalGroups: []
         sysctls: []
       enableServiceLinks: true
-      initContainers:
-        - name: log-dir
-          image: docker.io/bitnami/mongodb:7.0.34-debian-12-r0
-          imagePullPolicy: "IfNotPresent"
-          command:
-            - /bin/bash
-          args:
-            - -ec
-            - |
-              ln -sf /dev/stdout "/opt/bitnami/mongodb/logs/mongodb.log"
-          securityContext:
-                    allowPrivilegeEscalation: false
-                    capabilities:
-                      drop:
-                      - ALL
-                    privileged: false
-                    readOnlyRootFilesystem: true
-                    runAsGroup: 1001
-                    runAsNonRoot: true
-                    runAsUser: 1001
-                    seLinuxOptions: {}
-                    seccompProfile:
-                      type: RuntimeDefault
-          resources:
-                    limits:
-                      cpu: 750m
-                      ephemeral-storage: 2Gi
-                      memory: 768Mi
-                    requests:
-                      cpu: 500m
-                      ephemeral-storage: 50Mi
-                      memory: 512Mi
-          volumeMounts:
-            - name: empty-dir
-              mountPath: /opt/bitnami/mongodb/logs
-              subPath: app-logs-dir
       containers:
         - name: mongodb
           image: docker.io/bitnami/mongodb:7.0.34-debian-12-r0
@@ -539,11 +398,9 @@ spec:
               drop:
               - ALL
             privileged: false
-            readOnlyRootFilesystem: true
-            runAsGroup: 1001
+            readOnlyRootFilesystem: false
             runAsNonRoot: true
             runAsUser: 1001
-            seLinuxOptions: {}
             seccompProfile:
               type: RuntimeDefault
           command:
@@ -566,7 +423,7 @@ spec:
             - name: K8S_SERVICE_NAME
               value: "shop-mongodb-headless"
             - name: MONGODB_INITIAL_PRIMARY_HOST
-              value: "shop-mongodb-0.$(K8S_SERVICE_NAME).$(MY_POD_NAMESPACE).svc.cluster.local"
+              value: shop-mongodb-0.$(K8S_SERVICE_NAME).$(MY_POD_NAMESPACE).svc.cluster.local
             - name: MONGODB_REPLICA_SET_NAME
               value: "rs0"
             - name: MONGODB_ADVERTISED_HOSTNAME
@@ -611,49 +468,19 @@ spec:
           ports:
             - name: mongodb
               containerPort: 27017
-          livenessProbe:
-            failureThreshold: 6
-            initialDelaySeconds: 30
-            periodSeconds: 20
-            successThreshold: 1
-            timeoutSeconds: 10
-            exec:
-              command:
-                - /bitnami/scripts/ping-mongodb.sh
           readinessProbe:
             failureThreshold: 6
             initialDelaySeconds: 5
             periodSeconds: 10
             successThreshold: 1
-            timeoutSeconds: 5
+            timeoutSeconds: 60
             exec:
               command:
                 - /bitnami/scripts/readiness-probe.sh
           resources:
-            limits:
-              cpu: 750m
-              ephemeral-storage: 2Gi
-              memory: 768Mi
-            requests:
-              cpu: 500m
-              ephemeral-storage: 50Mi
-              memory: 512Mi
+            limits: {}
+            requests: {}
           volumeMounts:
-            - name: empty-dir
-              mountPath: /tmp
-              subPath: tmp-dir
-            - name: empty-dir
-              mountPath: /opt/bitnami/mongodb/conf
-              subPath: app-conf-dir
-            - name: empty-dir
-              mountPath: /opt/bitnami/mongodb/tmp
-              subPath: app-tmp-dir
-            - name: empty-dir
-              mountPath: /opt/bitnami/mongodb/logs
-              subPath: app-logs-dir
-            - name: empty-dir
-              mountPath: /.mongodb
-              subPath: mongosh-home
             - name: datadir
               mountPath: /bitnami/mongodb
               subPath:
@@ -663,8 +490,6 @@ spec:
               mountPath: /scripts/setup.sh
               subPath: setup.sh
       volumes:
-        - name: empty-dir
-          emptyDir: {}
         - name: common-scripts
           configMap:
             name: shop-mongodb-common-scripts

@@ -1,5 +1,5 @@
 # Rendered from https://github.com/bitnami/charts. Copyright Broadcom, Inc. SPDX-License-Identifier: Apache-2.0
-# render.sh REPOSITORY 5165628ae0 mysql mysql-default --set auth.rootPassword=root-pass,auth.username=shop,auth.password=shop-pass --set image.tag=9.7.4-debian-12-r0
+# render.sh REPOSITORY 5165628ae0 mysql mysql-default --set auth.rootPassword=root-pass,auth.username=shop,auth.password=shop-pass --set image.tag=8.4.2-debian-12-r0
 ---
 # Source: mysql/templates/networkpolicy.yaml
 kind: NetworkPolicy
@@ -251,7 +251,7 @@ spec:
         sysctls: []
       initContainers:
         - name: preserve-logs-symlinks
-          image: docker.io/bitnami/mysql:9.7.4-debian-12-r0
+          image: docker.io/bitnami/mysql:8.4.2-debian-12-r0
           imagePullPolicy: "IfNotPresent"
           securityContext:
             allowPrivilegeEscalation: false
@@ -290,7 +290,7 @@ spec:
               mountPath: /emptydir
       containers:
         - name: mysql
-          image: docker.io/bitnami/mysql:9.7.4-debian-12-r0
+          image: docker.io/bitnami/mysql:8.4.2-debian-12-r0
           imagePullPolicy: "IfNotPresent"
           securityContext:
             allowPrivilegeEscalation: false
