@@ -59,8 +59,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
                     if file.is_file() and '-' in file.name and not SYSTEM.match(keyspace):
                         archive.add(file, '/'.join([keyspace, table, file.name]))
             if folders and all(folder.exists() for folder in folders):
+                nodetool('clearsnapshot', '-t', TAG)
                 archive.addfile(tarfile.TarInfo('complete'))
-        nodetool('clearsnapshot', '-t', TAG)
 
     def post_tables(self):
         """Imports the files of a backup, of one old server at a time, and drops the rows that belong to other servers."""
