@@ -2,8 +2,8 @@
 interface Voter {
   /** The port at which a server without data says so. */
   readonly port: number;
-  /** A shell command that sends its input to the first client at this port. */
-  readonly listen: string;
+  /** A shell command that answers `empty` at this port until the first election, as others may still ask till then. */
+  readonly announce: string;
   /** The file with which an administrator lets the server vote without data. */
   readonly override: string;
 }
@@ -13,12 +13,11 @@ interface Voter {
  * the second case its vote could elect a server that lacks committed writes, and the others would then drop them. So it
  * waits until all other voters are empty too (`founds=yes`), or until they have a leader without it (`founds=no`).
  *
- * Variables: POD_NAME, `others` (host names of the other voters). Functions: `has_data`, and `have_leader`, which gets
- * the hosts that are not known to be empty.
+ * Variables: POD_NAME, `others` (host names of the other voters). Function: `have_leader`, which gets the hosts
+ * that are not known to be empty.
  */
-export const awaitOtherVoters = ({ port, listen, override }: Voter): string => String.raw`
-  # Until the first election, because the others may ask after this server has stopped waiting.
-  { until has_data; do echo empty | timeout 2 ${listen} > /dev/null 2>&1 || sleep 0.1; done; } &
+export const awaitOtherVoters = ({ port, announce, override }: Voter): string => String.raw`
+  { ${announce}; } &
   # Process 1 gets no signal that it has not asked for.
   trap 'exit 143' TERM
   founds= round=0
@@ -40,6 +39,10 @@ export const awaitOtherVoters = ({ port, listen, override }: Voter): string => S
       sleep 1
     fi
   done`;
+
+/** `announce` with a command that sends its input to the first client at the port, such as `nc -l`. */
+export const announceWith = (listen: string): string =>
+  `until has_data; do echo empty | timeout 2 ${listen} > /dev/null 2>&1 || sleep 0.1; done`;
 
 /** A shell function that succeeds if a port accepts connections: is_open HOST PORT. */
 export const IS_OPEN = 'is_open() { timeout 2 bash -c \': < "/dev/tcp/$0/$1"\' "$1" "$2" 2> /dev/null; }';

@@ -1,5 +1,5 @@
 import { onRenewal, writeKeystore } from './certificates';
-import { awaitOtherVoters, IS_OPEN } from './empty-voter';
+import { announceWith, awaitOtherVoters, IS_OPEN } from './empty-voter';
 import { BEHIND } from './kafka-partition-scripts';
 import { READ_ZONE } from './zone';
 
@@ -64,7 +64,7 @@ if [ "$ordinal" -lt "$CONTROLLERS" ] && [ "$CONTROLLERS" -gt 1 ] && ! has_data; 
   ${IS_OPEN}
   # A server opens its port for clients when it has the metadata of the leader. Both need it, or the vote of this server
   # could still elect one that is behind.
-  have_leader() { for each in $others; do is_open "$each" 9092 || return 1; done; }${awaitOtherVoters({ port: EMPTY_PORT, listen: `nc -l -p ${EMPTY_PORT}`, override: '/tmp/vote' })}
+  have_leader() { for each in $others; do is_open "$each" 9092 || return 1; done; }${awaitOtherVoters({ port: EMPTY_PORT, announce: announceWith(`nc -l -p ${EMPTY_PORT}`), override: '/tmp/vote' })}
 fi
 if [ -n "$others" ] && [ "$founds" = no ] && ! has_data; then
   trap 'exit 143' TERM

@@ -1,8 +1,33 @@
-import { IS_OPEN } from './empty-voter';
+import { awaitOtherVoters, IS_OPEN } from './empty-voter';
 import { JSON_TEXT } from './json-text';
-import { memberPorts } from './official-image';
+import { clientPorts, memberPorts } from './official-image';
 
 const DISTRIBUTION_PORT = memberPorts('rabbitmq').distribution;
+const { client: PORT, tls: TLS_PORT } = clientPorts('rabbitmq');
+
+/** A server without data says so at this port. */
+export const EMPTY_PORT = 25670;
+
+/** In Erlang, because the image has no netcat. */
+const ANNOUNCE = String.raw`JOINING=$joining erl +S 1 -noinput -eval '
+    {ok, Port} = gen_tcp:listen(${EMPTY_PORT}, [{reuseaddr, true}]),
+    Answer = fun Again() ->
+      case gen_tcp:accept(Port, 1000) of {ok, Peer} -> gen_tcp:send(Peer, "empty\n"), gen_tcp:close(Peer); _ -> ok end,
+      case filelib:is_file(os:getenv("JOINING")) of true -> Again(); false -> halt() end
+    end,
+    Answer().'`;
+
+/**
+ * Keeps a server without data from starting while another one with data is away. It has its old name, so the queues and
+ * the metadata store would count its vote, and could elect a server that lacks confirmed messages. The file `joining`
+ * exists until it has joined, because the server creates its folder before that.
+ */
+const AWAIT_OTHERS = String.raw`joining=$HOME/joining
+if [ -n "$others" ] && { [ -e "$joining" ] || [ ! -d "${'$'}{RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME" ]; }; then
+  touch "$joining"
+  sync "$HOME"
+  have_leader() { for each; do is_open "$each" ${PORT} || is_open "$each" ${TLS_PORT} || return 1; done; }${awaitOtherVoters({ port: EMPTY_PORT, announce: ANNOUNCE, override: '/tmp/vote' })}
+fi`;
 
 /**
  * Encrypts the connections between servers, and those of the command-line tools:
@@ -11,10 +36,9 @@ const DISTRIBUTION_PORT = memberPorts('rabbitmq').distribution;
  * A server with encryption cannot talk to one without, so a rolling update could not turn it on. A server that has never
  * used it therefore follows the others, until all of them start at once. Once it has used it, it never falls back.
  */
-const ENCRYPT = String.raw`${IS_OPEN}
-encrypted=$HOME/encrypts-distribution
+const ENCRYPT = String.raw`encrypted=$HOME/encrypts-distribution
 others_are_unencrypted() {
-  for host in $(sed 's/.*@//' "$RABBITMQ_CONFIG_FILES/members.conf"); do
+  for host in $others; do
     if is_open "$host" ${DISTRIBUTION_PORT} && rabbitmq-diagnostics --node "rabbit@$host" --timeout 20 ping > /dev/null 2>&1; then return 0; fi
   done
   return 1
@@ -63,6 +87,9 @@ export const RABBITMQ_START_SCRIPT = String.raw`set -euo pipefail
 
 ${JSON_TEXT}
 
+${IS_OPEN}
+others=$(sed "s/.*@//; /^$POD_NAME\./d" "$RABBITMQ_CONFIG_FILES/members.conf")
+${AWAIT_OTHERS}
 ${ENCRYPT}
 
 # https://www.rabbitmq.com/docs/definitions
@@ -92,6 +119,8 @@ keep_messages() {
   until (: < /dev/tcp/localhost/${DISTRIBUTION_PORT}) 2> /dev/null; do sleep 1; done
   until rabbitmqctl --silent await_startup > /dev/null 2>&1; do sleep 1; done
   if [ -n "$flags" ]; then touch "$encrypted"; fi
+  rm -f "$joining"
+  sync "$HOME"
   until said=$(rabbitmqctl --silent eval '${GUARDS}' 2>&1); do
     echo "Cannot guard the volume against publishers that use the HTTP API, and will try again: $said" >&2
     sleep 30

@@ -9,7 +9,7 @@ import { plannedMemory } from './memory';
 import { clientPorts, memberPorts, officialImage } from './official-image';
 import { RABBITMQ_BACKUP_SCRIPT, RABBITMQ_RESTORE_SCRIPT } from './rabbitmq-backup-scripts';
 import { RABBITMQ_NAMING } from './rabbitmq-databases';
-import { RABBITMQ_START_SCRIPT, RABBITMQ_STOP } from './rabbitmq-scripts';
+import { EMPTY_PORT, RABBITMQ_START_SCRIPT, RABBITMQ_STOP } from './rabbitmq-scripts';
 import { requireRelease } from './release';
 import { addServer, CERTIFICATES, members } from './server';
 import { Login, SharedEngine } from './shared-engine';
@@ -108,6 +108,7 @@ export class Rabbitmq extends SharedEngine {
         amqp: clientPort(request),
         epmd: EPMD_PORT,
         distribution: DISTRIBUTION_PORT,
+        empty: EMPTY_PORT,
         management: MANAGEMENT_PORT,
         metrics: METRICS_PORT,
       },

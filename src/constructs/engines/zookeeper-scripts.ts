@@ -1,5 +1,5 @@
 import { onRenewal, writeKeystore } from './certificates';
-import { awaitOtherVoters, IS_OPEN } from './empty-voter';
+import { announceWith, awaitOtherVoters, IS_OPEN } from './empty-voter';
 import { memberPorts } from './official-image';
 
 /** A server without data says so at this port. */
@@ -64,7 +64,7 @@ fi
 ${ENSEMBLE}
 founds=yes
 if [ -n "$others" ] && ! has_data; then
-  touch ${WAITING}${awaitOtherVoters({ port: EMPTY_PORT, listen: `nc -l "$POD_NAME" ${EMPTY_PORT}`, override: '$log/initialize' })}
+  touch ${WAITING}${awaitOtherVoters({ port: EMPTY_PORT, announce: announceWith(`nc -l "$POD_NAME" ${EMPTY_PORT}`), override: '$log/initialize' })}
 fi
 # This script exists only with a backup to restore.
 receive=$(dirname "$0")/receive.sh

@@ -258,3 +258,20 @@ test('definitions are restored from an object store, only to an empty cluster, a
     expect(await runRestore(cluster, again)).toMatch(/^0: .*is restored already/s);
   });
 });
+
+test('a server that lost its volume does not help to elect one that was behind', () => withNewTrial(SUBJECT, synthesize(3), async other => {
+  const { cluster } = other;
+  await other.ask(0, `${amqp('declare orders')} && rabbitmq-queues quorum_status orders | grep -c voter | grep 3`);
+  await cluster.powerOff('work-2');
+  await other.ask(0, publish('orders'));
+  await other.ask(0, amqp('declare later'));
+  await cluster.powerOff('work-0', 'work-1');
+  cluster.loseClaim('data-work-1');
+  cluster.bringBack('work-1', 'work-2');
+  const end = Date.now() + 120_000;
+  await cluster.until('work-1 waits or serves', () => logOf(other, 'work-1').includes('It waits for') || cluster.areReady('work-1', 'work-2') || Date.now() > end);
+  cluster.bringBack('work-0');
+  await cluster.settled('work');
+  expect(await other.ask(1, 'rabbitmqctl --silent list_queues name | sort | xargs')).toBe('later orders');
+  expect(await other.ask(1, amqp('read orders'))).toContain('order');
+}));
