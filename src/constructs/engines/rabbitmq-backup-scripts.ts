@@ -38,8 +38,8 @@ users="$FOLDER/.users-of-$NAME.json"
 echo "Waiting for $URL."
 until login=$restorer; api whoami > /dev/null 2>&1; do
   login=$admin
-  # Queues get their copies on the servers that run. The servers set the policy after they have created the users.
-  if [ "$(count '"running":true' "$(api nodes)")" -lt "$SERVERS" ] || ! api operator-policies | grep -q keep-messages; then
+  # Queues get their copies on the servers that run. The servers create the users of applications after their start.
+  if [ "$(count '"running":true' "$(api nodes)")" -lt "$SERVERS" ] || [ "$(count '"password_hash":' "$(api users)")" -lt "$USERS" ]; then
     sleep 5
     continue
   fi

@@ -59,16 +59,23 @@ fi
 export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 $flags ${'$'}{RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS:-}"`;
 
 /**
- * Two things that rabbitmq.conf cannot say, in Erlang for `rabbitmqctl eval`. New virtual hosts get the policy
- * keep-messages: the file accepts no negative limit. And the HTTP API takes only short requests during a disk alarm: it
- * publishes regardless of alarms (rabbit_mgmt_wm_exchange_publish.erl), and would fill the volumes. A request that
- * publishes has at least 76 bytes. Before 4.2.5 the limit is checked only before a body is read, so it has to be -1.
+ * By default, a quorum queue deletes a message after 20 deliveries, such as to a consumer that crashes. This Erlang
+ * expression lifts the limit in present and future virtual hosts, which rabbitmq.conf cannot: it accepts no negative
+ * limit. An operator policy applies together with the policy and the arguments of a queue, and a limit in those wins.
  */
-const GUARDS = `Defaults = application:get_env(rabbit, default_policies, []),
-Policy = {<<"keep-messages">>, [{<<"apply_to">>, <<"quorum_queues">>}, {<<"delivery_limit">>, -1}]},
-Policies = lists:keystore(<<"keep-messages">>, 1, proplists:get_value(operator, Defaults, []), Policy),
-application:set_env(rabbit, default_policies, [{operator, Policies}]),
-Usual = application:get_env(rabbitmq_management, max_http_body_size, 10000000),
+const KEEP_MESSAGES = `Name = <<"keep-messages">>,
+Defaults = proplists:get_value(operator, application:get_env(rabbit, default_policies, []), []),
+Policy = {Name, [{<<"apply_to">>, <<"quorum_queues">>}, {<<"delivery_limit">>, -1}]},
+application:set_env(rabbit, default_policies, [{operator, lists:keystore(Name, 1, Defaults, Policy)}]),
+[ok = rabbit_policy:set_op(Host, Name, <<".*">>, [{<<"delivery-limit">>, -1}], 0, <<"quorum_queues">>, <<"admin">>)
+  || Host <- rabbit_vhost:list_names(), rabbit_policy:lookup_op(Host, Name) =:= not_found]`;
+
+/**
+ * The HTTP API publishes regardless of alarms (rabbit_mgmt_wm_exchange_publish.erl), and would fill the volumes. This
+ * Erlang expression starts a process that limits the size of requests during a disk alarm. One that publishes has at
+ * least 76 bytes. Before 4.2.5 the limit is checked only before a body is read, so it has to be -1.
+ */
+const GUARD_DISK = `Usual = application:get_env(rabbitmq_management, max_http_body_size, 10000000),
 Release = [element(1, string:to_integer(Part)) || Part <- string:lexemes(rabbit_misc:version(), ".")],
 Alarmed = case Release < [4, 2, 5] of true -> -1; false -> 75 end,
 Watch = fun Again() ->
@@ -77,11 +84,18 @@ Watch = fun Again() ->
   timer:sleep(200),
   Again()
 end,
-whereis(http_disk_guard) =/= undefined orelse register(http_disk_guard, spawn(Watch)).`;
+whereis(http_disk_guard) =/= undefined orelse register(http_disk_guard, spawn(Watch))`;
+
+/** Exists once both expressions have been tried. If a later release refuses them, the server still becomes ready. */
+const PREPARED = '/tmp/prepared';
+
+export const rabbitmqReady = (port: number): string => `[ -e ${PREPARED} ] && : < /dev/tcp/127.0.0.1/${port}`;
 
 /**
  * Starts a server. When it runs, creates the virtual hosts and users of applications, from the variables of
- * `databaseVariables`, and a policy in each virtual host. That may happen again at any time.
+ * `databaseVariables`. That may happen again at any time.
+ *
+ * Other variables: POD_NAME, those of the server, and CERTIFICATES with encryption.
  */
 export const RABBITMQ_START_SCRIPT = String.raw`set -euo pipefail
 
@@ -106,14 +120,6 @@ definitions() {
   echo "{\"vhosts\":[$hosts],\"users\":[$users],\"permissions\":[$permissions]}"
 }
 
-# By default, a quorum queue deletes a message after 20 deliveries, such as to a consumer that crashes. An operator
-# policy applies together with the policy and the arguments of a queue, and a limit in those wins.
-keep_messages() {
-  rabbitmqctl --silent list_vhosts name | while IFS= read -r host; do
-    rabbitmqctl --silent set_operator_policy --vhost "$host" --apply-to quorum_queues --priority=-1000 keep-messages '.*' '{"delivery-limit":-1}' < /dev/null || exit
-  done
-}
-
 {
   # Before there is a node to talk to, rabbitmqctl would only take the server's time.
   until (: < /dev/tcp/localhost/${DISTRIBUTION_PORT}) 2> /dev/null; do sleep 1; done
@@ -121,10 +127,13 @@ keep_messages() {
   if [ -n "$flags" ]; then touch "$encrypted"; fi
   rm -f "$joining"
   sync "$HOME"
-  until said=$(rabbitmqctl --silent eval '${GUARDS}' 2>&1); do
-    echo "Cannot guard the volume against publishers that use the HTTP API, and will try again: $said" >&2
+  until said=$(rabbitmqctl --silent eval '${GUARD_DISK},
+${KEEP_MESSAGES}.' 2>&1); do
+    echo "Cannot set the policy keep-messages, or guard the volume against the HTTP API, and will try again: $said" >&2
+    touch ${PREPARED}
     sleep 30
   done
+  touch ${PREPARED}
   if [ -n "${'$'}{DATABASES:-}" ]; then
     # Not through a pipe: rabbitmqctl 4.0 never reads it.
     until said=$(rabbitmqctl --silent import_definitions <(definitions) 2>&1); do
@@ -133,11 +142,6 @@ keep_messages() {
     done
     echo 'Virtual hosts of applications are there, and their users have the passwords of the Secrets.'
   fi
-  until said=$(keep_messages 2>&1); do
-    echo "Cannot set the policy keep-messages, and will try again: $said" >&2
-    sleep 30
-  done
-  echo 'All virtual hosts have the policy keep-messages.'
 } &
 exec rabbitmq-server
 `;

@@ -9,7 +9,7 @@ import { plannedMemory } from './memory';
 import { clientPorts, memberPorts, officialImage } from './official-image';
 import { RABBITMQ_BACKUP_SCRIPT, RABBITMQ_RESTORE_SCRIPT } from './rabbitmq-backup-scripts';
 import { RABBITMQ_NAMING } from './rabbitmq-databases';
-import { EMPTY_PORT, RABBITMQ_START_SCRIPT, RABBITMQ_STOP } from './rabbitmq-scripts';
+import { EMPTY_PORT, RABBITMQ_START_SCRIPT, RABBITMQ_STOP, rabbitmqReady } from './rabbitmq-scripts';
 import { requireRelease } from './release';
 import { addServer, CERTIFICATES, members } from './server';
 import { Login, SharedEngine } from './shared-engine';
@@ -136,7 +136,10 @@ export class Rabbitmq extends SharedEngine {
           `cluster_formation.classic_config.nodes.${ordinal + 1} = rabbit@${host}\n`).join(''),
       },
       filesPath: MEMBERS,
-      readiness: kplus.Probe.fromTcpSocket({ port: clientPort(request), periodSeconds: Duration.seconds(5) }),
+      readiness: kplus.Probe.fromCommand(['bash', '-c', rabbitmqReady(clientPort(request))], {
+        periodSeconds: Duration.seconds(5),
+        timeoutSeconds: Duration.seconds(5),
+      }),
       lifecycle: { preStop: kplus.Handler.fromCommand(['sh', '-c', RABBITMQ_STOP]) },
     });
     const { configuration = {} } = this.options;

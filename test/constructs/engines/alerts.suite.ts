@@ -19,6 +19,7 @@ const BACKUP = '{namespace="shop", cronjob="orders-backup"}';
 const READY = `kube_statefulset_status_replicas_ready${SET}`;
 const FREE = `kubelet_volume_stats_available_bytes${CLAIM}`;
 const SUCCESS = `kube_cronjob_status_last_successful_time${BACKUP}`;
+const REPAIRED = 'kube_cronjob_status_last_successful_time{namespace="shop", cronjob="orders-repair"}';
 const RENEWED = 'certmanager_certificate_not_before_timestamp_seconds{name="orders-certificate"}';
 
 type Series = { readonly [series: string]: number | undefined };
@@ -41,6 +42,8 @@ test.each<[string, Series, string[]]>([
   ['a volume that is 80% full', { [FREE]: 20 }, ['DatabaseVolumeFills']],
   ['an old backup', { [SUCCESS]: 60 }, ['DatabaseBackupMissing']],
   ['no backup yet', { [SUCCESS]: undefined }, ['DatabaseBackupMissing']],
+  ['a repair a week ago', { [REPAIRED]: -6 * 86400 }, []],
+  ['a repair nine days ago', { [REPAIRED]: -8 * 86400 }, ['DatabaseRepairMissing']],
   ['a renewed certificate', { [RENEWED]: 2000 }, ['DatabaseCertificateNotLoaded']],
   ['no certificate', { [RENEWED]: undefined }, []],
 ])('the alerts for %s', (_, changes, firing) => {

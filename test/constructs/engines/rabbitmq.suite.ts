@@ -124,7 +124,6 @@ const publish = (queue: string): string =>
 
 test.each(['4.0', '4.2', '4.3'])('with %s, a message survives a consumer that crashes again and again, also with a policy and in a new virtual host', version =>
   withNewTrial(SUBJECT, synthesize(1, { version }), async other => {
-    await other.cluster.until('the server has prepared itself', () => logOf(other, 'work-0').includes('Virtual hosts of applications are there'));
     await other.ask(0, 'rabbitmqctl add_vhost later && rabbitmqctl set_permissions -p later admin ".*" ".*" ".*"');
     await other.ask(0, `rabbitmqctl set_policy own '.*' '{"max-length":1000}'`);
     for (const host of ['/', 'later']) {
@@ -274,4 +273,13 @@ test('a server that lost its volume does not help to elect one that was behind',
   await cluster.settled('work');
   expect(await other.ask(1, 'rabbitmqctl --silent list_queues name | sort | xargs')).toBe('later orders');
   expect(await other.ask(1, amqp('read orders'))).toContain('order');
+}));
+
+test('two servers that lost their volumes do not found a second cluster while the third is away', () => withNewTrial(SUBJECT, synthesize(3), async other => {
+  const { cluster } = other;
+  await cluster.powerOff(...PODS);
+  for (const claim of ['data-work-0', 'data-work-1']) cluster.loseClaim(claim);
+  cluster.bringBack('work-0', 'work-1');
+  await cluster.until('they wait or serve', () => ['work-0', 'work-1'].every(pod => logOf(other, pod).includes('It waits for') || cluster.areReady(pod)));
+  expect([cluster.areReady('work-0'), cluster.areReady('work-1')]).toEqual([false, false]);
 }));
