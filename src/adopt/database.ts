@@ -1,10 +1,10 @@
 /** Writes the sets of a release as one StatefulDatabase, and accounts for everything that is not about the engine. */
 import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
 import { isOfHelm, withoutHelm } from './helm';
+import { podLabelsOf } from './labels';
 import { type Patch, patchStatement } from './patches';
 import { without } from './plain';
 import { antiAffinity, disruptionBudget, placement, resources, seconds, size, tolerations, topologySpread, updateStrategy } from './properties';
-import { podLabelsOf } from './labels';
 import { type Release } from './release';
 import { POD, type SecretKey, type Server } from './server';
 import { governingName, keptServices } from './services';

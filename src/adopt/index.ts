@@ -8,9 +8,10 @@ import type { Program, Statement } from './code';
 import { evaluate, type Library } from './evaluate';
 import { lettingGo } from './helm';
 import { judge, judgeAlone, type Judgement } from './judgement';
-import { closedPorts, type Leftover, leftoverOf, missingIn, othersOf } from './leftovers';
-import { movePods, runScript, trialPod } from './move';
 import { podOf } from './labels';
+import { type Leftover, leftoverOf, missingIn, othersOf } from './leftovers';
+import { movePods, runScript, trialPod } from './move';
+import { noteAutoscalers, noteClosedPorts, noteLostMetadata } from './notes';
 import { type Choice, type Release, releaseIn } from './release';
 import { CannotAdopt, type Step } from './takeover';
 import { type Translation, translate } from './translation';
@@ -20,7 +21,7 @@ import { nameOf } from './workload';
 import { withdrawalOf } from '../images/registries';
 import { EXIT, type ReportExitCode } from '../manifest/exit-code';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
-import { list, numberIf, object, text } from '../manifest/values';
+import { list, object, text } from '../manifest/values';
 import { TOOL_VERSION } from '../prove/report';
 import type { ClusterOptions } from '../prove/subject/cluster/options';
 
@@ -95,6 +96,8 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const needed = others.filter((_, index) => leftovers[index].isNeeded);
   // A StatefulWorkload has the ports of the old pods.
   if (translation.construct === 'StatefulDatabase') noteClosedPorts(release, others, route.new);
+  noteLostMetadata(release, translation.taken, written);
+  noteAutoscalers(release, route.new);
   const inNamespace = ({ raw }: WrittenObject): JsonObject => ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace } });
   const back = old.map(inNamespace).map((each) => release.bitnami ? withPullableImages(each) : each);
   const judged = judge(route, { old: old.map(inNamespace), new: written, back, staying: needed.map(inNamespace) }, options);
@@ -198,13 +201,4 @@ function withPullableImages(raw: JsonObject): JsonObject {
     : list(pod, field).map((each) => ({ ...each, image: withdrawalOf(text(each, 'image')) ? text(each, 'image').replace('bitnami/', 'bitnamilegacy/') : each.image }));
   const changed = { ...pod, containers: containers('containers'), initContainers: containers('initContainers') };
   return { ...raw, spec: { ...spec, template: { ...object(spec, 'template'), spec: changed } } };
-}
-
-function noteClosedPorts(release: Release, others: readonly WrittenObject[], sets: readonly JsonObject[]): void {
-  for (const set of release.bitnami ? sets.filter((each) => (numberIf(object(each, 'spec'), 'replicas') ?? 1) > 1) : []) {
-    const closed = closedPorts(others, set);
-    if (closed === undefined) continue;
-    const words = `the new servers cannot reach each other at port ${closed.ports.join(', ')}. Allow that first, for pods with the labels of ${nameOf(set)}`;
-    release.account.note(closed.policy, 'spec.ingress', 'open', words, ['spec', 'ingress']);
-  }
 }

@@ -6,7 +6,7 @@ import type { Route } from './way';
 import { nameOf } from './workload';
 import type { Json, JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';
 import { selects } from '../manifest/selector';
-import { list, object } from '../manifest/values';
+import { object } from '../manifest/values';
 
 export interface Leftover {
   readonly object: string;
@@ -82,18 +82,4 @@ export function missingIn(release: Release, route: Route): string[] {
   ];
   return missing.map((what) => `The input has no ${what}, so the steps could neither keep nor restore it. Run adopt again with the whole release: `
     + 'helm get manifest RELEASE, or kubectl get statefulset,service,configmap,pdb,networkpolicy,serviceaccount -o yaml');
-}
-
-/** The ports at which a NetworkPolicy of the release would keep new servers from reaching each other. */
-export function closedPorts(policies: readonly WrittenObject[], set: JsonObject): { policy: WrittenObject; ports: number[] } | undefined {
-  const labels = podLabelsOf(set);
-  const applying = policies.filter(({ kind, raw }) =>
-    kind === 'NetworkPolicy' && selects(object(object(raw, 'spec'), 'podSelector') as LabelSelector, labels));
-  const rules = applying.flatMap(({ raw }) => list(object(raw, 'spec'), 'ingress')).filter((rule) => list(rule, 'from').length === 0
-    || list(rule, 'from').some((peer) => peer.ipBlock === undefined && selects(object(peer, 'podSelector') as LabelSelector, labels)));
-  const ports = list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')).filter(({ name }) => name !== 'metrics')
-    .filter(({ name, containerPort }) => !rules.some((rule) => list(rule, 'ports').length === 0
-      || list(rule, 'ports').some(({ port }) => port === undefined || port === containerPort || port === name)))
-    .map(({ containerPort }) => containerPort as number);
-  return applying.length === 0 || ports.length === 0 ? undefined : { policy: applying[0], ports };
 }

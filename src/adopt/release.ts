@@ -55,6 +55,7 @@ export function releaseIn(written: readonly WrittenObject[], choice: Choice): Re
     throw new CannotAdopt(`the input has ${firsts.length} releases, and each needs its own steps. Choose one with --set: ${names(firsts)}`);
   }
   const [{ namespace }] = chosen;
+  for (const set of chosen) requireNoOwner(written[all.indexOf(set)]);
   const objects = all.filter((each) => each.namespace === namespace);
   const account = new Account();
   const adopter = serverIn(chosen[0])?.adopter;
@@ -62,6 +63,13 @@ export function releaseIn(written: readonly WrittenObject[], choice: Choice): Re
   const members = sets.filter((each) => groupOf(each) === groupOf(chosen[0]));
   const servers = members.map((set) => new Server(set, serverIn(set)!.index, objects, account));
   return { namespace, objects, sets: members, bitnami: { adopter, servers }, account };
+}
+
+function requireNoOwner({ raw, name }: WrittenObject): void {
+  const [owner] = list(object(raw, 'metadata'), 'ownerReferences');
+  if (owner === undefined) return;
+  throw new CannotAdopt(`StatefulSet ${name} belongs to ${text(owner, 'kind')} ${text(owner, 'name')}, whose operator would undo each change. `
+    + 'Remove that object first, as its operator describes, or choose another set with --set');
 }
 
 function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject {

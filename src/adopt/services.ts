@@ -29,7 +29,6 @@ export function keptServices(release: Release, servers: readonly Server[], takeo
     release.account.mark(service, [], 'taken');
     if (service.name === governingName(takeover.primary)) {
       release.account.mark(service, ['spec', 'ports'], 'replaced', 'the governing Service has the ports of the new servers');
-      if (unlessEmpty(annotationsOf(service))) release.account.mark(service, ['metadata', 'annotations'], 'open', 'add them with a JSON patch');
       return [];
     }
     return serviceStatements(service, ports, selected, takeover);

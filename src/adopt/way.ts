@@ -107,7 +107,7 @@ function preparation(route: Route): Step {
     const patch = kubectl(route, `patch secret ${quoted(secret)} --patch-file /dev/stdin`);
     return `{ test "$(${get})" != missing || printf ${quoted(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1 /dev/urandom | tr -d ' \\n')" | ${patch}; }`;
   });
-  const added = route.generated.map(({ secret, key }) => ` Add a random ${key} to the Secret ${secret}, unless it has one.`).join('');
+  const added = route.generated.map(({ secret, key }) => ` Add a random ${key} to the Secret ${secret}, unless it has one. If an operator writes that Secret, add it at the source.`).join('');
   return {
     words: `Record the old objects as applied, so that \`kubectl apply\` replaces their fields. No pod restarts.${added}`,
     commands: [
@@ -121,7 +121,7 @@ function ready(route: Route, set: JsonObject): string {
   const spec = object(set, 'spec');
   // `rollout status` refuses this strategy.
   return object(spec, 'updateStrategy').type === 'OnDelete'
-    ? kubectl(route, `wait statefulset ${quoted(nameOf(set))} '--for=jsonpath={.status.readyReplicas}=${podsOf(set).length}' --timeout=1h`)
+    ? kubectl(route, `wait statefulset ${quoted(nameOf(set))} '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`)
     : kubectl(route, `rollout status ${titleOf(set)}`);
 }
 

@@ -2,11 +2,11 @@
 import { call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty, type Value } from './code';
 import { containerProps, distinctPorts, type Existing, mountOptions, volumeCode } from './container';
 import { withoutHelm } from './helm';
+import { podLabelsOf, podOf } from './labels';
 import { patchesBetween, patchStatement, portNumber } from './patches';
 import {
   antiAffinity, claimOptions, disruptionBudget, member, placement, seccompProfile, seconds, tolerations, updateStrategy,
 } from './properties';
-import { podLabelsOf, podOf } from './labels';
 import { identifier } from './typescript';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { serviceSelects } from '../manifest/selector';

@@ -148,6 +148,22 @@ test('a budget that blocks every drain is kept, and accepted', () => {
   expect(manifestOf(adopted([set(), budget])).find(({ kind }) => kind === budget.kind)).toMatchObject(budget);
 });
 
+test('names an autoscaler that the fixed replicas would fight, and an annotation that a budget loses', () => {
+  const metadata = { name: 'web', namespace: 'shop', annotations: { team: 'a' } };
+  const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'web' };
+  const objects = [
+    set(),
+    { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata, spec: { scaleTargetRef, maxReplicas: 5 } },
+    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector: { matchLabels: labels } } },
+  ];
+  expect(fieldsOf(adopted(objects), 'open')).toEqual(['metadata.annotations.team', 'spec.scaleTargetRef']);
+});
+
+test('a set of an operator is not adopted', () => {
+  const owned = { ...set(), metadata: { name: 'web', ownerReferences: [{ apiVersion: 'example.com/v1', kind: 'Cluster', name: 'web', uid: 'u' }] } };
+  expect(() => adopted([owned])).toThrow('belongs to Cluster web');
+});
+
 test('a set that the API server refuses is not adopted', () => {
   expect(() => adopted([set({}, { restartPolicy: 'Never' })])).toThrow(/no cluster runs StatefulSet web as it is written.*restartPolicy/);
 });

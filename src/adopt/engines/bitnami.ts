@@ -1,5 +1,5 @@
 /** Facts and steps that the charts of Bitnami share. */
-import { number, numberIf, object, textIf } from '../../manifest/values';
+import { list, number, numberIf, object, text, textIf, texts } from '../../manifest/values';
 import { labelsOf } from '../labels';
 import type { Server } from '../server';
 import { kubectl, quoted } from '../shell';
@@ -20,6 +20,22 @@ export function versionOf(server: Server): number[] {
 export function ownerOf({ container, pod }: Server): string {
   const [own, shared] = [container, pod].map((each) => object(each, 'securityContext'));
   return `${numberIf(own, 'runAsUser') ?? numberIf(shared, 'runAsUser') ?? 1001}:${number(shared, 'fsGroup')}`;
+}
+
+/**
+ * Accounts for the container `metrics`, and returns whether there is one.
+ *
+ * @param usual the variables with which the chart connects it to the server
+ */
+export function takeExporter(server: Server, usual: RegExp): boolean {
+  const [exporter] = server.containers(/^metrics$/, 'replaced', 'the construct has its own exporter');
+  if (exporter === undefined) return false;
+  const flags = [...texts(exporter, 'command'), ...texts(exporter, 'args')].join(' ').match(/(?<=^| )--[\w.-]+/g) ?? [];
+  const variables = list(exporter, 'env').map((each) => text(each, 'name')).filter((name) => !usual.test(name) && name !== 'OPENSSL_FIPS');
+  for (const setting of [...flags, ...variables]) {
+    server.account.note(server.set, `containers[metrics]: ${setting}`, 'open', 'the exporter of the construct has the default settings. Add yours with a JSON patch');
+  }
+  return true;
 }
 
 /** Runs a command only if the pod runs. A pod that cannot be asked for is an error, and not a missing one. */

@@ -4,7 +4,7 @@
  *
  * bitnami/charts, postgresql/templates; bitnami/containers, libpostgresql.sh
  */
-import { ifRunning, isYes, ownerOf, versionOf } from './bitnami';
+import { ifRunning, isYes, ownerOf, takeExporter, versionOf } from './bitnami';
 import {
   checkScript, dumpScript, hurry, moveBackScript, moveScript, newConnection, oldConnection, type OldServer, proofScript, restoreScript,
   unrestoreScript,
@@ -100,17 +100,13 @@ function read(server: Server): Settings {
   server.variables(variables('REPLICATION_USER|CLUSTER_APP_NAME|POSTGRES_PASSWORD(?:_FILE)?|MASTER_(?:HOST|PORT_NUMBER)'), 'replaced', 'the construct sets up the replication');
   server.variables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
   server.variables(/POSTGRESQL_PGAUDIT_\w+/, 'open', 'the official image has no pgaudit, so the audit log ends. Give the construct an image that has it, and add its parameters');
-  const [exporter] = server.containers(/^metrics$/, 'taken');
-  if (exporter?.args) {
-    server.account.note(server.set, 'containers[metrics].args', 'open', 'the exporter of the construct has the default collectors. Add yours with a JSON patch');
-  }
   return {
     old: { volume, data, passwords, port: server.take(...spellings('PORT_NUMBER')) ?? '5432', major: versionOf(server)[0] },
     password: password!,
     replication: server.secret(...spellings('REPLICATION_PASSWORD')),
     certificate: isYes(server.take('POSTGRESQL_ENABLE_TLS')) ? certificateOf(server) : undefined,
     parameters: parametersOf(server, volume),
-    hasMetrics: exporter !== undefined,
+    hasMetrics: takeExporter(server, /^DATA_SOURCE_/),
   };
 }
 

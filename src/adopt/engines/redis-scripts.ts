@@ -83,6 +83,15 @@ echo "$keys" | ${COUNT} | ${kubectl(server, `exec -i "$first" -c ${old.prefix.to
 echo "Writes have stopped at offset $offset."
 `;
 
+/** The hooks of the chart wait 20 seconds for a failover that no longer comes. A pod that terminates is not restarted. */
+export const hurryScript = (server: Server, old: OldServers, sentinelPort: string): string => String.raw`${library(server, old)}
+for each in ${server.pods.map(quoted).join(' ')}; do
+  until state=$(${kubectl(server, 'get pod "$each" --ignore-not-found -o \'jsonpath=at {.metadata.deletionTimestamp}\'')}) && [ "$state" != 'at ' ]; do sleep 1; done
+  if [ -n "$state" ]; then { at "$each" ${quoted(sentinelPort)} 26379 shutdown; ask "$each" shutdown; } > /dev/null 2>&1 & fi
+done
+wait
+`;
+
 /** The files of the construct. server.conf has the password. */
 const OWN_FILES = 'rm -f primary empty server.conf sentinel.conf';
 

@@ -4,8 +4,8 @@
  *
  * bitnami/charts, redis/templates and valkey/templates
  */
-import { isYes, ownerOf, versionOf } from './bitnami';
-import { checkScript, moveBackScript, moveScript, type OldServers, stopScript } from './redis-scripts';
+import { isYes, ownerOf, takeExporter, versionOf } from './bitnami';
+import { checkScript, hurryScript, moveBackScript, moveScript, type OldServers, stopScript } from './redis-scripts';
 import { type Settings, settingsOf } from './redis-settings';
 import { list, object, text } from '../../manifest/values';
 import { call, commented } from '../code';
@@ -79,6 +79,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly Server[]): Take
       forth: {
         checks: [{ words: 'Check that the official image can take the data: password, files, users, modules.', commands: ['sh check.sh'] }],
         beforeStop,
+        whileStopping: sentinel && ['sh shut-down.sh'],
         move: {
           words: 'Prove that the new server loads as many keys as the old one had, and give the files to the user of the official image.',
           script: moveScript(loading, host, USER),
@@ -88,6 +89,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly Server[]): Take
       files: {
         'check.sh': checkScript(primary, old, settings.lines.some((line) => line.startsWith('loadmodule '))),
         'stop-writes.sh': stopScript(primary, old),
+        ...sentinel && { 'shut-down.sh': hurryScript(primary, old, sentinel.port) },
       },
     },
     notTried: version[0] < 7 ? `Redis ${version[0]}` : loading.some((line) => line.startsWith('loadmodule')) ? 'Redis with modules' : undefined,
@@ -116,7 +118,7 @@ function read(server: Server, product: string, major: number): Read {
     settings,
     password,
     certificate: isYes(server.take(`${prefix}_TLS_ENABLED`)) ? certificateOf(server, prefix) : undefined,
-    hasMetrics: server.containers(/^metrics$/, 'taken').length > 0,
+    hasMetrics: takeExporter(server, /^REDIS_(?:ALIAS|USER|ADDR|PASSWORD(?:_FILE)?|EXPORTER_(?:WEB_LISTEN_ADDRESS|TLS_\w+))$|^VALKEY_/),
     port: server.take(`${prefix}_TLS_PORT`, `${prefix}_PORT`) ?? '6379',
     data: server.take(`${prefix}_DATA_DIR`)
       ?? text(list(server.container, 'volumeMounts').find(({ name }) => name === `${product}-data`) ?? { mountPath: '/data' }, 'mountPath'),

@@ -94,7 +94,7 @@ pause() { sleep 1 & wait "$!"; }
 `;
 
 /** Lets the server load a renewed certificate. */
-export const RENEW_SERVER = onRenewal(`[ "$(ask 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]`);
+export const RENEW_SERVER = onRenewal('[ "$(ask 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]');
 
 /** Starts the server, as primary or replica. Arguments: settings of the server. */
 export const START_SCRIPT = String.raw`. "$(dirname "$0")/library.sh"

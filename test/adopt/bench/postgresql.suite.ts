@@ -28,7 +28,7 @@ function client(hosts: readonly string[], user = 'shop', certificates?: string):
     writer: repeatWrites(`${sql(user, 'INSERT INTO written VALUES ($number) ON CONFLICT DO NOTHING')} 2> /dev/null`, 0.2),
     readers: hosts.map((host) => sql('auditor', 'SELECT number FROM written', host)),
     facts: hosts.flatMap((host) => [
-      sql('postgres', `SELECT rolpassword FROM pg_authid WHERE rolname IN ('auditor', 'shop') ORDER BY rolname`, host),
+      sql('postgres', 'SELECT rolpassword FROM pg_authid WHERE rolname IN (\'auditor\', \'shop\') ORDER BY rolname', host),
       sql('postgres', `SELECT ${SETTINGS.map((name) => `current_setting('${name}')`).join(', ')}`, hosts[0]),
       sql('auditor', 'SELECT name, similarity(name, \'Apfelbaum\') > 0 FROM names ORDER BY name', host),
       `if ${sql('postgres', 'SELECT', host, 'wrong')} 2> /dev/null; then exit 1; fi`,

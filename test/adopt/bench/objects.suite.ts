@@ -1,0 +1,102 @@
+/** Goal: the steps do what they say to objects and to Helm. The control plane is real, and the pods run no process. */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import type { Adoption } from '../../../src/adopt';
+import { quoted } from '../../../src/adopt/shell';
+import type { Step } from '../../../src/adopt/takeover';
+import { Bench } from '../../cluster-bench/bench';
+import { installed } from '../../constructs/engines/servers';
+import { renderingFile } from '../adopted';
+
+const CLI = `node ${resolve(__dirname, '../../../lib/cli/index.js')}`;
+/** The command of the guide. */
+const GET = 'kubectl get statefulset,service,configmap,pdb,networkpolicy,serviceaccount -o yaml';
+
+const folder = mkdtempSync(join(tmpdir(), 'adopt-objects-'));
+let bench: Bench;
+beforeAll(async () => { bench = await Bench.start(); });
+afterAll(async () => {
+  await bench.end();
+  rmSync(folder, { recursive: true });
+});
+
+const type = (commands: string): Promise<string> =>
+  bench.type(`set -e; cd ${folder}; PATH=${join(installed('helm'), 'programs', 'bin')}:$PATH\n${commands}`, '', 300);
+
+async function adopt(input: string, out: string, options = ''): Promise<Adoption> {
+  await type(`${input} | ${CLI} adopt --out ${out} --output json=${out}.json ${options}`);
+  return JSON.parse(readFileSync(join(folder, `${out}.json`), 'utf8'));
+}
+
+async function take(steps: readonly Step[], out: string): Promise<void> {
+  for (const { commands } of steps.filter((each) => each.commands.length > 0)) await type(`cd ${out}; sh -c ${quoted(commands.join(' && '))}`);
+}
+
+const web = (strategy: string, chart: string): string => `
+apiVersion: v1
+kind: Service
+metadata: { name: nginx, labels: { app.kubernetes.io/instance: web, helm.sh/chart: ${chart} } }
+spec: { clusterIP: None, selector: { app: web }, ports: [{ name: web, port: 80, targetPort: web }] }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: web, labels: { app.kubernetes.io/instance: web, helm.sh/chart: ${chart} } }
+spec:
+  replicas: 2
+  serviceName: nginx
+  updateStrategy: { type: ${strategy} }
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec:
+      containers:
+        - { name: nginx, image: 'nginx:1.27', ports: [{ name: web, containerPort: 80 }], volumeMounts: [{ name: www, mountPath: /www }] }
+  volumeClaimTemplates:
+    - { metadata: { name: www }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1G } } } }
+`;
+
+/** Installs the release `web` of the chart `site` in a new namespace. */
+async function install(namespace: string, manifest: string): Promise<void> {
+  mkdirSync(join(folder, `chart-${namespace}`, 'templates'), { recursive: true });
+  writeFileSync(join(folder, `chart-${namespace}`, 'Chart.yaml'), 'apiVersion: v2\nname: site\nversion: 1.0.0\n');
+  writeFileSync(join(folder, `chart-${namespace}`, 'templates', 'all.yaml'), `{{ if not .Values.without }}${manifest}{{ end }}`);
+  await type(`helm install web ./chart-${namespace} -n ${namespace} --create-namespace`);
+  await bench.settled(namespace);
+}
+
+const objectsIn = (namespace: string): Promise<string> =>
+  type(`kubectl get statefulset,service,pvc -n ${namespace} -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}'`);
+
+test.each(['RollingUpdate', 'OnDelete'])('a live set with %s keeps its objects on the way, on the way back, and without Helm', async (strategy) => {
+  const namespace = strategy.toLowerCase();
+  await install(namespace, web(strategy, 'site-1.0.0'));
+  const before = await objectsIn(namespace);
+  const { way, back } = await adopt(`${GET} -n ${namespace}`, namespace);
+  await take([...way.slice(0, -1), ...back, ...way], namespace);
+  expect(await objectsIn(namespace)).toBe(before);
+  expect(await type(`helm list --short -n ${namespace}`)).toBe('');
+});
+
+test('the release of a parent chart keeps its history, and its upgrade leaves the adopted objects', async () => {
+  await install('parent', web('RollingUpdate', 'database-2.0.0'));
+  const before = await objectsIn('parent');
+  const { way } = await adopt('helm get manifest web -n parent', 'parent', '--namespace parent');
+  await expect(take(way, 'parent')).rejects.toThrow('grep -qF');
+  await type('helm upgrade web ./chart-parent -n parent --set without=true');
+  expect(await objectsIn('parent')).toBe(before);
+});
+
+test('helm uninstall deletes a set although it has the annotation, which is why no step uses it', async () => {
+  await install('uninstall', web('RollingUpdate', 'site-1.0.0'));
+  await type('kubectl annotate statefulset web -n uninstall helm.sh/resource-policy=keep; helm uninstall web -n uninstall --keep-history');
+  expect(await type('kubectl get statefulset -n uninstall -o name')).toBe('');
+});
+
+test.each(['postgresql-replicated', 'redis-sentinel'])('the live objects of %s give the same new objects as its rendering', async (name) => {
+  await type(`kubectl create namespace ${name}; sed 's/namespace: "\\?default"\\?/namespace: ${name}/' ${renderingFile(name)} > ${name}.yaml; kubectl apply -f ${name}.yaml`);
+  const [live, written] = [await adopt(`${GET} -n ${name}`, `${name}-live`), await adopt(`cat ${name}.yaml`, name)];
+  const open = ({ account }: Adoption): string[] => account.filter(({ fate }) => fate === 'open').map(({ field }) => field);
+  expect(open(live)).toEqual(open(written));
+  await type(`diff ${name}-live/${live.manifest} ${name}/${written.manifest}`);
+});
