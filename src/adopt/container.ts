@@ -42,7 +42,8 @@ export function containerProps(container: JsonObject, pod: JsonObject, existing:
 /** The constructs refuse a second port with the same number or name, which Kubernetes accepts. */
 export const distinctPorts = (pod: JsonObject): JsonObject[] => [...list(pod, 'containers'), ...list(pod, 'initContainers')]
   .flatMap((container) => list(container, 'ports'))
-  .filter((port, index, all) => all.findIndex((each) => each.containerPort === port.containerPort || port.name !== undefined && each.name === port.name) === index);
+  .filter((port, index, all) => all.findIndex((each) =>
+    each.containerPort === port.containerPort || port.name !== undefined && each.name === port.name) === index);
 
 const FIELDS = new Map([
   ['metadata.name', 'POD_NAME'], ['metadata.namespace', 'POD_NAMESPACE'], ['metadata.uid', 'POD_UID'], ['status.podIP', 'POD_IP'],

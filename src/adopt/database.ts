@@ -75,7 +75,9 @@ export function database(release: Release, servers: readonly Server[], takeover:
   };
 }
 
-/** A budget with fewer labels than the selector of the set. Beside one of the construct, it would forbid every eviction. */
+/**
+ * A budget with fewer labels than the selector of the set. Beside one of the construct, it would forbid every eviction.
+ */
 const budgetOfPods = ({ set, objects }: Server): WrittenObject | undefined => objects.find(({ kind, name: own, raw }) =>
   kind === 'PodDisruptionBudget' && own === set.name && disruptionBudget(raw) !== undefined
     && selects(object(object(raw, 'spec'), 'selector') as LabelSelector, podLabelsOf(set.raw)));

@@ -78,10 +78,12 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const [name] = translation.names;
   const program = programOf(translation.statements, name);
   const written = synthesized(program, library);
-  const isWritten = (each: WrittenObject): boolean => written.some((other) => other.kind === each.kind && nameOf(other) === each.name);
+  const isWritten = (each: WrittenObject): boolean =>
+    written.some((other) => other.kind === each.kind && nameOf(other) === each.name);
   // A new object may have the name of an old one that does something else, such as a ConfigMap.
   const old = [...new Set([...release.objects.filter((each) => each.kind !== 'StatefulSet' && isWritten(each)), ...translation.taken, ...translation.old])];
-  const isOld = (each: JsonObject): boolean => old.some((other) => other.kind === each.kind && other.name === nameOf(each));
+  const isOld = (each: JsonObject): boolean =>
+    old.some((other) => other.kind === each.kind && other.name === nameOf(each));
   const route: Route = {
     ...translation,
     namespace,
@@ -100,7 +102,8 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   noteAutoscalers(release, route.new);
   const inNamespace = ({ raw }: WrittenObject): JsonObject => ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace } });
   const back = old.map(inNamespace).map((each) => release.bitnami ? withPullableImages(each) : each);
-  const judged = judge(route, { old: old.map(inNamespace), new: written, back, staying: needed.map(inNamespace) }, options);
+  const judged =
+    judge(route, { old: old.map(inNamespace), new: written, back, staying: needed.map(inNamespace) }, options);
   const judgement = { ...judged, failures: [...missingIn(release, route), ...judged.failures] };
   // Helm deletes a claim that is an object of the chart.
   const claims = release.objects.filter((each) => each.kind === 'PersistentVolumeClaim' && route.claims.includes(each.name));
@@ -141,7 +144,9 @@ const HEADER = { formatVersion: '1.0', tool: { name: 'cdk8s-stateful', version: 
 const manifestOf = (name: string, options: AdoptOptions): string => `${options.yaml ? '' : 'dist/'}${name}.k8s.yaml`;
 
 /** The result for an engine without a way: a database, and no steps. */
-function beside(release: Release, program: Program, ownMeans: string, library: Library, options: AdoptOptions): Adopted {
+function beside(
+  release: Release, program: Program, ownMeans: string, library: Library, options: AdoptOptions,
+): Adopted {
   const written = synthesized(program, library);
   const manifest = manifestOf(program.name, options);
   const words = 'the new database does not need it. `helm uninstall` deletes the objects of the release, and leaves the claims of its sets';
@@ -158,7 +163,8 @@ function beside(release: Release, program: Program, ownMeans: string, library: L
       way: [],
       back: [],
       ownMeans,
-      leftovers: [...release.sets, ...othersOf(release, [])].map((each) => ({ object: titleOf(each), isNeeded: false, words })),
+      leftovers: [...release.sets, ...othersOf(release, [])]
+        .map((each) => ({ object: titleOf(each), isNeeded: false, words })),
       judgement: judgeAlone(written, manifest, options),
       exitCode: EXIT.inconclusive,
     },

@@ -1,4 +1,6 @@
-/** Asks `plan` and `prove` about the steps. They know objects, pods and claims, and nothing of the files on a volume. */
+/**
+ * Asks `plan` and `prove` about the steps. They know objects, pods and claims, and nothing of the files on a volume.
+ */
 import { without } from './plain';
 import type { Route } from './way';
 import { nameOf } from './workload';
@@ -38,7 +40,8 @@ export function judge(route: Route, sides: Sides, where: ClusterOptions): Judgem
     return keys.length === 0 ? each : { ...each, data: { ...object(each, 'data'), ...Object.fromEntries(keys) } };
   });
   const read = (objects: readonly JsonObject[]): ReadResult => readObjects([...staying, ...objects], route.manifest);
-  const between = (old: readonly JsonObject[], written: readonly JsonObject[]): Plan => plan(read(old), read(written), where);
+  const between = (old: readonly JsonObject[], written: readonly JsonObject[]): Plan =>
+    plan(read(old), read(written), where);
   const { holds, failures } = route.isRolling ? rolling(sides, between) : replacing(route, sides, between);
   const proof = proved(read(sides.new), route.manifest, where);
   return { ...proof, holds: [...holds, ...proof.holds], failures };

@@ -52,7 +52,8 @@ export function othersOf(release: Release, taken: readonly WrittenObject[]): Wri
   const isOfRelease = (each: WrittenObject): boolean => instanceOf(set) === undefined
     ? instanceOf(each) === undefined
     : instanceOf(each) === instanceOf(set) && (chartOf(each) ?? chartOf(set)) === chartOf(set);
-  return release.objects.filter((each) => !taken.includes(each) && !release.sets.includes(each) && !DERIVED.includes(each.kind)
+  return release.objects.filter((each) => !taken.includes(each) && !release.sets.includes(each)
+    && !DERIVED.includes(each.kind)
     && !isOfHelmItself(each) && (named.has(titleOf(each)) || isOfRelease(each)));
 }
 

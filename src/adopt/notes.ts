@@ -8,7 +8,9 @@ import { selects } from '../manifest/selector';
 import { list, numberIf, object } from '../manifest/values';
 
 /** The constructs write their own metadata on a governing Service and a budget. */
-export function noteLostMetadata({ account }: Release, taken: readonly WrittenObject[], written: readonly JsonObject[]): void {
+export function noteLostMetadata(
+  { account }: Release, taken: readonly WrittenObject[], written: readonly JsonObject[],
+): void {
   for (const old of taken) {
     const successor = written.find((each) => each.kind === old.kind && nameOf(each) === old.name) ?? {};
     for (const field of ['labels', 'annotations']) {
@@ -43,7 +45,9 @@ export function noteClosedPorts(release: Release, others: readonly WrittenObject
 }
 
 /** The ports at which a NetworkPolicy of the release would keep new servers from reaching each other. */
-function closedPorts(policies: readonly WrittenObject[], set: JsonObject): { policy: WrittenObject; ports: number[] } | undefined {
+function closedPorts(
+  policies: readonly WrittenObject[], set: JsonObject,
+): { policy: WrittenObject; ports: number[] } | undefined {
   const labels = podLabelsOf(set);
   const applying = policies.filter(({ kind, raw }) =>
     kind === 'NetworkPolicy' && selects(object(object(raw, 'spec'), 'podSelector') as LabelSelector, labels));

@@ -37,7 +37,8 @@ function comparable(raw: JsonObject): JsonObject {
   if (raw.kind !== 'StatefulSet') return spec;
   const template = object(spec, 'template');
   const pod = object(template, 'spec');
-  const containers = (field: string): JsonObject => pod[field] === undefined ? {} : { [field]: list(pod, field).map(withPortNumbers) };
+  const containers = (field: string): JsonObject =>
+    pod[field] === undefined ? {} : { [field]: list(pod, field).map(withPortNumbers) };
   const { runAsNonRoot, ...context } = object(pod, 'securityContext');
   const hasToken = pod.serviceAccountName === undefined && pod.automountServiceAccountToken === true;
   return {
@@ -71,7 +72,8 @@ function withPortNumbers(container: JsonObject): JsonObject {
 function differences(got: Json | undefined, wanted: Json | undefined, path: Patch['path'], written: Json | undefined): Patch[] {
   if (isObject(got) && isObject(wanted)) {
     return [...new Set([...Object.keys(wanted), ...Object.keys(got)])]
-      .flatMap((key) => differences(got[key], wanted[key], [...path, key], isObject(written) ? written[key] : undefined));
+      .flatMap((key) =>
+        differences(got[key], wanted[key], [...path, key], isObject(written) ? written[key] : undefined));
   }
   if (Array.isArray(got) && Array.isArray(wanted) && Array.isArray(written)) {
     // cdk8s-plus sorts the files of a volume.

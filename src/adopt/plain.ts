@@ -16,7 +16,8 @@ const DEFAULTS: { readonly [parent: string]: { readonly [field: string]: Json } 
   const container = {
     terminationMessagePath: '/dev/termination-log', terminationMessagePolicy: 'File', stdin: false, tty: false, workingDir: '',
   };
-  const probe = { initialDelaySeconds: 0, timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
+  const probe =
+    { initialDelaySeconds: 0, timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
   const files = { defaultMode: 0o644, optional: false };
   return {
     spec: {

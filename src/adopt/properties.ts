@@ -45,7 +45,8 @@ export function resources(container: JsonObject): Props | undefined {
   const both = (key: string, code: typeof size): Props | undefined =>
     unlessEmpty({ request: code(requests[key]), limit: code(limits[key]) });
   // cdk8s-plus writes ephemeral storage in gibibytes, and throws for a fraction of one.
-  const gibibytes: typeof size = (value) => (nanosOf(value) ?? 1n) % (NANOS << 30n) === 0n ? size(value) : undefined;
+  const gibibytes: typeof size = (value) =>
+    (nanosOf(value) ?? 1n) % (NANOS * 2n ** 30n) === 0n ? size(value) : undefined;
   const mebibytes: typeof size = (value) => {
     const nanos = nanosOf(value);
     return nanos === undefined ? undefined : size(`${Math.ceil(Number(nanos / NANOS) / 2 ** 20)}Mi`);

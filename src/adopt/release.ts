@@ -77,7 +77,8 @@ function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject
   const namespace = text(object(each.raw, 'metadata'), 'namespace') || otherwise;
   const raw = plain(each.raw);
   // Only the keys of a Secret get beyond this point.
-  const keys = (field: string): JsonObject => Object.fromEntries(Object.keys(object(raw, field)).map((key) => [key, PLACEHOLDER]));
+  const keys = (field: string): JsonObject =>
+    Object.fromEntries(Object.keys(object(raw, field)).map((key) => [key, PLACEHOLDER]));
   const kept = kind === 'Secret'
     ? { apiVersion, kind, metadata: { ...object(raw, 'metadata'), annotations: undefined }, data: { ...keys('data'), ...keys('stringData') } }
     : raw;

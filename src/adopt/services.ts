@@ -11,7 +11,9 @@ import { selectsPodsOf, type Written } from './workload';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { list, numberIf, object, text, textIf } from '../manifest/values';
 
-/** Older charts name their Service for clients in serviceName. It has an address, which a governing Service cannot have. */
+/**
+ * Older charts name their Service for clients in serviceName. It has an address, which a governing Service cannot have.
+ */
 export function governingName(primary: Server): string | undefined {
   const named = textIf(primary.spec, 'serviceName') || undefined;
   const isHeadless = ({ raw }: WrittenObject): boolean => object(raw, 'spec').clusterIP === 'None';
@@ -67,7 +69,9 @@ function serviceStatements(
   const pod = textIf(selector as JsonObject, 'statefulset.kubernetes.io/pod-name');
   const known = Object.keys(object(object(primary.spec, 'selector'), 'matchLabels'));
   const code = call('database.addService', service.name, {
-    like: selected.length === 1 && !isForMetrics && Object.hasOwn(roles, selected[0].name) ? roles[selected[0].name] : undefined,
+    like: selected.length === 1 && !isForMetrics && Object.hasOwn(roles, selected[0].name)
+      ? roles[selected[0].name]
+      : undefined,
     ports: ports.map(({ written, target }) => ({
       name: textIf(written, 'name'),
       port: numberIf(written, 'port'),

@@ -1,4 +1,7 @@
-/** Writes a new, empty StatefulDatabase with the settings of a release. It runs beside the release, and shares no object with it. */
+/**
+ * Writes a new, empty StatefulDatabase with the settings of a release. It runs beside the release, and shares no object
+ * with it.
+ */
 import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
 import { accountFor, annotations, podPatches } from './database';
 import { withoutHelm } from './helm';
@@ -49,7 +52,8 @@ export function successor(release: Release, servers: readonly Server[], result: 
   ];
   for (const server of servers) accountForNames(server, id, server === primary, dataPath);
   for (const server of servers) accountFor(server, result);
-  for (const service of release.objects.filter((each) => servers.some((server) => selectsPodsOf(each, server.set.raw)))) {
+  const services = release.objects.filter((each) => servers.some((server) => selectsPodsOf(each, server.set.raw)));
+  for (const service of services) {
     const isOpen = object(service.raw, 'spec').type !== undefined;
     release.account.mark(service, [], isOpen ? 'open' : 'replaced',
       `it stays with the old servers. Clients of the new ones use the Services of ${id}${isOpen ? ': set their type in clientServices' : ''}`);

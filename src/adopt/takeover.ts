@@ -29,7 +29,9 @@ export interface Rewrite extends Pick<Takeover, 'dataPath' | 'way' | 'notTried'>
   readonly isRolling: boolean;
 }
 
-/** No way to the same claims has been tried, so a new StatefulDatabase gets the settings, and the user copies the data. */
+/**
+ * No way to the same claims has been tried, so a new StatefulDatabase gets the settings, and the user copies the data.
+ */
 export interface Successor extends Pick<Takeover, 'primary' | 'dataPath' | 'engine' | 'replicas' | 'props'> {
   /** The means of the engine to copy the data, in whole sentences. */
   readonly ownMeans: string;
@@ -79,7 +81,9 @@ export interface Step {
 export interface Direction {
   /** While the servers still run, and change nothing that clients notice. */
   readonly checks?: readonly Step[];
-  /** Commands that refuse writes and flush the data, before the sets are deleted. They must pass if the pods are gone. */
+  /**
+   * Commands that refuse writes and flush the data, before the sets are deleted. They must pass if the pods are gone.
+   */
   readonly beforeStop?: readonly string[];
   /** Commands that hurry the servers while their pods terminate. They must pass if the pods are gone. */
   readonly whileStopping?: readonly string[];
@@ -104,8 +108,8 @@ export interface EngineSteps {
 
 /**
  * A script that runs as root in a pod of its own, once for each claim of `primary`, while no server runs. The claim is
- * mounted at `/volume`; DATA has the place of `dataPath` there, and ORDINAL the ordinal. It runs with `sh -eu`, and must
- * pass when it runs again.
+ * mounted at `/volume`; DATA has the place of `dataPath` there, and ORDINAL the ordinal. It runs with `sh -eu`, and
+ * must pass when it runs again.
  */
 export interface Move {
   readonly words: string;

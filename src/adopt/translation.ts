@@ -50,7 +50,11 @@ export function translate(release: Release, synthesize: Synthesize, where: Clust
   const translation = 'sets' in result ? rewritten(release, result, synthesize) : merged(release, servers, result);
   const policies = keptPolicies(release, 'sets' in result ? [] : result.memberPorts);
   for (const each of policies.taken) markWhole(release.account, each);
-  return { ...translation, statements: [...translation.statements, ...policies.statements], taken: [...translation.taken, ...policies.taken] };
+  return {
+    ...translation,
+    statements: [...translation.statements, ...policies.statements],
+    taken: [...translation.taken, ...policies.taken],
+  };
 }
 
 function unchanged(release: Release, synthesize: Synthesize): Translation {
@@ -106,7 +110,8 @@ function rewritten(release: Release, rewrite: Rewrite, synthesize: Synthesize): 
   for (const each of written.taken) markWhole(release.account, each);
   // A set without a claim, such as that of an arbiter, has no data.
   const moved = rewrite.sets.flatMap(({ server }, index) => {
-    const storage = index === rewrite.sets.length - 1 && !rewrite.sets.some((each) => storageIf(each.server, rewrite.dataPath))
+    const storage = index === rewrite.sets.length - 1
+      && !rewrite.sets.some((each) => storageIf(each.server, rewrite.dataPath))
       ? storageOf(server, rewrite.dataPath)
       : storageIf(server, rewrite.dataPath);
     return storage ? [{ server, storage }] : [];
@@ -135,7 +140,9 @@ function markEqual(server: Server, old: Json | undefined, written: Json | undefi
     for (const key of Object.keys(old)) markEqual(server, old[key], written[key], [...path, key]);
   } else if (Array.isArray(old) && Array.isArray(written)) {
     old.forEach((item, index) => {
-      if (keyOf(item) !== undefined) markEqual(server, item, written.find((each) => keyOf(each) === keyOf(item)), [...path, index]);
+      if (keyOf(item) !== undefined) {
+        markEqual(server, item, written.find((each) => keyOf(each) === keyOf(item)), [...path, index]);
+      }
     });
   }
 }

@@ -46,7 +46,9 @@ export function wayForth(route: Route): Step[] {
     ...forth.checks ?? [],
     PAUSE,
     preparation(route),
-    ...route.isRolling ? rolling(route, route.manifest, route.new) : replacing(route, forth, route.old, route.new, route.manifest, FILES.move),
+    ...route.isRolling
+      ? rolling(route, route.manifest, route.new)
+      : replacing(route, forth, route.old, route.new, route.manifest, FILES.move),
     ...forth.proof ? [forth.proof] : [],
   ];
 }
@@ -133,7 +135,10 @@ function rolling(route: Route, file: string, sets: readonly JsonObject[]): Step[
   }];
 }
 
-/** After a revert, the controller waits for ever for a pod of the new template that is not ready: kubernetes/kubernetes#67250. */
+/**
+ * After a revert, the controller waits for ever for a pod of the new template that is not ready:
+ * kubernetes/kubernetes#67250.
+ */
 function unblock(route: Route, set: JsonObject): string[] {
   const field = (path: string): string => `$(${kubectl(route, `get ${titleOf(set)} -o 'jsonpath={${path}}'`)})`;
   const selector = `"statefulset.kubernetes.io/pod-name in (${podsOf(set).join()}),controller-revision-hash!=$revision"`;
@@ -147,12 +152,18 @@ function unblock(route: Route, set: JsonObject): string[] {
 }
 
 function replacing(
-  route: Route, direction: Direction, from: readonly JsonObject[], to: readonly JsonObject[], file: string, moveFile: string,
+  route: Route,
+  direction: Direction,
+  from: readonly JsonObject[],
+  to: readonly JsonObject[],
+  file: string,
+  moveFile: string,
 ): Step[] {
   const pods = [...new Set([...route.old, ...route.new].flatMap(podsOf))];
   const gone = (seconds: number): string => kubectl(route, `wait pod ${pods.map(quoted).join(' ')} --for=delete --timeout=${seconds}s`);
   const deployments = route.old.filter(isDeployment);
-  const sets = [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
+  const sets =
+    [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
   const owners = kubectl(route, `get pvc ${route.claims.map(quoted).join(' ')} -o 'jsonpath={..ownerReferences[*].kind}'`);
   const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
   const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';

@@ -32,18 +32,24 @@ export const selectsPodsOf = (service: WrittenObject, set: JsonObject): boolean 
   service.kind === 'Service' && service.apiVersion === 'v1'
     && serviceSelects(objectIf(object(service.raw, 'spec'), 'selector') as { [key: string]: string }, podLabelsOf(set));
 
-export const budgetOf = (set: JsonObject, objects: readonly WrittenObject[]): WrittenObject | undefined => objects.find(({ kind, raw }) =>
-  kind === 'PodDisruptionBudget' && same(object(raw, 'spec').selector, object(set, 'spec').selector) && disruptionBudget(raw));
+export const budgetOf = (set: JsonObject, objects: readonly WrittenObject[]): WrittenObject | undefined =>
+  objects.find(({ kind, raw }) => kind === 'PodDisruptionBudget'
+    && same(object(raw, 'spec').selector, object(set, 'spec').selector) && disruptionBudget(raw));
 
 /** @param added new objects that the pods need */
 export function workloads(
-  written: readonly JsonObject[], objects: readonly WrittenObject[], added: readonly JsonObject[], synthesize: Synthesize,
+  written: readonly JsonObject[],
+  objects: readonly WrittenObject[],
+  added: readonly JsonObject[],
+  synthesize: Synthesize,
 ): Written {
   const sets = written.map((set) => withToken(set, objects));
   const writer = new Writer(objects, added);
   const constants = sets.map((set) => writer.addSet(set));
-  const services = objects.filter((each) => !writer.taken.includes(each) && sets.some((set) => selectsPodsOf(each, set)));
-  const statements = [...writer.statements, ...[...services.map(({ raw }) => raw), ...writer.undeclared()].map(apiObject)];
+  const services = objects
+    .filter((each) => !writer.taken.includes(each) && sets.some((set) => selectsPodsOf(each, set)));
+  const statements =
+    [...writer.statements, ...[...services.map(({ raw }) => raw), ...writer.undeclared()].map(apiObject)];
   const synthesized = synthesize(statements);
   const patches = sets.flatMap((set, index) => patchStatement(
     call('ApiObject.of', name(constants[index])),
@@ -78,7 +84,8 @@ function withToken(set: JsonObject, objects: readonly WrittenObject[]): JsonObje
   const [spec, pod] = [object(set, 'spec'), podOf(set)];
   const account = objects.find(({ kind, name: own }) => kind === 'ServiceAccount' && own === (pod.serviceAccountName ?? 'default'));
   if (account === undefined) return set;
-  const automountServiceAccountToken = pod.automountServiceAccountToken ?? account.raw.automountServiceAccountToken ?? true;
+  const automountServiceAccountToken =
+    pod.automountServiceAccountToken ?? account.raw.automountServiceAccountToken ?? true;
   return { ...set, spec: { ...spec, template: { ...object(spec, 'template'), spec: { ...pod, automountServiceAccountToken } } } };
 }
 
@@ -188,14 +195,17 @@ class Writer {
   private service(set: JsonObject): Code {
     const serviceName = text(object(set, 'spec'), 'serviceName');
     if (serviceName === '') return call('GoverningService.none');
-    const service = this.objects.find((each) => each.name === serviceName && selectsPodsOf(each, set) && !this.taken.includes(each));
+    const service = this.objects
+      .find((each) => each.name === serviceName && selectsPodsOf(each, set) && !this.taken.includes(each));
     const { publishNotReadyAddresses, ports: _ports, ...spec } = object(service?.raw ?? {}, 'spec');
     const selector = object(object(object(set, 'spec'), 'selector'), 'matchLabels');
     const distinct = distinctPorts(podOf(set));
     const all = { ports: list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')).filter((each) => distinct.includes(each)) };
-    const declared = all.ports.map(({ name: own, containerPort, protocol }) => [own ?? null, containerPort!, containerPort!, protocol ?? null]);
+    const declared = all.ports
+      .map(({ name: own, containerPort, protocol }) => [own ?? null, containerPort!, containerPort!, protocol ?? null]);
     const served = list(object(service?.raw ?? {}, 'spec'), 'ports')
-      .map(({ name: own, port, targetPort, protocol }) => [own ?? null, port!, portNumber(all, targetPort ?? port)!, protocol ?? null]);
+      .map(({ name: own, port, targetPort, protocol }) =>
+        [own ?? null, port!, portNumber(all, targetPort ?? port)!, protocol ?? null]);
     if (service === undefined || !same(spec, { clusterIP: 'None', selector }) || !same(declared, served)
       || unlessEmpty(metadataProps(service.raw, selector))) {
       return call('GoverningService.existing', serviceName);

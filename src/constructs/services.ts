@@ -84,8 +84,10 @@ export function namedService(
           type,
           loadBalancerSourceRanges,
           selector: { ...workload.matchLabels, ...ordinal0, ...like?.roleLabels },
-          ports: ports.map(({ targetPort, ...port }) =>
-            ({ ...port, targetPort: targetPort === undefined ? undefined : kplus.k8s.IntOrString.fromNumber(targetPort) })),
+          ports: ports.map(({ targetPort, ...port }) => ({
+            ...port,
+            targetPort: targetPort === undefined ? undefined : kplus.k8s.IntOrString.fromNumber(targetPort),
+          })),
         },
       }).spec,
   );

@@ -65,7 +65,9 @@ grep -qx 'VERSION_ID="${debian}"' /etc/os-release || fail 'The image is not Debi
 echo 'The official image can take these data.'
 `;
 
-/** At SIGTERM the server waits for its clients until it is killed. SIGINT ends their sessions, and writes a checkpoint. */
+/**
+ * At SIGTERM the server waits for its clients until it is killed. SIGINT ends their sessions, and writes a checkpoint.
+ */
 export const hurry = ({ data }: OldServer): string => `pg_ctl stop -D ${quoted(data)} -m fast`;
 
 const mark = (folder: string): string => String.raw`LC_ALL=C pg_controldata -D ${folder} > /volume/${MARK}.new

@@ -1,4 +1,6 @@
-/** Collects the settings of Bitnami's PostgreSQL from its files, variables and flags, in the order of their precedence. */
+/**
+ * Collects the settings of Bitnami's PostgreSQL from its files, variables and flags, in the order of their precedence.
+ */
 import type { Fate } from '../account';
 import type { MountedFile, Server } from '../server';
 
@@ -48,7 +50,8 @@ export function parametersOf(server: Server, volume: string): Parameters {
       return note('taken');
     }
     const libraries = value.split(/[\s,]+/).filter((each) => each !== '');
-    const [known, missing] = [true, false].map((isKnown) => libraries.filter((each) => LIBRARIES.includes(each) === isKnown));
+    const [known, missing] = [true, false]
+      .map((isKnown) => libraries.filter((each) => LIBRARIES.includes(each) === isKnown));
     if (known.length > 0) parameters[name] = known.join(',');
     // The chart always loads pgaudit, which logs nothing without pgaudit.log.
     if (missing.every((each) => each === 'pgaudit')) return note(missing.length === 0 ? 'taken' : 'replaced', missing.length === 0 ? '' : 'the official image has no pgaudit');

@@ -6,7 +6,8 @@
  */
 import { ifRunning, isYes, ownerOf, takeExporter, versionOf } from './bitnami';
 import {
-  checkScript, dumpScript, hurry, moveBackScript, moveScript, newConnection, oldConnection, type OldServer, proofScript, restoreScript,
+  checkScript, dumpScript, hurry, moveBackScript, moveScript, newConnection, oldConnection,
+  type OldServer, proofScript, restoreScript,
   unrestoreScript,
 } from './postgresql-scripts';
 import { parametersOf, spellings } from './postgresql-settings';
@@ -40,7 +41,8 @@ export const postgresql: Adopter = {
     const replicas = servers.reduce((sum, each) => sum + each.replicas, 0);
     const [major, minor] = versionOf(primary);
     const release = /-debian-(\d+)/.exec(primary.tag)?.[1] ?? '';
-    const debian = major >= OLDEST && minor !== undefined && Object.hasOwn(DEBIAN, release) ? Number(release) : undefined;
+    const debian =
+      major >= OLDEST && minor !== undefined && Object.hasOwn(DEBIAN, release) ? Number(release) : undefined;
     const target = major >= OLDEST ? major : UPGRADED;
     if (target !== major) {
       primary.mark(['image'], 'open', `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. Test your applications and parameters with it`);
@@ -147,7 +149,9 @@ function certificateCheck(primary: Server, { secret, key }: SecretKey): Step {
   };
 }
 
-function way(primary: Server, old: OldServer, major: number, debian: number | undefined, isEncrypted: boolean): EngineSteps {
+function way(
+  primary: Server, old: OldServer, major: number, debian: number | undefined, isEncrypted: boolean,
+): EngineSteps {
   const { within } = storageOf(primary, old.data);
   if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within)) {
     throw new CannotAdopt(`the data of ${primary.name} lie in /${within} of their volume, where the steps cannot move them aside. Restore a dump to a new database`);

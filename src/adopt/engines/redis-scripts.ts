@@ -83,7 +83,9 @@ echo "$keys" | ${COUNT} | ${kubectl(server, `exec -i "$first" -c ${old.prefix.to
 echo "Writes have stopped at offset $offset."
 `;
 
-/** The hooks of the chart wait 20 seconds for a failover that no longer comes. A pod that terminates is not restarted. */
+/**
+ * The hooks of the chart wait 20 seconds for a failover that no longer comes. A pod that terminates is not restarted.
+ */
 export const hurryScript = (server: Server, old: OldServers, sentinelPort: string): string => String.raw`${library(server, old)}
 for each in ${server.pods.map(quoted).join(' ')}; do
   until state=$(${kubectl(server, 'get pod "$each" --ignore-not-found -o \'jsonpath=at {.metadata.deletionTimestamp}\'')}) && [ "$state" != 'at ' ]; do sleep 1; done

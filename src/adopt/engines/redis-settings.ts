@@ -1,4 +1,7 @@
-/** Collects the settings of Bitnami's Redis or Valkey from the start script of the chart, and the files that it includes. */
+/**
+ * Collects the settings of Bitnami's Redis or Valkey from the start script of the chart, and the files that it
+ * includes.
+ */
 import type { Fate } from '../account';
 import type { Server } from '../server';
 import { CannotAdopt } from '../takeover';

@@ -4,7 +4,9 @@ import { StatefulWorkload } from '../stateful-workload';
 
 const VOLUME = 'Certificates';
 
-const createVolume = (workload: StatefulWorkload, tls: kplus.ISecret, items?: { [key: string]: kplus.PathMapping }): kplus.Volume =>
+const createVolume = (
+  workload: StatefulWorkload, tls: kplus.ISecret, items?: { [key: string]: kplus.PathMapping },
+): kplus.Volume =>
   kplus.Volume.fromSecret(workload, VOLUME, tls, { name: 'certificates', defaultMode: 0o440, items });
 
 /** Makes the volume, before an engine asks for it. @param keys for each file, the key of the Secret */

@@ -74,8 +74,8 @@ export interface ValkeyOptions {
 
   /**
    * Whether Sentinels replace a lost primary. Without them, ordinal 0 is always the primary, and any client can write
-   * through the Service `<name>-read-write`; while that server is away, nobody can. Do not change it for a database that
-   * has replicas: another server than ordinal 0 may have the latest writes.
+   * through the Service `<name>-read-write`; while that server is away, nobody can. Do not change it for a database
+   * that has replicas: another server than ordinal 0 may have the latest writes.
    *
    * @default true
    */
@@ -288,7 +288,9 @@ function environment(
   };
 }
 
-function task(workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions, commands: string): DatabaseTask {
+function task(
+  workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions, commands: string,
+): DatabaseTask {
   return {
     command: ['sh', '-c', commands],
     environment: {

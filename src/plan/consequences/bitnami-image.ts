@@ -1,4 +1,6 @@
-/** Images of Bitnami: pods that have to pull one that is gone, and databases that leave one by a change of the manifest. */
+/**
+ * Images of Bitnami: pods that have to pull one that is gone, and databases that leave one by a change of the manifest.
+ */
 import { detail, ruleForRun } from './rule';
 import { engineOf } from '../../images';
 import { repositoryOf } from '../../images/reference';
@@ -13,7 +15,8 @@ export const bitnamiImage = ruleForRun(['updated'], (change) => {
   if (change.run.created.length === 0) return undefined;
   const pairs = pairedContainers(change);
   const [gone] = pairs.flatMap(({ after }) => isBitnami(after) ? withdrawalOf(after.image ?? '') ?? [] : []);
-  const leaves = pairs.some(({ before, after }) => isBitnami(before) && !isBitnami(after) && engineOf(after)?.keepsData === true);
+  const leaves = pairs.some(({ before, after }) =>
+    isBitnami(before) && !isBitnami(after) && engineOf(after)?.keepsData === true);
   if (gone === undefined && !leaves) return undefined;
   const adopt = 'give the old manifests to `npx cdk8s-stateful adopt`';
   return {
