@@ -24,7 +24,8 @@ export function governingName(primary: Server): string | undefined {
 }
 
 export function keptServices(release: Release, servers: readonly Server[], takeover: Takeover): Written {
-  const taken = release.objects.filter((each) => servers.some(({ set }) => selectsPodsOf(each, set.raw)));
+  const taken = release.objects.filter((each) => servers.some(({ set }) => selectsPodsOf(each, set.raw)))
+    .sort((a, b) => a.name < b.name ? -1 : 1);
   const statements = taken.flatMap((service): Statement[] => {
     const selected = servers.filter(({ set }) => selectsPodsOf(service, set.raw));
     const ports = portsOf(service, selected[0], takeover);

@@ -17,7 +17,7 @@ const MARK = 'stopped-at';
 
 const FAIL = 'fail() { echo "$*" >&2; exit 1; }';
 
-const connection = ({ port, passwords }: OldServer): string => String.raw`set -eu
+export const oldConnection = ({ port, passwords }: OldServer): string => String.raw`set -eu
 ${FAIL}
 for name in ${passwords.join(' ')}; do
   PGPASSWORD=$(printenv "$name" || cat "$(printenv "${'$'}{name}_FILE")" 2> /dev/null) && break
@@ -39,7 +39,7 @@ const CONTRIB = ('adminpack amcheck autoinc bloom btree_gin btree_gist citext cu
   + 'uuid-ossp xml2').split(' ');
 
 /** @param debian the release whose C library the new image has. Without one, the data are dumped */
-export const checkScript = (old: OldServer, debian: number | undefined, isEncrypted: boolean): string => String.raw`${connection(old)}
+export const checkScript = (old: OldServer, debian: number | undefined, isEncrypted: boolean): string => String.raw`${oldConnection(old)}
 ${IN_EACH}
 none() { [ -z "$1" ] || fail "$2: $(echo $1). $3"; }
 ask -d postgres -c SELECT > /dev/null || fail "The superuser cannot log in with the password of the Secret. The new server sets that password, so correct the Secret first."
@@ -72,7 +72,9 @@ export const hurry = ({ data }: OldServer): string => `pg_ctl stop -D ${quoted(d
 
 const mark = (folder: string): string => String.raw`LC_ALL=C pg_controldata -D ${folder} > /volume/${MARK}.new
 grep -E '^(Database system identifier|Database cluster state|Latest checkpoint location):' /volume/${MARK}.new
-mv /volume/${MARK}.new /volume/${MARK}`;
+sync -f /volume
+mv /volume/${MARK}.new /volume/${MARK}
+sync /volume`;
 
 /** Bitnami's image takes a missing folder for a new database. With a file in its place, it fails instead. */
 const BLOCK = 'echo "The data are in $new." > "$DATA"';
@@ -106,11 +108,9 @@ chown -R ${owner} "$DATA"
 chown ${owner} /volume
 ${mark('"$DATA"')}`;
 
-export const newConnection = String.raw`set -eu
+export const NEW_CONNECTION = String.raw`set -eu
 ${FAIL}
 ask() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 -U postgres -h /var/run/postgresql "$@" < /dev/null; }`;
-
-export { connection as oldConnection };
 
 /** A server that has the identifier of the stopped one, and has passed its last checkpoint, has all of its commits. */
 export const proofScript = (connect: string, volume: string): string => String.raw`${connect}
@@ -131,7 +131,7 @@ count_rows() {
 
 /** Shuts out all clients until the container ends, then dumps the databases and counts their rows onto the claim. */
 export const dumpScript = (old: OldServer): string => String.raw`[ -d ${quoted(old.data)} ] || exit 0
-${connection(old)}
+${oldConnection(old)}
 ${COUNT_ROWS}
 umask 077
 cd ${quoted(old.volume)}

@@ -6,7 +6,7 @@
  */
 import { ifRunning, isYes, ownerOf, takeExporter, versionOf } from './bitnami';
 import {
-  checkScript, dumpScript, hurry, moveBackScript, moveScript, newConnection, oldConnection,
+  checkScript, dumpScript, hurry, moveBackScript, moveScript, NEW_CONNECTION, oldConnection,
   type OldServer, proofScript, restoreScript,
   unrestoreScript,
 } from './postgresql-scripts';
@@ -172,7 +172,7 @@ function way(
     whileStopping: [`{ ${exec(primary, hurry(old))} 2> /dev/null || true; }`],
     proof: proof('prove.sh', 'postgresql'),
   };
-  const files = { 'check.sh': checkScript(old, debian, isEncrypted), 'prove.sh': proofScript(newConnection, mount) };
+  const files = { 'check.sh': checkScript(old, debian, isEncrypted), 'prove.sh': proofScript(NEW_CONNECTION, mount) };
   const owner = ownerOf(primary);
   if (debian !== undefined) {
     return {

@@ -50,15 +50,17 @@ echo 'The official image can take these data.'
 
 /**
  * Makes all claims equal, and complete. A paused server answers no write until it stops, or for an hour if the step is
- * given up. Pods that are not ready are left out: they copy the first one when they start.
+ * given up. Pods that are not ready are left out: they copy the first one when they start. With an argument, it
+ * also passes if none is ready: the way back has to work from servers that do not start.
  */
 export const stopScript = (server: Server, old: OldServers): string => String.raw`${library(server, old)}
 first=${quoted(server.pods[0])}
-ready=
+ready= waiting=
 for pod in ${server.pods.map(quoted).join(' ')}; do
   state=$(${kubectl(server, 'get pod "$pod" --ignore-not-found -o \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'')})
-  if [ "$state" = True ]; then ready="$ready $pod"; fi
+  case $state in True) ready="$ready $pod" ;; False) waiting=$pod ;; esac
 done
+if [ -z "$ready" ] && [ -n "$waiting" ] && [ "$#" = 0 ]; then fail "$waiting is not ready, so its latest writes cannot be saved. Wait for it."; fi
 if [ -z "$ready" ]; then echo 'No server is ready, so the files stay as they are.'; exit 0; fi
 case "$ready " in " $first "*) ;; *) fail "$first is not ready, and it will be the primary. Wait for it." ;; esac
 primary=$(for each in $ready; do if [ "$(field "$each" replication role)" = master ]; then echo "$each"; fi; done)
@@ -120,9 +122,11 @@ elif [ "$ORDINAL" = 0 ]; then
 fi
 ${OWN_FILES} ${MARK}
 echo ${quoted(primary)} > primary
-chown -R ${user}:${user} .`;
+chown -R ${user}:${user} .
+sync -f .`;
 
 /** @param owner such as `1001:1001` */
 export const moveBackScript = (owner: string): string => `cd /volume
 ${OWN_FILES} ${MARK}
-chown -R ${owner} .`;
+chown -R ${owner} .
+sync -f .`;

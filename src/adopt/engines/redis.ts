@@ -52,7 +52,6 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly Server[]): Take
   }
   const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}${sentinel?.domain ? `.${sentinel.domain}` : ''}`;
   const loading = [...settings.lines, ...Object.entries(settings.single).map((each) => each.join(' '))].filter((line) => LOADING.test(line));
-  const beforeStop = ['sh stop-writes.sh'];
   return {
     primary,
     dataPath: data,
@@ -78,14 +77,17 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly Server[]): Take
     way: {
       forth: {
         checks: [{ words: 'Check that the official image can take the data: password, files, users, modules.', commands: ['sh check.sh'] }],
-        beforeStop,
+        beforeStop: ['sh stop-writes.sh'],
         whileStopping: sentinel && ['sh shut-down.sh'],
         move: {
           words: 'Prove that the new server loads as many keys as the old one had, and give the files to the user of the official image.',
           script: moveScript(loading, host, USER),
         },
       },
-      back: { beforeStop, move: { words: 'Give the files to their old user.', script: moveBackScript(ownerOf(primary)) } },
+      back: {
+        beforeStop: ['sh stop-writes.sh --even-if-down'],
+        move: { words: 'Give the files to their old user.', script: moveBackScript(ownerOf(primary)) },
+      },
       files: {
         'check.sh': checkScript(primary, old, settings.lines.some((line) => line.startsWith('loadmodule '))),
         'stop-writes.sh': stopScript(primary, old),
