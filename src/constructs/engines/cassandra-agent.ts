@@ -11,7 +11,7 @@ export const AGENT_PORT = 7010;
  * Variables: PASSWORD, CLUSTER_NAME and RACK (empty for the defaults), and CERTIFICATES with encryption. It has to run
  * with Python 3.8.
  */
-export const CASSANDRA_AGENT = String.raw`import hashlib, hmac, http.server, itertools, json, os, pathlib, re, shutil, socket, socketserver, ssl, subprocess, tarfile, threading
+export const CASSANDRA_AGENT = String.raw`import hashlib, hmac, http.server, io, itertools, json, os, pathlib, re, shutil, socket, socketserver, ssl, subprocess, tarfile, threading
 
 STORAGE = pathlib.Path('/var/lib/cassandra')
 RESTORED, IMPORTS = STORAGE / 'restored', STORAGE / 'imports'
@@ -26,6 +26,13 @@ def nodetool(*words):
     done = subprocess.run(['nodetool', *words], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding='utf-8', errors='replace')
     if done.returncode != 0:
         raise RuntimeError('nodetool %s failed: %s' % (' '.join(words), done.stdout[-3000:]))
+
+
+def write(path, source):
+    with open(path, 'wb') as file:
+        shutil.copyfileobj(source, file)
+        file.flush()
+        os.fsync(file.fileno())
 
 
 def table_of(member):
@@ -72,10 +79,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
                     folder = IMPORTS / keyspace / table
                     folder.mkdir(parents=True)
                     for member in members:
-                        with open(folder / os.path.basename(member.name), 'wb') as file:
-                            shutil.copyfileobj(archive.extractfile(member), file)
-                            file.flush()
-                            os.fsync(file.fileno())
+                        write(folder / os.path.basename(member.name), archive.extractfile(member))
                     nodetool('import', '--no-tokens', '--', keyspace, table, str(folder))
                     keyspaces.add(keyspace)
                 for keyspace in keyspaces:
@@ -87,7 +91,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def post_restored(self):
         new = RESTORED.with_suffix('.new')
-        new.write_bytes(self.rfile.read(int(self.headers['Content-Length'])))
+        write(new, io.BytesIO(self.rfile.read(int(self.headers['Content-Length']))))
         new.replace(RESTORED)
 
     def begin(self, status):

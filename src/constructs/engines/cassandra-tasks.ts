@@ -73,7 +73,8 @@ def cql(statements):
 def read_schema():
     """With the columns that were dropped, which old files still have. Empty if there is no table."""
     schema = cql('DESCRIBE SCHEMA WITH INTERNALS;\n')
-    return schema if re.search('^CREATE TABLE', schema, re.M) else ''
+    # cqlsh may print warnings first.
+    return schema[re.search('^CREATE KEYSPACE', schema, re.M).start():] if re.search('^CREATE TABLE', schema, re.M) else ''
 
 
 def cluster():
