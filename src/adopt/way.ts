@@ -25,6 +25,8 @@ export interface Route {
   readonly added: readonly JsonObject[];
   /** The claims that the new sets start on. */
   readonly claims: readonly string[];
+  /** The claims of old replicas, which no new pod mounts. */
+  readonly unused: readonly string[];
   /** Passwords that the new servers need, and that may not exist. */
   readonly generated: readonly SecretKey[];
   readonly steps: EngineSteps;
@@ -164,7 +166,9 @@ function replacing(
   const deployments = route.old.filter(isDeployment);
   const sets =
     [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
-  const owners = kubectl(route, `get pvc ${route.claims.map(quoted).join(' ')} -o 'jsonpath={..ownerReferences[*].kind}'`);
+  // A replica that has never started has no claim.
+  const claims = [...route.claims, ...route.unused].map(quoted).join(' ') + (route.unused.length > 0 ? ' --ignore-not-found' : '');
+  const owners = kubectl(route, `get pvc ${claims} -o 'jsonpath={..ownerReferences[*].kind}'`);
   const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
   const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';
   return [

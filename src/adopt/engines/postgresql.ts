@@ -169,14 +169,17 @@ function way(
   });
   const forth = {
     checks: [check],
-    whileStopping: [`{ ${exec(primary, hurry(old))} 2> /dev/null || true; }`],
     proof: proof('prove.sh', 'postgresql'),
   };
   const files = { 'check.sh': checkScript(old, debian, isEncrypted), 'prove.sh': proofScript(NEW_CONNECTION, mount) };
   const owner = ownerOf(primary);
   if (debian !== undefined) {
     return {
-      forth: { ...forth, move: { words: 'Rename the data folder, and give it to the user of the official image.', script: moveScript(folder, USER) } },
+      forth: {
+        ...forth,
+        whileStopping: [`{ ${exec(primary, hurry(old))} 2> /dev/null || true; }`],
+        move: { words: 'Rename the data folder, and give it to the user of the official image.', script: moveScript(folder, USER) },
+      },
       back: {
         move: { words: 'Rename the data folder, and give it to its old user.', script: moveBackScript(folder, owner) },
         // With a subPath, the old pod does not see the root of the volume.

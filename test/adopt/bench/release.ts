@@ -11,7 +11,7 @@ export interface Release {
   readonly client: Client;
   /** Whether the way back returns to the data as they were when the old servers stopped. */
   readonly backLoses?: boolean;
-  /** Whether the way back is also typed after each step between the stop of the old servers and the start of the new. */
+  /** Whether the way back is also typed after each step between the stop of the old servers and the start of the new. The move of the data has to fail while the old servers run. */
   readonly givesUp?: boolean;
   /** States of the server at which the checks have to stop, each with scripts of the client that cause and remove it. */
   readonly obstacles?: readonly { readonly cause: string; readonly message: string; readonly remedy: string }[];
