@@ -5,7 +5,7 @@ import { podLabelsOf } from './labels';
 import { type Patch, patchStatement } from './patches';
 import { without } from './plain';
 import { antiAffinity, disruptionBudget, placement, resources, seconds, size, tolerations, topologySpread, updateStrategy } from './properties';
-import { type Release } from './release';
+import type { Release } from './release';
 import { POD, type SecretKey, type Server } from './server';
 import { governingName, keptServices } from './services';
 import { CannotAdopt, type Takeover } from './takeover';

@@ -1,7 +1,7 @@
 /** The labels of Helm, and the steps after which Helm no longer owns what the new set needs. */
 import { titleOf } from './account';
 import { chartOf, instanceOf, labelsOf } from './labels';
-import { type Release } from './release';
+import type { Release } from './release';
 import { kubectl, quoted } from './shell';
 import type { Step } from './takeover';
 import type { JsonObject, WrittenObject } from '../manifest/objects';

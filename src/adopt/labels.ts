@@ -1,6 +1,7 @@
-/** The labels and the pod template of objects. */
+/** Readers for the origin of objects: their labels, pod templates and images. */
+import { repositoryOf } from '../images/reference';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
-import { object, textIf } from '../manifest/values';
+import { list, object, text, textIf } from '../manifest/values';
 
 export const labelsOf = ({ raw }: WrittenObject): JsonObject => object(object(raw, 'metadata'), 'labels');
 export const podOf = (set: JsonObject): JsonObject => object(object(object(set, 'spec'), 'template'), 'spec');
@@ -13,3 +14,11 @@ export const instanceOf = (each: WrittenObject): string | undefined =>
     ?? textIf(labelsOf(each), 'app.kubernetes.io/instance') ?? textIf(labelsOf(each), 'release');
 export const chartOf = (each: WrittenObject): string | undefined =>
   textIf(labelsOf(each), 'helm.sh/chart') ?? textIf(labelsOf(each), 'chart');
+
+/** The name below `bitnami/`, also in a mirror. A copy under another path is known by a variable of the charts. */
+export function bitnamiName(container: JsonObject): string | undefined {
+  const parts = repositoryOf(text(container, 'image')).split('/');
+  const isBitnami = /^bitnami(?:legacy|secure)?$/.test(parts.at(-2) ?? '')
+    || parts[0] !== 'library' && list(container, 'env').some(({ name }) => name === 'BITNAMI_DEBUG');
+  return isBitnami ? parts.at(-1)!.replace(/^bitnami-/, '') : undefined;
+}

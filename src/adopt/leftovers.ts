@@ -1,7 +1,7 @@
 /** The objects and claims of a release that the program does not have. */
 import { titleOf } from './account';
 import { chartOf, instanceOf, labelsOf, podLabelsOf, podOf } from './labels';
-import { type Release } from './release';
+import type { Release } from './release';
 import type { Route } from './way';
 import { nameOf } from './workload';
 import type { Json, JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';

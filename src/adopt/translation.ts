@@ -2,9 +2,9 @@
 import type { Account } from './account';
 import { database } from './database';
 import { isOfHelm } from './helm';
-import { podOf } from './labels';
+import { bitnamiName, podOf } from './labels';
 import { keptPolicies } from './policies';
-import { bitnamiName, type Release } from './release';
+import type { Release } from './release';
 import { POD, type SecretKey, type Server } from './server';
 import { successor, successorName } from './successor';
 import { CannotAdopt, type EngineSteps, type Rewrite, type Takeover } from './takeover';

@@ -25,7 +25,7 @@ function loadedBy(...args: string[]): string[] {
 }
 
 test('every command is loaded only when it is chosen', () => {
-  expect(COMMANDS).toHaveLength(8);
+  expect(COMMANDS).toHaveLength(9);
   expect(loadedBy('--help')).toEqual([]);
   for (const name of COMMANDS) expect(loadedBy(name, 'a', 'b').filter((each) => each !== 'core')).toEqual([name]);
 });

@@ -1,12 +1,12 @@
 /** Parts of a `Rewrite` that do not depend on the engine. */
 import { userOf } from './same-server';
-import { withoutHelm } from '../helm';
-import { without } from '../plain';
-import { bitnamiName } from '../release';
-import { POD, type SecretKey, type Server } from '../server';
-import { CannotAdopt } from '../takeover';
 import type { JsonObject } from '../../manifest/objects';
 import { list, object, text } from '../../manifest/values';
+import { withoutHelm } from '../helm';
+import { bitnamiName } from '../labels';
+import { without } from '../plain';
+import { POD, type SecretKey, type Server } from '../server';
+import { CannotAdopt } from '../takeover';
 
 export const fromSecret = (name: string, { secret, key }: SecretKey): JsonObject =>
   ({ name, valueFrom: { secretKeyRef: { name: secret, key } } });
