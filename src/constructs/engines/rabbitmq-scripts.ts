@@ -18,9 +18,9 @@ const ANNOUNCE = String.raw`JOINING=$joining erl +S 1 -noinput -eval '
     Answer().'`;
 
 /**
- * Keeps a server without data from starting while another one with data is away. It has its old name, so the queues and
- * the metadata store would count its vote, and could elect a server that lacks confirmed messages. The file `joining`
- * exists until it has joined, because the server creates its folder before that.
+ * Keeps a server without data from starting while another one with data is away. It has its old name, so
+ * the queues and the metadata store would count its vote, and two such servers would found a second cluster. The file
+ * `joining` exists until it has joined, because the server creates its folder before that.
  */
 const AWAIT_OTHERS = String.raw`joining=$HOME/joining
 if [ -n "$others" ] && { [ -e "$joining" ] || [ ! -d "${'$'}{RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME" ]; }; then
@@ -33,8 +33,8 @@ fi`;
  * Encrypts the connections between servers, and those of the command-line tools:
  * https://www.rabbitmq.com/docs/clustering-ssl
  *
- * A server with encryption cannot talk to one without, so a rolling update could not turn it on. A server that has never
- * used it therefore follows the others, until all of them start at once. Once it has used it, it never falls back.
+ * A server with encryption cannot talk to one without, so a rolling update could not turn it on. A server that has
+ * never used it therefore follows the others, until all of them start at once. Then it never falls back.
  */
 const ENCRYPT = String.raw`encrypted=$HOME/encrypts-distribution
 others_are_unencrypted() {
@@ -43,9 +43,17 @@ others_are_unencrypted() {
   done
   return 1
 }
+# A certificate that is good enough for clients would keep the servers apart, at their next stop.
+certificate_fits() {
+  names=$(openssl x509 -in "$CERTIFICATES/tls.crt" -noout -ext subjectAltName | tr -s ', ' '\n') &&
+  grep -qxF -e "DNS:*.${'$'}{POD_HOST#*.}" -e "DNS:$POD_HOST" <<< "$names" &&
+  openssl verify -purpose sslclient -CAfile "$CERTIFICATES/ca.crt" -untrusted "$CERTIFICATES/tls.crt" "$CERTIFICATES/tls.crt" > /dev/null 2>&1
+}
 flags=
 if [ -z "${'$'}{CERTIFICATES:-}" ]; then
   rm -f "$encrypted"
+elif [ ! -e "$encrypted" ] && ! certificate_fits; then
+  echo "The traffic between the servers is not encrypted. That takes a certificate of the authority in ca.crt, for the name *.${'$'}{POD_HOST#*.}, that is not limited to the usage server auth." >&2
 elif [ ! -e "$encrypted" ] && others_are_unencrypted; then
   echo "The traffic between the servers is not encrypted, because the others do not encrypt it yet. To change that, stop all servers at once: kubectl scale statefulset/${'$'}{POD_NAME%-*} --replicas=0, wait until the pods are gone, and scale it back." >&2
 else

@@ -12,8 +12,8 @@ const FILE = `${FOLDER}/name`;
 const TOKEN = '/token';
 
 /**
- * Shell commands for a start script. With `zones`, they export ZONE or end the server: one without a zone would be given
- * copies as if it were in a zone of its own. Without `zones`, ZONE stays unset.
+ * Shell commands for a start script. With `zones`, they export ZONE or end the server: one without a zone would be
+ * given copies as if it were in a zone of its own. Without `zones`, ZONE stays unset.
  */
 export const READ_ZONE = `if [ -e ${FILE} ]; then ZONE=$(cat ${FILE}); export ZONE; fi
 if [ -z "\${ZONE-unset}" ]; then

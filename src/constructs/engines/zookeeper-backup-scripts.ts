@@ -9,8 +9,8 @@ export const RESTORE_PORT = 2183;
 const PORTS = memberPorts('zookeeper');
 
 /**
- * Joins the ensemble as an observer, which gets a snapshot from the leader and never votes, and writes the files of that
- * observer to a new backup. The AdminServer has a command for snapshots, too, but it would give them to everybody.
+ * Joins the ensemble as an observer, which gets a snapshot from the leader and never votes, and writes the files of
+ * that observer to a new backup. The AdminServer has a command for snapshots, too, but it gives them to everybody.
  *
  * Variables: NAME, FOLDER, KEEP, those of the image's entry point, and with encryption CERTIFICATES and KEYSTORE.
  */

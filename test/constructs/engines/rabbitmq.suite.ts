@@ -125,7 +125,7 @@ const publish = (queue: string): string =>
 test.each(['4.0', '4.2', '4.3'])('with %s, a message survives a consumer that crashes again and again, also with a policy and in a new virtual host', version =>
   withNewTrial(SUBJECT, synthesize(1, { version }), async other => {
     await other.ask(0, 'rabbitmqctl add_vhost later && rabbitmqctl set_permissions -p later admin ".*" ".*" ".*"');
-    await other.ask(0, `rabbitmqctl set_policy own '.*' '{"max-length":1000}'`);
+    await other.ask(0, 'rabbitmqctl set_policy own \'.*\' \'{"max-length":1000}\'');
     for (const host of ['/', 'later']) {
       await other.ask(0, amqp('declare orders', host));
       await other.ask(0, publish('orders').replace('%2f', encodeURIComponent(host)));
@@ -243,6 +243,7 @@ test('definitions are restored from an object store, only to an empty cluster, a
     const { cluster } = other;
     await other.ask(0, api('queues/%2f/orders', { durable: true }, 'PUT').replace('http://', 'https://').replace('curl', 'curl --cacert /certificates/ca.crt'));
     await other.ask(0, 'rabbitmqctl add_user clerk 1234');
+    expect(await shownAt(cluster, 'work-0', 25672)).toBe(secrets.certificate['tls.crt']);
     const restore = await storeBackup(cluster, 'work');
     expect(await runRestore(cluster, synthesize(1, {}, { ...tls, restore }))).toMatch(/^1: .*work has data/s);
 
@@ -283,3 +284,11 @@ test('two servers that lost their volumes do not found a second cluster while th
   await cluster.until('they wait or serve', () => ['work-0', 'work-1'].every(pod => logOf(other, pod).includes('It waits for') || cluster.areReady(pod)));
   expect([cluster.areReady('work-0'), cluster.areReady('work-1')]).toEqual([false, false]);
 }));
+
+test('a certificate that is only for the Services still serves clients, and the log names what it lacks', () => {
+  const secrets = { ...SUBJECT.secrets, certificate: authority('DNS:work-client') };
+  return withNewTrial({ ...SUBJECT, secrets }, synthesize(1, {}, { tlsSecretName: 'certificate' }), async other => {
+    expect(logOf(other, 'work-0')).toMatch(/is not encrypted.* for the name \*\.work-headless,/);
+    expect(await shownAt(other.cluster, 'work-0', 5671)).toBe(secrets.certificate['tls.crt']);
+  });
+});

@@ -150,7 +150,8 @@ test.each([
   { version: '3.9', replicas: 3, tlsSecretName: 'certificate' },
   { version: '3.8', replicas: 1, tlsSecretName: undefined },
 ])('a backup of $replicas with $version is restored from an object store with its ACLs and counters, and only to an empty ensemble', ({ version, ...rest }) => {
-  const objects = (name: string, props: Partial<StatefulDatabaseProps>): any[] => synthesized({ name, engine: Engine.zookeeper({ version }), clients: [], ...rest, ...props });
+  const objects = (name: string, props: Partial<StatefulDatabaseProps>): any[] =>
+    synthesized({ name, engine: Engine.zookeeper({ version }), clients: [], ...rest, ...props });
   const subject = { ...SUBJECT, imageOf: withRclone(SUBJECT.imageOf), secrets: { certificate: authority('DNS:*.zk-headless, DNS:*.again-headless') } };
   return withNewTrial(subject, objects('zk', { backup: toStore() }), async other => {
     const { cluster } = other;
