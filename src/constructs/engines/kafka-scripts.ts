@@ -83,6 +83,8 @@ else
   java -Xmx256m -cp '/opt/kafka/libs/*' @/tmp/arguments
   rm /tmp/arguments
 fi
+# A power cut must not leave a folder that counts as formatted, and lacks files.
+sync -f "$known"
 touch ${BEHIND}
 bash "$(dirname "$0")/catch-up.sh" &
 # One server is enough: they all know the same users.

@@ -8,6 +8,17 @@ const { client: PORT, tls: TLS_PORT } = clientPorts('rabbitmq');
 /** A server without data says so at this port. */
 export const EMPTY_PORT = 25670;
 
+/**
+ * Repairs the files that the server does not sync, and with which it never starts again if a power cut left them empty.
+ * A server that has no copy of its feature flags, and has not joined yet, was never ready, and starts anew.
+ */
+const REPAIR = String.raw`data=${'$'}{RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME
+joining=$HOME/joining features=$data-feature_flags copy=$HOME/feature-flags
+if [ ! -s "$HOME/.erlang.cookie" ]; then rm -f "$HOME/.erlang.cookie"; fi
+if [ -d "$data" ] && ! grep -qsF '].' "$features"; then
+  if [ -s "$copy" ]; then cp "$copy" "$features"; elif [ -e "$joining" ]; then rm -rf "$data" "$features"; fi
+fi`;
+
 /** In Erlang, because the image has no netcat. */
 const ANNOUNCE = String.raw`JOINING=$joining erl +S 1 -noinput -eval '
     {ok, Port} = gen_tcp:listen(${EMPTY_PORT}, [{reuseaddr, true}]),
@@ -22,10 +33,8 @@ const ANNOUNCE = String.raw`JOINING=$joining erl +S 1 -noinput -eval '
  * the queues and the metadata store would count its vote, and two such servers would found a second cluster. The file
  * `joining` exists until it has joined, because the server creates its folder before that.
  */
-const AWAIT_OTHERS = String.raw`joining=$HOME/joining
-if [ -n "$others" ] && { [ -e "$joining" ] || [ ! -d "${'$'}{RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME" ]; }; then
-  touch "$joining"
-  sync "$HOME"
+const AWAIT_OTHERS = String.raw`if [ ! -d "$data" ]; then touch "$joining"; sync "$HOME"; fi
+if [ -n "$others" ] && [ -e "$joining" ]; then
   have_leader() { for each; do is_open "$each" ${PORT} || is_open "$each" ${TLS_PORT} || return 1; done; }${awaitOtherVoters({ port: EMPTY_PORT, announce: ANNOUNCE, override: '/tmp/vote' })}
 fi`;
 
@@ -73,9 +82,9 @@ export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 $flag
  */
 const KEEP_MESSAGES = `Name = <<"keep-messages">>,
 Defaults = proplists:get_value(operator, application:get_env(rabbit, default_policies, []), []),
-Policy = {Name, [{<<"apply_to">>, <<"quorum_queues">>}, {<<"delivery_limit">>, -1}]},
+Policy = {Name, [{<<"delivery_limit">>, -1}]},
 application:set_env(rabbit, default_policies, [{operator, lists:keystore(Name, 1, Defaults, Policy)}]),
-[ok = rabbit_policy:set_op(Host, Name, <<".*">>, [{<<"delivery-limit">>, -1}], 0, <<"quorum_queues">>, <<"admin">>)
+[ok = rabbit_policy:set_op(Host, Name, <<".*">>, [{<<"delivery-limit">>, -1}], 0, <<"all">>, <<"admin">>)
   || Host <- rabbit_vhost:list_names(), rabbit_policy:lookup_op(Host, Name) =:= not_found]`;
 
 /**
@@ -111,6 +120,7 @@ ${JSON_TEXT}
 
 ${IS_OPEN}
 others=$(sed "s/.*@//; /^$POD_NAME\./d" "$RABBITMQ_CONFIG_FILES/members.conf")
+${REPAIR}
 ${AWAIT_OTHERS}
 ${ENCRYPT}
 
@@ -133,6 +143,7 @@ definitions() {
   until (: < /dev/tcp/localhost/${DISTRIBUTION_PORT}) 2> /dev/null; do sleep 1; done
   until rabbitmqctl --silent await_startup > /dev/null 2>&1; do sleep 1; done
   if [ -n "$flags" ]; then touch "$encrypted"; fi
+  if cp "$features" "$copy.new" && sync -f "$HOME"; then mv "$copy.new" "$copy"; fi
   rm -f "$joining"
   sync "$HOME"
   until said=$(rabbitmqctl --silent eval '${GUARD_DISK},
