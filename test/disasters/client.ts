@@ -20,7 +20,7 @@ export interface ClientConfig {
   readonly seed?: number;
   readonly pause?: number;
   readonly padding?: number;
-  readonly unsafe?: boolean;
+  readonly unlocked?: boolean;
 }
 
 type Command = 'prepare' | 'elements' | 'leader' | 'take' | 'served';

@@ -61,7 +61,7 @@ export const STRANGER: Disaster = {
     await cluster.delete(stranger.name, 0);
     if (props.isEncrypted || target.guardsWithoutTls) {
       const certificate = props.isEncrypted ? { 'ca.crt': CERTIFICATE['ca.crt'] } : undefined;
-      expect(await client.run('elements', { password: 'wrong', certificate })).toMatchObject({ status: 1, stdout: '' });
+      expect((await client.run('elements', { password: 'wrong', certificate })).status).toBe(target.asksNoClient ? 0 : 1);
       expect(PODS.some(pod => database.claimsOf(pod).some(claim => hasData(cluster.claim(claim))))).toBe(true);
       expect(await isStrangerServed(database, () => wait(45, 45))).toBe(false);
     }

@@ -36,16 +36,15 @@ async function cutAllPower({ cluster }: Database): Promise<void> {
 
 const mariadb = (configuration: { [name: string]: string }): Target => ({ ...MARIADB, engine: ({ version }) => Engine.mariadb({ version, configuration }) });
 
-// https://jepsen.io/analyses/nats-2.12.1
 test('NATS with its default sync loses answered messages in a power cut', async () => {
   const configuration = { jetstream: '{ store_dir: /data/jetstream }' };
   const { lost } = await judged({ ...NATS, engine: ({ version }) => Engine.nats({ version, configuration }) }, {}, cutAllPower);
   expect(lost.length).toBeGreaterThan(0);
 });
 
-// https://jepsen.io/analyses/mariadb-galera-cluster-12.1.2
+// https://jepsen.io/blog/2026-03-16-mariadb-galera-cluster-12.1.2
 test('Galera loses updates without any fault', async () => {
-  const { registers } = await judged(mariadb({}), { unsafe: true, pause: 0 }, () => pause(30));
+  const { registers } = await judged(mariadb({ wsrep_sync_wait: '0' }), { unlocked: true, pause: 0 }, () => pause(60));
   expect(registers.swaps).toBe('Illegal');
 });
 
@@ -59,7 +58,7 @@ test('Galera without a sync at each commit loses answered transactions in a powe
   expect(lost.length).toBeGreaterThan(0);
 });
 
-test('Valkey without WAITAOF loses answered writes in a power cut', async () => {
-  const { lost } = await judged(VALKEY, { unsafe: true, pause: 10 }, cutAllPower);
+test('Valkey with its default sync loses answered writes in a power cut, even with WAITAOF', async () => {
+  const { lost } = await judged({ ...VALKEY, engine: ({ version }) => Engine.valkey({ version }) }, { pause: 10 }, cutAllPower);
   expect(lost.length).toBeGreaterThan(0);
 });

@@ -44,6 +44,8 @@ export interface Target {
   readonly hasStandbys?: true;
   /** Whether its elements are messages. All servers then forward to one, which is enough to read. */
   readonly isQueue?: true;
+  /** Whether everybody who reaches the port for clients may use it, also with certificates. */
+  readonly asksNoClient?: true;
   /** Whether servers keep strangers out without certificates, too. */
   readonly guardsWithoutTls?: true;
 

@@ -57,6 +57,12 @@ const PRIMARY = `SELECT MEMBER_HOST FROM ${MEMBERS} WHERE MEMBER_ROLE = 'PRIMARY
 const TRANSACTIONS = `SELECT REPLACE(CONCAT_WS(',', NULLIF(@@gtid_executed, ''), NULLIF(RECEIVED_TRANSACTION_SET, '')), '\\n', '')
   FROM (SELECT 1) always LEFT JOIN performance_schema.replication_connection_status ON CHANNEL_NAME = 'group_replication_applier'`;
 
+/** Whether the applier has stopped at a part of its relay log that it cannot read: ER_REPLICA_RELAY_LOG_READ_FAILURE. */
+const IS_LOG_DAMAGED = `SELECT COUNT(*) > 0 FROM (
+  SELECT CHANNEL_NAME, LAST_ERROR_NUMBER FROM performance_schema.replication_applier_status_by_coordinator UNION
+  SELECT CHANNEL_NAME, LAST_ERROR_NUMBER FROM performance_schema.replication_applier_status_by_worker
+) errors WHERE CHANNEL_NAME = 'group_replication_applier' AND LAST_ERROR_NUMBER = 13121`;
+
 /** One line with the state of a server in its group, the primary, and the transactions. */
 const ABOUT = `SELECT MEMBER_STATE, IFNULL((${PRIMARY}), '-'), (${TRANSACTIONS}) FROM ${MEMBERS} WHERE MEMBER_ID IN ('', @@server_uuid)`;
 
@@ -92,6 +98,12 @@ enter() {
 }
 
 find_group() {
+  # Relay logs are not synced, and relay_log_recovery leaves out those of a group. The applier has executed what it could read.
+  if [ "$(own "${IS_LOG_DAMAGED}")" = 1 ]; then
+    echo 'A power cut has damaged the end of the relay log, which is deleted. The group has those transactions.'
+    own "STOP GROUP_REPLICATION; RESET REPLICA FOR CHANNEL 'group_replication_applier'"
+    return
+  fi
   ordinal=${'$'}{POD_NAME##*-}
   replicas=$(cat "$here/replicas")
   seeds= running= told=1 ahead=

@@ -41,8 +41,8 @@ type Config struct {
 	Pause int
 	// Padding is the number of random bytes that are stored with each element.
 	Padding int
-	// Unsafe leaves out what the page of the engine tells applications to do.
-	Unsafe bool
+	// Unlocked leaves out the FOR UPDATE of a swap in SQL.
+	Unlocked bool
 }
 
 func main() {

@@ -64,7 +64,7 @@ func openMysql(ctx context.Context, config Config) (Store, error) {
 		leader:      "SELECT @@hostname",
 		lock:        " FOR UPDATE",
 	}
-	if config.Unsafe {
+	if config.Unlocked {
 		store.lock = ""
 	}
 	return connected(ctx, store)

@@ -48,7 +48,7 @@ func (v valkey) Prepare(context.Context, []int) error { return nil }
 
 // Add counts as answered when the primary and a replica have the write on their disks.
 func (v valkey) Add(ctx context.Context, element int, padding []byte) error {
-	if err := v.connection.HSet(ctx, name, element, padding).Err(); err != nil || v.config.Unsafe {
+	if err := v.connection.HSet(ctx, name, element, padding).Err(); err != nil {
 		return err
 	}
 	counts, err := v.connection.Do(ctx, "WAITAOF", 1, 1, 4000).Int64Slice()

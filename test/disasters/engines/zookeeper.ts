@@ -12,5 +12,6 @@ export const ZOOKEEPER: Target = {
   port: 2181,
   tlsPort: 2281,
   secretKeys: [],
+  asksNoClient: true,
   linearizable: 'swaps',
 };
