@@ -42,9 +42,9 @@ test('NATS with its default sync loses answered messages in a power cut', async 
   expect(lost.length).toBeGreaterThan(0);
 });
 
-// https://jepsen.io/blog/2026-03-16-mariadb-galera-cluster-12.1.2
-test('Galera loses updates without any fault', async () => {
-  const { registers } = await judged(mariadb({ wsrep_sync_wait: '0' }), { unlocked: true, pause: 0 }, () => pause(60));
+// The three anomalies of Galera are those of https://jepsen.io/blog/2026-03-16-mariadb-galera-cluster-12.1.2
+test('Galera 10.11 loses updates without any fault, unless they read FOR UPDATE', async () => {
+  const { registers } = await judged({ ...MARIADB, versions: ['10.11'] }, { unlocked: true, pause: 2 }, () => pause(10));
   expect(registers.swaps).toBe('Illegal');
 });
 
