@@ -63,7 +63,7 @@ const LOGIN = 'export MYSQL_PWD="$(printf %s "$PASSWORD")"';
  * Starts ordinal 0 as the primary, and any other as its replica. An empty replica first loads a dump of the primary. A
  * folder that has data is used as it is, whatever has created it.
  *
- * Variables: POD_NAME, DATABASE (prefix of pod names), SERVICE, DATA (the data folder), PASSWORD, REPLICATION_PASSWORD
+ * Variables: MYSQL_HOME, POD_NAME, DATABASE (prefix of pod names), SERVICE, DATA (the data folder), PASSWORD, REPLICATION_PASSWORD
  * with replicas, METRICS with an exporter, and those of DATABASES_SCRIPT. Arguments: options of the server.
  */
 export const startScript = ({ server, client, dump, install, change, source, exporter }: Dialect): string => String.raw`set -euo pipefail
@@ -75,8 +75,10 @@ new=$DATA.new
 layout=()
 for option; do case ${'$'}{option//-/_} in __lower_case_table_names=* | __innodb_page_size=*) layout+=("$option") ;; esac; done
 
+# With --no-defaults, MySQL would also ignore what was set with SET PERSIST.
+set -- "--defaults-file=$MYSQL_HOME/my.cnf" "$@"
 # A replica skips transactions with its own id, and servers that were set up by hand usually have small ones.
-set -- --no-defaults --socket=/run/mysqld/mysqld.sock "$@" "--server-id=$((1000 + ordinal))"
+set -- "$@" --socket=/run/mysqld/mysqld.sock "--server-id=$((1000 + ordinal))"
 # Scheduled events would run a second time on a replica.
 if [ "$ordinal" != 0 ]; then set -- "$@" --read-only=ON --event-scheduler=OFF; fi
 ${client === 'mysql' ? 'if [ -n "${METRICS:-}" ]; then set -- "$@" --plugin-load-add=auth_socket.so; fi\n' : ''}

@@ -1,5 +1,6 @@
 import { mysqlClient } from './mysql-client';
 import { imageOf } from './mysql-images';
+import { withMetric } from './release';
 import { testTakeOvers } from './take-over';
 import { authority } from '../../constructs/engines/authority';
 
@@ -12,7 +13,7 @@ testTakeOvers(
     name: 'mariadb-tls-metrics',
     imageOf,
     secrets: { 'shop-certificate': authority('DNS:shop-mariadb') },
-    client: mysqlClient({ program, hosts: ['shop-mariadb'], certificates: 'shop-certificate' }),
+    client: withMetric(mysqlClient({ program, hosts: ['shop-mariadb'], certificates: 'shop-certificate' }), 'shop-mariadb', 9104, 'mysql_up 1'),
   },
   {
     name: 'mariadb-galera',

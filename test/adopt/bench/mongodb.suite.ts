@@ -1,5 +1,5 @@
 import { imageOf } from './mongodb-images';
-import { Client } from './release';
+import { Client, withMetric } from './release';
 import { testTakeOvers } from './take-over';
 import { authority } from '../../constructs/engines/authority';
 
@@ -46,6 +46,6 @@ testTakeOvers(
     name: 'mongodb-tls-metrics',
     imageOf,
     secrets: { 'shop-certificate': { ...certificate, 'client.pem': certificate['tls.crt'] + certificate['tls.key'] } },
-    client: client('shop-mongodb', '', 'shop-certificate'),
+    client: withMetric(client('shop-mongodb', '', 'shop-certificate'), 'shop-mongodb-metrics', 9216, 'mongodb_up.* 1'),
   },
 );

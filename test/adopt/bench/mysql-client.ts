@@ -22,13 +22,15 @@ export function mysqlClient({ program, image = program, hosts, certificates }: C
   const sql = (user: string, statements: string, host = hosts[0], password = `${user}-pass`): string =>
     `MYSQL_PWD=${password} timeout 10 ${program} ${options} -h ${host} -u ${user} -NB -e "${statements}"`;
   const accounts = "SELECT user, host, plugin, HEX(authentication_string) FROM mysql.user WHERE host != 'localhost' AND user != 'replicator' ORDER BY 1, 2";
+  // It is in the data folder of one server.
+  const persisted = program === 'mysql' && hosts.length === 1 ? '; SET PERSIST max_connections = 222' : '';
   return {
     image,
     certificates,
     prepare: sql('root', `USE my_database; CREATE TABLE IF NOT EXISTS written (number int PRIMARY KEY);
       CREATE TABLE IF NOT EXISTS names (name varchar(20) PRIMARY KEY); REPLACE INTO names VALUES ('Ärger'), ('zebra'), ('Apfel');
       CREATE OR REPLACE VIEW sorted AS SELECT name FROM names ORDER BY name;
-      CREATE USER IF NOT EXISTS auditor IDENTIFIED BY 'auditor-pass'; GRANT SELECT ON my_database.* TO auditor`),
+      CREATE USER IF NOT EXISTS auditor IDENTIFIED BY 'auditor-pass'; GRANT SELECT ON my_database.* TO auditor${persisted}`),
     // REPLACE, because the client repeats a number if the acknowledgement was lost.
     writer: repeatWrites(`${sql('root', 'REPLACE INTO my_database.written VALUES ($number)')} 2> /dev/null`, 0.2),
     readers: hosts.map((host) => sql('auditor', 'SELECT number FROM my_database.written', host)),

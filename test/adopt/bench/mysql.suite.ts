@@ -1,5 +1,6 @@
 import { mysqlClient } from './mysql-client';
 import { imageOf } from './mysql-images';
+import { withMetric } from './release';
 import { testTakeOvers } from './take-over';
 import { authority } from '../../constructs/engines/authority';
 
@@ -13,6 +14,6 @@ testTakeOvers(
     name: 'mysql-tls-metrics',
     imageOf,
     secrets: { 'shop-certificate': authority('DNS:shop-mysql') },
-    client: mysqlClient({ program, hosts: ['shop-mysql'], certificates: 'shop-certificate' }),
+    client: withMetric(mysqlClient({ program, hosts: ['shop-mysql'], certificates: 'shop-certificate' }), 'shop-mysql-metrics', 9104, 'mysql_up 1'),
   },
 );

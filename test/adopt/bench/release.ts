@@ -36,3 +36,10 @@ export interface Client {
    */
   readonly facts: string;
 }
+
+/** A client whose facts also have a line of the metrics at a Service, such as `mysql_up 1`. */
+export const withMetric = (client: Client, service: string, port: number, line: string): Client => ({
+  ...client,
+  facts: `${client.facts}
+    exec 3<> /dev/tcp/${service}/${port}; printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3; grep -c '^${line}$' <&3`,
+});
