@@ -29,7 +29,13 @@ export const galera: Adopter = {
     requireSupport(server);
     const settings = settingsOf(server, 'mariadb', version);
     const certificate = certificateOf(server, ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)));
-    const configuration = { ...certificate ? { require_secure_transport: 'OFF' } : {}, ...configurationOf(server, settings) };
+    // The engine gives each setting a value, which this flag refuses.
+    const { skip_host_cache: hasNoCache, ...written } = configurationOf(server, settings);
+    const configuration = {
+      ...certificate ? { require_secure_transport: 'OFF' } : {},
+      ...hasNoCache ? { host_cache_size: '0' } : {},
+      ...written,
+    };
     server.variables(/MY_POD_NAME|MARIADB_(?:GALERA_\w+|ENABLE_TLS|ENABLE_LDAP)/, 'replaced', 'the servers find each other, and choose the first one, by themselves');
     server.mounts(/\/\.bootstrap$/, 'replaced', 'only the scripts of the image used it');
     if (server.commandLine.join(' ').includes('mariadb-galera/run.sh')) server.mark(['command'], 'replaced', 'the construct has its own');
