@@ -37,7 +37,7 @@ const UNKNOWN = 'the construct has no such setting. If you need it, add it with 
 
 export class Account {
   private readonly marks = new Map<WrittenObject, Marks>();
-  private readonly notes: Entry[] = [];
+  private readonly notes = new Map<string, Entry>();
 
   /** Marks a field with everything below it. The first mark of a field counts, and so do marks further down. */
   public mark(object: WrittenObject, path: Path, fate: Fate, words = ''): void {
@@ -53,12 +53,14 @@ export class Account {
 
   /** Adds an entry for something that is not a field, such as a line of a configuration file. */
   public note(object: WrittenObject, field: string, fate: Fate, words = '', path: Path = []): void {
-    this.notes.push({ object: titleOf(object), field, fate, words, where: object.at(...path) });
+    // Several sets may mount one file.
+    this.notes.set(`${titleOf(object)} ${field} ${fate}`, { object: titleOf(object), field, fate, words, where: object.at(...path) });
   }
 
   /** Entries for all fields of the objects that have a mark, and the notes. */
   public entries(): Entry[] {
-    return [...[...this.marks].flatMap(([object, marks]) => walk(object, object.raw, [], '', marks)), ...this.notes];
+    const fields = [...this.marks].flatMap(([object, marks]) => walk(object, object.raw, [], '', marks));
+    return [...fields, ...this.notes.values()];
   }
 }
 

@@ -12,7 +12,7 @@ import { judge, judgeAlone, type Judgement } from './judgement';
 import { podOf } from './labels';
 import { type Leftover, leftoverOf, missingIn, othersOf } from './leftovers';
 import { movePods, runScript, trialPod } from './move';
-import { noteAutoscalers, noteClosedPorts, noteLostMetadata } from './notes';
+import { noteAutoscalers, noteClosedPorts, noteLostMetadata, noteOtherServices } from './notes';
 import type { Release } from './release';
 import { CannotAdopt, type Step } from './takeover';
 import { type Translation, translate } from './translation';
@@ -98,7 +98,10 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const leftovers = others.map((each) => leftoverOf(each, release, route.new));
   const needed = others.filter((_, index) => leftovers[index].isNeeded);
   // A StatefulWorkload has the ports of the old pods.
-  if (translation.construct === 'StatefulDatabase') noteClosedPorts(release, others, route.new);
+  if (translation.construct === 'StatefulDatabase') {
+    noteClosedPorts(release, others, route.new);
+    noteOtherServices(release, others);
+  }
   noteLostMetadata(release, translation.taken, written);
   noteAutoscalers(release, route.new);
   const inNamespace = ({ raw }: WrittenObject): JsonObject => ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace } });

@@ -35,6 +35,18 @@ export function noteAutoscalers({ objects, sets: old, account }: Release, sets: 
   }
 }
 
+/** A Service may select by a label that pods get while they run, such as their name. The program does not have it. */
+export function noteOtherServices({ sets, account }: Release, others: readonly WrittenObject[]): void {
+  for (const service of others.filter(({ kind }) => kind === 'Service')) {
+    const selector = Object.entries(object(object(service.raw, 'spec'), 'selector'));
+    const maySelect = ({ raw }: WrittenObject): boolean => selector.some(([key, value]) => podLabelsOf(raw)[key] === value)
+      && selector.every(([key, value]) => (podLabelsOf(raw)[key] ?? value) === value);
+    if (!sets.some(maySelect)) continue;
+    const words = 'it selects single pods, and stays as it is. Check that the new pods have these labels, and write its targetPort as a number';
+    account.note(service, 'spec.selector', 'open', words, ['spec', 'selector']);
+  }
+}
+
 export function noteClosedPorts(release: Release, others: readonly WrittenObject[], sets: readonly JsonObject[]): void {
   for (const set of release.bitnami ? sets.filter((each) => (numberIf(object(each, 'spec'), 'replicas') ?? 1) > 1) : []) {
     const closed = closedPorts(others, set);

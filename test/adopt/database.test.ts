@@ -101,6 +101,13 @@ test('names a NetworkPolicy that would keep the new standbys from their primary'
   expect(fieldsOf(adopted(objects), 'open')).toContain('spec.ingress');
 });
 
+test('names a Service that selects a single pod', () => {
+  const selector = { 'app.kubernetes.io/instance': 'shop', 'statefulset.kubernetes.io/pod-name': 'shop-postgresql-0' };
+  const objects = rendering('postgresql-default');
+  const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'first', labels: setIn(objects).metadata.labels }, spec: { selector, ports: [{ port: 5432 }] } };
+  expect(fieldsOf(adopted([...objects, service]), 'open')).toEqual(['spec.selector']);
+});
+
 test('keeps the history of a release that has other workloads', () => {
   const application = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'shop', labels: { 'app.kubernetes.io/instance': 'shop', 'helm.sh/chart': 'shop-1.0.0' } } };
   const last = adopted([...rendering('postgresql-default'), application]).adoption.way.at(-1)!;
@@ -137,12 +144,28 @@ describe('PostgreSQL', () => {
       .toEqual(['archive_command', 'shared_preload_libraries', 'work_mem'].map((each) => `override.conf: ${each}`));
   });
 
+  test('says that a release which moves its data folder has not been tried', () => {
+    const { adoption } = adopted(changed('postgresql-default', image('bitnamisecure/postgresql:18.0.0-debian-12-r0')));
+    expect(adoption).toMatchObject({ notTried: 'PostgreSQL 18 and later', exitCode: 3 });
+  });
+
   test('keeps synchronous replication', () => {
     expect(argumentsOf(changed('postgresql-replicated', variable('POSTGRES_NUM_SYNCHRONOUS_REPLICAS', '1')))).toContain('synchronous_standby_names=ANY 1 (');
   });
 });
 
 describe('Redis', () => {
+  test.each(['redis-default', 'redis-sentinel', 'redis-tls-metrics', 'valkey-snapshots'])('%s leaves nothing open', (name) => {
+    expect(fieldsOf(adopted(rendering(name)), 'open').filter((each) => !each.endsWith('/part-of'))).toEqual([]);
+  });
+
+  test('names the commands that ran before the server', () => {
+    const objects = rendering('redis-default');
+    const { data } = objects.find((each) => each.data?.['start-master.sh']);
+    data['start-master.sh'] = data['start-master.sh'].replace('exec redis-server', 'echo hello\nexec redis-server');
+    expect(fieldsOf(adopted(objects), 'open')).toEqual(['preExecCmds']);
+  });
+
   test('without an append-only file, the new server loads the snapshot', () => {
     const objects = changed('redis-default', configuration('redis.conf', 'save 900 1\nsave 60 1000'));
     expect(argumentsOf(objects)).toContain('--appendonly no');

@@ -67,6 +67,11 @@ export const postgresql: Adopter = {
       roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
       ports: { 'tcp-postgresql': 5432, 'postgresql': 5432, ...hasMetrics && { 'http-metrics': 9187, 'metrics': 9187 } },
       way: { ...steps, forth: { ...steps.forth, checks: [...steps.forth.checks!, ...names] } },
+      notTried: [
+        target >= 18 && 'PostgreSQL 18 and later',
+        names.length > 0 && 'replicas with TLS',
+        replicas > 1 && debian === undefined && 'a dump of a release with replicas',
+      ].find((kind) => kind !== false),
     };
   },
 };

@@ -67,7 +67,8 @@ export function settingsOf(server: Server, product: string, hasModules: boolean)
   }
   const users = server.file(`/opt/bitnami/${product}/mounted-etc/users.acl`);
   if (users?.text?.trim()) users.note('all lines', 'open', 'declare the users with `databases` of the engine');
-  if (/^\s*(?:redis|valkey)-cli |^\s*(?:rm|mv|curl|wget) /m.test(script)) {
+  // The charts put these commands between the last argument and the start of the server.
+  if (script.slice(script.lastIndexOf('ARGS+=')).split('\n').slice(1).some((line) => !/^\s*(?:$|#|fi\b|exec |\S*\/run\.sh )/.test(line))) {
     server.account.note(server.set, 'preExecCmds', 'open', 'the new servers do not run them. Add an init container to database.workload');
   }
   server.mark(['command'], 'replaced', 'the construct has its own');

@@ -35,6 +35,10 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly Server[]): Take
   if (version[0] * 100 + (version[1] ?? 99) < 602) {
     throw new CannotAdopt(`${primary.name} runs Redis ${version.join('.')}, which cannot pause its writes. Upgrade it to 6.2 or later first: bitnamilegacy has the images`);
   }
+  if (primary.containers(/^kubectl-shared$/, 'open').length > 0) {
+    throw new CannotAdopt(`${primary.name} has a Service that follows the primary of Sentinel (sentinel.masterService), and the construct has none. `
+      + 'Let its clients ask Sentinel first');
+  }
   if (watcher && primary.replicas % 2 === 0) {
     throw new CannotAdopt(`${primary.name} has ${primary.replicas} Sentinels, and the construct needs an odd number for their votes. Add a replica first`);
   }
@@ -94,7 +98,11 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly Server[]): Take
         ...sentinel && { 'shut-down.sh': hurryScript(primary, old, sentinel.port) },
       },
     },
-    notTried: version[0] < 7 ? `Redis ${version[0]}` : loading.some((line) => line.startsWith('loadmodule')) ? 'Redis with modules' : undefined,
+    notTried: [
+      version[0] < 7 && `Redis ${version[0]}`,
+      loading.some((line) => line.startsWith('loadmodule')) && 'Redis with modules',
+      certificate !== undefined && (sentinel !== undefined || servers.length > 1) && 'replicas with TLS',
+    ].find((kind) => kind !== false),
   };
 }
 

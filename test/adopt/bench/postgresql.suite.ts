@@ -66,5 +66,6 @@ testTakeOvers(
     secrets: { 'shop-certificate': Object.fromEntries(Object.entries(authority('DNS:shop-postgresql')).map(([key, text]) => [key.replace('tls', 'server'), text])) },
     client: client(['shop-postgresql'], 'shop', 'shop-certificate'),
   },
+  { name: 'postgresql-existing-claim', imageOf, client: client(['shop-postgresql']) },
   { name: 'postgresql-11', imageOf, client: client(['shop-postgresql']), backLoses: true, givesUp: true, obstacles: OBSTACLES },
 );

@@ -65,7 +65,7 @@ class TakeOver {
     }
     if (this.release.givesUp) {
       const [stop, start] = [' delete statefulset ', ' apply -f '].map((words) => way.steps.findIndex((step) => step.includes(words)));
-      await expect(this.typeAll([way.steps[stop + 1]])).rejects.toThrow('for the condition on pods/');
+      await expect(this.typeAll([way.steps[stop + 1]])).rejects.toThrow('condition not met for pods/');
       for (let count = stop + 1; count <= start; count += 1) {
         await this.survives(`the way back after ${count} steps`, () => this.typeAll([...way.steps.slice(0, count), ...way.back]));
       }
