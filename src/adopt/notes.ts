@@ -39,7 +39,8 @@ export function noteAutoscalers({ objects, sets: old, account }: Release, sets: 
 export function noteOtherServices({ sets, account }: Release, others: readonly WrittenObject[]): void {
   for (const service of others.filter(({ kind }) => kind === 'Service')) {
     const selector = Object.entries(object(object(service.raw, 'spec'), 'selector'));
-    const maySelect = ({ raw }: WrittenObject): boolean => selector.some(([key, value]) => podLabelsOf(raw)[key] === value)
+    const maySelect = ({ raw }: WrittenObject): boolean =>
+      selector.some(([key, value]) => podLabelsOf(raw)[key] === value)
       && selector.every(([key, value]) => (podLabelsOf(raw)[key] ?? value) === value);
     if (!sets.some(maySelect)) continue;
     const words = 'it selects single pods, and stays as it is. Check that the new pods have these labels, and write its targetPort as a number';
