@@ -73,6 +73,7 @@ may_start() {
     [ "$(echo "$members" | wc -l)" = "$(echo "$urls" | wc -l)" ] && do_all_agree || return 1
     echo 'This server has lost its volume. It leaves the cluster, and joins it as a new member.'
     touch replacing
+    sync .
     ask "$peer" member remove "$id"
     return 1
   elif [ -z "$own" ]; then

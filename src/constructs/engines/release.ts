@@ -20,7 +20,8 @@ const numbersOf = (tag: string): number[] => /^\d+(?:\.\d+)*/.exec(tag)?.[0].spl
 /** Whether a tag begins with this release or a later one. Missing numbers count as 0. */
 export function isAtLeast(tag: string, release: readonly number[]): boolean {
   const numbers = numbersOf(tag);
-  return (release.map((number, index) => (numbers[index] ?? 0) - number).find((difference) => difference !== 0) ?? 0) >= 0;
+  const differences = release.map((number, index) => (numbers[index] ?? 0) - number);
+  return (differences.find((difference) => difference !== 0) ?? 0) >= 0;
 }
 
 /** @throws if the tag does not begin with a supported release */

@@ -8,8 +8,8 @@ export const snapshotsOf = (name: string): string => `.snapshots-of-${name}`;
 /**
  * The beginning of both scripts. The images lack `tar` or `find`, so BusyBox provides them.
  *
- * Variables: NAME, FOLDER, HOST, REPOSITORY (the path of `snapshotsOf` on the servers), TEMPLATES if the global state of
- * a snapshot cannot be restored, and with encryption CERTIFICATES, LOGIN and PASSWORD.
+ * Variables: NAME, FOLDER, HOST, REPOSITORY (the path of `snapshotsOf` on the servers), TEMPLATES if the global state
+ * of a snapshot cannot be restored, and with encryption CERTIFICATES, LOGIN and PASSWORD.
  */
 const REQUESTS = String.raw`set -euo pipefail
 export PATH="$PATH:${SHELL}"

@@ -68,7 +68,7 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
 
   test('a server that starts is not ready before it has its copies', async () => {
     const limit = (value: string | null) => request('search-0', 'PUT', '_cluster/settings', { persistent: { 'indices.recovery.max_bytes_per_sec': value } });
-    await ask(cluster, 'search-0', `printf '{"text":"%s"}' "$(head -c 300000 /dev/urandom | base64 -w 0)" > /tmp/large`);
+    await ask(cluster, 'search-0', 'printf \'{"text":"%s"}\' "$(head -c 300000 /dev/urandom | base64 -w 0)" > /tmp/large');
     await request('search-0', 'PUT', 'large', { mappings: { enabled: false } });
     await ask(cluster, 'search-0', `curl -ksf -u "${login}" -H 'Content-Type: application/json' -d @/tmp/large https://localhost:9200/large/_doc`);
     await request('search-0', 'POST', 'large/_flush');
