@@ -1,12 +1,11 @@
 /**
- * Bitnami's chart rabbitmq on the official image. Node names, folders, cookie and rabbitmq.conf stay as they are, so the
- * servers are replaced one at a time.
+ * Bitnami's chart rabbitmq on the official image. Node names, folders, cookie and rabbitmq.conf stay as they are.
  *
  * Sources: librabbitmq.sh and rabbitmq-env.sh in github.com/bitnami/containers.
  */
 import { isYes } from './bitnami';
 import { Inventory } from './inventory';
-import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
+import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import type { Server } from '../server';
 import { quoted } from '../shell';
@@ -30,21 +29,21 @@ export const dataPathOf = (server: Server): string | undefined =>
 export function obstacleOf(server: Server): string | undefined {
   const names = list(server.container, 'env').map((each) => text(each, 'name'));
   if (dataPathOf(server) === undefined) return 'its data are not on a claim';
+  if (server.replicas > 1) return 'the steps have been run only for a single node';
   if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
   const isKnown = server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) && server.peek('RABBITMQ_NODE_NAME') && server.secret('RABBITMQ_ERL_COOKIE');
-  return isKnown ? strategyObstacle(server) : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
+  return isKnown ? undefined : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
 }
 
 export function inPlace(server: Server): Rewrite {
   const version = exactVersion(server);
   const dataPath = dataPathOf(server)!;
-  const inventory = new Inventory(server, SCRIPT, 'the nodes, plugins, feature flags, users and durable queues');
-  const members = { words: 'all nodes run', commands: server.pods.map((pod) => inventory.run('member', pod)) };
+  const inventory = new Inventory(server, SCRIPT, 'the node name, plugins, feature flags, users and durable queues');
+  const members = { words: 'the node has started', commands: [inventory.run('member')] };
   const check = {
-    words: 'Check that the nodes run with the version, user and folder of the input. As at any restart, a node loses transient messages and '
-      + 'queues, and its classic queues are away until it is back.',
-    commands: [inventory.run('check'), ...members.commands],
+    words: 'Check that the node has the version, user and folder of the input. As at any restart, it will lose transient messages and queues.',
+    commands: [inventory.run('check')],
   };
   const proof = inventory.proof(server.target, members);
   return {
@@ -90,7 +89,7 @@ function rewritten(server: Server, version: string, dataPath: string): JsonObjec
       ...password ? [fromSecret('RABBITMQ_DEFAULT_PASS', password)] : [],
     ],
     volumeMounts: list(container, 'volumeMounts').filter((each) => !isScratch(each)),
-    lifecycle: { preStop: { exec: { command: ['rabbitmq-upgrade', 'await_online_quorum_plus_one'] } } },
+    lifecycle: undefined,
     startupProbe: undefined,
     livenessProbe: undefined,
     readinessProbe: { tcpSocket: { port: numberIf(amqp ?? {}, 'containerPort') ?? 5672 } },
@@ -100,7 +99,7 @@ function rewritten(server: Server, version: string, dataPath: string): JsonObjec
   }
   server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
-  server.mark(['lifecycle'], 'replaced', 'a node waits until each quorum queue can do without it');
+  server.mark(['lifecycle'], 'replaced', 'the server stops cleanly on SIGTERM');
   server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'open', 'these scripts no longer run. Run them in a Job');
   list(container, 'volumeMounts').forEach((each, index) => {
     if (isScratch(each)) server.mark(['volumeMounts', index], 'replaced', 'only the image used it');

@@ -79,8 +79,8 @@ for option; do case ${'$'}{option//-/_} in __lower_case_table_names=* | __innodb
 set -- "--defaults-file=$MYSQL_HOME/my.cnf" "$@"
 # A replica skips transactions with its own id, and servers that were set up by hand usually have small ones.
 set -- "$@" --socket=/run/mysqld/mysqld.sock "--server-id=$((1000 + ordinal))"
-# Scheduled events would run a second time on a replica.
-if [ "$ordinal" != 0 ]; then set -- "$@" --read-only=ON --event-scheduler=OFF; fi
+# Scheduled events would run a second time on a replica. After a power cut, its relay log may end in zeros.
+if [ "$ordinal" != 0 ]; then set -- "$@" --read-only=ON --event-scheduler=OFF --relay-log-recovery=ON; fi
 ${client === 'mysql' ? 'if [ -n "${METRICS:-}" ]; then set -- "$@" --plugin-load-add=auth_socket.so; fi\n' : ''}
 # Process 1 gets no signal that it has not asked for.
 trap 'exit 143' TERM
@@ -129,6 +129,7 @@ if [ ! -d "$DATA/mysql" ]; then
   { echo 'SET sql_log_bin = OFF;'; "$fill"; } | setup
   kill "$setup"
   wait "$setup"
+  sync -f "$new"
   # Fails if the folder has other files.
   mv -T "$new" "$DATA"
 fi

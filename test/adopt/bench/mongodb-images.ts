@@ -20,11 +20,13 @@ const FIRST_START = `const env = process.env;
 const me = env.MONGODB_ADVERTISED_HOSTNAME + ':27017';
 if (env.MONGODB_REPLICA_SET_MODE === 'secondary' || env.MONGODB_REPLICA_SET_MODE === 'arbiter') {
   db.auth('root', env.MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD);
-  if (rs.conf().members.some(({ host }) => host === me)) quit(0);
+  const before = rs.conf().members;
+  if (before.some(({ host }) => host === me)) quit(0);
   db.adminCommand({ setDefaultRWConcern: 1, defaultWriteConcern: { w: 'majority' } });
-  if (env.MONGODB_REPLICA_SET_MODE === 'arbiter') rs.addArb(me);
-  // The real script adds the member without a vote first, to the same end.
-  else db.adminCommand({ replSetReconfig: { ...rs.conf(), members: [...rs.conf().members, { _id: rs.conf().members.length, host: me }] }, force: true });
+  // The arbiter joins last. Otherwise the secondary would need its vote and its priority in two steps.
+  if (env.MONGODB_REPLICA_SET_MODE === 'secondary') rs.add(me);
+  else if (before.length > 1) rs.addArb(me);
+  else quit(1);
   quit(0);
 }
 if (db.hello().isreplicaset) rs.initiate({ _id: env.MONGODB_REPLICA_SET_NAME, members: [{ _id: 0, host: me, priority: 5 }] });

@@ -41,7 +41,7 @@ const certificate = authority('DNS:shop-mongodb, DNS:shop-mongodb-0, DNS:*.shop-
 
 testTakeOvers(
   { name: 'mongodb-default', imageOf, client: client('shop-mongodb', '') },
-  { name: 'mongodb-replicated', imageOf, failsOnce: true, client: client(...REPLICA_SET) },
+  { name: 'mongodb-replicated', imageOf, client: client(...REPLICA_SET) },
   {
     name: 'mongodb-tls-metrics',
     imageOf,

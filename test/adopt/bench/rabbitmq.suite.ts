@@ -35,7 +35,6 @@ testTakeOvers({
   client: {
     image: 'rabbitmq',
     prepare: [
-      `test "$(${api('nodes')} | grep -o '"running":true' | wc -l)" = 3`,
       api('queues/%2f/written', 'PUT', '{"durable":true,"arguments":{"x-queue-type":"quorum","x-delivery-limit":-1}}'),
       api('users/auditor', 'PUT', '{"password":"auditor-pass","tags":"monitoring"}'),
       api('permissions/%2f/auditor', 'PUT', '{"configure":"","write":"","read":".*"}'),

@@ -19,8 +19,8 @@ describe.each([
 
   test('with OnDelete, no steps stop all servers', () => {
     const objects = rendering(name);
-    find(objects, 'StatefulSet').spec.updateStrategy = { type: 'OnDelete' };
-    expect(adopted(objects).adoption).toMatchObject({ way: [], ownMeans: expect.stringContaining('update strategy') });
+    Object.assign(find(objects, 'StatefulSet').spec, { replicas: 3, updateStrategy: { type: 'OnDelete' } });
+    expect(adopted(objects).adoption).toMatchObject({ way: [], ownMeans: expect.stringMatching(/update strategy|single node/) });
   });
 });
 

@@ -1,5 +1,5 @@
 # Rendered from https://github.com/bitnami/charts. Copyright Broadcom, Inc. SPDX-License-Identifier: Apache-2.0
-# render.sh REPOSITORY 5165628ae0 rabbitmq rabbitmq --set replicaCount=3,auth.password=root-pass,auth.erlangCookie=cookie,image.tag=4.2.5-debian-12-r0
+# render.sh REPOSITORY 5165628ae0 rabbitmq rabbitmq --set auth.password=root-pass,auth.erlangCookie=cookie,image.tag=4.2.5-debian-12-r0
 ---
 # Source: rabbitmq/templates/networkpolicy.yaml
 kind: NetworkPolicy
@@ -225,7 +225,7 @@ metadata:
 spec:
   serviceName: shop-rabbitmq-headless
   podManagementPolicy: OrderedReady
-  replicas: 3
+  replicas: 1
   updateStrategy:
     type: RollingUpdate
   selector:
