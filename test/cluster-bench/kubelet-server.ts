@@ -1,3 +1,4 @@
+/* eslint-disable no-bitwise -- the frames of a WebSocket have fields of single bits */
 import { createHash } from 'node:crypto';
 import { IncomingMessage } from 'node:http';
 import { createServer } from 'node:https';

@@ -12,10 +12,10 @@ export interface RunningPod {
 
 /** Runs the containers of pods. */
 export interface Runtime {
-  run(pod: ApiObject): RunningPod;
-  end(): Promise<void>;
   /** The port on 127.0.0.1 that serves `kubectl exec` and `kubectl logs`. */
   readonly port?: number;
+  run(pod: ApiObject): RunningPod;
+  end(): Promise<void>;
 }
 
 /** Seconds between two looks at the containers. */

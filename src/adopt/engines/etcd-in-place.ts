@@ -1,18 +1,18 @@
 /**
- * Bitnami's chart etcd on the image of the project. etcd reads the variables of the chart itself, so names, addresses and
- * folders stay as they are, and the members are replaced one at a time.
+ * Bitnami's chart etcd on the image of the project. etcd reads the variables of the chart itself, so names,
+ * addresses and folders stay as they are, and the members are replaced one at a time.
  *
  * Source: libetcd.sh in github.com/bitnami/containers.
  */
 import { isYes } from './bitnami';
 import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
+import { compared, parsed } from '../../images/versions';
+import { list, text } from '../../manifest/values';
 import type { Server } from '../server';
 import { exec, execFile, quoted } from '../shell';
 import type { Rewrite, Step } from '../takeover';
 import { storageIf } from '../volumes';
-import { compared, parsed } from '../../images/versions';
-import { list, text } from '../../manifest/values';
 
 const SCRIPT = 'etcd.sh';
 
@@ -70,12 +70,13 @@ export function inPlace(server: Server): Rewrite {
   // The new image has no shell.
   const status = `etcdctl --endpoints=127.0.0.1:${port} endpoint status --write-out=fields`;
   const before = (each: string): string => execFile(server, SCRIPT, { pod: each }, 'bash');
+  const after = (each: string): string => exec(server, status, { pod: each });
   return {
     sets: [{ server, set }],
     isRolling: isReplacedWhileRunning(server),
     dataPath: dataPathOf(server),
     way: {
-      forth: { checks: [record(server.pods.map(before))], proof: proof(server.pods.map((each) => exec(server, status, { pod: each }))) },
+      forth: { checks: [record(server.pods.map(before))], proof: proof(server.pods.map(after)) },
       back: { proof: proof(server.pods.map(before)) },
       trial: ['/usr/local/bin/etcd', '--version'],
       files: { [SCRIPT]: script(server, version, status) },

@@ -1,4 +1,7 @@
-/** Steps around a script that runs in the old pods and in the new ones: `bash -s ACTION`. Its action `inventory` prints what has to stay. */
+/**
+ * Steps around a script that runs in the old pods and in the new ones: `bash -s ACTION`. Its action `inventory` prints
+ * the objects that have to stay.
+ */
 import type { Server } from '../server';
 import { execFile } from '../shell';
 import type { Step } from '../takeover';

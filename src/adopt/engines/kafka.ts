@@ -1,6 +1,7 @@
 /** Bitnami's chart kafka, with controllers or with ZooKeeper: github.com/bitnami/charts, kafka/templates. */
 import {
-  accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, newSecret, type Setting, supportedVersion, variablesOf,
+  accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, newSecret, type Setting, supportedVersion,
+  variablesOf,
 } from './successor-settings';
 import { call, unlessEmpty } from '../code';
 import type { Server } from '../server';
@@ -52,7 +53,7 @@ export const kafka: Adopter = {
   },
 };
 
-/** From version 24 of the chart on, an init container completes server.properties. The image then applies KAFKA_CFG_*. */
+/** In recent charts, an init container completes server.properties. The image then applies KAFKA_CFG_*. */
 function settingsOf(server: Server): Setting[] {
   const file = server.fileOfVolume('kafka-configmaps', 'server.properties') ?? server.file('/bitnami/kafka/config/server.properties');
   server.mounts(/\/server\.properties$/, 'replaced', 'its settings are in `configuration`');

@@ -1,9 +1,9 @@
 /** The options with which Bitnami's image starts mongod: libmongodb.sh in github.com/bitnami/containers. */
 import { CORE_SCHEMA, dump, load } from 'js-yaml';
 import { isYes } from './bitnami';
+import { isObject, type Json } from '../../manifest/objects';
 import type { MountedFile, SecretKey, Server } from '../server';
 import { CannotAdopt } from '../takeover';
-import { isObject, type Json } from '../../manifest/objects';
 
 /** The mount path of the data in the new pods. */
 export const DATA = '/data/db';
@@ -20,7 +20,11 @@ export interface Options {
   readonly clientFlags: readonly string[];
   readonly port: number;
   /** Of the old server. */
-  readonly storage: { readonly dbPath: string; readonly directoryPerDB: boolean; readonly directoryForIndexes: boolean };
+  readonly storage: {
+    readonly dbPath: string;
+    readonly directoryPerDB: boolean;
+    readonly directoryForIndexes: boolean;
+  };
   readonly replicaSet?: string;
   readonly hasAuthorization: boolean;
   readonly key?: SecretKey;

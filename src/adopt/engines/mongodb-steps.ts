@@ -17,7 +17,8 @@ export function script({ version, user, root, clientFlags, storage, replicaSet, 
   const login = root === undefined
     ? ''
     : `db.getSiblingDB('admin').auth(${JSON.stringify(root)}, typeof process === 'undefined' ? _getEnv('PASSWORD') : process.env.PASSWORD);\n`;
-  const expected = JSON.stringify([storage.dbPath, storage.directoryPerDB, storage.directoryForIndexes, replicaSet ?? null, hasAuthorization]);
+  const { dbPath, directoryPerDB, directoryForIndexes } = storage;
+  const expected = JSON.stringify([dbPath, directoryPerDB, directoryForIndexes, replicaSet ?? null, hasAuthorization]);
   return String.raw`# Runs in a pod of the database: bash -s check | inventory | members
 set -eo pipefail
 export HOME=/tmp PASSWORD="$MONGODB_ROOT_PASSWORD"

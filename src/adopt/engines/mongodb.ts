@@ -9,13 +9,13 @@ import { DATA, KEY_FILE, type Options, optionsOf, SETTINGS } from './mongodb-opt
 import { script, SCRIPT } from './mongodb-steps';
 import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
 import { exactVersion, requireOneVersion, userOf } from './same-server';
+import { compared, parsed } from '../../images/versions';
+import type { JsonObject } from '../../manifest/objects';
+import { list, number, numberIf, object, text, texts } from '../../manifest/values';
 import { Server } from '../server';
 import { quoted } from '../shell';
 import { type Adopter, CannotAdopt, type Rewrite, type Step } from '../takeover';
 import { storageIf } from '../volumes';
-import { compared, parsed } from '../../images/versions';
-import type { JsonObject } from '../../manifest/objects';
-import { list, number, numberIf, object, text, texts } from '../../manifest/values';
 
 const TRIED_SINCE = '7.0';
 const EXPORTER = 'percona/mongodb_exporter:0.47.2';

@@ -16,7 +16,7 @@ export interface Setting {
 /** The defaults in the my.cnf of the images that differ from those of the servers: `mysql_create_default_config`. */
 const DEFAULTS = { skip_name_resolve: 'ON', max_allowed_packet: '16M', explicit_defaults_for_timestamp: 'ON' };
 
-/** Variables that the images write into their own my.cnf, but not into one that is mounted: `mysql_update_custom_config`. */
+/** Variables that `mysql_update_custom_config` writes into my.cnf, unless that is mounted. */
 const VARIABLES = {
   CHARACTER_SET: 'character_set_server',
   COLLATE: 'collation_server',
@@ -67,12 +67,15 @@ function settingsIn(server: Server, file: MountedFile, groups: RegExp, parents: 
     if (directive !== undefined) {
       const files = directive === '!include' ? [server.file(path) ?? []].flat() : server.filesIn(path).filter((each) => each.path.endsWith('.cnf'));
       if (files.length === 0) file.note(`${directive} ${path}`, 'open', 'no ConfigMap of the input has this. Add its settings to `configuration`');
-      return files.filter((each) => !parents.includes(each.path)).flatMap((each) => settingsIn(server, each, groups, [...parents, each.path]));
+      return files.filter((each) => !parents.includes(each.path))
+        .flatMap((each) => settingsIn(server, each, groups, [...parents, each.path]));
     }
     if (line.startsWith('[')) group = line.slice(1).split(']')[0].trim().toLowerCase();
     const [, name, value] = /^([\w.-]+)\s*(?:=\s*(.*))?/.exec(line) ?? [];
     if (name === undefined) return [];
-    if (groups.test(group)) return [{ name: nameOf(name), value: value && unquoted(value), note: (fate, words) => file.note(name, fate, words) }];
+    if (groups.test(group)) {
+      return [{ name: nameOf(name), value: value && unquoted(value), note: (fate, why) => file.note(name, fate, why) }];
+    }
     file.note(`[${group}] ${name}`, 'replaced', 'the server does not read this group');
     return [];
   });

@@ -7,11 +7,11 @@
 import { configurationOf, type Product, type Setting, settingsOf } from './mysql-settings';
 import { checks, proof, script, SCRIPT } from './mysql-steps';
 import { exactVersion, requireSince, userOf } from './same-server';
+import { compared, parsed } from '../../images/versions';
 import { call, commented, unlessEmpty } from '../code';
 import type { SecretKey, Server } from '../server';
 import { type Adopter, CannotAdopt, type Takeover } from '../takeover';
 import { storageOf } from '../volumes';
-import { compared, parsed } from '../../images/versions';
 
 const PRODUCTS = {
   mariadb: { title: 'MariaDB', since: '10.5', triedSince: '10.11' },
@@ -130,7 +130,8 @@ export function certificateOf(primary: Server, paths: readonly (string | undefin
 function accountForSecondary(server: Server, product: Product, version: string, primary: readonly Setting[]): void {
   const prefix = product.toUpperCase();
   const settings = settingsOf(server, product, version);
-  const differing = settings.filter(({ name, value }) => !primary.some((each) => each.name === name && each.value === value));
+  const differing = settings
+    .filter(({ name, value }) => !primary.some((each) => each.name === name && each.value === value));
   for (const { note } of settings.filter((each) => !differing.includes(each))) note('replaced', 'the primary has the same');
   for (const { name, note } of differing) {
     if (/^(?:bind_address|server_id|read_only|port)$/.test(name)) note('replaced', 'the construct has its own');

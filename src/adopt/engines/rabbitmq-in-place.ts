@@ -7,13 +7,13 @@ import { isYes } from './bitnami';
 import { Inventory } from './inventory';
 import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
+import { compared, parsed } from '../../images/versions';
+import type { JsonObject } from '../../manifest/objects';
+import { list, numberIf, text } from '../../manifest/values';
 import type { Server } from '../server';
 import { quoted } from '../shell';
 import type { Rewrite } from '../takeover';
 import { storageIf } from '../volumes';
-import { compared, parsed } from '../../images/versions';
-import type { JsonObject } from '../../manifest/objects';
-import { list, numberIf, text } from '../../manifest/values';
 
 const SCRIPT = 'rabbitmq.sh';
 const CONFIGURATION = '/bitnami/rabbitmq/conf';
@@ -50,7 +50,11 @@ export function inPlace(server: Server): Rewrite {
     sets: [{ server, set: rewritten(server, version, dataPath) }],
     isRolling: isReplacedWhileRunning(server),
     dataPath,
-    way: { forth: { checks: [check, inventory.record()], proof }, back: { proof }, files: { [SCRIPT]: script(server, version, dataPath) } },
+    way: {
+      forth: { checks: [check, inventory.record()], proof },
+      back: { proof },
+      files: { [SCRIPT]: script(server, version, dataPath) },
+    },
     notTried: compared(parsed(version), [4]) < 0 ? 'RabbitMQ before 4.0' : undefined,
   };
 }

@@ -1,8 +1,8 @@
 /** A folder can go to another image, and back, without any change if the version and the user stay the same. */
-import type { Server } from '../server';
-import { CannotAdopt } from '../takeover';
 import { compared, parsed } from '../../images/versions';
 import { numberIf, object, text } from '../../manifest/values';
+import type { Server } from '../server';
+import { CannotAdopt } from '../takeover';
 
 /** USER in the Dockerfiles of github.com/bitnami/containers. */
 const BITNAMI_USER = 1001;

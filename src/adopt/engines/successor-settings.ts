@@ -1,11 +1,11 @@
 /** Decisions that all engines with a Successor share. */
 import { versionOf } from './bitnami';
+import { compared, parsed } from '../../images/versions';
+import { list, text } from '../../manifest/values';
 import type { Fate } from '../account';
 import { commented, type Props } from '../code';
 import type { MountedFile, Server } from '../server';
 import { successorName } from '../successor';
-import { compared, parsed } from '../../images/versions';
-import { list, text } from '../../manifest/values';
 
 export interface Setting {
   readonly name: string;

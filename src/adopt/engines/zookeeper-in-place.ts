@@ -1,17 +1,19 @@
 /**
- * Bitnami's chart zookeeper on the official image, with the zoo.cfg that `zookeeper_generate_conf` writes: libzookeeper.sh
- * in github.com/bitnami/containers. Ids and folders stay as they are, so the servers are replaced one at a time.
+ * Bitnami's chart zookeeper on the official image, with the zoo.cfg that `zookeeper_generate_conf` writes. Ids and
+ * folders stay as they are, so the servers are replaced one at a time.
+ *
+ * Source: libzookeeper.sh in github.com/bitnami/containers.
  */
 import { isYes } from './bitnami';
 import { isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { variablesOf } from './successor-settings';
+import { compared, parsed } from '../../images/versions';
+import { list, text } from '../../manifest/values';
 import type { Server } from '../server';
 import { execFile } from '../shell';
 import type { Rewrite, Step } from '../takeover';
 import { storageIf } from '../volumes';
-import { compared, parsed } from '../../images/versions';
-import { list, text } from '../../manifest/values';
 
 export const DATA = '/bitnami/zookeeper/data';
 const SCRIPT = 'zookeeper.sh';

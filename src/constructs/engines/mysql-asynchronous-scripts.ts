@@ -63,8 +63,9 @@ const LOGIN = 'export MYSQL_PWD="$(printf %s "$PASSWORD")"';
  * Starts ordinal 0 as the primary, and any other as its replica. An empty replica first loads a dump of the primary. A
  * folder that has data is used as it is, whatever has created it.
  *
- * Variables: MYSQL_HOME, POD_NAME, DATABASE (prefix of pod names), SERVICE, DATA (the data folder), PASSWORD, REPLICATION_PASSWORD
- * with replicas, METRICS with an exporter, and those of DATABASES_SCRIPT. Arguments: options of the server.
+ * Variables: MYSQL_HOME, POD_NAME, DATABASE (prefix of pod names), SERVICE, DATA (the data folder), PASSWORD,
+ * REPLICATION_PASSWORD with replicas, METRICS with an exporter, and those of DATABASES_SCRIPT. Arguments: options of
+ * the server.
  */
 export const startScript = ({ server, client, dump, install, change, source, exporter }: Dialect): string => String.raw`set -euo pipefail
 ${LOGIN}
