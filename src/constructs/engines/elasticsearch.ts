@@ -28,7 +28,8 @@ export const ELASTICSEARCH: SearchProduct = {
     users: '_security/user',
     rolesOfUser: 'roles',
     role: (names) => ({ cluster: [LOGIN_ACTION], indices: [{ names, privileges: ['all'] }] }),
-    monitor: { cluster: MONITOR_ACTIONS },
+    // The statistics of a server ask for those of allocation.
+    monitor: { cluster: [...MONITOR_ACTIONS, 'cluster:monitor/allocation/stats'] },
   },
   restoresGlobalState: true,
   // It watches the files by default: SSLConfigurationReloader.java
