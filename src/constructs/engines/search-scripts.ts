@@ -32,10 +32,13 @@ export function searchReady(login?: SearchLogin): string {
 if [ -e /tmp/joined ]; then ask > /dev/null; exit; fi
 case $(ask '_cluster/health?wait_for_events=high&timeout=3s&filter_path=timed_out,delayed_unassigned_shards,number_of_in_flight_fetch') in
   '{"timed_out":false,"delayed_unassigned_shards":0,"number_of_in_flight_fetch":0}200')
+    # A copy may not have begun yet: the leader plans in the background, and limits their number.
+    planned=$(ask '_cluster/allocation/explain?filter_path=can_allocate')
     shards=$(ask '_cat/shards?h=state,node')
     case $shards in *200) ;; *) exit 1;; esac
     if echo "$shards" | grep -q "^INITIALIZING *$POD_NAME *$"; then exit 1; fi
-    if echo "$shards" | grep -q ^INITIALIZING && curl -sk -m 1 -o /dev/null "${scheme}://\${POD_NAME%-*}-client:9200"; then exit 1; fi;;
+    if echo "$planned $shards" | grep -qE 'INITIALIZING|"(yes|throttled|awaiting_info)"' &&
+      curl -sk -m 1 -o /dev/null "${scheme}://\${POD_NAME%-*}-client:9200"; then exit 1; fi;;
 ${login?.refusesEarly ? REFUSED : '  *401) ;; # The password is another by now. That is an answer, too.'}
   *) exit 1;;
 esac

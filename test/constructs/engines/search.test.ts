@@ -11,16 +11,16 @@ const REFUSED = '{"status":401}401';
 
 /**
  * How often the readiness probe has to run until it succeeds. `answers` are those of the server about its health; the last one is repeated.
- * `others` has the list of shards, and the exit code of curl for the Service of the clients.
+ * `others` has the list of shards, the plan for an unassigned one, and the exit code of curl for the Service of the clients.
  */
-function probes(engine: DatabaseEngine, answers: readonly string[], others = { SHARDS: '200', SERVICE: '0' }): number {
+function probes(engine: DatabaseEngine, answers: readonly string[], others: object = {}): number {
   const objects = synthesized({ name: 'db', engine, replicas: 3, credentialsSecretName: 'passwords', tlsSecretName: 'certificate' });
   const [{ readinessProbe }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
   const folder = mkdtempSync(join(tmpdir(), 'search-'));
   try {
-    writeFileSync(join(folder, 'curl'), '#!/bin/sh\ncase $* in *_cat/shards*) printf "$SHARDS" ;; *db-client*) exit "$SERVICE" ;; *) printf %s "$ANSWER" ;; esac\n', { mode: 0o755 });
+    writeFileSync(join(folder, 'curl'), '#!/bin/sh\ncase $* in *_cat/shards*) printf "$SHARDS" ;; *explain*) printf %s "$PLANNED" ;; *db-client*) exit "$SERVICE" ;; *) printf %s "$ANSWER" ;; esac\n', { mode: 0o755 });
     const [program, ...args] = readinessProbe.exec.command.map((word: string) => word.replaceAll('/tmp/', `${folder}/`));
-    const isReady = (ANSWER: string) => spawnSync(program, args, { env: { PATH: `${folder}:${process.env.PATH}`, POD_NAME: 'db-0', ANSWER, ...others } }).status === 0;
+    const isReady = (ANSWER: string) => spawnSync(program, args, { env: { PATH: `${folder}:${process.env.PATH}`, POD_NAME: 'db-0', ANSWER, SHARDS: '200', SERVICE: '0', ...others } }).status === 0;
     let count = 1;
     while (count < NEVER && !isReady(answers[count - 1] ?? answers.at(-1)!)) count++;
     return count;
@@ -49,6 +49,10 @@ test.each([
   ['is ready while shards only move', 'RELOCATING db-1\\nSTARTED db-0\\n200', '0', 1],
 ])('a server that has started %s', (_, SHARDS, SERVICE, count) => {
   expect(probes(Engine.opensearch({ version: '3.4.0' }), [HEALTHY], { SHARDS, SERVICE })).toBe(count);
+});
+
+test.each([['yes', NEVER], ['throttled', NEVER], ['no', 1]])('a server that has started waits for an unassigned copy only if it can be placed: %s', (answer, count) => {
+  expect(probes(Engine.opensearch({ version: '3.4.0' }), [HEALTHY], { PLANNED: `{"can_allocate":"${answer}"}200` })).toBe(count);
 });
 
 test.each([['2.12.0', false], ['2.19.0', false], ['2.19.1', true], ['3.0.0', true]])('OpenSearch %s reloads certificates itself: %s', (version, reloads) => {
