@@ -53,12 +53,19 @@ for setting in \${ZOO_CFG_EXTRA:-}; do
 done
 # The entry point writes this file only if it is missing, and a power cut can leave it empty.
 echo "$ZOO_MY_ID" > "$ZOO_DATA_DIR/myid"
+# A power cut can undo the renaming of currentEpoch.tmp. The server then reads that file.
 has_data() {
-  grep -qs '^[1-9]' "$data/version-2/currentEpoch" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
+  grep -qs '^[1-9]' "$data/version-2/currentEpoch" "$data/version-2/currentEpoch.tmp" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
 }
 if has_data && [ ! -d "$log/version-2" ] && [ ! -e "$log/initialize" ]; then
   echo "This server has snapshots, but its transaction log is lost: it would vote without its last writes. Delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod. To start from the snapshots instead, create the file $log/initialize." >&2
   exit 1
+fi
+
+# The server does not sync its first snapshot, and refuses to start if a power cut left it empty. That snapshot has no
+# nodes, and as long as it exists, no part of the log has been purged.
+if has_data && [ -e "$data/version-2/snapshot.0" ] && [ ! -s "$data/version-2/snapshot.0" ]; then
+  export ZOO_CFG_EXTRA="snapshot.trust.empty=true \${ZOO_CFG_EXTRA:-}"
 fi
 
 ${ENSEMBLE}
