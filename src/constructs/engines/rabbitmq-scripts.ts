@@ -64,7 +64,7 @@ if [ -z "${'$'}{CERTIFICATES:-}" ]; then
 elif [ ! -e "$encrypted" ] && ! certificate_fits; then
   echo "The traffic between the servers is not encrypted. That takes a certificate of the authority in ca.crt, for the name *.${'$'}{POD_HOST#*.}, that is not limited to the usage server auth." >&2
 elif [ ! -e "$encrypted" ] && others_are_unencrypted; then
-  echo "The traffic between the servers is not encrypted, because the others do not encrypt it yet. To change that, stop all servers at once: kubectl scale statefulset/${'$'}{POD_NAME%-*} --replicas=0, wait until the pods are gone, and scale it back." >&2
+  echo "The traffic between the servers is not encrypted, because the others do not encrypt it yet. To change that, stop all servers at once: kubectl scale statefulset/${'$'}{POD_NAME%-*} --replicas=0, wait until the pods are gone, and scale it back. Check first that its claims are retained when it is scaled." >&2
 else
   both="{cacertfile, \"$CERTIFICATES/ca.crt\"}, {certfile, \"$CERTIFICATES/tls.crt\"}, {keyfile, \"$CERTIFICATES/tls.key\"}, {verify, verify_peer}"
   wildcards='{customize_hostname_check, [{match_fun, public_key:pkix_verify_hostname_match_fun(https)}]}'
