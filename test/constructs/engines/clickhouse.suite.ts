@@ -1,5 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
@@ -28,7 +29,12 @@ const synthesize = (props: Partial<StatefulDatabaseProps> = {}): any[] => synthe
 });
 
 let folder: string;
-beforeEach(() => { folder = mkdtempSync(join(tmpdir(), 'clickhouse-')); });
+/** Optional keys of the Secret. */
+let moreKeys: { [key: string]: string };
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'clickhouse-'));
+  moreKeys = {};
+});
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /**
@@ -51,10 +57,11 @@ function ask(objects: any[], name: string, password: string, ...queries: string[
   // https://github.com/ClickHouse/ClickHouse/blob/master/programs/server/config.xml
   writeFileSync(join(folder, 'config.xml'), `<clickhouse>
     <path>${folder}/data/</path>
+    <keeper_map_path_prefix>/maps</keeper_map_path_prefix>
     <remote_servers><default><shard><replica><host>localhost</host><port>9000</port></replica></shard></default></remote_servers>
     <user_directories><users_xml><path>users.xml</path></users_xml></user_directories>
   </clickhouse>`);
-  const store: any = { configMaps, secrets: { shop: { 'password': password, 'interserver-password': 'a "b\\c\'' }, clerk: { password } } };
+  const store: any = { configMaps, secrets: { shop: { 'password': password, 'interserver-password': 'a "b\\c\'', ...moreKeys }, clerk: { password } } };
   const environment = environmentOf(container, { metadata: { name }, address: '10.0.0.7' }, store);
   const output = execFileSync('python3', ['-c', PROGRAM, folder, ...queries], {
     env: { PATH: process.env.PATH, PYTHONPATH: installed('chdb'), ...environment, MEMBER: here(environment.MEMBER) }, encoding: 'utf8', stdio: 'pipe',
@@ -120,16 +127,18 @@ describe('applications', () => {
   });
 });
 
-/** Serves the current folder over HTTPS and prints its port. */
+/** Serves the current folder over HTTPS to clients with a certificate, as Keeper asks for one, and prints its port. */
 const HTTPS = `import http.server, ssl
 server = http.server.HTTPServer(('127.0.0.1', 0), http.server.SimpleHTTPRequestHandler)
 context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
 context.load_cert_chain('certificates/tls.crt', 'certificates/tls.key')
+context.load_verify_locations('certificates/ca.crt')
+context.verify_mode = ssl.CERT_REQUIRED
 server.socket = context.wrap_socket(server.socket, server_side=True)
 print(server.server_port, flush=True)
 server.serve_forever()`;
 
-test('with certificates, a server trusts only servers with a certificate from the same authority', async () => {
+test('with certificates, a server shows its own, and trusts only servers with one from the same authority', async () => {
   const objects = synthesize({ tlsSecretName: 'certificate' });
   mkdirSync(join(folder, 'certificates'));
   writeFileSync(join(folder, 'answer'), 'answered');
@@ -138,10 +147,35 @@ test('with certificates, a server trusts only servers with a certificate from th
   try {
     const port = await new Promise<number>(resolve => other.stdout.once('data', text => resolve(Number(text))));
     const asks = () => ask(objects, 'shop-0', '', `SELECT * FROM url('https://localhost:${port}/answer', LineAsString) SETTINGS http_max_tries = 1`, 'SELECT DISTINCT port FROM system.clusters');
-    expect(asks()).toEqual(['"answered"', '9440']);
+    expect(asks()).toEqual(['"answered"', '9441']);
     writeFileSync(join(folder, 'certificates/ca.crt'), authority('DNS:localhost')['ca.crt']);
     expect(asks).toThrow('certificate verify failed');
   } finally {
     other.kill();
+  }
+});
+
+test('with keeper-identity, a client without it cannot change what the servers keep in ZooKeeper, which stands in for Keeper', async () => {
+  const port = await new Promise<number>(resolve => {
+    const probe = createServer().listen(0, '127.0.0.1', () => {
+      const { port: free } = probe.address() as AddressInfo;
+      probe.close(() => resolve(free));
+    });
+  });
+  writeFileSync(join(folder, 'zoo.cfg'), `dataDir=${folder}/zookeeper\nclientPortAddress=127.0.0.1\nclientPort=${port}\nadmin.enableServer=false\n`);
+  const keeper = spawn('java', ['-cp', `${installed('zookeeper')}/*`, 'org.apache.zookeeper.server.ZooKeeperServerMain', join(folder, 'zoo.cfg')], { stdio: 'ignore' });
+  try {
+    execFileSync('timeout', ['120', 'bash', '-c', `until : < /dev/tcp/127.0.0.1/${port}; do sleep 1; done`], { stdio: 'ignore' });
+    const objects = JSON.parse(JSON.stringify(synthesize({ replicas: 1 })).replaceAll('shop-0.shop-headless</host><port>9181', `127.0.0.1</host><port>${port}`));
+    const write = (key: number) => {
+      rmSync(join(folder, 'data'), { recursive: true, force: true });
+      return ask(objects, 'shop-0', '', "CREATE TABLE t (a int) ENGINE = KeeperMap('/t') PRIMARY KEY a", `INSERT INTO t VALUES (${key})`, 'SELECT a FROM t ORDER BY a');
+    };
+    moreKeys = { 'keeper-identity': 'servers:secret' };
+    expect([write(1), write(2)]).toEqual([['1'], ['1', '2']]);
+    moreKeys = {};
+    expect(() => write(3)).toThrow('Not authenticated');
+  } finally {
+    keeper.kill();
   }
 });
