@@ -40,6 +40,7 @@ testTakeOvers({
         done | ${shell('shop-zookeeper')} 2>&1 | sed -un 's,^Created /written/,,p; /^Not connected/w /tmp/over'
       done`,
     readers: [0, 2].map((ordinal) => `${shell(`shop-zookeeper-${ordinal}.shop-zookeeper-headless`)} ls /written 2>&1 | grep '^\\[' | grep -o '[0-9]*'`),
-    facts: `printf '%s\\n' config 'get /kept' | ${shell('shop-zookeeper')} 2>&1 | grep '^server\\.\\|^Insufficient'`,
+    // The shell fails, because the second command is refused.
+    facts: `printf '%s\\n' config 'get /kept' | { ${shell('shop-zookeeper')} 2>&1 || true; } | grep '^server\\.\\|^Insufficient'`,
   },
 });
