@@ -19,7 +19,7 @@ const SCRIPT = 'rabbitmq.sh';
 const CONFIGURATION = '/bitnami/rabbitmq/conf';
 
 /** The variables that the server does not read, or gets under another name. */
-const OF_THE_IMAGE = /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES|LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS|CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/;
+const OF_THE_IMAGE = /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|MNESIA_DIR|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES|LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS|CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/;
 
 /** The folder with the data of all node names, which is the mount path of the claim. */
 export const dataPathOf = (server: Server): string | undefined =>
@@ -101,6 +101,7 @@ function rewritten(server: Server, version: string, dataPath: string): JsonObjec
   for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE'].filter((each) => isYes(server.peek(each)))) {
     server.variables(new RegExp(name), 'open', 'the new servers do not do this at each start. Use rabbitmqctl when you need it');
   }
+  server.variables(/RABBITMQ_MNESIA_DIR/, 'replaced', 'it follows from RABBITMQ_MNESIA_BASE and the node name');
   server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
   server.mark(['lifecycle'], 'replaced', 'the server stops cleanly on SIGTERM');

@@ -42,6 +42,7 @@ interface Changes {
 export function withPod(server: Server, { initContainers, containers, volumes }: Changes): JsonObject {
   const { set, spec, pod, account } = server;
   const all = [...initContainers, ...containers];
+  requireReferences(server, containers.find(({ name }) => name === server.containerName)!);
   for (const field of ['image', 'command', 'args', 'securityContext', 'startupProbe', 'livenessProbe', 'readinessProbe']) {
     server.mark([field], 'replaced', 'the official image needs another');
   }
@@ -69,6 +70,15 @@ export function withPod(server: Server, { initContainers, containers, volumes }:
   });
   const changed = { ...pod, initContainers, containers, volumes: [...list(pod, 'volumes'), ...volumes].filter(({ name }) => mounted.has(name)) };
   return withoutEmpty({ ...set.raw, kind: 'StatefulSet', spec: { ...specOfSet(server), template: { metadata: { ...metadata, labels, annotations }, spec: changed } } });
+}
+
+/** Kubernetes leaves `$(NAME)` as it is if the variable is gone. In a path, the server would begin an empty folder. */
+function requireReferences(server: Server, written: JsonObject): void {
+  const namesIn = (container: JsonObject): string[] => list(container, 'env').map((each) => text(each, 'name'));
+  const values = JSON.stringify([written.env, written.args]);
+  const lost = namesIn(server.container).find((name) => !namesIn(written).includes(name) && values.includes(`$(${name})`));
+  if (lost === undefined) return;
+  throw new CannotAdopt(`a setting of ${server.name} refers to $(${lost}), which the new servers lack. Write it without that variable first`);
 }
 
 /** A Deployment with one server becomes a set that mounts the same claim. */

@@ -45,3 +45,10 @@ test('the pod that tries the image of etcd needs no shell, and a hook of Helm is
   expect(files['trial.yaml']).toContain('- /usr/local/bin/etcd');
   expect(files['kept.yaml']).not.toContain('kind: Job');
 });
+
+test('no variable refers to one that the new server lacks', () => {
+  const objects = rendering('rabbitmq');
+  expect(JSON.stringify(serverOf(manifestOf(adopted(objects))).env)).not.toContain('$(RABBITMQ_NODE_NAME)');
+  serverOf(objects).env.push({ name: 'RABBITMQ_QUORUM_DIR', value: '/quorum/$(RABBITMQ_NODE_NAME)' });
+  expect(() => adopted(objects)).toThrow('refers to $(RABBITMQ_NODE_NAME)');
+});
