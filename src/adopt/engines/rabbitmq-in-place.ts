@@ -63,10 +63,12 @@ function rewritten(server: Server, version: string, dataPath: string): JsonObjec
   const { container, pod } = server;
   const password = server.secret('RABBITMQ_PASSWORD');
   const plugins = new Set(['rabbitmq_management_agent', 'rabbitmq_prometheus', ...(server.take('RABBITMQ_PLUGINS') ?? 'rabbitmq_management').split(/[\s,;]+/)]);
+  const node = server.take('RABBITMQ_NODE_NAME')!;
   const values = {
     HOME: '/tmp',
-    RABBITMQ_NODENAME: server.take('RABBITMQ_NODE_NAME')!,
+    RABBITMQ_NODENAME: node,
     RABBITMQ_MNESIA_BASE: dataPath,
+    ...server.take('RABBITMQ_MNESIA_DIR') ? { RABBITMQ_MNESIA_DIR: `${dataPath}/${node}` } : {},
     RABBITMQ_LOG_BASE: '/tmp',
     RABBITMQ_CONFIG_FILE: `${CONFIGURATION}/rabbitmq.conf`,
     RABBITMQ_CONFIG_FILES: `${CONFIGURATION}/custom*.conf`,
@@ -101,7 +103,6 @@ function rewritten(server: Server, version: string, dataPath: string): JsonObjec
   for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE'].filter((each) => isYes(server.peek(each)))) {
     server.variables(new RegExp(name), 'open', 'the new servers do not do this at each start. Use rabbitmqctl when you need it');
   }
-  server.variables(/RABBITMQ_MNESIA_DIR/, 'replaced', 'it follows from RABBITMQ_MNESIA_BASE and the node name');
   server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
   server.mark(['lifecycle'], 'replaced', 'the server stops cleanly on SIGTERM');
