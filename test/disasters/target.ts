@@ -1,5 +1,5 @@
-import type { Database } from './database';
 import { DatabaseEngine, StatefulDatabaseProps } from '../../src';
+import { Cluster } from '../kubelet/cluster';
 import { Image } from '../kubelet/image';
 
 /** The name of the set, in every suite. */
@@ -10,6 +10,14 @@ export interface Release {
   readonly version: string;
   /** Whether the cluster has run before: some engines want to be told. */
   readonly isFormed: boolean;
+}
+
+/** A database, as the steps of the documentation use it. */
+export interface Running {
+  readonly cluster: Cluster;
+  readonly props: { readonly isEncrypted: boolean };
+  readonly ask: (pod: string, command: string) => Promise<string>;
+  readonly settled: () => Promise<void>;
 }
 
 /** An engine under test: how it is synthesized, how clients reach it, what it promises, and what its page asks for. */
@@ -50,8 +58,8 @@ export interface Target {
   readonly guardsWithoutTls?: true;
 
   /** Steps of the documentation, which a person has to take. */
-  readonly afterUpgrade?: (database: Database) => Promise<unknown>;
-  readonly afterLostVolume?: (database: Database, pod: string) => Promise<unknown>;
+  readonly afterUpgrade?: (database: Running) => Promise<unknown>;
+  readonly afterLostVolume?: (database: Running, pod: string) => Promise<unknown>;
 
   /** Why a disaster is left out, by its name. */
   readonly without?: { readonly [disaster: string]: string };

@@ -22,6 +22,7 @@ if [ "$me" = "$primary" ]; then
     pause
   done
 fi
+repair_log
 ${RENEW_SERVER}
 {
   listen 6379
