@@ -217,8 +217,8 @@ export interface StatefulDatabaseProps {
   readonly topologySpreadConstraints?: TopologySpreadConstraint[];
 
   /**
-   * Tells each server its zone, so that the copies of the same data are placed in different zones. Only for engines that
-   * place copies on some of their servers, such as Kafka. A server that cannot learn its zone does not start.
+   * Tells each server its zone, so that the copies of the same data are placed in different zones. Only for engines
+   * that place copies on some of their servers, such as Kafka. A server that cannot learn its zone does not start.
    *
    * @default - servers do not know their zones: with more servers than copies, one zone may have all copies
    */

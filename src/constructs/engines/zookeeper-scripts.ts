@@ -69,6 +69,9 @@ if has_data && [ -e "$data/version-2/snapshot.0" ] && [ ! -s "$data/version-2/sn
 fi
 
 ${ENSEMBLE}
+# A founder that never got data has answered no write, so its vote is safe.
+founder=$data/version-2/founder
+if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
 founds=yes
 if [ -n "$others" ] && ! has_data; then
   touch ${WAITING}${awaitOtherVoters({ port: EMPTY_PORT, announce: announceWith(`nc -l "$POD_NAME" ${EMPTY_PORT}`), override: '$log/initialize' })}
@@ -84,7 +87,7 @@ rm -f ${WAITING}
 if [ -n "$others" ] && ! has_data; then
   # Without this file, the server does not vote until a leader has sent it the data: "Enabling db existence validation"
   # in the administrator's guide.
-  if [ "$founds" = yes ]; then touch "$log/initialize"; fi
+  if [ "$founds" = yes ]; then mkdir -p "$data/version-2"; touch "$founder" "$log/initialize"; sync "$founder"; fi
   export ZOO_CFG_EXTRA="db.autocreate=false \${ZOO_CFG_EXTRA:-}"
 fi
 
@@ -107,6 +110,8 @@ export const RUNNING = `[ -e ${WAITING} ] || [ "$(echo ruok | nc -w 2 127.0.0.1 
  */
 export const READY_SCRIPT = `set -u
 ${RUNNING} || exit 1
+# The last server of a new ensemble need not wait long. It is ready when it is a founder, and so are the others.
+if [[ -e ${WAITING} && \${ZOO_SERVERS##* } = *=$POD_NAME.* ]] && (($(date +%s) - $(stat -c %Y ${WAITING}) < 15)); then exit 1; fi
 if echo srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch ${JOINED}; exit 0; fi
 ${ENSEMBLE}
 if have_leader $others; then
