@@ -157,12 +157,18 @@ export class Database {
     return recording;
   }
 
+  /** Ends a history. Its elements have to be there from now on. */
+  public async stop(recording: Recording): Promise<readonly Call[]> {
+    const calls = await recording.end();
+    for (const call of calls) this.calls.push(call);
+    return calls;
+  }
+
   /** Waits until the database has recovered, ends the history, and compares it with the data of each server. */
   public async judge(recording: Recording): Promise<Judgement> {
     await this.settled();
     await recording.moreWrites(20);
-    const calls = await recording.end();
-    for (const call of calls) this.calls.push(call);
+    const calls = await this.stop(recording);
     const [lost, foreign] = [new Set<number>(), new Set<number>()];
     for (const host of this.target.isQueue ? [this.config.host] : PODS.map(hostOf)) {
       const compare = async () => checkSet(this.calls, await this.client.ask<number[]>('elements', { host }));

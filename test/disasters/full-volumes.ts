@@ -32,12 +32,13 @@ export const HALF_FULL: Disaster = {
 
 export const FULL: Disaster = {
   name: 'all volumes fill up, and then grow',
-  workers: { padding: 200_000, pause: 50 },
   cause: async ({ database, database: { cluster }, recording, wait, byHand }) => {
+    const flood = await database.record({ padding: 200_000, pause: 50 });
     const grow = fill(database, 0.005);
     // Servers first use up the files that they have reserved.
-    await cluster.until('writes stop', async () => !await recording.hasMoreWrites(3, 10));
+    await cluster.until('writes stop', async () => !await flood.hasMoreWrites(3, 10));
     await wait(10, 20);
+    await database.stop(flood);
     grow();
     const isWell = async () => cluster.areReady(...PODS) && await recording.hasMoreWrites(3, 5);
     for (const end = Date.now() + PATIENCE * 1000; Date.now() < end; await pause(1)) if (await isWell()) return;

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { ClientConfig } from './client';
 import { Database, Judgement, PODS } from './database';
+import { KAFKA } from './engines/kafka';
 import { MARIADB } from './engines/mariadb';
 import { NATS } from './engines/nats';
 import { VALKEY } from './engines/valkey';
@@ -12,7 +13,7 @@ import { pause } from '../kubelet/pod';
 // A harness that finds nothing proves nothing. These tests undo one precaution each, and have to find the anomaly.
 
 async function judged(target: Target, workers: Partial<ClientConfig>, cause: (database: Database) => Promise<void>): Promise<Judgement> {
-  const database = new Database(target, { isEncrypted: false });
+  const database = new Database(target, { isEncrypted: true });
   try {
     await database.start();
     const recording = await database.record(workers);
@@ -55,6 +56,11 @@ test('Galera without wsrep_sync_wait gives stale reads', async () => {
 
 test('Galera without a sync at each commit loses answered transactions in a power cut', async () => {
   const { lost } = await judged(mariadb({ innodb_flush_log_at_trx_commit: '0' }), { pause: 10 }, cutAllPower);
+  expect(lost.length).toBeGreaterThan(0);
+});
+
+test('Kafka with its default sync loses answered records in a power cut', async () => {
+  const { lost } = await judged({ ...KAFKA, engine: ({ version }) => Engine.kafka({ version }) }, {}, cutAllPower);
   expect(lost.length).toBeGreaterThan(0);
 });
 
