@@ -1,7 +1,26 @@
 import { onRenewal, writeKeystore } from './certificates';
+import { awaitOtherVoters, IS_OPEN } from './empty-voter';
+import { officialImage } from './official-image';
 
 const LOCAL = 'mongodb://127.0.0.1/admin?directConnection=true&tlsAllowInvalidHostnames=true$OPTIONS';
 const ROTATE = `mongosh --quiet "${LOCAL}" --eval 'db.auth("root", process.env.PASSWORD); db.rotateCertificates()'`;
+
+const EMPTY_PORT = 27016;
+const ANNOUNCE = `require("net").createServer(peer => peer.on("error", () => {}).end("empty\\n")).listen(${EMPTY_PORT});
+  while (!require("fs").existsSync("/tmp/is-member")) sleep(500); quit()`;
+
+/** A member votes as soon as it has the configuration of the set, before it has copied any data. */
+const AWAIT_PRIMARY = String.raw`if [ "$REPLICAS" -gt 1 ] && [ ! -e ${officialImage('mongo').dataPath}/WiredTiger ]; then
+  ${IS_OPEN}
+  have_leader() {
+    for host; do
+      if is_open "$host" 27017 && mongosh --quiet "mongodb://$host/?directConnection=true$OPTIONS" --eval 'quit(db.hello().isWritablePrimary ? 0 : 1)' 2> /dev/null; then return 0; fi
+    done
+    return 1
+  }
+  others=$(seq -f "$DATABASE-%g.$DOMAIN" 0 $((REPLICAS - 1)) | grep -vxF "$HOST")
+  ${awaitOtherVoters({ port: EMPTY_PORT, announce: `mongosh --quiet --nodb --eval '${ANNOUNCE}'`, override: '/tmp/vote' })}
+fi`;
 
 /**
  * Starts a server. In the background, it runs MONGODB_JOIN_SCRIPT until nothing is left to do, and then
@@ -33,9 +52,12 @@ until getent ahosts "$HOST" | grep -qwF "$POD_IP"; do
   sleep 1
 done
 
+${AWAIT_PRIMARY}
+
 {
   until (: < /dev/tcp/127.0.0.1/27017) 2> /dev/null; do sleep 1; done
   until mongosh --quiet "${LOCAL}" "$here/join.js"; do sleep 5; done
+  touch /tmp/is-member
   [ -z "${'$'}{EXPORTER_PASSWORD:-}" ] || until mongosh --quiet --nodb "$here/exporter.js"; do sleep 5; done
 } &
 exec mongod "$@"

@@ -102,7 +102,7 @@ test('ordinal 0 does not create a new replica set if it returns first and withou
     await trial.cluster.settled('shop');
     trial.cluster.loseClaim('data-shop-0');
     scale(1);
-    await trial.cluster.until('it has contacted the others', () => (trial.cluster.pods.get('shop-0')?.log('mongodb') ?? '').includes('quorum check failed'));
+    await trial.cluster.until('it waits for the others', () => (trial.cluster.pods.get('shop-0')?.log('mongodb') ?? '').includes('This server has no data'));
     await trial.deploy();
   });
 });
@@ -217,11 +217,13 @@ test('passwords can be changed with the steps in the documentation', async () =>
   expect(await asApplication('1')).toContain('Authentication failed');
 });
 
-test('if a majority loses its volumes, the remaining server gives the others its data', async () => {
+test('if a majority loses its volumes, the remaining server gives the others its data after the steps in the log', async () => {
   await Promise.all([0, 1].map(async ordinal => {
     await trial.cluster.delete(`shop-${ordinal}`, 0);
     trial.cluster.loseClaim(`data-shop-${ordinal}`);
   }));
+  await trial.cluster.until('the log has the command', () => trial.cluster.pods.get('shop-0')?.log('mongodb').includes('touch /tmp/vote') ?? false);
+  await trial.ask(0, 'touch /tmp/vote');
   await trial.cluster.settled('shop');
   // It may have missed the latest acknowledged writes, so check only the first ones.
   expect((await SUBJECT.read(trial, 0)).slice(0, 3)).toEqual(['1', '2', '3']);

@@ -180,7 +180,7 @@ function reply(fields: { readonly [name: string]: boolean }): Buffer {
 /** Runs a synthesized script, with the folder and port of this test. */
 function run(name: string, port: number, environment: NodeJS.ProcessEnv, ...args: string[]): Promise<{ readonly code: number; readonly output: string }> {
   const script = join(folder, name);
-  writeFileSync(script, fileOf(SCRIPTS, name).replaceAll('27017', String(port)).replaceAll('/tmp/', `${folder}/`));
+  writeFileSync(script, fileOf(SCRIPTS, name).replaceAll('27017', String(port)).replaceAll('/tmp/', `${folder}/`).replaceAll('/data/db/', `${folder}/`));
   return new Promise(resolve => execFile('bash', [script, ...args], { env: { PATH: `${folder}:${process.env.PATH}`, ...environment } }, (error, output) =>
     resolve({ code: error ? Number(error.code) : 0, output })));
 }
@@ -213,6 +213,8 @@ test.each([['without', false], ['with', true]])('a server is ready if it is prim
 test('start.sh waits until its own host name resolves, writes the key file, and runs join.js until it succeeds', async () => {
   const program = (name: string, text: string) => writeFileSync(join(folder, name), `#!/bin/bash\ncd ${folder}\n${text}\n`, { mode: 0o755 });
   writeFileSync(join(folder, 'replicas'), '5');
+  // A server with data. One without first waits for the others, which test/disasters checks.
+  writeFileSync(join(folder, 'WiredTiger'), '');
   // The first address is that of an earlier pod. join.js succeeds in its second run.
   program('getent', 'echo "10.0.0.$([ -e asked ] && echo 7 || echo 71) STREAM $2"; touch asked');
   program('sleep', 'true');
