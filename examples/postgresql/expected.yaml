@@ -25,6 +25,7 @@ metadata:
 data:
   alive.sh: |
     . "$(dirname "$0")/library.sh"
+    if [ -e "$memory/behind" ]; then exit 0; fi
     answer=0
     port=5432
     if [ -e "$PGDATA.closed" ]; then port=$closed_port; fi
@@ -222,6 +223,7 @@ data:
       rm -f "$PGDATA.outdated"
     fi
 
+    sync -f "$new"
     mv "$new" "$PGDATA"
   ready.sh: |
     . "$(dirname "$0")/library.sh"
@@ -273,7 +275,14 @@ data:
     position=$(ask -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
     timeline=$(ask -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')
     removed=$(ask -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c "SELECT substr(min(name), 9) > substr(pg_walfile_name('$position'::pg_lsn + 1), 9) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || true
-    if [ "$removed" = t ] ||
+    # A standby that is only behind has nothing that the primary lacks. With an archive, it finds the log there.
+    if [ "$removed" = t ] && [ -z "${ARCHIVE:-}" ] &&
+       [ "$(identify "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1-2)" = "$(own_identifier) $timeline" ] &&
+       [ "$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')" -gt "$(ask -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')" ]; then
+      touch "$PGDATA.outdated" "$memory/behind"
+      echo "$POD_NAME is too far behind $PRIMARY, and starts again to copy it." >&2
+      pg_ctl stop -D "$PGDATA" -m fast -W -s
+    elif [ "$removed" = t ] ||
        ask -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c "START_REPLICATION $position TIMELINE $timeline" 2>&1 | grep -q "not in this server's history"; then
       touch "$PGDATA.outdated"
       echo "$POD_NAME can follow $PRIMARY no more. Delete the pod, and it copies the primary anew." >&2
@@ -284,6 +293,20 @@ data:
   replicas: "3"
   start.sh: |
     . "$(dirname "$0")/library.sh"
+    # The old data stay until the copy is complete.
+    if [ -e "$memory/behind" ]; then
+      trap stop TERM INT
+      echo "$PRIMARY no longer has the log that this standby needs. Copying $PRIMARY_HOST."
+      rm -rf "$PGDATA.new"
+      pg_basebackup -d "$PRIMARY_CONNECTION" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast & child=$!
+      if wait "$child"; then
+        touch "$PGDATA.new/standby.signal"
+        mv "$PGDATA.new" "$PGDATA.copy"
+        rm -f "$PGDATA.outdated"
+      fi
+      child=
+      rm -rf "$PGDATA.new" "$memory/behind"
+    fi
     use_copy
 
     # A new database opens when an empty standby has come. One that has data is the proof that this one has lost its own.
@@ -349,6 +372,15 @@ data:
       set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
     fi
 
+    if [ -n "${CERTIFICATES:-}" ]; then
+      read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
+      loaded=$(read_certificates)
+      while sleep 10; do
+        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
+        echo 'The certificates in the Secret have changed.'
+        if pg_ctl reload -s; then loaded=$mounted; fi
+      done &
+    fi
     exec "$@"
   take-over.sh: |
     . "$(dirname "$0")/library.sh"

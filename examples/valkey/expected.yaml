@@ -33,6 +33,8 @@ data:
     umask 077
     here=$(dirname "$0")
     me="$POD_NAME.$SERVICE"
+    # The name by which Sentinel knows the primary.
+    watched=${PRIMARY_NAME:-$DATABASE}
     replicas=$(cat "$here/replicas")
     server=$(command -v valkey-server || command -v redis-server)
     cli=$(command -v valkey-cli || command -v redis-cli)
@@ -41,7 +43,7 @@ data:
 
     # A line's end at the end of a Secret is a slip.
     password=$(printf %s "$PASSWORD" | tr -d '\r')
-    export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"
+    if [ -n "$password" ]; then export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"; fi
     quoted=$(printf %s "$password" | sed 's/["\\]/\\&/g')
 
     # ask HOST PORT COMMAND...
@@ -85,6 +87,23 @@ data:
       done
     }
 
+    # Replaces a file with standard input. After a power cut it has the old text or the new one.
+    save() {
+      cat > "$1.new"
+      sync "$1.new"
+      mv "$1.new" "$1"
+      sync "$DATA"
+    }
+
+    # A power cut can leave zeros at the end of the append-only file, and the server would never start again.
+    repair_log() {
+      for file in "$DATA"/appendonlydir/*.incr.aof; do
+        if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
+        echo "$file ends with a write that a power cut has interrupted, which is removed."
+        echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
+      done
+    }
+
     # Process 1 gets no signal that it has not asked for, and a shell acts on one only while it waits.
     trap 'exit 143' TERM INT
     pause() { sleep 1 & wait "$!"; }
@@ -101,7 +120,7 @@ data:
     {
       listen 26379
       printf '%s\n' 'dir /tmp' "sentinel sentinel-pass \"$quoted\"" 'sentinel resolve-hostnames yes' 'sentinel announce-hostnames yes' "sentinel announce-ip $me"
-      printf "sentinel %s $DATABASE %s\n" monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))" auth-pass "\"$quoted\"" \
+      printf "sentinel %s $watched %s\n" monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))" auth-pass "\"$quoted\"" \
         down-after-milliseconds 5000 failover-timeout 30000 parallel-syncs "$replicas"
       users allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe '+sentinel|get-master-addr-by-name' \
         '+sentinel|master' '+sentinel|masters' '+sentinel|replicas' '+sentinel|slaves' '+sentinel|sentinels'
@@ -110,16 +129,32 @@ data:
         /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
         /^sentinel known-(replica|sentinel) / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
       ' "$file"
-    } > "$file.new"
-    mv "$file.new" "$file"
-    exec "$server" "$file" --sentinel
+    } | save "$file"
+    if [ -z "$CERTIFICATES" ]; then exec "$server" "$file" --sentinel; fi
+
+    # Sentinel has no command that loads a certificate. It starts again within the container, which takes a moment only.
+    if [ -n "${CERTIFICATES:-}" ]; then
+      read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
+      loaded=$(read_certificates)
+      while sleep 10; do
+        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
+        echo 'The certificates in the Secret have changed.'
+        if touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; then loaded=$mounted; fi
+      done &
+    fi
+    while true; do
+      "$server" "$file" --sentinel &
+      echo "$!" > /tmp/sentinel.pid
+      wait "$!"
+      rm /tmp/renewed
+    done
   start.sh: |
     . "$(dirname "$0")/library.sh"
 
     # What the Sentinels of the others know, the newest first: when the primary was chosen, its name, and how it is.
     look() {
       for each in $(others); do
-        ask "$each" 26379 sentinel master "$DATABASE" | awk '
+        ask "$each" 26379 sentinel master "$watched" | awk '
           NR % 2 { name = $0; next }
           { values[name] = $0 }
           END { print values["config-epoch"], values["ip"], values["flags"] }'
@@ -154,8 +189,23 @@ data:
       until [ "$(ask 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
     }
 
+    # A replica that has restarted does not know how far its data go, so Sentinel could elect it although it is hours behind.
+    # It stands for election when it has caught up, or when the primary has lost its data or stays away.
+    stand_for_election() {
+      waited=0
+      until ask 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; do
+        waited=$((waited + 1))
+        if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt 300 ] || [ "$(ask "$primary" "$waiting_port" ping)" = PONG ]; }; then break; fi
+        pause
+      done
+      rm -f "$DATA/empty"
+      until [ "$(ask 127.0.0.1 6379 config set replica-priority 100)" = OK ]; do pause; done
+    }
+
+    repair_log
     waiting=
     if [ ! -e "$DATA/primary" ]; then
+      touch "$DATA/empty"
       { listen "$waiting_port"; printf '%s\n' 'save ""' 'dir /tmp' 'loglevel warning'; } | "$server" - &
       waiting=$!
     fi
@@ -183,29 +233,46 @@ data:
       wait "$waiting" || true
     fi
 
-    # Who was the primary may have been replaced. Until that is known it follows itself: it takes no writes, and nobody gets its data.
+    # Who was the primary may have been replaced. Until that is known it follows a closed port: it takes no writes, and nobody gets its data.
     follows=
     if [ "$primary" != "$me" ]; then
-      follows=$primary
+      follows="$primary 6379"
     elif [ -e "$DATA/primary" ] && [ "$replicas" -gt 1 ]; then
       say "This server was the primary. It stays closed until a majority agrees that it still is. If that does not happen, ask another that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
-      follows=$me
+      # Not its own port: it would wait for its own TLS handshake, for so long that Sentinel replaces it.
+      follows='127.0.0.1 1'
       rejoin &
+    fi
+    case " $* " in
+      *-priority' '*) priority= ;;
+      *) priority='replica-priority 0'; stand_for_election & ;;
+    esac
+    if [ -n "${CERTIFICATES:-}" ]; then
+      read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
+      loaded=$(read_certificates)
+      while sleep 10; do
+        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
+        echo 'The certificates in the Secret have changed.'
+        if [ "$(ask 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; then loaded=$mounted; fi
+      done &
     fi
     {
       listen 6379
-      printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me"
+      printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$priority"
       # A primary that nobody follows may have been replaced.
       if [ "$replicas" -gt 1 ]; then echo 'min-replicas-to-write 1'; fi
-      if [ -n "$follows" ]; then echo "replicaof $follows 6379"; fi
+      if [ -n "$follows" ]; then echo "replicaof $follows"; fi
       # Functions are everybody's. Libraries ask for the other two when they connect.
       users +@all -@admin -@dangerous -function -script '+script|load' '+script|exists' +role +info
     } > "$DATA/server.conf"
-    echo "$primary" > "$DATA/primary"
+    echo "$primary" | save "$DATA/primary"
     exec "$server" "$DATA/server.conf" "$@"
   take-over.sh: |
     . "$(dirname "$0")/library.sh"
-    ask 127.0.0.1 26379 sentinel failover "$DATABASE"
+    ask 127.0.0.1 6379 config set replica-priority 100 > /dev/null
+    # Sentinel asks a replica without a primary for its priority every second.
+    sleep 2
+    ask 127.0.0.1 26379 sentinel failover "$watched"
 immutable: false
 ---
 apiVersion: apps/v1

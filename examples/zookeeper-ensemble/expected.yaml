@@ -32,6 +32,8 @@ data:
   ready.sh: |
     set -u
     [ -e /tmp/waiting ] || [ "$(echo ruok | nc -w 2 127.0.0.1 2181)" = imok ] || exit 1
+    # The last server of a new ensemble need not wait long. It is ready when it is a founder, and so are the others.
+    if [[ -e /tmp/waiting && ${ZOO_SERVERS##* } = *=$POD_NAME.* ]] && (($(date +%s) - $(stat -c %Y /tmp/waiting) < 15)); then exit 1; fi
     if echo srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch /tmp/joined; exit 0; fi
     is_open() { timeout 2 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2" 2> /dev/null; }
     others=
@@ -67,12 +69,21 @@ data:
     for setting in ${ZOO_CFG_EXTRA:-}; do
       case $setting in dataDir=*) data=${setting#*=} ;; dataLogDir=*) log=${setting#*=} ;; esac
     done
+    # The entry point writes this file only if it is missing, and a power cut can leave it empty.
+    echo "$ZOO_MY_ID" > "$ZOO_DATA_DIR/myid"
+    # A power cut can undo the renaming of currentEpoch.tmp. The server then reads that file.
     has_data() {
-      grep -qs '^[1-9]' "$data/version-2/currentEpoch" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
+      grep -qs '^[1-9]' "$data/version-2/currentEpoch" "$data/version-2/currentEpoch.tmp" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
     }
     if has_data && [ ! -d "$log/version-2" ] && [ ! -e "$log/initialize" ]; then
       echo "This server has snapshots, but its transaction log is lost: it would vote without its last writes. Delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod. To start from the snapshots instead, create the file $log/initialize." >&2
       exit 1
+    fi
+
+    # The server does not sync its first snapshot, and refuses to start if a power cut left it empty. That snapshot has no
+    # nodes, and as long as it exists, no part of the log has been purged.
+    if has_data && [ -e "$data/version-2/snapshot.0" ] && [ ! -s "$data/version-2/snapshot.0" ]; then
+      export ZOO_CFG_EXTRA="snapshot.trust.empty=true ${ZOO_CFG_EXTRA:-}"
     fi
 
     is_open() { timeout 2 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2" 2> /dev/null; }
@@ -86,9 +97,12 @@ data:
       for each; do if is_open "$each" 2888; then return 0; fi; done
       return 1
     }
+    # A founder that never got data has answered no write, so its vote is safe.
+    founder=$data/version-2/founder
+    if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
+    founds=yes
     if [ -n "$others" ] && ! has_data; then
       touch /tmp/waiting
-      # Until the first election, because the others may ask after this server has stopped waiting.
       { until has_data; do echo empty | timeout 2 nc -l "$POD_NAME" 2182 > /dev/null 2>&1 || sleep 0.1; done; } &
       # Process 1 gets no signal that it has not asked for.
       trap 'exit 143' TERM
@@ -111,15 +125,33 @@ data:
           sleep 1
         fi
       done
-      rm /tmp/waiting
+    fi
+    # This script exists only with a backup to restore.
+    receive=$(dirname "$0")/receive.sh
+    if [ "$founds" = yes ] && [ -e "$receive" ] && [ ! -e "$log/initialize" ] && ! has_data; then
+      touch /tmp/waiting
+      trap 'exit 143' TERM
+      bash "$receive" "$data" "$log" & wait "$!"
+    fi
+    rm -f /tmp/waiting
+    if [ -n "$others" ] && ! has_data; then
       # Without this file, the server does not vote until a leader has sent it the data: "Enabling db existence validation"
       # in the administrator's guide.
-      if [ "$founds" = yes ]; then touch "$log/initialize"; fi
+      if [ "$founds" = yes ]; then mkdir -p "$data/version-2"; touch "$founder" "$log/initialize"; sync "$founder"; fi
       export ZOO_CFG_EXTRA="db.autocreate=false ${ZOO_CFG_EXTRA:-}"
     fi
 
-    # The server wants its key and its certificate in one file.
-    if [ -n "${KEYSTORE:-}" ]; then cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > "$KEYSTORE"; fi
+    # The server watches this file, and reads ca.crt again with it.
+    if [ -n "${CERTIFICATES:-}" ]; then
+      read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
+      loaded=$(read_certificates)
+      while sleep 10; do
+        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
+        echo 'The certificates in the Secret have changed.'
+        if cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > "$KEYSTORE.new" && mv "$KEYSTORE.new" "$KEYSTORE"; then loaded=$mounted; fi
+      done &
+    fi
+    if [ -n "${KEYSTORE:-}" ]; then cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > "$KEYSTORE.new" && mv "$KEYSTORE.new" "$KEYSTORE"; fi
 
     # Java keeps the address of a name for 30 seconds, and a pod that was replaced has a new one.
     export JAVA_TOOL_OPTIONS="-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 ${JAVA_TOOL_OPTIONS:-}"
@@ -173,7 +205,7 @@ spec:
             - name: ZOO_4LW_COMMANDS_WHITELIST
               value: ruok,srvr,mntr
             - name: ZOO_CFG_EXTRA
-              value: quorumListenOnAllIPs=true
+              value: quorumListenOnAllIPs=true admin.enableServer=false standaloneEnabled=false
             - name: ZOO_AUTOPURGE_PURGEINTERVAL
               value: "24"
             - name: ZK_SERVER_HEAP

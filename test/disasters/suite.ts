@@ -103,7 +103,8 @@ export function testDisasters(target: Target): void {
   const applies = (disaster: Disaster): boolean => disaster === CRASHING_CONSUMER ? target.isQueue === true
     : disaster === passwords ? target.secretKeys.length > 0 : disaster !== RENEWAL || IS_ENCRYPTED;
   // FULL leaves large elements behind, so it is the last with its database.
-  for (const disaster of [UPGRADE, QUIET, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, passwords, STRANGER, RENEWAL, NAMESAKE, FULL, FIRST_MINUTE].filter(applies)) {
+  const disasters = [UPGRADE, QUIET, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, passwords, STRANGER, RENEWAL, NAMESAKE, FULL, FIRST_MINUTE];
+  for (const disaster of disasters.filter(applies)) {
     const reason = target.without?.[disaster.name];
     if (reason) test.skip(`${disaster.name}: ${reason}`, () => survives(disaster));
     else test(disaster.name, () => survives(disaster));

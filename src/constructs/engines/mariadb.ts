@@ -30,7 +30,7 @@ export interface MariadbOptions {
 
   /**
    * Runs one primary, ordinal 0, and replicas that read its binary log, instead of Galera. Any number of servers and
-   * all kinds of tables work, from 10.5 on. There is no failover: writes stop while the primary is away, and the replicas
+   * all kinds of tables work, from 10.5 on. There is no failover: writes stop while the primary is away, and replicas
    * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *

@@ -57,7 +57,7 @@ const PRIMARY = `SELECT MEMBER_HOST FROM ${MEMBERS} WHERE MEMBER_ROLE = 'PRIMARY
 const TRANSACTIONS = `SELECT REPLACE(CONCAT_WS(',', NULLIF(@@gtid_executed, ''), NULLIF(RECEIVED_TRANSACTION_SET, '')), '\\n', '')
   FROM (SELECT 1) always LEFT JOIN performance_schema.replication_connection_status ON CHANNEL_NAME = 'group_replication_applier'`;
 
-/** Whether the applier has stopped at a part of its relay log that it cannot read: ER_REPLICA_RELAY_LOG_READ_FAILURE. */
+/** Whether the applier has stopped at an unreadable part of its relay log: ER_REPLICA_RELAY_LOG_READ_FAILURE. */
 const IS_LOG_DAMAGED = `SELECT COUNT(*) > 0 FROM (
   SELECT CHANNEL_NAME, LAST_ERROR_NUMBER FROM performance_schema.replication_applier_status_by_coordinator UNION
   SELECT CHANNEL_NAME, LAST_ERROR_NUMBER FROM performance_schema.replication_applier_status_by_worker

@@ -49,7 +49,7 @@ export interface MysqlOptions {
 
   /**
    * Runs one primary, ordinal 0, and replicas that read its binary log, instead of a group. Any number of servers and
-   * all kinds of tables work, from 5.7 on. There is no failover: writes stop while the primary is away, and the replicas
+   * all kinds of tables work, from 5.7 on. There is no failover: writes stop while the primary is away, and replicas
    * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *

@@ -1,10 +1,10 @@
 import { App, Chart, Size } from 'cdk8s';
-import { Bench } from '../bench';
-import { RealPods } from '../real-pods';
 import { Engine, StatefulDatabase, Zones } from '../../../src';
 import { kafkaImage } from '../../constructs/engines/kafka-images';
 import { Image } from '../../kubelet/image';
 import { pause } from '../../kubelet/pod';
+import { Bench } from '../bench';
+import { RealPods } from '../real-pods';
 
 const imageOf = (name: string): Image => name.startsWith('curlimages/') ? { users: {} } : kafkaImage(name);
 
