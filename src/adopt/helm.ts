@@ -2,10 +2,10 @@
 import { titleOf } from './account';
 import { chartOf, instanceOf, labelsOf } from './labels';
 import type { Release } from './release';
-import { kubectl, quoted } from './shell';
+import { kubectl } from './shell';
 import type { Step } from './takeover';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
-import { inProse } from '../prove/format';
+import { inProse, shellWord } from '../prove/format';
 
 /** Labels and annotations that say which tool or chart made an object, or that make Helm restart pods. */
 export const isOfHelm = (key: string): boolean =>
@@ -18,7 +18,7 @@ export const withoutHelm = (map: JsonObject): JsonObject =>
 export function resourceOf({ apiVersion, kind, name }: Pick<WrittenObject, 'apiVersion' | 'kind' | 'name'>): string {
   const [group, version] = apiVersion.split('/');
   const isKnown = version === undefined || ['apps', 'batch', 'policy'].includes(group) || group.endsWith('.k8s.io');
-  return quoted(`${kind.toLowerCase()}${isKnown ? '' : `.${group}`}/${name}`);
+  return shellWord(`${kind.toLowerCase()}${isKnown ? '' : `.${group}`}/${name}`);
 }
 
 /**
@@ -44,14 +44,14 @@ export function lettingGo(release: Release, kept: readonly WrittenObject[]): Ste
     const why = others.length > 0 ? `also has ${inProse(others.slice(0, 3).map(titleOf))}` : 'may have other workloads';
     return [{ words: `Make Helm let go. The release ${name} ${why}, so it stays. After this command, ${upgrade}. ${never}`, commands: [keep] }];
   }
-  const records = `secret -l ${quoted(`owner=helm,name=${name}`)}`;
-  const list = `helm list -n ${quoted(release.namespace)} --filter ${quoted(`^${name}$`)} -o json`;
+  const records = `secret -l ${shellWord(`owner=helm,name=${name}`)}`;
+  const list = `helm list -n ${shellWord(release.namespace)} --filter ${shellWord(`^${name}$`)} -o json`;
   return [{
     words: `Make Helm forget the release ${name}: this deletes its history and no other object. It stops if the release `
       + `is another chart than ${chart}; in that case, ${upgrade}. ${never}`,
     commands: [
       keep,
-      `{ test -z "$(${kubectl(release, `get ${records} -o name`)})" || ${list} | grep -qF ${quoted(`"chart":"${chart.replace('_', '+')}"`)}; }`,
+      `{ test -z "$(${kubectl(release, `get ${records} -o name`)})" || ${list} | grep -qF ${shellWord(`"chart":"${chart.replace('_', '+')}"`)}; }`,
       kubectl(release, `delete ${records}`),
     ],
   }];

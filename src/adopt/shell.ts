@@ -2,11 +2,9 @@
 import type { Server } from './server';
 import { shellWord } from '../prove/format';
 
-export const quoted = shellWord;
-
 /** Always names the namespace: the current one of the user may be another. */
 export const kubectl = ({ namespace }: { readonly namespace: string }, words: string): string =>
-  `kubectl -n ${quoted(namespace)} ${words}`;
+  `kubectl -n ${shellWord(namespace)} ${words}`;
 
 interface Place {
   /** @default - the first pod of the set */
@@ -24,4 +22,4 @@ export const execFile = (server: Server, file: string, place: Place = {}, shell 
   kubectl(server, `exec -i ${target(server, place)} -- ${shell} < ${file}`);
 
 const target = (server: Server, { pod = `${server.name}-0`, container = server.containerName }: Place): string =>
-  `${quoted(pod)} -c ${quoted(container)}`;
+  `${shellWord(pod)} -c ${shellWord(container)}`;

@@ -4,12 +4,14 @@
  * No step deletes a claim or a Secret with a password, and each can be repeated.
  */
 import { resourceOf } from './helm';
+import { podOf } from './labels';
 import type { SecretKey } from './server';
-import { kubectl, quoted } from './shell';
+import { kubectl } from './shell';
 import type { Direction, EngineSteps, Step } from './takeover';
 import { nameOf } from './workload';
 import type { JsonObject } from '../manifest/objects';
 import { list, number, numberIf, object, text } from '../manifest/values';
+import { shellWord } from '../prove/format';
 
 /** The files of the way. */
 export const FILES = { back: 'back.yaml', trial: 'trial.yaml', move: 'move.yaml', moveBack: 'move-back.yaml', run: 'run.sh' };
@@ -70,11 +72,11 @@ export function wayBack(route: Route): Step[] {
   ];
 }
 
-const names = (sets: readonly JsonObject[]): string => sets.map((set) => quoted(nameOf(set))).join(' ');
+const names = (sets: readonly JsonObject[]): string => sets.map((set) => shellWord(nameOf(set))).join(' ');
 
 /** A chart may run a single server as a Deployment. */
 const isDeployment = (set: JsonObject): boolean => set.kind === 'Deployment';
-const titleOf = (set: JsonObject): string => `${isDeployment(set) ? 'deployment' : 'statefulset'} ${quoted(nameOf(set))}`;
+const titleOf = (set: JsonObject): string => `${isDeployment(set) ? 'deployment' : 'statefulset'} ${shellWord(nameOf(set))}`;
 
 function podsOf(set: JsonObject): string[] {
   const spec = object(set, 'spec');
@@ -86,20 +88,20 @@ function podsOf(set: JsonObject): string[] {
 function identity(route: Route): Step {
   const same = route.old.map((set) => {
     const spec = object(set, 'spec');
-    const images = list(object(object(spec, 'template'), 'spec'), 'containers').map((each) => text(each, 'image'));
+    const images = list(podOf(set), 'containers').map((each) => text(each, 'image'));
     // Without replicas in the manifest, an autoscaler may have set them.
     const [path, value] = spec.replicas === undefined ? ['', ''] : ['{.spec.replicas} ', `${spec.replicas} `];
     const get = kubectl(route, `get ${titleOf(set)} -o 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
     // The way back names the images where they can still be pulled.
     const moved = images.some((each) => each.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
-    return `test "$(${get}${moved})" = ${quoted(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'))}`;
+    return `test "$(${get}${moved})" = ${shellWord(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'))}`;
   });
   return {
     words: `Check that the cluster has the replicas and images of the input${route.hasTrial ? ', and can run the new image' : ''}. `
       + 'Then make a backup.',
     commands: [
       ...same,
-      ...route.claims.length === 0 ? [] : [kubectl(route, `get pvc ${route.claims.map(quoted).join(' ')}`)],
+      ...route.claims.length === 0 ? [] : [kubectl(route, `get pvc ${route.claims.map(shellWord).join(' ')}`)],
       ...route.hasTrial ? [`sh ${FILES.run} ${FILES.trial}`] : [],
     ],
   };
@@ -107,9 +109,9 @@ function identity(route: Route): Step {
 
 function preparation(route: Route): Step {
   const passwords = route.generated.map(({ secret, key }) => {
-    const get = kubectl(route, `get secret ${quoted(secret)} -o ${quoted(`go-template={{if not (index .data "${key}")}}missing{{end}}`)}`);
-    const patch = kubectl(route, `patch secret ${quoted(secret)} --patch-file /dev/stdin`);
-    return `{ test "$(${get})" != missing || printf ${quoted(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1 /dev/urandom | tr -d ' \\n')" | ${patch}; }`;
+    const get = kubectl(route, `get secret ${shellWord(secret)} -o ${shellWord(`go-template={{if not (index .data "${key}")}}missing{{end}}`)}`);
+    const patch = kubectl(route, `patch secret ${shellWord(secret)} --patch-file /dev/stdin`);
+    return `{ test "$(${get})" != missing || printf ${shellWord(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1 /dev/urandom | tr -d ' \\n')" | ${patch}; }`;
   });
   const added = route.generated.map(({ secret, key }) => ` Add a random ${key} to the Secret ${secret}, unless it has one. If an operator writes that Secret, add it at the source.`).join('');
   return {
@@ -125,7 +127,7 @@ function ready(route: Route, set: JsonObject): string {
   const spec = object(set, 'spec');
   // `rollout status` refuses this strategy.
   return object(spec, 'updateStrategy').type === 'OnDelete'
-    ? kubectl(route, `wait statefulset ${quoted(nameOf(set))} '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`)
+    ? kubectl(route, `wait statefulset ${shellWord(nameOf(set))} '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`)
     : kubectl(route, `rollout status ${titleOf(set)}`);
 }
 
@@ -162,12 +164,12 @@ function replacing(
   moveFile: string,
 ): Step[] {
   const pods = [...new Set([...route.old, ...route.new].flatMap(podsOf))];
-  const gone = (seconds: number): string => kubectl(route, `wait pod ${pods.map(quoted).join(' ')} --for=delete --timeout=${seconds}s`);
+  const gone = (seconds: number): string => kubectl(route, `wait pod ${pods.map(shellWord).join(' ')} --for=delete --timeout=${seconds}s`);
   const deployments = route.old.filter(isDeployment);
   const sets =
     [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
   // A replica that has never started has no claim.
-  const claims = [...route.claims, ...route.unused].map(quoted).join(' ') + (route.unused.length > 0 ? ' --ignore-not-found' : '');
+  const claims = [...route.claims, ...route.unused].map(shellWord).join(' ') + (route.unused.length > 0 ? ' --ignore-not-found' : '');
   const owners = kubectl(route, `get pvc ${claims} -o 'jsonpath={..ownerReferences[*].kind}'`);
   const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
   const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';

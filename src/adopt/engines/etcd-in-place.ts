@@ -9,8 +9,9 @@ import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyO
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
 import { list, text } from '../../manifest/values';
+import { shellWord } from '../../prove/format';
 import type { Server } from '../server';
-import { exec, execFile, quoted } from '../shell';
+import { exec, execFile } from '../shell';
 import type { Rewrite, Step } from '../takeover';
 import { storageIf } from '../volumes';
 
@@ -105,6 +106,6 @@ set -eo pipefail
 if [ -f "$ETCD_ROOT_PASSWORD_FILE" ]; then ETCD_ROOT_PASSWORD=$(cat "$ETCD_ROOT_PASSWORD_FILE"); fi
 if [ -n "$ETCD_ROOT_PASSWORD" ]; then export ETCDCTL_USER=root ETCDCTL_PASSWORD="$ETCD_ROOT_PASSWORD"; fi
 ${requireSameServer(version, '$(etcd --version | sed -n \'s/^etcd Version: //p\')', userOf(server))}
-if [ ! -d ${quoted(dataPathOf(server))}/member/wal ]; then echo 'The data are not in the folder of the input.' >&2; exit 1; fi
+if [ ! -d ${shellWord(dataPathOf(server))}/member/wal ]; then echo 'The data are not in the folder of the input.' >&2; exit 1; fi
 ${status} < /dev/null
 `;

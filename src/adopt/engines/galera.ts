@@ -9,9 +9,10 @@ import { accountFor, certificateOf, rootPassword } from './mysql';
 import { configurationOf, settingsOf } from './mysql-settings';
 import { checks, proof, run, script, SCRIPT } from './mysql-steps';
 import { exactVersion, requireSince, userOf } from './same-server';
+import { shellWord } from '../../prove/format';
 import { call, unlessEmpty } from '../code';
 import type { Server } from '../server';
-import { kubectl, quoted } from '../shell';
+import { kubectl } from '../shell';
 import { type Adopter, CannotAdopt, type Takeover } from '../takeover';
 import { storageOf } from '../volumes';
 
@@ -85,8 +86,8 @@ function requireSupport(server: Server): void {
  * So it also holds if the way is given up before the new servers have run.
  */
 function leaveFirst(server: Server): string[] {
-  const others = server.pods.slice(1).map(quoted).join(' ');
-  const set = `statefulset ${quoted(server.name)}`;
+  const others = server.pods.slice(1).map(shellWord).join(' ');
+  const set = `statefulset ${shellWord(server.name)}`;
   return others === ''
     ? []
     : [

@@ -1,7 +1,7 @@
 /** The checks around the takeover of MongoDB. They run in the old pods and in the new ones, with either shell. */
 import type { Options } from './mongodb-options';
 import { requireSameServer, type User } from './same-server';
-import { quoted } from '../shell';
+import { shellWord } from '../../prove/format';
 
 export const SCRIPT = 'mongodb.sh';
 
@@ -27,7 +27,7 @@ login=$(cat << 'END'
 ${login}db.getMongo().setReadPref('primaryPreferred');
 END
 )
-run() { "$(command -v mongosh || command -v mongo)" --quiet ${clientFlags.map(quoted).join(' ')} --eval "$login $1" < /dev/null; }
+run() { "$(command -v mongosh || command -v mongo)" --quiet ${clientFlags.map(shellWord).join(' ')} --eval "$login $1" < /dev/null; }
 
 check() {
 ${requireSameServer(version, '$(run \'print(db.version())\')', user).replace(/^/gm, '  ')}
@@ -35,7 +35,7 @@ ${requireSameServer(version, '$(run \'print(db.version())\')', user).replace(/^/
     const { directoryForIndexes } = (storage.wiredTiger || {}).engineConfig || {};
     print(JSON.stringify([storage.dbPath, !!storage.directoryPerDB, !!directoryForIndexes, replication.replSetName || replication.replSet,
       security.authorization === "enabled" || !!security.keyFile]))')
-  expected=${quoted(expected)}
+  expected=${shellWord(expected)}
   if [ "$found" != "$expected" ]; then
     echo "dbPath, directoryPerDB, directoryForIndexes, replSetName and authorization are $found, but in the input $expected." >&2
     echo 'Correct the input, and run adopt again.' >&2

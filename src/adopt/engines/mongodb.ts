@@ -12,8 +12,8 @@ import { exactVersion, requireOneVersion, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
 import type { JsonObject } from '../../manifest/objects';
 import { list, number, numberIf, object, text, texts } from '../../manifest/values';
+import { shellWord } from '../../prove/format';
 import { Server } from '../server';
-import { quoted } from '../shell';
 import { type Adopter, CannotAdopt, type Rewrite, type Step } from '../takeover';
 import { storageIf } from '../volumes';
 
@@ -139,7 +139,7 @@ function exporter({ set, objects, account }: Server, index: number, { port, clie
   const flags = [...texts(container, 'command'), ...texts(container, 'args')].join(' ').match(/--(?:collect\S+|compatible-mode|discovering-mode|log\.\S+=\S+|mongodb\.(?!uri|user|password)\S+)/g) ?? [];
   const files = clientFlags.flatMap((each) => /^--(tls\w+File=.*)/.exec(each)?.[1] ?? []);
   const uri = `mongodb://127.0.0.1:${port}/admin${clientFlags.includes('--tls') ? `?${['tls=true', 'tlsInsecure=true', ...files].join('&')}` : ''}`;
-  old.mark([], 'replaced', `the same exporter, from ${EXPORTER}, with the flags ${flags.map(quoted).join(' ') || 'that it has by default'}`);
+  old.mark([], 'replaced', `the same exporter, from ${EXPORTER}, with the flags ${flags.map(shellWord).join(' ') || 'that it has by default'}`);
   return {
     ...container,
     image: EXPORTER,

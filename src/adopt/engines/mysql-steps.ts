@@ -1,8 +1,9 @@
 /** The checks around the takeover of MariaDB and MySQL. They run in the old pods and in the new ones. */
 import type { Product } from './mysql-settings';
 import { requireSameServer, type User } from './same-server';
+import { shellWord } from '../../prove/format';
 import type { Server } from '../server';
-import { execFile, quoted } from '../shell';
+import { execFile } from '../shell';
 import type { Step } from '../takeover';
 
 export const SCRIPT = 'mysql.sh';
@@ -34,9 +35,9 @@ replication() { sql --column-names -E -e 'SHOW REPLICA STATUS' 2> /dev/null || s
 
 check() {
   folder=$(sql -e 'SELECT @@datadir')
-  if [ "${'$'}{folder%/}" != ${quoted(dataPath)} ]; then echo "The data are in $folder, not in ${dataPath}." >&2; exit 1; fi
+  if [ "${'$'}{folder%/}" != ${shellWord(dataPath)} ]; then echo "The data are in $folder, not in ${dataPath}." >&2; exit 1; fi
 ${requireSameServer(version, '$(sql -e \'SELECT VERSION()\')', user).replace(/^/gm, '  ')}
-  if [ "$(sql -e 'SELECT @@lower_case_table_names')" != ${quoted(lowerCase.replace(/^ON$/, '1'))} ]; then
+  if [ "$(sql -e 'SELECT @@lower_case_table_names')" != ${shellWord(lowerCase.replace(/^ON$/, '1'))} ]; then
     echo 'The input lacks the lower_case_table_names of the server. Add it to my.cnf there, and run adopt again.' >&2; exit 1
   fi
   if [ -n "$(replication)" ]; then echo 'This server is itself a replica, so another one may have newer data.' >&2; exit 1; fi

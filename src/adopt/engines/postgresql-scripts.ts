@@ -1,5 +1,5 @@
 /** The scripts that take the data folder of Bitnami's PostgreSQL to the official image, and back. */
-import { quoted } from '../shell';
+import { shellWord } from '../../prove/format';
 
 /** The old server, as scripts in its container see it. */
 export interface OldServer {
@@ -22,7 +22,7 @@ ${FAIL}
 for name in ${passwords.join(' ')}; do
   PGPASSWORD=$(printenv "$name" || cat "$(printenv "${'$'}{name}_FILE")" 2> /dev/null) && break
 done
-export PGPASSWORD PGHOST=127.0.0.1 PGPORT=${quoted(port)} PGUSER=postgres
+export PGPASSWORD PGHOST=127.0.0.1 PGPORT=${shellWord(port)} PGUSER=postgres
 ask() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@" < /dev/null; }`;
 
 /** Runs a query in each database. In PGDATABASE, no name is taken for a connection string. */
@@ -44,9 +44,9 @@ ${IN_EACH}
 none() { [ -z "$1" ] || fail "$2: $(echo $1). $3"; }
 ask -d postgres -c SELECT > /dev/null || fail "The superuser cannot log in with the password of the Secret. The new server sets that password, so correct the Secret first."
 [ "$(ask -d postgres -c 'SELECT pg_is_in_recovery()')" = f ] || fail 'This server is a standby.'
-[ "$(cat ${quoted(old.data)}/PG_VERSION)" = ${old.major} ] || fail "The data are not those of PostgreSQL ${old.major}."
-[ ! -L ${quoted(old.data)}/pg_wal ] || fail 'pg_wal lies outside of the data folder. Move it there first.'
-none "$(ls ${quoted(old.data)}/pg_tblspc)" 'There are tablespaces' 'The new pods do not mount them.'
+[ "$(cat ${shellWord(old.data)}/PG_VERSION)" = ${old.major} ] || fail "The data are not those of PostgreSQL ${old.major}."
+[ ! -L ${shellWord(old.data)}/pg_wal ] || fail 'pg_wal lies outside of the data folder. Move it there first.'
+none "$(ls ${shellWord(old.data)}/pg_tblspc)" 'There are tablespaces' 'The new pods do not mount them.'
 found=$(in_each "SELECT extname FROM pg_extension WHERE extname <> ALL ('{${CONTRIB.join(',')}}')")
 none "$found" 'The official image lacks these extensions' 'Drop them, or give the construct an image that has them and leave out this step.'
 found=$(ask -d postgres -c "SELECT rolname FROM pg_authid WHERE rolcanlogin AND rolpassword LIKE 'md5%' AND rolname <> 'postgres'")
@@ -59,8 +59,8 @@ found=$(ask -d postgres -c "SELECT name FROM pg_file_settings WHERE sourcefile L
 none "$found" 'ALTER SYSTEM has set these to files of the old image' 'Use ALTER SYSTEM RESET.'${isEncrypted ? String.raw`
 found=$(ask -d postgres -c "SELECT DISTINCT usename FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE NOT ssl AND backend_type = 'client backend' AND client_addr <> '127.0.0.1'")
 none "$found" 'These roles are connected without TLS, which the new server refuses' 'Change their sslmode.'` : ''}${debian === undefined ? String.raw`
-size=$(du -sk ${quoted(old.data)} | cut -f 1)
-[ "$(df -Pk ${quoted(old.data)} | awk 'NR == 2 { print $4 }')" -gt "$((size * 2))" ] || fail "The dump and the new folder need $((size / 512)) MiB of free space. Enlarge the claim."` : String.raw`
+size=$(du -sk ${shellWord(old.data)} | cut -f 1)
+[ "$(df -Pk ${shellWord(old.data)} | awk 'NR == 2 { print $4 }')" -gt "$((size * 2))" ] || fail "The dump and the new folder need $((size / 512)) MiB of free space. Enlarge the claim."` : String.raw`
 grep -qx 'VERSION_ID="${debian}"' /etc/os-release || fail 'The image is not Debian ${debian}, so the new one may sort text in another way.'`}
 echo 'The official image can take these data.'
 `;
@@ -68,7 +68,7 @@ echo 'The official image can take these data.'
 /**
  * At SIGTERM the server waits for its clients until it is killed. SIGINT ends their sessions, and writes a checkpoint.
  */
-export const hurry = ({ data }: OldServer): string => `pg_ctl stop -D ${quoted(data)} -m fast`;
+export const hurry = ({ data }: OldServer): string => `pg_ctl stop -D ${shellWord(data)} -m fast`;
 
 const mark = (folder: string): string => String.raw`LC_ALL=C pg_controldata -D ${folder} > /volume/${MARK}.new
 grep -E '^(Database system identifier|Database cluster state|Latest checkpoint location):' /volume/${MARK}.new
@@ -114,7 +114,7 @@ ask() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 -U postgres -h /var/run/postgresq
 
 /** A server that has the identifier of the stopped one, and has passed its last checkpoint, has all of its commits. */
 export const proofScript = (connect: string, volume: string): string => String.raw`${connect}
-stopped() { sed -n "s/^$1: *//p" ${quoted(volume)}/${MARK}; }
+stopped() { sed -n "s/^$1: *//p" ${shellWord(volume)}/${MARK}; }
 identifier=$(stopped 'Database system identifier')
 position=$(stopped 'Latest checkpoint location')
 same=$(ask -d postgres -c "SELECT system_identifier::text = '$identifier' AND pg_current_wal_lsn() >= '$position' FROM pg_control_system()")
@@ -130,11 +130,11 @@ count_rows() {
 }`;
 
 /** Shuts out all clients until the container ends, then dumps the databases and counts their rows onto the claim. */
-export const dumpScript = (old: OldServer): string => String.raw`[ -d ${quoted(old.data)} ] || exit 0
+export const dumpScript = (old: OldServer): string => String.raw`[ -d ${shellWord(old.data)} ] || exit 0
 ${oldConnection(old)}
 ${COUNT_ROWS}
 umask 077
-cd ${quoted(old.volume)}
+cd ${shellWord(old.volume)}
 rm -f dump.rows
 echo 'host all postgres 127.0.0.1/32 md5' > "$(ask -d postgres -c 'SHOW hba_file')"
 ask -d postgres -c 'SELECT pg_reload_conf()' -c 'SELECT pg_sleep(1)' > /dev/null
@@ -148,7 +148,7 @@ mv dump.rows.new dump.rows
 
 /** The old folder is only put aside, for the way back. The new one gets its name when the rows are counted. */
 export const restoreScript = (folder: string, user: number, dump: string): string => String.raw`${FAIL}
-new=/volume/${folder} dump=/volume/${quoted(dump)}
+new=/volume/${folder} dump=/volume/${shellWord(dump)}
 [ -s "$new/PG_VERSION" ] && [ ! -d "$DATA" ] && { echo 'The dump is restored already.'; exit 0; }
 [ -e "$dump.rows" ] || fail 'There is no complete dump. Take the way back.'
 [ ! -e "$new" ] || fail "Both $DATA and $new exist. Nothing was changed."
@@ -175,7 +175,7 @@ echo "Each of $(wc -l < /tmp/rows) tables has as many rows as before."`;
 /** Keeps the new folder, because it has the writes that the old one lacks. */
 export const unrestoreScript = (folder: string, owner: string, dump: string): string => String.raw`${FAIL}
 new=/volume/${folder}
-rm -f /volume/${quoted(dump)}.rows
+rm -f /volume/${shellWord(dump)}.rows
 if [ -e "$new" ]; then mv "$new" "$(mktemp -d /volume/given-up-XXXXXX)/data"; fi
 if [ -d /volume/before-adopt/data ]; then rm -f "$DATA"; mv -T /volume/before-adopt/data "$DATA"; fi
 [ -s "$DATA/PG_VERSION" ] || fail "There is no database in $DATA."

@@ -12,9 +12,10 @@ import {
 } from './postgresql-scripts';
 import { parametersOf, spellings } from './postgresql-settings';
 import { list, object, text } from '../../manifest/values';
+import { shellWord } from '../../prove/format';
 import { call, commented, unlessEmpty } from '../code';
 import type { SecretKey, Server } from '../server';
-import { exec, execFile, kubectl, quoted } from '../shell';
+import { exec, execFile, kubectl } from '../shell';
 import { type Adopter, CannotAdopt, type EngineSteps, type Step, type Takeover } from '../takeover';
 import { storageOf } from '../volumes';
 
@@ -146,11 +147,11 @@ function noteOtherParameters(servers: readonly Server[], all: readonly Settings[
 /** Standbys verify the certificate of the primary, which those of the chart do not. */
 function certificateCheck(primary: Server, { secret, key }: SecretKey): Step {
   const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}`;
-  const get = (field: string): string => kubectl(primary, `get secret ${quoted(secret)} -o ${quoted(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`);
+  const get = (field: string): string => kubectl(primary, `get secret ${shellWord(secret)} -o ${shellWord(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`);
   return {
     words: `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that name. `
       + 'Those that the chart generates lack it, so issue a new one.',
-    commands: [`${get('ca.crt')} | grep -q .`, `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${quoted(host)} | grep 'does match'`],
+    commands: [`${get('ca.crt')} | grep -q .`, `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${shellWord(host)} | grep 'does match'`],
   };
 }
 

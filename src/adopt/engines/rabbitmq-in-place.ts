@@ -10,8 +10,8 @@ import { exactVersion, requireSameServer, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
 import type { JsonObject } from '../../manifest/objects';
 import { list, numberIf, text } from '../../manifest/values';
+import { shellWord } from '../../prove/format';
 import type { Server } from '../server';
-import { quoted } from '../shell';
 import type { Rewrite } from '../takeover';
 import { storageIf } from '../volumes';
 
@@ -126,7 +126,7 @@ check() {
 ${requireSameServer(version, '$(ask eval \'rabbit_misc:version().\' | tr -d \'"\')', userOf(server)).replace(/^/gm, '  ')}
   node=$(ask eval 'atom_to_list(node()).' | tr -d '"')
   folder=$(ask eval 'mnesia:system_info(directory).' | tr -d '"')
-  if [ "$(realpath "$folder")" != "$(realpath ${quoted(dataPath)})/$node" ] || [ ! -e ${quoted(dataPath)}/"$node-feature_flags" ]; then
+  if [ "$(realpath "$folder")" != "$(realpath ${shellWord(dataPath)})/$node" ] || [ ! -e ${shellWord(dataPath)}/"$node-feature_flags" ]; then
     echo "The data of $node are in $folder, not in ${dataPath}, or its feature flags are not there." >&2; exit 1
   fi
 }

@@ -1,6 +1,7 @@
 /** The scripts that take the data of Bitnami's Redis or Valkey to the official image, and back. */
+import { shellWord } from '../../prove/format';
 import type { Server } from '../server';
-import { kubectl, quoted } from '../shell';
+import { kubectl } from '../shell';
 
 /** The old servers, as scripts in their containers see them. */
 export interface OldServers {
@@ -32,14 +33,14 @@ exec "$cli" --raw -h 127.0.0.1 -p "$port" $tls "$@"`;
 
 const library = (server: Server, { prefix, port }: OldServers): string => String.raw`set -eu
 fail() { echo "$*" >&2; exit 1; }
-client=${quoted(client(prefix))}
+client=${shellWord(client(prefix))}
 at() { pod=$1; shift; ${kubectl(server, `exec "$pod" -c ${prefix.toLowerCase()} -- sh -c "$client" client "$@"`)} | tr -d '\r'; }
-ask() { pod=$1; shift; at "$pod" ${quoted(port)} 6379 "$@"; }
+ask() { pod=$1; shift; at "$pod" ${shellWord(port)} 6379 "$@"; }
 must() { answer=$(ask "$@"); [ "$answer" = OK ] || fail "$*: $answer"; }
 field() { ask "$1" info "$2" | sed -n "s/^$3://p"; }`;
 
 export const checkScript = (server: Server, old: OldServers, hasModules: boolean): string => String.raw`${library(server, old)}
-pod=${quoted(server.pods[0])}
+pod=${shellWord(server.pods[0])}
 [ "$(ask "$pod" ping)" = PONG ] || fail "$pod does not accept the password of the Secret."
 [ "$(field "$pod" persistence aof_enabled)" = ${old.isAppendOnly ? 1 : 0} ] || fail 'appendonly is not as in the input, so the new server would load another file.'
 if ask "$pod" info persistence | grep -q '_status:err'; then fail "$pod cannot write its data to the volume."; fi
@@ -54,9 +55,9 @@ echo 'The official image can take these data.'
  * also passes if none is ready: the way back has to work from servers that do not start.
  */
 export const stopScript = (server: Server, old: OldServers): string => String.raw`${library(server, old)}
-first=${quoted(server.pods[0])}
+first=${shellWord(server.pods[0])}
 ready= waiting=
-for pod in ${server.pods.map(quoted).join(' ')}; do
+for pod in ${server.pods.map(shellWord).join(' ')}; do
   state=$(${kubectl(server, 'get pod "$pod" --ignore-not-found -o \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'')})
   case $state in True) ready="$ready $pod" ;; False) waiting=$pod ;; esac
 done
@@ -67,7 +68,7 @@ primary=$(for each in $ready; do if [ "$(field "$each" replication role)" = mast
 [ "$(echo "$primary" | wc -w)" -eq 1 ] || fail "There has to be one primary, and there are: $primary"
 ${old.sentinel ? `# Otherwise a Sentinel would open another primary while the pods stop.
 for each in $ready; do
-  answer=$(at "$each" ${quoted(old.sentinel.port)} 26379 sentinel remove ${quoted(old.sentinel.name)})
+  answer=$(at "$each" ${shellWord(old.sentinel.port)} 26379 sentinel remove ${shellWord(old.sentinel.name)})
   case $answer in OK | *'No such master'*) ;; *) fail "The Sentinel of $each answers: $answer" ;; esac
 done
 ` : ''}must "$primary" client pause 3600000 write
@@ -81,7 +82,7 @@ for each in $ready; do
 done
 keys=$(ask "$primary" info keyspace)
 case $keys in *Keyspace*) ;; *) fail "$primary does not tell its keys." ;; esac
-echo "$keys" | ${COUNT} | ${kubectl(server, `exec -i "$first" -c ${old.prefix.toLowerCase()} -- sh -c ${quoted(`cd ${quoted(old.data)} 2> /dev/null || cd /data; cat > ${MARK}`)}`)}
+echo "$keys" | ${COUNT} | ${kubectl(server, `exec -i "$first" -c ${old.prefix.toLowerCase()} -- sh -c ${shellWord(`cd ${shellWord(old.data)} 2> /dev/null || cd /data; cat > ${MARK}`)}`)}
 echo "Writes have stopped at offset $offset."
 `;
 
@@ -89,9 +90,9 @@ echo "Writes have stopped at offset $offset."
  * The hooks of the chart wait 20 seconds for a failover that no longer comes. A pod that terminates is not restarted.
  */
 export const hurryScript = (server: Server, old: OldServers, sentinelPort: string): string => String.raw`${library(server, old)}
-for each in ${server.pods.map(quoted).join(' ')}; do
+for each in ${server.pods.map(shellWord).join(' ')}; do
   until state=$(${kubectl(server, 'get pod "$each" --ignore-not-found -o \'jsonpath=at {.metadata.deletionTimestamp}\'')}) && [ "$state" != 'at ' ]; do sleep 1; done
-  if [ -n "$state" ]; then { at "$each" ${quoted(sentinelPort)} 26379 shutdown; ask "$each" shutdown; } > /dev/null 2>&1 & fi
+  if [ -n "$state" ]; then { at "$each" ${shellWord(sentinelPort)} 26379 shutdown; ask "$each" shutdown; } > /dev/null 2>&1 & fi
 done
 wait
 `;
@@ -106,7 +107,7 @@ const OWN_FILES = 'rm -f primary empty server.conf sentinel.conf';
 export const moveScript = (configuration: readonly string[], primary: string, user: number): string => String.raw`cd /volume
 if [ -e ${MARK} ] && [ "$ORDINAL" = 0 ]; then
   ask() { "$(command -v valkey-cli || command -v redis-cli)" -s /tmp/socket --raw "$@"; }
-  printf '%s\n' ${configuration.map(quoted).join(' ')} 'dir /volume' 'port 0' 'unixsocket /tmp/socket' 'loglevel warning' > /tmp/server.conf
+  printf '%s\n' ${configuration.map(shellWord).join(' ')} 'dir /volume' 'port 0' 'unixsocket /tmp/socket' 'loglevel warning' > /tmp/server.conf
   "$(command -v valkey-server || command -v redis-server)" /tmp/server.conf --save '' &
   until [ "$(ask ping 2> /dev/null)" = PONG ]; do kill -0 "$!"; sleep 0.2; done
   ask info keyspace | ${COUNT} > /tmp/keys
@@ -121,7 +122,7 @@ elif [ "$ORDINAL" = 0 ]; then
   echo 'The keys were not counted now: either that is done, or no server was ready when the set was deleted.'
 fi
 ${OWN_FILES} ${MARK}
-echo ${quoted(primary)} > primary
+echo ${shellWord(primary)} > primary
 chown -R ${user}:${user} .
 sync -f .`;
 

@@ -1,7 +1,7 @@
 import { onRenewal } from './certificates';
 import { EXPORTER_ACCOUNT } from './mysql-protocol';
 
-const EXPORTER_USER = `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED VIA unix_socket; GRANT SLAVE MONITOR ON *.* TO ${EXPORTER_ACCOUNT}`;
+export const MARIADB_EXPORTER_USER = `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED VIA unix_socket; GRANT SLAVE MONITOR ON *.* TO ${EXPORTER_ACCOUNT}`;
 
 export const MARIADB_ALIVE = 'mariadb-admin ping';
 /** Succeeds if the server belongs to the majority and has the data of the others. */
@@ -174,7 +174,7 @@ trap 'kill -TERM "$server"' TERM
 bash "$(dirname "$0")/member.sh" "$server" "$first" &
 {
   until { ${MARIADB_READY}; } 2> /dev/null; do sleep 1; done
-  if [ -n "${'$'}{METRICS:-}" ]; then until mariadb -e "${EXPORTER_USER}"; do sleep 30; done; fi
+  if [ -n "${'$'}{METRICS:-}" ]; then until mariadb -e "${MARIADB_EXPORTER_USER}"; do sleep 30; done; fi
   until bash "$(dirname "$0")/databases.sh" mariadb; do sleep 30; done
 } &
 # A signal ends the wait, too.

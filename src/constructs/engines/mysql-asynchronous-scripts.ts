@@ -1,3 +1,4 @@
+import { MARIADB_EXPORTER_USER } from './mariadb-scripts';
 import { EXPORTER_ACCOUNT } from './mysql-protocol';
 
 /** The programs and statements in which MariaDB and the releases of MySQL differ. */
@@ -27,7 +28,7 @@ export const MARIADB_DIALECT: Dialect = {
   change: 'CHANGE MASTER TO',
   source: 'MASTER',
   status: 'SHOW SLAVE STATUS',
-  exporter: `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED VIA unix_socket; GRANT SLAVE MONITOR ON *.* TO ${EXPORTER_ACCOUNT}`,
+  exporter: MARIADB_EXPORTER_USER,
 };
 
 export const MYSQL_DIALECT: Dialect = {

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Adoption } from '../../../src/adopt';
-import { quoted } from '../../../src/adopt/shell';
 import type { Step } from '../../../src/adopt/takeover';
+import { shellWord } from '../../../src/prove/format';
 import { Bench } from '../../cluster-bench/bench';
 import { installed } from '../../constructs/engines/servers';
 import { renderingFile } from '../adopted';
@@ -30,7 +30,7 @@ async function adopt(input: string, out: string, options = ''): Promise<Adoption
 }
 
 async function take(steps: readonly Step[], out: string): Promise<void> {
-  for (const { commands } of steps.filter((each) => each.commands.length > 0)) await type(`cd ${out}; sh -c ${quoted(commands.join(' && '))}`);
+  for (const { commands } of steps.filter((each) => each.commands.length > 0)) await type(`cd ${out}; sh -c ${shellWord(commands.join(' && '))}`);
 }
 
 const web = (strategy: string, chart: string): string => `

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { isBitnami } from './bitnami-image';
 import { adopt, OUT, Way } from './command';
 import { Release } from './release';
-import { quoted } from '../../../src/adopt/shell';
+import { shellWord } from '../../../src/prove/format';
 import { Bench } from '../../cluster-bench/bench';
 import { EXEC_GATES } from '../../cluster-bench/kubelet-server';
 import { RealPods } from '../../cluster-bench/real-pods';
@@ -223,7 +223,7 @@ class TakeOver {
 
   private async typeAll(steps: Way['steps']): Promise<void> {
     for (const commands of steps) {
-      const output = await this.type(`cd ${OUT}; sh -c ${quoted(commands)}`);
+      const output = await this.type(`cd ${OUT}; sh -c ${shellWord(commands)}`);
       if (process.env.VERBOSE) this.note(`${commands}\n${output}`);
     }
   }
