@@ -132,8 +132,8 @@ export class RealPods implements Runtime {
 
   /** The last lines of each container, for the message of a test that fails. */
   public logs(lines = 25): string {
-    return [...this.pods.values()].flatMap((pod) => [...pod.spec.initContainers ?? [], ...pod.spec.containers]
-      .map(({ name }: any) => `--- ${pod.name} ${name}\n${pod.log(name).split('\n').slice(-lines).join('\n')}`))
+    return [...this.pods.values()].flatMap((pod) => pod.containerNames
+      .map((name) => `--- ${pod.name} ${name}\n${pod.log(name).split('\n').slice(-lines).join('\n')}`))
       .concat([...this.faults].map(([name, fault]) => `--- ${name} does not start: ${fault}`)).join('\n');
   }
 

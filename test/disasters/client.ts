@@ -49,13 +49,7 @@ export class Client {
 
   /** Repeats a command until it succeeds, and returns what it prints. */
   public async ask<T>(command: Command, change: Partial<ClientConfig> = {}): Promise<T> {
-    let last: Result | undefined;
-    await this.cluster.until(`the client's ${command} succeeds`, async () => {
-      if (last) await pause(1);
-      last = await this.run(command, change);
-      return last.status === 0;
-    }).catch(error => { throw new Error(`${last?.stderr}\n${error.message}`); });
-    return JSON.parse(last!.stdout || 'null');
+    return JSON.parse(await this.cluster.untilSucceeds(`the client's ${command} succeeds`, () => this.run(command, change), 1) || 'null');
   }
 }
 

@@ -136,15 +136,9 @@ export class Database {
   }
 
   /** Runs a command in the container of a server until it succeeds, and returns its output. */
-  public async ask(pod: string, command: string): Promise<string> {
-    let output = '';
-    await this.cluster.until(`${command} succeeds in ${pod}`, async () => {
-      const { status, stdout, stderr } = await this.cluster.exec(pod, this.cluster.pods.get(pod)?.spec.containers[0].name, ['sh', '-c', command], 300);
-      output = status === 0 ? stdout.trim() : stderr;
-      if (status !== 0) await pause(2);
-      return status === 0;
-    }).catch(error => { throw new Error(`${output}\n${error.message}`); });
-    return output;
+  public ask(pod: string, command: string): Promise<string> {
+    const attempt = () => this.cluster.exec(pod, this.cluster.pods.get(pod)?.spec.containers[0].name, ['sh', '-c', command], 300);
+    return this.cluster.untilSucceeds(`${command} succeeds in ${pod}`, attempt, 2);
   }
 
   /** Begins a history, and returns when writes are answered. */

@@ -16,6 +16,6 @@ export async function leaksDuring({ target, cluster }: Database, action: () => P
     watcher.kill('SIGTERM');
   }
   expect(await closed).toEqual([0, null]);
-  const logs = [...cluster.pods.values()].flatMap(pod => [...pod.spec.initContainers ?? [], ...pod.spec.containers].map(({ name }: any) => pod.log(name)));
+  const logs = [...cluster.pods.values()].flatMap(pod => pod.containerNames.map(name => pod.log(name)));
   return [...new Set([processes, ...logs].flatMap(text => text.split('\n')))].filter(line => passwords.some(password => line.includes(password)));
 }

@@ -32,7 +32,7 @@ function keep({ target, cluster }: Database, disaster: Disaster, calls: readonly
   writeFileSync(`${folder}/error.txt`, String(error));
   writeFileSync(`${folder}/history.json`, JSON.stringify(calls).replaceAll('},', '},\n'));
   for (const pod of cluster.pods.values()) {
-    for (const { name } of [...pod.spec.initContainers ?? [], ...pod.spec.containers]) writeFileSync(`${folder}/${pod.name}-${name}.log`, pod.log(name));
+    for (const name of pod.containerNames) writeFileSync(`${folder}/${pod.name}-${name}.log`, pod.log(name));
   }
   return folder;
 }

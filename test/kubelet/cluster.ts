@@ -90,6 +90,17 @@ export class Cluster {
     }
   }
 
+  /** Repeats a command until it succeeds, with `seconds` more between the attempts, and returns its output. */
+  public async untilSucceeds(description: string, attempt: () => Promise<Result>, seconds = 0): Promise<string> {
+    let last: Result | undefined;
+    await this.until(description, async () => {
+      if (last) await pause(seconds);
+      last = await attempt();
+      return last.status === 0;
+    }).catch(error => { throw new Error(`${last?.stderr ?? ''}\n${error.message}`); });
+    return last!.stdout.trim();
+  }
+
   public pod(name: string): Pod {
     const pod = this.pods.get(name);
     if (!pod) throw new Error(`there is no pod ${name}`);
@@ -275,10 +286,9 @@ export class Cluster {
     for (const pod of this.pods.values()) pod.resolve(hosts);
   }
 
-  /** The state and the last lines of each pod, for the message of a test that fails. */
-  public describe(): string {
+  private describe(): string {
     return [...this.pods.values()].map(pod => [`--- ${pod.name}${pod.ready ? '' : ' is not ready'}, restarted ${pod.restarts} times`,
-      ...[...pod.spec.initContainers ?? [], ...pod.spec.containers].map(({ name }: any) => `${name}: ${excerpt(pod.log(name))}`)].join('\n')).join('\n');
+      ...pod.containerNames.map(name => `${name}: ${excerpt(pod.log(name))}`)].join('\n')).join('\n');
   }
 }
 

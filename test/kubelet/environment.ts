@@ -39,7 +39,7 @@ function from({ fieldRef, secretKeyRef, configMapKeyRef }: any, { metadata, addr
   return value === undefined && !reference.optional ? unknown(reference) : value;
 }
 
-/** A UUID that is another for each pod, because no address is given out twice. */
+/** A UUID for each name and address. A pod that replaces another gets a new address, unless a test chooses one. */
 function uidOf(pod: string): string {
   return createHash('md5').update(pod).digest('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }

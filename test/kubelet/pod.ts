@@ -62,6 +62,11 @@ export class Pod {
     return [...this.logs.get(name) ?? [], this.containers.get(name)?.log ?? ''].join('');
   }
 
+  /** Init containers first. */
+  public get containerNames(): string[] {
+    return this.all().map(({ name }) => name);
+  }
+
   public find(name: string): Container | undefined {
     return this.containers.get(name);
   }

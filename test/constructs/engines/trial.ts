@@ -77,15 +77,9 @@ export class Trial {
   }
 
   /** Runs a command in a server's pod until it succeeds, and returns its output. */
-  public async ask(ordinal: number, command: string, container = this.container.name): Promise<string> {
-    let last = '';
-    let answer = '';
-    await this.cluster.until(`${command} succeeds in ${ordinal}`, async () => {
-      const { status, stdout, stderr } = await this.cluster.exec(`${this.subject.set}-${ordinal}`, container, ['sh', '-c', command], 300);
-      [answer, last] = [stdout.trim(), stderr];
-      return status === 0;
-    }).catch(error => { throw new Error(`${last}\n${error.message}`); });
-    return answer;
+  public ask(ordinal: number, command: string, container = this.container.name): Promise<string> {
+    const attempt = () => this.cluster.exec(`${this.subject.set}-${ordinal}`, container, ['sh', '-c', command], 300);
+    return this.cluster.untilSucceeds(`${command} succeeds in ${ordinal}`, attempt);
   }
 
   /** The container of the server. The pod may have others. */
