@@ -14,9 +14,18 @@ export const EMPTY_PORT = 25670;
  */
 const REPAIR = String.raw`data=${'$'}{RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME
 joining=$HOME/joining features=$data-feature_flags copy=$HOME/feature-flags
-if [ ! -s "$HOME/.erlang.cookie" ]; then rm -f "$HOME/.erlang.cookie"; fi
 if [ -d "$data" ] && ! grep -qsF '].' "$features"; then
   if [ -s "$copy" ]; then cp "$copy" "$features"; elif [ -e "$joining" ]; then rm -rf "$data" "$features"; fi
+fi`;
+
+/**
+ * Moves the cookie from the environment into its file. Peer discovery puts a cookie from the environment into the
+ * arguments of a process (rabbit_peer_discovery.erl). Erlang reads only printable ASCII from the file.
+ */
+const WRITE_COOKIE = String.raw`rm -f "$HOME/.erlang.cookie"
+if [ "$(printf %s "$RABBITMQ_ERLANG_COOKIE" | LC_ALL=C tr -d ' -~' | wc -c)" = 0 ]; then
+  (umask 077; printf %s "$RABBITMQ_ERLANG_COOKIE" > "$HOME/.erlang.cookie")
+  unset RABBITMQ_ERLANG_COOKIE
 fi`;
 
 /** In Erlang, because the image has no netcat. */
@@ -121,6 +130,7 @@ ${JSON_TEXT}
 ${IS_OPEN}
 others=$(sed "s/.*@//; /^$POD_NAME\./d" "$RABBITMQ_CONFIG_FILES/members.conf")
 ${REPAIR}
+${WRITE_COOKIE}
 ${AWAIT_OTHERS}
 ${ENCRYPT}
 
