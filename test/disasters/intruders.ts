@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { CLIENT, Client } from './client';
 import { CERTIFICATE, CERTIFICATE_NAMES, Database, hostOf, PODS, secretsOf } from './database';
 import { Disaster } from './disaster';
+import { keep } from './failure';
 import { SET } from './target';
 import { authority } from '../constructs/engines/authority';
 import { Cluster } from '../kubelet/cluster';
@@ -88,6 +89,8 @@ export const NAMESAKE: Disaster = {
       await Promise.all([database.settled(), twin.settled()]);
       await wait(20, 20);
       expect(await twin.judge(recording)).toMatchObject({ lost: [], foreign: [], registers: { swaps: 'Ok' } });
+    } catch (error) {
+      throw new Error(`see also ${keep(twin, 'namesake', [], error)}\n${error}`);
     } finally {
       database.cluster.enforcesPolicies = true;
       await twin.cluster.end();

@@ -1,7 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { Database, Judgement } from './database';
 import { Disaster } from './disaster';
+import { keep } from './failure';
 import { FAULTS, FIRST_MINUTE } from './faults';
 import { FULL, HALF_FULL } from './full-volumes';
 import { isAnsweredWrite, longestPause } from './history';
@@ -17,24 +16,10 @@ const MINUTES = Number(process.env.DISASTER_MINUTES ?? 0);
 const SEED = Number(process.env.DISASTER_SEED ?? 1);
 const IS_ENCRYPTED = process.env.DISASTER_TLS !== 'off';
 
-const FAILED = resolve(__dirname, '../../.cache/disasters/failed');
-
 /** Numbers in [0, 1) from the generator of Park and Miller. */
 function randomOf(seed: number): () => number {
   let state = seed * 7919 % 2147483646 + 1;
   return () => (state = state * 48271 % 2147483647) / 2147483647;
-}
-
-/** Keeps the history and the logs of a disaster that went wrong, and returns their folder. */
-function keep({ target, cluster }: Database, disaster: Disaster, calls: readonly object[], error: unknown): string {
-  const folder = `${FAILED}/${target.name}-${disaster.name.replace(/\W+/g, '-')}`;
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(`${folder}/error.txt`, String(error));
-  writeFileSync(`${folder}/history.json`, JSON.stringify(calls).replaceAll('},', '},\n'));
-  for (const pod of cluster.pods.values()) {
-    for (const name of pod.containerNames) writeFileSync(`${folder}/${pod.name}-${name}.log`, pod.log(name));
-  }
-  return folder;
 }
 
 function report({ server }: Target, { name }: Disaster, { calls, registers, lost, foreign }: Judgement, isByHand: boolean): void {
@@ -80,7 +65,7 @@ export function testDisasters(target: Target): void {
       expect({ lost, foreign }).toEqual({ lost: [], foreign: [] });
       if (target.linearizable) expect(registers[disaster === QUIET ? 'all' : target.linearizable]).toBe('Ok');
     } catch (error) {
-      process.stdout.write(`${target.server} | ${disaster.name} | failed, see ${keep(running!, disaster, calls(), error)}\n`);
+      process.stdout.write(`${target.server} | ${disaster.name} | failed, see ${keep(running!, disaster.name, calls(), error)}\n`);
       await end();
       throw error;
     }
