@@ -24,7 +24,8 @@ export const awaitOtherVoters = ({ port, announce, override }: Voter): string =>
   while [ -z "$founds" ]; do
     unknown=
     for host in $others; do
-      answer=$(timeout 3 bash -c 'head -n 1 < "/dev/tcp/$0/${port}"' "$host" 2> /dev/null) || true
+      # The timeout of BusyBox ends only the process that it has started.
+      answer=$(timeout 3 bash -c 'exec head -n 1 < "/dev/tcp/$0/${port}"' "$host" 2> /dev/null) || true
       if [ "$answer" != empty ]; then unknown="$unknown $host"; fi
     done
     if [ -z "$unknown" ] || [ -e "${override}" ]; then
@@ -42,7 +43,7 @@ export const awaitOtherVoters = ({ port, announce, override }: Voter): string =>
 
 /** `announce` with a command that sends its input to the first client at the port, such as `nc -l`. */
 export const announceWith = (listen: string): string =>
-  `until has_data; do echo empty | timeout 2 ${listen} > /dev/null 2>&1 || sleep 0.1; done`;
+  `until has_data; do echo empty | timeout 2 ${listen} > /dev/null || sleep 0.1; done 2> /dev/null`;
 
 /** A shell function that succeeds if a port accepts connections: is_open HOST PORT. */
 export const IS_OPEN = 'is_open() { timeout 2 bash -c \': < "/dev/tcp/$0/$1"\' "$1" "$2" 2> /dev/null; }';

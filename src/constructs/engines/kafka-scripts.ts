@@ -1,10 +1,7 @@
 import { onRenewal, writeKeystore } from './certificates';
 import { announceWith, awaitOtherVoters, IS_OPEN } from './empty-voter';
-import { BEHIND } from './kafka-partition-scripts';
+import { BEHIND, EMPTY_PORT } from './kafka-partition-scripts';
 import { READ_ZONE } from './zone';
-
-/** A controller without data says so at this port. */
-export const EMPTY_PORT = 9099;
 
 /**
  * Starts a server. Its node id is its ordinal, and the first CONTROLLERS servers are also controllers.
@@ -87,6 +84,7 @@ fi
 sync -f "$known"
 touch ${BEHIND}
 bash "$(dirname "$0")/catch-up.sh" &
+bash "$(dirname "$0")/tell-ends.sh" "$(setting log.dirs)" &
 # One server is enough: they all know the same users.
 if [ -n "${'$'}{DATABASES:-}" ] && [ "$ordinal" = 0 ]; then bash "$(dirname "$0")/databases.sh" & fi
 if [ -n "${'$'}{JAVA_AGENT:-}" ]; then export KAFKA_OPTS="-javaagent:$JAVA_AGENT ${'$'}{KAFKA_OPTS:-}"; fi

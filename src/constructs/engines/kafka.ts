@@ -6,8 +6,10 @@ import { DatabaseTask } from './database-task';
 import { identityOf } from './identity';
 import { addJavaAgent } from './java-agent';
 import { KAFKA_AUTHORIZER, KAFKA_DATABASES_SCRIPT, KAFKA_NAMING } from './kafka-databases';
-import { KAFKA_CATCH_UP_SCRIPT, KAFKA_HAND_OVER_SCRIPT, KAFKA_RENEW_SCRIPT } from './kafka-partition-scripts';
-import { EMPTY_PORT, KAFKA_LOGGING, KAFKA_READY, KAFKA_START_SCRIPT } from './kafka-scripts';
+import {
+  EMPTY_PORT, KAFKA_CATCH_UP_SCRIPT, KAFKA_HAND_OVER_SCRIPT, KAFKA_RENEW_SCRIPT, KAFKA_TELL_ENDS_SCRIPT,
+} from './kafka-partition-scripts';
+import { KAFKA_LOGGING, KAFKA_READY, KAFKA_START_SCRIPT } from './kafka-scripts';
 import { heap } from './memory';
 import { clientPorts, officialImage } from './official-image';
 import { requireRelease } from './release';
@@ -129,6 +131,7 @@ export class Kafka extends SharedEngine {
         'start.sh': KAFKA_START_SCRIPT,
         'catch-up.sh': KAFKA_CATCH_UP_SCRIPT,
         'hand-over.sh': KAFKA_HAND_OVER_SCRIPT,
+        'tell-ends.sh': KAFKA_TELL_ENDS_SCRIPT,
         'renew.sh': KAFKA_RENEW_SCRIPT,
         'log4j2.properties': KAFKA_LOGGING,
         ...(this.databases.length > 0 ? { 'databases.sh': KAFKA_DATABASES_SCRIPT } : {}),

@@ -17,7 +17,6 @@ const PROGRAMS = {
   'kafka-reassign-partitions': 'org.apache.kafka.tools.reassign.ReassignPartitionsCommand',
   'kafka-configs': 'kafka.admin.ConfigCommand',
   'kafka-acls': 'org.apache.kafka.tools.AclCommand',
-  'kafka-log-dirs': 'org.apache.kafka.tools.LogDirsCommand',
   'kafka-leader-election': 'org.apache.kafka.tools.LeaderElectionCommand',
   'kafka-features': 'org.apache.kafka.tools.FeatureCommand',
   'kafka-cluster': 'org.apache.kafka.tools.ClusterTool',
@@ -37,7 +36,7 @@ const image = (servers: 'kafka' | 'kafka-4.0'): Image => ({
   users: { appuser: 1000 },
   build: [
     // The image is based on Alpine.
-    'for each in nc awk find sed timeout head; do ln -s /usr/bin/busybox /usr/local/bin/$each; done',
+    'for each in nc awk find sed timeout head grep sort mkfifo; do ln -s /usr/bin/busybox /usr/local/bin/$each; done',
     'mkdir /opt/kafka/bin /opt/kafka/config',
     `cat > /opt/kafka/config/log4j2.xml <<'END'\n${LOGGING}\nEND`,
     ...Object.entries(PROGRAMS).map(([name, main]) => `cat > /opt/kafka/bin/${name}.sh <<'END'

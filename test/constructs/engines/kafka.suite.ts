@@ -223,26 +223,31 @@ test('after a renewal the servers restart one by one, also for a new authority, 
   });
 });
 
-test('an emptied last leader waits while a copy is down or larger, and the steps in the documentation choose one', () => withNewTrial(SUBJECT, plain(4), async other => {
+/** Server 3 leads, and loses its volume. Server 0 has the first 300 records, and lacks the last 500. */
+async function loseLastLeader(other: Trial): Promise<void> {
   const { cluster } = other;
-  const logs = (pattern: RegExp): Promise<void> => cluster.until(`the log has ${pattern}`, () => pattern.test(logOf(other, 'events-3')));
-  const topics = ['orders', 'visits'];
-  for (const topic of topics) await other.ask(2, `${at(2, 'topics')} --create --if-not-exists --topic ${topic} --replica-assignment 3:0:1`);
+  await other.ask(2, `${at(2, 'topics')} --create --if-not-exists --topic orders --replica-assignment 3:0:1`);
+  await other.ask(2, `seq 300 | ${at(2, 'console-producer')} --topic orders`);
   cluster.absent.add('events-0');
   await cluster.delete('events-0');
-  for (const topic of topics) await other.ask(2, `seq 500 | ${at(2, 'console-producer')} --topic ${topic}`);
+  await other.ask(2, `seq 500 | ${at(2, 'console-producer')} --topic orders`);
   await cluster.powerOff('events-1', 'events-3');
   cluster.loseClaim('data-events-3');
   cluster.bringBack('events-0', 'events-3');
-  await logs(/would lead orders-0, server 0 has 0 bytes, server 1 is down/);
-  cluster.bringBack('events-1');
-  await logs(/would lead orders-0, server 0 has 0 bytes, server 1 has [1-9]\d* bytes/);
+  await cluster.until('it waits', () => logOf(other, 'events-3').includes('would lead orders-0. It waits to compare the copies of: events-1.'));
+}
 
-  await other.ask(2, `echo '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[1,0]}]}' > /tmp/plan
-    ${at(2, 'reassign-partitions')} --reassignment-json-file /tmp/plan --execute`);
-  await logs(/elections? .*orders-0/);
-  expect(cluster.areReady('events-3')).toBe(false);
+test('an emptied last leader waits for all other copies, has the latest elected, and gets the partition back', () => withNewTrial(SUBJECT, plain(4), async other => {
+  await loseLastLeader(other);
+  other.cluster.bringBack('events-1');
+  await other.cluster.settled('events');
+  expect(await other.ask(2, `${at(2, 'get-offsets')} | grep orders:0:`)).toBe('orders:0:800');
+  expect(await other.ask(2, `${at(2, 'topics')} --describe --topic orders`)).toMatch(/Replicas: 3,0,1\tIsr: \d,\d,\d\t/);
+}));
+
+test('if a copy never comes back, the command in the log elects another', () => withNewTrial(SUBJECT, plain(4), async other => {
+  await loseLastLeader(other);
   await other.ask(3, /kubectl exec events-3 -- (.*)/.exec(logOf(other, 'events-3'))![1]);
-  await cluster.settled('events');
-  expect(await other.ask(2, `${at(2, 'get-offsets')} | grep :0:`)).toBe('orders:0:500\nvisits:0:0');
+  await other.cluster.until('it is ready', () => other.cluster.areReady('events-3'));
+  expect(await other.ask(2, `${at(2, 'get-offsets')} | grep orders:0:`)).toBe('orders:0:300');
 }));
