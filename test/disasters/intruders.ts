@@ -48,7 +48,8 @@ export const STRANGER: Disaster = {
   cause: async ({ database, database: { cluster, client, target, props }, wait }) => {
     const server = cluster.pod(PODS[0]);
     const declared = server.spec.containers.flatMap(({ ports = [] }: any) => ports.map(({ containerPort }: any) => containerPort));
-    expect(server.listeningPorts().filter(port => !declared.includes(port))).toEqual([]);
+    const listening = server.listeningPorts();
+    expect(listening.filter(port => !declared.includes(port))).toEqual([]);
 
     const stranger = new Client(cluster, { engine: target.name, set: SET, host: '', port: 0 }, 'stranger', {});
     await cluster.until('the stranger runs', () => cluster.areReady(stranger.name));
@@ -58,7 +59,7 @@ export const STRANGER: Disaster = {
     // Many network plugins enforce no NetworkPolicy.
     cluster.enforcesPolicies = false;
     await wait(1, 1);
-    expect(await portsOpenTo(stranger, database)).toEqual(server.listeningPorts());
+    expect(await portsOpenTo(stranger, database)).toEqual(listening);
     await cluster.delete(stranger.name, 0);
     if (props.isEncrypted || target.guardsWithoutTls) {
       const certificate = props.isEncrypted ? { 'ca.crt': CERTIFICATE['ca.crt'] } : undefined;
