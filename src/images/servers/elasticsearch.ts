@@ -116,6 +116,8 @@ export const ELASTICSEARCH: Engine = {
       name: /^xpack\.security\.transport\.ssl\.enabled$/,
       ifChanged: 'splits',
       unset: 'false',
+      // Bitnami's image then sets it.
+      unless: /^ELASTICSEARCH_ENABLE_SECURITY=(?:1|yes|true)$/m,
       instead: ALL_AT_ONCE,
       source: 'elastic.co, "Set up basic security for the Elastic Stack": it takes a full cluster restart',
     },

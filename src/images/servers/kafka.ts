@@ -118,6 +118,7 @@ export const KAFKA: Engine = {
       example: 'apache/kafka:4.1.0',
       source: `${WRAPPER}: prepareServerConfigs; docker/server.properties`,
       configuration: '/mnt/shared/config',
+      configuredBy: /kafka-server-start\.sh +\/(?!opt\/kafka\/config\/)/,
       entryPointDecides: true,
       user: 1000,
       wantsEmpty: NOT_A_TOPIC,
