@@ -112,6 +112,20 @@ END
   touch "$storage/member"
 }
 
+# A full volume tears the last writes of the commit log, which is mapped into memory, and the server would never start
+# again. So after that, and only then, it skips what it cannot read.
+was_full=$storage/was-full
+while [ "$(df -Pm "$storage" | awk 'NR == 2 { print $4 }')" -lt 64 ]; do
+  echo 'This server waits, because its volume is full. Grow the claim, or delete folders called snapshots.' >&2
+  touch "$was_full" || true
+  sleep 10
+done
+if [ -e "$was_full" ]; then
+  echo 'The volume was full, so this server skips damaged entries of its commit log. When all servers run, repair it: nodetool repair --full' >&2
+  export JVM_EXTRA_OPTS="-Dcassandra.commitlog.ignorereplayerrors=true ${'$'}{JVM_EXTRA_OPTS:-}"
+  { until (: < "/dev/tcp/$POD_IP/9042") 2> /dev/null; do sleep 5; done; rm "$was_full"; } &
+fi
+
 ${onRenewal(`${KEYSTORE} && nodetool reloadssl`)}
 if [ -n "${'$'}{CERTIFICATES:-}" ]; then ${KEYSTORE}; fi
 
