@@ -27,12 +27,14 @@ func hasStatus(err error, status int) bool {
 }
 
 func (s search) Prepare(ctx context.Context, keys []int) error {
+	// With the default of two copies, one lost volume loses what was written while the other copy was away.
+	settings := object{"number_of_replicas": 2, "max_result_window": 1_000_000}
 	for _, index := range []string{name, searchRegisters} {
 		err := s.request(ctx, "HEAD", index, nil, nil)
 		if hasStatus(err, http.StatusNotFound) {
-			err = s.request(ctx, "PUT", index, object{"settings": object{"max_result_window": 1_000_000}, "mappings": object{"dynamic": false}}, nil)
+			err = s.request(ctx, "PUT", index, object{"settings": settings, "mappings": object{"dynamic": false}}, nil)
 		}
-		// A write is answered by the copies that exist, so a new index has to get its second one first.
+		// A write is answered by the copies that exist, so a new index has to get all of them first.
 		if err = errors.Join(err, s.request(ctx, "GET", "_cluster/health/"+index+"?wait_for_status=green", nil, nil)); err != nil {
 			return err
 		}
