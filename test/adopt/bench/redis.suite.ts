@@ -3,7 +3,6 @@ import { Client } from './release';
 import { testTakeOvers } from './take-over';
 import { authority } from '../../constructs/engines/authority';
 import { exporter } from '../../constructs/engines/exporter';
-import { installed } from '../../constructs/engines/servers';
 import { repeatWrites } from '../../constructs/engines/trial';
 import { valkeyImage } from '../../constructs/engines/valkey-images';
 import { Image } from '../../kubelet/image';
@@ -19,7 +18,7 @@ const OPENSSL = '#!/bin/sh\necho "sha1= $(sha1sum | cut -c 1-40)"';
 function imageOf(name: string): Image {
   if (name.includes('exporter')) return exporter('redis_exporter');
   const product = name.includes('valkey') ? 'valkey' : 'redis';
-  const base = product === 'valkey' ? valkeyImage('valkey/valkey:8') : { system: installed('redis'), users: { redis: 999 } };
+  const base = valkeyImage(product === 'valkey' ? 'valkey/valkey:8' : 'redis:8');
   if (!isBitnami(name)) return base;
   const build = `${file('/tmp/functions', FUNCTIONS)}\ncat /tmp/functions >> /opt/bitnami/scripts/libos.sh
 ${file('/usr/local/bin/openssl', OPENSSL)}`;

@@ -213,7 +213,7 @@ test.each([['without a moment', []], ['to a moment after the last commit', ['now
   const { stdout } = await cluster.exec('again-0', 'postgresql', ['sh', '/etc/postgresql-configuration/recover.sh', 'orders', ...moment]);
   expect(stdout).toMatch(/goes on to the end of the archive, whose last transaction ended at \d{4}-/);
   await cluster.until('the recovery has finished', async () => (await database.execute(0, 'SELECT pg_is_in_recovery()', 'shop', 'again')).stdout === 'f\n');
-  expect((await database.execute(0, 'SELECT * FROM t ORDER BY id', 'shop', 'again')).stdout).toBe('1\n2\n');
+  expect(await database.execute(0, 'SELECT * FROM t ORDER BY id', 'shop', 'again')).toEqual({ status: 0, stdout: '1\n2\n', stderr: '' });
 });
 
 test('a standby that is cut off leaves the Service for readers, and catches up from the archive', async () => {

@@ -13,7 +13,9 @@ export function synthesized(props: Props, application?: string): any[] {
   const database = new StatefulDatabase(chart, props.name, { storage: Size.gibibytes(1), ...props });
   if (application !== undefined) {
     const [{ image }] = database.workload.containers;
-    const containers = [{ name: 'application', image, command: ['sleep', 'infinity'], envVariables: database.clientEnvironment(application) }];
+    // Clients write to /tmp.
+    const securityContext = { readOnlyRootFilesystem: false };
+    const containers = [{ name: 'application', image, command: ['sleep', 'infinity'], envVariables: database.clientEnvironment(application), securityContext }];
     new kplus.Pod(chart, 'application', { metadata: { name: 'application' }, containers });
   }
   return Testing.synth(chart);

@@ -152,7 +152,7 @@ test('an application can use only its own keys and channels', async () => {
 });
 
 test('with Redis, an application can use only its own keys and channels too', () =>
-  withNewTrial(SUBJECT, synthesize(3, {}, { image: 'redis:7.0' }), checkApplicationAccess));
+  withNewTrial(SUBJECT, synthesize(3, {}, { image: 'redis:8.0' }), checkApplicationAccess));
 
 test('servers can be added and removed', async () => {
   await trial.survives('3 to 5 servers', () => trial.deploy(5), 5);
