@@ -83,18 +83,16 @@ function requireSupport(server: Server): void {
 
 /**
  * After a stop, Bitnami's image starts only if ordinal 0 was the last to leave, because the others wait for its turn.
- * So it also holds if the way is given up before the new servers have run.
+ * So it also holds if the way is given up before the new servers have run. They leave one at a time: two at once can
+ * take the majority with them, and ordinal 0 then does not count as the last.
  */
 function leaveFirst(server: Server): string[] {
-  const others = server.pods.slice(1).map(shellWord).join(' ');
   const set = `statefulset ${shellWord(server.name)}`;
-  return others === ''
-    ? []
-    : [
-      `found=$(${kubectl(server, `get ${set} --ignore-not-found -o name`)})`,
-      `{ test -z "$found" || ${kubectl(server, `scale ${set} --replicas=1`)}; }`,
-      kubectl(server, `wait pod ${others} --for=delete --timeout=600s`),
-    ];
+  const steps = server.pods.map((pod, ordinal) => [
+    `{ test "\${replicas:-0}" -le ${ordinal} || ${kubectl(server, `scale ${set} --replicas=${ordinal}`)}; }`,
+    kubectl(server, `wait pod ${shellWord(pod)} --for=delete --timeout=600s`),
+  ]).slice(1).reverse().flat();
+  return steps.length === 0 ? [] : [`replicas=$(${kubectl(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];
 }
 
 const moveBack = (server: Server): string => `if [ -e /volume/guarded ] && [ -e "$DATA/mysql/wsrep_allowlist.frm" ]; then
