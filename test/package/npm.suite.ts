@@ -1,5 +1,6 @@
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { loadAll } from 'js-yaml';
 import { pack, peers, project, ROOT, testConstructs, type PeerVersions } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED, TYPESCRIPT } from './programs';
 import { run, succeed } from './shell';
@@ -91,6 +92,17 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     expect(refused.status).toBe(2);
     expect(refused.stderr).toMatch(/nowhere/);
     expect(refused.stderr).not.toMatch(/^\s+at /m);
+  });
+
+  test('adopt writes a program that compiles, and synthesizes the manifest of its steps', () => {
+    succeed(join(folder, 'node_modules/.bin/cdk8s-stateful'), ['adopt', join(ROOT, 'test/adopt/bench/releases/postgresql-default.yaml')], folder);
+    const adopted = join(folder, 'adopt-shop-postgresql');
+    const manifest = (): unknown => loadAll(readFileSync(join(adopted, 'dist/shop-postgresql.k8s.yaml'), 'utf8'));
+    const written = manifest();
+    rmSync(join(adopted, 'dist'), { recursive: true });
+    succeed(join(folder, 'node_modules/.bin/tsc'), ['--strict', '--skipLibCheck', '--module', 'node16', '--target', 'es2022', 'main.ts'], adopted);
+    succeed(process.execPath, ['main.js'], adopted);
+    expect(manifest()).toEqual(written);
   });
 
   // `npm test` runs them with the lowest versions, which are those in the lock file.
