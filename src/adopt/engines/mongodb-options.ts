@@ -1,7 +1,8 @@
 /** The options with which Bitnami's image starts mongod: libmongodb.sh in github.com/bitnami/containers. */
-import { CORE_SCHEMA, dump, load } from 'js-yaml';
+import { dump } from 'js-yaml';
 import { isYes } from './bitnami';
-import { isObject, type Json } from '../../manifest/objects';
+import { dottedSettings } from './dotted-settings';
+import type { Json } from '../../manifest/objects';
 import type { MountedFile, SecretKey, Server } from '../server';
 import { CannotAdopt } from '../takeover';
 
@@ -116,21 +117,10 @@ function settingsOfFile(server: Server, file: MountedFile): Settings {
     throw new CannotAdopt(`${file.path} of ${server.name} ${reason}, and with other settings a server may not read its data. `
       + 'Add the output of `kubectl get configmap NAME -o yaml` to the input');
   };
-  let parsed: unknown;
-  try {
-    parsed = load(file.text ?? '', { schema: CORE_SCHEMA });
-  } catch {
-    refuse('is not YAML');
-  }
-  const settings = isObject(parsed as Json) ? Object.fromEntries(flattened(parsed as Json, '')) : refuse('is not in the input');
+  const settings = dottedSettings(file.text ?? refuse('is not in the input'), 'setParameter') ?? refuse('is not a mapping in YAML without aliases');
   for (const name of Object.keys(settings)) {
     if (OWN.test(name)) file.note(name, 'replaced', 'the arguments of the new server have its own');
     else file.note(name, 'taken');
   }
   return settings;
 }
-
-/** mongod also reads names with dots. The values of `setParameter` have to stay a map. */
-const flattened = (value: Json, name: string): [string, Json][] => isObject(value) && name !== 'setParameter'
-  ? Object.entries(value).flatMap(([key, each]) => each === null || each === undefined ? [] : flattened(each, name === '' ? key : `${name}.${key}`))
-  : [[name, value]];

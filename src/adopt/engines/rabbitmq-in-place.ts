@@ -5,7 +5,7 @@
  */
 import { isYes } from './bitnami';
 import { Inventory } from './inventory';
-import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from './rewritten-pod';
+import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
 import type { JsonObject } from '../../manifest/objects';
@@ -21,6 +21,9 @@ const CONFIGURATION = '/bitnami/rabbitmq/conf';
 /** The variables that the server does not read, or gets under another name. */
 const OF_THE_IMAGE = /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|MNESIA_DIR|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES|LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS|CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/;
 
+/** Waits while a queue would lose its majority without this node: https://www.rabbitmq.com/docs/upgrade#maintaining-quorum */
+const AWAIT_QUORUM = 'timeout 100 rabbitmq-upgrade --timeout 90 await_online_quorum_plus_one || true';
+
 /** The folder with the data of all node names, which is the mount path of the claim. */
 export const dataPathOf = (server: Server): string | undefined =>
   ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia'].find((path) => storageIf(server, path) !== undefined);
@@ -29,21 +32,21 @@ export const dataPathOf = (server: Server): string | undefined =>
 export function obstacleOf(server: Server): string | undefined {
   const names = list(server.container, 'env').map((each) => text(each, 'name'));
   if (dataPathOf(server) === undefined) return 'its data are not on a claim';
-  if (server.replicas > 1) return 'the steps have been run only for a single node';
   if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
   const isKnown = server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) && server.peek('RABBITMQ_NODE_NAME') && server.secret('RABBITMQ_ERL_COOKIE');
-  return isKnown ? undefined : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
+  return isKnown ? strategyObstacle(server) : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
 }
 
 export function inPlace(server: Server): Rewrite {
   const version = exactVersion(server);
   const dataPath = dataPathOf(server)!;
-  const inventory = new Inventory(server, SCRIPT, 'the node name, plugins, feature flags, users and durable queues');
-  const members = { words: 'the node has started', commands: [inventory.run('member')] };
+  const inventory = new Inventory(server, SCRIPT, 'the nodes, plugins, feature flags, users and durable queues');
+  const onEach = (action: string): string[] => server.pods.map((pod) => inventory.run(action, pod));
+  const members = { words: 'each node has started', commands: onEach('member') };
   const check = {
-    words: 'Check that the node has the version, user and folder of the input. As at any restart, it will lose transient messages and queues.',
-    commands: [inventory.run('check')],
+    words: 'Check that each node has the version, user and folder of the input. As at any restart, it will lose transient messages and queues.',
+    commands: onEach('check'),
   };
   const proof = inventory.proof(server.target, members);
   return {
@@ -95,7 +98,7 @@ function rewritten(server: Server, version: string, dataPath: string): JsonObjec
       ...password ? [fromSecret('RABBITMQ_DEFAULT_PASS', password)] : [],
     ],
     volumeMounts: list(container, 'volumeMounts').filter((each) => !isScratch(each)),
-    lifecycle: undefined,
+    lifecycle: server.replicas > 1 ? { preStop: { exec: { command: ['sh', '-c', AWAIT_QUORUM] } } } : undefined,
     startupProbe: undefined,
     livenessProbe: undefined,
     readinessProbe: { tcpSocket: { port: numberIf(amqp ?? {}, 'containerPort') ?? 5672 } },

@@ -27,6 +27,9 @@ export function sameUser(server: Server): JsonObject {
 /** With OnDelete or a partition, old pods would stay. */
 export const isReplacedWhileRunning = ({ set, spec }: Server): boolean => set.kind === 'StatefulSet' && spec.updateStrategy === undefined;
 
+/** Otherwise a probe must not wait for the other servers: after a stop of all, they would never be created. */
+export const startsTogether = ({ spec }: Server): boolean => spec.podManagementPolicy === 'Parallel';
+
 /** The obstacle for servers that may wait for each other after a stop of all. */
 export const strategyObstacle = (server: Server): string | undefined =>
   server.replicas > 1 && !isReplacedWhileRunning(server) ? 'its update strategy is not a plain RollingUpdate' : undefined;

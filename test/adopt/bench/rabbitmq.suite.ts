@@ -29,8 +29,8 @@ function imageOf(name: string): Image {
 const api = (path: string, method = 'GET', body?: string, login = 'user:root-pass'): string =>
   `curl -fsS -m 10 -u ${login} -X ${method} http://shop-rabbitmq:15672/api/${path}${body ? ` -H content-type:application/json -d "${body.replaceAll('"', '\\"')}"` : ''}`;
 
-testTakeOvers({
-  name: 'rabbitmq',
+testTakeOvers(...['rabbitmq', 'rabbitmq-cluster'].map((name) => ({
+  name,
   imageOf,
   client: {
     image: 'rabbitmq',
@@ -44,4 +44,4 @@ testTakeOvers({
     readers: ['RABBITMQ_HOST=shop-rabbitmq RABBITMQ_PORT=5672 RABBITMQ_VHOST=/ RABBITMQ_USER=auditor RABBITMQ_PASSWORD=auditor-pass python3 /programs/amqp.py read written'],
     facts: [api('users'), api('permissions'), api('cluster-name'), `if ${api('whoami', 'GET', undefined, 'guest:guest')} 2> /dev/null; then exit 1; fi`].join('\n'),
   },
-});
+})));

@@ -1,8 +1,14 @@
-/** RabbitMQ, ZooKeeper and etcd on their claims. The suites in bench/ run the steps. */
-import { adopted, fieldsOf, find, manifestOf, rendering, serverOf } from '../adopted';
+/** The charts whose servers are replaced one at a time, on their claims. The suites in bench/ run the steps. */
+import { spawnSync } from 'node:child_process';
+import { adopted, fieldsOf, find, manifestOf, podIn, rendering, serverOf } from '../adopted';
 
 describe.each([
   { name: 'rabbitmq', image: 'rabbitmq:4.2.5-management', open: [] },
+  { name: 'rabbitmq-cluster', image: 'rabbitmq:4.2.5-management', open: [] },
+  { name: 'kafka-default', image: 'apache/kafka:4.0.0', open: ['a controller without data'] },
+  { name: 'kafka-31-tls', image: 'apache/kafka:4.0.0', open: [] },
+  { name: 'elasticsearch', image: 'docker.elastic.co/elasticsearch/elasticsearch:9.1.2', open: [] },
+  { name: 'elasticsearch-tls', image: 'docker.elastic.co/elasticsearch/elasticsearch:9.1.0', open: [] },
   { name: 'zookeeper', image: 'zookeeper:3.9.3', open: ['containers[zookeeper].command'] },
   { name: 'etcd', image: 'gcr.io/etcd-development/etcd:v3.6.0', open: ['containers[etcd].env[ETCD_ON_K8S]'] },
 ])('$name', ({ name, image, open }) => {
@@ -13,6 +19,7 @@ describe.each([
     expect(server).toMatchObject({ image, securityContext: { runAsUser: 1001 } });
     expect(server.volumeMounts).toContainEqual(serverOf(old).volumeMounts.find((mount: any) => mount.name === 'data'));
     expect(fieldsOf(result, 'open')).toEqual(open);
+    expect(result.files[result.adoption.manifest]).not.toMatch(/image: \S*bitnami|\/opt\/bitnami\/scripts/);
     expect(result.adoption).toMatchObject({ exitCode: 0, judgement: { failures: [] } });
     expect(result.adoption.way.filter(({ writes }) => writes === 'stop')).toEqual([]);
   });
@@ -20,7 +27,7 @@ describe.each([
   test('with OnDelete, no steps stop all servers', () => {
     const objects = rendering(name);
     Object.assign(find(objects, 'StatefulSet').spec, { replicas: 3, updateStrategy: { type: 'OnDelete' } });
-    expect(adopted(objects).adoption).toMatchObject({ way: [], ownMeans: expect.stringMatching(/update strategy|single node/) });
+    expect(adopted(objects).adoption).toMatchObject({ way: [], ownMeans: expect.stringContaining('update strategy') });
   });
 });
 
@@ -51,4 +58,36 @@ test('no variable refers to one that the new server lacks', () => {
   expect(JSON.stringify(serverOf(manifestOf(adopted(objects))).env)).not.toContain('$(RABBITMQ_NODE_NAME)');
   serverOf(objects).env.push({ name: 'RABBITMQ_QUORUM_DIR', value: '/quorum/$(RABBITMQ_NODE_NAME)' });
   expect(() => adopted(objects)).toThrow('refers to $(RABBITMQ_NODE_NAME)');
+});
+
+test.each<[string, (objects: any[]) => unknown]>([
+  ['the official image begins with 3.7', (objects) => serverOf(objects).image = 'bitnami/kafka:3.6.1-debian-11-r0'],
+  ['it uses ZooKeeper', (objects) => find(objects, 'ConfigMap').data['server.properties'] += '\nzookeeper.connect=zookeeper'],
+  ['with curl', (objects) => podIn(objects).initContainers[0].env.push({ name: 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP', value: 'true' })],
+  ['a command, flags or a JAAS file', (objects) => serverOf(objects).args = ['/run.sh', '--override', 'log.dirs=/other']],
+])('Kafka gets no steps if %s', (reason, change) => {
+  const objects = rendering('kafka-default');
+  change(objects);
+  expect(adopted(objects).adoption).toMatchObject({ way: [], ownMeans: expect.stringContaining(reason) });
+});
+
+test('elasticsearch.yml has each own setting once, and cannot found a second cluster', () => {
+  const objects = rendering('elasticsearch');
+  find(objects, 'ConfigMap').data['my_elasticsearch.yml'] = 'cluster:\n  name: mine\n';
+  const lines = find(manifestOf(adopted(objects)), 'ConfigMap').data['elasticsearch.yml'].split('\n');
+  expect(lines.filter((line: string) => line.startsWith('cluster'))).toEqual(['cluster.name: mine']);
+  find(objects, 'ConfigMap').data['my_elasticsearch.yml'] = 'a: &a [1]\nb: *a\n';
+  expect(() => adopted(objects)).toThrow('is not a mapping in YAML without aliases');
+});
+
+test.each([
+  ['id 0\norders-0 10\nnew-0 1', 'id 0\norders-0 9', ''],
+  ['id 0\norders-0 9', 'id 0\norders-0 10', 'missing or behind: orders-0 10'],
+  ['other 0', 'id 0', 'missing or behind: id 0'],
+  ['', 'id 0', 'missing or behind: id 0'],
+  ['id 0', '', 'is missing or empty'],
+])('the proof compares %j with the record %j', (now, recorded, complaint) => {
+  const program = adopted(rendering('kafka-default')).files['at-least.awk'];
+  const { status, stdout } = spawnSync('bash', ['-c', 'awk -v recorded=<(printf %s "$1") "$0"', program, recorded], { input: now, encoding: 'utf8' });
+  expect({ status, stdout }).toEqual({ status: complaint === '' ? 0 : 1, stdout: expect.stringContaining(complaint) });
 });

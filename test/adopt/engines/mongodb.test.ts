@@ -54,7 +54,7 @@ security: { authorization: enabled }`)));
 });
 
 test.each([
-  ['a: [', /is not YAML/],
+  ['a: [', /is not a mapping in YAML/],
   ['auditLog: { path: /opt/bitnami/mongodb/logs/audit }', /auditLog.path/],
   ['storage: { dbPath: /tmp/db }', /not on a claim/],
 ])('no steps are written for the file %s', (text, message) => {

@@ -7,7 +7,7 @@ describe.each([
   { name: 'zookeeper', replicas: 3, setting: 'tickTime=3000', obstacle: [{ name: 'ZOO_ENABLE_AUTH', value: 'yes' }] },
   { name: 'etcd', replicas: 3, setting: 'auto-compaction-retention=5m', obstacle: [{ name: 'ETCD_DISASTER_RECOVERY', value: 'yes' }] },
   { name: 'kafka', replicas: 3, setting: 'log.retention.hours=24' },
-  { name: 'elasticsearch', replicas: 4, setting: 'action.auto_create_index' },
+  { name: 'elasticsearch', replicas: 4, setting: 'action.auto_create_index', obstacle: [{ name: 'ELASTICSEARCH_PLUGINS', value: 'analysis-icu' }] },
 ])('$name', ({ name, replicas, setting, obstacle = [] }) => {
   const old = rendering(name);
   serverOf(old).env.push(...obstacle);

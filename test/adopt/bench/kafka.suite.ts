@@ -1,0 +1,62 @@
+import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { Client } from './release';
+import { testTakeOvers } from './take-over';
+import { authority } from '../../constructs/engines/authority';
+import { kafkaImage } from '../../constructs/engines/kafka-images';
+import { Image } from '../../kubelet/image';
+
+/** The functions of libkafka.sh that the chart calls. Unlike their replacements, they use sed, and change a line in its place. */
+const LIBRARY = String.raw`. /opt/bitnami/scripts/libos.sh
+replace_in_file() { result=$(sed -E "s|$2|$3|g" "$1"); echo "$result" > "$1"; }
+kafka_server_conf_set() { printf '\n%s=%s' "$1" "$2" >> "$KAFKA_CONF_FILE"; }`;
+
+/** As in setup.sh and libkafka.sh, with a mounted server.properties. */
+const RUN = String.raw`properties=/opt/bitnami/kafka/config/server.properties
+if [ ! -e /bitnami/kafka/data/meta.properties ]; then
+  set -- --cluster-id "$KAFKA_KRAFT_CLUSTER_ID" --add-scram "SCRAM-SHA-512=[name=$KAFKA_CLIENT_USERS,password=$KAFKA_CLIENT_PASSWORDS]"
+  if [ -e "$KAFKA_INITIAL_CONTROLLERS_FILE" ]; then set -- "$@" --initial-controllers "$(cat "$KAFKA_INITIAL_CONTROLLERS_FILE")"; fi
+  /opt/kafka/bin/kafka-storage.sh format --config $properties "$@"
+fi
+exec /opt/kafka/bin/kafka-server-start.sh $properties`;
+
+function imageOf(name: string): Image {
+  const base = kafkaImage('apache/kafka:4.0.0');
+  if (!isBitnami(name)) return base;
+  const build = [base.build, file('/opt/bitnami/scripts/libkafka.sh', LIBRARY), 'ln -s /opt/kafka/libs /opt/bitnami/kafka/libs'].join('\n');
+  return bitnamiImage('kafka', { folders: base.folders, build }, RUN);
+}
+
+/** The user of the chart logs in with SCRAM, whose passwords are in the data, and with PLAIN, whose are in the settings. */
+function client(copies: number, isEncrypted: boolean): Client {
+  const login = (mechanism: string, module: string, password: string): string => `<(printf '%s\\n' sasl.mechanism=${mechanism} \
+    'sasl.jaas.config=org.apache.kafka.common.security.${module} required username="user1" password="${password}";' \
+    ${isEncrypted ? 'security.protocol=SASL_SSL ssl.truststore.type=PEM ssl.truststore.location=/certificates/ca.crt' : 'security.protocol=SASL_PLAINTEXT'})`;
+  const scram = login('SCRAM-SHA-512', 'scram.ScramLoginModule', 'user-pass');
+  const plain = (password: string): string => login('PLAIN', 'plain.PlainLoginModule', password);
+  const tool = (name: string): string => `/opt/kafka/bin/kafka-${name}.sh --bootstrap-server shop-kafka:9092`;
+  return {
+    image: 'kafka',
+    certificates: isEncrypted ? 'certificate' : undefined,
+    prepare: `${tool('topics')} --command-config ${scram} --create --if-not-exists --topic written --partitions 1 --replication-factor ${copies} --config retention.ms=-1`,
+    writer: `${tool('verifiable-producer')} --producer.config ${scram} --topic written --throughput 3 --acks -1 2> /dev/null |
+      /usr/bin/sed -un 's/.*producer_send_success.*"value":"\\([0-9]*\\)".*/\\1/p'`,
+    readers: [`count=$(${tool('get-offsets')} --command-config ${scram} --topic written | cut -d : -f 3)
+      ${tool('console-consumer')} --consumer.config ${scram} --topic written --partition 0 --offset earliest --max-messages "$count" 2> /dev/null`],
+    facts: `${tool('topics')} --command-config ${plain('user-pass')} --describe --topic written | grep TopicId
+      if ${tool('topics')} --command-config ${plain('wrong')} --list > /dev/null 2>&1; then exit 1; fi`,
+  };
+}
+
+testTakeOvers({
+  name: 'kafka-default',
+  imageOf,
+  secrets: {
+    kraft: { 'cluster-id': 'MkU3OEVBNTcwNTJENDM2Qk', ...Object.fromEntries([0, 1, 2].map((id) => [`controller-${id}-id`, `${id}kU3OEVBNTcwNTJENDM2Qg`])) },
+  },
+  client: client(3, false),
+}, {
+  name: 'kafka-31-tls',
+  imageOf,
+  secrets: { certificate: authority('DNS:shop-kafka, DNS:*.shop-kafka-broker-headless.default.svc.cluster.local') },
+  client: client(1, true),
+});
