@@ -90,6 +90,12 @@ export class Recording {
     return false;
   }
 
+  /** Waits until a register has been read. The registers can be lost while the elements are not. */
+  public async anotherRead(): Promise<void> {
+    const before = this.calls.length;
+    await this.cluster.until('a register is read', () => this.calls.slice(before).some(({ kind, outcome }) => kind === 'read' && outcome === 'answered'));
+  }
+
   /** Lets the calls that are under way end, and returns the history. */
   public async end(): Promise<readonly Call[]> {
     await this.cluster.delete(this.pod.name, 30);

@@ -162,6 +162,7 @@ export class Database {
   public async judge(recording: Recording): Promise<Judgement> {
     await this.settled();
     await recording.moreWrites(20);
+    if (this.target.linearizable) await recording.anotherRead();
     const calls = await this.stop(recording);
     const [lost, foreign] = [new Set<number>(), new Set<number>()];
     for (const host of this.target.isQueue ? [this.config.host] : PODS.map(hostOf)) {
