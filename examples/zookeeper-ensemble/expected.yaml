@@ -103,14 +103,15 @@ data:
     founds=yes
     if [ -n "$others" ] && ! has_data; then
       touch /tmp/waiting
-      { until has_data; do echo empty | timeout 2 nc -l "$POD_NAME" 2182 > /dev/null 2>&1 || sleep 0.1; done; } &
+      { until has_data; do echo empty | timeout 2 nc -l "$POD_NAME" 2182 > /dev/null || sleep 0.1; done 2> /dev/null; } &
       # Process 1 gets no signal that it has not asked for.
       trap 'exit 143' TERM
       founds= round=0
       while [ -z "$founds" ]; do
         unknown=
         for host in $others; do
-          answer=$(timeout 3 bash -c 'head -n 1 < "/dev/tcp/$0/2182"' "$host" 2> /dev/null) || true
+          # The timeout of BusyBox ends only the process that it has started.
+          answer=$(timeout 3 bash -c 'exec head -n 1 < "/dev/tcp/$0/2182"' "$host" 2> /dev/null) || true
           if [ "$answer" != empty ]; then unknown="$unknown $host"; fi
         done
         if [ -z "$unknown" ] || [ -e "$log/initialize" ]; then
