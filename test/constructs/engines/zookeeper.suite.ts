@@ -30,7 +30,7 @@ while : > /tmp/over; do
 done`,
   read: async (trial, ordinal) => /^\[(.*)\]$/m.exec(await trial.ask(ordinal, `${client(`zk-${ordinal}.zk-headless`)} ls /written 2>&1`))![1].split(', '),
   leader: async trial => {
-    const modes = await Promise.all([0, 1, 2].map(ordinal => trial.ask(ordinal, 'echo srvr | nc -w 2 127.0.0.1 2181')));
+    const modes = await Promise.all([0, 1, 2].map(ordinal => trial.ask(ordinal, 'printf srvr | nc -w 2 127.0.0.1 2181')));
     return `zk-${modes.findIndex(mode => mode.includes('Mode: leader'))}`;
   },
 };
@@ -67,7 +67,7 @@ test('an application can protect its nodes with the steps in the documentation',
 test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('zookeeper'));
 
 const serves = async ({ cluster }: Trial, pod: string): Promise<boolean> =>
-  (await cluster.exec(pod, 'zookeeper', ['sh', '-c', 'echo srvr | nc -w 2 127.0.0.1 2181'])).stdout.includes('Mode: ');
+  (await cluster.exec(pod, 'zookeeper', ['sh', '-c', 'printf srvr | nc -w 2 127.0.0.1 2181'])).stdout.includes('Mode: ');
 
 async function expectNode(other: Trial, node: string): Promise<void> {
   await other.cluster.settled('zk');
@@ -128,7 +128,7 @@ test('a restarted server is not ready before it has joined the others', () => wi
   // With a wrong port for elections, the server runs and cannot join.
   other.apply(JSON.parse(JSON.stringify(synthesize(3)).replaceAll(':3888;', ':3999;')));
   cluster.bringBack('zk-2');
-  await other.ask(2, 'echo ruok | nc -w 2 127.0.0.1 2181 | grep imok');
+  await other.ask(2, 'printf ruok | nc -w 2 127.0.0.1 2181 | grep imok');
   // Long enough for several probes.
   await pause(15);
   expect([cluster.areReady('zk-2'), await serves(other, 'zk-0'), await serves(other, 'zk-1')]).toEqual([false, true, true]);
@@ -164,6 +164,7 @@ test.each([
 
     cluster.apply(objects('zk', { restore }));
     expect(await runRestore(cluster, objects('zk', { restore }))).toMatch(/^1: .*zk has data/s);
+    await cluster.settled('zk');
     expect(await run('zk-0', 'ls /')).toContain('[later, queue, shop, zookeeper]');
 
     const again = objects('again', { restore });
@@ -184,6 +185,6 @@ test('a server that ran standalone keeps its data', () => {
     await other.ask(0, `${client('127.0.0.1')} create /kept`);
     await other.deploy(1);
     expect(await other.ask(0, `${client('127.0.0.1')} ls / 2>&1`)).toContain('[kept, zookeeper]');
-    expect(await other.ask(0, 'echo srvr | nc -w 2 127.0.0.1 2181')).toContain('Mode: leader');
+    expect(await other.ask(0, 'printf srvr | nc -w 2 127.0.0.1 2181')).toContain('Mode: leader');
   });
 });
