@@ -4,7 +4,7 @@
  */
 import { isYes } from './bitnami';
 import { CONFIGURATION, DATA, isSecure, settingsOf, urlOf } from './elasticsearch-settings';
-import { everyPod, POSITION_FILES, Positions } from './positions';
+import { positionSteps } from './positions';
 import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireOneVersion, requireSameServer, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
@@ -41,24 +41,19 @@ export function obstacleOf(server: Server): string | undefined {
 
 export function inPlace(servers: readonly Server[]): Rewrite {
   const version = requireOneVersion(servers.map(exactVersion), servers);
-  const places = everyPod(servers);
-  const positions = new Positions(places.slice(0, 1), SCRIPT, 'the ids of the cluster, its nodes and its indexes, and the sequence number of each shard');
-  const check = {
-    words: 'Check that all nodes have the version, user and folder of the input, and that each shard has a primary.',
-    commands: places.map((place) => positions.run('check', place)),
-  };
-  const proof = positions.proof();
   return {
     sets: servers.map((server) => ({ server, set: rewritten(server, version) })),
     added: servers.map((server) =>
       ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: settingsName(server) }, data: { 'elasticsearch.yml': settingsOf(server) } })),
     isRolling: servers.every(isReplacedWhileRunning),
     dataPath: DATA,
-    way: {
-      forth: { checks: [check, positions.record()], proof },
-      back: { proof },
-      files: { [SCRIPT]: script(servers[0], version), ...POSITION_FILES },
-    },
+    way: positionSteps(servers, {
+      file: SCRIPT,
+      script: script(servers[0], version),
+      check: 'Check that all nodes have the version, user and folder of the input, and that each shard has a primary.',
+      contents: 'the ids of the cluster, its nodes and its indexes, and the sequence number of each shard',
+      asksOne: true,
+    }),
     notTried: compared(parsed(version), [9]) < 0 ? 'Elasticsearch before 9.0' : undefined,
   };
 }

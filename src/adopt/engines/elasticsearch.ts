@@ -1,7 +1,7 @@
 /** Bitnami's chart elasticsearch, with a set for each role: github.com/bitnami/charts, elasticsearch/templates. */
 import { isYes } from './bitnami';
 import { inPlace, obstacleOf } from './elasticsearch-in-place';
-import { DATA } from './elasticsearch-settings';
+import { DATA, isSecure } from './elasticsearch-settings';
 import { accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, newSecret, supportedVersion } from './successor-settings';
 import { call, commented, unlessEmpty } from '../code';
 import type { Server } from '../server';
@@ -21,7 +21,6 @@ function beside(servers: readonly Server[], obstacle: string): Successor {
   const running = servers.filter(({ replicas }) => replicas > 0);
   const holders = running.filter(holdsData);
   const primary = holders[0] ?? servers[0];
-  const isSecure = isYes(primary.peek('ELASTICSEARCH_ENABLE_SECURITY'));
   // All sets of the chart mount the same files.
   const settings = ['elasticsearch.yml', 'my_elasticsearch.yml'].flatMap((name) => linesOf(primary, primary.file(`/opt/bitnami/elasticsearch/config/${name}`)));
   const configuration = Object.entries(configurationOf(settings, OWN)).map(([name, value]) => [name, value.replace(/^(["'])(.*)\1$/, '$2')]);
@@ -41,12 +40,12 @@ function beside(servers: readonly Server[], obstacle: string): Successor {
     engine: call('Engine.elasticsearch', {
       version: supportedVersion(primary, '8.0', '8.19.0'),
       configuration: unlessEmpty({
-        'xpack.security.enabled': isSecure ? undefined : commented('As in the release: everybody who can reach it has full access.', 'false'),
+        'xpack.security.enabled': isSecure(primary) ? undefined : commented('As in the release: everybody who can reach it has full access.', 'false'),
         ...Object.fromEntries(configuration),
       }),
     }),
     replicas: running.reduce((sum, { replicas }) => sum + replicas, 0) <= 1 ? 1 : Math.max(3, count),
-    props: { ...isSecure ? { ...newSecret(primary, 'credentials', 'the key password'), ...newCertificate(primary) } : {}, metrics: hasMetrics(primary) },
+    props: { ...isSecure(primary) ? { ...newSecret(primary, 'credentials', 'the key password'), ...newCertificate(primary) } : {}, metrics: hasMetrics(primary) },
     ownMeans: `Its claims cannot be taken over, because ${obstacle}. `
       + 'Deploy the new cluster, take a snapshot with the old one, and restore it in the new one. Stop the writers before the last snapshot.',
   };

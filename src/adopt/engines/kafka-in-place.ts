@@ -5,7 +5,7 @@
  * Sources: kafka/templates in github.com/bitnami/charts; setup.sh and run.sh in github.com/bitnami/containers.
  */
 import { versionOf } from './bitnami';
-import { everyPod, POSITION_FILES, Positions } from './positions';
+import { positionSteps } from './positions';
 import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod } from './rewritten-pod';
 import { exactVersion, requireOneVersion, requireSameServer, userOf } from './same-server';
 import { linesOf } from './successor-settings';
@@ -64,21 +64,17 @@ export function obstacleOf(server: Server): string | undefined {
 
 export function inPlace(servers: readonly Server[]): Rewrite {
   const version = requireOneVersion(servers.map(exactVersion), servers);
-  const places = everyPod(servers);
-  const positions = new Positions(places, SCRIPT, 'the ids, the settings and the high watermarks of each server');
-  const check = {
-    words: 'Check that all servers have the version, user and folder of the input. A partition with one copy is away while its server restarts.',
-    commands: places.map((place) => positions.run('check', place)),
-  };
-  const proof = positions.proof();
   return {
     sets: servers.map((server) => ({ server, set: rewritten(server, version) })),
     isRolling: servers.every(isReplacedWhileRunning),
     dataPath: DATA,
     way: {
-      forth: { checks: [check, positions.record()], proof },
-      back: { proof },
-      files: { [SCRIPT]: script(servers[0], version), ...POSITION_FILES },
+      ...positionSteps(servers, {
+        file: SCRIPT,
+        script: script(servers[0], version),
+        check: 'Check that all servers have the version, user and folder of the input. A partition with one copy is away while its server restarts.',
+        contents: 'the ids, the settings and the high watermarks of each server',
+      }),
       // The chart converts PEM files with it, and only recent images have it.
       trial: servers.some((server) => preparingValue(server, 'KAFKA_TLS_TYPE') === 'PEM') ? ['openssl', 'version'] : undefined,
     },
@@ -91,7 +87,7 @@ function rewritten(server: Server, version: string): JsonObject {
   const image = `apache/kafka:${version}`;
   const securityContext = sameUser(server);
   const cluster = server.secret('KAFKA_KRAFT_CLUSTER_ID', 'KAFKA_CLUSTER_ID');
-  const isScratch = (mount: JsonObject): boolean => /^\/(?:shared|opt\/bitnami\/kafka\/config\/secrets)\/?$/.test(text(mount, 'mountPath'));
+  const ofImage = /^\/(?:shared|opt\/bitnami\/kafka\/config\/secrets)\/?$/;
   // This port opens when the server has the metadata of the cluster, which takes a majority of the controllers.
   const waitsForOthers = startsTogether(server) && list(container, 'ports').some(({ name }) => name === 'client');
   const own = {
@@ -104,7 +100,7 @@ function rewritten(server: Server, version: string): JsonObject {
       { name: 'LOG_DIR', value: '/tmp' },
       ...cluster ? [fromSecret('CLUSTER_ID', cluster)] : [],
     ],
-    volumeMounts: list(container, 'volumeMounts').filter((each) => !isScratch(each)),
+    volumeMounts: list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
     livenessProbe: undefined,
     readinessProbe: waitsForOthers ? { tcpSocket: { port: 'client' } } : container.readinessProbe,
   };
@@ -114,9 +110,7 @@ function rewritten(server: Server, version: string): JsonObject {
   server.variables(/KAFKA_CFG_\w+/, 'replaced', 'it had no effect, because the chart mounts server.properties');
   server.variables(OF_THE_IMAGE, 'replaced', 'it was read only for the first start. Ids and users are in the data');
   server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'replaced', 'these scripts ran at the first start');
-  list(container, 'volumeMounts').forEach((each, index) => {
-    if (isScratch(each)) server.mark(['volumeMounts', index], 'replaced', 'only the scripts of the image used it');
-  });
+  server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
   const [preparation] = server.containers(PREPARATION, 'replaced', 'it runs the same script in the image of the server');
   const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
   const prepared = { ...preparation, image, securityContext, args: texts(preparation, 'args').map((each) => each.replace(LIBRARY, () => FUNCTIONS)) };

@@ -5,17 +5,22 @@
 import { shellWord } from '../../prove/format';
 import type { Server } from '../server';
 import { execFile } from '../shell';
-import type { Step } from '../takeover';
+import type { EngineSteps, Step } from '../takeover';
 
-export interface Place {
-  readonly server: Server;
-  readonly pod: string;
+interface Positions {
+  readonly file: string;
+  readonly script: string;
+  /** The words of the step that runs the action `check` in every pod. */
+  readonly check: string;
+  /** Names what the action `positions` prints, such as `the offsets of all partitions`. */
+  readonly contents: string;
+  /** Whether the first pod answers for the whole cluster. @default - each pod is asked */
+  readonly asksOne?: true;
 }
 
 const COMPARE = 'at-least.awk';
 
-export const POSITION_FILES = {
-  [COMPARE]: `# Fails unless the input has each name of the file "recorded", with the same or a higher number.
+const AT_LEAST = `# Fails unless the input has each name of the file "recorded", with the same or a higher number.
 { now[$1] = $2 }
 END {
   while ((getline < recorded) > 0) {
@@ -25,35 +30,25 @@ END {
   if (!count) print recorded " is missing or empty."
   exit failed || !count
 }
-`,
-};
+`;
 
-export const everyPod = (servers: readonly Server[]): Place[] =>
-  servers.flatMap((server) => server.pods.map((pod) => ({ server, pod })));
-
-export class Positions {
-  /** @param contents names what the script prints, such as `the offsets of all partitions` */
-  constructor(
-    private readonly places: readonly Place[], private readonly file: string, private readonly contents: string,
-  ) {}
-
-  public run(action: string, { server, pod }: Place): string {
-    return execFile(server, this.file, { pod }, `bash -s ${action}`);
-  }
-
-  public record(): Step {
-    return {
-      words: `Record ${this.contents}.`,
-      commands: this.places.flatMap((place) => [`found=$(${this.run('positions', place)})`, `echo "$found" > ${recordOf(place)}`]),
-    };
-  }
-
-  public proof(): Step {
-    return {
-      words: `Check that ${this.contents} are the recorded ones, or later. Only what your applications have deleted since may be missing.`,
-      commands: this.places.map((place) => `${this.run('positions', place)} | awk -v recorded=${recordOf(place)} -f ${COMPARE}`),
-    };
-  }
+export function positionSteps(servers: readonly Server[], positions: Positions): EngineSteps {
+  const { file, script, check, contents, asksOne } = positions;
+  const pods = servers.flatMap((server) => server.pods.map((pod) => ({
+    run: (action: string): string => execFile(server, file, { pod }, `bash -s ${action}`),
+    record: shellWord(`${pod}.txt`),
+  })));
+  const asked = asksOne ? pods.slice(0, 1) : pods;
+  const checks: Step[] = [
+    { words: check, commands: pods.map(({ run }) => run('check')) },
+    {
+      words: `Record ${contents}.`,
+      commands: asked.flatMap(({ run, record }) => [`found=$(${run('positions')})`, `echo "$found" > ${record}`]),
+    },
+  ];
+  const proof: Step = {
+    words: `Check that ${contents} are the recorded ones, or later. Only what your applications have deleted since may be missing.`,
+    commands: asked.map(({ run, record }) => `${run('positions')} | awk -v recorded=${record} -f ${COMPARE}`),
+  };
+  return { forth: { checks, proof }, back: { proof }, files: { [file]: script, [COMPARE]: AT_LEAST } };
 }
-
-const recordOf = ({ pod }: Place): string => shellWord(`${pod}.txt`);
