@@ -27,11 +27,14 @@ const POD_CONDITIONS = ['Initialized', 'PodReadyToStartContainers', 'ContainersR
 export class Kubelet {
   private readonly pods = new Map<string, ApiObject>();
   private started = 0;
+  private isEnded = false;
 
   constructor(private readonly api: Api, private readonly run: (pod: ApiObject) => RunningPod) {}
 
   /** Resolves when a new pod is gone. */
   public async see({ type, object }: Change): Promise<void> {
+    // A watch still delivers what the API server sent before it was stopped.
+    if (this.isEnded) return;
     const { uid } = object.metadata;
     const isNew = !this.pods.has(uid);
     if (type === 'DELETED') this.pods.delete(uid);
@@ -40,6 +43,7 @@ export class Kubelet {
   }
 
   public end(): void {
+    this.isEnded = true;
     this.pods.clear();
   }
 
