@@ -31,10 +31,10 @@ metadata:
 data:
   ready.sh: |
     set -u
-    [ -e /tmp/waiting ] || [ "$(echo ruok | nc -w 2 127.0.0.1 2181)" = imok ] || exit 1
+    [ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ] || exit 1
     # The last server of a new ensemble need not wait long. It is ready when it is a founder, and so are the others.
     if [[ -e /tmp/waiting && ${ZOO_SERVERS##* } = *=$POD_NAME.* ]] && (($(date +%s) - $(stat -c %Y /tmp/waiting) < 15)); then exit 1; fi
-    if echo srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch /tmp/joined; exit 0; fi
+    if printf srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch /tmp/joined; exit 0; fi
     is_open() { timeout 2 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2" 2> /dev/null; }
     others=
     for server in $ZOO_SERVERS; do
@@ -218,7 +218,7 @@ spec:
               command:
                 - bash
                 - -c
-                - '[ -e /tmp/waiting ] || [ "$(echo ruok | nc -w 2 127.0.0.1 2181)" = imok ]'
+                - '[ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]'
             failureThreshold: 6
             periodSeconds: 10
             timeoutSeconds: 5
@@ -237,7 +237,7 @@ spec:
               command:
                 - bash
                 - -c
-                - if [ -e /tmp/joined ]; then [ -e /tmp/waiting ] || [ "$(echo ruok | nc -w 2 127.0.0.1 2181)" = imok ]; else bash /scripts/ready.sh; fi
+                - if [ -e /tmp/joined ]; then [ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]; else bash /scripts/ready.sh; fi
             failureThreshold: 3
             periodSeconds: 5
             timeoutSeconds: 10
@@ -259,7 +259,7 @@ spec:
               command:
                 - bash
                 - -c
-                - '[ -e /tmp/waiting ] || [ "$(echo ruok | nc -w 2 127.0.0.1 2181)" = imok ]'
+                - '[ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]'
             failureThreshold: 360
             periodSeconds: 10
             timeoutSeconds: 5

@@ -64,7 +64,7 @@ export function inPlace(server: Server): Rewrite {
     ],
     startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
     livenessProbe: { tcpSocket, failureThreshold: 6 },
-    readinessProbe: { exec: { command: ['bash', '-c', `exec 3<> /dev/tcp/127.0.0.1/${port}; echo srvr >&3; grep -q ^Mode <&3`] }, timeoutSeconds: 5 },
+    readinessProbe: { exec: { command: ['bash', '-c', `exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; grep -q ^Mode <&3`] }, timeoutSeconds: 5 },
   };
   server.mark(['command'], 'open', `the container starts the server itself. If you add one, add it to zoo.cfg, and write its id to ${DATA}/myid`);
   server.variables(/POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/, 'replaced', 'only the scripts of the image read it');
@@ -124,7 +124,7 @@ function steps(server: Server): Pick<Rewrite['way'], 'forth' | 'back'> {
 
 const script = (server: Server, version: string, port: number): string => String.raw`# Runs in a pod of the ensemble: bash -s check | position
 set -eo pipefail
-field() { exec 3<> /dev/tcp/127.0.0.1/${port}; echo srvr >&3; sed -n "s/^$1: //p" <&3 | grep .; }
+field() { exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; sed -n "s/^$1: //p" <&3 | grep .; }
 
 check() {
   field Mode

@@ -27,7 +27,7 @@ ${WRITE_KEYSTORE}
 observer=$!
 trap 'kill "$observer" 2> /dev/null || true; rm -rf "$work"' EXIT
 
-until echo srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: observer'; do
+until printf srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: observer'; do
   if [ "$SECONDS" -gt 900 ] || ! kill -0 "$observer" 2> /dev/null; then
     tail -n 30 /tmp/log >&2
     echo "Got no snapshot from $NAME. Check that it has a leader, and that this pod may reach the ports ${PORTS.server} and ${PORTS.leaderElection}." >&2

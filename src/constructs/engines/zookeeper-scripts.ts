@@ -100,8 +100,11 @@ export JAVA_TOOL_OPTIONS="-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.t
 exec /docker-entrypoint.sh zkServer.sh start-foreground
 `;
 
-/** Succeeds if the server runs, even without a majority, so that the servers can start one by one. */
-export const RUNNING = `[ -e ${WAITING} ] || [ "$(echo ruok | nc -w 2 127.0.0.1 2181)" = imok ]`;
+/**
+ * Succeeds if the server runs, even without a majority, so that the servers can start one by one. It sends no line end:
+ * the server would not read it, so the kernel would reset the connection, and `nc` may then drop the answer.
+ */
+export const RUNNING = `[ -e ${WAITING} ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]`;
 
 /**
  * Like RUNNING, but while the others have a leader, the server has to join them first. Otherwise a rolling update would
@@ -112,7 +115,7 @@ export const READY_SCRIPT = `set -u
 ${RUNNING} || exit 1
 # The last server of a new ensemble need not wait long. It is ready when it is a founder, and so are the others.
 if [[ -e ${WAITING} && \${ZOO_SERVERS##* } = *=$POD_NAME.* ]] && (($(date +%s) - $(stat -c %Y ${WAITING}) < 15)); then exit 1; fi
-if echo srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch ${JOINED}; exit 0; fi
+if printf srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch ${JOINED}; exit 0; fi
 ${ENSEMBLE}
 if have_leader $others; then
   echo "The others have a leader, and $POD_NAME has not joined them yet." >&2

@@ -43,6 +43,13 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
+test('the liveness probe of a sound server never fails, also on a busy node', async () => {
+  const [{ livenessProbe }] = synthesize(3).find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
+  const often = 'for _ in {1..500}; do "$@" || echo failed; done';
+  const runs = await Promise.all(PODS.map(pod => trial.cluster.exec(pod, 'zookeeper', ['bash', '-c', often, '-', ...livenessProbe.exec.command], 600)));
+  expect(runs.map(({ status, stdout }) => ({ status, stdout }))).toEqual(PODS.map(() => ({ status: 0, stdout: '' })));
+});
+
 test('an update from 3.8 loses no acknowledged writes', () => trial.updatesFrom(synthesize(3, { version: '3.8' })));
 
 test('no acknowledged writes are lost if all servers, and the volumes of one, are lost at once', async () => {

@@ -14,7 +14,7 @@ function ensemble(options: ZookeeperOptions = {}, props: Partial<StatefulDatabas
 }
 
 const labels = { 'app.kubernetes.io/name': 'zookeeper', 'app.kubernetes.io/instance': 'zk' };
-const ruok = { exec: { command: ['bash', '-c', '[ -e /tmp/waiting ] || [ "$(echo ruok | nc -w 2 127.0.0.1 2181)" = imok ]'] }, periodSeconds: 10, timeoutSeconds: 5 };
+const ruok = { exec: { command: ['bash', '-c', '[ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]'] }, periodSeconds: 10, timeoutSeconds: 5 };
 
 test('an ensemble synthesizes these objects', () => {
   expect(ensemble()).toEqual([
