@@ -109,6 +109,8 @@ test('after the loss of two of three volumes, the command in the log continues w
   await cluster.settled('zk');
   const command = (): string | undefined => /kubectl exec zk-0 -- (.*)/.exec(cluster.pod('zk-0').log('zookeeper'))?.[1];
   await cluster.until('the log names a command', () => command() !== undefined);
+  // A server leaves these files if its leader goes away before it has the data.
+  await other.ask(0, 'mkdir -p "$ZOO_DATA_DIR/version-2" && cd "$ZOO_DATA_DIR/version-2" && printf %s -1 | tee currentEpoch acceptedEpoch');
   await other.ask(0, command()!);
   await expectNode(other, 'kept');
 }));
