@@ -58,7 +58,8 @@ export function inPlace(server: Server): Rewrite {
     livenessProbe: { tcpSocket: { port }, failureThreshold: 6 },
     readinessProbe: { httpGet: { path: '/health', port }, timeoutSeconds: 5 },
   };
-  server.variables(/ETCD_ON_K8S/, 'open', 'a member without data no longer adds itself. Run `etcdctl member add` first');
+  server.variables(/ETCD_ON_K8S/, 'open',
+    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, and run `etcdctl member add`');
   server.variables(dropped, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');

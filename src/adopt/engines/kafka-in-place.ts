@@ -105,7 +105,8 @@ function rewritten(server: Server, version: string): JsonObject {
     readinessProbe: waitsForOthers ? { tcpSocket: { port: 'client' } } : container.readinessProbe,
   };
   if (isDynamicController(server)) {
-    server.account.note(server.set, 'a controller without data', 'open', 'it starts without a vote. Add it with kafka-metadata-quorum.sh add-controller', server.path);
+    server.account.note(server.set, 'a controller without data', 'open',
+      'it becomes ready without a vote. Move the vote to its new volume with remove-controller and add-controller of kafka-metadata-quorum.sh', server.path);
   }
   server.variables(/KAFKA_CFG_\w+/, 'replaced', 'it had no effect, because the chart mounts server.properties');
   server.variables(OF_THE_IMAGE, 'replaced', 'it was read only for the first start. Ids and users are in the data');

@@ -28,6 +28,20 @@ const SETTINGS = new Map([
 
 export const settingOf = (rest: string): string | undefined => SETTINGS.get(rest) ?? /^CFG_(.+)/.exec(rest)?.[1].replaceAll('_', '.');
 
+/** A server without data then waits for a leader, instead of electing one that is behind: FileTxnSnapLog.java */
+const NO_EMPTY_VOTE = '-Dzookeeper.db.autocreate=false';
+
+/**
+ * A server with a new volume finds its id in its line of zoo.cfg. One that has waited for a leader has the epoch -1,
+ * with which it would refuse to found an ensemble: QuorumPeer.java
+ */
+const START_MEMBER = String.raw`if [ ! -s ${DATA}/myid ]; then
+  mkdir -p ${DATA}
+  sed -nE "s/^server\.([0-9]+)=$HOSTNAME[.:].*/\1/p" /conf/zoo.cfg > ${DATA}/myid
+fi
+grep -lsx -e -1 ${DATA}/version-2/*Epoch | xargs rm -f
+exec zkServer.sh start-foreground`;
+
 /** The reason why the claims cannot be taken over, if there is one. */
 export function obstacleOf(server: Server): string | undefined {
   const isOn = (...names: string[]): boolean => names.some((name) => isYes(server.peek(`ZOO_${name}`)));
@@ -44,18 +58,21 @@ export function inPlace(server: Server): Rewrite {
   const port = Number(server.take('ZOO_PORT_NUMBER') ?? 2181);
   const heap = server.take('ZOO_HEAP_SIZE') ?? '1024';
   const flags = server.take('JVMFLAGS', 'ZOO_JVMFLAGS') ?? '';
-  const configuration = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `${server.name}-settings` }, data: { 'zoo.cfg': fileOf(server, port) } };
+  const members = membersOf(server);
+  const isEnsemble = members.length > 1;
+  const ownFlags = ['-Dzookeeper.electionPortBindRetry=0', ...isEnsemble ? [NO_EMPTY_VOTE] : []].join(' ');
+  const configuration = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `${server.name}-settings` }, data: { 'zoo.cfg': fileOf(server, port, members) } };
   const ofImage = /^\/(?:opt\/bitnami|scripts)\//;
   const tcpSocket = { port };
   const own = {
     ...container,
     image: `zookeeper:${version}`,
     securityContext: sameUser(server),
-    command: ['zkServer.sh', 'start-foreground'],
+    command: isEnsemble ? ['bash', '-ec', START_MEMBER] : ['zkServer.sh', 'start-foreground'],
     args: undefined,
     env: [
       ...list(container, 'env').filter((each) => isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/)),
-      { name: 'JVMFLAGS', value: `-Xms${heap}m -Xmx${heap}m -Dzookeeper.electionPortBindRetry=0 ${flags}`.trim() },
+      { name: 'JVMFLAGS', value: `-Xms${heap}m -Xmx${heap}m ${ownFlags} ${flags}`.trim() },
       { name: 'ZOO_LOG_DIR', value: '/tmp' },
     ],
     volumeMounts: [
@@ -66,7 +83,8 @@ export function inPlace(server: Server): Rewrite {
     livenessProbe: { tcpSocket, failureThreshold: 6 },
     readinessProbe: { exec: { command: ['bash', '-c', `exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; grep -q ^Mode <&3`] }, timeoutSeconds: 5 },
   };
-  server.mark(['command'], 'open', `the container starts the server itself. If you add one, add it to zoo.cfg, and write its id to ${DATA}/myid`);
+  server.mark(['command'], isEnsemble ? 'open' : 'replaced', `the container starts the server itself${isEnsemble
+    ? `. A new server needs its line in zoo.cfg. A new ensemble starts only without ${NO_EMPTY_VOTE}` : ''}`);
   server.variables(/POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/, 'replaced', 'only the scripts of the image read it');
   server.variables(/ZOO_\w+/, 'open', 'only the image of Bitnami reads it. If you need it, add its setting to zoo.cfg');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image and the chart used it');
@@ -86,10 +104,13 @@ export function inPlace(server: Server): Rewrite {
   };
 }
 
-function fileOf(server: Server, port: number): string {
+/** The address of each server, and its id if the chart has written one. */
+const membersOf = (server: Server): string[][] =>
+  (server.take('ZOO_SERVERS') ?? '').split(/[\s,;]+/).filter((each) => each !== '').map((each) => each.split('::'));
+
+function fileOf(server: Server, port: number, members: readonly string[][]): string {
   const settings = variablesOf(server, 'ZOO_', settingOf);
   for (const { note } of settings) note('taken');
-  const members = (server.take('ZOO_SERVERS') ?? '').split(/[\s,;]+/).filter((each) => each !== '').map((each) => each.split('::'));
   const hasMetrics = isYes(server.take('ZOO_ENABLE_PROMETHEUS_METRICS'));
   const lines = {
     'dataDir': DATA,

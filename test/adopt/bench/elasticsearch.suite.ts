@@ -1,3 +1,4 @@
+import { Adopted, documented, loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { Client } from './release';
 import { testTakeOvers } from './take-over';
@@ -67,7 +68,20 @@ function client(isSecure: boolean): Client {
 const NAMES = ['shop-elasticsearch', ...['master', 'data'].map((role) => `*.shop-elasticsearch-${role}-hl.default.svc.cluster.local`),
   ...['master', 'data'].map((role) => `shop-elasticsearch-${role}-hl.default.svc.cluster.local`)];
 
+async function afterwards(database: Adopted): Promise<void> {
+  await loseVolumes(database, 'data', 'shop-elasticsearch-data-1');
+  await database.rolledOut();
+  await database.hasAllWrites();
+
+  await database.type('kubectl scale statefulset --all --replicas=0; kubectl delete pvc --all; kubectl apply -f adopted/dist');
+  await database.typeUntilDone("kubectl logs shop-elasticsearch-master-0 | grep 'has not previously joined a bootstrapped cluster'");
+  await database.type(`sed '/node.roles: .master/a\\    ${documented('elasticsearch-founders').trim()}' adopted/dist/*.yaml | kubectl apply -f -
+    kubectl delete pod shop-elasticsearch-master-0`);
+  await database.rolledOut();
+  expect(await database.ask(client(true).facts)).toContain('shop-elasticsearch-data-1');
+}
+
 testTakeOvers(
   { name: 'elasticsearch-single', imageOf, client: client(false) },
-  { name: 'elasticsearch-tls', imageOf, secrets: { certificate: authority(NAMES.map((name) => `DNS:${name}`).join()) }, client: client(true) },
+  { name: 'elasticsearch-tls', imageOf, secrets: { certificate: authority(NAMES.map((name) => `DNS:${name}`).join()) }, client: client(true), afterwards },
 );

@@ -1,3 +1,4 @@
+import { documented, loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { testTakeOvers } from './take-over';
 import { etcdImage } from '../../constructs/engines/etcd-images';
@@ -23,6 +24,14 @@ testTakeOvers({
   name: 'etcd',
   imageOf,
   failsOnce: true,
+  afterwards: async (database) => {
+    await loseVolumes(database, 'data', 'shop-etcd-1');
+    await database.typeUntilDone("kubectl logs shop-etcd-1 | grep -E 'panic|fatal'");
+    await database.type(documented('etcd-member'));
+    await database.rolledOut();
+    await database.hasAllWrites();
+    expect(await database.ask(`${etcdctl('root')} member list | grep -c ', started,'`)).toBe('3');
+  },
   client: {
     image: 'etcd',
     prepare: `${etcdctl('root')} auth status | grep true

@@ -1,3 +1,4 @@
+import { documented, loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { Client } from './release';
 import { testTakeOvers } from './take-over';
@@ -54,6 +55,17 @@ testTakeOvers({
     kraft: { 'cluster-id': 'MkU3OEVBNTcwNTJENDM2Qk', ...Object.fromEntries([0, 1, 2].map((id) => [`controller-${id}-id`, `${id}kU3OEVBNTcwNTJENDM2Qg`])) },
   },
   client: client(3, false),
+  afterwards: async (database) => {
+    await loseVolumes(database, 'data', 'shop-kafka-controller-1');
+    await database.rolledOut();
+    await database.type(documented('kafka-controller'));
+    // The other two are a majority only if the emptied one has a vote.
+    await database.type('kubectl cordon -l kubernetes.io/os=linux; kubectl delete pod shop-kafka-controller-0');
+    await database.ask(client(2, false).prepare.replace('written', 'later'));
+    await database.type('kubectl uncordon -l kubernetes.io/os=linux');
+    await database.rolledOut();
+    await database.hasAllWrites();
+  },
 }, {
   name: 'kafka-31-tls',
   imageOf,

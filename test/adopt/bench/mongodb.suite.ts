@@ -1,3 +1,4 @@
+import { Adopted, documented, loseVolumes } from './afterwards';
 import { imageOf } from './mongodb-images';
 import { Client, withMetric } from './release';
 import { testTakeOvers } from './take-over';
@@ -39,9 +40,20 @@ function client(address: string, options: string, certificates?: string): Client
 const REPLICA_SET = ['shop-mongodb-headless', '&replicaSet=rs0'] as const;
 const certificate = authority('DNS:shop-mongodb, DNS:shop-mongodb-0, DNS:*.shop-mongodb-headless.default.svc.cluster.local');
 
+async function afterwards(database: Adopted): Promise<void> {
+  await loseVolumes(database, 'datadir', 'shop-mongodb-1');
+  await database.rolledOut();
+  await database.type('kubectl scale statefulset shop-mongodb --replicas=3');
+  await database.typeUntilDone('kubectl exec shop-mongodb-2 -- bash -c ": < /dev/tcp/127.0.0.1/27017"');
+  await database.type(documented('mongodb-member'));
+  await database.rolledOut();
+  await database.hasAllWrites();
+  expect(await database.ask(client(...REPLICA_SET).facts)).toContain('shop-mongodb-2');
+}
+
 testTakeOvers(
   { name: 'mongodb-default', imageOf, client: client('shop-mongodb', '') },
-  { name: 'mongodb-replicated', imageOf, client: client(...REPLICA_SET) },
+  { name: 'mongodb-replicated', imageOf, client: client(...REPLICA_SET), afterwards },
   {
     name: 'mongodb-tls-metrics',
     imageOf,

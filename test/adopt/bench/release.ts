@@ -1,3 +1,4 @@
+import { Adopted } from './afterwards';
 import { Image } from '../../kubelet/image';
 
 /** A release of one of Bitnami's charts, called `shop`, and an application that uses it. */
@@ -17,6 +18,8 @@ export interface Release {
   readonly obstacles?: readonly { readonly cause: string; readonly message: string; readonly remedy: string }[];
   /** Whether to try the way back from new servers that do not start, too. */
   readonly failsOnce?: boolean;
+  /** Tries what `adopt` advises for the time after its last step. Servers may crash meanwhile. */
+  readonly afterwards?: (database: Adopted) => Promise<void>;
 }
 
 /** Bash scripts that run in a pod of their own. They know only the Services and the passwords of the release. */

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Adopted } from './afterwards';
 import { isBitnami } from './bitnami-image';
 import { adopt, OUT, Way } from './command';
 import { Release } from './release';
@@ -35,7 +36,7 @@ export function testTakeOvers(...releases: readonly Release[]): void {
   });
 }
 
-class TakeOver {
+class TakeOver implements Adopted {
   public static async start(release: Release): Promise<TakeOver> {
     installed('helm');
     const imageOf = (name: string): Image => name === BROKEN ? { users: {}, build: 'exit 1' } : release.imageOf(name);
@@ -49,6 +50,7 @@ class TakeOver {
   private readonly begin = Date.now();
   private facts = '';
   private isEnded = false;
+  private mayCrash = false;
   /** The writes that the way back gives up, as `adopt` has said. */
   private givenUp: string[] = [];
 
@@ -88,13 +90,15 @@ class TakeOver {
     expect(await this.type('helm list --short')).toBe('');
     expect(await this.bench.volumes('default')).toMatchObject(volumes);
     process.stdout.write(`| ${this.release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.written().length} | 0 |\n`);
+    this.mayCrash = true;
+    await this.release.afterwards?.(this);
   }
 
   /** Fails as soon as a server keeps crashing, instead of at the timeout of a step. */
   public async crashLoop(): Promise<void> {
     for (; !this.isEnded; await pause(1)) {
       const crashing = [...this.runtime.pods.values()].find(({ restarts, stopping, spec }) => restarts > 2 && !stopping && spec.containers[0].image !== BROKEN);
-      if (crashing) throw new Error(`${crashing.name} keeps crashing`);
+      if (crashing && !this.mayCrash) throw new Error(`${crashing.name} keeps crashing`);
     }
   }
 
@@ -107,6 +111,41 @@ class TakeOver {
     this.isEnded = true;
     await this.bench.end();
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  public type(commands: string): Promise<string> {
+    return this.bench.type(`set -e; cd ${this.folder}; PATH=${join(installed('helm'), 'programs', 'bin')}:$PATH\n${commands}`, '', TIMEOUT);
+  }
+
+  public typeUntilDone(commands: string): Promise<void> {
+    return this.until(() => this.type(commands).then(() => undefined, String));
+  }
+
+  public async ask(script: string): Promise<string> {
+    let answer = '';
+    await this.until(async () => {
+      const { status, stdout, stderr } = await this.runtime.pod('client').container('client').exec(['bash', '-eo', 'pipefail', '-c', script]);
+      answer = stdout.trim();
+      return status === 0 ? undefined : `${script}\n${stderr}`;
+    });
+    return answer;
+  }
+
+  public async rolledOut(): Promise<void> {
+    await this.type('for each in $(kubectl get statefulset,deployment -o name); do kubectl rollout status "$each"; done');
+  }
+
+  public async hasAllWrites(): Promise<void> {
+    const before = this.written().length;
+    await this.until(async () => this.written().length > before + 5 ? undefined : 'nothing is written');
+    const written = this.written();
+    for (const reader of this.release.client.readers) {
+      await this.until(async () => {
+        const found = new Set((await this.ask(reader)).split('\n'));
+        const lost = written.filter((number) => !found.has(number) && !this.givenUp.includes(number));
+        return lost.length === 0 ? undefined : `${reader} lacks ${lost.length} of ${written.length} writes: ${lost.slice(0, 20).join(' ')}`;
+      });
+    }
   }
 
   /** The chart has one template, which prints the rendering. */
@@ -172,33 +211,8 @@ class TakeOver {
     return watch.longest / 1000;
   }
 
-  /** Waits for new writes, and until each reader returns all acknowledged ones. */
-  private async hasAllWrites(): Promise<void> {
-    const before = this.written().length;
-    await this.until(async () => this.written().length > before + 5 ? undefined : 'nothing is written');
-    const written = this.written();
-    for (const reader of this.release.client.readers) {
-      await this.until(async () => {
-        const found = new Set((await this.ask(reader)).split('\n'));
-        const lost = written.filter((number) => !found.has(number) && !this.givenUp.includes(number));
-        return lost.length === 0 ? undefined : `${reader} lacks ${lost.length} of ${written.length} writes: ${lost.slice(0, 20).join(' ')}`;
-      });
-    }
-  }
-
   private written(): string[] {
     return this.runtime.pod('writer').log('writer').match(/^\d+$/gm) ?? [];
-  }
-
-  /** Runs a script of the client until it succeeds, and returns its output. */
-  private async ask(script: string): Promise<string> {
-    let answer = '';
-    await this.until(async () => {
-      const { status, stdout, stderr } = await this.runtime.pod('client').container('client').exec(['bash', '-eo', 'pipefail', '-c', script]);
-      answer = stdout.trim();
-      return status === 0 ? undefined : `${script}\n${stderr}`;
-    });
-    return answer;
   }
 
   /** @param obstacle returns the reason to wait, if there is one */
@@ -209,10 +223,6 @@ class TakeOver {
       if (process.env.VERBOSE) this.note(`waiting: ${reason.trim().split('\n').at(-1)}`);
       if (Date.now() > end || this.isEnded) throw new Error(`after ${TIMEOUT} seconds: ${reason}`);
     }
-  }
-
-  private async rolledOut(): Promise<void> {
-    await this.type('for each in $(kubectl get statefulset,deployment -o name); do kubectl rollout status "$each"; done');
   }
 
   /** The images of the running pods, without those of the application. */
@@ -226,11 +236,6 @@ class TakeOver {
       const output = await this.type(`cd ${OUT}; sh -c ${shellWord(commands)}`);
       if (process.env.VERBOSE) this.note(`${commands}\n${output}`);
     }
-  }
-
-  /** Stops at the first command that fails, as a user would. */
-  private type(commands: string): Promise<string> {
-    return this.bench.type(`set -e; cd ${this.folder}; PATH=${join(installed('helm'), 'programs', 'bin')}:$PATH\n${commands}`, '', TIMEOUT);
   }
 
   private note(text: string): void {

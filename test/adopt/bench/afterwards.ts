@@ -1,0 +1,28 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { blocksOf } from '../../docs/page';
+
+/** The database after the last step of `adopt`, while its client still writes. */
+export interface Adopted {
+  /** Runs commands in the working directory, and stops at the first that fails. */
+  type(commands: string): Promise<string>;
+  /** Repeats commands until they succeed. */
+  typeUntilDone(commands: string): Promise<void>;
+  /** Runs a script of the client until it succeeds, and returns its output. */
+  ask(script: string): Promise<string>;
+  rolledOut(): Promise<void>;
+  /** Waits for new writes, and until each reader returns all acknowledged ones. */
+  hasAllWrites(): Promise<void>;
+}
+
+const PAGE = readFileSync(join(__dirname, '../../../docs/reference/bitnami-charts.md'), 'utf8');
+
+/** The text of a named block in the section "After the last step". */
+export const documented = (name: string): string => blocksOf(PAGE).find((block) => block.name === name)!.text;
+
+/** Returns when each pod has a new claim, which is empty. */
+export async function loseVolumes(database: Adopted, template: string, ...pods: readonly string[]): Promise<void> {
+  const claims = pods.map((pod) => `${template}-${pod}`).join(' ');
+  await database.type(`kubectl delete pvc ${claims} --wait=false; kubectl delete pod ${pods.join(' ')}`);
+  await database.typeUntilDone(`found=$(kubectl get pvc ${claims} -o 'jsonpath={..deletionTimestamp}'); test -z "$found"`);
+}
