@@ -41,8 +41,11 @@ export const FULL: Disaster = {
     await database.stop(flood);
     grow();
     const isWell = async () => cluster.areReady(...PODS) && await recording.hasMoreWrites(3, 5);
-    for (const end = Date.now() + PATIENCE * 1000; Date.now() < end; await pause(1)) if (await isWell()) return;
-    byHand();
-    await Promise.all(PODS.map(pod => cluster.delete(pod)));
+    let hasRecovered = false;
+    for (const end = Date.now() + PATIENCE * 1000; !hasRecovered && Date.now() < end; await pause(1)) hasRecovered = await isWell();
+    const { afterFullVolumes } = database.target;
+    if (!hasRecovered || afterFullVolumes) byHand();
+    if (!hasRecovered) await Promise.all(PODS.map(pod => cluster.delete(pod)));
+    await afterFullVolumes?.(database);
   },
 };

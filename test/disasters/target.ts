@@ -59,6 +59,7 @@ export interface Target {
 
   /** Steps of the documentation, which a person has to take. */
   readonly afterUpgrade?: (database: Running) => Promise<unknown>;
+  readonly afterFullVolumes?: (database: Running) => Promise<unknown>;
   readonly afterLostVolume?: (database: Running, pod: string) => Promise<unknown>;
 
   /** Why a disaster is left out, by its name. */

@@ -16,6 +16,10 @@ export const CASSANDRA: Target = {
   user: 'cassandra',
   secretKeys: ['password'],
   linearizable: 'all',
+  afterFullVolumes: async database => {
+    await database.settled();
+    for (const pod of PODS) await database.ask(pod, 'nodetool repair --full && nodetool clearsnapshot --all');
+  },
   afterLostVolume: async (database, pod) => {
     const others = PODS.filter(each => each !== pod);
     await database.cluster.until('the others are ready', () => database.cluster.areReady(...others));
