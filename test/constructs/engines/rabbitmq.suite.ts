@@ -135,10 +135,10 @@ test.each(['4.0', '4.2', '4.3'])('with %s, a message survives a consumer that cr
     expect(await other.ask(0, 'rabbitmqctl --silent list_queues name type')).toBe('orders\tquorum');
   }));
 
-test('publishers are blocked before a volume is full, and go on when the queue is emptied', () => withEmptyCluster(SUBJECT, async other => {
+test.each(['4.0', '4.3'])('with %s, publishers are blocked before a volume is full, and go on when the queue is emptied', version => withEmptyCluster(SUBJECT, async other => {
   const { cluster } = other;
   cluster.provision('data-work-0', 600);
-  await other.deploy(1, synthesize(1, {}, { storage: Size.mebibytes(600), resources: undefined }));
+  await other.deploy(1, synthesize(1, { version }, { storage: Size.mebibytes(600), resources: undefined }));
   await other.ask(0, amqp('declare large'));
   expect(await other.ask(0, amqp('fill large'))).toBe('blocked');
   const log = cluster.pod('work-0').log('rabbitmq');
