@@ -58,14 +58,15 @@ func (r rabbitmq) Add(ctx context.Context, element int, padding []byte) error {
 // Elements acknowledges nothing, so the messages return to the queue.
 func (r rabbitmq) Elements(ctx context.Context) ([]int, error) {
 	var elements []string
-	// A quorum queue gives one consumer 2000 messages at most.
+	// A quorum queue gives one consumer this many messages at most.
+	const prefetch = 2000
 	for count := 0; ; count++ {
 		deliveries, err := r.channel.Consume(name, fmt.Sprint(count), false, false, false, false, nil)
 		if err != nil {
 			return nil, err
 		}
 		before := len(elements)
-		for isWaiting := true; isWaiting; {
+		for isWaiting := true; isWaiting && len(elements) < before+prefetch; {
 			select {
 			case delivery, isOpen := <-deliveries:
 				if !isOpen {
