@@ -37,7 +37,8 @@ async function afterwards(database: Adopted): Promise<void> {
   await database.hasAllWrites();
 
   const line = 'server.4=shop-zookeeper-3.shop-zookeeper-headless.default.svc.cluster.local:2888:3888;2181';
-  await database.type(`${applyWith(`s/replicas: 3/replicas: 4/; /server.3=/{p; s/server.*/${line}/}`)}\nkubectl rollout restart statefulset`);
+  await database.type(`${applyWith(`s/replicas: 3/replicas: 4/; /server.3=/{p; s/server.*/${line}/}`)}
+    kubectl rollout restart statefulset shop-zookeeper`);
   await database.rolledOut();
   await database.hasAllWrites();
   await database.ask(`${shell('shop-zookeeper-3.shop-zookeeper-headless')} ls / 2>&1 | grep 'kept, written'`);
