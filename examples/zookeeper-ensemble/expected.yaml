@@ -139,6 +139,8 @@ data:
       # Without this file, the server does not vote until a leader has sent it the data: "Enabling db existence validation"
       # in the administrator's guide.
       if [ "$founds" = yes ]; then mkdir -p "$data/version-2"; touch "$founder" "$log/initialize"; sync "$founder"; fi
+      # A server that has waited in that way has the epoch -1, with which a founder refuses to start: QuorumPeer.java
+      for file in "$data"/version-2/*Epoch; do if grep -qsx -e -1 "$file"; then rm "$file"; fi; done
       export ZOO_CFG_EXTRA="db.autocreate=false ${ZOO_CFG_EXTRA:-}"
     fi
 
