@@ -185,7 +185,8 @@ test.each(['4.0', '4.3'])('with %s, the HTTP API publishes nothing during a disk
   await pause(10);
   expect(Number(await other.ask(0, FLOOD))).toBeGreaterThan(10);
   expect(logOf(other, 'work-0')).not.toContain('enospc');
-  await other.ask(0, api('queues/%2f/large', {}, 'DELETE'));
+  // Before 4.2.5, the API refuses this request, too.
+  await other.ask(0, version === '4.0' ? 'rabbitmqctl delete_queue large' : api('queues/%2f/large', {}, 'DELETE'));
   await other.ask(0, amqp('declare orders'));
   await other.ask(0, publish('orders'));
 }));
