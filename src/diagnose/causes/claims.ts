@@ -234,6 +234,7 @@ export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => 
     .join(', ');
   if (claim === undefined || finalizers === '' || nodeNameOf(pod ?? {}) !== '') return undefined;
   const [name, volume] = [nameOf(claim), volumeNameOf(claim)];
+  // The patch deletes the claim. `kubectl wait --for=delete` could find the new one of that name, and wait in vain.
   const steps = [
     ...(volume === '' ? [] : retention(volume, live.find('PersistentVolume', volume))),
     {
@@ -241,7 +242,6 @@ export const keptClaim: CauseRule<PodContext> = (context): Cause | undefined => 
       command: patched(namespace, 'pvc', name, { metadata: { finalizers: null } }),
       cost: `${context.name} gets an empty volume${volume === '' ? '' : `; the old data stay in ${volume}`}`,
     },
-    { command: kubectl(namespace, 'wait', '--for=delete', `pvc/${name}`, '--timeout=10m') },
   ];
   return {
     id: 'claim-finalizer',
