@@ -10,13 +10,9 @@ const CHANGE: Change = {
   object: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'db-0', namespace: 'default', uid: '1' }, spec: { nodeName: 'node-0', containers: [] } },
 };
 
-function started() {
-  const run = jest.fn(() => ({ ready: true, delete: async () => undefined }));
-  return { run, kubelet: new Kubelet({ patch: async () => undefined } as unknown as Api, run) };
-}
-
 test('a kubelet that has ended starts no pod for a change that was still on its way', async () => {
-  const { kubelet, run } = started();
+  const run = jest.fn(() => ({ ready: true, delete: async () => undefined }));
+  const kubelet = new Kubelet({ patch: async () => undefined } as unknown as Api, run);
   const living = kubelet.see(CHANGE);
   kubelet.end();
   await living;

@@ -116,7 +116,7 @@ whereis(http_disk_guard) =/= undefined orelse register(http_disk_guard, spawn(Wa
  * From 4.3 on, quorum queues ignore `raft.wal_max_size_bytes`. Their log would then fill a small volume, and stay after
  * the queues are emptied. Earlier releases refuse the new name in rabbitmq.conf, and ignore it as a flag.
  *
- * @see https://github.com/rabbitmq/rabbitmq-server/pull/15962
+ * Source: `quorum_queue.wal_max_size_bytes` in rabbit.schema of 4.3.6.
  */
 const LIMIT_LOG = String.raw`log_size=$(sed -nE 's/^(raft|quorum_queue)\.wal_max_size_bytes = //p' "$RABBITMQ_CONFIG_FILE" | tail -n 1)
 RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-rabbit quorum_wal_max_size_bytes $log_size $RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"`;

@@ -1,5 +1,6 @@
 import { Adopted, documented, loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { OUT } from './command';
 import { Client } from './release';
 import { testTakeOvers } from './take-over';
 import { authority } from '../../constructs/engines/authority';
@@ -73,9 +74,9 @@ async function afterwards(database: Adopted): Promise<void> {
   await database.rolledOut();
   await database.hasAllWrites();
 
-  await database.type('kubectl scale statefulset --all --replicas=0; kubectl delete pvc --all; kubectl apply -f adopted/dist');
+  await database.type(`kubectl scale statefulset --all --replicas=0; kubectl delete pvc --all; kubectl apply -f ${OUT}/dist`);
   await database.typeUntilDone("kubectl logs shop-elasticsearch-master-0 | grep 'has not previously joined a bootstrapped cluster'");
-  await database.type(`sed '/node.roles: .master/a\\    ${documented('elasticsearch-founders').trim()}' adopted/dist/*.yaml | kubectl apply -f -
+  await database.type(`sed '/node.roles: .master/a\\    ${documented('elasticsearch-founders').trim()}' ${OUT}/dist/*.yaml | kubectl apply -f -
     kubectl delete pod shop-elasticsearch-master-0`);
   await database.rolledOut();
   expect(await database.ask(client(true).facts)).toContain('shop-elasticsearch-data-1');

@@ -1,5 +1,6 @@
 import { Adopted, loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { OUT } from './command';
 import { testTakeOvers } from './take-over';
 import { zookeeperImage } from '../../constructs/engines/zookeeper-images';
 import { Image } from '../../kubelet/image';
@@ -29,7 +30,7 @@ function imageOf(name: string): Image {
 const shell = (host: string): string => `${java('ZooKeeperMain')} -server ${host}`;
 
 const PODS = [0, 1, 2].map((ordinal) => `shop-zookeeper-${ordinal}`);
-const applyWith = (change: string): string => `sed '${change}' adopted/dist/*.yaml | kubectl apply -f -`;
+const applyWith = (change: string): string => `sed '${change}' ${OUT}/dist/*.yaml | kubectl apply -f -`;
 
 async function afterwards(database: Adopted): Promise<void> {
   await loseVolumes(database, 'data', PODS[2]);
