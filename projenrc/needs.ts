@@ -32,6 +32,10 @@ export const NEEDS = {
   micromamba: { programs: ['micromamba'] },
   namespaces: { programs: ['unshare', 'nsenter', 'setpriv', 'ip', 'sysctl', 'curl', 'openssl'], debian: ['util-linux', 'iproute2', 'procps', 'curl', 'openssl'] },
   netcat: debian('netcat-openbsd', 'nc.openbsd'),
+  nodes: {
+    programs: ['unshare', 'nsenter', 'setpriv', 'flock', 'ip', 'openssl', 'python3', 'debootstrap', 'losetup', 'mkfs.ext4', 'micromamba', '/dev/loop-control'],
+    debian: ['util-linux', 'iproute2', 'openssl', 'python3', 'debootstrap', 'mount', 'e2fsprogs'],
+  },
   nftables: debian('nftables', 'nft'),
   postgresql: debian('postgresql-15', '/usr/lib/postgresql/15/bin/initdb'),
   python: { programs: ['python3', 'pip3'], debian: ['python3-pip', 'python3-venv'] },

@@ -116,6 +116,14 @@ export const SUITES: readonly Suite[] = [
     testMinutes: 6,
   },
   {
+    name: 'nodes',
+    checks: 'each fault of test/nodes takes effect: power cuts, full volumes, cut networks and NetworkPolicies',
+    when: 'nightly',
+    minutes: 10,
+    needs: ['nodes', 'go'],
+    files: ['nodes/*.suite.ts'],
+  },
+  {
     name: 'start',
     checks: 'real servers of PostgreSQL 15, etcd, NATS, Valkey, ZooKeeper and Kafka start from the manifests, and replicate',
     when: 'commit',

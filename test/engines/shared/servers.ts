@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
-const CACHE = resolve(__dirname, '../../../.cache');
+const LINK = resolve(__dirname, '../../../.cache');
+/** Without symbolic links, so that work trees that link to one cache also share its layers and its nodes. */
+export const CACHE = existsSync(LINK) ? realpathSync(LINK) : LINK;
 
 /** Installs the dependencies in a pom.xml as jar files, for another release if one is given. */
 const maven = (pom: string, release?: string): string => `cat > pom.xml <<'END'
@@ -51,7 +53,7 @@ END
  * after a crash.
  */
 const debian = (release: string, ...packages: readonly string[]): string =>
-  `unshare --mount debootstrap --variant=minbase --include=${packages.join()} ${release} "$PWD"`;
+  `unshare --mount debootstrap --variant=minbase${packages.length > 0 ? ` --include=${packages.join()}` : ''} ${release} "$PWD"`;
 
 /**
  * Installs programs from conda-forge into `programs/bin`. `mounted` is the path in the container, which their scripts
@@ -132,6 +134,10 @@ const STEPS = {
   'elasticsearch': () => elasticsearch('9.1.0'),
   'elasticsearch-8.19': () => elasticsearch('8.19.0'),
   'java': () => conda('/opt/java', 'openjdk=24.0.2'),
+  'debian-12': () => debian('bookworm'),
+  'debian-13': () => debian('trixie'),
+  'kube-router': () => go('github.com/cloudnativelabs/kube-router/v2/cmd/kube-router@v2.1.0'),
+  'coredns': () => conda('/opt/coredns', 'coredns'),
   /** The current stable release of Debian, for recent servers. */
   'trixie': () => debian('trixie', 'rabbitmq-server', 'mariadb-server', 'mariadb-backup', 'galera-4', 'socat', 'procps', 'curl', 'openssl'),
   /** The previous release of Debian, for an earlier MariaDB. */

@@ -1,0 +1,74 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { chmodSync, existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Image } from './image';
+import { CACHE, installed } from '../engines/shared/servers';
+
+export const sha256 = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex');
+
+/** Settings and data that the packages of servers bring along. The official images have none of Debian's. */
+const OF_SERVERS = ['haproxy', 'mysql', 'postgresql', 'rabbitmq', 'redis', 'valkey']
+  .flatMap(name => ['/etc', '/run', '/var/lib', '/var/log'].map(folder => `${folder}/${name}`));
+
+/** Builds the layers of an image unless they are in the cache, and returns their folders, the lowest first. */
+export function layersOf(image: Image): string[] {
+  const system = systemWith(image.packages ?? [], image.system);
+  const lower = [...system, ...Object.entries(image.folders ?? {}).map(([path, folder]) => copyOf(folder, path))];
+  const users = Object.entries({ nobody: 65534, ...image.users });
+  const lines = (file: string, text: readonly string[]): string => `cat > ${file} <<'END'\n${text.join('\n')}\nEND`;
+  return [...lower, run(lower, [
+    `rm -rf ${OF_SERVERS.join(' ')}`,
+    lines('/etc/passwd', ['root:x:0:0::/root:/bin/sh', ...users.map(([name, id]) => `${name}:x:${id}:${id}::/:/bin/sh`)]),
+    lines('/etc/group', ['root:x:0:', ...users.map(([name, id]) => `${name}:x:${id}:`)]),
+    image.build ?? '',
+    ...(image.without ?? []).map(program => `rm -f /usr/bin/${program} /usr/sbin/${program}`),
+  ].join('\n'))];
+}
+
+/** The layers of a Debian system with these packages. */
+export function systemWith(packages: readonly string[], system = installed('debian-13')): string[] {
+  if (packages.length === 0) return [system];
+  return [system, run([system], `printf '#!/bin/sh\\nexit 101\\n' > /usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d
+    mkdir -p /etc/postgresql-common/createcluster.d
+    echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.d/none.conf
+    apt-get update
+    apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io ${packages.join(' ')}
+    apt-get clean`)];
+}
+
+function run(lower: readonly string[], script: string): string {
+  return cached([lower.map(stampOf), script], (folder) => {
+    const args = [join(__dirname, 'layer.sh'), folder, ...[...lower].reverse()];
+    const { status, stdout, stderr } = spawnSync('bash', args, { input: script, encoding: 'utf8', maxBuffer: 2 ** 28 });
+    if (status !== 0) throw new Error(`cannot build the layer:\n${script}\n${stdout.slice(-2000)}${stderr.slice(-2000)}`);
+  });
+}
+
+function copyOf(source: string, path: string): string {
+  return cached([path, stampOf(source), ...readdirSync(source).map(name => stampOf(join(source, name)))], (folder) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    // Hard links take no time and no space, but need the same file system.
+    const links = lstatSync(source).dev === lstatSync(folder).dev ? ['--link'] : [];
+    execFileSync('cp', ['--archive', ...links, '--no-target-directory', source, join(folder, path)]);
+  });
+}
+
+/** Changes when a file is written, or a folder is installed again. */
+const stampOf = (path: string): string => `${path} ${lstatSync(path).mtimeMs}`;
+
+function cached(key: unknown, fill: (folder: string) => void): string {
+  const folder = join(CACHE, 'layers', sha256(JSON.stringify(key)).slice(0, 16));
+  if (existsSync(folder)) return folder;
+  mkdirSync(dirname(folder), { recursive: true });
+  // Another suite may build the same layer at the same time.
+  const own = mkdtempSync(`${folder}.new-`);
+  try {
+    chmodSync(own, 0o755);
+    fill(own);
+    if (!existsSync(folder)) renameSync(own, folder);
+  } finally {
+    rmSync(own, { recursive: true, force: true });
+  }
+  return folder;
+}

@@ -1,0 +1,133 @@
+"""The storage of the cluster. Each volume is an ext4 file system of its claim's size, which every node can mount.
+
+volumes.py serve               makes and deletes volumes for claims
+volumes.py cut-power VOLUME    forgets what was not synced; its users have to be dead or frozen
+volumes.py wipe VOLUME         replaces it with an empty one
+"""
+import fcntl
+import json
+import os
+import re
+import struct
+import subprocess
+import sys
+import threading
+
+RUN = os.environ['NODES_CACHE'] + '/nodes'
+PROVISIONER = 'example.com/disks'
+# With these, the file system writes nothing more, not even its journal. xfstests simulates a power cut in this way.
+EXT4_IOC_SHUTDOWN = 0x8004587D
+EXT4_GOING_FLAGS_NOLOGFLUSH = 2
+
+
+def run(*command, **options):
+    return subprocess.run(command, check=True, text=True, stdout=subprocess.PIPE, **options).stdout.strip()
+
+
+def folder_of(name):
+    return f'{RUN}/volumes/{name}'
+
+
+def file_of(name):
+    return f'{RUN}/disks/{name}'
+
+
+def create(name, size):
+    with open(file_of(name), 'x') as file:
+        file.truncate(size)
+    # Without blocks that are reserved for root, as CSI drivers format volumes.
+    run('mkfs.ext4', '-q', '-m', '0', '-E', 'lazy_itable_init=1,lazy_journal_init=1', file_of(name))
+    mount(name)
+
+
+def mount(name):
+    os.mkdir(folder_of(name))
+    # Always a new device: a kubelet may still hold the file system that was shut down.
+    device = run('losetup', '--find', '--show', file_of(name))
+    run('mount', '-o', 'noinit_itable', device, folder_of(name))
+    # The kernel removes a device that is in use as soon as it is free.
+    run('losetup', '--detach', device)
+
+
+def unmount(name):
+    folder = os.open(folder_of(name), os.O_RDONLY)
+    fcntl.ioctl(folder, EXT4_IOC_SHUTDOWN, struct.pack('I', EXT4_GOING_FLAGS_NOLOGFLUSH))
+    os.close(folder)
+    run('umount', '--lazy', folder_of(name))
+    os.rmdir(folder_of(name))
+
+
+def remove(name):
+    unmount(name)
+    os.remove(file_of(name))
+
+
+def cut_power(name):
+    unmount(name)
+    mount(name)
+
+
+def wipe(name):
+    size = os.path.getsize(file_of(name))
+    remove(name)
+    create(name, size)
+
+
+def bytes_of(quantity):
+    number, prefix, is_binary = re.fullmatch(r'([\d.]+)([kKMGT]?)(i?)', quantity).groups()
+    return int(float(number) * (1024 if is_binary else 1000) ** ('', 'K', 'M', 'G', 'T').index(prefix.upper()))
+
+
+def post(path, manifest):
+    run('kubectl', 'create', '--raw', path, '--filename', '-', input=json.dumps(manifest))
+
+
+def see_claim(claim):
+    metadata, spec = claim['metadata'], claim['spec']
+    name = 'pvc-' + metadata['uid']
+    is_ours = metadata.get('annotations', {}).get('volume.kubernetes.io/storage-provisioner') == PROVISIONER
+    if not is_ours or spec.get('volumeName') or os.path.exists(file_of(name)):
+        return
+    create(name, bytes_of(spec['resources']['requests']['storage']))
+    every_node = {'nodeSelectorTerms': [{'matchExpressions': [{'key': 'kubernetes.io/hostname', 'operator': 'Exists'}]}]}
+    post('/api/v1/persistentvolumes', {
+        'apiVersion': 'v1', 'kind': 'PersistentVolume',
+        'metadata': {'name': name, 'annotations': {'pv.kubernetes.io/provisioned-by': PROVISIONER}},
+        'spec': {
+            'storageClassName': spec['storageClassName'], 'accessModes': spec['accessModes'],
+            'capacity': spec['resources']['requests'], 'persistentVolumeReclaimPolicy': 'Delete',
+            'claimRef': {key: metadata[key] for key in ('namespace', 'name', 'uid')},
+            'local': {'path': '/volumes/' + name}, 'nodeAffinity': {'required': every_node}}})
+
+
+def see_volume(volume):
+    name = volume['metadata']['name']
+    is_over = volume['status']['phase'] == 'Released' and volume['spec']['persistentVolumeReclaimPolicy'] == 'Delete'
+    if is_over and os.path.exists(file_of(name)):
+        remove(name)
+        run('kubectl', 'delete', '--raw', '/api/v1/persistentvolumes/' + name)
+
+
+def watch(resource, see):
+    # Without resourceVersion, a watch needs progress notifications that conda-forge's etcd 3.4 does not send.
+    command = ['kubectl', 'get', '--raw', f'/api/v1/{resource}?watch=true&resourceVersion=0']
+    while True:
+        with subprocess.Popen(command, stdout=subprocess.PIPE) as events:
+            for event in map(json.loads, events.stdout):
+                try:
+                    if event['type'] in ('ADDED', 'MODIFIED'):
+                        see(event['object'])
+                except (OSError, subprocess.CalledProcessError) as error:
+                    print(error, file=sys.stderr)
+
+
+def serve():
+    post('/apis/storage.k8s.io/v1/storageclasses', {
+        'apiVersion': 'storage.k8s.io/v1', 'kind': 'StorageClass',
+        'metadata': {'name': 'standard', 'annotations': {'storageclass.kubernetes.io/is-default-class': 'true'}},
+        'provisioner': PROVISIONER, 'volumeBindingMode': 'WaitForFirstConsumer'})
+    threading.Thread(target=watch, args=('persistentvolumes', see_volume)).start()
+    watch('persistentvolumeclaims', see_claim)
+
+
+{'serve': serve, 'cut-power': cut_power, 'wipe': wipe}[sys.argv[1]](*sys.argv[2:])

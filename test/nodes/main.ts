@@ -1,0 +1,18 @@
+/** `npm run nodes -- up|down|load ENGINE IMAGE...` keeps a cluster running between suites, and for kubectl. */
+import { Image } from './image';
+import { Machine } from './machine';
+
+const [command, engine, ...images] = process.argv.slice(2);
+if (command === 'up') {
+  console.log(`export PATH=${Machine.start().programs}:$PATH`);
+} else if (command === 'down') {
+  Machine.stop();
+} else if (command === 'load' && images.length > 0) {
+  // eslint-disable-next-line @typescript-eslint/no-require-imports
+  const imageOf: (name: string) => Image = require(`../engines/${engine}/images`)[`${engine}Image`];
+  const machine = Machine.start();
+  for (const name of images) machine.load(name, imageOf(name));
+} else {
+  console.error('Write up, down, or load with an engine and its images, such as: load valkey valkey/valkey:9.1');
+  process.exitCode = 2;
+}
