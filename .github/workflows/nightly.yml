@@ -29,6 +29,22 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run tools
+  nodes:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - run: .ci/run nodes
   thorough:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
