@@ -1,4 +1,7 @@
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import type { DatabaseConnections } from './connections/database-connections';
+import { Peer } from './connections/peer';
 import type { TaskAccess } from './database-tasks';
 import * as kplus from './kplus';
 import { plainObject } from './plain-object';
@@ -8,8 +11,8 @@ import { taskLabels } from './task';
 /** The clients of the servers, and the ports that are open to them. */
 export interface DatabaseAccess {
   readonly clients: kplus.INetworkPolicyPeer[];
-  /** The variables that `clientEnvironment` has returned so far. */
-  readonly variables: ReadonlySet<kplus.EnvValue>;
+  /** The workloads that are clients without being listed. */
+  readonly connections: DatabaseConnections;
   readonly clientPorts: number[];
   /** The Jobs that connect as clients do, such as `backup`. */
   readonly tasks: readonly TaskAccess[];
@@ -34,7 +37,7 @@ export function databaseNetworkPolicy(
   });
   const clientPorts = access.clientPorts.map((port) => kplus.NetworkPolicyPort.tcp(port));
   policy.addIngressRule(servers);
-  for (const client of access.clients) policy.addIngressRule(client, clientPorts);
+  for (const client of access.clients) policy.addIngressRule(Peer.of(client), clientPorts);
   for (const { role, ports } of access.tasks) {
     const more = ports.map((port) => kplus.NetworkPolicyPort.tcp(port));
     policy.addIngressRule(pods(`Task-${role}`, taskLabels(workload, role)), [...clientPorts, ...more]);
@@ -47,28 +50,8 @@ export function databaseNetworkPolicy(
       [kplus.NetworkPolicyPort.tcp(access.metricsPort)],
     );
   }
-  const admitted = new Set<kplus.INetworkPolicyPeer>(access.clients);
-  // Applications may be added after the database. Validations are the only code that runs between the last construct
-  // and the rendering.
-  policy.node.addValidation({
-    validate: () => {
-      for (const application of applicationsOf(scope, access.variables).filter((each) => !admitted.has(each))) {
-        admitted.add(application);
-        policy.addIngressRule(application, clientPorts);
-      }
-      return [];
-    },
-  });
+  access.connections.admitIn(ApiObject.of(policy), access.clientPorts, access.clients);
   return policy;
-}
-
-/** The pods and workloads of the app that have one of these variables in a container. */
-function applicationsOf(scope: Construct, variables: ReadonlySet<kplus.EnvValue>): kplus.AbstractPod[] {
-  if (variables.size === 0) return [];
-  return scope.node.root.node.findAll()
-    .filter((construct): construct is kplus.AbstractPod => construct instanceof kplus.AbstractPod)
-    .filter(({ containers, initContainers }) => [...containers, ...initContainers]
-      .some(({ env }) => Object.values(env.variables).some((value) => variables.has(value))));
 }
 
 const LAST_PORT = 65535;

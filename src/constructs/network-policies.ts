@@ -1,3 +1,4 @@
+import { Peer } from './connections/peer';
 import * as kplus from './kplus';
 
 /**
@@ -16,7 +17,7 @@ export function isolated(workload: kplus.Workload): void {
 
 /** Lets only the clients and the replicas themselves connect: members of a cluster have to reach each other. */
 export function closedTo(workload: kplus.Workload, clients: readonly kplus.INetworkPolicyPeer[]): void {
-  const rules = [workload, ...clients].map(peer => ({ peer }));
+  const rules = [workload, ...clients].map((client) => ({ peer: Peer.of(client) }));
   new kplus.NetworkPolicy(workload, 'Clients', {
     metadata: metadata(workload, 'clients'),
     selector: workload,

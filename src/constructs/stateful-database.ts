@@ -1,6 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { ClientService, NamedServiceOptions } from './client-service';
+import { DatabaseConnections } from './connections/database-connections';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
 import { createTasks } from './database-tasks';
 import { policyFor } from './engines/database-engine';
@@ -43,7 +44,7 @@ export class StatefulDatabase extends Construct {
 
   private readonly props: StatefulDatabaseProps;
   private readonly request: DatabaseRequest;
-  private readonly clientVariables = new Set<kplus.EnvValue>();
+  private readonly connections: DatabaseConnections;
 
   /** @throws if the engine does not support these properties */
   constructor(scope: Construct, id: string, props: StatefulDatabaseProps) {
@@ -86,6 +87,8 @@ export class StatefulDatabase extends Construct {
       `*.${this.workload.serviceName}`,
       ...services.map((service) => `${this.workload.name}-${service.name}`),
     ];
+    const { workload, request, certificateNames } = this;
+    this.connections = new DatabaseConnections({ scope: this, props, workload, engine, request, certificateNames });
 
     const metricsPort = props.metrics ? engine.addMetrics(this.workload, this.request) : undefined;
     if (metricsPort !== undefined) metricsService(this, this.workload, metricsPort);
@@ -96,7 +99,7 @@ export class StatefulDatabase extends Construct {
       const clientPorts = [...new Set(services.map((service) => service.port))];
       databaseNetworkPolicy(this, this.workload, {
         clients: props.clients,
-        variables: this.clientVariables,
+        connections: this.connections,
         clientPorts,
         tasks,
         metricsPort,
@@ -146,9 +149,7 @@ export class StatefulDatabase extends Construct {
    * @throws if the engine declares no such database
    */
   public clientEnvironment(name: string): { [name: string]: kplus.EnvValue } {
-    const variables = this.props.engine.clientEnvironment(this.workload, this.request, name);
-    for (const value of Object.values(variables)) this.clientVariables.add(value);
-    return variables;
+    return this.connections.environment(name);
   }
 
   /**

@@ -1,13 +1,14 @@
 import { Cron, Duration } from 'cdk8s';
 import { CASSANDRA_NAMING, CQLSHRC } from './databases';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask, MaintenanceTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, userOf } from '../shared/application-databases';
+import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
 import { certificates } from '../shared/certificates';
 import { requireCredentials } from '../shared/credentials';
 import { addJavaAgent } from '../shared/java-agent';
@@ -17,7 +18,7 @@ import { PINNED, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 import { ZONE_VALUES } from '../shared/zone';
 
@@ -187,16 +188,20 @@ export class Cassandra extends SharedEngine {
     return [{ name: 'repair', schedule, task: task(workload, request, ['python3', `${SCRIPTS}/tasks.py`, 'repair']) }];
   }
 
-  protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('client');
     return {
+      host,
+      port: PORT,
       variables: {
-        CASSANDRA_CONTACT_POINTS: `${name}-client`,
+        CASSANDRA_CONTACT_POINTS: host,
         CASSANDRA_PORT: String(PORT),
         CASSANDRA_LOCAL_DATACENTER: 'dc1',
-        CASSANDRA_KEYSPACE: database.name,
-        CASSANDRA_USERNAME: userOf(database),
+        CASSANDRA_KEYSPACE: client.database,
+        CASSANDRA_USERNAME: client.user,
+        CASSANDRA_PASSWORD: client.password,
+        CASSANDRA_CA_FILE: client.authority,
       },
-      password: 'CASSANDRA_PASSWORD',
     };
   }
 

@@ -5,16 +5,17 @@ import {
 } from './configuration';
 import { clickhouseUsers, databasesFile } from './databases';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
-import { ApplicationDatabase, userOf } from '../shared/application-databases';
+import { ApplicationDatabase } from '../shared/application-databases';
 import { requireCredentials } from '../shared/credentials';
 import { officialImage } from '../shared/official-image';
 import { requireRelease } from '../shared/release';
 import { addServer } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 import { voters } from '../shared/voters';
 
@@ -148,15 +149,21 @@ export class Clickhouse extends SharedEngine {
   }
 
   /** Most clients speak HTTP. */
-  protected login({ name }: StatefulWorkload, request: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('http');
+    const port = portsOf(request).http;
     return {
+      host,
+      port,
       variables: {
-        CLICKHOUSE_HOST: `${name}-http`,
-        CLICKHOUSE_PORT: String(portsOf(request).http),
-        CLICKHOUSE_DATABASE: database.name,
-        CLICKHOUSE_USER: userOf(database),
+        CLICKHOUSE_HOST: host,
+        CLICKHOUSE_PORT: String(port),
+        CLICKHOUSE_DATABASE: client.database,
+        CLICKHOUSE_USER: client.user,
+        CLICKHOUSE_PASSWORD: client.password,
+        CLICKHOUSE_CA_FILE: client.authority,
       },
-      password: 'CLICKHOUSE_PASSWORD',
+      url: { scheme: request.tls ? 'https' : 'http', path: [''], parameters: { database: client.database } },
     };
   }
 

@@ -1,13 +1,14 @@
 import { Duration } from 'cdk8s';
 import { KAFKA_AUTHORIZER, KAFKA_NAMING } from './databases';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, userOf } from '../shared/application-databases';
+import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
 import { requireCredentials } from '../shared/credentials';
 import { identityOf } from '../shared/identity';
 import { addJavaAgent } from '../shared/java-agent';
@@ -17,7 +18,7 @@ import { PINNED } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES, members } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 import { voters } from '../shared/voters';
 import { ZONE_VALUES } from '../shared/zone';
@@ -154,16 +155,20 @@ export class Kafka extends SharedEngine {
     });
   }
 
-  protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('client');
     return {
+      host,
+      port: CLIENT_PORT,
       variables: {
-        KAFKA_BOOTSTRAP_SERVERS: `${name}-client:${CLIENT_PORT}`,
+        KAFKA_BOOTSTRAP_SERVERS: `${host}:${CLIENT_PORT}`,
         KAFKA_SECURITY_PROTOCOL: 'SASL_SSL',
         KAFKA_SASL_MECHANISM: 'SCRAM-SHA-512',
-        KAFKA_PREFIX: `${database.name}.`,
-        KAFKA_SASL_USERNAME: userOf(database),
+        KAFKA_PREFIX: `${client.database}.`,
+        KAFKA_SASL_USERNAME: client.user,
+        KAFKA_SASL_PASSWORD: client.password,
+        KAFKA_CA_FILE: client.authority,
       },
-      password: 'KAFKA_SASL_PASSWORD',
     };
   }
 

@@ -1,11 +1,12 @@
 import { Duration } from 'cdk8s';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { MARIADB_NAMING, mysqlLogin } from '../mysql/databases';
+import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
 import { MARIADB_DIALECT } from '../mysql/dialects';
 import { addMysqlExporter, backupScript, encryption, probes, restoreScript } from '../mysql/protocol';
 import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
@@ -17,7 +18,7 @@ import { PINNED, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 
 const IMAGE = officialImage('mariadb');
@@ -147,8 +148,8 @@ export class Mariadb extends SharedEngine {
     return backupTask(workload, request, { script: restoreScript('mariadb'), service: 'client', password });
   }
 
-  protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
-    return mysqlLogin(`${name}-client`, database);
+  public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
+    return mysqlSettings(client.host('client'), client);
   }
 
   private settings({ name }: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {

@@ -1,12 +1,13 @@
 import { Duration } from 'cdk8s';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, Naming, userOf } from '../shared/application-databases';
+import { ApplicationDatabase, databaseVariables, Naming } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
@@ -16,7 +17,7 @@ import { PINNED, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 
 const IMAGE = officialImage('mongo');
@@ -164,15 +165,20 @@ export class Mongodb extends SharedEngine {
   }
 
   /** User and password are separate variables, because special characters in a URI would have to be escaped. */
-  protected login({ name }: StatefulWorkload, { tls }: DatabaseRequest, database: ApplicationDatabase): Login {
-    const options = `replicaSet=${name}&authSource=admin${tls ? '&tls=true' : ''}`;
+  public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('client');
+    const parameters = { replicaSet: name, authSource: 'admin', tls: tls && 'true', tlsCAFile: client.authority };
+    const options = Object.entries(parameters).filter(([, value]) => value).map((entry) => entry.join('=')).join('&');
     return {
+      host,
+      port: PORT,
       variables: {
-        MONGODB_URI: `mongodb://${name}-client/${encodeURIComponent(database.name)}?${options}`,
-        MONGODB_DATABASE: database.name,
-        MONGODB_USER: userOf(database),
+        MONGODB_URI: `mongodb://${host}/${encodeURIComponent(client.database)}?${options}`,
+        MONGODB_DATABASE: client.database,
+        MONGODB_USER: client.user,
+        MONGODB_PASSWORD: client.password,
       },
-      password: 'MONGODB_PASSWORD',
+      url: { scheme: 'mongodb', path: [client.database], parameters },
     };
   }
 

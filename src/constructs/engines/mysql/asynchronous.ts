@@ -1,8 +1,9 @@
 import { Duration } from 'cdk8s';
-import { MARIADB_NAMING, MYSQL_NAMING, mysqlLogin } from './databases';
+import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
 import { Dialect, MARIADB_DIALECT, MYSQL_DIALECT, OLD_MYSQL_DIALECT } from './dialects';
 import { addMysqlExporter, backupScript, encryption, probes, restoreScript } from './protocol';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse } from '../../refuse';
@@ -10,7 +11,7 @@ import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import type { MariadbOptions } from '../mariadb/mariadb';
-import { ApplicationDatabase, databaseVariables, Naming } from '../shared/application-databases';
+import { databaseVariables, Naming } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
 import { clientPorts, officialImage } from '../shared/official-image';
@@ -18,7 +19,7 @@ import { PINNED, SCRIPTS } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 
 const PORT = clientPorts('mysql').client;
@@ -144,8 +145,8 @@ export class AsynchronousMysql extends SharedEngine {
     return this.task(workload, request, restoreScript(this.applicationName), 'read-write');
   }
 
-  protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
-    return mysqlLogin(`${name}-read-write`, database);
+  public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
+    return mysqlSettings(client.host('read-write'), client);
   }
 
   private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, service: string): DatabaseTask {

@@ -1,5 +1,5 @@
-import { ApplicationDatabase, Naming, userOf } from '../shared/application-databases';
-import { Login } from '../shared/shared-engine';
+import { Client, ClientSettings } from '../../connections/login';
+import { Naming } from '../shared/application-databases';
 
 const SYSTEM_DATABASES = /^(mysql|sys|information_schema|performance_schema)$/i;
 
@@ -18,7 +18,21 @@ export const MARIADB_NAMING: Naming = {
 };
 
 /** Connection settings for an application, in the variables that MySQL clients read. */
-export const mysqlLogin = (host: string, database: ApplicationDatabase): Login => ({
-  variables: { MYSQL_HOST: host, MYSQL_PORT: '3306', MYSQL_DATABASE: database.name, MYSQL_USER: userOf(database) },
-  password: 'MYSQL_PASSWORD',
+export const mysqlSettings = (host: string, client: Client): ClientSettings => ({
+  host,
+  port: 3306,
+  variables: {
+    MYSQL_HOST: host,
+    MYSQL_PORT: '3306',
+    MYSQL_DATABASE: client.database,
+    MYSQL_USER: client.user,
+    MYSQL_PASSWORD: client.password,
+    MYSQL_CA_FILE: client.authority,
+  },
+  // https://dev.mysql.com/doc/refman/8.4/en/connecting-using-uri-or-key-value-pairs.html
+  url: {
+    scheme: 'mysql',
+    path: [client.database],
+    parameters: { 'ssl-mode': client.authority && 'VERIFY_IDENTITY', 'ssl-ca': client.authority },
+  },
 });

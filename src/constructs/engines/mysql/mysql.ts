@@ -1,7 +1,8 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
-import { MYSQL_NAMING, mysqlLogin } from './databases';
+import { MYSQL_NAMING, mysqlSettings } from './databases';
 import { addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, probes, restoreScript } from './protocol';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse } from '../../refuse';
@@ -19,7 +20,7 @@ import { PINNED, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { values } from '../shared/values';
 
@@ -203,8 +204,8 @@ export class Mysql extends SharedEngine {
     return backupTask(workload, request, { script: restoreScript('mysql'), service: 'read-write', password });
   }
 
-  protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
-    return mysqlLogin(`${name}-read-write`, database);
+  public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
+    return mysqlSettings(client.host('read-write'), client);
   }
 
   private settings(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {

@@ -1,12 +1,13 @@
 import { Duration } from 'cdk8s';
 import { NATS_NAMING, natsAccounts, natsVariables } from './databases';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, userOf } from '../shared/application-databases';
+import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
 import { certificates, RELOAD_ANNOTATION } from '../shared/certificates';
 import { configMap } from '../shared/configuration';
 import { requireCredentials } from '../shared/credentials';
@@ -16,7 +17,7 @@ import { clientPorts, memberPorts } from '../shared/official-image';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES, members } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { values } from '../shared/values';
 
@@ -188,13 +189,19 @@ export class Nats extends SharedEngine {
     return shellImage ?? (image.includes('alpine') ? image : `nats:${version.split('-')[0]}-alpine`);
   }
 
-  protected login(workload: StatefulWorkload, request: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings(_workload: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('client');
+    const scheme = tls ? 'tls' : 'nats';
     return {
+      host,
+      port: CLIENT_PORT,
       variables: {
-        NATS_URL: urlOf(workload, request),
-        NATS_USER: userOf(database),
+        NATS_URL: `${scheme}://${host}:${CLIENT_PORT}`,
+        NATS_USER: client.user,
+        NATS_PASSWORD: client.password,
+        NATS_CA: client.authority,
       },
-      password: 'NATS_PASSWORD',
+      url: { scheme },
     };
   }
 

@@ -5,20 +5,21 @@ import { PostgresqlFailover } from './failover';
 import { logSizes, MAX_WAL_SENDERS, settings, withStandbyNames } from './parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { explain, refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, userOf } from '../shared/application-databases';
+import { databaseVariables } from '../shared/application-databases';
 import { certificates, mountCertificates } from '../shared/certificates';
 import { configuration } from '../shared/configuration';
 import { addExporter } from '../shared/exporter';
 import { officialImage } from '../shared/official-image';
 import { PINNED, pinScripts } from '../shared/pinned-scripts';
 import { script } from '../shared/script';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { values } from '../shared/values';
 
@@ -262,16 +263,22 @@ export class Postgresql extends SharedEngine {
     return { command: ['sh', '-c', script('postgresql/restore.sh')], ...task(workload, request, 'postgres') };
   }
 
-  protected login({ name }: StatefulWorkload, { tls }: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings(_workload: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('read-write');
+    const sslmode = tls && (client.authority ? 'verify-full' : 'require');
     return {
+      host,
+      port: PORT,
       variables: {
-        PGHOST: `${name}-read-write`,
+        PGHOST: host,
         PGPORT: String(PORT),
-        PGDATABASE: database.name,
-        PGUSER: userOf(database),
-        ...(tls ? { PGSSLMODE: 'require' } : {}),
+        PGDATABASE: client.database,
+        PGUSER: client.user,
+        PGSSLMODE: sslmode,
+        PGSSLROOTCERT: client.authority,
+        PGPASSWORD: client.password,
       },
-      password: 'PGPASSWORD',
+      url: { scheme: 'postgresql', path: [client.database], parameters: { sslmode, sslrootcert: client.authority } },
     };
   }
 

@@ -1,12 +1,13 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { RABBITMQ_NAMING } from './databases';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, userOf } from '../shared/application-databases';
+import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
 import { certificates } from '../shared/certificates';
 import { requireCredentials } from '../shared/credentials';
 import { CURL_IMAGE } from '../shared/curl-image';
@@ -15,7 +16,7 @@ import { clientPorts, memberPorts, officialImage } from '../shared/official-imag
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES, members } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 
 const IMAGE = officialImage('rabbitmq');
@@ -155,15 +156,26 @@ export class Rabbitmq extends SharedEngine {
     server.mount(SETTINGS, settings, { readOnly: true });
   }
 
-  protected login({ name }: StatefulWorkload, request: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings(_workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('client');
+    const port = clientPort(request);
     return {
+      host,
+      port,
       variables: {
-        RABBITMQ_HOST: `${name}-client`,
-        RABBITMQ_PORT: String(clientPort(request)),
-        RABBITMQ_VHOST: database.name,
-        RABBITMQ_USER: userOf(database),
+        RABBITMQ_HOST: host,
+        RABBITMQ_PORT: String(port),
+        RABBITMQ_VHOST: client.database,
+        RABBITMQ_USER: client.user,
+        RABBITMQ_PASSWORD: client.password,
+        RABBITMQ_CA_FILE: client.authority,
       },
-      password: 'RABBITMQ_PASSWORD',
+      // https://www.rabbitmq.com/docs/uri-query-parameters
+      url: {
+        scheme: request.tls ? 'amqps' : 'amqp',
+        path: [client.database],
+        parameters: { cacertfile: client.authority },
+      },
     };
   }
 

@@ -2,13 +2,14 @@ import { Duration } from 'cdk8s';
 import { mountRepositories, repositorySetting, snapshotTask } from './backup';
 import { EXPORTER, searchNaming, SearchSecurity, searchStartFiles } from './databases';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, userOf } from '../shared/application-databases';
+import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
 import { configMap } from '../shared/configuration';
 import { addExporter } from '../shared/exporter';
 import { heap } from '../shared/memory';
@@ -17,7 +18,7 @@ import { PINNED, pinScripts } from '../shared/pinned-scripts';
 import { isAtLeast, requireRelease } from '../shared/release';
 import { script, ScriptPath } from '../shared/script';
 import { addServer, members } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 
 const PORT = clientPorts('elasticsearch').client;
@@ -210,15 +211,20 @@ export class Search extends SharedEngine {
     return this.task(workload, request, 'search/restore.sh', request.restoreClaim!);
   }
 
-  protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {
+    const host = client.host('client');
     const prefix = this.product.name.toUpperCase();
     return {
+      host,
+      port: PORT,
       variables: {
-        [`${prefix}_URL`]: `https://${name}-client:${PORT}`,
-        [`${prefix}_INDEX`]: database.name,
-        [`${prefix}_USERNAME`]: userOf(database),
+        [`${prefix}_URL`]: `https://${host}:${PORT}`,
+        [`${prefix}_INDEX`]: client.database,
+        [`${prefix}_USERNAME`]: client.user,
+        [`${prefix}_PASSWORD`]: client.password,
+        [`${prefix}_CA_FILE`]: client.authority,
       },
-      password: `${prefix}_PASSWORD`,
+      url: { scheme: 'https' },
     };
   }
 

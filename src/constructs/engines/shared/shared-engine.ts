@@ -1,17 +1,10 @@
-import { ApplicationDatabase, declaredDatabase, passwordOf } from './application-databases';
-import { values } from './values';
+import { ApplicationDatabase, declaredDatabase, userOf } from './application-databases';
+import { Client, ClientSettings } from '../../connections/login';
+import { environmentOf } from '../../connections/variables';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseEngine } from '../database-engine';
 import { DatabaseRequest } from '../database-request';
-
-/** Connection settings for an application, in the variables that most clients of the engine read. */
-export interface Login {
-  /** All settings except the password. */
-  readonly variables: { readonly [name: string]: string };
-  /** The variable for the password. */
-  readonly password: string;
-}
 
 /** An engine that gives each application a database and a login of its own. */
 export abstract class SharedEngine extends DatabaseEngine {
@@ -22,11 +15,8 @@ export abstract class SharedEngine extends DatabaseEngine {
     this.databases = databases;
   }
 
-  protected abstract login(
-    workload: StatefulWorkload,
-    request: DatabaseRequest,
-    database: ApplicationDatabase,
-  ): Login;
+  /** The variables and the URL with which a client connects. */
+  public abstract clientSettings(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings;
 
   public clientEnvironment(
     workload: StatefulWorkload,
@@ -34,7 +24,11 @@ export abstract class SharedEngine extends DatabaseEngine {
     wanted: string,
   ): { [name: string]: kplus.EnvValue } {
     const database = declaredDatabase(workload, this.databases, wanted);
-    const { variables, password } = this.login(workload, request, database);
-    return { ...values(variables), [password]: passwordOf(workload, database) };
+    return environmentOf(this.clientSettings(workload, request, {
+      database: database.name,
+      user: userOf(database),
+      password: { secretName: database.credentialsSecretName, key: 'password' },
+      host: (service) => `${workload.name}-${service}`,
+    }));
   }
 }

@@ -1,12 +1,13 @@
 import { Duration } from 'cdk8s';
 import { ClientService } from '../../client-service';
+import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, Naming, userOf } from '../shared/application-databases';
+import { ApplicationDatabase, databaseVariables, Naming } from '../shared/application-databases';
 import { certificates, mountCertificates } from '../shared/certificates';
 import { configuration } from '../shared/configuration';
 import { requireCredentials } from '../shared/credentials';
@@ -17,7 +18,7 @@ import { PINNED, pinScripts, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scr
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
-import { Login, SharedEngine } from '../shared/shared-engine';
+import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { values } from '../shared/values';
 
@@ -209,20 +210,24 @@ export class Valkey extends SharedEngine {
     pinScripts(workload, containers, files, scripts);
   }
 
-  protected login({ name }: StatefulWorkload, _request: DatabaseRequest, database: ApplicationDatabase): Login {
+  public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
+    const { hasSentinel, options: { primaryName = name } } = this;
+    const host = client.host(hasSentinel ? 'sentinel' : 'read-write');
+    const port = hasSentinel ? SENTINEL_PORT : PORT;
+    const scheme = tls ? 'rediss' : 'redis';
     return {
+      host,
+      port,
       variables: {
-        ...this.hasSentinel
-          ? {
-            REDIS_SENTINEL_HOST: `${name}-sentinel`,
-            REDIS_SENTINEL_PORT: String(SENTINEL_PORT),
-            REDIS_MASTER_NAME: this.options.primaryName ?? name,
-          }
-          : { REDIS_HOST: `${name}-read-write`, REDIS_PORT: String(PORT) },
-        REDIS_PREFIX: `${database.name}:`,
-        REDIS_USERNAME: userOf(database),
+        ...hasSentinel
+          ? { REDIS_SENTINEL_HOST: host, REDIS_SENTINEL_PORT: String(port), REDIS_MASTER_NAME: primaryName }
+          : { REDIS_HOST: host, REDIS_PORT: String(port) },
+        REDIS_PREFIX: `${client.database}:`,
+        REDIS_USERNAME: client.user,
+        REDIS_PASSWORD: client.password,
+        REDIS_CA_FILE: client.authority,
       },
-      password: 'REDIS_PASSWORD',
+      url: hasSentinel ? { scheme: `${scheme}+sentinel`, path: [primaryName, '0'] } : { scheme },
     };
   }
 
