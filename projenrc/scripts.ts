@@ -31,7 +31,8 @@ const textOf = (path: string): string => linesOf(path).join('\n').replace(/\n{3,
 /** The scripts as a module, so that no bundler leaves them behind. Parts that are only included have no `#!` line. */
 export function scriptCode(): string {
   const included = new Set(scriptFiles().flatMap(includesOf));
-  const scripts = scriptFiles().filter((path) => !included.has(path) || sourceOf(path).startsWith('#!'));
+  const isPart = (path: string): boolean => path.endsWith('.sh') || included.has(path);
+  const scripts = scriptFiles().filter((path) => !isPart(path) || sourceOf(path).startsWith('#!'));
   return `// Made from the scripts of the engines by \`npm run generate -- scripts\`: change them there.
 /* eslint-disable */
 export const SCRIPT_CODE = {

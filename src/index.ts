@@ -1,3 +1,9 @@
+export * from './constructs/accounts/access';
+export * from './constructs/accounts/accounts-options';
+export { Credentials } from './constructs/accounts/credentials';
+export type { ExternalSecretOptions } from './constructs/accounts/credentials';
+export { DatabaseRole } from './constructs/accounts/database-role';
+export * from './constructs/accounts/logical-database';
 export * from './constructs/anti-affinity';
 export * from './constructs/assertions';
 export * from './constructs/backup';

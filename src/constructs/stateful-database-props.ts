@@ -1,4 +1,6 @@
 import { Duration, Size } from 'cdk8s';
+import { AccountsOptions } from './accounts/accounts-options';
+import { Credentials } from './accounts/credentials';
 import { AntiAffinity } from './anti-affinity';
 import { BackupOptions, RestoreOptions } from './backup';
 import { PersistentVolumeClaimRetentionPolicy } from './claim-retention';
@@ -73,10 +75,25 @@ export interface StatefulDatabaseProps {
   readonly resources?: kplus.ContainerResources;
 
   /**
-   * The name of an existing Secret with the passwords, in the namespace of the chart. The documentation of the engine
-   * lists its keys.
+   * The passwords of the servers themselves, such as that of the administrator. With `Credentials.generated()`, the
+   * first apply needs no Secret. The documentation of the engine lists the keys that any other Secret must have.
    *
-   * @default - none; engines that need passwords refuse that
+   * @default - those of `credentialsSecretName`; without either, engines that need passwords are refused
+   */
+  readonly credentials?: Credentials;
+
+  /**
+   * The image and the nodes of the Deployment `<name>-accounts`. It exists if passwords are generated or databases are
+   * declared, and needs to reach the API server.
+   *
+   * @default - the image of curl, on any node
+   */
+  readonly accounts?: AccountsOptions;
+
+  /**
+   * The name of an existing Secret with the passwords: the same as `credentials: Credentials.fromSecretName(name)`.
+   *
+   * @default - see `credentials`
    */
   readonly credentialsSecretName?: string;
 
@@ -151,9 +168,10 @@ export interface StatefulDatabaseProps {
   readonly imagePullSecretNames?: string[];
 
   /**
-   * The service account of the servers, backups and restores. Its token is not mounted.
+   * The service account of the servers, backups and restores. Its token is not mounted in their pods. The Deployment
+   * `<name>-accounts` runs with it, too, so it gets the right to read and write the Secrets of this database.
    *
-   * @default - the account `default` of the namespace
+   * @default - the account `default` of the namespace, and for that Deployment one of its own
    */
   readonly serviceAccount?: kplus.IServiceAccount;
 

@@ -1,5 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { Accounts } from './accounts/accounts';
+import { LogicalDatabaseOptions } from './accounts/accounts-options';
+import { LogicalDatabase } from './accounts/logical-database';
 import { ClientService, NamedServiceOptions } from './client-service';
 import { DatabaseConnections } from './connections/database-connections';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
@@ -42,6 +45,12 @@ export class StatefulDatabase extends Construct {
    */
   public readonly certificateNames: string[];
 
+  /** The name of the Secret with the passwords of the servers themselves. Undefined if they have none. */
+  public readonly credentialsSecretName?: string;
+
+  /** @internal */
+  public readonly _accounts: Accounts;
+
   private readonly props: StatefulDatabaseProps;
   private readonly request: DatabaseRequest;
   private readonly connections: DatabaseConnections;
@@ -58,13 +67,16 @@ export class StatefulDatabase extends Construct {
     this.node.defaultChild = this.workload;
     if (engine.needsMajority) this.workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
 
+    this._accounts = new Accounts(this, this.workload, props);
+    this.credentialsSecretName = this._accounts.credentials?.secretName;
     this.request = {
       replicas: props.replicas,
       storage: props.storage,
       storageClassName: props.storageClassName,
       image: props.image ?? engine.image,
       resources: props.resources,
-      credentials: this.credentials(),
+      credentials: this._accounts.secretForEngine(),
+      generatedCredentials: this._accounts.credentials?.isGenerated,
       tls: this.certificate(),
       zones: this.zones(),
       metrics: props.metrics,
@@ -108,6 +120,29 @@ export class StatefulDatabase extends Construct {
       privatePortsPolicy(this, this.workload, privatePorts);
     }
     this.addLabels(props.labels ?? {});
+    this._accounts.start(this.request);
+  }
+
+  /**
+   * Declares a database with a role that owns it. The running servers create both, without a restart, and never drop
+   * them.
+   *
+   * @param name the name of the database
+   * @param options its extensions, its owner, and the password of the owner
+   * @throws if the engine cannot do that, or does not allow the names
+   */
+  public addDatabase(name: string, options: LogicalDatabaseOptions = {}): LogicalDatabase {
+    return LogicalDatabase._of(this._accounts, this._accounts.addDatabase(name, options));
+  }
+
+  /**
+   * A database that `addDatabase` or the engine's option `databases` has declared.
+   *
+   * @param name the name of the database
+   * @throws if there is none
+   */
+  public database(name: string): LogicalDatabase {
+    return LogicalDatabase._of(this._accounts, this._accounts.database(name));
   }
 
   /**
@@ -195,16 +230,6 @@ export class StatefulDatabase extends Construct {
       'clients could not resolve the name',
       `Write one of ${services.map((each) => each.name).join(', ')}`,
     );
-  }
-
-  /** Engines read their passwords with `envValue`, so that is where the keys get their other names. */
-  private credentials(): kplus.ISecret | undefined {
-    const { credentialsSecretName, credentialsSecretKeys: keys = {} } = this.props;
-    const secret = this.secret('Credentials', credentialsSecretName);
-    if (secret) {
-      secret.envValue = (key, options) => kplus.EnvValue.fromSecretValue({ secret, key: keys[key] ?? key }, options);
-    }
-    return secret;
   }
 
   private secret(id: string, name: string | undefined): kplus.ISecret | undefined {

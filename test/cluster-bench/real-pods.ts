@@ -9,7 +9,8 @@ import { line } from '../kubelet/cluster';
 import { Image } from '../kubelet/image';
 import { pause, Pod } from '../kubelet/pod';
 import { GATEWAY, Network } from '../kubelet/sandbox';
-import { giveTo, selected } from '../kubelet/volumes';
+import { copiedPasswords } from '../kubelet/accounts';
+import { giveTo } from '../kubelet/volumes';
 
 const NAMESPACE = '/api/v1/namespaces/default';
 /** The certificate of the API server has this name. */
@@ -177,9 +178,8 @@ export class RealPods implements Runtime {
   private async volumeOf(volume: any, { serviceAccountName: account, securityContext }: any): Promise<object> {
     const { name, projected, persistentVolumeClaim } = volume;
     if (projected && !projected.sources.some(({ serviceAccountToken }: any) => serviceAccountToken)) {
-      this.store.secrets[name] = Object.assign({}, ...projected.sources.map(({ secret, configMap }: any) =>
-        selected(secret ? this.store.secrets[secret.name] : this.store.configMaps[configMap.name], (secret ?? configMap).items)));
-      return { name, secret: { secretName: name, defaultMode: projected.defaultMode } };
+      Object.assign(this.store.secrets, copiedPasswords(this.store));
+      return volume;
     }
     // The API server adds this volume for the ServiceAccount.
     if (projected) {

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { copiedPasswords } from './accounts';
 import { Result } from './container';
 import { Disk } from './disk';
 import { Image } from './image';
@@ -67,14 +68,18 @@ export class Cluster {
       this.objects.set(`${object.kind}/${object.metadata.name}`, object);
       if (object.kind === 'ConfigMap') this.configMaps[object.metadata.name] = object.data;
     }
+    Object.assign(this.secrets, copiedPasswords(this.store));
     for (const { kind, metadata, spec } of objects) {
       if (kind === 'Pod' && !this.pods.has(metadata.name)) this.start(metadata.name, metadata, spec);
     }
     for (const pod of this.pods.values()) pod.refresh();
   }
 
+  /** Running pods see the change in their projected volumes at once, and in other volumes after the next `apply`. */
   public setSecret(name: string, values: { readonly [key: string]: string }): void {
     this.secrets[name] = values;
+    Object.assign(this.secrets, copiedPasswords(this.store));
+    for (const pod of this.pods.values()) pod.refresh(['projected']);
   }
 
   /** Waits like `kubectl rollout status`. */

@@ -126,10 +126,10 @@ export class Pod {
   }
 
   /** Updates the files of changed ConfigMaps and Secrets, as the kubelet does. */
-  public refresh(): void {
+  public refresh(kinds = ['configMap', 'secret', 'projected']): void {
     const { fsGroup } = this.spec.securityContext ?? {};
     for (const volume of this.spec.volumes ?? []) {
-      if (volume.configMap || volume.secret) folderOf(volume, { folder: this.folder, memory: this.memory, fsGroup }, this.cluster.store);
+      if (kinds.some(kind => kind in volume)) folderOf(volume, { folder: this.folder, memory: this.memory, fsGroup }, this.cluster.store);
     }
   }
 

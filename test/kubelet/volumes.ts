@@ -1,5 +1,5 @@
 import { chmodSync, chownSync, cpSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 /** Claims, Secrets and ConfigMaps of the cluster. */
 export interface Store {
@@ -14,16 +14,23 @@ export function folderOf(volume: any, pod: { readonly folder: string; readonly m
   if (volume.persistentVolumeClaim) return claim(store, volume.persistentVolumeClaim.claimName, pod.fsGroup);
   if (volume.emptyDir) return owned(join(volume.emptyDir.medium === 'Memory' ? pod.memory : pod.folder, `volume-${volume.name}`), pod.fsGroup, 0o777);
   const folder = join(pod.folder, `volume-${volume.name}`);
-  const source = volume.secret ?? volume.configMap;
-  if (!source) throw new Error(`the harness does not know the volume ${JSON.stringify(volume)}`);
-  const [objects, name] = volume.secret ? [store.secrets, source.secretName] : [store.configMaps, source.name];
-  if (!(name in objects) && !source.optional) throw new Error(`there is no ${volume.secret ? 'Secret' : 'ConfigMap'} '${name}'`);
-  writeFiles(folder, selected(objects[name] ?? {}, source.items), source.defaultMode ?? 0o644, pod.fsGroup);
+  const mode = (volume.secret ?? volume.configMap ?? volume.projected)?.defaultMode ?? 0o644;
+  const sources: any[] = volume.projected?.sources ?? [volume];
+  writeFiles(folder, Object.assign({}, ...sources.map(source => filesOf(source, store))), mode, pod.fsGroup);
   return folder;
 }
 
+/** The files of a Secret or ConfigMap, as a volume or as a source of a projected one. */
+function filesOf(volume: any, store: Store): Store['secrets'][string] {
+  const source = volume.secret ?? volume.configMap;
+  if (!source) throw new Error(`the harness does not know the volume ${JSON.stringify(volume)}`);
+  const [objects, name] = volume.secret ? [store.secrets, source.secretName ?? source.name] : [store.configMaps, source.name];
+  if (!(name in objects) && !source.optional) throw new Error(`there is no ${volume.secret ? 'Secret' : 'ConfigMap'} '${name}'`);
+  return selected(objects[name] ?? {}, source.items);
+}
+
 /** With `items`, a volume has only these keys, under other names. */
-export function selected(data: Store['secrets'][string], items?: readonly { key: string; path: string }[]): Store['secrets'][string] {
+function selected(data: Store['secrets'][string], items?: readonly { key: string; path: string }[]): Store['secrets'][string] {
   if (items === undefined) return data;
   const missing = items.find(({ key }) => !(key in data));
   if (missing) throw new Error(`a volume refers to the key '${missing.key}', which does not exist`);
@@ -81,9 +88,11 @@ function writeFiles(folder: string, contents: { readonly [name: string]: string 
   mkdirSync(folder, { recursive: true });
   // Containers have the folder mounted, so replace its files and keep the folder. As with the kubelet, a changed file is
   // a new one, and a mount with a subPath keeps the old.
-  for (const name of readdirSync(folder)) if (!(name in contents)) rmSync(join(folder, name), { recursive: true });
+  const kept = Object.keys(contents).map(path => path.split('/')[0]);
+  for (const name of readdirSync(folder)) if (!kept.includes(name)) rmSync(join(folder, name), { recursive: true });
   for (const [name, text] of Object.entries(contents)) {
     const path = join(folder, name);
+    mkdirSync(dirname(path), { recursive: true });
     if (!existsSync(path) || readFileSync(path, 'utf8') !== text) {
       writeFileSync(`${folder}.new`, text);
       renameSync(`${folder}.new`, path);

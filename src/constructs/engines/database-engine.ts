@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { DatabaseRequest } from './database-request';
 import { DatabaseTask, MaintenanceTask } from './database-task';
+import { AccountSupport } from '../accounts/account-support';
 import { AntiAffinity } from '../anti-affinity';
 import { ClientService } from '../client-service';
 import * as kplus from '../kplus';
@@ -182,6 +183,15 @@ export abstract class DatabaseEngine {
    */
   public maintenance(_workload: StatefulWorkload, _request: DatabaseRequest): MaintenanceTask[] {
     return [];
+  }
+
+  /**
+   * Undefined unless the running servers apply declared databases and roles.
+   *
+   * @internal
+   */
+  public _accountSupport(_workload: StatefulWorkload, _request: DatabaseRequest): AccountSupport | undefined {
+    return undefined;
   }
 }
 

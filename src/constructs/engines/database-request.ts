@@ -35,6 +35,13 @@ export interface DatabaseRequest {
   readonly credentials?: kplus.ISecret;
 
   /**
+   * Whether that Secret is generated. It then has each key that the engine reads with `envValue`, except optional ones.
+   *
+   * @default false
+   */
+  readonly generatedCredentials?: boolean;
+
+  /**
    * The Secret with `tls.crt`, `tls.key` and `ca.crt`. Undefined unless the engine sets `supportsTls`.
    *
    * @default - none: connections are unencrypted

@@ -1,7 +1,7 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { Descriptor, engineOf, Mode, secretsOf } from './descriptor';
 import { backupClaim } from './synthesized';
-import { StatefulDatabase, StatefulDatabaseProps, Zones } from '../../../src';
+import { Credentials, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../../src';
 
 /** The manifests of an engine in one of its modes. */
 export interface Variant {
@@ -29,10 +29,12 @@ function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps
   const databases = mode.isOpen ? undefined : [{ name: 'shop', credentialsSecretName: 'shop' }];
   const engine = engineOf(descriptor, { ...mode.options, databases });
   const claim = backupClaim();
+  const base = plain(descriptor, mode);
   return {
-    ...plain(descriptor, mode),
+    ...base,
     engine,
     metrics: true,
+    ...base.credentialsSecretName && { credentialsSecretName: undefined, credentials: Credentials.generated() },
     tlsSecretName: mode.isOpen ? undefined : 'certificate',
     zones: engine.supportsZones ? Zones.fromNode() : undefined,
     ...descriptor.hasBackups === false ? {} : { backup: { schedule: Cron.daily(), claim }, restore: { claim, file: 'db-20260102T030000Z' } },

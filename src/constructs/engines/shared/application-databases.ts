@@ -1,4 +1,5 @@
-import { values } from './values';
+import { Construct } from 'constructs';
+import { literal, values } from './values';
 import * as kplus from '../../kplus';
 import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
@@ -66,8 +67,8 @@ export function databaseVariables(
   if (databases.length === 0) return {};
   requireDatabases(workload, databases, naming);
   const variables = databases.flatMap((database, index): [string, kplus.EnvValue][] => [
-    [`DATABASE_${index + 1}_NAME`, kplus.EnvValue.fromValue(database.name)],
-    [`DATABASE_${index + 1}_USER`, kplus.EnvValue.fromValue(userOf(database))],
+    [`DATABASE_${index + 1}_NAME`, kplus.EnvValue.fromValue(literal(database.name))],
+    [`DATABASE_${index + 1}_USER`, kplus.EnvValue.fromValue(literal(userOf(database)))],
     [`DATABASE_${index + 1}_PASSWORD`, passwordOf(workload, database)],
   ]);
   return { ...values({ DATABASES: String(databases.length) }), ...Object.fromEntries(variables) };
@@ -115,29 +116,31 @@ export function requireDatabases(
         `Write credentialsSecretName: '${other.credentialsSecretName}' for both`,
       );
     }
-    requireName(workload, 'database', database.name, naming.engine, naming.databases);
-    requireName(workload, 'role', userOf(database), naming.engine, naming.roles);
+    requireAccountName(workload, 'database', database.name, naming.engine, naming.databases);
+    requireAccountName(workload, 'role', userOf(database), naming.engine, naming.roles);
   });
 }
 
-function requireName(workload: StatefulWorkload, kind: string, name: string, engine: string, names: Names): void {
+/** @throws if the engine does not allow this name for a database, role or extension */
+export function requireAccountName(where: Construct, kind: string, name: string, engine: string, names: Names): void {
   if (names.reserved?.test(name)) {
     refuse(
-      workload,
+      where,
       `a ${kind} for an application is called '${name}'`,
       `${engine} or this library uses that name itself`,
       'Write another name',
     );
   }
   const { maxLength = Infinity, without = '', only } = names;
-  const hasForbidden = [...`\0\r\n${without}`].some((character) => name.includes(character));
+  const hasForbidden = [...`\0\t\r\n${without}`].some((character) => name.includes(character));
   const matches = !only || only.pattern.test(name);
   if (name !== '' && Buffer.byteLength(name) <= maxLength && !hasForbidden && matches) return;
-  const characters = only ? `, of ${only.description}` : without && `, without any of '${without}'`;
+  const forbidden = name.includes('\t') ? ', without tabs' : without && `, without any of '${without}'`;
+  const characters = only ? `, of ${only.description}` : forbidden;
   const length = maxLength === Infinity ? 'of at least one byte' : `of 1 to ${maxLength} bytes`;
   refuse(
-    workload,
-    `a ${kind} is called '${name}'`,
+    where,
+    `${kind === 'extension' ? 'an' : 'a'} ${kind} is called '${name}'`,
     `${engine} takes names ${length} on one line${characters}`,
     'Write such a name',
   );

@@ -15,6 +15,7 @@ export function requireCredentials(
     workload,
     `${engine} has no credentials`,
     'everybody who can reach it could read and change everything',
-    `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and give its name in credentialsSecretName`,
+    `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and give its name in `
+      + 'credentialsSecretName, or write credentials: Credentials.generated()',
   );
 }

@@ -1,0 +1,151 @@
+import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
+import { Construct } from 'constructs';
+import { AccountSupport } from './account-support';
+import { ACCOUNTS } from './accounts-volume';
+import { Declarations, declared, sources } from './declarations';
+import { ACCOUNTS_ROLE, accountsName } from './names';
+import { checksumOfFiles } from '../configuration-files';
+import { withoutStatelessDefaults } from '../container-defaults';
+import { CURL_IMAGE } from '../engines/shared/curl-image';
+import { SMALL } from '../engines/shared/exporter';
+import { script } from '../engines/shared/script';
+import { UNPRIVILEGED } from '../engines/shared/unprivileged';
+import { values } from '../engines/shared/values';
+import * as kplus from '../kplus';
+import { plainObject } from '../plain-object';
+import { pullSecrets } from '../pod-spec';
+import { StatefulDatabaseProps } from '../stateful-database-props';
+import { StatefulWorkload } from '../stateful-workload';
+import { taskLabels } from '../task';
+
+/** A folder in memory that both containers share. Their scripts have it, too. */
+const LOGINS = '/logins';
+const RBAC = 'rbac.authorization.k8s.io';
+
+/**
+ * The Deployment that hands passwords to the servers and tries each login, with its ConfigMap and its rights.
+ *
+ * The servers cannot mount the Secrets of roles themselves, because a new role would change their pod template.
+ */
+export class AccountsDeployment extends kplus.AbstractPod {
+  public readonly resourceType = 'deployments';
+  public readonly podMetadata: ApiObjectMetadataDefinition;
+  protected readonly apiObject: ApiObject;
+  private readonly mounts: kplus.VolumeMount[];
+
+  constructor(
+    private readonly accounts: Declarations & Construct,
+    private readonly workload: StatefulWorkload,
+    private readonly props: StatefulDatabaseProps,
+    private readonly serverImage: string,
+  ) {
+    super(accounts, 'Deployment', {
+      automountServiceAccountToken: true,
+      securityContext: props.securityContext ?? props.engine.securityContext,
+    });
+    const name = accountsName(workload.name);
+    const selector = taskLabels(workload, ACCOUNTS_ROLE);
+    const labels = { ...props.labels, ...selector };
+    const metadata = { name, namespace: workload.metadata.namespace, labels };
+    const data = Lazy.any({ produce: () => this.files() });
+    const files = new ApiObject(this, 'ConfigMap', { apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
+    const rights = this.addRights(metadata);
+    const configMap = kplus.ConfigMap.fromConfigMapName(this, 'Files', name);
+    const memory = { medium: kplus.EmptyDirMedium.MEMORY };
+    this.mounts = [
+      { path: ACCOUNTS, volume: kplus.Volume.fromConfigMap(this, 'FilesVolume', configMap, { name: 'accounts' }) },
+      { path: LOGINS, volume: kplus.Volume.fromEmptyDir(this, 'Logins', 'logins', memory) },
+    ];
+    this.add({
+      name: 'passwords',
+      image: props.accounts?.image ?? CURL_IMAGE,
+      command: ['sh', '-c', script('shared/copy-passwords.sh')],
+      envVariables: values({ SECRET: name, LABELS: JSON.stringify(secretLabels(workload.name, props.labels)) }),
+      readiness: kplus.Probe.fromCommand(['test', '-e', `${LOGINS}/ready`], {
+        periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5), failureThreshold: 1,
+      }),
+    });
+    this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'Deployment', metadata, () =>
+      kplus.k8s.KubeDeployment.manifest({
+        spec: {
+          replicas: Math.min(1, props.replicas),
+          // Two pods could generate two passwords for the same role.
+          strategy: { type: 'Recreate' },
+          selector: { matchLabels: selector },
+          template: this.template(),
+        },
+      }).spec);
+    this.apiObject.addDependency(files, ...rights);
+    this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
+  }
+
+  /** Adds the container that tries each login. */
+  public addCheck({ command, environment, image = this.serverImage, mounts }: AccountSupport['check']): void {
+    this.add({ name: 'check', image, command, envVariables: environment, volumeMounts: mounts });
+  }
+
+  private add(container: kplus.ContainerProps): void {
+    const volumeMounts = [...this.mounts, ...container.volumeMounts ?? []];
+    const whole = { ...container, volumeMounts, resources: SMALL, securityContext: UNPRIVILEGED };
+    this.addContainer(withoutStatelessDefaults(whole, this.securityContext.ensureNonRoot));
+  }
+
+  private files(): { [name: string]: string } {
+    return { declared: declared(this.accounts), sources: sources(this.accounts) };
+  }
+
+  /** With the checksum, the rollout of the Deployment ends when the new declarations are in force. */
+  private template(): kplus.k8s.PodTemplateSpec {
+    const { attract, tolerate } = this.props.accounts?.scheduling ?? {};
+    const scheduling = new kplus.PodScheduling(this);
+    if (attract) scheduling.attract(attract);
+    if (tolerate) scheduling.tolerate(tolerate);
+    const pod = this._toPodSpec();
+    const annotations = { 'cdk8s-stateful/accounts': checksumOfFiles(this.files()) };
+    return {
+      metadata: { ...this.podMetadata.toJson(), annotations },
+      spec: {
+        ...pod,
+        ...scheduling._toKube(),
+        serviceAccountName: this.accountName,
+        imagePullSecrets: pullSecrets(pod, this.props.imagePullSecretNames),
+        enableServiceLinks: false,
+      },
+    };
+  }
+
+  private get accountName(): string {
+    return this.props.serviceAccount?.name ?? accountsName(this.workload.name);
+  }
+
+  /** Each right is limited to names. For `create`, that works only with server-side apply, which the script uses. */
+  private addRights(metadata: ApiObjectMetadata): ApiObject[] {
+    const rules = (): object[] => {
+      const { credentials, roles } = this.accounts;
+      const logins = roles.flatMap(({ _logins }) => _logins);
+      const generated = credentials?.isGenerated ? [credentials.secretName] : [];
+      const written = [metadata.name, ...generated, ...logins.map(({ secretName }) => secretName)];
+      const read = [...new Set(logins.flatMap(({ source }) => source?.secretName ?? []))];
+      // An empty list of names would allow all.
+      return [{ verbs: ['get', 'create', 'patch'], resourceNames: written }, { verbs: ['get'], resourceNames: read }]
+        .filter(({ resourceNames }) => resourceNames.length > 0)
+        .map((rule) => ({ apiGroups: [''], resources: ['secrets'], ...rule }));
+    };
+    const add = (kind: string, apiVersion: string, fields = {}): ApiObject =>
+      new ApiObject(this, kind, { apiVersion, kind, metadata, ...fields });
+    return [
+      ...this.props.serviceAccount ? [] : [add('ServiceAccount', 'v1')],
+      add('Role', `${RBAC}/v1`, { rules: Lazy.any({ produce: rules }) }),
+      add('RoleBinding', `${RBAC}/v1`, {
+        roleRef: { apiGroup: RBAC, kind: 'Role', name: metadata.name },
+        subjects: [{ kind: 'ServiceAccount', name: this.accountName }],
+      }),
+    ];
+  }
+}
+
+/** Without `app.kubernetes.io/instance`: Argo CD can take an object with this label for its own, and prune it. */
+function secretLabels(set: string, labels: { [key: string]: string } = {}): { [key: string]: string } {
+  const { 'app.kubernetes.io/instance': _instance, ...others } = labels;
+  return { ...others, 'cdk8s-stateful/passwords-of': set };
+}

@@ -1,0 +1,187 @@
+import { Construct } from 'constructs';
+import { Access } from './access';
+import { AccountSupport } from './account-support';
+import { AccountsDeployment } from './accounts-deployment';
+import { LogicalDatabaseOptions, PasswordOptions } from './accounts-options';
+import { BoundSecret, Credentials } from './credentials';
+import { DatabaseRole } from './database-role';
+import { Declarations, DeclaredDatabase } from './declarations';
+import { DatabaseRequest } from '../engines/database-request';
+import { requireAccountName, requireDatabases, userOf } from '../engines/shared/application-databases';
+import * as kplus from '../kplus';
+import { refuse } from '../refuse';
+import { StatefulDatabaseProps } from '../stateful-database-props';
+import { StatefulWorkload } from '../stateful-workload';
+
+/** The passwords, databases and roles of a StatefulDatabase. */
+export class Accounts extends Construct implements Declarations {
+  public readonly setName: string;
+  public readonly databases: DeclaredDatabase[] = [];
+  public readonly roles: DatabaseRole[] = [];
+  public readonly credentials?: BoundSecret;
+  public readonly credentialKeys = new Set<string>();
+
+  private support?: AccountSupport;
+  private request?: DatabaseRequest;
+  private deployment?: AccountsDeployment;
+
+  constructor(
+    private readonly servers: Construct,
+    private readonly workload: StatefulWorkload,
+    private readonly props: StatefulDatabaseProps,
+  ) {
+    super(servers, 'Accounts');
+    this.setName = workload.name;
+    const credentials = credentialsOf(servers, props);
+    this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
+  }
+
+  /** Whether there is a Deployment. That can change until synthesis. */
+  public get isDeployed(): boolean {
+    return this.deployment !== undefined;
+  }
+
+  /** Engines read their passwords with `envValue`, so that is where keys are noted, and get their other names. */
+  public secretForEngine(): kplus.ISecret | undefined {
+    if (!this.credentials) return undefined;
+    const { secretName, keys } = this.credentials;
+    const secret = kplus.Secret.fromSecretName(this, 'Credentials', secretName);
+    secret.envValue = (key, options) => {
+      if (!options?.optional) this.credentialKeys.add(key);
+      return kplus.EnvValue.fromSecretValue({ secret, key: keys[key] ?? key }, options);
+    };
+    return secret;
+  }
+
+  /** Declares the databases of the engine, after it has added its servers. */
+  public start(request: DatabaseRequest): void {
+    const { workload } = this;
+    this.request = request;
+    this.support = this.props.engine._accountSupport(workload, request);
+    if (this.credentials?.isGenerated) this.deploy();
+    if (!this.support) return;
+    requireDatabases(workload, this.support.databases, this.support.naming);
+    for (const database of this.support.databases) {
+      const user = userOf(database);
+      const credentials = this.role(user) ? undefined : Credentials.fromSecretName(database.credentialsSecretName);
+      this.addDatabase(database.name, { user, credentials }, true);
+    }
+  }
+
+  public bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret {
+    const { matchLabels, metadata: { namespace } } = this.workload;
+    const metadata = { namespace, labels: { ...matchLabels, ...this.props.labels } };
+    return credentials._bind(this, { name: `${this.setName}-${suffix}`, metadata, keys });
+  }
+
+  public addDatabase(name: string, options: LogicalDatabaseOptions, isOfEngine = false): DeclaredDatabase {
+    const { naming } = this.requireSupport();
+    requireAccountName(this.servers, 'database', name, naming.engine, naming.databases);
+    if (this.databases.some((each) => each.name === name)) {
+      refuse(
+        this.servers,
+        `there are two databases '${name}'`,
+        'both would be the same database',
+        `Give one of them another name, or get the first one with database('${name}')`,
+      );
+    }
+    const database = { name, owner: this.ownerFor(name, options), extensions: new Set<string>(), isOfEngine };
+    database.owner._grants.set(name, Access.OWNER);
+    for (const extension of options.extensions ?? []) this.addExtension(database, extension);
+    this.databases.push(database);
+    this.deploy();
+    return database;
+  }
+
+  public database(name: string): DeclaredDatabase {
+    this.requireSupport();
+    const names = this.databases.map((each) => each.name);
+    return this.databases.find((each) => each.name === name) ?? refuse(
+      this.servers,
+      `no database '${name}' is declared`,
+      'the application would have nothing to connect to',
+      `${names.length > 0 ? `Write one of ${names.join(', ')}, or declare` : 'Declare'} it first, with addDatabase`,
+    );
+  }
+
+  public addRole(database: string, name: string, options: PasswordOptions): DatabaseRole {
+    const { naming } = this.requireSupport();
+    const requireFree = (user: string): void => {
+      requireAccountName(this.servers, 'role', user, naming.engine, naming.roles);
+      if (!this.roles.some((each) => usersOf(each).includes(user))) return;
+      refuse(
+        this.servers,
+        `the role '${user}' is declared twice`,
+        'a role has one password, in all databases of these servers',
+        'Write another name, or give the first role access to this database with grant',
+      );
+    };
+    requireFree(name);
+    const role = DatabaseRole._create(this, database, name, options);
+    usersOf(role).slice(1).forEach(requireFree);
+    this.roles.push(role);
+    return role;
+  }
+
+  public requireAccess(access: Access): void {
+    const { access: levels, naming } = this.requireSupport();
+    if (levels.includes(access)) return;
+    refuse(
+      this.servers,
+      `a role has the access ${access}`,
+      `${naming.engine} has no such level`,
+      `Write one of ${levels.map((each) => `Access.${each.toUpperCase().replace('-', '_')}`).join(', ')}`,
+    );
+  }
+
+  public addExtension(database: DeclaredDatabase, name: string): void {
+    const { hasExtensions, naming } = this.requireSupport();
+    if (!hasExtensions) {
+      const why = `${naming.engine} has no extensions`;
+      refuse(this.servers, `a database has the extension '${name}'`, why, 'Leave extensions out');
+    }
+    requireAccountName(this.servers, 'extension', name, naming.engine, { maxLength: naming.databases.maxLength });
+    database.extensions.add(name);
+  }
+
+  /** The role of this name, if there is one and the options say nothing of its password. Otherwise a new role. */
+  private ownerFor(database: string, options: LogicalDatabaseOptions): DatabaseRole {
+    const { user = database, credentials, passwordVersion, oldestPasswordVersion } = options;
+    const hasPassword = (credentials ?? passwordVersion ?? oldestPasswordVersion) !== undefined;
+    return (hasPassword ? undefined : this.role(user)) ?? this.addRole(database, user, options);
+  }
+
+  private role(name: string): DatabaseRole | undefined {
+    return this.roles.find((each) => each.name === name);
+  }
+
+  private requireSupport(): AccountSupport {
+    return this.support ?? refuse(
+      this.servers,
+      `the engine ${this.props.engine.applicationName} cannot apply databases and roles to running servers`,
+      'they would not exist',
+      "Use the engine's option databases, if it has one, with clientEnvironment",
+    );
+  }
+
+  private deploy(): void {
+    this.deployment ??= new AccountsDeployment(this, this.workload, this.props, this.request!.image);
+    if (this.databases.length === 1) this.deployment.addCheck(this.requireSupport().check);
+  }
+}
+
+const usersOf = (role: DatabaseRole): string[] => [...role._revoked, ...role._logins.map(({ user }) => user)];
+
+function credentialsOf(where: Construct, props: StatefulDatabaseProps): Credentials | undefined {
+  const { credentials, credentialsSecretName, credentialsSecretKeys } = props;
+  if (credentials && (credentialsSecretName ?? credentialsSecretKeys) !== undefined) {
+    refuse(
+      where,
+      'credentials is set beside credentialsSecretName or credentialsSecretKeys',
+      'the servers have one Secret',
+      'Keep only credentials. For a Secret of your own, write Credentials.fromSecretName(name, keys)',
+    );
+  }
+  if (credentialsSecretName === undefined) return credentials;
+  return Credentials.fromSecretName(credentialsSecretName, credentialsSecretKeys);
+}

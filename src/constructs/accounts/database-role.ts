@@ -1,0 +1,111 @@
+import { Construct } from 'constructs';
+import { Access } from './access';
+import { PasswordOptions } from './accounts-options';
+import { BoundSecret, Credentials } from './credentials';
+import { Login, SecretKey } from './login';
+import { slugOf } from './names';
+import { refuse } from '../refuse';
+import { requireWhole } from '../require';
+
+/** Each revoked version is a line in the ConfigMap. That is enough for a rotation each week, for 19 years. */
+const MAX_VERSION = 1000;
+
+/**
+ * The servers that a role belongs to.
+ *
+ * @internal
+ */
+export interface RoleScope extends Construct {
+  readonly setName: string;
+  bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret;
+}
+
+/** A role that applications log in with. `addDatabase`, `addRole` and `addReader` declare one. */
+export class DatabaseRole extends Construct {
+  /** @internal */
+  public static _create(accounts: RoleScope, database: string, name: string, options: PasswordOptions): DatabaseRole {
+    return new DatabaseRole(accounts, database, name, options);
+  }
+
+  /** The name of the role. */
+  public readonly name: string;
+
+  /** The database for which the role was declared. */
+  public readonly databaseName: string;
+
+  /** The name to log in with: that of the role, and from `passwordVersion` 2 on `<name>_v<version>`. */
+  public readonly user: string;
+
+  /**
+   * The Secret with the keys `username`, `password` and `password-urlencoded`. It is created in the cluster as soon as
+   * the login works, so a pod that needs it waits for its database.
+   */
+  public readonly secretName: string;
+
+  /**
+   * The user's Secret with the password. Undefined if the password is generated.
+   *
+   * @internal
+   */
+  public readonly _source?: SecretKey;
+
+  /**
+   * The versions that can log in, the present one last.
+   *
+   * @internal
+   */
+  public readonly _logins: Login[];
+
+  /**
+   * The names of the versions that can no longer log in.
+   *
+   * @internal
+   */
+  public readonly _revoked: string[];
+
+  /**
+   * The access of the role, by the name of the database.
+   *
+   * @internal
+   */
+  public readonly _grants = new Map<string, Access>();
+
+  private constructor(accounts: RoleScope, database: string, name: string, options: PasswordOptions) {
+    super(accounts, `Role-${slugOf(name)}`);
+    const { credentials = Credentials.generated(), passwordVersion: version = 1 } = options;
+    const { oldestPasswordVersion: oldest = Math.max(1, version - 1) } = options;
+    requireVersions(this, version, oldest);
+    const users = Array.from({ length: version }, (_, index) => (index === 0 ? name : `${name}_v${index + 1}`));
+    const secretOf = (user: string): string => `${accounts.setName}-login-${slugOf(user)}`;
+    this.name = name;
+    this.databaseName = database;
+    this.user = users[version - 1];
+    this.secretName = secretOf(this.user);
+    const { secretName, keys, isGenerated } = accounts.bind(credentials, `password-${slugOf(this.user)}`, PASSWORD);
+    this._source = isGenerated ? undefined : { secretName, key: keys.password ?? 'password' };
+    this._revoked = users.slice(0, oldest - 1);
+    this._logins = users.slice(oldest - 1).map((user) => ({
+      user,
+      key: `login.${slugOf(user)}`,
+      secretName: secretOf(user),
+      source: user === this.user ? this._source : undefined,
+    }));
+  }
+}
+
+const PASSWORD = new Set(['password']);
+
+function requireVersions(where: Construct, version: number, oldest: number): void {
+  requireWhole(where, 'passwordVersion', version, 1);
+  requireWhole(where, 'oldestPasswordVersion', oldest, 1);
+  if (version > MAX_VERSION) {
+    refuse(where, `passwordVersion is ${version}`, `it counts rotations, up to ${MAX_VERSION}`, 'Raise it by one');
+  }
+  if (oldest <= version) return;
+  refuse(
+    where,
+    `oldestPasswordVersion is ${oldest}, and passwordVersion is ${version}`,
+    'nobody could log in',
+    `Write at most ${version}`,
+  );
+}

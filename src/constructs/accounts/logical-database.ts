@@ -1,0 +1,101 @@
+import { Construct } from 'constructs';
+import { Access } from './access';
+import { Accounts } from './accounts';
+import { DatabaseRoleOptions, PasswordOptions } from './accounts-options';
+import { DatabaseRole } from './database-role';
+import { DeclaredDatabase } from './declarations';
+import { slugOf } from './names';
+import { refuse } from '../refuse';
+
+/**
+ * A database within the servers of a StatefulDatabase, with the role that owns it. `addDatabase` declares one.
+ *
+ * The running servers apply all declarations. If you remove one, its database, role or extension stays.
+ */
+export class LogicalDatabase extends Construct {
+  /** @internal */
+  public static _of(accounts: Accounts, declared: DeclaredDatabase): LogicalDatabase {
+    const id = `Database-${slugOf(declared.name)}`;
+    return accounts.node.tryFindChild(id) as LogicalDatabase | undefined ?? new LogicalDatabase(accounts, id, declared);
+  }
+
+  /** The name of the database. */
+  public readonly name: string;
+
+  /** The role that owns the database. */
+  public readonly owner: DatabaseRole;
+
+  private readonly accounts: Accounts;
+  private readonly declared: DeclaredDatabase;
+
+  private constructor(accounts: Accounts, id: string, declared: DeclaredDatabase) {
+    super(accounts, id);
+    this.accounts = accounts;
+    this.declared = declared;
+    this.name = declared.name;
+    this.owner = declared.owner;
+  }
+
+  /**
+   * Declares an extension of PostgreSQL. The image of the servers must have it.
+   *
+   * @param name such as `vector`
+   * @throws if the engine has no extensions
+   */
+  public addExtension(name: string): void {
+    this.accounts.addExtension(this.declared, name);
+  }
+
+  /**
+   * Declares a further role.
+   *
+   * @param name the name of the role, which is the same in all databases of these servers
+   * @param options its rights in this database, and its password
+   * @throws if the name is taken, or if the engine does not allow it
+   */
+  public addRole(name: string, options: DatabaseRoleOptions): DatabaseRole {
+    this.accounts.requireAccess(options.access);
+    const role = this.accounts.addRole(this.name, name, options);
+    this.grant(role, options.access);
+    return role;
+  }
+
+  /**
+   * Declares a role that can read all data of this database, and change none.
+   *
+   * @param name the name of the role
+   * @param options its password
+   */
+  public addReader(name: string, options: PasswordOptions = {}): DatabaseRole {
+    return this.addRole(name, { ...options, access: Access.READ_ONLY });
+  }
+
+  /**
+   * Gives a role of another database access to this one.
+   *
+   * @param role a role of the same servers
+   * @param access what it may do here
+   * @throws if the role has other access to this database already
+   */
+  public grant(role: DatabaseRole, access: Access): void {
+    this.accounts.requireAccess(access);
+    if (!this.accounts.roles.includes(role)) {
+      refuse(
+        this,
+        `the role '${role.name}' belongs to other servers`,
+        'these servers do not have it',
+        'Declare a role here, with addRole',
+      );
+    }
+    const present = role._grants.get(this.name) ?? access;
+    if (present !== access) {
+      refuse(
+        this,
+        `the role '${role.name}' gets the access ${access} to '${this.name}', and has ${present}`,
+        'a role has one level of access to a database',
+        'Remove one of the two',
+      );
+    }
+    role._grants.set(this.name, access);
+  }
+}

@@ -1,0 +1,16 @@
+/** A value in a Secret. */
+export interface SecretKey {
+  readonly secretName: string;
+  readonly key: string;
+}
+
+/** One version of the password of a role. */
+export interface Login {
+  readonly user: string;
+  /** The key of the password in the Secret that the servers mount. */
+  readonly key: string;
+  /** The Secret for applications. */
+  readonly secretName: string;
+  /** The user's Secret. Without one, the password stays as it is, or is generated. */
+  readonly source?: SecretKey;
+}

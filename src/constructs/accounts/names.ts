@@ -1,0 +1,17 @@
+import { createHash } from 'crypto';
+
+/** The keys of the Secret that an application logs in with. copy-passwords.sh writes them. */
+export const LOGIN_KEYS = { user: 'username', password: 'password', urlPassword: 'password-urlencoded' } as const;
+
+/** The role of the pods of the Deployment, for `taskLabels`. */
+export const ACCOUNTS_ROLE = 'accounts';
+
+/** The name of the Deployment, of the ConfigMap with the declarations, and of the Secret with all passwords. */
+export const accountsName = (set: string): string => `${set}-${ACCOUNTS_ROLE}`;
+
+/** A name of a role or database as a part of the name of an object. Different names give different results. */
+export function slugOf(name: string): string {
+  if (/^[a-z0-9]+([-_][a-z0-9]+)*$/.test(name) && name.length <= 128) return name.replaceAll('_', '.');
+  const words = name.slice(0, 64).toLowerCase().match(/[a-z0-9]+/g) ?? ['x'];
+  return `${words.join('-')}--${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
+}

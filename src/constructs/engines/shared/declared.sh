@@ -1,0 +1,12 @@
+# Reads the declared accounts. /accounts/declared has these lines, with tabs between the fields:
+#
+#   database   NAME  OWNER
+#   extension  DATABASE  NAME
+#   login      USER  ROLE  KEY      USER differs from ROLE from the second version of its password on
+#   grant      USER  DATABASE  owner|read-write|read-only
+#   revoked    USER                 a version of a password that must no longer work
+#
+# The file is missing if nothing is declared. Read it with: declared login | while IFS=$tab read -r user role key
+
+tab=$(printf '\t')
+declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
