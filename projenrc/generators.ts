@@ -75,6 +75,13 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
     name: 'surface',
     files: () => ({ 'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n` }),
   },
+  {
+    name: 'record',
+    files: () => {
+      const { ENGINES_PAGE, enginesPage } = load<typeof import('./record-tables')>('./record-tables');
+      return { [ENGINES_PAGE]: enginesPage() };
+    },
+  },
   { name: 'api', files: apiPage },
   // Expected outputs in test data and pages. `npm test` compares them.
   {

@@ -35,10 +35,8 @@ export interface Suite {
   readonly jobs?: number;
 }
 
-/** Pods of test/kubelet, which also need root. */
-const PODS: readonly NeedName[] = ['namespaces', 'busybox'];
 /** The tools that install and run the servers of all engines. */
-const SERVERS: readonly NeedName[] = [...PODS, 'debootstrap', 'go', 'java', 'micromamba', 'netcat', 'nftables', 'postgresql', 'python'];
+const SERVERS: readonly NeedName[] = ['nodes', 'gcc', 'go', 'java', 'python'];
 
 /** `npm test` lints TypeScript, and the scripts in `src` as they are synthesized. */
 const PLAIN_JAVASCRIPT = '--no-eslintrc --no-ignore --env node,es2022 --parser-options sourceType:module --rule "no-undef: 2" --rule "no-unreachable: 2"'
@@ -125,13 +123,13 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'start',
-    checks: 'real servers of PostgreSQL 15, etcd, NATS, Valkey, ZooKeeper and Kafka start from the manifests, and replicate',
+    checks: 'PostgreSQL 17, etcd, NATS, Valkey, ZooKeeper and Kafka start from the manifests on real nodes, and replicate',
     when: 'commit',
-    minutes: 7,
-    needs: [...PODS, 'debootstrap', 'go', 'java', 'netcat', 'postgresql'],
+    minutes: 14,
+    needs: ['nodes', 'go', 'java'],
     files: ['engines/@(postgresql|etcd|nats|valkey|zookeeper|kafka)/server.suite.ts'],
-    only: '^(new servers form one cluster|PostgreSQL 15 (starts with|an application can use))',
-    env: { KUBELET_TIMEOUT: '180' },
+    only: '^(new servers form one cluster|PostgreSQL 17 (starts with|an application can use))',
+    env: { NODES_TIMEOUT: '180' },
     testMinutes: 10,
   },
   {
@@ -160,15 +158,15 @@ export const SUITES: readonly Suite[] = [
   { name: 'go', checks: 'the Go module', when: 'nightly', minutes: 5, needs: ['go'], isCompiled: true, files: ['package/go.suite.ts'] },
   {
     name: 'postgresql',
-    checks: 'PostgreSQL 15, 17 and 18, with real servers',
+    checks: 'PostgreSQL 15, 17 and 18, on real nodes',
     when: 'nightly',
     minutes: 30,
-    needs: [...PODS, 'debootstrap', 'go', 'micromamba', 'postgresql', 'python'],
-    files: ['engines/postgresql/!(disasters).suite.ts'],
+    needs: ['nodes', 'go'],
+    files: ['engines/postgresql/!(disasters|failover*).suite.ts'],
   },
   {
     name: 'engines',
-    checks: '[the other engines](docs/reference/engines.md), with real servers',
+    checks: '[the other engines](docs/reference/engines.md), on real nodes',
     when: 'nightly',
     minutes: 300,
     needs: SERVERS,
@@ -189,7 +187,7 @@ export const SUITES: readonly Suite[] = [
     checks: '[the same disasters for every engine](docs/reference/engines.md#disasters), with checked histories',
     when: 'nightly',
     minutes: 240,
-    needs: [...SERVERS, 'loop'],
+    needs: SERVERS,
     files: ['engines/*/disasters.suite.ts', 'disasters/*.suite.ts'],
     jobs: 7,
   },
@@ -204,11 +202,11 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'failover',
-    checks: '[PostgreSQL with failover](docs/reference/engines.md#postgresql-with-failover), and the zones of Kafka: real servers on a real control plane',
+    checks: '[PostgreSQL with failover](docs/reference/engines.md#postgresql-with-failover), on real nodes',
     when: 'nightly',
-    minutes: 40,
-    needs: SERVERS,
-    files: ['cluster-bench/*/*.suite.ts'],
+    minutes: 50,
+    needs: ['nodes', 'go'],
+    files: ['engines/postgresql/failover*.suite.ts'],
   },
   {
     name: 'adopt',

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
+import { CACHE } from '../engines/shared/servers';
 
-const PROGRAM = resolve(__dirname, '../../.cache/disasters/client');
+const PROGRAM = join(CACHE, 'disaster-client/client');
 let isBuilt = false;
 
 /** Builds the program in the folder `client`, and returns its path. Go builds it again only if it has changed. */

@@ -1,10 +1,10 @@
 import { dirname } from 'node:path';
 import { clientProgram } from './client-program';
 import { Call, writesThroughService } from './history';
-import { Cluster } from '../kubelet/cluster';
-import { Result } from '../kubelet/container';
-import { Image } from '../kubelet/image';
-import { pause, Pod } from '../kubelet/pod';
+import { Cluster } from '../nodes/cluster';
+import { Image } from '../nodes/image';
+import { Pod } from '../nodes/pod';
+import { pause, Result } from '../nodes/processes';
 
 /** See `Config` in client/main.go. */
 export interface ClientConfig {
@@ -14,6 +14,7 @@ export interface ClientConfig {
   readonly port: number;
   readonly user?: string;
   readonly password?: string;
+  readonly database?: string;
   readonly certificate?: { readonly [file: string]: string };
   readonly history?: number;
   readonly hosts?: readonly string[];
@@ -32,8 +33,10 @@ export const CLIENT_LABELS = { app: 'application' };
 
 export const clientImage = (): Image => ({ users: {}, folders: { '/opt/client': dirname(clientProgram()) } });
 
-function startPod(cluster: Cluster, name: string, labels: object, container: object): Pod {
-  cluster.apply([{ kind: 'Pod', metadata: { name, labels }, spec: { restartPolicy: 'Never', containers: [{ name: CLIENT, image: CLIENT, ...container }] } }]);
+function startPod(cluster: Cluster, name: string, labels: object, container: object, more: object = {}): Pod {
+  // With a request, it gets processor time beside busy servers.
+  const containers = [{ name: CLIENT, image: CLIENT, resources: { requests: { cpu: '500m' } }, ...container }];
+  cluster.apply([{ kind: 'Pod', metadata: { name, labels }, spec: { restartPolicy: 'Never', containers, ...more } }]);
   return cluster.pod(name);
 }
 
@@ -59,10 +62,11 @@ export class Recording {
   private readonly parsed: Call[] = [];
   private offset = 0;
 
-  constructor(private readonly cluster: Cluster, config: ClientConfig) {
+  /** @param more fields of the pod's spec */
+  constructor(private readonly cluster: Cluster, config: ClientConfig, more: object = {}) {
     // Kubernetes would replace $(NAME) in a value.
     const env = [{ name: 'CLIENT', value: JSON.stringify(config).replaceAll('$', '$$$$') }];
-    this.pod = startPod(cluster, `workers-${config.history}`, CLIENT_LABELS, { command: ['/opt/client/client', 'record'], env });
+    this.pod = startPod(cluster, `workers-${config.history}`, CLIENT_LABELS, { command: ['/opt/client/client', 'record'], env }, more);
   }
 
   public get calls(): readonly Call[] {
@@ -98,7 +102,7 @@ export class Recording {
 
   /** Lets the calls that are under way end, and returns the history. */
   public async end(): Promise<readonly Call[]> {
-    await this.cluster.delete(this.pod.name, 30);
+    await this.cluster.delete(this.pod.name);
     return this.calls;
   }
 }

@@ -1,12 +1,14 @@
 import { Chart, Size, Testing } from 'cdk8s';
 import { Client, CLIENT, CLIENT_LABELS, ClientConfig, clientImage, Recording } from './client';
-import { Call, checkRegisters, checkSet, Verdict, WORKERS_OF_SERVICE } from './history';
+import { Call, checkRegisters, checkSet, Judgement, WORKERS_OF_SERVICE } from './history';
 import { SET, Target } from './target';
 import { StatefulDatabase } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { withRenewal } from '../engines/shared/authority';
-import { claimsOf, Cluster } from '../kubelet/cluster';
-import { pause } from '../kubelet/pod';
+import { claimsOf } from '../nodes/claims';
+import { Cluster, Secrets } from '../nodes/cluster';
+import { newNamespaceName } from '../nodes/namespace';
+import { pause } from '../nodes/processes';
 
 export const PODS = [0, 1, 2].map(ordinal => `${SET}-${ordinal}`);
 export const hostOf = (pod: string): string => `${pod}.${SET}-headless`;
@@ -15,30 +17,24 @@ const STORAGE = Size.gibibytes(1);
 /** Seconds that a server may lag behind, before a write that it lacks counts as lost. */
 const LAG = 60;
 
-export const CERTIFICATE_NAMES = ['localhost', ...['client', 'read-write', 'read-only', 'management'].map(service => `${SET}-${service}`),
-  ...['', '.default.svc', '.staging.svc'].map(domain => `*.${SET}-headless${domain}`)].map(name => `DNS:${name}`).join();
-/** One authority serves all namespaces, as a ClusterIssuer of cert-manager does. */
-export const [CERTIFICATE, RENEWED] = withRenewal(CERTIFICATE_NAMES);
+/** The namespaces of a database and of its namesake. One authority serves both, as a ClusterIssuer of cert-manager does. */
+function newSite() {
+  const namespaces = [newNamespaceName(), newNamespaceName()];
+  const names = ['localhost', ...['client', 'read-write', 'read-only', 'management'].map(service => `${SET}-${service}`),
+    ...['', ...namespaces.map(each => `.${each}.svc`)].map(domain => `*.${SET}-headless${domain}`)].map(name => `DNS:${name}`).join();
+  const [certificate, renewed] = withRenewal(names);
+  return { namespaces, names, certificate, renewed };
+}
 
 export interface DatabaseProps {
   readonly isEncrypted: boolean;
   /** The version at the start. By default, the present one. */
   readonly version?: string;
-  /** Runs it in the namespace `staging`, beside this one. */
+  /** Runs it in another namespace, beside this one. */
   readonly beside?: Database;
 }
 
-/** A history, and what is wrong with it. */
-export interface Judgement {
-  readonly calls: readonly Call[];
-  readonly registers: Verdict;
-  /** Answered elements that a server lacks. */
-  readonly lost: readonly number[];
-  /** Elements that no client of this database has added. */
-  readonly foreign: readonly number[];
-}
-
-export const secretsOf = ({ name, secretKeys }: Target, owner: string): { [name: string]: { [key: string]: string } } => ({
+export const secretsOf = ({ name, secretKeys }: Target, owner: string): Secrets => ({
   credentials: Object.fromEntries(secretKeys.map((key, index) => [key, `${owner}${name}7Kq${index}`])),
   application: { password: `${owner}${name}7Kq-application` },
 });
@@ -47,7 +43,8 @@ export const secretsOf = ({ name, secretKeys }: Target, owner: string): { [name:
 export class Database {
   public readonly cluster: Cluster;
   public readonly client: Client;
-  private readonly namespace: string;
+  public readonly site: ReturnType<typeof newSite>;
+  public readonly secrets: Secrets;
   private readonly config: ClientConfig;
   /** All histories so far. */
   private readonly calls: Call[] = [];
@@ -58,16 +55,17 @@ export class Database {
 
   constructor(public readonly target: Target, public readonly props: DatabaseProps) {
     const { isEncrypted, beside } = props;
-    this.namespace = beside ? 'staging' : 'default';
+    this.site = beside?.site ?? newSite();
+    const { namespaces, certificate } = this.site;
     this.version = props.version ?? target.versions.at(-1)!;
     // Two databases never add the same element.
     this.histories = beside ? 1000 : 0;
-    const secrets = secretsOf(target, this.namespace);
+    const secrets = this.secrets = secretsOf(target, beside ? 'staging' : 'production');
     this.cluster = new Cluster({
       imageOf: name => name === CLIENT ? clientImage() : target.imageOf(name),
-      secrets: { ...secrets, certificate: CERTIFICATE },
-      diskMebibytes: STORAGE.toMebibytes(),
-      beside: beside && { cluster: beside.cluster, namespace: this.namespace },
+      secrets: { ...secrets, certificate },
+      namespace: namespaces[beside ? 1 : 0],
+      losesUnsynced: true,
     });
     this.cluster.enforcesPolicies = true;
     this.config = {
@@ -76,14 +74,14 @@ export class Database {
       host: `${SET}-${target.service}`,
       port: isEncrypted ? target.tlsPort ?? target.port : target.port,
       ...target.user === undefined ? {} : { user: target.user, password: secrets[target.isApplication ? 'application' : 'credentials'].password },
-      ...isEncrypted ? { certificate: CERTIFICATE } : {},
+      ...isEncrypted ? { certificate } : {},
     };
     this.client = new Client(this.cluster, this.config);
   }
 
   public synthesize(): any[] {
     const { target, version, isFormed } = this;
-    const chart = new Chart(Testing.app(), 'test', { namespace: this.namespace });
+    const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
     new StatefulDatabase(chart, SET, {
       name: SET,
       engine: target.engine({ version, isFormed }),
@@ -137,7 +135,7 @@ export class Database {
 
   /** Runs a command in the container of a server until it succeeds, and returns its output. */
   public ask(pod: string, command: string): Promise<string> {
-    const attempt = () => this.cluster.exec(pod, this.cluster.pods.get(pod)?.spec.containers[0].name, ['sh', '-c', command], 300);
+    const attempt = () => this.cluster.exec(pod, this.cluster.pods.get(pod)?.spec.containers[0].name ?? '', ['sh', '-c', command], 300);
     return this.cluster.untilSucceeds(`${command} succeeds in ${pod}`, attempt, 2);
   }
 

@@ -1,23 +1,14 @@
-import { execFileSync } from 'node:child_process';
-import { rmSync, statfsSync } from 'node:fs';
-import { join } from 'node:path';
 import { Database, PODS } from './database';
 import { Disaster } from './disaster';
-import { pause } from '../kubelet/pod';
+import { pause } from '../nodes/processes';
 
 /** Seconds in which servers have to recover by themselves after their volumes have grown. */
 const PATIENCE = 120;
 
-/** Fills each volume with a file, until this share of it is free. Returns a function that deletes the files. */
+/** Fills each volume until this share of it is free. Returns a function that frees the space. */
 function fill(database: Database, free: number): () => void {
-  const files = PODS.flatMap(pod => database.claimsOf(pod)).map(claim => {
-    const { bavail, blocks, bsize } = statfsSync(database.cluster.claim(claim));
-    // No server looks into this folder.
-    const file = join(database.cluster.claim(claim), 'lost+found', 'ballast');
-    execFileSync('fallocate', ['--length', String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize), file]);
-    return file;
-  });
-  return () => files.forEach(file => rmSync(file));
+  const growths = PODS.flatMap(pod => database.claimsOf(pod)).map(claim => database.cluster.fillClaim(claim, free));
+  return () => growths.forEach(grow => grow());
 }
 
 export const HALF_FULL: Disaster = {

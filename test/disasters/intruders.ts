@@ -1,11 +1,15 @@
 import { spawnSync } from 'node:child_process';
 import { CLIENT, Client } from './client';
-import { CERTIFICATE, CERTIFICATE_NAMES, Database, hostOf, PODS, secretsOf } from './database';
+import { Database, hostOf, PODS, secretsOf } from './database';
 import { Disaster } from './disaster';
 import { keep } from './failure';
 import { SET } from './target';
 import { authority } from '../engines/shared/authority';
-import { Cluster } from '../kubelet/cluster';
+import { inNamespace } from '../engines/shared/drill';
+import { Cluster } from '../nodes/cluster';
+
+/** Seconds in which the nodes follow a change of pods or policies. */
+const POLICY = 5;
 
 /** Whether a file in the folder has the name of the client's table, stream or queue, or is named after it. */
 const hasData = (folder: string): boolean =>
@@ -25,17 +29,21 @@ async function portsOpenTo(stranger: Client, { cluster }: Database): Promise<num
  * of the servers and trusts their authority. Returns whether it was given data.
  */
 async function isStrangerServed(database: Database, wait: () => Promise<void>): Promise<boolean> {
-  const { cluster, target } = database;
-  const own = authority(CERTIFICATE_NAMES);
-  const certificate = { ...own, 'ca.crt': own['ca.crt'] + CERTIFICATE['ca.crt'] };
-  const other = new Cluster({ imageOf: target.imageOf, secrets: { ...secretsOf(target, 'stranger'), certificate }, beside: { cluster, namespace: 'default' } });
+  const { cluster, target, site } = database;
+  const own = authority(site.names);
+  const certificate = { ...own, 'ca.crt': own['ca.crt'] + site.certificate['ca.crt'] };
+  const other = new Cluster({ imageOf: target.imageOf, secrets: { ...secretsOf(target, 'stranger'), certificate } });
   try {
     const { name, metadata, spec } = cluster.pod(PODS[2]);
     const hostAliases = PODS.slice(0, 2).map(pod => ({
       ip: cluster.pod(pod).address,
-      hostnames: [hostOf(pod), `${SET}-headless`, `${SET}-${target.service}`].flatMap(host => ['', '.default.svc', '.default.svc.cluster.local'].map(domain => host + domain)),
+      hostnames: [hostOf(pod), `${SET}-headless`, `${SET}-${target.service}`].flatMap(host => ['', `.${cluster.namespace}.svc`, `.${cluster.namespace}.svc.cluster.local`]
+        .map(domain => host + domain)),
     }));
-    other.apply([...database.synthesize().filter(({ kind }) => kind === 'ConfigMap'), { kind: 'Pod', metadata: { ...metadata, name }, spec: { ...spec, hostAliases } }]);
+    const pod = { kind: 'Pod', metadata: { name, labels: metadata.labels }, spec: { ...spec, hostAliases, nodeName: undefined } };
+    const needed = database.synthesize().filter(({ kind }) => ['ConfigMap', 'Service', 'ServiceAccount'].includes(kind));
+    other.apply(inNamespace(cluster.namespace, [...needed, pod]));
+    await other.until('the stranger has started', () => other.pod(name).statuses.some(({ containerID }) => containerID));
     await wait();
     return database.claimsOf(name).some(claim => hasData(other.claim(claim)));
   } finally {
@@ -45,7 +53,7 @@ async function isStrangerServed(database: Database, wait: () => Promise<void>): 
 
 export const STRANGER: Disaster = {
   name: 'a stranger tries each port',
-  cause: async ({ database, database: { cluster, client, target, props }, wait }) => {
+  cause: async ({ database, database: { cluster, client, target, props, site }, wait }) => {
     const server = cluster.pod(PODS[0]);
     const declared = server.spec.containers.flatMap(({ ports = [] }: any) => ports.map(({ containerPort }: any) => containerPort));
     const listening = server.listeningPorts();
@@ -53,16 +61,16 @@ export const STRANGER: Disaster = {
 
     const stranger = new Client(cluster, { engine: target.name, set: SET, host: '', port: 0 }, 'stranger', {});
     await cluster.until('the stranger runs', () => cluster.areReady(stranger.name));
-    await wait(1, 1);
+    await wait(POLICY, POLICY);
     expect(await portsOpenTo(stranger, database)).toEqual([]);
 
     // Many network plugins enforce no NetworkPolicy.
     cluster.enforcesPolicies = false;
-    await wait(1, 1);
+    await wait(POLICY, POLICY);
     expect(await portsOpenTo(stranger, database)).toEqual(listening);
     await cluster.delete(stranger.name, 0);
     if (props.isEncrypted || target.guardsWithoutTls) {
-      const certificate = props.isEncrypted ? { 'ca.crt': CERTIFICATE['ca.crt'] } : undefined;
+      const certificate = props.isEncrypted ? { 'ca.crt': site.certificate['ca.crt'] } : undefined;
       expect((await client.run('elements', { password: 'wrong', certificate })).status).toBe(target.asksNoClient ? 0 : 1);
       expect(PODS.some(pod => database.claimsOf(pod).some(claim => hasData(cluster.claim(claim))))).toBe(true);
       expect(await isStrangerServed(database, () => wait(45, 45))).toBe(false);
@@ -83,7 +91,7 @@ export const NAMESAKE: Disaster = {
       const moved = PODS.slice(1);
       for (const [index, cluster] of clusters.entries()) {
         cluster.enforcesPolicies = false;
-        for (const pod of moved) cluster.addresses.set(pod, clusters[1 - index].pod(pod).address);
+        for (const pod of moved) cluster.chooseAddress(pod, clusters[1 - index].pod(pod).address);
       }
       await Promise.all(clusters.map(cluster => cluster.powerOff(...moved)));
       for (const cluster of clusters) cluster.bringBack(...moved);

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
-import { CERTIFICATE, hostOf, PODS, RENEWED } from './database';
+import { hostOf, PODS } from './database';
 import { Disaster } from './disaster';
-import { pause } from '../kubelet/pod';
+import { pause } from '../nodes/processes';
 
 /** Seconds in which servers have to load a renewed certificate by themselves. */
 const RELOAD = 150;
@@ -26,20 +26,29 @@ export const QUIET: Disaster = {
   cause: ({ wait }) => wait(10, 10),
 };
 
+export const RESTART: Disaster = {
+  name: 'a rolling restart',
+  cause: ({ database }) => database.restart(),
+};
+
+export const DELETION: Disaster = {
+  name: 'the pod of the leader is deleted',
+  cause: async ({ database }) => database.cluster.delete((await database.roles())[0]),
+};
+
 export const RENEWAL: Disaster = {
   name: 'the certificate is renewed',
-  cause: async ({ database, database: { cluster, client }, byHand }) => {
-    const all = async (certificate: typeof CERTIFICATE): Promise<boolean> => {
+  cause: async ({ database, database: { cluster, client, site }, byHand }) => {
+    const all = async (certificate: typeof site.certificate): Promise<boolean> => {
       const serials = await Promise.all(PODS.map(pod => client.ask<string>('served', { host: hostOf(pod) })));
       return serials.every(serial => serial === new X509Certificate(certificate['tls.crt']).serialNumber);
     };
-    expect(await all(CERTIFICATE)).toBe(true);
-    cluster.setSecret('certificate', RENEWED);
-    await database.deploy();
-    for (const end = Date.now() + RELOAD * 1000; Date.now() < end; await pause(5)) if (await all(RENEWED)) return;
+    expect(await all(site.certificate)).toBe(true);
+    cluster.setSecret('certificate', site.renewed);
+    for (const end = Date.now() + RELOAD * 1000; Date.now() < end; await pause(5)) if (await all(site.renewed)) return;
     byHand();
     await database.restart();
-    expect(await all(RENEWED)).toBe(true);
+    expect(await all(site.renewed)).toBe(true);
   },
 };
 

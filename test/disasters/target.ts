@@ -1,6 +1,6 @@
 import { DatabaseEngine, StatefulDatabaseProps } from '../../src';
-import { Cluster } from '../kubelet/cluster';
-import { Image } from '../kubelet/image';
+import { Cluster } from '../nodes/cluster';
+import { Image } from '../nodes/image';
 
 /** The name of the set, in every suite. */
 export const SET = 'shop';

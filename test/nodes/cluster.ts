@@ -27,6 +27,8 @@ export interface ClusterProps {
 /** A namespace of its own in a real Kubernetes cluster, and the faults that tests cause there. */
 export class Cluster {
   public readonly namespace: string;
+  /** The release of Kubernetes. */
+  public readonly version: string;
   /** The latest pod of each name, until it is deleted and has ended. */
   public readonly pods = new Map<string, Pod>();
   /** Seconds between the end of a deleted pod and its replacement, such as the time to attach its volume elsewhere. */
@@ -54,11 +56,17 @@ export class Cluster {
   constructor(private readonly props: ClusterProps) {
     this.namespace = props.namespace ?? newNamespaceName();
     this.own = new Namespace(this.namespace);
+    this.version = JSON.parse(this.kubectl(['get', '--raw', '/version'])).gitVersion;
     this.claims = new Claims(this.own);
     this.own.watch('/api/v1', 'pods', (pod, isGone) => this.guarded(() => this.see(pod, isGone)));
     this.own.watch('/apis/apps/v1', 'statefulsets', set => this.sets.set(set.metadata.name, set));
     this.timer = setInterval(() => this.guarded(() => this.holdAndRelease()), 100);
     this.send(Object.entries(props.secrets ?? {}).map(([name, values]) => secretOf(name, values)));
+  }
+
+  /** The images for which a stand-in runs. */
+  public get standIns(): string[] {
+    return [...this.images].sort();
   }
 
   /** Whether NetworkPolicies are enforced. Until then, `apply` keeps them back, as if the network plugin ignored them. */
@@ -99,6 +107,15 @@ export class Cluster {
       if (!this.images.has(name)) this.own.machine.load(name, this.props.imageOf(name));
       this.images.add(name);
     }
+  }
+
+  /** Starts more nodes. `apply` does that for a set with more servers. */
+  public ensureNodes(count: number): void {
+    const { machine } = this.own;
+    if (machine.nodes.length >= count) return;
+    machine.ensureNodes(count);
+    for (const name of this.images) machine.load(name, this.props.imageOf(name));
+    if (this.isEnforcing) machine.enforcePolicies();
   }
 
   /** Runs kubectl in the namespace. Returns what it prints, or throws its error. It blocks: use `type` for waits. */
@@ -208,6 +225,13 @@ export class Cluster {
     this.addresses.set(pod, address);
   }
 
+  /** Takes a label from all nodes. Returns a function that gives it back. */
+  public withoutNodeLabel(key: string): () => void {
+    const values = this.own.machine.nodes.map(node => [node, this.own.get('node', node).metadata.labels[key]]);
+    this.kubectl(['label', 'nodes', '--all', `${key}-`]);
+    return () => values.forEach(([node, value]) => this.kubectl(['label', 'node', node, '--overwrite', `${key}=${value}`]));
+  }
+
   /** Creates a claim with another size than its template has. Call it before a pod uses the claim. */
   public provision(name: string, mebibytes: number): void {
     this.claims.ensure(name, mebibytes);
@@ -265,14 +289,6 @@ export class Cluster {
     for (const object of applied.items ?? [applied]) if (object.kind === 'Pod') this.see(object, false);
   }
 
-  private ensureNodes(count: number): void {
-    const { machine } = this.own;
-    if (machine.nodes.length >= count) return;
-    machine.ensureNodes(count);
-    for (const name of this.images) machine.load(name, this.props.imageOf(name));
-    if (this.isEnforcing) machine.enforcePolicies();
-  }
-
   private see(object: any, isGone: boolean): void {
     const { uid, name } = object.metadata;
     const pod = this.known.get(uid) ?? new Pod(object, this.own);
@@ -312,6 +328,8 @@ export class Cluster {
     await pause(absence);
     // The caller goes on before the next round of `holdAndRelease`, and may still replace the disk.
     for (const pod of pods) this.held.set(pod, { absence: 0 });
+    // A pod without a controller can be applied again at once.
+    if (pods.every(({ metadata }) => !metadata.ownerReferences)) this.holdAndRelease();
   }
 
   private hold(pod: Pod, absence: number): void {

@@ -6,7 +6,7 @@ export interface Image {
   readonly packages?: readonly string[];
   /** Folders of this machine, by their path in the container. */
   readonly folders?: { readonly [path: string]: string };
-  /** Users besides root and nobody, with their ids. */
+  /** Users besides those of Debian, with their ids. */
   readonly users: { readonly [name: string]: number };
   /** USER in a Dockerfile. Default: root. */
   readonly user?: number;

@@ -15,12 +15,11 @@ const OF_SERVERS = ['haproxy', 'mysql', 'postgresql', 'rabbitmq', 'redis', 'valk
 export function layersOf(image: Image): string[] {
   const system = systemWith(image.packages ?? [], image.system);
   const lower = [...system, ...Object.entries(image.folders ?? {}).map(([path, folder]) => copyOf(folder, path))];
-  const users = Object.entries({ nobody: 65534, ...image.users });
-  const lines = (file: string, text: readonly string[]): string => `cat > ${file} <<'END'\n${text.join('\n')}\nEND`;
   return [...lower, run(lower, [
     `rm -rf ${OF_SERVERS.join(' ')}`,
-    lines('/etc/passwd', ['root:x:0:0::/root:/bin/sh', ...users.map(([name, id]) => `${name}:x:${id}:${id}::/:/bin/sh`)]),
-    lines('/etc/group', ['root:x:0:', ...users.map(([name, id]) => `${name}:x:${id}:`)]),
+    ...Object.entries(image.users).map(([name, id]) => `sed -i '/^${name}:/d; /^[^:]*:x:${id}:/d' /etc/passwd /etc/group
+      echo ${name}:x:${id}:${id}::/:/bin/sh >> /etc/passwd
+      echo ${name}:x:${id}: >> /etc/group`),
     image.build ?? '',
     ...(image.without ?? []).map(program => `rm -f /usr/bin/${program} /usr/sbin/${program}`),
   ].join('\n'))];

@@ -88,6 +88,11 @@ export class Machine {
     for (const node of this.nodes) this.onNode(node, `setsid flock --nonblock /run/kube-router ${command} >> /var/log/kube-router.log 2>&1 &`);
   }
 
+  /** While its kubelet is stopped, nobody probes or restarts the pods of a node, and the control plane hears nothing. */
+  public setKubeletFrozen(node: string, isFrozen: boolean): void {
+    this.onNode(node, `kill -${isFrozen ? 'STOP' : 'CONT'} "$(cat /run/kubelet.pid)"`);
+  }
+
   public onNode(node: string, script: string, input?: string | Buffer): string {
     return run([join(this.programs, 'on-node'), node, 'sh', '-ec', script], input);
   }

@@ -95,9 +95,13 @@ export class Namespace {
     this.kubectl(['delete', 'pods', `--namespace=${name}`, '--all', '--force', '--wait=false']);
   }
 
-  /** A test that was killed leaves its servers running. */
+  /** A test that was killed leaves its servers running, and perhaps a kubelet frozen. */
   private deleteAbandoned(): void {
     const names = this.kubectl(['get', 'namespaces', '--field-selector=status.phase=Active', '--output=name']);
-    for (const [name, pid] of names.matchAll(/(?<=\/)test-(\d+)-\w+/g)) if (!existsSync(`/proc/${pid}`)) this.delete(name);
+    for (const [name, pid] of names.matchAll(/(?<=\/)test-(\d+)-\w+/g)) {
+      if (existsSync(`/proc/${pid}`)) continue;
+      for (const node of this.machine.nodes) this.machine.setKubeletFrozen(node, false);
+      this.delete(name);
+    }
   }
 }

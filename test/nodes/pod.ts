@@ -21,6 +21,7 @@ export class Pod {
   private readonly runs = new Map<string, { readonly name: string; text: string; readonly closed: Promise<unknown> }>();
   private readonly cuts = { isCutOff: false, addresses: [] as readonly string[], hasRules: false };
   private isGone = false;
+  private hasFrozenKubelet = false;
 
   constructor(private object: any, private readonly namespace: Namespace) {}
 
@@ -96,6 +97,10 @@ export class Pod {
     await Promise.race([Promise.all([...this.runs.values()].map(({ closed }) => closed)), pause(10)]);
   }
 
+  public hasStarted(container: string): boolean {
+    return this.statuses.some(({ name, containerID }) => name === container && containerID);
+  }
+
   public container(name: string): Container {
     const processes = (): number[] => {
       const id = this.statuses.find(status => status.name === name)?.containerID;
@@ -151,8 +156,15 @@ export class Pod {
     this.filter();
   }
 
-  /** Lets all packets pass again. */
+  /** Stops the kubelet of the pod's node, with its probes, or lets it go on. */
+  public setKubeletFrozen(isFrozen: boolean): void {
+    this.namespace.machine.setKubeletFrozen(this.spec.nodeName, isFrozen);
+    this.hasFrozenKubelet = isFrozen;
+  }
+
+  /** Lets all packets pass again, and the kubelet go on. */
   public mend(): void {
+    if (this.hasFrozenKubelet) this.setKubeletFrozen(false);
     Object.assign(this.cuts, { isCutOff: false, addresses: [] });
     this.filter();
   }

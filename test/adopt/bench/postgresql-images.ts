@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
-import { debianPostgresqlImage } from '../../engines/postgresql/images';
+import { postgresqlImage } from '../../engines/postgresql/images';
 import { exporter } from '../../engines/shared/exporter';
 import { installed } from '../../engines/shared/servers';
 import { Image } from '../../kubelet/image';
@@ -55,8 +55,8 @@ const release11 = (): Image => ({
 /** The stand-ins for the images of PostgreSQL. Debian's release 17 stands for each but 11. */
 export function imageOf(name: string): Image {
   if (name.includes('exporter')) return { ...exporter('postgres_exporter'), entrypoint: ['/opt/bin/postgres_exporter'] };
-  if (!isBitnami(name)) return debianPostgresqlImage();
-  const { stopSignal: _signal, ...base } = name.includes(':11.') ? release11() : debianPostgresqlImage();
+  if (!isBitnami(name)) return postgresqlImage('postgres:17');
+  const { stopSignal: _signal, ...base } = name.includes(':11.') ? release11() : postgresqlImage('postgres:17');
   // Bitnami's image gives the user a name with nss_wrapper, because initdb needs one.
   const build = `${file('/etc/os-release.new', 'VERSION_ID="12"')}\nmv /etc/os-release.new /etc/os-release
     echo 'nss:x:1001:1001::/:/bin/false' >> /etc/passwd`;

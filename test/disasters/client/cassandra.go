@@ -67,7 +67,7 @@ func (c cassandra) Swap(ctx context.Context, key, value int) (int, error) {
 	}
 	isDone, err := c.session.Query("UPDATE "+name+".registers SET value = ? WHERE id = ? IF value = ?", value, key, found).MapScanCASContext(ctx, object{})
 	if err == nil && !isDone {
-		err = errConflict
+		err = errRefused
 	}
 	return found, err
 }

@@ -68,7 +68,7 @@ func (e etcd) Swap(ctx context.Context, key, value int) (int, error) {
 	}
 	isDone, err := e.putIf(ctx, object{"key": etcdKey(key), "target": "VALUE", "value": []byte(strconv.Itoa(found))}, key, value)
 	if err == nil && !isDone {
-		err = errConflict
+		err = errRefused
 	}
 	return found, err
 }

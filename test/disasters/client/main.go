@@ -30,6 +30,8 @@ type Config struct {
 	Port     int
 	User     string
 	Password string
+	// Database is that of PostgreSQL, if it is not `orders`.
+	Database string
 	// Certificate has the files of a Secret of cert-manager. Without it, connections are not encrypted.
 	Certificate map[string]string
 	// History numbers the histories of a cluster. Each has its own registers and values.

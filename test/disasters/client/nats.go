@@ -42,7 +42,7 @@ func (n natsStore) Prepare(ctx context.Context, keys []int) error {
 		}
 	}
 	for _, key := range keys {
-		if err := n.publishAfter(ctx, key, 0, 0); err != nil && !errors.Is(err, errConflict) {
+		if err := n.publishAfter(ctx, key, 0, 0); err != nil && !errors.Is(err, errRefused) {
 			return err
 		}
 	}
@@ -54,7 +54,7 @@ func (n natsStore) publishAfter(ctx context.Context, key, value int, sequence ui
 	// 10164: another message for this subject is under way.
 	var answer *jetstream.APIError
 	if errors.As(err, &answer) && (answer.ErrorCode == jetstream.JSErrCodeStreamWrongLastSequence || answer.ErrorCode == 10164) {
-		return errConflict
+		return errRefused
 	}
 	return err
 }

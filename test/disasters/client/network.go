@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net"
-	"os"
-	"slices"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -19,29 +17,16 @@ func (config Config) address() string {
 	return net.JoinHostPort(config.Host, strconv.Itoa(config.Port))
 }
 
-// lookup reads /etc/hosts at each call. Go would cache it, and so keep the pods that a Service no longer has.
+// lookup returns the addresses of a name in a random order, as they come from a headless Service.
 func lookup(host string) ([]string, error) {
-	if net.ParseIP(host) != nil {
-		return []string{host}, nil
-	}
-	text, err := os.ReadFile("/etc/hosts")
-	if err != nil {
-		return nil, err
-	}
-	var addresses []string
-	for line := range strings.Lines(string(text)) {
-		if fields := strings.Fields(line); len(fields) > 1 && slices.Contains(fields[1:], host) {
-			addresses = append(addresses, fields[0])
-		}
-	}
-	if len(addresses) == 0 {
-		return nil, fmt.Errorf("%s has no address", host)
-	}
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	addresses, err := net.DefaultResolver.LookupHost(ctx, host)
 	rand.Shuffle(len(addresses), func(i, j int) { addresses[i], addresses[j] = addresses[j], addresses[i] })
-	return addresses, nil
+	return addresses, err
 }
 
-// dialer connects to a random pod of a Service, as kube-proxy does.
+// dialer connects to one address of a name, with a time limit.
 type dialer struct {
 	// encryption is for drivers that leave TLS to their dialer.
 	encryption *tls.Config

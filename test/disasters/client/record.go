@@ -21,7 +21,7 @@ type Call struct {
 	Key  int    `json:"key"`
 	// Value is what an add or a swap writes. No two calls write the same.
 	Value int `json:"value"`
-	// Found is what a read or a swap has read.
+	// Found is what a read or a swap has read, or the term in which an add was answered.
 	Found int   `json:"found"`
 	Begin int64 `json:"begin"`
 	End   int64 `json:"end"`
@@ -97,13 +97,16 @@ func (r *recorder) call(store Store, config Config, random *rand.Rand) Call {
 		case "swap":
 			return registers.Swap(ctx, key, value)
 		}
+		if terms, ok := store.(Terms); ok {
+			return terms.AddInTerm(ctx, value, padding)
+		}
 		return 0, store.Add(ctx, value, padding)
 	})
 	call.End = time.Since(r.start).Microseconds()
 	switch {
 	case err == nil:
 		call.Outcome, call.Found = "answered", found
-	case errors.Is(err, errConflict):
+	case errors.Is(err, errRefused):
 		call.Outcome = "refused"
 	default:
 		call.Outcome, call.Error = "unknown", err.Error()

@@ -5,9 +5,12 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"strconv"
+	"time"
 
 	"github.com/go-sql-driver/mysql"
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/stdlib"
 )
 
@@ -37,15 +40,36 @@ func openPostgresql(ctx context.Context, config Config) (Store, error) {
 	}
 	settings.Host, settings.Port, settings.User, settings.Password = config.Host, uint16(config.Port), config.User, config.Password
 	settings.TLSConfig = config.encryption()
-	settings.LookupFunc = func(_ context.Context, host string) ([]string, error) { return lookup(host) }
-	return connected(ctx, sqlStore{
+	settings.ConnectTimeout = 2 * time.Second
+	if config.Database != "" {
+		settings.Database = config.Database
+	}
+	store := sqlStore{
 		db:          stdlib.OpenDB(*settings),
 		schema:      tables("bytea"),
 		newRegister: "INSERT INTO " + name + ".registers VALUES ($1, 0) ON CONFLICT DO NOTHING",
 		add:         "INSERT INTO " + name + ".elements VALUES ($1, $2)",
 		leader:      "SELECT host(inet_server_addr())",
 		lock:        " FOR UPDATE",
-	})
+	}
+	_, err = connected(ctx, store)
+	return postgresqlStore{store}, err
+}
+
+type postgresqlStore struct{ sqlStore }
+
+func (s postgresqlStore) AddInTerm(ctx context.Context, element int, padding []byte) (int, error) {
+	var timeline string
+	err := s.db.QueryRowContext(ctx, s.add+" RETURNING left(pg_walfile_name(pg_current_wal_lsn()), 8)", element, padding).Scan(&timeline)
+	// read_only_sql_transaction: the server is a standby.
+	var answer *pgconn.PgError
+	if errors.As(err, &answer) && answer.Code == "25006" {
+		return 0, errRefused
+	} else if err != nil {
+		return 0, err
+	}
+	term, err := strconv.ParseInt(timeline, 16, 0)
+	return int(term), err
 }
 
 func openMysql(ctx context.Context, config Config) (Store, error) {
@@ -140,7 +164,7 @@ func (s sqlStore) Swap(ctx context.Context, key, value int) (found int, err erro
 	// ER_LOCK_DEADLOCK and ER_CHECKREAD: the transaction was rolled back.
 	var answer *mysql.MySQLError
 	if errors.As(err, &answer) && (answer.Number == 1213 || answer.Number == 1020) {
-		err = errConflict
+		err = errRefused
 	}
 	return found, err
 }

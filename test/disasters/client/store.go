@@ -27,14 +27,20 @@ type Registers interface {
 	Swap(ctx context.Context, key, value int) (int, error)
 }
 
+// Terms is a Store that tells which of its successive primaries has answered.
+type Terms interface {
+	// AddInTerm is Add. It returns a number that grows with each promotion.
+	AddInTerm(ctx context.Context, element int, padding []byte) (int, error)
+}
+
 // Queue is a Store whose elements are messages for consumers.
 type Queue interface {
 	// Take returns the first message that no consumer has acknowledged.
 	Take(ctx context.Context) (int, error)
 }
 
-// errConflict says that a swap did not happen, because another client changed the register.
-var errConflict = errors.New("conflict")
+// errRefused says that a write did not happen, such as a swap of a register that another client has changed.
+var errRefused = errors.New("refused")
 
 func open(ctx context.Context, config Config) (Store, error) {
 	opener, ok := map[string]func(context.Context, Config) (Store, error){

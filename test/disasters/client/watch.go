@@ -35,7 +35,7 @@ func watch(ctx context.Context) error {
 				delete(born, pid)
 			}
 			for _, password := range passwords {
-				if bytes.Contains(arguments, []byte(password)) && !isOfRoot(pid) && !bytes.Contains(arguments, []byte("/usr/bin/setpriv")) {
+				if bytes.Contains(arguments, []byte(password)) && !isOfRoot(pid) {
 					fmt.Println(strconv.Quote(strings.ReplaceAll(string(arguments), "\x00", " ")))
 					delete(born, pid)
 				}

@@ -99,7 +99,7 @@ func (z zookeeper) Swap(_ context.Context, key, value int) (int, error) {
 		_, err = z.connection.Set(zookeeperKey(key), []byte(strconv.Itoa(value)), version)
 	}
 	if errors.Is(err, zk.ErrBadVersion) {
-		err = errConflict
+		err = errRefused
 	}
 	return found, err
 }

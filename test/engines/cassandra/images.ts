@@ -1,8 +1,7 @@
-import { readdirSync } from 'node:fs';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 import { javaAgent } from '../shared/exporter';
 import { installed } from '../shared/servers';
-import { toolImage } from '../shared/tool-images';
+import { toolImage, withJava } from '../shared/tool-images';
 
 const LOGGING = `<configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%d %level %msg%n%ex{short}</pattern></encoder></appender>
   <root level="\${level:-WARN}"><appender-ref ref="out"/></root></configuration>`;
@@ -35,10 +34,10 @@ exec java -Xms$MAX_HEAP_SIZE -Xmx$MAX_HEAP_SIZE -XX:+UseSerialGC -XX:TieredStopA
 
 /** https://github.com/docker-library/cassandra */
 const image = (release: 'cassandra' | 'cassandra-4.1'): Image => ({
+  ...withJava(),
   folders: {
     '/opt/cassandra/lib': installed(release),
     '/opt/cqlsh': installed('cqlsh'),
-    ...Object.fromEntries(readdirSync('/etc').filter(name => name.startsWith('java-')).map(name => [`/etc/${name}`, `/etc/${name}`])),
   },
   users: { cassandra: 999 },
   // The folder of the earlier release includes the Java version that it needs.

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Size, Yaml } from 'cdk8s';
 import { cassandraImage } from './images';
 import { CassandraOptions, Engine, StatefulDatabaseProps, Zones } from '../../../src';
-import { Cluster } from '../../kubelet/cluster';
+import { Cluster } from '../../nodes/cluster';
 import { withRenewal } from '../shared/authority';
 import { ask, backupsIn, deploy, inNamespace, inOwnZones, runTask, startObjectStore, stop, withCluster } from '../shared/drill';
 import { renew } from '../shared/renewal';
@@ -69,7 +69,7 @@ describe('two servers with certificates, in two zones', () => {
   afterAll(() => cluster.end());
 
   test('each server is in the rack of its zone, and the cluster has the name of its namespace', async () => {
-    for (const pod of ['orders-0', 'orders-1']) expect(await cql(cluster, pod, 'SELECT cluster_name, rack FROM system.local;')).toContain(`orders.default|zone-of-${pod}`);
+    for (const pod of ['orders-0', 'orders-1']) expect(await cql(cluster, pod, 'SELECT cluster_name, rack FROM system.local;')).toContain(`orders.${cluster.namespace}|zone-of-${pod}`);
   });
 
   test('a cluster without tables writes no backup', async () => {
@@ -143,7 +143,8 @@ test('a server of the same name in another namespace is not accepted as a member
   const staging = inNamespace('staging', synthesize(1));
   await deploy(cluster, staging);
   await stop(cluster, staging);
-  execFileSync('mv', [cluster.claim('data-orders-0'), cluster.claim('data-orders-1')]);
+  cluster.copyClaim('data-orders-0', 'data-orders-1');
+  cluster.loseClaim('data-orders-0');
 
   // The server of staging finds that of production among its seeds, as it does at the stale address of a peer.
   const production = inNamespace('production', synthesize(1));

@@ -5,8 +5,8 @@ import { app } from '../../../examples/etcd/main';
 import { Engine, ReadinessModel, StatefulDatabase } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { blocksOf } from '../../docs/page';
-import { Cluster } from '../../kubelet/cluster';
-import { ETCD_IMAGE } from '../etcd/images';
+import { Cluster } from '../../nodes/cluster';
+import { etcdImage } from '../etcd/images';
 
 /** The example for `Engine.custom` in the API documentation. */
 function documented(): Chart {
@@ -22,7 +22,7 @@ test.each([
   ['the API documentation', documented()],
   ['examples/etcd', app.charts[0]],
 ])('the custom engine in %s starts, and keeps its data after a server is killed', async (_, chart) => {
-  const cluster = new Cluster({ imageOf: () => ETCD_IMAGE });
+  const cluster = new Cluster({ imageOf: name => ({ ...etcdImage(name), packages: ['busybox', 'curl'] }) });
   try {
     cluster.apply(Testing.synth(chart));
     await cluster.settled('locks');

@@ -1,5 +1,6 @@
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 import { SEARCH_LOGGING } from '../search/logging';
+import { withOpenFiles } from '../search/open-files';
 import { exporter } from '../shared/exporter';
 import { installed } from '../shared/servers';
 import { toolImage } from '../shared/tool-images';
@@ -14,10 +15,9 @@ const ENTRYPOINT = `#!/bin/bash
 set -e
 cd ${HOME}
 if [ -n "$ELASTIC_PASSWORD" ]; then echo "$ELASTIC_PASSWORD" | elasticsearch-keystore add --force --stdin bootstrap.password; fi
-# The server refuses to start with the usual limit of open files, unless it is bound to loopback addresses only. Pods of test/kubelet have such addresses.
-exec elasticsearch "-Enetwork.bind_host=127.0.0.1,$POD_IP"`;
+exec elasticsearch`;
 
-const image = (server: string): Image => ({
+const image = (server: string): Image => withOpenFiles({
   folders: {
     ...Object.fromEntries(['bin', 'lib', 'modules', 'plugins'].map(name => [`${HOME}/${name}`, `${server}/${name}`])),
     '/opt/elasticsearch/config': `${server}/config`,
@@ -32,7 +32,7 @@ const image = (server: string): Image => ({
     echo -XX:TieredStopAtLevel=1 > config/jvm.options.d/quick.options
     cat > config/log4j2.properties <<'END'\n${SEARCH_LOGGING}\nEND
     cat > /usr/local/bin/docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND
-    printf '#!/bin/bash\\nshift\\nexec "$@"\\n' > /bin/tini
+    printf '#!/bin/bash\\nshift\\nexec "$@"\\n' > /usr/bin/tini
     chmod 755 /usr/local/bin/docker-entrypoint.sh /bin/tini
     chown -R 1000:0 config data logs`,
   entrypoint: ['/bin/tini', '--', '/usr/local/bin/docker-entrypoint.sh'],

@@ -1,10 +1,9 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
 import { etcdImage } from './images';
 import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
-import { Cluster } from '../../kubelet/cluster';
+import { Cluster } from '../../nodes/cluster';
 import { withRenewal } from '../shared/authority';
 import { ask, backupsIn, deploy, inNamespace, runTask, startObjectStore, stop, withCluster } from '../shared/drill';
 import { renew } from '../shared/renewal';
@@ -74,14 +73,14 @@ test('a server of the same name in another namespace is not accepted as a member
   const staging = inNamespace('staging', synthesize());
   await deploy(cluster, staging);
   await stop(cluster, staging);
-  execFileSync('cp', ['-a', cluster.claim('data-locks-2'), cluster.claim('staging')]);
+  cluster.copyClaim('data-locks-2', 'staging');
   for (const pod of PODS) cluster.loseClaim(`data-${pod}`);
 
   // The server of staging finds those of production at the names of its peers, as it does while its addresses are stale.
   await deploy(cluster, inNamespace('production', synthesize()));
   await cluster.powerOff('locks-2');
   cluster.loseClaim('data-locks-2');
-  execFileSync('mv', [cluster.claim('staging'), cluster.claim('data-locks-2')]);
+  cluster.copyClaim('staging', 'data-locks-2');
   await ask(cluster, 'locks-0', 'for key in $(seq 20); do etcdctl put secret 4711 || exit; done');
   cluster.bringBack('locks-2');
   const stolen = async () => (await cluster.exec('locks-2', 'etcd', ['etcdctl', 'get', '--consistency=s', '--command-timeout=1s', 'secret'])).stdout;
@@ -128,7 +127,7 @@ test.each([true, false])('an emptied server does not elect one that is behind (i
   await etcdctl('locks-0', 'put answered 1');
   await cluster.powerOff('locks-0', 'locks-1');
   cluster.loseClaim('data-locks-1');
-  const hasBegun = () => cluster.pods.get('locks-1')?.find('etcd') !== undefined;
+  const hasBegun = () => cluster.pods.get('locks-1')?.hasStarted('etcd') ?? false;
   cluster.bringBack('locks-1');
   await cluster.until('the emptied server waits or starts', () => hasBegun() || (cluster.pods.get('locks-1')?.log('join') ?? '').includes('waits'));
   cluster.bringBack('locks-2');

@@ -1,7 +1,7 @@
-import { readdirSync } from 'node:fs';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 import { javaAgent } from '../shared/exporter';
 import { installed } from '../shared/servers';
+import { toolImage, withJava } from '../shared/tool-images';
 
 /**
  * Replacements for the scripts of the distribution, for its files from Maven:
@@ -29,11 +29,10 @@ const LOGGING = `<Configuration><Appenders><Console name="out" target="SYSTEM_ER
 
 /** https://github.com/apache/kafka/tree/trunk/docker/jvm */
 const image = (servers: 'kafka' | 'kafka-4.0'): Image => ({
-  folders: {
-    '/opt/kafka/libs': installed(servers),
-    ...Object.fromEntries(readdirSync('/etc').filter(name => name.startsWith('java-')).map(name => [`/etc/${name}`, `/etc/${name}`])),
-  },
+  ...withJava(),
+  folders: { '/opt/kafka/libs': installed(servers) },
   users: { appuser: 1000 },
+  without: ['python3', 'perl'],
   build: [
     // The image is based on Alpine.
     'for each in nc awk find sed timeout head grep sort mkfifo; do ln -s /usr/bin/busybox /usr/local/bin/$each; done',
@@ -48,5 +47,5 @@ END`),
 });
 
 /** The stand-in for an image that the manifests name. */
-export const kafkaImage = (name: string): Image =>
-  name.startsWith('ghcr.io/') ? javaAgent() : image(name.endsWith(':4.0.0') ? 'kafka-4.0' : 'kafka');
+export const kafkaImage = (name: string): Image => toolImage(name)
+  ?? (name.startsWith('ghcr.io/') ? javaAgent() : image(name.endsWith(':4.0.0') ? 'kafka-4.0' : 'kafka'));

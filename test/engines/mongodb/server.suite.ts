@@ -44,8 +44,8 @@ const SUBJECT: Subject = {
   secrets: {
     shop: { 'password': 'a "pass\\word\'s" of $HOME', 'keyfile': 'c2VjcmV0', 'exporter-password': 'another' },
     application: { password: 'appli\\cation\'s "é`' },
-    certificate: authority('DNS:*.shop-headless.default.svc, DNS:shop-client, DNS:*.again-headless.default.svc, DNS:again-client'),
   },
+  secretsIn: namespace => ({ certificate: authority(['shop', 'again'].map(set => `DNS:*.${set}-headless.${namespace}.svc, DNS:${set}-client`).join()) }),
   synthesize,
   writer: WRITER,
   environment: [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'shop', key: 'password' } } }],
@@ -63,7 +63,7 @@ test('an update from 7.0 loses no acknowledged writes, and ends with the steps i
   await updated.ask(0, mongosh('db.adminCommand({ setFeatureCompatibilityVersion: "8.0", confirm: true })'));
 }));
 
-const host = (ordinal: number): string => `shop-${ordinal}.shop-headless.default.svc:27017`;
+const host = (ordinal: number): string => `shop-${ordinal}.shop-headless.${trial.cluster.namespace}.svc:27017`;
 
 test('servers can be added with the steps in the documentation, without a restart of the others', async () => {
   await trial.survives('3 to 5 servers', async () => {

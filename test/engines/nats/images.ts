@@ -1,7 +1,7 @@
-import { join } from 'node:path';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 import { exporter } from '../shared/exporter';
 import { installed } from '../shared/servers';
+import { BUSYBOX, toolImage } from '../shared/tool-images';
 
 /**
  * Sends a request and prints the reply, in the protocol of NATS:
@@ -27,20 +27,12 @@ const image = (name: 'nats' | 'nats-2.11'): Image => ({
   build: `cat > /request <<'END'\n${CLIENT}\nEND\nchmod 755 /request`,
 });
 
-/** Alpine has the programs of BusyBox. If this machine lacks BusyBox, its own programs take their place. */
-const ALPINE: Image = { users: {}, environment: { PATH: '/busybox:/usr/bin' }, build: 'mkdir /busybox; if command -v busybox > /dev/null; then busybox --install -s /busybox; fi' };
-
 /** https://github.com/nats-io/nats-box */
-const BOX: Image = { ...ALPINE, folders: { '/opt/natscli': installed('natscli') }, environment: { PATH: '/busybox:/opt/natscli:/usr/bin' } };
-/** rclone is installed only when a test uses it, because that needs micromamba. */
-const TOOLS: { readonly [repository: string]: () => Image } = {
-  'natsio/nats-box': () => BOX,
-  'rclone/rclone': () => ({ users: {}, folders: { '/opt/rclone': join(installed('rclone'), 'programs') }, environment: { PATH: '/opt/rclone/bin:/usr/bin' } }),
-};
+const box = (): Image => ({ ...BUSYBOX, folders: { '/opt/natscli': installed('natscli') }, environment: { PATH: '/busybox:/opt/natscli:/usr/bin' } });
 
 /** The stand-in for an image that the manifests name. */
 export function natsImage(name: string): Image {
-  if (!name.startsWith('nats:')) return TOOLS[name.split(':')[0]]?.() ?? exporter('prometheus-nats-exporter');
+  if (!name.startsWith('nats:')) return toolImage(name) ?? (name.startsWith('natsio/nats-box') ? box() : exporter('prometheus-nats-exporter'));
   const plain = image(name.startsWith('nats:2.11.0') ? 'nats-2.11' : 'nats');
-  return name.endsWith('-alpine') ? { ...plain, environment: { PATH: '/busybox:/usr/local/bin:/usr/bin' }, build: `${plain.build}\n${ALPINE.build}` } : plain;
+  return name.endsWith('-alpine') ? { ...BUSYBOX, ...plain, build: `${plain.build}\n${BUSYBOX.build}` } : plain;
 }

@@ -2,10 +2,10 @@ import { Cron, Size, Testing } from 'cdk8s';
 import { postgresqlImage } from './images';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
-import { Cluster } from '../../kubelet/cluster';
-import { Result } from '../../kubelet/container';
-import { Image } from '../../kubelet/image';
-import { exporter } from '../shared/exporter';
+import { Cluster } from '../../nodes/cluster';
+import { Image } from '../../nodes/image';
+import { Result } from '../../nodes/processes';
+import { Writer } from '../shared/writer';
 
 /** Passwords with quotes, and with the newline at the end of the file that they came from. */
 const SECRETS = {
@@ -33,7 +33,7 @@ export class Database {
   public readonly cluster: Cluster;
 
   constructor(public readonly release: string, change: (image: Image) => Image = image => image) {
-    const imageOf = (image: string): Image => image.includes('exporter') ? exporter('postgres_exporter') : change(postgresqlImage(/:(\d+)/.exec(image)![1]));
+    const imageOf = (image: string): Image => image.startsWith('postgres:') ? change(postgresqlImage(image)) : postgresqlImage(image);
     this.cluster = new Cluster({ imageOf, secrets: SECRETS });
   }
 
@@ -80,21 +80,12 @@ export class Database {
     });
     client(chart, 'writer', database, WRITER);
     this.cluster.apply(Testing.synth(chart).filter(({ kind }) => kind === 'Pod'));
-    const acknowledged = (): number[] => this.cluster.pod('writer').log('writer').split('\n').filter(line => /^\d+$/.test(line)).map(Number);
-    await this.cluster.until('something is written', () => acknowledged().length > 10);
-    const watch = { last: Date.now(), count: 0, longest: 0 };
-    const timer = setInterval(() => {
-      const count = acknowledged().length;
-      if (count === watch.count) watch.longest = Math.max(watch.longest, Date.now() - watch.last);
-      else Object.assign(watch, { last: Date.now(), count });
-    }, 50);
-    await during();
-    const count = acknowledged().length;
-    await this.cluster.until('something is written again', () => acknowledged().length > count + 10);
-    clearInterval(timer);
-    const all = acknowledged();
+    const writer = new Writer(this.cluster);
+    await writer.moreWrites();
+    const pause = await writer.pauseDuring(during);
+    const answered = writer.answered.map(Number);
     await this.cluster.delete('writer', 0);
-    return { answered: all, pause: watch.longest / 1000 };
+    return { answered, pause };
   }
 
   /** The number of acknowledged rows that are missing. */

@@ -5,7 +5,7 @@ import { prove } from '../../../src/prove';
 import { planOf } from '../../plan/manifests';
 import { read } from '../../prove/manifests';
 
-/** The manifests of `failover`. test/cluster-bench/postgresql runs them. */
+/** The manifests of `failover`. failover.suite.ts runs them. */
 const FAILOVER = { failover: { image: 'example.com/patroni:17' } };
 
 function synth(options: Partial<PostgresqlOptions> = FAILOVER, props: Partial<StatefulDatabaseProps> = {}): any[] {

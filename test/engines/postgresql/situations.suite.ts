@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Size, Yaml } from 'cdk8s';
 import { Database } from './cluster';
@@ -64,18 +64,15 @@ test('a standby that waits for the primary ends on SIGTERM', async () => {
 });
 
 test('files for the entry point of the image are reported, because they would not be run', async () => {
-  const folder = '/dev/shm/initdb.d';
-  mkdirSync(folder, { recursive: true });
-  symlinkSync('/dev/null', join(folder, 'tables.sql'));
-  start('15', image => ({ ...image, folders: { ...image.folders, '/docker-entrypoint-initdb.d': folder } }));
+  start('15', image => ({ ...image, build: `${image.build}; touch /docker-entrypoint-initdb.d/tables.sql` }));
   database.apply({}, ALONE);
   await database.cluster.until('the log mentions them', () => database.cluster.pods.get('orders-0')?.log('prepare').includes('which nobody would run') ?? false);
-  rmSync(folder, { recursive: true });
 });
 
 test('PostgreSQL starts, replicates and makes backups with the tools of the Alpine image', async () => {
   start('15', image => ({
     ...image,
+    packages: [...image.packages, 'busybox'],
     users: { postgres: 70 },
     environment: { ...image.environment, PATH: '/busybox:/usr/lib/postgresql/15/bin' },
     build: `${image.build}; mkdir -p /busybox; /usr/bin/busybox --install -s /busybox; rm -f /busybox/env`,
@@ -133,7 +130,7 @@ test('a changed script does not reach a running server, and the number of server
   const configuration = database.objects().find(({ kind }) => kind === 'ConfigMap');
   database.cluster.apply([{ ...configuration, data: { ...configuration.data, 'ready.sh': 'exit 1' } }]);
   const run = (...command: string[]) => database.cluster.exec('orders-0', 'postgresql', command);
-  expect(await run('cat', '/etc/postgresql-configuration/replicas')).toMatchObject({ stdout: '3' });
+  await database.cluster.until('the pod has the number', async () => (await run('cat', '/etc/postgresql-configuration/replicas')).stdout === '3');
   expect(await run('sh', '/etc/postgresql-configuration/ready.sh')).toMatchObject({ status: 1 });
   expect(await run('sh', '/pinned-scripts/ready.sh')).toMatchObject({ status: 0 });
 });
@@ -158,7 +155,6 @@ test('passwords can be changed with the steps in the documentation', async () =>
 });
 
 test('with certificates, connections must be encrypted, and standbys check the host name of the primary', async () => {
-  // The PyPI packages are built without TLS.
   start('15');
   const { cluster } = database;
   const tls = { replicas: 2, tlsSecretName: 'certificate' };
@@ -171,11 +167,12 @@ test('with certificates, connections must be encrypted, and standbys check the h
 
   // The server uses a renewed certificate after it has reloaded its configuration.
   const shown = () => cluster.exec('orders-0', 'postgresql', ['sh', '-c', 'echo | openssl s_client -starttls postgres -connect 127.0.0.1:5432 2> /dev/null | openssl x509']);
-  cluster.setSecret('certificate', authority('DNS:somebody-else'));
-  cluster.apply([]);
   const before = (await shown()).stdout;
-  await database.ask(0, 'SELECT pg_reload_conf()');
-  await cluster.until('the server shows the new certificate', async () => (await shown()).stdout !== before);
+  cluster.setSecret('certificate', authority('DNS:somebody-else'));
+  await cluster.until('the server shows the new certificate', async () => {
+    await database.ask(0, 'SELECT pg_reload_conf()');
+    return (await shown()).stdout !== before;
+  });
 
   await cluster.delete('orders-0');
   await cluster.delete('orders-1');

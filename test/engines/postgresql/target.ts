@@ -1,4 +1,4 @@
-import { debianPostgresqlImage } from './images';
+import { postgresqlImage } from './images';
 import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
@@ -7,7 +7,7 @@ export const POSTGRESQL: Target = {
   server: 'PostgreSQL 17.12',
   versions: ['17'],
   engine: ({ version }) => Engine.postgresql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
-  imageOf: debianPostgresqlImage,
+  imageOf: postgresqlImage,
   service: 'read-write',
   port: 5432,
   user: 'orders',

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 import { installed } from '../shared/servers';
+import { toolImage } from '../shared/tool-images';
 
 /** RabbitMQ of Debian or conda-forge, arranged like https://github.com/docker-library/rabbitmq */
 const image = (programs: string, own: Partial<Image>): Image => ({
@@ -13,13 +14,12 @@ const image = (programs: string, own: Partial<Image>): Image => ({
 
 const IMAGES: { readonly [name: string]: () => Image } = {
   'rabbitmq:4.0': () => image('/usr/lib/rabbitmq/bin', { system: installed('trixie') }),
-  'rabbitmq:4.2': () => image('/opt/rabbitmq/lib/rabbitmq/sbin:/opt/rabbitmq/bin', { folders: { '/opt/rabbitmq': join(installed('rabbitmq-4.2'), 'programs') } }),
+  'rabbitmq:4.2': () => image('/opt/rabbitmq/lib/rabbitmq/sbin:/opt/rabbitmq/bin', {
+    packages: ['curl', 'python3'],
+    folders: { '/opt/rabbitmq': join(installed('rabbitmq-4.2'), 'programs') },
+  }),
   'rabbitmq:4.3': () => image('/usr/lib/rabbitmq/bin', { system: installed('rabbitmq') }),
 };
 
-/** Alpine with curl. */
-const CURL: Image = { users: {}, environment: { PATH: '/busybox:/usr/bin' }, build: 'mkdir /busybox; busybox --install -s /busybox' };
-
 /** The stand-in for an image that the manifests name. */
-export const rabbitmqImage = (name: string): Image =>
-  name.startsWith('curlimages/') ? CURL : IMAGES[name]();
+export const rabbitmqImage = (name: string): Image => toolImage(name) ?? IMAGES[name]();

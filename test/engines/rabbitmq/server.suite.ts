@@ -1,9 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { statfsSync } from 'node:fs';
 import { Size } from 'cdk8s';
 import { rabbitmqImage } from './images';
 import { Engine, RabbitmqOptions, StatefulDatabaseProps } from '../../../src';
-import { pause } from '../../kubelet/pod';
+import { pause } from '../../nodes/processes';
 import { authority, withRenewal } from '../shared/authority';
 import { renew, shownAt } from '../shared/renewal';
 import { runRestore, storeBackup, toStore, withRclone } from '../shared/stored-backup';
@@ -157,15 +156,15 @@ test('a server does not stop while a queue needs it for its majority', () => wit
   await other.ask(0, 'rabbitmq-queues quorum_status orders | grep -c voter | grep 3');
   await cluster.powerOff('work-2');
   await other.ask(1, '! rabbitmq-queues check_if_node_is_quorum_critical');
-  const server = cluster.pod('work-1').container('rabbitmq');
+  const server = cluster.pod('work-1');
   const stopped = cluster.delete('work-1');
   // Much longer than a server takes to stop.
   await pause(30);
-  expect(server.result).toBeUndefined();
+  expect(server.hasEnded).toBe(false);
   await other.ask(0, publish('orders'));
   cluster.bringBack('work-2');
   await stopped;
-  expect(server.result?.stdout).toContain('being put into maintenance');
+  expect(server.log('rabbitmq')).toContain('being put into maintenance');
   await cluster.settled('work');
 }));
 
@@ -181,7 +180,7 @@ test.each(['4.0', '4.3'])('with %s, the HTTP API publishes nothing during a disk
   other.cluster.provision('data-work-0', 600);
   await other.deploy(1, synthesize(1, { version }, { storage: Size.mebibytes(600), resources: undefined }));
   await other.ask(0, amqp('declare large'));
-  // The server first looks at its volume 10 seconds after its start, and this volume is as fast as memory.
+  // The server first looks at its volume 10 seconds after its start.
   await pause(10);
   expect(Number(await other.ask(0, FLOOD))).toBeGreaterThan(10);
   expect(logOf(other, 'work-0')).not.toContain('enospc');
@@ -193,13 +192,14 @@ test.each(['4.0', '4.3'])('with %s, the HTTP API publishes nothing during a disk
 
 test('a cluster whose volumes did fill comes back with the steps in the documentation', () => withEmptyCluster(SUBJECT, async other => {
   const { cluster } = other;
-  for (const pod of PODS) cluster.provision(`data-${pod}`, 200);
+  for (const pod of PODS) cluster.provision(`data-${pod}`, 1500);
+  const growths = PODS.map(pod => cluster.fillClaim(`data-${pod}`, 200 / 1500));
   await other.deploy(3, synthesize(3, { configuration: { 'disk_free_limit.absolute': '1' } }, { resources: undefined }));
   await other.ask(0, `${amqp('declare large')} && rabbitmq-queues quorum_status large | grep -c voter | grep 3`);
   const confirmed = Number(await other.ask(0, FLOOD));
   expect(PODS.map(pod => logOf(other, pod)).join()).toContain('enospc');
 
-  for (const pod of PODS) execFileSync('mount', ['-o', 'remount,size=1500m', cluster.claim(`data-${pod}`)]);
+  for (const grow of growths) grow();
   await Promise.all(PODS.map(pod => cluster.delete(pod)));
   await cluster.settled('work');
   await other.ask(0, publish('large'));

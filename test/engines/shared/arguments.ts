@@ -1,4 +1,4 @@
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 /**
  * An image in which a program appends its arguments to a file at each call. The process list of the node shows the

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { ObjectStore } from '../../../src';
-import { Cluster, ClusterProps } from '../../kubelet/cluster';
-import { Result } from '../../kubelet/container';
+import { Cluster, ClusterProps } from '../../nodes/cluster';
+import { Result } from '../../nodes/processes';
 
 /** Runs a check with a cluster in which nothing is deployed yet. */
 export async function withCluster(props: ClusterProps, check: (cluster: Cluster) => Promise<void>): Promise<void> {

@@ -1,5 +1,5 @@
 import { installed } from './servers';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 /** The image of an exporter: it contains and runs one program. */
 export const exporter = (name: Parameters<typeof installed>[0]): Image => ({

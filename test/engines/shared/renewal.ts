@@ -1,5 +1,5 @@
-import { Cluster } from '../../kubelet/cluster';
-import { pause } from '../../kubelet/pod';
+import { Cluster } from '../../nodes/cluster';
+import { pause } from '../../nodes/processes';
 
 /** The certificate that a port of a pod shows, in PEM. The container needs `openssl`. */
 export async function shownAt(cluster: Cluster, pod: string, port: number): Promise<string> {
@@ -12,7 +12,6 @@ export async function shownAt(cluster: Cluster, pod: string, port: number): Prom
 /** Changes the Secret `certificate`, as cert-manager does, and waits until these ports of these pods show the new one. */
 export async function renew(cluster: Cluster, files: { readonly [file: string]: string }, pods: readonly string[], ports: readonly number[]): Promise<void> {
   cluster.setSecret('certificate', files);
-  cluster.apply([]);
   for (const pod of pods) {
     for (const port of ports) {
       await cluster.until(`${pod}:${port} shows the renewed certificate`, async () => {

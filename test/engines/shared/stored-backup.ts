@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { backedUp, backupClaim } from './synthesized';
+import { toolImage } from './tool-images';
 import { BackupOptions, RestoreOptions } from '../../../src';
-import { Cluster } from '../../kubelet/cluster';
-import { Image } from '../../kubelet/image';
-import { natsImage } from '../nats/images';
+import { Cluster } from '../../nodes/cluster';
+import { Image } from '../../nodes/image';
 
 const objectStore = { path: 'bucket/production', secretName: 'store' };
 
@@ -12,7 +12,7 @@ export const toStore = (): BackupOptions => ({ ...backedUp().backup!, objectStor
 
 /** Adds the image of rclone to those of an engine. */
 export const withRclone = (imageOf: (name: string) => Image) => (name: string): Image =>
-  name.startsWith('rclone/') ? natsImage(name) : imageOf(name);
+  toolImage(name) ?? imageOf(name);
 
 /** Starts the S3 server of rclone, runs the backup of a set, and loses the claim, so that only the store has the file. */
 export async function storeBackup(cluster: Cluster, set: string): Promise<RestoreOptions> {

@@ -1,10 +1,24 @@
 import { join } from 'node:path';
 import { installed } from './servers';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
-/** The stand-in for the image of BusyBox or rclone. Undefined for other images. */
+/** Stands in for Alpine and for the image of BusyBox: its programs come before those of Debian. */
+export const BUSYBOX = {
+  packages: ['busybox'],
+  users: {},
+  environment: { PATH: '/busybox:/usr/local/bin:/usr/bin' },
+  build: 'mkdir /busybox; busybox --install -s /busybox',
+} satisfies Image;
+
+/** One layer with Java 17, and with the programs that only some of the images with Java have. */
+export const withJava = (): Pick<Image, 'system' | 'packages'> =>
+  ({ system: installed('debian-12'), packages: ['openjdk-17-jre-headless', 'busybox', 'netcat-openbsd', 'python3', 'procps'] });
+
+/** The stand-in for the image of BusyBox, curl or rclone. Undefined for other images. */
 export function toolImage(name: string): Image | undefined {
-  if (name.startsWith('busybox:')) return { users: {}, environment: { PATH: '/busybox' }, build: 'mkdir /busybox; busybox --install -s /busybox' };
+  if (name.startsWith('busybox:')) return BUSYBOX;
+  if (name.startsWith('curlimages/')) return { ...BUSYBOX, packages: ['busybox', 'curl'], users: { curl_user: 100 }, user: 100, without: ['bash'] };
   if (!name.startsWith('rclone/rclone')) return undefined;
-  return { users: {}, folders: { '/opt/rclone': join(installed('rclone'), 'programs') }, environment: { PATH: '/opt/rclone/bin:/usr/bin' } };
+  const folders = { '/opt/rclone': join(installed('rclone'), 'programs') };
+  return { ...BUSYBOX, folders, environment: { PATH: `/opt/rclone/bin:${BUSYBOX.environment.PATH}` }, entrypoint: ['rclone'], without: ['bash'] };
 }

@@ -1,8 +1,10 @@
 import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
-import { Cluster } from '../../kubelet/cluster';
-import { Image } from '../../kubelet/image';
-import { Store } from '../../kubelet/volumes';
+import { Writer } from './writer';
+import { Cluster, Secrets } from '../../nodes/cluster';
+import { Image } from '../../nodes/image';
+import { newNamespaceName } from '../../nodes/namespace';
+import { recorded } from '../../nodes/record';
 
 /** A database under test, and how clients use it. */
 export interface Subject {
@@ -11,7 +13,9 @@ export interface Subject {
   /** The name of the StatefulSet. */
   readonly set: string;
   readonly imageOf: (name: string) => Image;
-  readonly secrets?: Store['secrets'];
+  readonly secrets?: Secrets;
+  /** More Secrets, with the name of the namespace in them. */
+  readonly secretsIn?: (namespace: string) => Secrets;
   /** Synthesizes the database with this number of servers. */
   readonly synthesize: (replicas: number) => any[];
   /** Prepares the database for the writer, such as by creating a table. */
@@ -41,21 +45,16 @@ while true; do
   sleep ${seconds}
 done`;
 
-/** Name of an event in which nothing happens. It only checks that all writes can be read. */
-const QUIET = 'nothing';
-
-/** Acknowledged and lost writes during an event, and the longest time in seconds without an acknowledgement. */
-interface Outcome { readonly answered: number; readonly lost: number; readonly pause: number }
-
 /** A cluster with one database. Tests cause failures and changes while a client writes. */
 export class Trial {
   public readonly cluster: Cluster;
-  private readonly outcomes = new Map<string, Outcome>();
-  private start = 0;
+  private readonly writer: Writer;
   private updates = 0;
 
   constructor(public readonly subject: Subject) {
-    this.cluster = new Cluster({ imageOf: subject.imageOf, secrets: subject.secrets });
+    const namespace = newNamespaceName();
+    this.cluster = new Cluster({ imageOf: subject.imageOf, namespace, secrets: { ...subject.secrets, ...subject.secretsIn?.(namespace) } });
+    this.writer = new Writer(this.cluster);
   }
 
   /** Like `kubectl apply` followed by `kubectl rollout status`. */
@@ -88,9 +87,7 @@ export class Trial {
   }
 
   public async bootstrap(): Promise<void> {
-    const begin = Date.now();
     await this.deploy();
-    this.start = (Date.now() - begin) / 1000;
     await this.write();
   }
 
@@ -99,43 +96,31 @@ export class Trial {
     await this.subject.prepare?.(this);
     const containers = [{ name: 'writer', image, command: ['sh', '-c', this.subject.writer], env: this.subject.environment ?? [] }];
     this.cluster.apply([{ kind: 'Pod', metadata: { name: 'writer' }, spec: { containers } }]);
-    await this.cluster.until('something is written', () => this.answered().length > 5);
-  }
-
-  private answered(): string[] {
-    return this.cluster.pod('writer').log('writer').split('\n').filter(line => /^\d+$/.test(line));
+    await this.writer.moreWrites();
   }
 
   /** Causes an event while the client writes, and then checks that every server has all acknowledged writes. */
   public async survives(event: string, cause: () => Promise<void>, replicas = 3): Promise<void> {
-    const before = this.answered().length;
-    const watch = { last: Date.now(), count: before, longest: 0 };
-    const timer = setInterval(() => {
-      const { length: count } = this.answered();
-      if (count === watch.count) watch.longest = Math.max(watch.longest, Date.now() - watch.last);
-      else Object.assign(watch, { last: Date.now(), count });
-    }, 50);
-    try {
-      await cause();
-      const after = this.answered().length;
-      await this.cluster.until('something is written again', () => this.answered().length > after + 5);
-    } finally {
-      clearInterval(timer);
-    }
-    const answered = this.answered();
+    await recorded({ table: 'restarts', server: this.subject.server, event }, () => this.cluster, async (measured) => {
+      const before = this.writer.answered.length;
+      measured({ pause: await this.writer.pauseDuring(cause), answered: this.writer.answered.length - before });
+      await this.hasAllWrites(replicas, lost => measured({ lost }));
+    });
+  }
+
+  /** Waits until each server has all writes that are acknowledged by now. */
+  public async hasAllWrites(replicas = 3, count: (lost: number) => void = () => undefined): Promise<void> {
+    const { answered } = this.writer;
     let lost = answered;
     for (let ordinal = 0; ordinal < (this.subject.asksLeader ? 1 : replicas); ordinal++) {
       // A replica may lag behind for a while.
       await this.cluster.until(`${ordinal} has all acknowledged writes`, async () => {
         const found = new Set(await this.subject.read(this, ordinal));
         lost = answered.filter(number => !found.has(number));
+        count(lost.length);
         return lost.length === 0;
-      }).catch(error => { throw new Error(`lost after ${event}: ${lost.join(' ')}\n${error.message}`); });
+      }).catch(error => { throw new Error(`lost: ${lost.join(' ')}\n${error.message}`); });
     }
-    if (event === QUIET) return;
-    const outcome = { answered: answered.length - before, lost: lost.length, pause: watch.longest / 1000 };
-    this.outcomes.set(event, outcome);
-    process.stdout.write(`${this.subject.server}, ${event}: ${outcome.answered} writes answered, none lost, one waited for ${outcome.pause.toFixed(1)} s\n`);
   }
 
   /**
@@ -147,13 +132,12 @@ export class Trial {
   public async updatesFrom(earlier: any[], finish?: (other: Trial) => Promise<void>, ...between: any[][]): Promise<void> {
     await withNewTrial(this.subject, earlier, async other => {
       await other.write(serverOf(earlier));
-      await other.survives(UPDATE, async () => {
+      await other.survives('update from an earlier release', async () => {
         for (const objects of [...between, this.subject.synthesize(3)]) {
           await other.deploy(3, objects);
           await finish?.(other);
         }
       });
-      this.outcomes.set(UPDATE, other.outcomes.get(UPDATE)!);
     });
   }
 
@@ -185,22 +169,14 @@ export class Trial {
     await this.cluster.settled(this.subject.set);
   }
 
-  /** Prints a row of the table in docs/reference/engines.md. */
-  public async end(): Promise<void> {
-    const outcomes = [...this.outcomes.values()];
-    const sum = (count: (outcome: Outcome) => number): number => outcomes.reduce((total, outcome) => total + count(outcome), 0);
-    const pauses = COLUMNS.map(event => this.outcomes.has(event) ? `${this.outcomes.get(event)!.pause.toFixed(1)} s` : 'not tried');
-    process.stdout.write(`| ${[this.subject.server, `${this.start.toFixed(0)} s`, ...pauses, sum(({ answered }) => answered), sum(({ lost }) => lost)].join(' | ')} |\n`);
-    await this.cluster.end();
+  public end(): Promise<void> {
+    return this.cluster.end();
   }
 }
 
 function serverOf(objects: any[]): any {
   return objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0];
 }
-
-const UPDATE = 'update from an earlier release';
-const COLUMNS = ['rolling restart', UPDATE, 'kill -9 of the leader', 'kill -9 of all'];
 
 /** Runs a check with a new cluster, such as one with certificates. */
 export function withNewTrial(subject: Subject, objects: any[], check: (trial: Trial) => Promise<void>): Promise<void> {
@@ -224,7 +200,7 @@ export async function withEmptyCluster(subject: Subject, check: (trial: Trial) =
 export function testCommonFailures(trial: () => Trial): void {
   test('new servers form one cluster, and all of them return the written data', async () => {
     await trial().bootstrap();
-    await trial().survives(QUIET, async () => undefined);
+    await trial().hasAllWrites();
   });
 
   test('a rolling restart loses no acknowledged writes', async () => {

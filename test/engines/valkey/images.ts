@@ -1,6 +1,7 @@
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 import { exporter } from '../shared/exporter';
 import { installed } from '../shared/servers';
+import { toolImage } from '../shared/tool-images';
 
 /**
  * Debian's Valkey, arranged like https://github.com/valkey-io/valkey-container. The official image also has the client
@@ -15,5 +16,5 @@ const redis = (): Image => ({ system: installed('redis'), users: { redis: 999 } 
 export function valkeyImage(name: string): Image {
   if (name.startsWith('redis:')) return redis();
   if (name.startsWith('valkey/valkey:8')) return valkey('valkey-8.1');
-  return name.startsWith('valkey/') ? valkey('valkey') : exporter('redis_exporter');
+  return name.startsWith('valkey/') ? valkey('valkey') : toolImage(name) ?? exporter('redis_exporter');
 }

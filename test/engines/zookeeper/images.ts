@@ -1,6 +1,6 @@
-import { readdirSync } from 'node:fs';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 import { installed } from '../shared/servers';
+import { toolImage, withJava } from '../shared/tool-images';
 
 /**
  * Replaces the entry point of the official image. Its variables are documented there:
@@ -13,15 +13,13 @@ printf '%s\\n' dataDir=$ZOO_DATA_DIR dataLogDir=\${ZOO_DATA_LOG_DIR:-/datalog} t
 exec java -cp '/opt/zookeeper/*' org.apache.zookeeper.server.quorum.QuorumPeerMain /conf/zoo.cfg`;
 
 const image = (servers: 'zookeeper' | 'zookeeper-3.8'): Image => ({
-  folders: {
-    '/opt/zookeeper': installed(servers),
-    ...Object.fromEntries(readdirSync('/etc').filter(name => name.startsWith('java-')).map(name => [`/etc/${name}`, `/etc/${name}`])),
-  },
+  ...withJava(),
+  folders: { '/opt/zookeeper': installed(servers) },
+  without: ['python3', 'busybox'],
   users: { zookeeper: 1000 },
   environment: { ZOO_DATA_DIR: '/data' },
   build: `install -d -o zookeeper /conf; cat > /docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND\nchmod 755 /docker-entrypoint.sh`,
 });
 
 /** The stand-in for an image that the manifests name. */
-export const zookeeperImage = (name: string): Image =>
-  image(name.includes(':3.8') ? 'zookeeper-3.8' : 'zookeeper');
+export const zookeeperImage = (name: string): Image => toolImage(name) ?? image(name.includes(':3.8') ? 'zookeeper-3.8' : 'zookeeper');

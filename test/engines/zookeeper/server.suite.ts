@@ -1,6 +1,6 @@
 import { zookeeperImage } from './images';
 import { Engine, StatefulDatabaseProps, ZookeeperOptions } from '../../../src';
-import { pause } from '../../kubelet/pod';
+import { pause } from '../../nodes/processes';
 import { authority, withRenewal } from '../shared/authority';
 import { renew } from '../shared/renewal';
 import { runRestore, storeBackup, toStore, withRclone } from '../shared/stored-backup';

@@ -1,26 +1,23 @@
 /** Goal: what a PostgreSQL without failover can do also works with it, and after a failover. */
 import { Cron, Testing } from 'cdk8s';
-import { Cluster, Database, FAILOVER, secretOf, startCluster } from './database';
+import { Database, FAILOVER, startCluster } from './failover';
 import * as kplus from '../../../src/constructs/kplus';
-import { authority } from '../../engines/shared/authority';
-import { metrics } from '../../engines/shared/exporter';
-import { pause } from '../../kubelet/pod';
+import { detailsOf } from '../../cluster-bench/trial';
+import { Cluster } from '../../nodes/cluster';
+import { pause } from '../../nodes/processes';
 import { planOf } from '../../plan/manifests';
-import { detailsOf } from '../trial';
+import { authority } from '../shared/authority';
+import { metrics } from '../shared/exporter';
 
 // The first run installs the servers.
 jest.setTimeout(900_000);
 
 let cluster: Cluster;
-const used: Database[] = [];
-beforeAll(async () => { cluster = await startCluster(); });
-afterAll(() => cluster?.bench.end());
-afterEach(async () => { for (const each of used.splice(0)) await each.remove(); });
+beforeEach(() => { cluster = startCluster(); });
+afterEach(() => cluster?.end());
 
-function database(name: string): Database {
-  used.push(new Database(cluster, name));
-  return used.at(-1)!;
-}
+const database = (name: string): Database => new Database(cluster, name);
+const apply = (manifests: string): Promise<string> => cluster.type('kubectl apply -f -', manifests);
 
 test('the steps of `plan` give a running database failover, under writes', async () => {
   const shop = database('moved');
@@ -28,13 +25,13 @@ test('the steps of `plan` give a running database failover, under writes', async
   await shop.deploy({});
   await shop.startWriters();
   const written = shop.manifests();
-  await expect(cluster.bench.type('kubectl apply --dry-run=server -f -', written)).rejects.toThrow('is invalid');
+  await expect(cluster.type('kubectl apply --dry-run=server -f -', written)).rejects.toThrow('is invalid');
   const commands = detailsOf(planOf(old, written)).flatMap((each) => each.commands ?? []);
   const merge = commands.findIndex((line) => line.startsWith('# merge'));
   await shop.trial('failover is added, with the steps of `plan`', async () => {
-    await cluster.bench.type(['set -e', ...commands.slice(0, merge)].join('\n'));
-    await cluster.bench.apply(written);
-    await cluster.bench.type(commands.slice(merge).join('\n'));
+    await cluster.type(['set -e', ...commands.slice(0, merge)].join('\n'));
+    await apply(written);
+    await cluster.type(commands.slice(merge).join('\n'));
   });
   // The standbys have kept their data.
   for (const member of shop.members) expect(shop.pod(member).log('postgresql')).not.toContain('replica has been created');
@@ -45,23 +42,24 @@ test('a rolling update to failover stops at the first standby, and the command i
   await shop.deploy({});
   await shop.startWriters();
   await shop.trial('failover is added by a rolling update', async () => {
-    await cluster.bench.type('kubectl delete statefulset rolled --cascade=orphan');
-    await cluster.bench.apply(shop.manifests());
-    const advice = (): string | undefined => /kubectl .*/.exec(shop.pod('rolled-2').log('prepare'))?.[0];
+    await cluster.type('kubectl delete statefulset rolled --cascade=orphan');
+    await apply(shop.manifests());
+    const advice = (): string | undefined => /kubectl .*/.exec(cluster.pods.get('rolled-2')?.log('prepare') ?? '')?.[0];
     await shop.until('the standby waits', () => advice() !== undefined);
     await pause(20);
     await shop.isWritten();
-    expect(shop.pod('rolled-2').find('postgresql')).toBeUndefined();
-    await cluster.bench.type(advice()!);
+    expect(shop.pod('rolled-2').hasStarted('postgresql')).toBe(false);
+    await cluster.type(advice()!);
   });
 });
 
 test('with certificates and metrics, an update changes parameters and adds a database', async () => {
-  await cluster.bench.apply(secretOf('certificate', authority('DNS:*.safe-headless,DNS:safe-read-write')));
+  const certificate = authority('DNS:*.safe-headless,DNS:safe-read-write,DNS:localhost');
+  cluster.setSecret('certificate', certificate);
   const shop = database('safe');
   const props = { tlsSecretName: 'certificate', metrics: true, replicas: 2 };
   await shop.deploy(FAILOVER, props);
-  await shop.startWriters();
+  await shop.startWriters(certificate);
   const databases = ['shop', 'news'].map((name) => ({ name, credentialsSecretName: 'shop' }));
   await shop.trial('an update of two servers with certificates', () =>
     shop.deploy({ ...FAILOVER, databases, parameters: { max_connections: '150', work_mem: '8MB' } }, props));
@@ -74,15 +72,15 @@ test('with certificates and metrics, an update changes parameters and adds a dat
 
 test('after a failover, a backup is restored, and the archive is replayed through both timelines', async () => {
   const spec = { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } };
-  await cluster.bench.apply(JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec }));
+  await apply(JSON.stringify({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'backups' }, spec }));
   const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
   const shop = database('kept');
   await shop.deploy({ ...FAILOVER, archive: claim }, { backup: { schedule: Cron.annually(), claim }, replicas: 2 });
   const backUp = async (job: string): Promise<string> => {
-    await cluster.bench.type(`kubectl create job ${job} --from "$(kubectl get cronjob -o name)"`);
-    const pod = () => [...cluster.runtime.pods.values()].find(({ name }) => name.startsWith(`${job}-`));
+    await cluster.type(`kubectl create job ${job} --from "$(kubectl get cronjob -o name)"`);
+    const pod = () => [...cluster.pods.values()].find(({ name }) => name.startsWith(`${job}-`));
     await shop.until('the backup is written', () => pod()?.log(pod()!.spec.containers[0].name).includes('Copied the files') ?? false);
-    await pod()!.delete();
+    await shop.until('its pod has ended', () => pod()!.hasEnded);
     return /kept-\S+\.sql\.gz/.exec(pod()!.log(pod()!.spec.containers[0].name))![0];
   };
   const first = await shop.primary();
@@ -93,7 +91,7 @@ test('after a failover, a backup is restored, and the archive is replayed throug
   await shop.ask(first, 'INSERT INTO t VALUES (2)', 'shop');
   await shop.ask(first, 'SELECT pg_switch_wal()');
   await shop.ask(first, 'INSERT INTO t VALUES (3)', 'shop');
-  await cluster.runtime.powerOff(first);
+  shop.powerOff(first);
   const second = await shop.replaced(first);
   await shop.until('the new primary writes', async () => (await shop.execute(second, 'INSERT INTO t VALUES (4)', 'shop')).status === 0);
   const segment = await shop.ask(second, 'SELECT pg_walfile_name(pg_switch_wal())');
@@ -109,7 +107,7 @@ test('after a failover, a backup is restored, and the archive is replayed throug
   const restored = database('restored');
   await restored.deploy(FAILOVER, { restore: { claim, file }, replicas: 1 });
   await restored.until('the backup is restored', async () => await rows(restored) === '1234\n');
-  await cluster.runtime.powerOn(first);
+  await shop.powerOn(first);
 });
 
 test('without its volume and the store, the first server copies the others instead of beginning anew', async () => {
@@ -117,12 +115,12 @@ test('without its volume and the store, the first server copies the others inste
   await shop.deploy();
   await shop.startWriters();
   await shop.trial('the volume of ordinal 0 and all ConfigMaps of Patroni are lost', async () => {
-    await cluster.runtime.powerOff(...shop.members);
-    await cluster.bench.type('kubectl delete configmap -l cdk8s-stateful/cluster=lost; kubectl delete --wait=false pvc/data-lost-0 pod/lost-0');
-    cluster.runtime.forget('lost-0');
-    await shop.until('it waits', () => shop.pod('lost-0').log('prepare').includes('This server has no data'));
+    shop.powerOff(...shop.members);
+    await cluster.type('kubectl delete configmap -l cdk8s-stateful/cluster=lost; kubectl delete --wait=false pvc/data-lost-0 pod/lost-0');
+    await shop.powerOn('lost-0');
+    await shop.until('it waits', () => cluster.pods.get('lost-0')?.log('prepare').includes('This server has no data') ?? false);
     await pause(10);
-    await cluster.runtime.powerOn('lost-1', 'lost-2');
+    await shop.powerOn('lost-1', 'lost-2');
   });
 });
 
@@ -131,15 +129,15 @@ test('a primary that was alone is replaced only by hand', async () => {
   await shop.deploy(FAILOVER, { replicas: 2 });
   const primary = await shop.primary();
   const standby = shop.members.find((member) => member !== primary)!;
-  await cluster.runtime.powerOff(standby);
+  shop.powerOff(standby);
   await shop.until('the primary goes on alone', async () => await shop.ask(primary, 'SHOW synchronous_standby_names') === '');
-  await cluster.runtime.powerOff(primary);
-  await cluster.runtime.powerOn(standby);
+  shop.powerOff(primary);
+  await shop.powerOn(standby);
   await shop.until('the standby refuses to take over', () => shop.pod(standby).log('postgresql').includes('not the healthiest node'));
   expect(await shop.ask(standby, 'SELECT pg_is_in_recovery()')).toBe('t');
   expect(await shop.exec(standby, ['patronictl', 'failover', '--force', '--candidate', standby])).toMatchObject({ status: 0 });
   expect(await shop.replaced(primary)).toBe(standby);
-  await cluster.runtime.powerOn(primary);
+  await shop.powerOn(primary);
   await shop.settled();
   expect(await shop.exec(standby, ['patronictl', 'reinit', 'alone', primary, '--force'])).toMatchObject({ stdout: expect.stringContaining('Success') });
   await shop.until('it is copied anew', () => shop.pod(primary).log('postgresql').includes('replica has been created'));
@@ -150,10 +148,10 @@ test('a database whose claims were all deleted begins anew with the command in i
   const shop = database('again');
   await shop.deploy(FAILOVER, { replicas: 2 });
   await shop.remove();
-  await cluster.bench.apply(shop.manifests(FAILOVER, { replicas: 2 }));
-  const advice = (): string | undefined => /kubectl .*/.exec(cluster.runtime.pods.get('again-0')?.log('prepare') ?? '')?.[0];
+  await apply(shop.manifests(FAILOVER, { replicas: 2 }));
+  const advice = (): string | undefined => /kubectl .*/.exec(cluster.pods.get('again-0')?.log('prepare') ?? '')?.[0];
   await shop.until('it waits', () => advice() !== undefined);
-  await cluster.bench.type(advice()!);
+  await cluster.type(advice()!);
   await shop.settled();
   expect(await shop.ask('again-0', 'SELECT pg_is_in_recovery()', 'shop')).toBe('f');
 });

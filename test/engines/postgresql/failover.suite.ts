@@ -1,10 +1,11 @@
 /**
  * Goal: with `failover`, no answered write is lost, and two servers never accept writes together. The synthesized objects
- * run unchanged on a real control plane, with real servers. One database goes through all events, in their order.
+ * run unchanged on real nodes. One database goes through all events, in their order.
  */
-import { Cluster, Database, startCluster } from './database';
-import { pause } from '../../kubelet/pod';
-import { GATEWAY } from '../../kubelet/sandbox';
+import { Database, startCluster } from './failover';
+import { Cluster } from '../../nodes/cluster';
+import { API_SERVER } from '../../nodes/pod';
+import { pause } from '../../nodes/processes';
 
 /** Seconds: twice as long as the lock of the primary lasts. */
 const LONG = 60;
@@ -15,22 +16,22 @@ jest.setTimeout(900_000);
 let cluster: Cluster;
 let orders: Database;
 beforeAll(async () => {
-  cluster = await startCluster();
+  cluster = startCluster();
   orders = new Database(cluster, 'orders');
   await orders.deploy();
   await orders.startWriters();
 });
-afterAll(() => cluster?.bench.end());
+afterAll(() => cluster?.end());
 
 const others = (member: string): string[] => orders.members.filter((each) => each !== member);
 const addressesOf = (members: readonly string[]): string[] => members.map((member) => orders.pod(member).address);
 const server = (member: string) => orders.pod(member).container('postgresql');
 
 async function losePrimary(primary: string): Promise<string> {
-  await cluster.runtime.powerOff(primary);
+  orders.powerOff(primary);
   const next = await orders.replaced(primary);
   await orders.isWritten();
-  await cluster.runtime.powerOn(primary);
+  await orders.powerOn(primary);
   return next;
 }
 
@@ -46,14 +47,14 @@ const EVENTS: [string, (primary: string) => Promise<unknown>][] = [
   ['the node of the primary is lost', losePrimary],
   ['the node of the synchronous standby is lost', async (primary) => {
     const standby = await orders.ask(primary, "SELECT application_name FROM pg_stat_replication WHERE sync_state = 'sync'");
-    await cluster.runtime.powerOff(standby);
+    orders.powerOff(standby);
     await orders.isWritten();
-    await cluster.runtime.powerOn(standby);
+    await orders.powerOn(standby);
   }],
-  ['a rolling update', () => cluster.bench.type('kubectl rollout restart statefulset orders')],
+  ['a rolling update', () => cluster.type('kubectl rollout restart statefulset orders')],
   ['each node is drained', async () => {
-    for (const node of ['node-0', 'node-1', 'node-2']) {
-      await cluster.bench.type(`kubectl drain ${node} --pod-selector app.kubernetes.io/instance=orders --delete-emptydir-data && kubectl uncordon ${node}`);
+    for (const node of orders.members.map(member => orders.pod(member).spec.nodeName)) {
+      await cluster.type(`kubectl drain ${node} --pod-selector app.kubernetes.io/instance=orders --delete-emptydir-data && kubectl uncordon ${node}`);
       await orders.settled();
     }
   }],
@@ -64,10 +65,12 @@ const EVENTS: [string, (primary: string) => Promise<unknown>][] = [
   ['the node of the primary freezes', async (primary) => {
     // With its kubelet, so no probe ends the container.
     const pod = orders.pod(primary);
+    pod.setKubeletFrozen(true);
     pod.setFrozen(true);
     await orders.replaced(primary);
     await orders.isWritten();
     pod.setFrozen(false);
+    pod.setKubeletFrozen(false);
     await pause(5);
   }],
   ['Patroni of the primary hangs', async (primary) => {
@@ -77,33 +80,35 @@ const EVENTS: [string, (primary: string) => Promise<unknown>][] = [
   }],
   ['Patroni of the primary hangs, and so does its kubelet', async (primary) => {
     const pod = orders.pod(primary);
+    pod.setKubeletFrozen(true);
     pod.setFrozen(true, 'patroni');
     await orders.replaced(primary);
     await orders.isWritten();
     await pause(10);
     pod.setFrozen(false);
+    pod.setKubeletFrozen(false);
   }],
   ['the primary cannot reach the API server', async (primary) => {
-    await cutOff(primary, [GATEWAY], () => pause(LONG));
+    await cutOff(primary, [API_SERVER], () => pause(LONG));
     expect(await orders.primary()).toBe(primary);
   }],
   ['the primary cannot reach its standbys', (primary) => cutOff(primary, addressesOf(others(primary)), () => pause(LONG))],
-  ['the primary can reach neither', (primary) => cutOff(primary, [GATEWAY, ...addressesOf(others(primary))], () => orders.replaced(primary))],
+  ['the primary can reach neither', (primary) => cutOff(primary, [API_SERVER, ...addressesOf(others(primary))], () => orders.replaced(primary))],
   ['no server can reach the API server', async (primary) => {
-    for (const member of orders.members) orders.pod(member).setUnreachable([GATEWAY]);
+    for (const member of orders.members) orders.pod(member).setUnreachable([API_SERVER]);
     await pause(LONG);
     await orders.isWritten();
     for (const member of orders.members) orders.pod(member).setUnreachable([]);
     expect(await orders.primary()).toBe(primary);
   }],
   ['all nodes lose power, and come back', async () => {
-    await cluster.runtime.powerOff(...orders.members);
-    await cluster.runtime.powerOn(...orders.members);
+    orders.powerOff(...orders.members);
+    await orders.powerOn(...orders.members);
   }],
   ['the primary is killed, and its volume is lost', async (primary) => {
-    await cluster.runtime.powerOff(primary);
-    await cluster.bench.type(`kubectl delete pvc data-${primary} --wait=false; kubectl delete pod ${primary} --wait=false`);
-    cluster.runtime.forget(primary);
+    orders.powerOff(primary);
+    await cluster.type(`kubectl delete pvc data-${primary} --wait=false; kubectl delete pod ${primary} --wait=false`);
+    await orders.powerOn(primary);
     await orders.replaced(primary);
   }],
   ['the volume of the primary is full', async (primary) => {
@@ -116,22 +121,22 @@ const EVENTS: [string, (primary: string) => Promise<unknown>][] = [
     await orders.until('there is room again', async () => (await orders.exec(primary, ['rm', filler])).status === 0);
   }],
   ['two primaries are lost, one after the other', async (primary) => {
-    await cluster.runtime.powerOff(primary);
+    orders.powerOff(primary);
     const second = await orders.replaced(primary);
     await orders.isWritten();
-    await cluster.runtime.powerOn(primary);
-    await cluster.runtime.powerOff(second);
+    await orders.powerOn(primary);
+    orders.powerOff(second);
     // Without a standby that has confirmed its writes, nobody is promoted.
     await pause(LONG);
-    await cluster.runtime.powerOn(second);
+    await orders.powerOn(second);
   }],
 ];
 
 test.each(EVENTS)('%s', (name, event) => orders.trial(name, async (primary) => { await event(primary); }));
 
 test('the pods can change only their own pods and ConfigMaps, and read no Secret', async () => {
-  const can = (what: string): Promise<string> => cluster.bench.type(`kubectl auth can-i ${what} --as system:serviceaccount:default:orders || true`);
-  const asked = ['patch pod/orders-2', 'patch pod/orders-writers', 'patch configmap/orders-configuration', 'get secrets', 'create pods', 'delete pod/orders-0'];
+  const can = (what: string): Promise<string> => cluster.type(`kubectl auth can-i ${what} --as system:serviceaccount:${cluster.namespace}:orders || true`);
+  const asked = ['patch pod/orders-2', 'patch pod/workers-1', 'patch configmap/orders-configuration', 'get secrets', 'create pods', 'delete pod/orders-0'];
   expect(await Promise.all(asked.map(can))).toEqual(['yes\n', ...Array(asked.length - 1).fill('no\n')]);
 });
 

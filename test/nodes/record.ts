@@ -1,0 +1,76 @@
+import { execFileSync } from 'node:child_process';
+import { appendFileSync } from 'node:fs';
+import { availableParallelism, loadavg } from 'node:os';
+import { join } from 'node:path';
+import { Cluster } from './cluster';
+
+export const RECORD = 'test/engines/record.jsonl';
+
+/** What one event did to a database. */
+export interface Measurement {
+  /** The longest time in seconds in which no write was answered. */
+  readonly pause?: number;
+  readonly calls?: number;
+  readonly answered?: number;
+  readonly lost?: number;
+  /** Results of Porcupine: see test/disasters/history.ts. */
+  readonly swaps?: string;
+  readonly reads?: string;
+  /** Whether the database needed a step of its documentation. */
+  readonly isByHand?: boolean;
+}
+
+export interface Event {
+  /** The table of docs/reference/engines.md. */
+  readonly table: 'disasters' | 'failover' | 'restarts' | 'anomalies';
+  /** The engine with the version that runs: 'etcd 3.7.1'. */
+  readonly server: string;
+  readonly event: string;
+}
+
+/** One line of the record. */
+export interface Run extends Event, Measurement {
+  readonly date: string;
+  /** It ends with `-dirty` if `src` or `test` had other changes than the record. */
+  readonly commit: string;
+  /** Of the last minute. */
+  readonly load: number;
+  readonly cores: number;
+  readonly kubernetes?: string;
+  /** The images that were stand-ins. */
+  readonly standIns?: readonly string[];
+  /** The first line of the error, if it failed. */
+  readonly error?: string;
+}
+
+const ROOT = join(__dirname, '../..');
+const git = (...args: string[]): string => execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).trim();
+
+/**
+ * Runs an event, and appends it to the record whether it passes or fails.
+ *
+ * @param cluster undefined if the event failed before there was one
+ */
+export async function recorded(event: Event, cluster: () => Cluster | undefined, run: (measured: (facts: Measurement) => void) => Promise<void>): Promise<void> {
+  const commit = git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', 'src', 'test', `:!${RECORD}`) === '' ? '' : '-dirty');
+  let facts: Measurement & { error?: string } = {};
+  try {
+    await run((more) => { facts = { ...facts, ...more }; });
+  } catch (error) {
+    facts.error = String(error).split('\n').find(line => /\w/.test(line.replace('Error:', '')))?.replace(/\u001b\[\d+m/g, '').slice(0, 200) ?? 'failed';
+    throw error;
+  } finally {
+    const line: Run = {
+      date: new Date().toISOString().slice(0, 16),
+      commit,
+      ...event,
+      ...facts,
+      load: Math.round(loadavg()[0]),
+      cores: availableParallelism(),
+      kubernetes: cluster()?.version,
+      standIns: cluster()?.standIns,
+    };
+    appendFileSync(join(ROOT, RECORD), `${JSON.stringify(line)}\n`);
+    process.stdout.write(`${event.server}, ${event.event}: ${JSON.stringify(facts)}\n`);
+  }
+}
