@@ -148,10 +148,6 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
       - run: .ci/run postgresql
   engines:
     runs-on: ubuntu-24.04
@@ -180,10 +176,6 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
       - run: .ci/run engines --shard=${{ matrix.shard }}/8
   kind:
     runs-on: ubuntu-24.04
@@ -225,10 +217,6 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
       - run: .ci/run disasters --shard=${{ matrix.shard }}/7
   cluster:
     runs-on: ubuntu-24.04
@@ -248,7 +236,7 @@ jobs:
       - run: .ci/run cluster
   failover:
     runs-on: ubuntu-24.04
-    timeout-minutes: 135
+    timeout-minutes: 165
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -261,10 +249,6 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
       - run: .ci/run failover
   adopt:
     runs-on: ubuntu-24.04
@@ -288,10 +272,6 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
       - run: .ci/run adopt --shard=${{ matrix.shard }}/3
   browser:
     runs-on: ubuntu-24.04

@@ -88,7 +88,7 @@ jobs:
       - run: .ci/run input
   start:
     runs-on: ubuntu-24.04
-    timeout-minutes: 36
+    timeout-minutes: 57
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
