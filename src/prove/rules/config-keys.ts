@@ -1,4 +1,5 @@
 import { refusedConfigs } from './config-values';
+import { keysMadeBy, makersOfSecret } from './made-secrets';
 import { POD, containersOf, found, podOf } from './pods';
 import type { Path } from './pods';
 import type { StaticRule } from './rule';
@@ -38,10 +39,27 @@ const inVolumes = (subject: Subject): Wanted[] =>
     ),
   );
 
-/** Checks only objects that have data in the files: an empty one is filled by another tool, such as an operator. */
+const PROJECTED = [['secret', 'Secret'], ['configMap', 'ConfigMap']] as const;
+
+const inProjections = (subject: Subject): Wanted[] =>
+  (podOf(subject).volumes ?? []).flatMap((volume: JsonObject, index) =>
+    list(object(volume, 'projected'), 'sources').flatMap((source, place) => PROJECTED.flatMap(([field, kind]) => {
+      const reference = object(source, field);
+      const path = [...POD, 'volumes', index, 'projected', 'sources', place, field, 'items'];
+      return reference.optional === true ? [] : list(reference, 'items').map((item, at) =>
+        ({ kind, name: text(reference, 'name'), key: text(item, 'key'), path: [...path, at, 'key'] }));
+    })));
+
+/**
+ * Checks only objects whose keys are in the files, or in the SealedSecret or ExternalSecret that makes them. An empty
+ * one is filled by another tool, such as an operator.
+ */
 function missing(subject: Subject, manifests: Manifests, { kind, name, key, path }: Wanted): Diagnostic[] {
   const config = configNamed(manifests, subject.namespace, kind, name);
-  const keys = config === undefined ? [] : keysOf(config);
+  const makers = kind === 'Secret' ? makersOfSecret(manifests, subject.namespace, name) : [];
+  const lists = [config ? keysOf(config) : [], ...makers.map(keysMadeBy)];
+  const keys = lists.includes(undefined) ? [] : [...new Set(lists.flatMap((each) => each!))];
+  const source = makers.length > 0 ? `${makers[0].kind} ${makers[0].name}` : kind;
   if (keys.length === 0 || keys.includes(key)) return [];
   return [
     found(id, subject, path, {
@@ -50,7 +68,7 @@ function missing(subject: Subject, manifests: Manifests, { kind, name, key, path
       reason: path.includes('env')
         ? 'the container waits with CreateContainerConfigError until the key is there'
         : 'the pod stays in ContainerCreating until the key is there',
-      advice: `write one of its keys (${keys.join(', ')}), or add ${key} to the ${kind}`,
+      advice: `write one of its keys (${keys.join(', ')}), or add ${key} to the ${source}`,
     }),
   ];
 }
@@ -60,6 +78,7 @@ export const configKeys: StaticRule = {
   title: 'the ConfigMaps and Secrets have the keys that the pods read',
   check: (subject, manifests) => [
     ...refusedConfigs(subject, manifests, id),
-    ...[...inVariables(subject), ...inVolumes(subject)].flatMap((wanted) => missing(subject, manifests, wanted)),
+    ...[...inVariables(subject), ...inVolumes(subject), ...inProjections(subject)]
+      .flatMap((wanted) => missing(subject, manifests, wanted)),
   ],
 };

@@ -1,5 +1,7 @@
-import { POD, containersOf, field, found, podOf } from './pods';
+import { POD, type Path, containersOf, field, found, podOf } from './pods';
 import type { StaticRule } from './rule';
+import { serversOf } from './servers';
+import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { Container } from '../../manifest/objects';
 import { asJson } from '../../manifest/objects';
@@ -20,19 +22,26 @@ export const resources: StaticRule = {
     const pod = podOf(subject);
     const hasDefaults = limitRanges(nearby(manifests, subject.namespace)).length > 0;
     const ofPod = field(asJson(pod), 'resources') as Container['resources'];
-    if (hasDefaults || asks(ofPod) || containersOf(subject).some(({ container }) => asks(container.resources))) {
-      return [];
-    }
-    return [
-      found(id, subject, pod.containers.length === 1 ? [...POD, 'containers', 0] : [...POD, 'containers'], {
+    if (hasDefaults || asks(ofPod)) return [];
+    const warning = (path: Path, message: string): Diagnostic[] => [
+      found(id, subject, path, {
         severity: 'warning',
-        message: `no container of StatefulSet ${subject.name} requests cpu or memory`,
+        message,
         reason:
           'such pods are the first that a node short of memory evicts, and the scheduler puts them on nodes that are full',
         advice:
           'write resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {memory: 1Gi}} with the amounts that the member needs',
       }),
     ];
+    if (!containersOf(subject).some(({ container }) => asks(container.resources))) {
+      const path = pod.containers.length === 1 ? [...POD, 'containers', 0] : [...POD, 'containers'];
+      return warning(path, `no container of StatefulSet ${subject.name} requests cpu or memory`);
+    }
+    // The kubelet evicts by the use above the requests, so those of an exporter do not protect the server.
+    const [server] = serversOf(subject, manifests);
+    if (server === undefined || asks(server.container.resources)) return [];
+    const { container: { name }, path } = server;
+    return warning(path, `the server of StatefulSet ${subject.name}, container ${name}, requests no cpu or memory`);
   },
 };
 

@@ -16,6 +16,38 @@ it('accepts an empty Secret, a Secret that is not among the files, and an option
   expect(keys(secret('stringData: {password: x}').replace('key: db-password}', 'key: db-password, optional: true}'))).toEqual([]);
 });
 
+describe('a Secret that a controller makes', () => {
+  const lacking = ['error no pod of StatefulSet db starts: Secret db has no key db-password'];
+  const sealed = (spec: string) => keys(SOUND + object('bitnami.com/v1alpha1', 'SealedSecret', 'db', `spec: ${spec}`));
+  const external = (spec: string) => keys(SOUND + object('external-secrets.io/v1', 'ExternalSecret', 'db', `spec: ${spec}`));
+
+  it('has the encrypted and the templated keys of its SealedSecret', () => {
+    expect(sealed('{encryptedData: {password: AAAA}}')).toEqual(lacking);
+    expect(sealed('{encryptedData: {db-password: AAAA}}')).toEqual([]);
+    expect(sealed('{encryptedData: {password: AAAA}, template: {data: {db-password: x}}}')).toEqual([]);
+    expect(sealed('{encryptedData: {password: AAAA}, template: {metadata: {annotations: {sealedsecrets.bitnami.com/patch: "true"}}}}')).toEqual([]);
+  });
+
+  it.each([
+    ['{data: [{secretKey: password}]}', lacking],
+    ['{data: [{secretKey: db-password}]}', []],
+    ['{data: [{secretKey: db-password}], target: {template: {data: {url: x}}}}', lacking],
+    ['{data: [{secretKey: db-password}], target: {template: {mergePolicy: Merge, data: {url: x}}}}', []],
+    ['{data: [{secretKey: db-password}], target: {template: {metadata: {labels: {a: b}}}}}', []],
+    ['{dataFrom: [{extract: {key: db}}], target: {template: {data: {url: x}}}}', lacking],
+    ['{data: [{secretKey: password}], dataFrom: [{extract: {key: db}}]}', []],
+    ['{data: [{secretKey: password}], target: {creationPolicy: Merge}}', []],
+    ['{data: [{secretKey: password}], target: {template: {templateFrom: [{literal: x}]}}}', []],
+    ['{data: [{secretKey: password}], target: {name: other}}', []],
+  ])('is judged by the ExternalSecret %s', (spec, expected) => expect(external(spec)).toEqual(expected));
+});
+
+it('checks the keys of a projected volume', () => {
+  const text = changed(['configMap: {name: db}', 'projected: {sources: [{configMap: {name: db, items: [{key: db.conf, path: db.conf}]}}]}']);
+  expect(keys(text + object('v1', 'ConfigMap', 'db', 'data: {main.conf: x}'))).toEqual(['error no pod of StatefulSet db starts: ConfigMap db has no key db.conf']);
+  expect(keys(text + object('v1', 'ConfigMap', 'db', 'data: {db.conf: x}'))).toEqual([]);
+});
+
 it('checks the keys of a ConfigMap volume', () => {
   const text = changed(['configMap: {name: db}', 'configMap: {name: db, items: [{key: db.conf, path: db.conf}]}']);
   expect(keys(text + object('v1', 'ConfigMap', 'db', 'data: {main.conf: x}'))).toEqual(['error no pod of StatefulSet db starts: ConfigMap db has no key db.conf']);
