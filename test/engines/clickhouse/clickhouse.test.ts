@@ -87,3 +87,21 @@ test('with certificates, Keeper and the ports between servers ask for one of the
   expect(layers).toMatchObject(['9440', '8443'].map(port => ({ ...own, port, type: 'tls', verificationMode: 'none' })));
   expect(layers.map(({ impl }) => protocols[impl].type)).toEqual(['tcp', 'http']);
 });
+
+describe('configuration', () => {
+  const settingsOf = (configuration: { [name: string]: string }) => filesOf({}, { configuration })['settings.xml'];
+
+  test('writes attributes, also beside a value or other elements', () => {
+    expect(settingsOf({ 'trace_log.@remove': '1', 'query_log.@replace': 'a"b', 'query_log.ttl': 'x' }))
+      .toEqual({ trace_log: { '@remove': '1' }, query_log: { '@replace': 'a&#34;b', 'ttl': 'x' } });
+  });
+
+  test.each([
+    [{ 'a b<': '1' }, "a setting is called 'a b<'"],
+    [{ 'a..b': '1' }, "a setting is called 'a..b'"],
+    [{ '@remove': '1' }, "a setting is called '@remove'"],
+    [{ 'a.@b.c': '1' }, "a setting is called 'a.@b.c'"],
+    [{ a: '\0' }, 'the setting a has a control character'],
+    [{ 'a': '1', 'a.b': '2' }, 'there are the settings a and a.b'],
+  ])('refuses %j', (configuration, message) => expect(() => settingsOf(configuration)).toThrow(message));
+});

@@ -41,7 +41,8 @@ export interface ClickhouseOptions {
 
   /**
    * Server settings by their full names, such as `{ 'merge_tree.parts_to_throw_insert': '600' }`. They override the
-   * defaults of this library. A change restarts the servers one by one.
+   * defaults of this library. An attribute has an `@`: `{ 'trace_log.@remove': '1' }`. A change restarts the servers
+   * one by one.
    *
    * @default - the defaults of ClickHouse, but an insert is on the disk before it is answered. With a memory limit,
    * `max_server_memory_usage` is three quarters of it
@@ -143,7 +144,7 @@ export class Clickhouse extends SharedEngine {
       ...(this.databases.length > 0 ? { 'databases.xml': databasesFile(this.databases) } : {}),
       'server.xml': serverFile(workload, request),
       // Files are read in alphabetical order, so this one overrides the others.
-      'settings.xml': settingsFile(this.options.configuration ?? {}),
+      'settings.xml': settingsFile(workload, this.options.configuration ?? {}),
     });
     server.mount('/etc/clickhouse-server/config.d', settings, { readOnly: true });
   }

@@ -1,3 +1,4 @@
+import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { plannedMemory } from '../shared/memory';
@@ -190,19 +191,60 @@ ${servers}    </raft_configuration>
   </keeper_server>`;
 }
 
-/** Settings by their full names: `merge_tree.parts_to_throw_insert` is an element within `merge_tree`. */
-export function settingsFile(settings: { readonly [name: string]: string }): string {
-  return file(...elements(settings));
-}
+/** Elements with dots between them, and at the end maybe an attribute: `trace_log.@remove`. */
+const SETTING = /^[A-Za-z_][\w-]*(\.[A-Za-z_][\w-]*)*(\.@[A-Za-z_][\w-]*)?$/;
 
-function elements(settings: { readonly [name: string]: string }): string[] {
-  const groups = new Map<string, { [name: string]: string }>();
+/** XML has no way to write these: https://www.w3.org/TR/xml/#charsets */
+// eslint-disable-next-line no-control-regex
+const NOT_IN_XML = /[\0-\x08\v\f\x0e-\x1f\ufffe\uffff]/;
+
+/**
+ * Settings by their full names: `merge_tree.parts_to_throw_insert` is an element within `merge_tree`.
+ *
+ * @throws if they cannot be written as XML
+ */
+export function settingsFile(workload: StatefulWorkload, settings: { readonly [name: string]: string }): string {
   for (const [name, value] of Object.entries(settings)) {
-    const [first, ...rest] = name.split('.');
-    groups.set(first, { ...groups.get(first), [rest.join('.')]: value });
+    if (!SETTING.test(name)) {
+      refuse(
+        workload,
+        `a setting is called '${name}'`,
+        'ClickHouse could not read its configuration',
+        "Write the names of elements with dots between them, and an attribute last: 'trace_log.@remove'",
+      );
+    }
+    if (NOT_IN_XML.test(value)) {
+      refuse(workload, `the setting ${name} has a control character`, 'XML does not allow it', 'Remove it');
+    }
+    const inner = Object.keys(settings).find((each) => each.startsWith(`${name}.`) && !each.startsWith(`${name}.@`));
+    if (inner) {
+      const why = 'an element has either a value or other elements';
+      refuse(workload, `there are the settings ${name} and ${inner}`, why, 'Remove one of the two');
+    }
   }
-  return [...groups].map(([name, inner]) =>
-    `<${name}>${inner[''] === undefined ? elements(inner).join('') : escaped(inner[''])}</${name}>`);
+  return file(...elements(Object.entries(settings).map(([name, value]) => ({ path: name.split('.'), value }))));
 }
 
-export const escaped = (text: string): string => text.replace(/&/g, '&amp;').replace(/</g, '&lt;');
+interface Setting {
+  readonly path: readonly string[];
+  readonly value: string;
+}
+
+function elements(settings: readonly Setting[]): string[] {
+  return [...new Set(settings.map(({ path }) => path[0]))].map((name) => {
+    const inner = settings.filter(({ path }) => path[0] === name)
+      .map(({ path, value }) => ({ path: path.slice(1), value }));
+    const attributes = inner.filter(({ path }) => path[0]?.startsWith('@'));
+    const text = inner.find(({ path }) => path.length === 0);
+    const content = text ? escaped(text.value) : elements(inner.filter((each) => !attributes.includes(each))).join('');
+    const written = attributes.map(({ path, value }) => ` ${path[0].slice(1)}="${escapedAttribute(value)}"`).join('');
+    return `<${name}${written}>${content}</${name}>`;
+  });
+}
+
+export const escaped = (text: string): string =>
+  text.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/]]>/g, ']]&gt;');
+
+/** A parser turns line ends and tabs in an attribute into spaces. */
+const escapedAttribute = (text: string): string =>
+  escaped(text).replace(/["\t\n\r]/g, (character) => `&#${character.charCodeAt(0)};`);
