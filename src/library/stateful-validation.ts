@@ -38,7 +38,9 @@ export class StatefulValidation {
     const files = context.manifests.map((path) => ({ path: relative(process.cwd(), path), bytes: readFileSync(path) }));
     const { input, source } = inputFrom(files, [(manifests) => constructPaths(context.metadata, manifests)]);
     const report = prove(input, { explorer: KNOWING, ...options });
-    for (const violation of violations(report, options.failOn)) context.report.addViolation(violation);
+    for (const violation of violations(report, options.failOn, context.metadata)) {
+      context.report.addViolation(violation);
+    }
     // The table of cdk8s-cli has no room for a counterexample, so log it. If standard output is for the manifests,
     // print nothing else there.
     if (report.exitCode !== 0 && !context.stdout) {

@@ -75,6 +75,12 @@ test('places name the construct that cdk8s-cli has on record', async () => {
   expect(proveMock.mock.calls[0][0].manifests.statefulSets[0].at('spec').construct).toBe('app/web');
 });
 
+test('a set whose name another object has too is not reported under the construct of that object', async () => {
+  proveMock.mockReturnValue(refuted);
+  const { violations } = await validated({}, { metadata: { db: { path: 'shop/db/NetworkPolicy/Resource' } } });
+  expect(violations[0].violatingResources[0].resourceName).toBe('StatefulSet/db');
+});
+
 test('the properties reach the prover', async () => {
   proveMock.mockReturnValue(sound);
   const properties = { failOn: 'limit', scenarios: ['canary'], faults: 0, kubernetes: '1.35', featureGates: { MaxUnavailableStatefulSet: true } };
