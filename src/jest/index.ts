@@ -8,6 +8,8 @@
  *     expect(chart).toUpgradeSafelyFrom(released);
  *     expect(chart).toChangeNothing(released);
  *     expect(timeline(chart, 'roll-image')).toMatchSnapshot();
+ *
+ * `expect.addSnapshotSerializer(scriptSerializer)` shortens the scripts in snapshots of manifests to one line each.
  */
 import type { ClusterOptions } from '../environment/options';
 import { matchers, type Provable, timelineSerializer } from '../library';
@@ -15,7 +17,8 @@ import type { PlanOptions } from '../plan';
 import type { ProveOptions, TokenOptions } from '../prove';
 
 export {
-  type Provable, timeline, timelineSerializer, toBeProved, toBeRefutedBy, toChangeNothing, toUpgradeSafelyFrom,
+  type Provable, scriptSerializer, timeline, timelineSerializer, toBeProved, toBeRefutedBy, toChangeNothing,
+  toUpgradeSafelyFrom,
 } from '../library';
 export type { PlanOptions } from '../plan';
 export type { ProveOptions, TokenOptions } from '../prove';

@@ -5,6 +5,7 @@
 export type { Provable } from './charts';
 export { matchers, toBeProved, toBeRefutedBy, toChangeNothing, toUpgradeSafelyFrom } from './matchers';
 export type { StatefulValidationProperties } from './properties';
+export { scriptSerializer } from './script-serializer';
 export { StatefulValidation } from './stateful-validation';
 export { failuresOf, type SynthesisOptions, type SynthesizedFiles } from './synthesis';
 export { timeline, timelineSerializer } from './timeline';
