@@ -7,6 +7,7 @@ export * from './constructs/accounts/logical-database';
 export * from './constructs/anti-affinity';
 export * from './constructs/assertions';
 export * from './constructs/backup';
+export * from './constructs/claim';
 export * from './constructs/claim-data-source';
 export * from './constructs/claim-retention';
 export * from './constructs/client-service';

@@ -3,6 +3,7 @@ import { AccountsOptions } from './accounts/accounts-options';
 import { Credentials } from './accounts/credentials';
 import { AntiAffinity } from './anti-affinity';
 import { BackupOptions, RestoreOptions } from './backup';
+import { Claim } from './claim';
 import { PersistentVolumeClaimRetentionPolicy } from './claim-retention';
 import { ClientServiceOptions } from './client-service';
 import { DisruptionBudget } from './disruption-budget';
@@ -51,6 +52,13 @@ export interface StatefulDatabaseProps {
    * @default GoverningService.create()
    */
   readonly service?: GoverningService;
+
+  /**
+   * The place of the data: `Claim.template({ labels })`, `Claim.existing(name)`, or `Claim.none()` for a cache.
+   *
+   * @default Claim.template()
+   */
+  readonly claim?: Claim;
 
   /**
    * The name of the template for the claims with the data, which are called `<claimName>-<name>-<ordinal>`. If you
@@ -146,7 +154,8 @@ export interface StatefulDatabaseProps {
   /**
    * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy allows clients the ports for clients,
    * the servers all ports among themselves, and everybody the metrics port. Needs a network plug-in that enforces
-   * NetworkPolicies. Pods of this app that use `clientEnvironment` are clients, too, so an empty list is often enough.
+   * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list
+   * is often enough. For a workload or `Pods` that are not of cdk8s-plus-28, write `Peer.of(deployment)`.
    *
    * @default - everybody may connect. With Cassandra and ClickHouse, a NetworkPolicy closes the ports between servers
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/

@@ -36,7 +36,10 @@ const OVER_ZONES: TopologySpreadConstraint[] = [
  * everything else that a StatefulWorkload has.
  */
 export class StatefulDatabase extends Construct {
-  /** The StatefulSet with its governing Service. */
+  /**
+   * The StatefulSet with its governing Service. Other releases of cdk8s-plus than 28 take it as
+   * `AnyRelease.of(database.workload)`.
+   */
   public readonly workload: StatefulWorkload;
 
   /**
@@ -93,6 +96,7 @@ export class StatefulDatabase extends Construct {
     }
     if (props.tlsSecretKeys) renameCertificates(this.workload, this.request, props.tlsSecretKeys);
     engine.addTo(this.workload, this.request);
+    props.claim?._applyTo(this, this.workload);
     const services = engine.clientServices(this.request);
     for (const service of services) clientService(this, this.workload, service, props.clientServices);
     this.certificateNames = [

@@ -1,4 +1,4 @@
-import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition } from 'cdk8s';
+import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { AntiAffinity } from './anti-affinity';
 import { checksum, requireFiles } from './configuration-files';
@@ -35,6 +35,9 @@ import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } fro
  * their containers. Containers that may not run as root fulfil the restricted Pod Security Standard: no privileges, no
  * capabilities, and the seccomp profile of the container runtime. Fields in the `securityContext` of a container take
  * precedence. If that asks for privileges or capabilities, it is used as it is.
+ *
+ * An object of another release of cdk8s-plus than 28, such as a `Volume`, `Probe`, `EnvFrom` or `Node`, is passed as
+ * `AnyRelease.of(volume)`. So is this workload, to their `Service` or `connections`: `AnyRelease.of(workload)`.
  *
  * For everything else, `ApiObject.of(workload)` takes JSON patches, which are kept as written.
  *
@@ -125,7 +128,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Adds a container to every pod.
+   * Adds a container to every pod. Wrap probes, volumes and `envFrom` of other releases of cdk8s-plus in
+   * `AnyRelease.of`.
    *
    * @throws if a container of that name exists
    */
@@ -247,7 +251,8 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * this, running pods keep the values that they read when they started. Works only for a ConfigMap of this app, whose
    * contents are known.
    *
-   * @param configMap a ConfigMap that containers mount or take variables from
+   * @param configMap a ConfigMap that containers mount or take variables from. For one of another release of
+   * cdk8s-plus, write `AnyRelease.of(configMap)`
    */
   public rollOnChangeOf(configMap: kplus.ConfigMap): void {
     this.configMaps.push(configMap);
@@ -336,6 +341,20 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       containers: this.containers,
       replicas: this.replicas,
     };
+  }
+
+  /** @internal */
+  public get _claimTemplates(): readonly VolumeClaimTemplate[] {
+    return this.claimTemplates;
+  }
+
+  /**
+   * Replaces the claim templates that have been added by volumes of the pod.
+   *
+   * @internal
+   */
+  public _replaceClaims(sourceFor: (storage: Size) => object): void {
+    for (const template of this.claimTemplates.splice(0)) template._replaceBy(sourceFor);
   }
 
   /** @internal */

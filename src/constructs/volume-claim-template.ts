@@ -94,7 +94,7 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
   /** The volume that containers mount. In each pod, the controller replaces it with the claim of the pod. */
   public readonly volume: kplus.Volume;
 
-  private readonly options: VolumeClaimTemplateOptions;
+  private options: VolumeClaimTemplateOptions;
   private readonly attachments = new Map<kplus.Container, string>();
 
   /**
@@ -169,6 +169,25 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
       );
     }
     this.attachments.set(container, devicePath);
+  }
+
+  /** @internal */
+  public _addMetadata({ labels, annotations }: Pick<VolumeClaimTemplateOptions, 'labels' | 'annotations'>): void {
+    const { options } = this;
+    this.options = {
+      ...options,
+      labels: labels ? { ...options.labels, ...labels } : options.labels,
+      annotations: annotations ? { ...options.annotations, ...annotations } : options.annotations,
+    };
+  }
+
+  /**
+   * Gives the volume that containers mount a source of its own.
+   *
+   * @internal
+   */
+  public _replaceBy(sourceFor: (storage: Size) => object): void {
+    this.volume._toKube = () => ({ name: this.name, ...sourceFor(this.options.storage) });
   }
 
   /** @internal */
