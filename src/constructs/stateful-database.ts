@@ -5,6 +5,7 @@ import { LogicalDatabaseOptions } from './accounts/accounts-options';
 import { LogicalDatabase } from './accounts/logical-database';
 import { ClientService, NamedServiceOptions } from './client-service';
 import { DatabaseConnections } from './connections/database-connections';
+import { PoolerOptions } from './connections/options';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
 import { createTasks } from './database-tasks';
 import { policyFor } from './engines/database-engine';
@@ -103,8 +104,10 @@ export class StatefulDatabase extends Construct {
       `*.${this.workload.serviceName}`,
       ...services.map((service) => `${this.workload.name}-${service.name}`),
     ];
-    const { workload, request, certificateNames } = this;
-    this.connections = new DatabaseConnections({ scope: this, props, workload, engine, request, certificateNames });
+    const { workload, request, certificateNames, _accounts: accounts } = this;
+    this.connections = accounts.connections = new DatabaseConnections({
+      scope: this, props, accounts, workload, engine, request, certificateNames,
+    });
 
     const metricsPort = props.metrics ? engine.addMetrics(this.workload, this.request) : undefined;
     if (metricsPort !== undefined) metricsService(this, this.workload, metricsPort);
@@ -147,6 +150,18 @@ export class StatefulDatabase extends Construct {
    */
   public database(name: string): LogicalDatabase {
     return LogicalDatabase._of(this._accounts, this._accounts.database(name));
+  }
+
+  /**
+   * Adds PgBouncer in front of the primary of PostgreSQL. All workloads that you `connect` then go through it, with the
+   * same roles and passwords. Migrations do not.
+   *
+   * @param options the mode and the settings of the pool
+   * @returns the Deployment, for JSON patches
+   * @throws if the engine is not PostgreSQL
+   */
+  public addPooler(options: PoolerOptions = {}): ApiObject {
+    return this.connections.addPooler(options);
   }
 
   /**

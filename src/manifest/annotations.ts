@@ -17,3 +17,6 @@ export const CONFIGURATION_ANNOTATION = 'cdk8s-stateful/configuration';
 
 /** On the pod template: a hash of the scripts of an engine, so that a change of them rolls the pods. */
 export const SCRIPTS_ANNOTATION = 'cdk8s-stateful/scripts';
+
+/** On the Job of a migration: `CONFIGMAP/KEY`, which it writes when it has succeeded, and for which pods wait. */
+export const MIGRATION_ANNOTATION = 'cdk8s-stateful/migration';

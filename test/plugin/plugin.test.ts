@@ -76,7 +76,7 @@ test('places name the construct that cdk8s-cli has on record', async () => {
 });
 
 test('a set whose name another object has too is not reported under the construct of that object', async () => {
-  proveMock.mockReturnValue(refuted);
+  proveMock.mockReturnValue({ ...refuted, sets: refuted.sets.map((each) => ({ ...each, where: { ...each.where, construct: undefined } })) });
   const { violations } = await validated({}, { metadata: { db: { path: 'shop/db/NetworkPolicy/Resource' } } });
   expect(violations[0].violatingResources[0].resourceName).toBe('StatefulSet/db');
 });

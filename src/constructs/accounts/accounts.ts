@@ -6,6 +6,7 @@ import { LogicalDatabaseOptions, PasswordOptions } from './accounts-options';
 import { BoundSecret, Credentials } from './credentials';
 import { DatabaseRole } from './database-role';
 import { Declarations, DeclaredDatabase } from './declarations';
+import { DatabaseConnections } from '../connections/database-connections';
 import { DatabaseRequest } from '../engines/database-request';
 import { requireAccountName, requireDatabases, userOf } from '../engines/shared/application-databases';
 import * as kplus from '../kplus';
@@ -20,6 +21,8 @@ export class Accounts extends Construct implements Declarations {
   public readonly roles: DatabaseRole[] = [];
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
+  /** The StatefulDatabase sets this before any role is declared. */
+  public connections!: DatabaseConnections;
 
   private support?: AccountSupport;
   private request?: DatabaseRequest;

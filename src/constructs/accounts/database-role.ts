@@ -1,9 +1,11 @@
-import { Construct } from 'constructs';
+import { Construct, IConstruct } from 'constructs';
 import { Access } from './access';
 import { PasswordOptions } from './accounts-options';
 import { BoundSecret, Credentials } from './credentials';
 import { Login, SecretKey } from './login';
 import { slugOf } from './names';
+import { DatabaseConnections } from '../connections/database-connections';
+import { ConnectOptions } from '../connections/options';
 import { refuse } from '../refuse';
 import { requireWhole } from '../require';
 
@@ -17,6 +19,7 @@ const MAX_VERSION = 1000;
  */
 export interface RoleScope extends Construct {
   readonly setName: string;
+  readonly connections: DatabaseConnections;
   bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret;
 }
 
@@ -70,8 +73,11 @@ export class DatabaseRole extends Construct {
    */
   public readonly _grants = new Map<string, Access>();
 
+  private readonly accounts: RoleScope;
+
   private constructor(accounts: RoleScope, database: string, name: string, options: PasswordOptions) {
     super(accounts, `Role-${slugOf(name)}`);
+    this.accounts = accounts;
     const { credentials = Credentials.generated(), passwordVersion: version = 1 } = options;
     const { oldestPasswordVersion: oldest = Math.max(1, version - 1) } = options;
     requireVersions(this, version, oldest);
@@ -90,6 +96,20 @@ export class DatabaseRole extends Construct {
       secretName: secretOf(user),
       source: user === this.user ? this._source : undefined,
     }));
+  }
+
+  /**
+   * Connects a workload with this role. Its containers get the address, the user, the password and the certificate of the
+   * authority, and its pods a rule in the NetworkPolicy.
+   *
+   * @param workload a workload of any release of cdk8s-plus, a `KubeDeployment`, a plain `ApiObject`, or an object of
+   * an included file or chart
+   * @param options a URL instead of the variables of the engine, or only some containers
+   * @throws if there is no workload, or if it cannot read the Secret
+   */
+  public connect(workload: IConstruct, options: ConnectOptions = {}): void {
+    const { databaseName: database, user, secretName } = this;
+    this.accounts.connections.connect({ database, user, secretName }, workload, options);
   }
 }
 

@@ -1,10 +1,12 @@
-import { Construct } from 'constructs';
+import { ApiObject } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
 import { Access } from './access';
 import { Accounts } from './accounts';
 import { DatabaseRoleOptions, PasswordOptions } from './accounts-options';
 import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
 import { slugOf } from './names';
+import { ConnectOptions, MigrationOptions } from '../connections/options';
 import { refuse } from '../refuse';
 
 /**
@@ -26,6 +28,7 @@ export class LogicalDatabase extends Construct {
   public readonly owner: DatabaseRole;
 
   private readonly accounts: Accounts;
+  private readonly migrators = new Map<string, DatabaseRole>();
   private readonly declared: DeclaredDatabase;
 
   private constructor(accounts: Accounts, id: string, declared: DeclaredDatabase) {
@@ -34,6 +37,33 @@ export class LogicalDatabase extends Construct {
     this.declared = declared;
     this.name = declared.name;
     this.owner = declared.owner;
+  }
+
+  /**
+   * Connects a workload as the owner. Its containers get the address, the user, the password and the certificate of the
+   * authority, and its pods a rule in the NetworkPolicy.
+   *
+   * @param workload a workload of any release of cdk8s-plus, a `KubeDeployment`, a plain `ApiObject`, or an object of
+   * an included file or chart
+   * @param options a URL instead of the variables of the engine, or only some containers
+   * @throws if there is no workload, or if it cannot read the Secret
+   */
+  public connect(workload: IConstruct, options: ConnectOptions = {}): void {
+    this.owner.connect(workload, options);
+  }
+
+  /**
+   * Adds a Job that runs once for each image, with a role of its own that has the rights of the owner.
+   *
+   * @param options the program, and the workloads whose new pods wait for it
+   * @returns the Job, for JSON patches. In the manifest, its name ends with a checksum of its pod
+   */
+  public addMigration(options: MigrationOptions): ApiObject {
+    const { user: name = `${this.name}_migration` } = options;
+    const role = this.migrators.get(name) ?? this.addRole(name, { access: Access.OWNER });
+    this.migrators.set(name, role);
+    const { user, secretName } = role;
+    return this.accounts.connections.addMigration({ database: this.name, user, secretName }, options);
   }
 
   /**

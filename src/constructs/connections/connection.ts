@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import { ClientSettings, Login, SecretKey } from './login';
+import { ClientSettings, Login } from './login';
 import { labelFrom, shortHash } from './names';
 import { ConnectOptions } from './options';
 import { editRendered } from './rendered';
@@ -7,12 +7,22 @@ import { certificateFile, Servers } from './servers';
 import { addVariables, driverVariables, urlVariables } from './variables';
 import { Container, containersOf, differ, Pod, podSelectorOf, requirePod, Variable } from './workloads';
 import { dnsSubdomain } from '../../admission/names';
+import { SecretKey } from '../accounts/login';
+import { LOGIN_KEYS } from '../accounts/names';
 import { SharedEngine } from '../engines/shared/shared-engine';
 import { refuse } from '../refuse';
 import { requireName } from '../require';
 
 /** For pods without labels, which a NetworkPolicy could not select. */
 const CLIENT_LABEL = 'cdk8s-stateful/client';
+
+/** The choices that are only known when the workload is rendered. */
+export interface Route {
+  /** The Service to use in place of the engine's. */
+  readonly service: () => string | undefined;
+  /** The names of variables for URLs. `undefined` stands for the variables of the engine. */
+  readonly forms: () => (string | undefined)[];
+}
 
 /** One workload that uses one login. It edits the workload whenever that is rendered. */
 export class Connection {
@@ -24,12 +34,13 @@ export class Connection {
     public readonly login: Login,
     public readonly object: ApiObject,
     public readonly options: ConnectOptions,
+    private readonly route: Route,
   ) {
     this.requireOptions();
     const { url, secretName } = options;
     const authority = certificateFile(servers, 'ca.crt');
     this.authority = authority && (secretName ? { secretName, key: 'ca.crt' } : authority);
-    const { host, url: parts } = this.settings();
+    const { url: parts } = this.settings();
     if (url !== undefined && !parts) {
       refuse(
         object,
@@ -38,11 +49,14 @@ export class Connection {
         'Leave url out: the workload then gets a variable for each setting',
       );
     }
-    if (!servers.certificateNames.includes(host)) servers.certificateNames.push(host);
     editRendered(object, (json) => this.edit(json));
   }
 
-  public settings(): ClientSettings {
+  public get host(): string {
+    return this.settings().host;
+  }
+
+  private settings(): ClientSettings {
     const { engine, workload, request } = this.servers;
     if (!(engine instanceof SharedEngine)) {
       refuse(
@@ -58,8 +72,8 @@ export class Connection {
     return engine.clientSettings(workload, request, {
       database: this.login.database,
       user: this.login.user,
-      password: this.secretKey('password'),
-      host: (service) => `${workload.name}-${service}${domain}`,
+      password: this.secretKey(LOGIN_KEYS.password),
+      host: (service) => `${workload.name}-${this.route.service() ?? service}${domain}`,
       authority: this.authority && `${this.authorityFolder()}/ca.crt`,
     });
   }
@@ -76,9 +90,9 @@ export class Connection {
 
   private variables(): Variable[] {
     const settings = this.settings();
-    const { url } = this.options;
-    if (url === undefined) return driverVariables(settings);
-    return urlVariables(url, this.login.user, this.secretKey('password-urlencoded'), settings);
+    return this.route.forms().flatMap((url) => (url === undefined
+      ? driverVariables(settings)
+      : urlVariables(url, this.login.user, this.secretKey(LOGIN_KEYS.urlPassword), settings)));
   }
 
   private secretKey(key: string): SecretKey {

@@ -1,53 +1,109 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { usersOf } from './client-environment';
-import { Connection } from './connection';
+import { Connection, Route } from './connection';
 import { Login } from './login';
-import { ConnectOptions } from './options';
-import { ingressRule } from './peer';
+import { MIGRATE, Migrations } from './migrations';
+import { ConnectOptions, MigrationOptions, PoolerOptions } from './options';
+import { ingressRule, podsRule } from './peer';
+import { POOLER, Pooler } from './pooler';
 import { editRendered } from './rendered';
 import { Servers } from './servers';
 import { workloadObject } from './workloads';
+import { ACCOUNTS_ROLE, slugOf } from '../accounts/names';
 import * as kplus from '../kplus';
 import { refuse } from '../refuse';
+import { taskLabels } from '../task';
 
-/** The workloads that use one StatefulDatabase. */
+/** The workloads that use one StatefulDatabase. They may come in any order, so all is decided when they are rendered. */
 export class DatabaseConnections {
   private readonly connections: Connection[] = [];
   private readonly handedOut: kplus.EnvValue[] = [];
-  private hasPolicy = false;
+  private pooler?: Pooler;
+  private policy?: ApiObject;
 
   constructor(private readonly servers: Servers) {}
 
   /** Gives the pods of a workload the settings for a login, and lets them through the NetworkPolicy. */
   public connect(login: Login, workload: IConstruct, options: ConnectOptions = {}): void {
-    this.connections.push(new Connection(this.servers, login, workloadObject(workload), options));
+    this.add(login, workloadObject(workload), options, {
+      service: () => (this.pooler && options.pooled !== false ? POOLER : undefined),
+      forms: () => [options.url],
+    });
   }
 
-  /** The variables of `clientEnvironment`. The pods that get them are found when the app is rendered. */
+  /** @returns the Job */
+  public addMigration(login: Login, options: MigrationOptions): ApiObject {
+    const id = `Migrations-${slugOf(login.database)}`;
+    const migrations = this.servers.scope.node.tryFindChild(id) as Migrations | undefined
+      ?? new Migrations(this.servers, id, login.database);
+    const before = [...new Set(options.before?.map(workloadObject))];
+    const urlsOfApplication = (): (string | undefined)[] => this.connections
+      .filter((each) => before.includes(each.object) && each.login.database === login.database)
+      .map((each) => each.options.url);
+    return migrations.add(options, before, (job) => this.add(login, job, { url: options.url, containers: [MIGRATE] }, {
+      // Tools for migrations hold locks for a session, which a pooler does not keep.
+      service: () => undefined,
+      forms: () => [...new Set([undefined, ...options.url === undefined ? urlsOfApplication() : [options.url]])],
+    }));
+  }
+
+  /** @returns the Deployment */
+  public addPooler(options: PoolerOptions): ApiObject {
+    const { scope, engine } = this.servers;
+    if (engine.applicationName !== 'postgresql') {
+      const wrong = `the engine ${engine.applicationName} has no pooler`;
+      refuse(scope, wrong, 'PgBouncer is for PostgreSQL', 'Leave addPooler out, and use the pool of the driver');
+    }
+    if (this.pooler) refuse(scope, 'there are two poolers', 'one serves all databases', 'Call addPooler once');
+    this.pooler = new Pooler(this.servers, options);
+    if (this.policy) this.pooler.closeLike(this.policy);
+    this.addCertificateNames([`${this.servers.workload.name}-${POOLER}`, ...this.connections.map(({ host }) => host)]);
+    return this.pooler.deployment;
+  }
+
+  /** The variables of `clientEnvironment`. */
   public environment(database: string): { [name: string]: kplus.EnvValue } {
     const { engine, workload, request } = this.servers;
     const variables = engine.clientEnvironment(workload, request, database);
-    if (this.handedOut.length === 0 && !this.hasPolicy) editRendered(ApiObject.of(workload), () => this.users());
+    // Without a policy, nothing else would find users in other namespaces.
+    if (this.handedOut.length === 0 && !this.policy) editRendered(ApiObject.of(workload), () => this.users());
     this.handedOut.push(...Object.values(variables));
     return variables;
   }
 
   /**
-   * Adds the rules for all connected workloads to the NetworkPolicy of the servers, also for those that come later.
+   * Adds the rules for all connected workloads to the NetworkPolicy of the servers. Those behind the pooler have one,
+   * too: their old pods connect directly while the pooler is introduced.
    *
    * @param listed the clients for which the policy has rules already
    */
   public admitIn(policy: ApiObject, ports: readonly number[], listed: readonly IConstruct[]): void {
-    this.hasPolicy = true;
+    const { workload, accounts } = this.servers;
+    this.policy = policy;
     editRendered(policy, ({ spec }) => {
-      const users = this.users();
-      if (this.handedOut.length > 0 && users.length === 0 && listed.length === 0) this.refuseUnusedEnvironment();
+      const found = [...this.users(), ...this.connections.map(({ object }) => object)];
+      if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.refuseUnusedEnvironment();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
-      const clients = new Set([...users, ...this.connections.map(({ object }) => object)]);
-      spec.ingress.push(...[...clients].filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)));
+      const own = [...accounts.isDeployed ? [ACCOUNTS_ROLE] : [], ...this.pooler ? [POOLER] : []];
+      const rules = [
+        ...found.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
+        ...own.map((role) => podsRule({ matchLabels: taskLabels(workload, role) }, undefined, ports)),
+      ];
+      spec.ingress.push(...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values());
     });
+  }
+
+  private add(login: Login, object: ApiObject, options: ConnectOptions, route: Route): void {
+    const connection = new Connection(this.servers, login, object, options, route);
+    this.connections.push(connection);
+    this.addCertificateNames([connection.host]);
+  }
+
+  private addCertificateNames(hosts: readonly string[]): void {
+    const { certificateNames } = this.servers;
+    for (const host of hosts) if (!certificateNames.includes(host)) certificateNames.push(host);
   }
 
   private users(): ApiObject[] {

@@ -1,8 +1,4 @@
-/** A value in a Secret. */
-export interface SecretKey {
-  readonly secretName: string;
-  readonly key: string;
-}
+import { SecretKey } from '../accounts/login';
 
 /** A role, and the database that it uses. */
 export interface Login {

@@ -66,6 +66,13 @@ function podsOf(object: ApiObject): { podSelector: kplus.k8s.LabelSelector; name
 /** A rule of a NetworkPolicy that lets the pods of a workload in, in the form that cdk8s-plus writes. */
 export function ingressRule(object: ApiObject, ports: readonly number[]): object {
   const { podSelector, namespace } = podsOf(object);
+  return podsRule(podSelector, namespace, ports);
+}
+
+/** @param namespace undefined for that of the policy */
+export function podsRule(
+  podSelector: kplus.k8s.LabelSelector, namespace: string | undefined, ports: readonly number[],
+): object {
   const namespaceSelector = { matchLabels: { [kplus.Namespace.NAME_LABEL]: namespace } };
   return {
     from: [{ ...namespace === undefined ? {} : { namespaceSelector }, podSelector }],

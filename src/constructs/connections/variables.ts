@@ -1,6 +1,7 @@
 import { ApiObject } from 'cdk8s';
-import { ClientSettings, SecretKey } from './login';
+import { ClientSettings } from './login';
 import { Container, Variable } from './workloads';
+import { SecretKey } from '../accounts/login';
 import { literal } from '../engines/shared/values';
 import * as kplus from '../kplus';
 import { refuse } from '../refuse';

@@ -20,6 +20,7 @@ export interface Variable {
 export interface Container {
   readonly name: string;
   readonly image?: string;
+  readonly imagePullPolicy?: string;
   readonly securityContext?: object;
   env?: Variable[];
   volumeMounts?: { readonly name: string }[];
@@ -32,6 +33,7 @@ export interface Pod {
     readonly containers: Container[];
     readonly initContainers?: Container[];
     volumes?: { readonly name: string }[];
+    readonly affinity?: { readonly nodeAffinity?: object };
     readonly [field: string]: unknown;
   };
 }

@@ -4,6 +4,7 @@ import { isKind } from '../../manifest/registered';
 import { flag, object, text } from '../../manifest/values';
 import { detail } from '../consequences/rule';
 import { differencesOf, isVersionLabel } from '../differences';
+import { beforeWorkloads } from '../migrations';
 import type { Consequence } from '../report';
 
 export function cronJob({ applied: { new: written, outcome, before, after } }: ObjectChange): Consequence | undefined {
@@ -17,8 +18,10 @@ export function cronJob({ applied: { new: written, outcome, before, after } }: O
   return { rule: 'waiting', headline: 'CHANGES', fails: false, details };
 }
 
-export function newJob({ applied: { new: written, outcome, after } }: ObjectChange): Consequence | undefined {
+export function newJob({ applied, surroundings }: ObjectChange): Consequence | undefined {
+  const { new: written, outcome, after } = applied;
   if (outcome !== 'created' || !isKind(written!, 'Job')) return undefined;
   if (flag(object(after ?? {}, 'spec'), 'suspend')) return undefined;
-  return { rule: 'created', headline: 'CREATED', fails: false, details: [detail('runs', 'once, when it is applied')] };
+  const details = [detail('runs', 'once, when it is applied'), ...beforeWorkloads(applied, surroundings.results)];
+  return { rule: 'created', headline: 'CREATED', fails: false, details };
 }

@@ -4,6 +4,7 @@ import { isEqual } from '../../admission/equality';
 import type { JsonObject } from '../../manifest/objects';
 import { number, object, same, text } from '../../manifest/values';
 import { detail, detailIf, stay } from '../consequences/rule';
+import { afterMigrations } from '../migrations';
 import type { Consequence, ObjectPlan } from '../report';
 import { type Contention, contentionOf } from '../storage/one-node';
 import { containersOf, mountsOf, podSpecOf, templateOf } from '../storage/workloads';
@@ -48,6 +49,7 @@ export function rollout(change: ObjectChange): Consequence | undefined {
     headline: 'ROLLS',
     fails: false,
     details: [
+      ...afterMigrations(change.applied, change.surroundings.results),
       detail('restarts', HOW[kind === 'DaemonSet' ? kind : restarts]),
       ...detailIf(left.length > 0, 'claims', `${stay(left)}, and no pod mounts ${left.length > 1 ? 'them' : 'it'} any more`),
     ],

@@ -1,5 +1,6 @@
 import { Size, Testing } from 'cdk8s';
-import { ClickhouseOptions, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import { ClickhouseOptions, Engine, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../../src';
+import { settingsFile } from '../../../src/constructs/engines/clickhouse/configuration';
 
 /** Tests the configuration files without a server: each server gets its own part, and all agree on the voters. */
 function filesOf(props: Partial<StatefulDatabaseProps> = {}, options: Partial<ClickhouseOptions> = {}): { readonly [name: string]: any } {
@@ -92,8 +93,11 @@ describe('configuration', () => {
   const settingsOf = (configuration: { [name: string]: string }) => filesOf({}, { configuration })['settings.xml'];
 
   test('writes attributes, also beside a value or other elements', () => {
-    expect(settingsOf({ 'trace_log.@remove': '1', 'query_log.@replace': 'a"b', 'query_log.ttl': 'x' }))
-      .toEqual({ trace_log: { '@remove': '1' }, query_log: { '@replace': 'a&#34;b', 'ttl': 'x' } });
+    const configuration = { 'trace_log.@remove': '1', 'query_log.@replace': 'a"<b', 'query_log.ttl': 'x', 'query_log.ttl.@optional': '1' };
+    expect(settingsFile(new StatefulWorkload(Testing.chart(), 'db'), configuration).split('\n').slice(1, -2)).toEqual([
+      '<trace_log remove="1"></trace_log>',
+      '<query_log replace="a&#34;&lt;b"><ttl optional="1">x</ttl></query_log>',
+    ]);
   });
 
   test.each([

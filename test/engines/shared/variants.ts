@@ -18,7 +18,11 @@ export const variantsOf = (descriptor: Descriptor): Variant[] =>
 
 function synthesize(props: StatefulDatabaseProps): any[] {
   const chart = new Chart(Testing.app(), 'chart', { namespace: 'shop' });
-  new StatefulDatabase(chart, 'db', props);
+  const database = new StatefulDatabase(chart, 'db', props);
+  if (props.metrics && props.engine.applicationName === 'postgresql') {
+    database.addPooler();
+    database._accounts.connections.addMigration({ database: 'shop', user: 'shop', secretName: 'shop' }, { image: 'shop:1' });
+  }
   return Testing.synth(chart);
 }
 

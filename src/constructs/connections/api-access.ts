@@ -1,0 +1,72 @@
+/** Lets one container of a pod use the API server. */
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { Servers } from './servers';
+import { variable } from './variables';
+import { CURL_IMAGE } from '../engines/shared/curl-image';
+
+export const TOKEN_FOLDER = '/token';
+
+export interface Metadata {
+  readonly name: string;
+  readonly namespace?: string;
+  readonly labels: { [key: string]: string };
+}
+
+/** A rule of a Role, for objects of the core group. */
+export interface Right {
+  readonly resources: string[];
+  readonly resourceNames: string[];
+  readonly verbs: string[];
+}
+
+/** The restricted Pod Security Standard, for a rendered container that writes only to volumes. */
+export const RESTRICTED = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  readOnlyRootFilesystem: true,
+  runAsNonRoot: true,
+  seccompProfile: { type: 'RuntimeDefault' },
+};
+
+/** `automountServiceAccountToken` would give the token to all containers of the pod. */
+export const TOKEN_VOLUME = {
+  name: 'token',
+  projected: {
+    sources: [
+      { serviceAccountToken: { path: 'token', expirationSeconds: 3600 } },
+      { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
+      { downwardAPI: { items: [{ path: 'namespace', fieldRef: { fieldPath: 'metadata.namespace' } }] } },
+    ],
+  },
+};
+
+/** A rendered container for a script that includes kubernetes-api.sh. Its pod needs `TOKEN_VOLUME`. */
+export function apiContainer({ props }: Servers, name: string, text: string, variables: { [name: string]: string }) {
+  return {
+    name,
+    image: props.accounts?.image ?? CURL_IMAGE,
+    command: ['sh', '-c', text],
+    env: Object.entries(variables).map(([each, value]) => variable(each, value)),
+    resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },
+    // The image names its user, and the kubelet can only check a number.
+    securityContext: { ...RESTRICTED, runAsUser: (props.securityContext ?? props.engine.securityContext).user ?? 65534 },
+    volumeMounts: [{ name: TOKEN_VOLUME.name, mountPath: TOKEN_FOLDER, readOnly: true }] as object[],
+  };
+}
+
+/** Creates a ServiceAccount with these rights, and returns the objects that have to exist before its pods. */
+export function addServiceAccount(scope: Construct, metadata: Metadata, rights: readonly Right[]): ApiObject[] {
+  const { name } = metadata;
+  const apiGroup = 'rbac.authorization.k8s.io';
+  const add = (kind: string, apiVersion: string, fields = {}): ApiObject =>
+    new ApiObject(scope, kind, { apiVersion, kind, metadata, ...fields });
+  return [
+    add('ServiceAccount', 'v1'),
+    add('Role', `${apiGroup}/v1`, { rules: rights.map((right) => ({ apiGroups: [''], ...right })) }),
+    add('RoleBinding', `${apiGroup}/v1`, {
+      roleRef: { apiGroup, kind: 'Role', name },
+      subjects: [{ kind: 'ServiceAccount', name }],
+    }),
+  ];
+}

@@ -1,0 +1,124 @@
+import { ApiObject, Lazy } from 'cdk8s';
+import { Construct } from 'constructs';
+import { addServiceAccount, apiContainer, Metadata, TOKEN_FOLDER, TOKEN_VOLUME } from './api-access';
+import { labelFrom, shortHash } from './names';
+import { MigrationOptions } from './options';
+import { renderContainer } from './render-container';
+import { editRendered } from './rendered';
+import { Servers } from './servers';
+import { containersOf, differ, requirePod } from './workloads';
+import { MIGRATION_ANNOTATION } from '../../manifest/annotations';
+import { script } from '../engines/shared/script';
+import { refuse } from '../refuse';
+import { taskLabels } from '../task';
+
+/** The container with the user's image. */
+export const MIGRATE = 'migrate';
+
+/** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */
+const MAX_NAME = 63 - 9;
+
+/**
+ * The migrations of one database.
+ *
+ * A Job that has succeeded adds a key to a ConfigMap, and the new containers of the application take a variable from
+ * that key, so the kubelet holds them back until then. That works under every tool, needs neither rights nor another
+ * image in the application's pods, and lets old pods start after their Job was pruned. The ConfigMap is not in the
+ * manifests, because a tool that replaces objects would empty it.
+ */
+export class Migrations extends Construct {
+  private readonly metadata: Metadata;
+  private readonly rights: ApiObject[];
+
+  constructor(private readonly servers: Servers, id: string, private readonly database: string) {
+    super(servers.scope, id);
+    const { workload, props } = servers;
+    const name = labelFrom(`${workload.name}-${database}`, 'migrations');
+    const labels = { ...props.labels, ...taskLabels(workload, 'migration') };
+    this.metadata = { name, namespace: workload.metadata.namespace, labels };
+    this.rights = addServiceAccount(this, this.metadata, [
+      { resources: ['configmaps'], resourceNames: [name], verbs: ['create', 'patch'] },
+    ]);
+  }
+
+  /**
+   * Adds a Job, and makes the workloads wait for it.
+   *
+   * @param connect gives the Job its login
+   */
+  public add(options: MigrationOptions, before: readonly ApiObject[], connect: (job: ApiObject) => void): ApiObject {
+    const key = this.requireKey(options);
+    const { name: configMap, namespace, labels } = this.metadata;
+    const name = labelFrom(`${this.servers.workload.name}-${this.database}`, MIGRATE, MAX_NAME);
+    const job = new ApiObject(this, key, {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { name, namespace, labels, annotations: { [MIGRATION_ANNOTATION]: `${configMap}/${key}` } },
+      spec: { template: { metadata: { labels }, spec: Lazy.any({ produce: () => this.pod(options, key, before[0]) }) } },
+    });
+    job.addDependency(...this.rights);
+    connect(job);
+    // A Job is immutable, so a change of its pod has to change its name.
+    editRendered(job, (json) => (json.metadata.name += `-${shortHash(json.spec)}`));
+    for (const workload of before) this.holdBack(workload, key);
+    return job;
+  }
+
+  private requireKey({ image, command, args }: MigrationOptions): string {
+    if (!/^\S+$/.test(image ?? '')) {
+      refuse(this, `the image of a migration is '${image}'`, 'no pod could start', "Write one such as 'shop:42'");
+    }
+    const key = `migration-${shortHash([image, command, args])}`;
+    if (!this.node.tryFindChild(key)) return key;
+    return refuse(
+      this,
+      `the migration of ${image} is added twice`,
+      'both Jobs would change the same tables at once',
+      'Add it once, with all of its workloads in before',
+    );
+  }
+
+  private pod(options: MigrationOptions, key: string, application: ApiObject | undefined): object {
+    const { image, command, args, envVariables, resources } = options;
+    const model = application && requirePod(application).spec;
+    const container = model?.containers.find((each) => each.image === image) ?? model?.containers[0];
+    const record = script('shared/record-migration.sh', { token_folder: TOKEN_FOLDER });
+    return {
+      restartPolicy: 'Never',
+      serviceAccountName: this.metadata.name,
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      securityContext: model?.securityContext,
+      imagePullSecrets: model?.imagePullSecrets ?? this.servers.props.imagePullSecretNames?.map((name) => ({ name })),
+      nodeSelector: model?.nodeSelector,
+      affinity: model?.affinity?.nodeAffinity && { nodeAffinity: model.affinity.nodeAffinity },
+      tolerations: model?.tolerations,
+      initContainers: [{
+        ...renderContainer({ name: MIGRATE, image, command, args, envVariables, resources }),
+        imagePullPolicy: container?.imagePullPolicy,
+        // The Job lacks the volumes to which the application writes.
+        securityContext: container?.securityContext && { ...container.securityContext, readOnlyRootFilesystem: false },
+      }],
+      containers: [apiContainer(this.servers, 'record', record, { CONFIG_MAP: this.metadata.name, KEY: key })],
+      volumes: [TOKEN_VOLUME],
+    };
+  }
+
+  private holdBack(workload: ApiObject, key: string): void {
+    const { name, namespace } = this.metadata;
+    if (differ(namespace, workload.metadata.namespace)) {
+      refuse(
+        workload,
+        `it is in the namespace '${workload.metadata.namespace}', and waits for a migration in '${namespace}'`,
+        'its pods could not see that the migration is complete, and would never start',
+        `Move it to '${namespace}', or leave it out of before`,
+      );
+    }
+    const variable = { name: `MIGRATED_${shortHash([name, key])}`, valueFrom: { configMapKeyRef: { key, name } } };
+    editRendered(workload, (json) => {
+      for (const container of containersOf(requirePod(workload, json))) {
+        container.env = [...container.env ?? [], variable];
+      }
+    });
+  }
+}

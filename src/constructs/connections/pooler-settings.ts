@@ -1,0 +1,62 @@
+import { IConstruct } from 'constructs';
+import { PoolerOptions, PoolMode } from './options';
+import { Servers } from './servers';
+import { PORT } from '../engines/postgresql/paths';
+import { refuse } from '../refuse';
+
+export const USERS_FILE = '/users/userlist.txt';
+export const CERTIFICATES = '/certificates';
+
+/** The pod and its Service rely on these. */
+const FIXED = {
+  listen_addr: '*',
+  listen_port: String(PORT),
+  unix_socket_dir: '',
+  auth_type: 'scram-sha-256',
+  auth_file: USERS_FILE,
+};
+
+const DEFAULTS = {
+  // PgBouncer's default is 100, which is no more than the servers accept.
+  max_client_conn: '1000',
+  // Drivers prepare statements without being asked. This is PgBouncer's default only since 1.24.
+  max_prepared_statements: '200',
+  // The JDBC driver sends it.
+  ignore_startup_parameters: 'extra_float_digits',
+  // After a restart or a failover of the primary, clients would otherwise be refused for 15 seconds.
+  server_login_retry: '1',
+};
+
+const ENCRYPTED = {
+  client_tls_sslmode: 'require',
+  client_tls_cert_file: `${CERTIFICATES}/tls.crt`,
+  client_tls_key_file: `${CERTIFICATES}/tls.key`,
+  server_tls_sslmode: 'verify-full',
+  server_tls_ca_file: `${CERTIFICATES}/ca.crt`,
+};
+
+/**
+ * The text of pgbouncer.ini: https://www.pgbouncer.org/config.html
+ *
+ * @throws if a parameter is not one line of that file, or would break the pod
+ */
+export function poolerSettings(where: IConstruct, { workload, request }: Servers, options: PoolerOptions): string {
+  const { mode = PoolMode.TRANSACTION, parameters = {} } = options;
+  for (const [name, value] of Object.entries(parameters)) {
+    if (!/^[a-z][a-z0-9_]*$/.test(name) || /[\0\r\n]/.test(value)) {
+      const why = 'PgBouncer would not read it as one setting';
+      refuse(where, `a parameter is ${JSON.stringify(`${name} = ${value}`)}`, why, 'Write its name and one line');
+    }
+    if (Object.hasOwn(FIXED, name)) {
+      refuse(where, `parameters has ${name}`, 'the pod and the Service of the pooler rely on it', 'Leave it out');
+    }
+  }
+  const settings = { ...FIXED, pool_mode: mode, ...DEFAULTS, ...request.tls && ENCRYPTED, ...parameters };
+  return [
+    '[databases]',
+    `* = host=${workload.name}-read-write port=${PORT}`,
+    '[pgbouncer]',
+    ...Object.entries(settings).map(([name, value]) => `${name} = ${value}`.trimEnd()),
+    '',
+  ].join('\n');
+}

@@ -1,0 +1,142 @@
+import { ApiObject, Lazy } from 'cdk8s';
+import { Construct } from 'constructs';
+import { addServiceAccount, apiContainer, Metadata, RESTRICTED, TOKEN_FOLDER, TOKEN_VOLUME } from './api-access';
+import { PoolerOptions } from './options';
+import { CERTIFICATES, poolerSettings, USERS_FILE } from './pooler-settings';
+import { renderContainer } from './render-container';
+import { certificateFile, Servers } from './servers';
+import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
+import { accountsName } from '../accounts/names';
+import { checksumOfFiles } from '../configuration-files';
+import { PORT } from '../engines/postgresql/paths';
+import { SMALL } from '../engines/shared/exporter';
+import { script } from '../engines/shared/script';
+import * as kplus from '../kplus';
+import { requireWhole } from '../require';
+import { taskLabels } from '../task';
+
+/** Debian with PgBouncer, and the user 998: https://github.com/cloudnative-pg/pgbouncer-containers */
+export const POOLER_IMAGE = 'ghcr.io/cloudnative-pg/pgbouncer:1.25.2';
+const POOLER_USER = 998;
+
+/** The suffix of the names of the pooler's objects. */
+export const POOLER = 'pooler';
+
+const SETTINGS = '/settings';
+const SETTINGS_KEY = 'pgbouncer.ini';
+
+/** PgBouncer in front of the primary, for all roles. A new role or password changes none of its pods. */
+export class Pooler extends Construct {
+  public readonly deployment: ApiObject;
+  private readonly metadata: Metadata;
+  private readonly selector: { [key: string]: string };
+
+  constructor(private readonly servers: Servers, private readonly options: PoolerOptions) {
+    super(servers.scope, 'Pooler');
+    const { workload, props } = servers;
+    const { replicas = Math.min(2, props.replicas) } = options;
+    requireWhole(this, 'replicas', replicas);
+    const name = `${workload.name}-${POOLER}`;
+    const matchLabels = this.selector = taskLabels(workload, POOLER);
+    const labels = { ...props.labels, ...matchLabels };
+    this.metadata = { name, namespace: workload.metadata.namespace, labels };
+
+    const data = { [SETTINGS_KEY]: poolerSettings(this, servers, options) };
+    const settings = this.add('v1', 'ConfigMap', { data, binaryData: Lazy.any({ produce: () => this.users() }) });
+    const rights = addServiceAccount(this, this.metadata, [
+      { resources: ['configmaps'], resourceNames: [name], verbs: ['get'] },
+      { resources: ['secrets'], resourceNames: [accountsName(workload.name)], verbs: ['get'] },
+    ]);
+    const annotations = { [CONFIGURATION_ANNOTATION]: checksumOfFiles(data) };
+    this.deployment = this.add('apps/v1', 'Deployment', {
+      spec: { replicas, selector: { matchLabels }, template: { metadata: { labels, annotations }, spec: this.pod() } },
+    });
+    this.deployment.addDependency(settings, ...rights);
+    this.add('v1', 'Service', { spec: { selector: matchLabels, ports: [{ name: 'postgresql', port: PORT }] } });
+    if (replicas > 1) {
+      this.add('policy/v1', 'PodDisruptionBudget', { spec: { maxUnavailable: 1, selector: { matchLabels } } });
+    }
+  }
+
+  /** Admits the same clients as the policy of the servers. Without that, the pooler would be a way around it. */
+  public closeLike(policy: ApiObject): void {
+    const ingress = (): object[] => policy.toJson().spec.ingress
+      .filter(({ ports = [] }: kplus.k8s.NetworkPolicyIngressRule) => ports.some(({ port }) => Number(port) === PORT));
+    this.add('networking.k8s.io/v1', 'NetworkPolicy', {
+      spec: {
+        podSelector: { matchLabels: this.selector },
+        policyTypes: ['Ingress'],
+        ingress: Lazy.any({ produce: ingress }),
+      },
+    });
+  }
+
+  private add(apiVersion: string, kind: string, fields: object): ApiObject {
+    return new ApiObject(this, kind, { apiVersion, kind, metadata: this.metadata, ...fields });
+  }
+
+  /** The user of each key in the Secret of the accounts. In base64, so that a script can read any name from JSON. */
+  private users(): { [key: string]: string } {
+    const logins = this.servers.accounts.roles.flatMap(({ _logins }) => _logins);
+    return Object.fromEntries(logins.map(({ key, user }) => [key, Buffer.from(user).toString('base64')]));
+  }
+
+  private pod(): object {
+    const { servers, metadata: { name }, options: { image = POOLER_IMAGE, resources = SMALL } } = this;
+    const { workload, props } = servers;
+    const usersMount = { name: 'users', mountPath: USERS_FILE.replace(/\/[^/]+$/, '') };
+    const users = apiContainer(
+      servers,
+      'users',
+      script('postgresql/pooler-users.sh', { token_folder: TOKEN_FOLDER, users_file: USERS_FILE }),
+      { CONFIG_MAP: name, SECRET: accountsName(workload.name) },
+    );
+    const start = script('postgresql/pooler.sh', {
+      settings_file: `${SETTINGS}/${SETTINGS_KEY}`, users_file: USERS_FILE, certificate_file: `${CERTIFICATES}/tls.crt`,
+    });
+    const certificates = this.certificates();
+    const user = props.securityContext?.user ?? POOLER_USER;
+    return {
+      serviceAccountName: name,
+      automountServiceAccountToken: false,
+      enableServiceLinks: false,
+      priorityClassName: props.priorityClassName,
+      imagePullSecrets: props.imagePullSecretNames?.map((each) => ({ name: each })),
+      securityContext: { runAsUser: user, fsGroup: props.securityContext?.fsGroup ?? user },
+      topologySpreadConstraints: [{
+        topologyKey: kplus.Topology.HOSTNAME.key,
+        maxSkew: 1,
+        whenUnsatisfiable: 'ScheduleAnyway',
+        labelSelector: { matchLabels: this.selector },
+      }],
+      containers: [
+        {
+          ...renderContainer({ name: 'pgbouncer', image, command: ['sh', '-c', start], resources }),
+          ports: [{ name: 'postgresql', containerPort: PORT }],
+          readinessProbe: { tcpSocket: { port: PORT }, periodSeconds: 2 },
+          securityContext: RESTRICTED,
+          volumeMounts: [
+            { name: 'settings', mountPath: SETTINGS, readOnly: true },
+            { ...usersMount, readOnly: true },
+            ...certificates.map((volume) => ({ name: volume.name, mountPath: CERTIFICATES, readOnly: true })),
+          ],
+        },
+        { ...users, securityContext: RESTRICTED, volumeMounts: [...users.volumeMounts, usersMount] },
+      ],
+      volumes: [
+        { name: 'settings', configMap: { name, items: [{ key: SETTINGS_KEY, path: SETTINGS_KEY }] } },
+        { name: 'users', emptyDir: { medium: 'Memory' } },
+        TOKEN_VOLUME,
+        ...certificates,
+      ],
+    };
+  }
+
+  private certificates(): { readonly name: string; readonly secret: object }[] {
+    const secretName = this.servers.props.tlsSecretName;
+    if (secretName === undefined) return [];
+    const items = ['ca.crt', 'tls.crt', 'tls.key']
+      .map((path) => ({ key: certificateFile(this.servers, path)!.key, path }));
+    return [{ name: 'certificates', secret: { secretName, items, defaultMode: 0o440 } }];
+  }
+}
