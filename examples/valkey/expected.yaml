@@ -29,6 +29,50 @@ data:
     # From cdk8s-stateful, src/constructs/engines/valkey/alive.sh
     . "$(dirname "$0")/library.sh"
     [ -n "$(send_command 127.0.0.1 6379 ping)" ]
+  leave.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/leave.sh
+    . "$(dirname "$0")/library.sh"
+    replication() { send_command 127.0.0.1 6379 info replication | sed -n "s/^$1://p"; }
+    sentinel() { send_command 127.0.0.1 26379 sentinel "$1" "$primary_name"; }
+
+    if [ "$1" = sentinel ]; then
+      while [ "$(replication role)" = master ]; do sleep 1; done
+      exit 0
+    fi
+    if [ "$(replication role)" != master ]; then
+      send_command 127.0.0.1 6379 config set replica-priority 0 > /dev/null
+      exit 0
+    fi
+
+    candidates() {
+      sentinel replicas | awk '
+        NR % 2 { name = $0; next }
+        { values[name] = $0 }
+        name == "slave-priority" && $0 > 0 && values["flags"] == "slave" && values["master-link-status"] == "ok" {
+          print values["ip"]
+        }'
+    }
+    is_staying() { send_command "$1" 6379 config get replica-priority | grep -qx '[1-9][0-9]*'; }
+
+    patience=$(($(date +%s) + 60))
+    while true; do
+      sleep 2
+      connected=$(replication connected_slaves)
+      if [ "${connected:-0}" = 0 ]; then exit 0; fi
+      staying=0
+      for each in $(candidates); do
+        if is_staying "$each"; then staying=$((staying + 1)); else staying=0; break; fi
+      done
+      if [ "$staying" -ge "$connected" ] || [ "$(date +%s)" -ge "$patience" ]; then break; fi
+    done
+
+    printf '%s\n' 'config set min-replicas-to-write 1000' 'publish leaving now' "wait $connected 2000" |
+      send_command 127.0.0.1 6379 > /dev/null
+    if [ "$(sentinel failover)" != OK ]; then exit 0; fi
+    for _ in $(seq 20); do
+      sleep 1
+      if ! sentinel master | grep -q failover_in_progress; then break; fi
+    done
   library.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/library.sh
     replicas_file='/scripts/replicas'
@@ -91,14 +135,6 @@ data:
       sync "$DATA"
     }
 
-    repair_log() {
-      for file in "$DATA"/appendonlydir/*.incr.aof; do
-        if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
-        echo "$file ends with a write that a power cut has interrupted, which is removed."
-        echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
-      done
-    }
-
     trap 'exit 143' TERM INT
     pause() { sleep 1 & wait "$!"; }
   ready.sh: |
@@ -109,6 +145,16 @@ data:
   sentinel.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/sentinel.sh
     . "$(dirname "$0")/library.sh"
+    supervise() {
+      "$@" &
+      supervised=$!
+      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
+      while true; do
+        is_interrupted='' status=0
+        wait "$supervised" || status=$?
+        if [ -z "$is_interrupted" ]; then exit "$status"; fi
+      done
+    }
     read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
     watch_certificates() {
       if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
@@ -123,11 +169,19 @@ data:
     file="$DATA/sentinel.conf"
     touch "$file"
     primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
+    if [ "$replicas" = 1 ] && [ "${primary:-$me}" != "$me" ]; then
+      until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
+      if [ "$role" = role:master ]; then primary=$me; fi
+    fi
     {
       listen_settings 26379
       printf '%s\n' 'dir /tmp' "sentinel sentinel-pass \"$quoted\"" 'sentinel resolve-hostnames yes' 'sentinel announce-hostnames yes' "sentinel announce-ip $me"
-      printf "sentinel %s $primary_name %s\n" monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))" auth-pass "\"$quoted\"" \
-        down-after-milliseconds 5000 failover-timeout 30000 parallel-syncs "$replicas"
+      setting() { printf 'sentinel %s %s %s\n' "$1" "$primary_name" "$2"; }
+      setting monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))"
+      setting auth-pass "\"$quoted\""
+      setting down-after-milliseconds 5000
+      setting failover-timeout 30000
+      setting parallel-syncs "$replicas"
       acl_users allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe '+sentinel|get-master-addr-by-name' \
         '+sentinel|master' '+sentinel|masters' '+sentinel|replicas' '+sentinel|slaves' '+sentinel|sentinels'
       awk -v replicas="$replicas" '
@@ -135,7 +189,7 @@ data:
         /^sentinel known-(replica|sentinel) / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
       ' "$file"
     } | save "$file"
-    if [ -z "$CERTIFICATES" ]; then exec "$server" "$file" --sentinel; fi
+    if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
     reload_certificates() { touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; }
     watch_certificates reload_certificates
@@ -147,7 +201,18 @@ data:
     done
   start.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/start.sh
+    lines_file='/scripts/more.conf'
     . "$(dirname "$0")/library.sh"
+    supervise() {
+      "$@" &
+      supervised=$!
+      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
+      while true; do
+        is_interrupted='' status=0
+        wait "$supervised" || status=$?
+        if [ -z "$is_interrupted" ]; then exit "$status"; fi
+      done
+    }
     read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
     watch_certificates() {
       if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
@@ -157,6 +222,50 @@ data:
         echo 'The certificates in the Secret have changed.'
         if "$@"; then loaded=$mounted; fi
       done &
+    }
+    image_modules() {
+      named=$(cat)
+      for module in /usr/local/lib/redis/modules/*.so; do
+        case $named in *"/${module##*/}"*) continue ;; esac
+        if [ -s "$module" ] && [ -x "$module" ]; then echo "loadmodule $module"; fi
+      done
+    }
+
+    configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; do sleep 1; done; }
+
+    repair_log() {
+      for file in "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof"; do
+        if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
+        echo "$file ends with a write that a power cut has interrupted, which is removed."
+        echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
+      done
+    }
+
+    reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
+
+    run_server() {
+      lines=$1
+      shift
+      case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
+      {
+        listen_settings 6379
+        printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$lines"
+        { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
+        acl_users +@all -@admin -@dangerous $functions -script '+script|load' '+script|exists' +role +info
+      } > "$DATA/server.conf"
+      echo "$primary" | save "$DATA/primary"
+      watch_certificates reload_certificates
+      supervise "$server" "$DATA/server.conf" "$@"
+    }
+    is_connecting() { send_command 127.0.0.1 6379 role | grep -qxE 'connect(ing)?'; }
+    watch_link() {
+      while sleep 2; do
+        if ! is_connecting; then continue; fi
+        usual=$(send_command 127.0.0.1 6379 config get repl-timeout | grep -x '[0-9][0-9]*') || continue
+        configure repl-timeout 2
+        while is_connecting; do sleep 1; done
+        configure repl-timeout "$usual"
+      done
     }
 
     sentinel_views() {
@@ -172,6 +281,8 @@ data:
     all_are_new() {
       for each in $(other_hosts); do [ "$(send_command "$each" "$waiting_port" ping)" = PONG ] || return 1; done
     }
+
+    is_scaled_away() { pod=${1%%.*}; [ "${pod##*-}" -ge "$replicas" ]; }
 
     last=
     log_once() {
@@ -197,13 +308,19 @@ data:
 
     allow_election() {
       waited=0
+      if is_scaled_away "$primary"; then waited=$((primary_timeout - 10)); fi
       until send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; do
         waited=$((waited + 1))
         if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || [ "$(send_command "$primary" "$waiting_port" ping)" = PONG ]; }; then break; fi
         pause
       done
       rm -f "$DATA/empty"
-      until [ "$(send_command 127.0.0.1 6379 config set replica-priority 100)" = OK ]; do pause; done
+      configure replica-priority 100
+    }
+
+    watch_scale_down() {
+      until [ "$(cat "$replicas_file")" = 1 ]; do sleep 5; done
+      configure min-replicas-to-write 0
     }
 
     repair_log
@@ -236,6 +353,15 @@ data:
       wait "$waiting" || true
     fi
 
+    if [ -z "$(other_hosts)" ] && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
+      if [ -e "$DATA/empty" ]; then
+        echo "This is the only server, and it never got the data of $primary. Scale up again. To start empty, delete the claim and the pod." >&2
+        exit 1
+      fi
+      echo "The primary $primary was scaled away without handing over, so this server takes over. Its last writes may be only on its claim." >&2
+      primary=$me
+    fi
+
     follows=
     if [ "$primary" != "$me" ]; then
       follows="$primary 6379"
@@ -248,17 +374,10 @@ data:
       *-priority' '*) priority= ;;
       *) priority='replica-priority 0'; allow_election & ;;
     esac
-    reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
-    watch_certificates reload_certificates
-    {
-      listen_settings 6379
-      printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$priority"
-      if [ "$replicas" -gt 1 ]; then echo 'min-replicas-to-write 1'; fi
-      if [ -n "$follows" ]; then echo "replicaof $follows"; fi
-      acl_users +@all -@admin -@dangerous -function -script '+script|load' '+script|exists' +role +info
-    } > "$DATA/server.conf"
-    echo "$primary" | save "$DATA/primary"
-    exec "$server" "$DATA/server.conf" "$@"
+    required=0
+    if [ "$replicas" -gt 1 ]; then required=1; watch_scale_down & fi
+    watch_link &
+    run_server "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/take-over.sh
     . "$(dirname "$0")/library.sh"
@@ -288,7 +407,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 18015d656ce5414fa5e7d5913b29a2ddac670b977031e3c7031b3efd25d6a14c
+        cdk8s-stateful/scripts: c04fda78635704f7cb9444f84233b79477eefd40c4665bdd21a7bd3b1f7dac2b
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
@@ -331,6 +450,13 @@ spec:
                   name: sessions-password
           image: valkey/valkey:9.1
           imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /pinned-scripts/leave.sh
+                  - server
           livenessProbe:
             exec:
               command:
@@ -390,6 +516,10 @@ spec:
               name: configuration
               readOnly: true
               subPath: sentinel.sh
+            - mountPath: /pinned-scripts/leave.sh
+              name: configuration
+              readOnly: true
+              subPath: leave.sh
             - mountPath: /pinned-scripts/take-over.sh
               name: configuration
               readOnly: true
@@ -425,6 +555,13 @@ spec:
                   name: sessions-password
           image: valkey/valkey:9.1
           imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /pinned-scripts/leave.sh
+                  - sentinel
           name: sentinel
           ports:
             - containerPort: 26379
@@ -465,6 +602,10 @@ spec:
               name: configuration
               readOnly: true
               subPath: sentinel.sh
+            - mountPath: /pinned-scripts/leave.sh
+              name: configuration
+              readOnly: true
+              subPath: leave.sh
             - mountPath: /pinned-scripts/take-over.sh
               name: configuration
               readOnly: true
@@ -555,7 +696,7 @@ spec:
                   export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"
                   send_command() {
                     if [ -n "$CERTIFICATES" ]; then set -- --tls --cacert "$CERTIFICATES/ca.crt" "$@"; fi
-                    "$cli" --raw -e "$@"
+                    ${cli_timeout:+timeout $cli_timeout} "$cli" --raw -e "$@"
                   }
 
                   time_pattern='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z'

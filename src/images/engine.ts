@@ -67,6 +67,8 @@ interface Membership {
   readonly nodeNames?: Fact & { readonly variables: readonly string[] };
   /** How to remove a member for good. Until then the others count on it. */
   readonly leave?: string;
+  /** Whether a member that was scaled away joins again with its old claim. */
+  readonly rejoins?: boolean;
   /** Matches the same command in a script. After it, a member does not come back with its data. */
   readonly leaveCommand?: RegExp;
   /** How to save the data of members that leave, if they hold data that the others do not have. */

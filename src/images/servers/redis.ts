@@ -101,6 +101,8 @@ export const REDIS: Engine = {
   ],
   replicates: /replica|slaveof|sentinel|cluster-enabled|cluster-/i,
   oneWriter: true,
+  leave: 'SENTINEL FAILOVER until the primary is a pod that stays; afterwards SENTINEL RESET in each Sentinel',
+  rejoins: true,
   images: [
     bitnami('redis', { movedBy: ['dir'], requires: [passwordOfBitnami('REDIS_PASSWORD')] }),
     bitnami('valkey', { movedBy: ['dir'], requires: [passwordOfBitnami('VALKEY_PASSWORD')] }),

@@ -35,6 +35,7 @@ export const members = ruleForRun(EXISTING, (change) => {
   const removed = run.deleted.filter((ordinal) => ordinal >= wanted.start + wanted.replicas);
   const order = wanted.parallel && removed.length > 1 ? ' together (Parallel)' : ', one at a time';
   const claims = claimNames(change, run.claimsLeft);
+  const forClaims = engineIn(old)?.rejoins ? 'one may have the last writes' : 'delete before scaling up again';
   return {
     rule: 'quorum',
     headline: voters === undefined ? 'BREAKS' : 'QUORUM',
@@ -43,7 +44,7 @@ export const members = ruleForRun(EXISTING, (change) => {
       detail('stops', `${podNames(name, removed)}${removed.length > 1 ? order : ''}`),
       voters === undefined ? detail('data', 'data that no other member has is lost') : votes(voters, wanted),
       detail('first', first),
-      ...detailIf(claims.length > 0, 'claims', `${stay(claims)}; delete before scaling up again`),
+      ...detailIf(claims.length > 0, 'claims', `${stay(claims)}; ${forClaims}`),
     ],
   };
 });

@@ -10,5 +10,5 @@ password=$(printf %s "$PASSWORD" | tr -d '\r')
 export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"
 send_command() {
   if [ -n "$CERTIFICATES" ]; then set -- --tls --cacert "$CERTIFICATES/ca.crt" "$@"; fi
-  "$cli" --raw -e "$@"
+  ${cli_timeout:+timeout $cli_timeout} "$cli" --raw -e "$@"
 }

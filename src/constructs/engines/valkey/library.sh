@@ -73,15 +73,6 @@ save() {
   sync "$DATA"
 }
 
-# A power cut can leave zeros at the end of the append-only file, and the server would never start again.
-repair_log() {
-  for file in "$DATA"/appendonlydir/*.incr.aof; do
-    if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
-    echo "$file ends with a write that a power cut has interrupted, which is removed."
-    echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
-  done
-}
-
 # PID 1 ignores SIGTERM unless it has a handler, and a shell runs the handler only during `wait`.
 trap 'exit 143' TERM INT
 pause() { sleep 1 & wait "$!"; }

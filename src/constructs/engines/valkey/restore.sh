@@ -2,20 +2,21 @@
 # Restores a file of backup.sh into an empty database: a temporary server in this pod loads the file, and migrates each
 # key to the primary. It may run again: the key `restored-from` records which file is restored.
 #
-# Variables: FILE, PRIMARY_NAME (the name of the primary for Sentinel, unset without Sentinel), and those of
-# connection.sh.
+# Variables: FILE, PRIMARY_NAME (the name of the primary for Sentinel, unset without Sentinel), MODULES (the
+# `loadmodule` lines of the user), and those of connection.sh.
 
 #include connection.sh
+#include modules.sh
 
 #include ../shared/require-backup.sh
 echo "Waiting for the primary of $NAME."
-primary=
-if [ -z "${PRIMARY_NAME:-}" ]; then
-  primary=$NAME-read-write
-  until send_command -h "$primary" ping > /dev/null 2>&1; do sleep 1; done
-fi
-until [ -n "$primary" ]; do
-  primary=$(send_command -h "$NAME-sentinel" -p 26379 sentinel get-master-addr-by-name "$PRIMARY_NAME" 2> /dev/null | head -n 1)
+briefly() { (cli_timeout=3 send_command "$@" 2> /dev/null); }
+primary=$NAME-read-write
+while true; do
+  if [ -n "${PRIMARY_NAME:-}" ]; then
+    primary=$(briefly -h "$NAME-sentinel" -p 26379 sentinel get-master-addr-by-name "$PRIMARY_NAME" | head -n 1)
+  fi
+  if [ -n "$primary" ] && briefly -h "$primary" ping > /dev/null; then break; fi
   sleep 1
 done
 state=$(send_command -h "$primary" get restored-from)
@@ -37,6 +38,9 @@ local_command() { env -u REDISCLI_AUTH -u VALKEYCLI_AUTH "$cli" -s "$socket" --r
 cp "$FOLDER/$FILE" /tmp/restore.rdb
 {
   printf '%s\n' 'port 0' "unixsocket $socket" 'save ""' 'dir /tmp' 'dbfilename restore.rdb' 'loglevel warning'
+  # Without its module, a key can be neither loaded nor sent.
+  printf '%s\n' "${MODULES:-}"
+  printf %s "${MODULES:-}" | image_modules
   if [ -n "$CERTIFICATES" ]; then printf '%s\n' 'tls-cluster yes' "tls-ca-cert-file $CERTIFICATES/ca.crt" "tls-cert-file $CERTIFICATES/tls.crt" "tls-key-file $CERTIFICATES/tls.key"; fi
 } | "$server" - & server_id=$!
 until [ "$(local_command ping 2> /dev/null)" = PONG ]; do kill -0 "$server_id"; sleep 1; done

@@ -2,16 +2,26 @@
 # Starts the Sentinel of a server, once that server has joined.
 
 . "$(dirname "$0")/library.sh"
+#include ../shared/supervise.sh
 #include ../shared/watch-certificates.sh
 until [ -s "$DATA/primary" ]; do pause; done
 file="$DATA/sentinel.conf"
 touch "$file"
 primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
+# The saved primary may have been scaled away. The last server then takes over when it starts.
+if [ "$replicas" = 1 ] && [ "${primary:-$me}" != "$me" ]; then
+  until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
+  if [ "$role" = role:master ]; then primary=$me; fi
+fi
 {
   listen_settings 26379
   printf '%s\n' 'dir /tmp' "sentinel sentinel-pass \"$quoted\"" 'sentinel resolve-hostnames yes' 'sentinel announce-hostnames yes' "sentinel announce-ip $me"
-  printf "sentinel %s $primary_name %s\n" monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))" auth-pass "\"$quoted\"" \
-    down-after-milliseconds 5000 failover-timeout 30000 parallel-syncs "$replicas"
+  setting() { printf 'sentinel %s %s %s\n' "$1" "$primary_name" "$2"; }
+  setting monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))"
+  setting auth-pass "\"$quoted\""
+  setting down-after-milliseconds 5000
+  setting failover-timeout 30000
+  setting parallel-syncs "$replicas"
   acl_users allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe '+sentinel|get-master-addr-by-name' \
     '+sentinel|master' '+sentinel|masters' '+sentinel|replicas' '+sentinel|slaves' '+sentinel|sentinels'
   # Keep the state of Sentinel, except for servers that were scaled away.
@@ -20,7 +30,7 @@ primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
     /^sentinel known-(replica|sentinel) / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
   ' "$file"
 } | save "$file"
-if [ -z "$CERTIFICATES" ]; then exec "$server" "$file" --sentinel; fi
+if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
 # Sentinel has no command that loads a certificate. It starts again within the container, which takes a moment only.
 reload_certificates() { touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; }

@@ -3,7 +3,8 @@
 # server.
 
 . "$(dirname "$0")/library.sh"
-#include ../shared/watch-certificates.sh
+#include server.sh
+#include link.sh
 primary="$DATABASE-0.$SERVICE"
 
 # Replicas mirror their primary, so an empty primary would erase their data.
@@ -11,7 +12,7 @@ if [ "$me" = "$primary" ]; then
   has_logged=
   while [ ! -e "$DATA/primary" ]; do
     holder=$(for each in $(other_hosts); do
-      if send_command "$each" 6379 info persistence keyspace | grep -qE '^(db[0-9]|loading:1)'; then echo "$each"; fi
+      if send_command "$each" 6379 info | grep -qE '^(db[0-9]|loading:1)'; then echo "$each"; fi
     done | head -n 1)
     if [ -z "$holder" ]; then break; fi
     if [ -z "$has_logged" ]; then
@@ -22,13 +23,7 @@ if [ "$me" = "$primary" ]; then
   done
 fi
 repair_log
-reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
-watch_certificates reload_certificates
-{
-  listen_settings 6379
-  printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me"
-  if [ "$me" != "$primary" ]; then echo "replicaof $primary 6379"; fi
-  acl_users +@all -@admin -@dangerous -function -script '+script|load' '+script|exists' +role +info
-} > "$DATA/server.conf"
-echo "$primary" | save "$DATA/primary"
-exec "$server" "$DATA/server.conf" "$@"
+if [ "$me" = "$primary" ]; then run_server '' "$@"; fi
+watch_link &
+# The address of the Service stays when the primary gets a new one, so no cache of DNS delays the replica.
+run_server "replicaof $DATABASE-read-write 6379" "$@"

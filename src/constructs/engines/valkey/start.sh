@@ -2,7 +2,8 @@
 # Starts the server, as primary or replica. Arguments: settings of the server.
 
 . "$(dirname "$0")/library.sh"
-#include ../shared/watch-certificates.sh
+#include server.sh
+#include link.sh
 
 # Prints EPOCH PRIMARY FLAGS from the Sentinel of each other server, highest epoch first.
 sentinel_views() {
@@ -18,6 +19,8 @@ newest_primary() { head -n 1 | cut -d ' ' -f 2; }
 all_are_new() {
   for each in $(other_hosts); do [ "$(send_command "$each" "$waiting_port" ping)" = PONG ] || return 1; done
 }
+
+is_scaled_away() { pod=${1%%.*}; [ "${pod##*-}" -ge "$replicas" ]; }
 
 last=
 log_once() {
@@ -46,16 +49,23 @@ rejoin() {
 primary_timeout=300
 
 # A restarted replica has lost its replication offset, so Sentinel could elect it although it is hours behind. It
-# becomes eligible once it has caught up, or when the primary has lost its data or stays away.
+# becomes eligible once it has caught up, or when the primary has lost its data, stays away, or was scaled away.
 allow_election() {
   waited=0
+  if is_scaled_away "$primary"; then waited=$((primary_timeout - 10)); fi
   until send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; do
     waited=$((waited + 1))
     if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || [ "$(send_command "$primary" "$waiting_port" ping)" = PONG ]; }; then break; fi
     pause
   done
   rm -f "$DATA/empty"
-  until [ "$(send_command 127.0.0.1 6379 config set replica-priority 100)" = OK ]; do pause; done
+  configure replica-priority 100
+}
+
+# The last server of a scale-down has no replicas to wait for. The kubelet updates the file within a minute or two.
+watch_scale_down() {
+  until [ "$(cat "$replicas_file")" = 1 ]; do sleep 5; done
+  configure min-replicas-to-write 0
 }
 
 repair_log
@@ -89,6 +99,15 @@ if [ -n "$waiting" ]; then
   wait "$waiting" || true
 fi
 
+if [ -z "$(other_hosts)" ] && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
+  if [ -e "$DATA/empty" ]; then
+    echo "This is the only server, and it never got the data of $primary. Scale up again. To start empty, delete the claim and the pod." >&2
+    exit 1
+  fi
+  echo "The primary $primary was scaled away without handing over, so this server takes over. Its last writes may be only on its claim." >&2
+  primary=$me
+fi
+
 # A former primary may have been replaced. Until that is known it replicates from a closed port, so it accepts no writes
 # and serves no replicas.
 follows=
@@ -104,16 +123,8 @@ case " $* " in
   *-priority' '*) priority= ;;
   *) priority='replica-priority 0'; allow_election & ;;
 esac
-reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
-watch_certificates reload_certificates
-{
-  listen_settings 6379
-  printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$priority"
-  # A primary without replicas may have been replaced, so it refuses writes.
-  if [ "$replicas" -gt 1 ]; then echo 'min-replicas-to-write 1'; fi
-  if [ -n "$follows" ]; then echo "replicaof $follows"; fi
-  # Functions are global, so applications may not use them. Client libraries send ROLE and INFO when they connect.
-  acl_users +@all -@admin -@dangerous -function -script '+script|load' '+script|exists' +role +info
-} > "$DATA/server.conf"
-echo "$primary" | save "$DATA/primary"
-exec "$server" "$DATA/server.conf" "$@"
+# A primary without replicas may have been replaced, so it refuses writes.
+required=0
+if [ "$replicas" -gt 1 ]; then required=1; watch_scale_down & fi
+watch_link &
+run_server "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"

@@ -20,7 +20,7 @@ import { script } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
-import { values } from '../shared/values';
+import { literal, values } from '../shared/values';
 
 const PORT = clientPorts('valkey/valkey').client;
 const SENTINEL_PORT = clientPorts('valkey/valkey').sentinel;
@@ -28,6 +28,7 @@ const METRICS_PORT = 9121;
 const IMAGE = officialImage('valkey/valkey');
 const DATA = IMAGE.dataPath;
 const LINES = 'more.conf';
+const LINES_FILE = `${SCRIPTS}/${LINES}`;
 
 /**
  * Databases are prefixes of keys and channels. A colon follows them, so no database can match the keys of another.
@@ -167,6 +168,7 @@ export class Valkey extends SharedEngine {
       why: 'a tag that names no release moves to the next one, whose files the one before does not read',
       example: isValkey ? '9.1' : '8.2',
     });
+    requireNames(workload, this.options);
     const common = {
       image: request.image,
       securityContext: UNPRIVILEGED,
@@ -186,14 +188,19 @@ export class Valkey extends SharedEngine {
         startup: probe('alive.sh', { failureThreshold: 360 }),
         liveness: probe('alive.sh', { failureThreshold: 6 }),
         readiness: probe('ready.sh', { periodSeconds: Duration.seconds(5) }),
+        lifecycle: hasSentinel ? leave('server') : undefined,
       }),
       ...hasSentinel ? [workload.addContainer({ ...common, ...sentinelContainer() })] : [],
     ];
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
     const scripts = {
       'library.sh': script('valkey/library.sh', { replicas_file: REPLICAS_FILE }),
-      'start.sh': script(hasSentinel ? 'valkey/start.sh' : 'valkey/start-fixed.sh'),
-      ...hasSentinel && { 'sentinel.sh': script('valkey/sentinel.sh'), 'take-over.sh': script('valkey/take-over.sh') },
+      'start.sh': script(hasSentinel ? 'valkey/start.sh' : 'valkey/start-fixed.sh', { lines_file: LINES_FILE }),
+      ...hasSentinel && {
+        'sentinel.sh': script('valkey/sentinel.sh'),
+        'leave.sh': script('valkey/leave.sh'),
+        'take-over.sh': script('valkey/take-over.sh'),
+      },
       'alive.sh': script('valkey/alive.sh'),
       'ready.sh': script('valkey/ready.sh'),
     };
@@ -251,8 +258,12 @@ export class Valkey extends SharedEngine {
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const restore = task(workload, request, this.options, script('valkey/restore.sh'));
-    const sentinel = this.hasSentinel ? values({ PRIMARY_NAME: this.options.primaryName ?? workload.name }) : {};
-    return { ...restore, environment: { ...restore.environment, ...sentinel } };
+    const modules = modulesOf(this.options);
+    const more = values({
+      ...this.hasSentinel && { PRIMARY_NAME: literal(this.options.primaryName || workload.name) },
+      ...modules.length > 0 && { MODULES: literal(modules.join('\n')) },
+    });
+    return { ...restore, environment: { ...restore.environment, ...more } };
   }
 
   private settings(request: DatabaseRequest): { [name: string]: string } {
@@ -262,7 +273,7 @@ export class Valkey extends SharedEngine {
       // At this limit the server refuses writes. Otherwise it would be killed at the memory limit.
       ...(memory ? { maxmemory: `${memory}mb` } : {}),
       ...this.options.configuration,
-      ...this.options.configurationLines && { include: `${SCRIPTS}/${LINES}` },
+      ...this.options.configurationLines && { include: LINES_FILE },
     };
   }
 }
@@ -273,7 +284,37 @@ const sentinelContainer = (): kplus.ContainerOpts => ({
   ports: [{ number: SENTINEL_PORT, name: 'sentinel' }],
   resources: SMALL,
   readiness: kplus.Probe.fromTcpSocket({ port: SENTINEL_PORT, periodSeconds: Duration.seconds(5) }),
+  lifecycle: leave('sentinel'),
 });
+
+const leave = (container: string): kplus.ContainerLifecycle =>
+  ({ preStop: kplus.Handler.fromCommand(['sh', `${PINNED}/leave.sh`, container]) });
+
+/** The `loadmodule` lines of the user. */
+function modulesOf({ configuration: { loadmodule } = {}, configurationLines = [] }: ValkeyOptions): string[] {
+  const lines = configurationLines.filter((line) => /^\s*loadmodule\s/i.test(line));
+  return loadmodule ? [`loadmodule ${loadmodule}`, ...lines] : lines;
+}
+
+/** @throws if Sentinel cannot use the names */
+function requireNames(workload: StatefulWorkload, { primaryName, domain }: ValkeyOptions): void {
+  if (primaryName && /[\s"'\\,]/.test(primaryName)) {
+    refuse(
+      workload,
+      `primaryName is '${primaryName}'`,
+      'Sentinel takes no white space, quotes, backslashes or commas in it',
+      "Write a name such as 'mymaster'",
+    );
+  }
+  if (domain && !/^[\w.-]+$/.test(domain)) {
+    refuse(
+      workload,
+      `domain is '${domain}'`,
+      'it is the end of host names, and no server could resolve another',
+      "Write a domain such as 'shop.svc.cluster.local'",
+    );
+  }
+}
 
 /** The variables of library.sh. None depends on the number of replicas, so that scaling restarts no server. */
 function environment(
@@ -287,7 +328,7 @@ function environment(
       DATABASE: workload.name,
       DATA,
       CERTIFICATES: request.tls ? CERTIFICATES : '',
-      ...primaryName && { PRIMARY_NAME: primaryName },
+      ...primaryName && { PRIMARY_NAME: literal(primaryName) },
     }),
     PASSWORD: passwordOf(workload, request, options),
   };

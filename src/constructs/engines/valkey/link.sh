@@ -1,0 +1,14 @@
+# watch_link runs in the background of a server that may be a replica. Packets to a deleted pod are dropped, and DNS
+# caches its address, so an attempt to connect can hang until repl-timeout, by default 60 seconds. That limit also
+# covers a full copy, so it is lowered only while the replica has no connection. Each attempt resolves the name anew.
+
+is_connecting() { send_command 127.0.0.1 6379 role | grep -qxE 'connect(ing)?'; }
+watch_link() {
+  while sleep 2; do
+    if ! is_connecting; then continue; fi
+    usual=$(send_command 127.0.0.1 6379 config get repl-timeout | grep -x '[0-9][0-9]*') || continue
+    configure repl-timeout 2
+    while is_connecting; do sleep 1; done
+    configure repl-timeout "$usual"
+  done
+}
