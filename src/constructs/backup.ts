@@ -32,12 +32,13 @@ export interface ObjectStore {
   /**
    * The name of an existing Secret with the settings of the store. Its keys are the options of rclone in capitals. For
    * S3: `TYPE` with the value `s3`, `PROVIDER`, `REGION` or `ENDPOINT`, `ACCESS_KEY_ID` and `SECRET_ACCESS_KEY`. With
-   * `ENV_AUTH` set to `true`, rclone uses the identity of `serviceAccount` instead of a key.
+   * `ENV_AUTH` set to `true`, rclone uses the identity of `serviceAccount` instead of a key. With
+   * `NO_CHECK_BUCKET` set to `true`, it does not create a bucket that is missing.
    */
   readonly secretName: string;
 
   /**
-   * The image of rclone.
+   * The image of rclone. It needs a shell.
    *
    * @default 'rclone/rclone:1.73.3'
    */

@@ -1,7 +1,11 @@
 import { Construct } from 'constructs';
 import { ObjectStore } from './backup';
+import { script } from './engines/shared/script';
+import { literal } from './engines/shared/values';
 import * as kplus from './kplus';
 import { refuse } from './refuse';
+import { requireName } from './require';
+import { dnsSubdomain } from '../admission/names';
 
 /** Matches the time in the name of a backup, as `time_pattern` in engines/shared/backup-files.sh does. */
 const TIME = `${'[0-9]'.repeat(8)}T${'[0-9]'.repeat(6)}Z`;
@@ -11,16 +15,16 @@ export type Transfer = Pick<kplus.ContainerProps, 'name' | 'image' | 'command' |
 
 /** Copies all backups of a database that the store lacks, including those whose upload failed earlier. */
 export function upload(scope: Construct, store: ObjectStore, folder: string, database: string): Transfer {
-  return rclone(scope, 'upload', store, ['copy', `--include=/${database}-${TIME}.*`, folder, `store:${store.path}`]);
+  return rclone(scope, 'upload', store, folder, `/${database}-${TIME}.*`);
 }
 
 /** Copies one backup to the folder. */
 export function download(scope: Construct, store: ObjectStore, folder: string, file: string): Transfer {
-  return rclone(scope, 'download', store, ['copyto', `store:${store.path.replace(/\/+$/, '')}/${file}`, `${folder}/${file}`]);
+  return rclone(scope, 'download', store, folder, file);
 }
 
 /** The Secret configures the remote `store`: https://rclone.org/docs/#config-file */
-function rclone(scope: Construct, name: string, store: ObjectStore, args: readonly string[]): Transfer {
+function rclone(scope: Construct, name: string, store: ObjectStore, folder: string, file: string): Transfer {
   if (store.path === '' || store.path.includes('://')) {
     refuse(
       scope,
@@ -29,11 +33,13 @@ function rclone(scope: Construct, name: string, store: ObjectStore, args: readon
       "Write a path such as 'backups/production'",
     );
   }
+  requireName(scope, 'the Secret of the object store', store.secretName, dnsSubdomain);
+  const path = literal(store.path.replace(/(?<=.)\/+$/, ''));
   const secret = kplus.Secret.fromSecretName(scope, `ObjectStore-${name}`, store.secretName);
   return {
     name,
     image: store.image ?? 'rclone/rclone:1.73.3',
-    command: ['rclone', '--config=', '--verbose', ...args],
+    command: ['sh', '-c', script('shared/transfer.sh'), 'transfer', name, folder, path, file],
     envFrom: [new kplus.EnvFrom(undefined, 'RCLONE_CONFIG_STORE_', secret)],
   };
 }

@@ -50,7 +50,7 @@ test('a failed upload is repeated without another backup, and only rclone gets t
   const [backup, restore] = [podOf(objects, 'CronJob'), podOf(objects, 'Job')];
   expect(backup).toMatchObject({ restartPolicy: 'OnFailure', initContainers: [{ name: 'backup' }], containers: [{ name: 'upload', envFrom }] });
   expect(restore).toMatchObject({ initContainers: [{ name: 'download', envFrom }], containers: [{ name: 'restore' }] });
-  expect(restore.initContainers[0].command.slice(-2)).toEqual(['store:bucket/folder/db.sql.gz', '/backups/db.sql.gz']);
+  expect(restore.initContainers[0].command.slice(-4)).toEqual(['download', '/backups', 'bucket/folder', 'db.sql.gz']);
   expect([backup.initContainers[0].envFrom, restore.containers[0].envFrom]).toEqual([undefined, undefined]);
 });
 

@@ -3,6 +3,8 @@ import { Descriptor, engineOf, Mode, secretsOf } from './descriptor';
 import { backupClaim } from './synthesized';
 import { Credentials, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../../src';
 
+const STORE = { path: 'backups', secretName: 'store' };
+
 /** The manifests of an engine in one of its modes. */
 export interface Variant {
   readonly name: string;
@@ -41,6 +43,6 @@ function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps
     ...base.credentialsSecretName && { credentialsSecretName: undefined, credentials: Credentials.generated() },
     tlsSecretName: mode.isOpen ? undefined : 'certificate',
     zones: engine.supportsZones ? Zones.fromNode() : undefined,
-    ...descriptor.hasBackups === false ? {} : { backup: { schedule: Cron.daily(), claim }, restore: { claim, file: 'db-20260102T030000Z' } },
+    ...descriptor.hasBackups === false ? {} : { backup: { schedule: Cron.daily(), claim, objectStore: STORE }, restore: { claim, file: 'db-20260102T030000Z' } },
   };
 }
