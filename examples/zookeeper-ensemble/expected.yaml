@@ -111,6 +111,28 @@ data:
         fi
       done
     }
+    is_own_name() {
+      address=$(getent ahosts "$1" | awk 'NR == 1 { print $1 }')
+      [ -n "$address" ] && grep -q "^${address}[[:space:]]" /etc/hosts
+    }
+    await_own_name() {
+      if ! command -v getent > /dev/null; then return 0; fi
+      deadline=$(($(date +%s) + 45))
+      while sleep 2 && [ "$(date +%s)" -lt "$deadline" ]; do
+        if is_own_name "$1" && is_own_name "$1" && is_own_name "$1"; then return 0; fi
+      done
+      echo "$1 does not resolve to the address of this pod. The server starts, but the others may not reach it." >&2
+    }
+    supervise() {
+      "$@" &
+      supervised=$!
+      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
+      while true; do
+        is_interrupted='' status=0
+        wait "$supervised" || status=$?
+        if [ -z "$is_interrupted" ]; then exit "$status"; fi
+      done
+    }
     read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
     watch_certificates() {
       if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
@@ -161,6 +183,10 @@ data:
       for each; do if is_open "$each" "$server_port"; then return 0; fi; done
       return 1
     }
+    if [ -n "$others" ] && has_data; then
+      trap 'exit 143' TERM
+      await_own_name "$(printf '%s\n' "$@" | sed -n "s/^server.$ZOO_MY_ID=\([^:]*\).*/\1/p")"
+    fi
     founder=$data/version-2/founder
     if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
     is_founder=yes
@@ -187,8 +213,9 @@ data:
     watch_certificates reload_certificates
     if [ -n "${KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
 
-    export JAVA_TOOL_OPTIONS="-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 ${JAVA_TOOL_OPTIONS:-}"
-    exec /docker-entrypoint.sh zkServer.sh start-foreground
+    java_names='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1'
+    export JAVA_TOOL_OPTIONS="$java_names ${JAVA_TOOL_OPTIONS:-}"
+    supervise /docker-entrypoint.sh zkServer.sh start-foreground
 immutable: false
 ---
 apiVersion: apps/v1
@@ -212,7 +239,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 856675901a6b4567b45088914aaecc412ff94128770628012182a061078593b7
+        cdk8s-stateful/scripts: 57e4c1ba9633ab951121b511b13d50ce2e6744be5b75c49d192a7f3dfa6a431a
       labels:
         app.kubernetes.io/instance: coordination
         app.kubernetes.io/name: zookeeper

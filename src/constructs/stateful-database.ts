@@ -21,7 +21,7 @@ import { StatefulDatabaseProps } from './stateful-database-props';
 import { StatefulWorkload } from './stateful-workload';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
 import { Zones } from './zones';
-import { dns1035Label } from '../admission/names';
+import { dns1035Label, dnsSubdomain } from '../admission/names';
 import { QUORUM_ANNOTATION } from '../manifest/annotations';
 
 /** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
@@ -265,6 +265,7 @@ export class StatefulDatabase extends Construct {
         'Leave tlsSecretName out and mount the Secret as the engine needs it, or, in an engine of your own, set supportsTls and use request.tls',
       );
     }
+    requireName(this, 'tlsSecretName', tlsSecretName, dnsSubdomain);
     return this.secret('Certificate', tlsSecretName);
   }
 

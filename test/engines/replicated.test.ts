@@ -106,7 +106,7 @@ describe.each([
 
   test('the heap is half of the memory limit, up to the limit for compressed pointers', () => {
     const heapOf = (gibibytes: number): string => templateOf(synthesize(engine({ version }), { resources: { memory: { limit: Size.gibibytes(gibibytes) } } }))
-      .spec.containers[0].env.find(({ name }: any) => name.endsWith('_JAVA_OPTS')).value;
+      .spec.containers[0].env.find(({ name }: any) => name.endsWith('_JAVA_OPTS')).value.replace(/ -D.*/, '');
     expect([heapOf(2), heapOf(128)]).toEqual(['-Xms1024m -Xmx1024m', '-Xms31744m -Xmx31744m']);
   });
 });

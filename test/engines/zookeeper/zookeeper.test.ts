@@ -128,7 +128,7 @@ function start(folder: string, podName: string, { servers = 3, environment = {} 
   writeFileSync(entrypoint, '#!/bin/sh\necho "$ZOO_MY_ID $*"\n', { mode: 0o755 });
   mkdirSync(join(folder, 'version-2'), { recursive: true });
   writeFileSync(join(folder, 'version-2/currentEpoch'), '1');
-  const text = ensemble().find(({ kind }) => kind === 'ConfigMap').data['start.sh'].replace('while sleep 10', 'while false').replace('/docker-entrypoint.sh', entrypoint);
+  const text = ensemble().find(({ kind }) => kind === 'ConfigMap').data['start.sh'].replace('while sleep 10', 'while false').replace('await_own_name "', ': "').replace('/docker-entrypoint.sh', entrypoint);
   const ZOO_SERVERS = Array.from({ length: servers }, (_, i) => `server.${i + 1}=zk-${i}`).join(' ');
   return spawnSync('sh', ['-c', text], { env: { ...process.env, POD_NAME: podName, ZOO_DATA_DIR: folder, ZOO_DATA_LOG_DIR: folder, ZOO_SERVERS, ...environment }, encoding: 'utf8' });
 }

@@ -11,6 +11,7 @@
 
 set -eu
 umask 077
+#include ../shared/supervise.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
 trap 'exit 1' TERM
@@ -153,7 +154,23 @@ for seed in 0 1 2; do if [ "$seed" != "$ordinal" ]; then seeds="$seeds${seeds:+,
 # A member is its own seed, so that it can start alone. A new server must not be one: seeds join without streaming data.
 if [ -e "$storage/member" ]; then seeds="$seeds,$POD_IP"; fi
 print_configuration "$seeds" "$@" > /tmp/cassandra.yaml
+
+# The server resolves its seeds once, and DNS may have had their old addresses then. After all pods were replaced, each
+# server would stay alone.
+seed_addresses() { for seed in ${seeds//,/ }; do getent ahosts "$seed" || true; done | cut -d ' ' -f 1 | sort -u; }
+watch_seeds() {
+  loaded=$(seed_addresses)
+  until (: < "/dev/tcp/$POD_IP/9042") 2> /dev/null; do sleep 5; done
+  while sleep 5; do
+    addresses=$(seed_addresses)
+    if ! grep -qvxFe "$loaded" <<< "$addresses"; then continue; fi
+    if nodetool reloadseeds; then loaded=$addresses; else sleep 60; fi
+  done
+}
+if [ "$replicas" -gt 1 ]; then watch_seeds & fi
+#include ../shared/java-names.sh
+export JVM_EXTRA_OPTS="$java_names ${JVM_EXTRA_OPTS:-}"
 if [ -n "${DATABASES:-}" ]; then bash "$here/databases.sh" & fi
 while true; do python3 "$here/agent.py" || sleep 1; done &
-if [ -n "${JAVA_AGENT:-}" ]; then export JVM_EXTRA_OPTS="-javaagent:$JAVA_AGENT ${JVM_EXTRA_OPTS:-}"; fi
-start_server
+if [ -n "${JAVA_AGENT:-}" ]; then export JVM_EXTRA_OPTS="-javaagent:$JAVA_AGENT $JVM_EXTRA_OPTS"; fi
+supervise start_server

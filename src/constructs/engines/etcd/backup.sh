@@ -4,7 +4,7 @@
 # Values: shell_folder.
 
 set -eu
-export PATH="$shell_folder:$PATH"
+#include busybox.sh
 umask 077
 #include ../shared/backup-files.sh
 

@@ -9,6 +9,7 @@ import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { certificates } from '../shared/certificates';
 import { configMap } from '../shared/configuration';
+import { goMemory } from '../shared/memory';
 import { clientPorts, memberPorts } from '../shared/official-image';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
@@ -142,7 +143,9 @@ export class Etcd extends DatabaseEngine {
       command: ['etcd'],
       args: argumentsOf(settings),
       ports: { client: CLIENT_PORT, peer: PEER_PORT, metrics: METRICS_PORT },
-      environment: { ...namespace, ETCD_INITIAL_CLUSTER: initial, ETCD_INITIAL_CLUSTER_STATE: state },
+      environment: {
+        ...namespace, ETCD_INITIAL_CLUSTER: initial, ETCD_INITIAL_CLUSTER_STATE: state, ...values(goMemory(request)),
+      },
       dataPath: DATA,
       startup: alive(360),
       liveness: alive(6),

@@ -1,17 +1,34 @@
 #!/bin/sh
-# Holds back a server without data until it is safe to start. etcd would start it under the id that it had before it
-# lost its volume, and its vote could elect a server that lacks committed writes. So it starts only if no server has
-# ever had a key, or if the leader knows it as a member that has never run. It becomes such a member by itself if it is
-# the only one that is missing.
+# Holds back a server with data until the others can reach it by its name, and one without data until it is safe to
+# start. etcd would start it under the id that it had before it lost its volume, and its vote could elect a server that
+# lacks committed writes. So it starts only if no server has ever had a key, or if the leader knows it as a member that
+# has never run. It becomes such a member by itself if it is the only one that is missing.
 #
 # Variables: STATE, MEMBERS, FOUNDING_NAME (the token), POD_NAME, URL (its peer URL), SCHEME, and those of etcdctl.
 # Values: shell_folder, client_port, metrics_port.
 
 set -eu
-export PATH="$shell_folder:$PATH"
-#include without-data.sh
+#include busybox.sh
 #include peers.sh
 others=$(for url in $urls; do if [ "$url" != "$URL" ]; then host_of "$url"; fi; done)
+
+# Waits until the name of this pod leads to it, as shared/own-name.sh does. BusyBox has no getent.
+await_own_name() {
+  mkdir -p /tmp/name
+  echo "$POD_NAME" > /tmp/name/name
+  httpd -f -p "$metrics_port" -h /tmp/name &
+  deadline=$(($(date +%s) + 45))
+  while sleep 1 && [ "$(date +%s)" -lt "$deadline" ]; do
+    if is_own_name && is_own_name && is_own_name; then break; fi
+  done
+}
+is_own_name() { [ "$(fetch "$(host_of "$URL")" name)" = "$POD_NAME" ]; }
+#include data.sh
+if has_data; then
+  if [ -n "$others" ]; then await_own_name; fi
+  exit 0
+fi
+
 etcdctl_at() { to=$1; shift; etcdctl --endpoints="$SCHEME://$to:$client_port" --dial-timeout=5s --command-timeout=10s "$@"; }
 
 # Serve the metric that the others read from a running server, to show that this one is empty.

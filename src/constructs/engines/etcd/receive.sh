@@ -7,9 +7,9 @@
 # Values: shell_folder, inbox_port.
 
 set -eu
-export PATH="$shell_folder:$PATH"
-#include without-data.sh
-if [ "$STATE" != new ]; then exit 0; fi
+#include busybox.sh
+#include data.sh
+if has_data || [ "$STATE" != new ]; then exit 0; fi
 get() { etcdctl --endpoints=http://127.0.0.1:2377 --command-timeout=1m get --print-value-only "$1"; }
 
 if [ ! -e received.db ]; then

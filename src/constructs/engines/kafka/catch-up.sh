@@ -3,9 +3,11 @@
 # before that, and if the next server stopped then, producers would have to wait for `min.insync.replicas`.
 
 #include tools.sh
+#include ../shared/own-name.sh
 server=$POD_HOST
-# Not `is_open`: the timeout of BusyBox leaves a process behind, which Java as PID 1 never reaps.
 until (: < /dev/tcp/127.0.0.1/9092) 2> /dev/null; do sleep 1; done
+# The tools need this name, too: without it they fail at once, and the server would skip its check.
+await_own_name "$server"
 if earlier=$(cat /var/lib/kafka/data/reassigned/* 2> /dev/null); then
   earlier=${earlier//$'\n'/,}
   reassign "$earlier" || reassign "$earlier" || echo "Cannot give this server its partitions back. Use kafka-reassign-partitions.sh with: $earlier" >&2

@@ -4,6 +4,7 @@
 
 set -eu
 LC_ALL=C
+#include ../shared/is-open.sh
 
 admin() {
   KAFKA_HEAP_OPTS=-Xmx128m "/opt/kafka/bin/kafka-$1.sh" --bootstrap-server "$POD_HOST:9092" --command-config /tmp/admin.properties "${@:2}"
@@ -16,7 +17,7 @@ apply_user() {
     --topic "$name." --group "$name." --transactional-id "$name."
 }
 
-until (: < "/dev/tcp/$POD_HOST/9092") 2> /dev/null; do sleep 1; done
+until is_open "$POD_HOST" 9092; do sleep 1; done
 for number in $(seq "$DATABASES"); do
   name="DATABASE_${number}_NAME" user="DATABASE_${number}_USER" password="DATABASE_${number}_PASSWORD"
   name=${!name} user=${!user} password=${!password}

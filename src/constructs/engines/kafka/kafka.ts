@@ -18,6 +18,7 @@ import { PINNED } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES, members } from '../shared/server';
+import { requireSingleLines } from '../shared/settings';
 import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 import { voters } from '../shared/voters';
@@ -123,6 +124,8 @@ export class Kafka extends SharedEngine {
     });
     if (this.databases.length > 0) requireCredentials(workload, request, 'Kafka', ['password']);
     requireEncryption(workload, request);
+    requireSingleLines(workload, { name: 'server.properties', continuesLines: true }, this.options.configuration);
+    const heapOptions = heap(request);
     addServer(workload, request, {
       name: 'kafka',
       command: ['sh', `${PINNED}/start.sh`],
@@ -133,7 +136,7 @@ export class Kafka extends SharedEngine {
           CLUSTER_ID: clusterId(workload),
           CONTROLLERS: String(voters(request)),
           ...(request.tls ? { CERTIFICATES } : {}),
-          ...heap(request, 'KAFKA_HEAP_OPTS'),
+          ...(heapOptions ? { KAFKA_HEAP_OPTS: heapOptions } : {}),
         }),
         ...(request.credentials ? { PASSWORD: request.credentials.envValue('password') } : {}),
         ...databaseVariables(workload, this.databases, KAFKA_NAMING),

@@ -8,11 +8,14 @@
 set -eu
 umask 077
 #include ../shared/empty-voter.sh
+#include ../shared/supervise.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
 ordinal="${POD_NAME##*-}"
 properties=/tmp/server.properties
 #include ../shared/read-zone.sh
+#include ../shared/java-names.sh
+export KAFKA_OPTS="$java_names ${KAFKA_OPTS:-}"
 
 # Controllers with different voter lists could each form a majority, and lose each other's writes.
 known=/var/lib/kafka/data/controllers
@@ -91,8 +94,8 @@ bash "$(dirname "$0")/catch-up.sh" &
 bash "$(dirname "$0")/tell-ends.sh" "$(setting log.dirs)" &
 # Users are shared by the cluster, so one server creates them.
 if [ -n "${DATABASES:-}" ] && [ "$ordinal" = 0 ]; then bash "$(dirname "$0")/databases.sh" & fi
-if [ -n "${JAVA_AGENT:-}" ]; then export KAFKA_OPTS="-javaagent:$JAVA_AGENT ${KAFKA_OPTS:-}"; fi
+if [ -n "${JAVA_AGENT:-}" ]; then export KAFKA_OPTS="-javaagent:$JAVA_AGENT $KAFKA_OPTS"; fi
 # The defaults write files into the container, which nobody deletes, and keep the messages of the controller out of its
 # log.
 export KAFKA_LOG4J_OPTS="${KAFKA_LOG4J_OPTS:--Dlog4j2.configurationFile=$(dirname "$0")/log4j2.properties}" EXTRA_ARGS="${EXTRA_ARGS--name kafkaServer}"
-exec /opt/kafka/bin/kafka-server-start.sh "$properties"
+supervise /opt/kafka/bin/kafka-server-start.sh "$properties"

@@ -23,7 +23,6 @@ serve_offsets() {
 }
 
 # Until its port opens, the server has not recovered its logs, and cannot be elected.
-# Not `is_open`: the timeout of BusyBox leaves a process behind, which Java as PID 1 never reaps.
 until (: < /dev/tcp/127.0.0.1/9092) 2> /dev/null; do sleep 1; done
 rm -f /tmp/questions /tmp/answers
 mkfifo /tmp/questions /tmp/answers

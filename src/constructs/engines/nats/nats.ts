@@ -12,7 +12,7 @@ import { certificates, RELOAD_ANNOTATION } from '../shared/certificates';
 import { configMap } from '../shared/configuration';
 import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
-import { plannedMemory } from '../shared/memory';
+import { goMemory, plannedMemory } from '../shared/memory';
 import { clientPorts, memberPorts } from '../shared/official-image';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
@@ -126,7 +126,6 @@ export class Nats extends SharedEngine {
     const { configuration = {} } = this.options;
     // A block `cluster` of the user replaces ours, with the routes in it.
     const hasOwnCluster = 'cluster' in configuration;
-    const memory = plannedMemory(request);
     // The server loads certificates on SIGHUP, and it takes a shell to send one.
     const hasShell = request.image === this.image || request.image.includes('alpine');
     const renews = request.tls !== undefined && hasShell;
@@ -139,8 +138,7 @@ export class Nats extends SharedEngine {
       environment: {
         ...(hasOwnCluster ? { ROUTES: routes } : {}),
         ...(renews ? values({ CERTIFICATES }) : {}),
-        // The garbage collector of Go does not know the limit of the container.
-        ...(memory ? values({ GOMEMLIMIT: `${memory}MiB` }) : {}),
+        ...values(goMemory(request)),
         PASSWORD: credentials.envValue('password'),
         SYSTEM_PASSWORD: credentials.envValue('system-password'),
         // The server parses variables like its configuration file, so strings need quotes.

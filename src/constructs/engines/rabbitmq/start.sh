@@ -13,6 +13,11 @@ set -euo pipefail
 #include ../shared/is-open.sh
 others=$(sed "s/.*@//; /^$POD_NAME\./d" "$RABBITMQ_CONFIG_FILES/members.conf")
 
+# The server exits if it cannot reach its own epmd by its name: duplicate_node_check in rabbit_prelaunch_dist.erl
+#include ../shared/own-name.sh
+trap 'exit 143' TERM
+await_own_name "$POD_HOST"
+
 # Repairs the files that the server does not sync, and with which it never starts again if a power cut left them empty.
 # A server that has no copy of its feature flags, and has not joined yet, was never ready, and starts anew.
 data=${RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME
@@ -151,4 +156,5 @@ application:set_env(rabbit, default_policies, [{operator, lists:keystore(Name, 1
     echo 'Virtual hosts of applications are there, and their users have the passwords of the Secrets.'
   fi
 } &
+# That is a shell script, which passes signals on and reaps orphans.
 exec rabbitmq-server

@@ -16,6 +16,8 @@ export const ELASTICSEARCH: SearchProduct = {
   example: '9.2.3',
   founders: 'cluster.initial_master_nodes',
   javaOptions: 'ES_JAVA_OPTS',
+  propertyPrefix: 'es',
+  hasInit: true,
   user: 'elastic',
   password: 'ELASTIC_PASSWORD',
   // ReservedRealm.java

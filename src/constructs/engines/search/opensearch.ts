@@ -23,6 +23,7 @@ export const OPENSEARCH: SearchProduct = {
   example: '3.4.0',
   founders: 'cluster.initial_cluster_manager_nodes',
   javaOptions: 'OPENSEARCH_JAVA_OPTS',
+  propertyPrefix: 'opensearch',
   user: 'admin',
   password: 'OPENSEARCH_INITIAL_ADMIN_PASSWORD',
   settings: [/^[a-z0-9_]+\.[a-z0-9_]/, 'a dot'],

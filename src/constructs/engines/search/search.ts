@@ -1,4 +1,4 @@
-import { Duration } from 'cdk8s';
+import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import { mountRepositories, repositorySetting, snapshotTask } from './backup';
 import { EXPORTER, searchNaming, SearchSecurity, searchStartFiles } from './databases';
 import { ClientService } from '../../client-service';
@@ -23,6 +23,7 @@ import { values } from '../shared/values';
 
 const PORT = clientPorts('elasticsearch').client;
 const METRICS_PORT = 9114;
+const SHARES_PROCESSES = '/spec/template/spec/shareProcessNamespace';
 
 /**
  * The id of the pod: the only random value that its containers share without a Secret. Whoever may read the pod knows
@@ -95,6 +96,10 @@ export interface SearchProduct {
   readonly founders: string;
   /** The variable with Java options. */
   readonly javaOptions: string;
+  /** The beginning of the names of its Java properties. */
+  readonly propertyPrefix: string;
+  /** Whether the image starts an init process, which reaps orphans. */
+  readonly hasInit?: boolean;
   /** The administrator, and the variable with the password. */
   readonly user: string;
   readonly password: string;
@@ -184,7 +189,7 @@ export class Search extends SharedEngine {
         ...(password ? { [product.password]: password } : {}),
         ...(hasExporterUser ? { EXPORTER_PASSWORD } : {}),
         [product.founders]: kplus.EnvValue.fromConfigMap(files, 'founders', { optional: true }),
-        ...values({ ...environment, ...heap(request, product.javaOptions) }),
+        ...values({ ...environment, [product.javaOptions]: this.javaOptions(request) }),
         ...values(this.settings(workload, request, password !== undefined)),
         ...databaseVariables(workload, this.databases, searchNaming(name)),
       },
@@ -199,6 +204,8 @@ export class Search extends SharedEngine {
       const volume = kplus.Volume.fromConfigMap(workload, 'ConfigurationVolume', files, { name: 'configuration' });
       pinScripts(workload, [container], volume, scripts);
     }
+    // Otherwise Java is PID 1, and the children of each probe that times out stay as zombies.
+    if (!product.hasInit) ApiObject.of(workload).addJsonPatch(JsonPatch.add(SHARES_PROCESSES, true));
     if (password) this.mountUsers(workload, container);
     mountRepositories(workload, request, container);
   }
@@ -240,6 +247,8 @@ export class Search extends SharedEngine {
         ES_PASSWORD: EXPORTER_PASSWORD,
       },
       port: METRICS_PORT,
+      // With the user of the server, it could read the passwords in the environment of that process.
+      isNobody: !this.product.hasInit,
     });
   }
 
@@ -252,6 +261,12 @@ export class Search extends SharedEngine {
     const { product: { user, restoresGlobalState }, options: { shellImage } } = this;
     const password = this.password(workload, request);
     return snapshotTask(workload, request, { path, claim, user, password, restoresGlobalState, shellImage });
+  }
+
+  /** By default, the server keeps the addresses of the others for a minute, on top of the cache of the cluster. */
+  private javaOptions(request: DatabaseRequest): string {
+    const cache = `-D${this.product.propertyPrefix}.networkaddress.cache`;
+    return [heap(request) ?? [], `${cache}.ttl=1`, `${cache}.negative.ttl=1`].flat().join(' ');
   }
 
   /** Mounts the file with the initial users. */

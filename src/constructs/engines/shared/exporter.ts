@@ -18,17 +18,20 @@ export interface Exporter
   readonly port: number;
   /** The folder of the server's socket, if the exporter logs in there as the system user `nobody`. */
   readonly socket?: string;
+  /** Whether it runs as `nobody`. Default: only with `socket`. */
+  readonly isNobody?: boolean;
 }
 
 /** @returns the port that serves the metrics */
-export function addExporter(workload: StatefulWorkload, { port, socket, ...exporter }: Exporter): number {
+export function addExporter(workload: StatefulWorkload, props: Exporter): number {
+  const { port, socket, isNobody = socket !== undefined, ...exporter } = props;
   workload.addContainer({
     name: 'metrics',
     resources: SMALL,
     ...exporter,
     ports: [{ number: port, name: 'metrics' }],
     // At its socket, a server takes its own system user for the administrator.
-    securityContext: socket === undefined ? UNPRIVILEGED : { ...UNPRIVILEGED, user: NOBODY, group: NOBODY },
+    securityContext: isNobody ? { ...UNPRIVILEGED, user: NOBODY, group: NOBODY } : UNPRIVILEGED,
   });
   if (socket !== undefined) {
     const volume = kplus.Volume.fromEmptyDir(workload, 'Socket', 'socket');

@@ -13,10 +13,16 @@ export function plannedMemory({ resources }: DatabaseRequest): number | undefine
 /** In MiB. Beyond it, Java cannot compress pointers, and they need twice the memory. */
 const MAX_HEAP = 31 * 1024;
 
-/** Half of the memory limit as the Java heap, in a variable. The other half is for the file cache of the system. */
-export function heap(request: DatabaseRequest, variable: string): { [name: string]: string } {
+/** Half of the memory limit as options for the Java heap. The other half is for the file cache of the system. */
+export function heap(request: DatabaseRequest): string | undefined {
   const memory = plannedMemory(request);
-  if (!memory) return {};
+  if (!memory) return undefined;
   const size = Math.min(Math.floor(memory * 2 / 3), MAX_HEAP);
-  return { [variable]: `-Xms${size}m -Xmx${size}m` };
+  return `-Xms${size}m -Xmx${size}m`;
+}
+
+/** The garbage collector of Go does not know the limit of the container. */
+export function goMemory(request: DatabaseRequest): { [name: string]: string } {
+  const memory = plannedMemory(request);
+  return memory ? { GOMEMLIMIT: `${memory}MiB` } : {};
 }

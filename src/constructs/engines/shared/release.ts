@@ -10,10 +10,15 @@ interface Release {
   readonly since: readonly [number, number];
   /** The least numbers that a tag needs: with 3, `4.0.1` is valid and `4.0` is not. Default: 1. */
   readonly parts?: number;
+  /** Whether a tag without a release, such as `latest`, is valid too. */
+  readonly allowsNames?: boolean;
   /** Why a tag has to name its release, or why older releases are not supported. */
   readonly why: string;
   readonly example: string;
 }
+
+/** A tag, with an optional digest. `+` is in versions that go with an image of the user. */
+const TAG = /^[\w.+-]+(@\w+:\w+)?$/;
 
 const numbersOf = (tag: string): number[] => /^\d+(?:\.\d+)*/.exec(tag)?.[0].split('.').map(Number) ?? [];
 
@@ -24,14 +29,16 @@ export function isAtLeast(tag: string, release: readonly number[]): boolean {
   return (differences.find((difference) => difference !== 0) ?? 0) >= 0;
 }
 
-/** @throws if the tag does not begin with a supported release */
+/** @throws if the tag is not valid, or does not begin with a supported release */
 export function requireRelease(workload: StatefulWorkload, release: Release): void {
-  const { engine, version, since, parts = 1, why, example } = release;
-  if (isAtLeast(version, since) && numbersOf(version).length >= parts) return;
+  const { engine, version, since, parts = 1, allowsNames = false, why, example } = release;
+  const { length } = numbersOf(version);
+  const isSupported = length === 0 ? allowsNames : isAtLeast(version, since) && length >= parts;
+  if (isSupported && TAG.test(version)) return;
   refuse(
     workload,
     `the ${engine} version is '${version}'`,
-    why,
+    isSupported ? 'no image has such a tag, so no server would start' : why,
     `Write a version that begins with its release, such as '${example}'`,
   );
 }

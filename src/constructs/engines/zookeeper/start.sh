@@ -8,6 +8,8 @@
 set -eu
 umask 077
 #include ../shared/empty-voter.sh
+#include ../shared/own-name.sh
+#include ../shared/supervise.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
 ordinal="${POD_NAME##*-}"
@@ -44,6 +46,10 @@ if has_data && [ -e "$data/version-2/snapshot.0" ] && [ ! -s "$data/version-2/sn
 fi
 
 #include ensemble.sh
+if [ -n "$others" ] && has_data; then
+  trap 'exit 143' TERM
+  await_own_name "$(printf '%s\n' "$@" | sed -n "s/^server.$ZOO_MY_ID=\([^:]*\).*/\1/p")"
+fi
 # A founder that never got data has answered no write, so its vote is safe.
 founder=$data/version-2/founder
 if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
@@ -76,6 +82,6 @@ reload_certificates() { write_keystore "$KEYSTORE"; }
 watch_certificates reload_certificates
 if [ -n "${KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
 
-# Java keeps the address of a name for 30 seconds, and a pod that was replaced has a new one.
-export JAVA_TOOL_OPTIONS="-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1 ${JAVA_TOOL_OPTIONS:-}"
-exec /docker-entrypoint.sh zkServer.sh start-foreground
+#include ../shared/java-names.sh
+export JAVA_TOOL_OPTIONS="$java_names ${JAVA_TOOL_OPTIONS:-}"
+supervise /docker-entrypoint.sh zkServer.sh start-foreground

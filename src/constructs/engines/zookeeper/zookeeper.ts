@@ -12,6 +12,7 @@ import { configuration } from '../shared/configuration';
 import { plannedMemory } from '../shared/memory';
 import { clientPorts, memberPorts, officialImage } from '../shared/official-image';
 import { PINNED, pinScripts, SCRIPTS } from '../shared/pinned-scripts';
+import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { CERTIFICATES, members } from '../shared/server';
 import { UNPRIVILEGED } from '../shared/unprivileged';
@@ -39,7 +40,7 @@ const OBSERVER = { peerType: 'observer', quorumListenOnAllIPs: 'false', preAlloc
 /** Options of `Engine.zookeeper`. */
 export interface ZookeeperOptions {
   /**
-   * The tag of the official image.
+   * The tag of the official image: 3.5 or later.
    *
    * @default '3.9'
    */
@@ -96,6 +97,14 @@ export class Zookeeper extends DatabaseEngine {
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
+    requireRelease(workload, {
+      engine: 'ZooKeeper',
+      version: this.options.version ?? '3.9',
+      since: [3, 5],
+      allowsNames: true,
+      why: 'releases before 3.5 do not read the list of members',
+      example: '3.9',
+    });
     const { storage, storageClassName } = request;
     const data = workload.addClaim('data', { storage, storageClassName });
     const log = workload.addClaim('datalog', { storage: this.options.logStorage ?? storage, storageClassName });
