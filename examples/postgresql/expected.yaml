@@ -30,15 +30,17 @@ data:
     answer=0
     port=5432
     if [ -e "$PGDATA.closed" ]; then port=$closed_port; fi
-    is_accepting -h 127.0.0.1 -p "$port" || answer=$?
+    is_accepting -t 0 -h 127.0.0.1 -p "$port" || answer=$?
     [ "$answer" -le 1 ]
   library.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/library.sh
     replicas_file='/etc/postgresql-configuration/replicas'
     set -eu
     umask 077
-    here=$(dirname "$0")
-    memory=$(dirname "$PASSFILE")
+    here=${0%/*}
+    memory=${PASSFILE%/*}
+    server=$(command -v postgres)
+    PATH=${server%/*}:$PATH
     socket=/var/run/postgresql
     closed_port=5433
 
@@ -215,10 +217,10 @@ data:
     . "$(dirname "$0")/library.sh"
     if [ -e "$PGDATA.closed" ]; then
       if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
-      is_accepting -h 127.0.0.1 -p "$closed_port"
+      is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
       exit 0
     fi
-    is_accepting -h 127.0.0.1
+    is_accepting -t 0 -h 127.0.0.1
     if [ "$POD_NAME" = "$PRIMARY" ]; then exit 0; fi
 
     local="host=$socket user=postgres dbname=postgres"
@@ -300,6 +302,8 @@ data:
     fi
     use_copy
 
+    rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
+
     if [ -e "$PGDATA.closed" ]; then
       rm -f "$memory/refused"
       "$@" -c port="$closed_port" & child=$!
@@ -358,7 +362,19 @@ data:
     fi
 
     watch_certificates pg_ctl reload -s
-    exec "$@"
+
+    (exec "$@") & child=$!
+    forward() { is_interrupted=true; kill "-$1" "$child" || true; }
+    trap 'forward HUP' HUP
+    trap 'forward INT' INT
+    trap 'forward QUIT' QUIT
+    trap 'forward TERM' TERM
+    is_interrupted=true
+    while "$is_interrupted"; do
+      is_interrupted=false
+      wait "$child" && status=0 || status=$?
+    done
+    exit "$status"
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/take-over.sh
     . "$(dirname "$0")/library.sh"
@@ -402,7 +418,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 7ac54ddbbece536cef786fe9fa18cae4839ef93ae128d349285cb1a9f3110c1b
+        cdk8s-stateful/scripts: a86b4b0947dd349f4e10dd6da0874301f841c07ff395a2999bf03ef29e7dde7c
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -428,9 +444,13 @@ spec:
             - -c
             - ident_file=/etc/postgresql-configuration/pg_ident.conf
             - -c
-            - primary_conninfo=host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile application_name=$(POD_NAME)
+            - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
             - -c
             - wal_keep_size=1024MB
+            - -c
+            - shared_buffers=256MB
+            - -c
+            - effective_cache_size=768MB
           command:
             - sh
             - /pinned-scripts/start.sh
@@ -446,7 +466,7 @@ spec:
             - name: PRIMARY_HOST
               value: orders-0.orders-headless
             - name: PRIMARY_CONNECTION
-              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile
+              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000
             - name: SERVICE
               value: orders-headless
             - name: PASSFILE
@@ -460,7 +480,7 @@ spec:
                 - /pinned-scripts/alive.sh
             failureThreshold: 6
             periodSeconds: 10
-            timeoutSeconds: 5
+            timeoutSeconds: 30
           name: postgresql
           ports:
             - containerPort: 5432
@@ -472,7 +492,7 @@ spec:
                 - /pinned-scripts/ready.sh
             failureThreshold: 3
             periodSeconds: 5
-            timeoutSeconds: 5
+            timeoutSeconds: 15
           resources:
             limits:
               memory: 1024Mi
@@ -491,9 +511,9 @@ spec:
               command:
                 - sh
                 - /pinned-scripts/alive.sh
-            failureThreshold: 360
-            periodSeconds: 10
-            timeoutSeconds: 5
+            failureThreshold: 1800
+            periodSeconds: 2
+            timeoutSeconds: 10
           volumeMounts:
             - mountPath: /var/lib/postgresql/data
               name: data
@@ -543,9 +563,13 @@ spec:
             - -c
             - ident_file=/etc/postgresql-configuration/pg_ident.conf
             - -c
-            - primary_conninfo=host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile application_name=$(POD_NAME)
+            - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
             - -c
             - wal_keep_size=1024MB
+            - -c
+            - shared_buffers=256MB
+            - -c
+            - effective_cache_size=768MB
           command:
             - sh
             - /pinned-scripts/prepare.sh
@@ -561,7 +585,7 @@ spec:
             - name: PRIMARY_HOST
               value: orders-0.orders-headless
             - name: PRIMARY_CONNECTION
-              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile
+              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000
             - name: SERVICE
               value: orders-headless
             - name: PASSFILE

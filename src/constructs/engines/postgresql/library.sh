@@ -11,8 +11,11 @@
 
 set -eu
 umask 077
-here=$(dirname "$0")
-memory=$(dirname "$PASSFILE")
+here=${0%/*}
+memory=${PASSFILE%/*}
+# On Debian, the clients that come first on the PATH are a Perl script, which takes five times the processor time.
+server=$(command -v postgres)
+PATH=${server%/*}:$PATH
 socket=/var/run/postgresql
 # A new database is served at this port until it is open to clients.
 closed_port=5433

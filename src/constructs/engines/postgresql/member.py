@@ -4,7 +4,8 @@
 # Patroni itself never creates a database: which member does is a race, also if others have data. The annotations are
 # those of patroni/dcs/kubernetes.py.
 #
-# Variables: those of prepare.sh, and for `prepare` SETTINGS (Patroni's configuration as JSON). Values: REPLICAS_FILE.
+# Variables: those of prepare.sh, and for `prepare` SETTINGS (Patroni's configuration as JSON).
+# Values: REPLICAS_FILE, PEER_TIMEOUT.
 
 import hashlib, json, os, shutil, signal, ssl, subprocess, sys, time, urllib.request
 from pathlib import Path
@@ -111,6 +112,7 @@ def write_settings():
     derived = hashlib.pbkdf2_hmac('sha256', password.encode(), b'patroni', 4096).hex()
     rest['authentication'] = {'username': 'patroni', 'password': derived}
     WRITTEN.write_text(json.dumps(settings))
+    WRITTEN.with_name('pg_service.conf').write_text(f'[peers]\n{PEER_TIMEOUT}\n')
 
 # Removes the label from a former primary that is cut off or frozen, or the Service would route to both.
 def unlabel():

@@ -1,6 +1,7 @@
 import { SizeRoundingBehavior } from 'cdk8s';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
+import { plannedMemory } from '../shared/memory';
 
 /**
  * Default of PostgreSQL: https://www.postgresql.org/docs/current/runtime-config-replication.html#GUC-MAX-WAL-SENDERS
@@ -12,6 +13,12 @@ export const MAX_WAL_SENDERS = '10';
  * https://www.postgresql.org/docs/current/runtime-config-wal.html#GUC-MAX-WAL-SIZE
  */
 const [DEFAULT_WAL, MIN_WAL] = [1024, 32];
+
+/**
+ * Packets to a deleted pod are dropped, and Linux tries to connect for two minutes. A standby's receiver ignores
+ * `connect_timeout`. CloudNativePG sets the same value: https://cloudnative-pg.io/docs/devel/postgresql_conf
+ */
+export const PEER_TIMEOUT = 'tcp_user_timeout=5000';
 
 type Parameters = { [name: string]: string };
 
@@ -25,6 +32,21 @@ export function logSizes(request: DatabaseRequest): Parameters {
     Math.floor(request.storage.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }) / 10),
   );
   return { wal_keep_size: `${tenth}MB`, ...tenth < DEFAULT_WAL ? { max_wal_size: `${tenth}MB` } : {} };
+}
+
+/**
+ * Sizes that follow the memory limit, which the server does not see. The quarter is the manual's advice:
+ * https://www.postgresql.org/docs/current/runtime-config-resource.html#GUC-SHARED-BUFFERS
+ */
+export function memorySizes(request: DatabaseRequest): Parameters {
+  const planned = plannedMemory(request);
+  return planned ? { shared_buffers: `${Math.ceil(planned / 3)}MB`, effective_cache_size: `${planned}MB` } : {};
+}
+
+/** A slot stays on a former primary, where nobody reads it. It may keep a third of the volume. */
+export function slotSize({ storage }: DatabaseRequest): Parameters {
+  const third = Math.floor(storage.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }) / 3);
+  return { max_slot_wal_keep_size: `${third}MB` };
 }
 
 /**

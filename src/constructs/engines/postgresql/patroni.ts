@@ -1,4 +1,5 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
+import { PEER_TIMEOUT, slotSize } from './parameters';
 import { CERTIFICATES, MEMORY, PORT, REPLICAS_FILE } from './paths';
 import { allowPatroni } from './patroni-rights';
 import { ContainerParts, Postgresql } from './postgresql';
@@ -10,13 +11,15 @@ import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { PINNED } from '../shared/pinned-scripts';
 import { script } from '../shared/script';
-import { values } from '../shared/values';
+import { literal, values } from '../shared/values';
 
 const API_PORT = 8008;
 /** Not `app.kubernetes.io/instance`: Patroni copies the label to its ConfigMaps, and GitOps tools would prune them. */
 const SCOPE_LABEL = 'cdk8s-stateful/cluster';
 const ROLE_LABEL = 'cdk8s-stateful/role';
 const SETTINGS = `${MEMORY}/patroni.json`;
+/** Patroni leaves no way to add to `primary_conninfo`, so the time limit comes from a service file of libpq. */
+const CONNECTION_DEFAULTS = { PGSERVICEFILE: `${MEMORY}/pg_service.conf`, PGSERVICE: 'peers' };
 
 /** Patroni reads these only from the store: patroni/postgresql/config.py, CMDLINE_OPTIONS. */
 const SHARED_PARAMETERS = [
@@ -34,6 +37,8 @@ const SHARED_SETTINGS = {
   failsafe_mode: true,
   // A primary that does not start again, such as one with a full volume, is replaced after this many seconds.
   primary_start_timeout: 30,
+  // Patroni drops every slot that it does not know, such as that of Debezium or a subscriber: postgresql/slots.py.
+  ignore_slots: [{ type: 'logical' }, { type: 'physical' }],
 };
 
 /** Commits wait until the primary gives up a standby whose node is lost. By default, that takes a minute. */
@@ -65,19 +70,20 @@ export class Patroni extends Postgresql {
     workload.podMetadata.addLabel(SCOPE_LABEL, workload.name);
     // The server has the passwords, too: whichever becomes the primary sets them.
     const envVariables = { ...environment, ...preparation };
+    const settings = JSON.stringify(this.settings(workload, request));
     const containers = [
       workload.addInitContainer({
         ...common,
         name: 'prepare',
         command: ['python3', `${PINNED}/member.py`, 'prepare'],
-        envVariables: { ...envVariables, ...values({ SETTINGS: JSON.stringify(this.settings(workload, request)) }) },
+        envVariables: { ...envVariables, ...values({ SETTINGS: literal(settings) }) },
       }),
       workload.addContainer({
         ...common,
         name: 'postgresql',
         // As process 1, it gets the signal to stop, and hands over before it ends.
         command: ['patroni', SETTINGS],
-        envVariables: { ...envVariables, ...values({ PATRONICTL_CONFIG_FILE: SETTINGS }) },
+        envVariables: { ...envVariables, ...values({ PATRONICTL_CONFIG_FILE: SETTINGS, ...CONNECTION_DEFAULTS }) },
         ports: [{ number: PORT, name: 'postgresql' }, { number: API_PORT, name: 'patroni' }],
         ...probes(request),
       }),
@@ -93,7 +99,7 @@ export class Patroni extends Postgresql {
     const { 'take-over.sh': _takeOver, 'recover.sh': _recover, ...ofOldPods } = super.scripts();
     return {
       ...ofOldPods,
-      'member.py': script('postgresql/member.py', { REPLICAS_FILE }),
+      'member.py': script('postgresql/member.py', { REPLICAS_FILE, PEER_TIMEOUT }),
       'on-role.sh': script('postgresql/on-role.sh'),
       ...this.options.archive && { 'fetch.sh': script('postgresql/fetch.sh') },
     };
@@ -102,8 +108,9 @@ export class Patroni extends Postgresql {
   /** Patroni's configuration, without what member.py adds: the name of the pod, and the passwords. */
   private settings(workload: StatefulWorkload, request: DatabaseRequest): object {
     const { archive } = this.options;
+    const replication = { ...TIMEOUTS, ...slotSize(request) };
     // Standbys archive, too: a lost primary may not have archived its last segments.
-    const parameters = { ...this.parameters(request, TIMEOUTS), ...archive ? { archive_mode: 'always' } : {} };
+    const parameters = { ...this.parameters(request, replication), ...archive ? { archive_mode: 'always' } : {} };
     const all = Object.entries(parameters);
     const shared = Object.fromEntries(all.filter(([name]) => SHARED_PARAMETERS.includes(name)));
     const [certfile, keyfile, cacert] = ['tls.crt', 'tls.key', 'ca.crt'].map((file) => `${CERTIFICATES}/${file}`);

@@ -2,7 +2,7 @@ import { Duration, Size } from 'cdk8s';
 import { hostBasedAuthentication, IDENTITIES } from './authentication';
 import { POSTGRESQL_NAMING, PostgresqlDatabase } from './databases';
 import { PostgresqlFailover } from './failover';
-import { logSizes, MAX_WAL_SENDERS, settings, withStandbyNames } from './parameters';
+import { logSizes, MAX_WAL_SENDERS, memorySizes, PEER_TIMEOUT, settings, withStandbyNames } from './parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
@@ -21,7 +21,7 @@ import { PINNED, pinScripts } from '../shared/pinned-scripts';
 import { script } from '../shared/script';
 import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
-import { values } from '../shared/values';
+import { literal, values } from '../shared/values';
 
 const METRICS_PORT = 9187;
 
@@ -96,7 +96,8 @@ export interface PostgresqlOptions {
    * database.
    *
    * @default - the defaults of PostgreSQL, but `wal_keep_size` is a tenth of the storage, and `max_wal_size` at most
-   * that. The larger `wal_keep_size` is, the longer a standby can be away and still catch up
+   * that. The larger `wal_keep_size` is, the longer a standby can be away and still catch up. With a memory limit,
+   * `shared_buffers` is a quarter of it, and `effective_cache_size` three quarters
    * @see https://www.postgresql.org/docs/current/runtime-config.html
    */
   readonly parameters?: { [name: string]: string };
@@ -290,9 +291,13 @@ export class Postgresql extends SharedEngine {
   ): kplus.Container[] {
     // On the command line, because the value in a data folder that was copied long ago may be outdated. A primary
     // ignores it.
-    const following = { primary_conninfo: `${primaryConnection(workload, request)} application_name=$(POD_NAME)` };
-    const parameters = withStandbyNames(workload, { listen_addresses: '*', ...this.parameters(request, following) });
-    const args = ['postgres', ...settings(parameters)];
+    // DNS keeps the address of a deleted pod for half a minute. The address of the Service stays the same, but leads
+    // only to a primary that is ready.
+    const hosts = `${workload.podHost(0)},${workload.name}-read-write`;
+    const following = { primary_conninfo: `${primaryConnection(hosts, request)} application_name=$(POD_NAME)` };
+    const own = Object.entries(this.options.parameters ?? {}).map(([name, value]) => [name, literal(value)]);
+    const parameters = { listen_addresses: '*', ...this.parameters(request, following), ...Object.fromEntries(own) };
+    const args = ['postgres', ...settings(withStandbyNames(workload, parameters))];
     return [
       workload.addInitContainer({
         ...common,
@@ -336,6 +341,7 @@ export class Postgresql extends SharedEngine {
       ...replication,
       // wal_keep_size instead of replication slots: the slot of a removed standby would fill the disk of the primary.
       ...logSizes(request),
+      ...memorySizes(request),
       ...(request.tls
         ? { ssl: 'on', ssl_cert_file: `${CERTIFICATES}/tls.crt`, ssl_key_file: `${CERTIFICATES}/tls.key` }
         : {}),
@@ -348,9 +354,9 @@ export class Postgresql extends SharedEngine {
 }
 
 /** The connection string for standbys. With certificates, it verifies the host name of the primary. */
-function primaryConnection(workload: StatefulWorkload, request: DatabaseRequest): string {
+function primaryConnection(hosts: string, request: DatabaseRequest): string {
   const encryption = request.tls ? ` sslmode=verify-full sslrootcert=${CERTIFICATES}/ca.crt` : '';
-  return `host=${workload.podHost(0)} port=${PORT} user=replicator passfile=${PASSFILE}${encryption}`;
+  return `host=${hosts} port=${PORT} user=replicator passfile=${PASSFILE} ${PEER_TIMEOUT}${encryption}`;
 }
 
 /**
@@ -361,7 +367,7 @@ function addresses(workload: StatefulWorkload, request: DatabaseRequest): { [nam
   return {
     PRIMARY: `${workload.name}-0`,
     PRIMARY_HOST: workload.podHost(0),
-    PRIMARY_CONNECTION: primaryConnection(workload, request),
+    PRIMARY_CONNECTION: primaryConnection(workload.podHost(0), request),
     SERVICE: workload.serviceName,
     PASSFILE,
   };
@@ -411,11 +417,13 @@ function ignored(workload: StatefulWorkload): string[] {
 function probes(): kplus.ContainerOpts {
   const probe = (name: string, options: kplus.CommandProbeOptions) =>
     kplus.Probe.fromCommand(['sh', `${PINNED}/${name}`], options);
-  const timing = { periodSeconds: Duration.seconds(10), timeoutSeconds: Duration.seconds(5) };
+  // A probe shares the container's CPU limit with every busy session, and may then take many seconds.
+  const timing = (period: number, timeout: number): kplus.ProbeOptions =>
+    ({ periodSeconds: Duration.seconds(period), timeoutSeconds: Duration.seconds(timeout) });
   return {
-    startup: probe('alive.sh', { ...timing, failureThreshold: 360 }),
-    liveness: probe('alive.sh', { ...timing, failureThreshold: 6 }),
-    readiness: probe('ready.sh', { ...timing, periodSeconds: Duration.seconds(5) }),
+    startup: probe('alive.sh', { ...timing(2, 10), failureThreshold: 1800 }),
+    liveness: probe('alive.sh', { ...timing(10, 30), failureThreshold: 6 }),
+    readiness: probe('ready.sh', timing(5, 15)),
   };
 }
 

@@ -9,10 +9,10 @@ if [ -e "$PGDATA.closed" ]; then
   # A closed primary counts as ready: the standbys start only after it, and it opens only after them. Clients cannot
   # connect.
   if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
-  is_accepting -h 127.0.0.1 -p "$closed_port"
+  is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
   exit 0
 fi
-is_accepting -h 127.0.0.1
+is_accepting -t 0 -h 127.0.0.1
 if [ "$POD_NAME" = "$PRIMARY" ]; then exit 0; fi
 
 local="host=$socket user=postgres dbname=postgres"

@@ -22,7 +22,9 @@ if [ "$(sql postgres -c "SELECT shobj_description(oid, 'pg_database') FROM pg_da
   exit 0
 fi
 sql postgres -c "SELECT datname FROM pg_database WHERE datallowconn AND datname <> 'template1'" | while read -r name; do
-  if [ "$(sql "$name" -c "SELECT count(*) FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema'")" != 0 ]; then
+  # psql reads a name with `=` as a connection string, so write one.
+  quoted=$(printf %s "$name" | sed "s/[\\\\']/\\\\&/g")
+  if [ "$(sql "dbname='$quoted'" -c "SELECT count(*) FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema'")" != 0 ]; then
     echo "The database $name of $PGHOST has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
     exit 1
   fi

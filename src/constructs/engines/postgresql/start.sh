@@ -21,6 +21,9 @@ if [ -e "$memory/behind" ]; then
 fi
 use_copy
 
+# A killed server leaves its lock files, and another process of this container may have the number that is in them.
+rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
+
 # A new database opens once an empty standby has copied it. A standby with other data means that the primary lost its
 # volume.
 if [ -e "$PGDATA.closed" ]; then
@@ -86,4 +89,18 @@ if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C r
 fi
 
 watch_certificates pg_ctl reload -s
-exec "$@"
+
+# The server must not be process 1: it would inherit orphans, such as those of a probe that timed out, take the exit of
+# one for a crashed backend, and end all sessions. This shell stays process 1, reaps orphans, and forwards signals.
+(exec "$@") & child=$!
+forward() { is_interrupted=true; kill "-$1" "$child" || true; }
+trap 'forward HUP' HUP
+trap 'forward INT' INT
+trap 'forward QUIT' QUIT
+trap 'forward TERM' TERM
+is_interrupted=true
+while "$is_interrupted"; do
+  is_interrupted=false
+  wait "$child" && status=0 || status=$?
+done
+exit "$status"
