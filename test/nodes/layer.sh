@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # layer.sh FOLDER LOWER... <SCRIPT
-# Runs the script as root in the lower folders (topmost first), like RUN in a Dockerfile, and keeps the changes in FOLDER.
+# Runs the script as root in the lower folders (topmost first), like RUN in a Dockerfile. FOLDER gets the changes.
 set -euo pipefail
 # A mount namespace of its own removes the mounts even after a failure.
 [ -n "${HAS_NAMESPACE:-}" ] || HAS_NAMESPACE=1 exec unshare --mount bash "$0" "$@"

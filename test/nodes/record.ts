@@ -51,7 +51,9 @@ const git = (...args: string[]): string => execFileSync('git', args, { cwd: ROOT
  *
  * @param cluster undefined if the event failed before there was one
  */
-export async function recorded(event: Event, cluster: () => Cluster | undefined, run: (measured: (facts: Measurement) => void) => Promise<void>): Promise<void> {
+export async function recorded(
+  event: Event, cluster: () => Cluster | undefined, run: (measured: (facts: Measurement) => void) => Promise<void>,
+): Promise<void> {
   const commit = git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', 'src', 'test', `:!${RECORD}`) === '' ? '' : '-dirty');
   let facts: Measurement & { error?: string } = {};
   try {

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Size } from 'cdk8s';
 import { Engine, StatefulDatabaseProps } from '../../../src';
-import { environmentOf } from '../../kubelet/environment';
 import { authority } from '../shared/authority';
 import { installed } from '../shared/servers';
 import { synthesized } from '../shared/synthesized';
@@ -61,8 +60,9 @@ function ask(objects: any[], name: string, password: string, ...queries: string[
     <remote_servers><default><shard><replica><host>localhost</host><port>9000</port></replica></shard></default></remote_servers>
     <user_directories><users_xml><path>users.xml</path></users_xml></user_directories>
   </clickhouse>`);
-  const store: any = { configMaps, secrets: { shop: { 'password': password, 'interserver-password': 'a "b\\c\'', ...moreKeys }, clerk: { password } } };
-  const environment = environmentOf(container, { metadata: { name }, address: '10.0.0.7' }, store);
+  const secrets: any = { shop: { 'password': password, 'interserver-password': 'a "b\\c\'', ...moreKeys }, clerk: { password } };
+  const environment = Object.fromEntries<string>(container.env.map(({ name: variable, value, valueFrom: { secretKeyRef: from } = {} as any }: any) =>
+    [variable, from ? secrets[from.name][from.key] : value?.replace('$(POD_NAME)', name) ?? name]));
   const output = execFileSync('python3', ['-c', PROGRAM, folder, ...queries], {
     env: { PATH: process.env.PATH, PYTHONPATH: installed('chdb'), ...environment, MEMBER: here(environment.MEMBER) }, encoding: 'utf8', stdio: 'pipe',
   });

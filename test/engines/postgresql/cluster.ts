@@ -5,6 +5,7 @@ import * as kplus from '../../../src/constructs/kplus';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { Result } from '../../nodes/processes';
+import { recorded } from '../../nodes/record';
 import { Writer } from '../shared/writer';
 
 /** Passwords with quotes, and with the newline at the end of the file that they came from. */
@@ -67,6 +68,16 @@ export class Database {
   /** The claim for backups. */
   public backups(): kplus.IPersistentVolumeClaim {
     return kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
+  }
+
+  /** Runs an application that writes during an event, and checks that the primary then has each acknowledged row. */
+  public survives(event: string, during: () => Promise<void>): Promise<void> {
+    return recorded({ table: 'restarts', server: `PostgreSQL ${this.release}`, event }, () => this.cluster, async (measured) => {
+      const { answered, pause } = await this.writes(during);
+      const lost = await this.lost(answered);
+      measured({ pause, answered: answered.length, lost });
+      expect(lost).toBe(0);
+    });
   }
 
   /**

@@ -12,7 +12,6 @@ describe.each(RELEASES)('PostgreSQL %s', release => {
   let orders: Database;
   beforeAll(() => { orders = new Database(release); });
   afterAll(() => orders.cluster.end());
-  const report = (event: string, text: string) => process.stdout.write(`PostgreSQL ${release}, ${event}: ${text}\n`);
 
   test('starts with two standbys that replicate from the primary', async () => {
     await orders.deploy({}, { metrics: true });
@@ -39,15 +38,13 @@ describe.each(RELEASES)('PostgreSQL %s', release => {
   });
 
   test('settings can be raised and lowered again without losing acknowledged writes', async () => {
-    const { answered, pause } = await orders.writes(async () => {
+    await orders.survives('two rolling updates', async () => {
       await orders.deploy({ parameters: LARGER });
       expect(await orders.ask(0, 'SHOW max_connections')).toBe('200');
       await orders.deploy();
       expect(await orders.ask(0, 'SHOW max_connections')).toBe('100');
     });
     await orders.streams(2);
-    expect(await orders.lost(answered)).toBe(0);
-    report('two rolling updates', `${answered.length} writes answered, none lost, at most ${pause} s without one`);
   });
 
   test('a standby that is too far behind copies the primary by itself', async () => {
@@ -77,14 +74,12 @@ describe.each(RELEASES)('PostgreSQL %s', release => {
   });
 
   test('no acknowledged writes are lost if the primary is killed', async () => {
-    const { answered, pause } = await orders.writes(async () => {
+    await orders.survives('kill -9 of the leader', async () => {
       orders.cluster.pod('orders-0').container('postgresql').signal('SIGKILL');
       await orders.cluster.until('it is started again', () => orders.cluster.pod('orders-0').restarts > 0);
       await orders.cluster.settled('orders');
     });
-    expect(await orders.lost(answered)).toBe(0);
     await orders.streams(2);
-    report('kill -9 of the primary', `${answered.length} writes answered, none lost, ${pause} s without one`);
   });
 
   test('a standby that lost its volume copies the primary', async () => {
@@ -95,7 +90,7 @@ describe.each(RELEASES)('PostgreSQL %s', release => {
 
   test('a primary that lost its volume refuses writes until a user runs take-over.sh, which restores all acknowledged writes', async () => {
     await orders.deploy({ parameters: SYNCHRONOUS });
-    const { answered, pause } = await orders.writes(async () => {
+    await orders.survives('a lost volume of the primary', async () => {
       await orders.cluster.delete('orders-0', 0);
       orders.cluster.loseClaim('data-orders-0');
       await orders.cluster.until('the log names take-over.sh', () => orders.cluster.pods.get('orders-0')?.log('postgresql').includes('take-over.sh') ?? false);
@@ -107,9 +102,7 @@ describe.each(RELEASES)('PostgreSQL %s', release => {
       expect(result).toMatchObject({ status: 0, stdout: expect.stringMatching(/Copying orders-[12], which has most/) });
       await orders.cluster.settled('orders');
     });
-    expect(await orders.lost(answered)).toBe(0);
     await orders.streams(2);
-    report('a lost primary volume', `${answered.length} writes answered, none lost with a synchronous standby, ${pause} s without one`);
   });
 
   test('a primary that lost its volume while all servers were stopped refuses writes too', async () => {

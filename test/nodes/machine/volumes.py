@@ -89,7 +89,8 @@ def see_claim(claim):
     if not is_ours or spec.get('volumeName') or os.path.exists(file_of(name)):
         return
     create(name, bytes_of(spec['resources']['requests']['storage']))
-    every_node = {'nodeSelectorTerms': [{'matchExpressions': [{'key': 'kubernetes.io/hostname', 'operator': 'Exists'}]}]}
+    has_name = {'key': 'kubernetes.io/hostname', 'operator': 'Exists'}
+    every_node = {'nodeSelectorTerms': [{'matchExpressions': [has_name]}]}
     post('/api/v1/persistentvolumes', {
         'apiVersion': 'v1', 'kind': 'PersistentVolume',
         'metadata': {'name': name, 'annotations': {'pv.kubernetes.io/provisioned-by': PROVISIONER}},
