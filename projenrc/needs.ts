@@ -29,7 +29,9 @@ export const NEEDS = {
   micromamba: { programs: ['micromamba'] },
   namespaces: { programs: ['unshare', 'nsenter', 'setpriv', 'ip', 'sysctl', 'curl', 'openssl'], debian: ['util-linux', 'iproute2', 'procps', 'curl', 'openssl'] },
   nodes: {
-    programs: ['unshare', 'nsenter', 'setpriv', 'flock', 'ip', 'openssl', 'python3', 'debootstrap', 'losetup', 'mkfs.ext4', 'micromamba', '/dev/loop-control'],
+    programs: [
+      'unshare', 'nsenter', 'setpriv', 'flock', 'ip', 'openssl', 'debootstrap', 'losetup', 'mkfs.ext4', 'micromamba', '/usr/bin/python3', '/dev/loop-control',
+    ],
     debian: ['util-linux', 'iproute2', 'openssl', 'python3', 'debootstrap', 'mount', 'e2fsprogs'],
   },
   python: { programs: ['python3', 'pip3'], debian: ['python3-pip', 'python3-venv'] },

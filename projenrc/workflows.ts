@@ -2,19 +2,17 @@ import { type Project, YamlFile } from 'projen';
 import { type Need, NEEDS } from './needs';
 import { type Suite, SUITES } from './suites';
 
-/**
- * The stand-ins for images use the programs of Debian 12. Pods need namespaces, loop devices, and a /tmp that is not
- * itself an overlay.
- */
+/** Nodes need namespaces, loop devices, and a /tmp that is not itself an overlay. */
 const DEBIAN = { image: 'node:20-bookworm', options: '--privileged --init --volume /tmp --volume /dev:/dev' };
 
 function jobOf({ name, needs, minutes, jobs = 1 }: Suite): object {
   // kind needs the runner's own Docker engine.
   const isInContainer = !needs.includes('docker');
-  const needsMicromamba = needs.some((need) => need === 'micromamba' || (NEEDS[need] as Need).conda !== undefined);
+  const needsMicromamba = needs.some((need) => need === 'micromamba' || need === 'nodes' || (NEEDS[need] as Need).conda !== undefined);
   const shards = Array.from({ length: jobs }, (_, index) => index + 1);
   return {
-    'runs-on': 'ubuntu-24.04',
+    // Real nodes need cgroup v1, which GitHub's own runners lack.
+    'runs-on': needs.includes('nodes') ? '${{ vars.NODES_RUNNER || \'ubuntu-24.04\' }}' : 'ubuntu-24.04',
     // Shards are uneven. GitHub ends every job after six hours.
     'timeout-minutes': Math.min(360, 15 + Math.ceil(3 * minutes / jobs)),
     ...isInContainer && { container: DEBIAN },

@@ -30,7 +30,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run tools
   nodes:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 45
     container:
       image: node:20-bookworm
@@ -44,6 +44,10 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run nodes
   thorough:
     runs-on: ubuntu-24.04
@@ -134,7 +138,7 @@ jobs:
           cache: false
       - run: .ci/run go
   postgresql:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 105
     container:
       image: node:20-bookworm
@@ -148,9 +152,13 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run postgresql
   engines:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 128
     container:
       image: node:20-bookworm
@@ -176,6 +184,10 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run engines --shard=${{ matrix.shard }}/8
   kind:
     runs-on: ubuntu-24.04
@@ -192,7 +204,7 @@ jobs:
           install_only: true
       - run: .ci/run kind
   disasters:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 118
     container:
       image: node:20-bookworm
@@ -217,6 +229,10 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run disasters --shard=${{ matrix.shard }}/7
   cluster:
     runs-on: ubuntu-24.04
@@ -235,7 +251,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run cluster
   failover:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 165
     container:
       image: node:20-bookworm
@@ -249,9 +265,13 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run failover
   adopt:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 105
     container:
       image: node:20-bookworm
@@ -272,6 +292,10 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run adopt --shard=${{ matrix.shard }}/3
   browser:
     runs-on: ubuntu-24.04

@@ -87,7 +87,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run input
   start:
-    runs-on: ubuntu-24.04
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 57
     container:
       image: node:20-bookworm
@@ -101,4 +101,8 @@ jobs:
         with:
           go-version: "1.26"
           cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run start
