@@ -155,3 +155,16 @@ test('a database whose claims were all deleted begins anew with the command in i
   await shop.settled();
   expect(await shop.ask('again-0', 'SELECT pg_is_in_recovery()', 'shop')).toBe('f');
 });
+
+test('Patroni keeps the slot of a subscriber, and standbys have a time limit for their connection', async () => {
+  const shop = database('slots');
+  await shop.deploy({ ...FAILOVER, parameters: { wal_level: 'logical' } }, { replicas: 2 });
+  const primary = await shop.primary();
+  await shop.ask(primary, "SELECT pg_create_logical_replication_slot('changes', 'pgoutput')", 'shop');
+  const rounds = (): number => shop.pod(primary).log('postgresql').split('the leader with the lock').length;
+  const before = rounds();
+  await shop.until('Patroni has looked twice', () => rounds() > before + 1);
+  expect(await shop.ask(primary, 'SELECT slot_name FROM pg_replication_slots')).toBe('changes');
+  const standby = shop.members.find((member) => member !== primary)!;
+  expect(await shop.ask(standby, 'SELECT conninfo FROM pg_stat_wal_receiver')).toContain('tcp_user_timeout=5000');
+});
