@@ -11,7 +11,7 @@ export interface Store {
   readonly write: (key: string, text: string) => void;
 }
 
-/** How long a range, a branch or a moving tag keeps its content. */
+/** The time for which a range, a branch or a moving tag keeps its content. */
 const FRESH_MS = 60 * 60 * 1000;
 
 /** The number changes with the format of the entries. */

@@ -32,7 +32,7 @@ export interface Versions {
   readonly new: Version;
   /** The changed files in the compared folder, by their paths in it. */
   readonly changed: readonly string[];
-  /** Those of them that are links or submodules, whose old content is not known. */
+  /** The changed paths that are links or submodules, whose old content is not known. */
   readonly opaque: readonly string[];
   /** Whether the old version is a commit. Otherwise the user has named all that is compared. */
   readonly isCommit: boolean;

@@ -1,5 +1,6 @@
 import { posix } from 'path';
-import { FIELDS, isInline, type Kustomization } from './kustomization';
+import { isInline, type Kustomization } from './kustomization';
+import { FIELDS } from './kustomization-fields';
 import { documentsOf, filesOfPlugin } from './kustomization-gaps';
 import { isBelow, joined } from './paths';
 import { type Copy, type RepositoryFiles, SLASH } from './repository-files';
@@ -8,6 +9,8 @@ import { texts } from '../../manifest/values';
 
 /** The limit of file systems is 255 bytes. */
 const MOST_IN_NAME = 80;
+
+const isPath = (reference: string): boolean => !isInline(reference) && reference.includes('../');
 
 /**
  * The kustomizations and the files that they name. Flux loads files from anywhere in the repository (fluxcd/pkg,
@@ -21,7 +24,8 @@ export function copyOf(kustomizations: readonly Kustomization[], files: Reposito
     const copied = (reference: string, isKey = false): string => {
       const path = joined(each.folder, reference);
       const bytes = isInline(reference) ? undefined : files.bytesAt(path);
-      if (bytes === undefined) return reference;
+      // The file system drops a `..` at its root. From the copy, the same path would lead out of it.
+      if (bytes === undefined) return isPath(reference) ? posix.relative(each.folder, path) || '.' : reference;
       const flat = posix.normalize(reference).replaceAll('/', SLASH);
       const inside = !isKey && flat.length <= MOST_IN_NAME ? flat
         : isBelow(each.folder, path) ? reference : `.outside/${copy.size}/${posix.basename(path)}`;
@@ -29,9 +33,7 @@ export function copyOf(kustomizations: readonly Kustomization[], files: Reposito
       return inside;
     };
     filesOfPlugins(each, files).forEach((reference) => copied(reference, true));
-    // A file that cannot be parsed is left to kustomize to refuse.
-    const isBroken = Object.keys(each.written).length === 0;
-    copy.set(each.file, isBroken && files.bytesAt(each.file) || JSON.stringify(withReferences(each.written, copied)));
+    copy.set(each.file, JSON.stringify(withReferences(each.written, copied)));
   }
   return copy;
 }

@@ -1,15 +1,15 @@
 /** The parts of a kustomization that cannot be had here, and the kustomization without them. */
-import {
-  contentsOf, FIELDS, isInline, isRemote, type Kustomization, kustomizationOf, type Reach,
-} from './kustomization';
+import { contentsOf, isInline, isRemote, type Kustomization, kustomizationOf, type Reach } from './kustomization';
+import { FIELDS, respelled } from './kustomization-fields';
 import { joined } from './paths';
+import type { Reader } from './reader';
 import type { Gap, RepositoryFiles } from './repository-files';
-import { objectsIn } from './yaml-objects';
+import { mistakeIn, objectsIn } from './yaml-objects';
 import { isObject, type Json, type JsonObject } from '../../manifest/objects';
-import { list, object, text, textIf, texts } from '../../manifest/values';
+import { list, object, same, text, textIf, texts } from '../../manifest/values';
 
 /** Remote references, files that are not there, and plugins. */
-export function gapsIn(each: Kustomization, files: RepositoryFiles): Gap[] {
+export function gapsIn(each: Kustomization, files: Reader): Gap[] {
   const { written, folder, file } = each;
   const unavailable = (references: readonly string[], role: Gap['role']): Gap[] => references.flatMap((reference) => (
     isRemote(reference) ? { reference, file, role, cause: 'remote' }
@@ -21,7 +21,7 @@ export function gapsIn(each: Kustomization, files: RepositoryFiles): Gap[] {
     ...unavailable([...components, ...each.changes], 'changes'),
     ...unavailable(each.contents, 'contents'),
     ...FIELDS.plugins.flatMap((field) => texts(written, field)
-      .filter((reference) => !documentsOf(reference, each, files).every(isLocalBuiltin))
+      .filter((reference) => !hasLocalBuiltins(reference, each, files))
       .map((reference): Gap => ({
         reference,
         file,
@@ -41,7 +41,20 @@ export const filesOfPlugin = (plugin: JsonObject): string[] => [
 
 /** A built-in plugin loads a file also from a URL. */
 const isLocalBuiltin = (plugin: JsonObject): boolean =>
-  plugin.apiVersion === 'builtin' && !filesOfPlugin(plugin).some(isRemote);
+  plugin.apiVersion === 'builtin' && !filesOfPlugin(plugin).some(isRemote) && same(respelled(plugin), plugin);
+
+/** A folder of plugins may only list files: any other field could rewrite their settings. */
+function hasLocalBuiltins(reference: string, each: Kustomization, files: Reader): boolean {
+  const isLocal = (content: string): boolean =>
+    mistakeIn(content) === undefined && objectsIn(content).every(isLocalBuiltin);
+  if (isInline(reference)) return isLocal(reference);
+  const path = joined(each.folder, reference);
+  const folder = files.kustomizationAt(path);
+  if (folder === undefined) return isLocal(files.textAt(path) ?? '');
+  const contents = folder.parts.map((part) => files.textAt(joined(path, part)));
+  return Object.keys(folder.written).every((field) => ['apiVersion', 'kind', 'resources'].includes(field))
+    && contents.every((content) => content !== undefined && isLocal(content));
+}
 
 /** The objects of a patch or of the settings of a plugin. */
 export const documentsOf = (

@@ -1,6 +1,7 @@
 /** The remote resources and components of a kustomization. kustomize never gets their addresses, only their files. */
 import { posix } from 'path';
-import { FIELDS, isRemote, type Kustomization, kustomizationOf } from './kustomization';
+import { isRemote, type Kustomization, kustomizationOf } from './kustomization';
+import { FIELDS } from './kustomization-fields';
 import { joined } from './paths';
 import type { Reader } from './reader';
 import { texts } from '../../manifest/values';

@@ -1,4 +1,5 @@
 import { posix } from 'path';
+import { FIELDS, respelled } from './kustomization-fields';
 import { joined } from './paths';
 import type { Json, JsonObject } from '../../manifest/objects';
 import { list, object, text, textIf, texts } from '../../manifest/values';
@@ -7,19 +8,6 @@ import { list, object, text, textIf, texts } from '../../manifest/values';
 export const KUSTOMIZATION_FILES: readonly string[] = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 export const isKustomizationFile = (path: string): boolean => KUSTOMIZATION_FILES.includes(posix.basename(path));
-
-/** The fields of api/types/kustomization.go that name files. */
-export const FIELDS = {
-  /** Lists of files and folders with objects. */
-  parts: ['resources', 'bases', 'components'],
-  /** Lists of files and folders with the settings of plugins. */
-  plugins: ['generators', 'transformers', 'validators'],
-  /** Lists of other files. */
-  files: ['patchesStrategicMerge', 'configurations', 'crds'],
-  /** Lists of objects with a `path`. */
-  paths: ['patches', 'patchesJson6902', 'replacements'],
-  generators: ['configMapGenerator', 'secretGenerator'],
-} as const;
 
 /** A kustomization, with the fields that refer to files. */
 export interface Kustomization {
@@ -39,12 +27,9 @@ export interface Kustomization {
 /** Flux has a kind of the same name, and people save it under the same file name. It is an ordinary object. */
 const isFlux = (written: JsonObject): boolean => text(written, 'apiVersion').startsWith('kustomize.toolkit.fluxcd.io/');
 
-/**
- * Undefined for an object of Flux. A file that cannot be parsed counts as an empty kustomization, so that kustomize
- * runs and reports why.
- */
+/** Undefined for an object of Flux. A file that cannot be parsed counts as an empty kustomization. */
 export const kustomizationIn = (file: string, [written = {}]: readonly JsonObject[]): Kustomization | undefined =>
-  isFlux(written) ? undefined : kustomizationOf(file, written);
+  isFlux(written) ? undefined : kustomizationOf(file, respelled(written));
 
 export const kustomizationOf = (file: string, written: JsonObject): Kustomization => ({
   folder: posix.dirname(file),

@@ -15,7 +15,7 @@ import { isHelmfile } from '../helmfile/find';
 export interface Layout {
   /** By folder. */
   readonly kustomizations: ReadonlyMap<string, Kustomization>;
-  /** Those that are not part of another, and those that the user chose, by folder. */
+  /** The charts that are part of no other, or that the user chose, by folder. */
   readonly charts: ReadonlyMap<string, Chart>;
   readonly helmfiles: readonly string[];
   /** Files that are none of these, and no part of a chart. */

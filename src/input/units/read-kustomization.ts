@@ -11,9 +11,12 @@ import { readRendered } from './read-rendered';
 import { cached, type Reader } from './reader';
 import type { Gap } from './repository-files';
 import type { KustomizationUnit, UnitResult } from './unit';
+import { mistakeIn } from './yaml-objects';
 import type { WrittenObject } from '../../manifest/objects';
 import { withSuccessors } from '../../manifest/successors';
+import { same } from '../../manifest/values';
 import type { NotFetched } from '../fetch/source';
+import type { NotWritten } from '../render/run-program';
 
 /**
  * Renders a kustomization, and reads the objects.
@@ -39,9 +42,10 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
   const { kustomizations, hidesSet } = withoutGaps(reach, gaps, reader);
   const isAsWritten = kustomizations.every((each) => (
     each === reader.kustomizationAt(each.folder) && !reader.isAdded(each.folder)
+      && same(each.written, reader.objectsAt(each.file)[0] ?? {})
   ));
   const isInPlace = unreadable.length > 0 && isAsWritten && reader.isOnDisk === true;
-  const rendered = reader.render({
+  const rendered = unparsed(reach, reader) ?? reader.render({
     program: 'kustomize',
     folder: unit.folder,
     copy: copyOf(kustomizations, reader),
@@ -78,6 +82,11 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
     }),
   };
 }
+
+/** kustomize does not get a file that cannot be parsed here: it might find addresses in it. */
+const unparsed = ({ kustomizations }: Reach, { textAt }: Reader): NotWritten | undefined => kustomizations
+  .filter(({ written }) => Object.keys(written).length === 0)
+  .map(({ file }) => ({ reason: `${file}: ${mistakeIn(textAt(file) ?? '') ?? 'it has no fields'}` }))[0];
 
 /** The kustomization of the folder, as Flux or Argo CD builds it. */
 export function rootOf({ folder, resources, edits }: KustomizationUnit, { kustomizationAt }: Reader): Kustomization {

@@ -21,7 +21,7 @@ export interface Reading {
   readonly layout: Layout;
   /** Whether the unit is read also if its files cannot hold a StatefulSet. */
   readonly isAsked: boolean;
-  /** Those of `substituteFrom`. */
+  /** The variables of `substituteFrom`. */
   readonly variables: Variables;
 }
 

@@ -1,0 +1,32 @@
+import { isObject, type Json, type JsonObject } from '../../manifest/objects';
+
+/** The fields of api/types/kustomization.go that name files. */
+export const FIELDS = {
+  /** Lists of files and folders with objects. */
+  parts: ['resources', 'bases', 'components'],
+  /** Lists of files and folders with the settings of plugins. */
+  plugins: ['generators', 'transformers', 'validators'],
+  /** Lists of other files. */
+  files: ['patchesStrategicMerge', 'configurations', 'crds'],
+  /** Lists of objects with a `path`. */
+  paths: ['patches', 'patchesJson6902', 'replacements'],
+  generators: ['configMapGenerator', 'secretGenerator'],
+} as const;
+
+/** kustomize decodes with Go's encoding/json, which folds cases, also the long s and the Kelvin sign. */
+const folded = (name: string): string => name.toUpperCase().toLowerCase();
+
+/** The fields of kustomizations and built-in plugins that lead to the name of a file. */
+const SPELLINGS = new Map([
+  ...Object.values(FIELDS).flat(), 'openapi', 'helmCharts', 'path', 'paths', 'files', 'envs', 'env', 'targetFilePath',
+].map((name) => [folded(name), name]));
+
+/** Writes these fields as the manual does, so that no reference to a file or an address is overlooked. */
+export function respelled(written: JsonObject): JsonObject {
+  const below = (value: Json): Json =>
+    Array.isArray(value) ? value.map(below) : isObject(value) ? respelled(value) : value;
+  return Object.fromEntries(Object.entries(written).map(([field, value]) => {
+    const known = SPELLINGS.get(folded(field));
+    return known === undefined ? [field, value] : [known, below(value!)];
+  }));
+}
