@@ -23,7 +23,7 @@ export interface Claims extends Fact {
   readonly of: (object: JsonObject) => readonly ClaimGroup[];
   /** The names hold only for some objects, because the operator picks the numbers in them. */
   readonly areExamples?: true;
-  /** How to remove the object and keep its claims, if a field of the object does that. */
+  /** The way to remove the object and keep its claims, if a field of the object does that. */
   readonly keep?: string;
 }
 
@@ -72,9 +72,9 @@ export interface FieldRule extends Fact {
   /** @default - the row matches every change of these fields */
   readonly when?: (change: FieldChange) => boolean;
   readonly effect: Effect;
-  /** What happens. For `refused`, it completes "OPERATOR refuses". */
+  /** The effect. For `refused`, it completes "OPERATOR refuses". */
   readonly says: string | ((change: FieldChange) => string);
-  /** What to write or do instead. */
+  /** The remedy. */
   readonly instead?: string;
 }
 

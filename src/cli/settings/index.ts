@@ -87,7 +87,7 @@ function findSettings(): InputFile | undefined {
   return undefined;
 }
 
-/** What `plan` may fetch. It is read in the old version, so that a change cannot allow itself anything. */
+/** The settings for fetching, from the old version: a change must not allow itself anything. */
 export function fetchSettingsIn({ bytesAt, kindAt }: Disk, from: string): Pick<SettingsFile, 'fetch' | 'fetchFrom'> {
   const path = [...foldersUpFrom(from)].map((folder) => posix.join(folder, SETTINGS_FILE)).find((each) => kindAt(each) === 'file');
   const bytes = path === undefined ? undefined : bytesAt(path);

@@ -84,7 +84,7 @@ function wrongPort(
   };
 }
 
-/** How shells, `env`, `timeout`, runc and crun report a program that does not exist. */
+/** The messages of shells, `env`, `timeout`, runc and crun for a program that does not exist. */
 const NO_PROGRAM = [
   /([^\s:]+): command not found/,
   /sh: (?:(?:line )?\d+: )?(?:exec: )?([^\s:]+): not found/,

@@ -23,7 +23,7 @@ function isTooLarge({ source, raw }: WrittenObject): boolean {
 export interface Sender {
   /** @default - not known */
   readonly applier?: Applier;
-  /** Those of the repository. One of them may apply a unit whose tool is not known. @default - none */
+  /** The ApplicationSets of the repository, which may apply a unit whose tool is not known. @default - none */
   readonly applicationSets?: () => readonly WrittenObject[];
 }
 

@@ -89,7 +89,7 @@ function removedUnknown(old: WrittenObject, successor: WrittenObject | undefined
 const DATA_KIND = /Bucket|Database|Volume$|Pool$|Filesystem|ObjectStore|Cluster$|Topic$|Queue$/;
 const DATA_FIELD = /storage|persist|volumeClaim|pvc/i;
 
-/** What a release or an Application takes along is decided by its tool (tools/table.ts). */
+/** The tool decides which objects a release or an Application takes along (tools/table.ts). */
 const OF_TOOLS = /(?:fluxcd|argoproj)\.io\//;
 
 /** A guess from the kind and the names of the fields. */
