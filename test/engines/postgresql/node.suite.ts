@@ -2,6 +2,7 @@
 import { Size } from 'cdk8s';
 import { Database } from './cluster';
 import * as kplus from '../../../src/constructs/kplus';
+import { Machine } from '../../nodes/machine';
 import { pause } from '../../nodes/processes';
 
 const RESOURCES = {
@@ -38,7 +39,7 @@ test('a standby follows a new primary while DNS still has the old address', asyn
   const old = cluster.pod('orders-0').address;
   // Whether the cache of DNS has the old address is chance. The hosts file of the standby has it for certain.
   const { spec, metadata } = cluster.pod('orders-1');
-  await cluster.type(`on-node ${spec.nodeName} tee -a /var/lib/kubelet/pods/${metadata.uid}/etc-hosts`, `${old} orders-0.orders-headless\n`);
+  Machine.start().onNode(spec.nodeName, `echo ${old} orders-0.orders-headless >> /var/lib/kubelet/pods/${metadata.uid}/etc-hosts`);
   expect((await cluster.exec('orders-1', 'postgresql', ['getent', 'hosts', 'orders-0.orders-headless'])).stdout).toContain(old);
   await cluster.delete('orders-0');
   await cluster.settled('orders');
