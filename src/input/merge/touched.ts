@@ -10,6 +10,7 @@ import { once } from '../../manifest/once';
 import { same, text } from '../../manifest/values';
 import { variableSources } from '../gitops/flux-kustomization';
 import { lineageOf } from '../gitops/lookup';
+import type { Unit } from '../units/unit';
 
 /** One unit in both versions. A change can add or remove it. */
 export interface Pair {
@@ -36,7 +37,8 @@ const isRead = ({ units, side }: Group): boolean => units.every((unit) => {
 
 /** @param isAll whether all units count as touched, whatever has changed */
 export function touchedUnits(old: Side, written: Side, isAll: boolean): Touched {
-  const [before, after] = [old, written].map((side) => groupsOf(side.units.all, side));
+  const before = groupsOf(old.units.all, old);
+  const after = groupsOf(withoutOrphans(written, before), written);
   const [oldEntries, newEntries] = [before, after].map((groups) => new Set(groups.map(entryIn)));
   const isLasting = (group: Group): boolean => oldEntries.has(entryIn(group)) && newEntries.has(entryIn(group));
   // Applications that are applied by hand lie in any folders, also those of one cluster.
@@ -90,6 +92,18 @@ export function touchedUnits(old: Side, written: Side, isAll: boolean): Touched 
     known,
     clusterOf,
   };
+}
+
+/** A file that its tool applies no more stays in the repository. It must not look like a new manifest for kubectl. */
+function withoutOrphans(written: Side, before: readonly Group[]): Unit[] {
+  const applied = once(() => new Set(before.filter(declaredOf)
+    .flatMap((group) => inputsOf(group).map((path) => below(group.side, path)))));
+  return written.units.all.flatMap((unit): Unit[] => {
+    if (unit.kind !== 'plain' || unit.declared !== undefined) return [unit];
+    const files = unit.files.filter((path) => written.isChanged(path) || !applied().has(below(written, path)));
+    if (files.length === unit.files.length) return [unit];
+    return files.length === 0 ? [] : [{ kind: 'plain', name: unit.name, files }];
+  });
 }
 
 /** Releases within releases, such as a chart of Applications whose charts have HelmReleases. */

@@ -4,6 +4,7 @@ import type { ObjectChange } from './context';
 import { emptied, lostClaims, missingClaims } from './data';
 import { cronJob, newJob } from './jobs';
 import { configuration, noPodStarts } from './needs';
+import { newWorkload } from './new-workload';
 import { pinnedVolume } from './pinned-volume';
 import { isForced, notApplied, recreated, replacedClaim } from './recreated';
 import { releasedVolume } from './released-volume';
@@ -60,7 +61,8 @@ function changesOf(before: JsonObject, after: JsonObject | undefined, { results 
 export function effectsOn(change: ObjectChange, refusal: Consequence | undefined): Effects {
   const { applied, storage, surroundings } = change;
   const { old, new: written, before, asked, after } = applied;
-  const others = RULES.flatMap((rule) => rule(change) ?? []);
+  const said = RULES.flatMap((rule) => rule(change) ?? []);
+  const others = said.length > 0 ? said : [newWorkload(change) ?? []].flat();
   const standing = isForced(change) ? undefined : refusal;
   const now = [standing, recreated(change), notApplied(change)].flatMap((each) => each ?? []);
   const found = standing === undefined
