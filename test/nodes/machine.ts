@@ -11,7 +11,9 @@ const NODE_PACKAGES = [
   'containerd', 'runc', 'containernetworking-plugins', 'iptables', 'ipset', 'nftables', 'conntrack', 'iproute2', 'catatonit', 'procps',
 ];
 const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
-const IMPORT = `ctr --namespace k8s.io images import -
+/** The mounts are read-only, because containerd deletes the files of a snapshot that no image has any more. */
+const IMPORT = `exec 9> /run/import.lock; flock 9
+ctr --namespace k8s.io images import -
 for file in ${SNAPSHOTS}/*/fs/${PLACEHOLDER}; do
   [ ! -e "$file" ] || mount --bind -o ro "$(cat "$file")" "\${file%/*}"
 done`;
