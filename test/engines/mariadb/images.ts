@@ -4,12 +4,22 @@ import { installed } from '../shared/servers';
 import { toolImage } from '../shared/tool-images';
 
 /** Debian's MariaDB of the same release, arranged like https://github.com/MariaDB/mariadb-docker */
-const image = (release: 'trixie' | 'bookworm'): Image => ({
-  system: installed(release),
+const image = (system: 'bullseye' | 'bookworm' | 'trixie'): Image => ({
+  system: installed(system),
   users: { mysql: 999 },
-  build: 'install -d -m 1777 -o mysql /run/mysqld /var/lib/mysql',
+  environment: { LANG: 'C.UTF-8' },
+  build: `install -d -m 1777 -o mysql -g mysql /run/mysqld
+    install -d -o mysql -g mysql /var/lib/mysql
+    mkdir -p /etc/mysql/conf.d /docker-entrypoint-initdb.d
+    printf '%s\\n' [client-server] socket=/run/mysqld/mysqld.sock [mariadb] host-cache-size=0 skip-name-resolve \\
+      '!includedir /etc/mysql/conf.d/' > /etc/mysql/my.cnf`,
+  // From 11.0 on, the image lacks the names of MySQL.
+  without: ['curl', ...system === 'trixie' ? ['mysql', 'mysqladmin', 'mysqld', 'mysqldump', 'mysql_install_db'] : []],
 });
 
 /** The stand-in for an image that the manifests name. */
-export const mariadbImage = (name: string): Image => toolImage(name)
-  ?? (name.startsWith('prom/') ? exporter('mysqld_exporter') : image(name === 'mariadb:10.11' ? 'bookworm' : 'trixie'));
+export function mariadbImage(name: string): Image {
+  if (name.startsWith('prom/')) return exporter('mysqld_exporter');
+  if (name === 'mariadb:10.5') return image('bullseye');
+  return toolImage(name) ?? image(name === 'mariadb:10.11' ? 'bookworm' : 'trixie');
+}

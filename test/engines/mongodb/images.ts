@@ -11,7 +11,8 @@ const image = (release: 'mongodb-8.0' | 'mongodb-7.0'): Image => ({
   users: { mongodb: 999 },
   environment: { HOME: '/data/db' },
   build: `ln -s /opt/clients/mongodump /opt/clients/mongorestore /opt/clients/node_modules/.bin/mongosh /opt/mongodb/bin/mongod /usr/bin
-    install -d -o mongodb -g mongodb /data/db`,
+    install -d -o mongodb -g mongodb /data/db /data/configdb
+    mkdir /docker-entrypoint-initdb.d`,
 });
 
 /** The stand-in for an image that the manifests name. */

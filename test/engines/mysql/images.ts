@@ -4,23 +4,50 @@ import { exporter } from '../shared/exporter';
 import { installed } from '../shared/servers';
 import { toolImage } from '../shared/tool-images';
 
-/** Debian's MySQL of the same release, arranged like https://github.com/docker-library/mysql */
-const mysql = (): Image => ({
+/**
+ * Debian's MySQL, arranged like https://github.com/docker-library/mysql. That image is a slim Oracle Linux, whose `sh`
+ * is bash.
+ */
+const MYSQL: Image = {
   system: installed('sid'),
   users: { mysql: 999 },
-  build: 'install -d -m 1777 -o mysql /run/mysqld /var/lib/mysql /var/lib/mysql-files',
-});
-/** The earlier release in the test of updates, from conda-forge. */
-const earlier = (): Image => ({
-  ...mysql(),
+  build: `install -d -m 1777 -o mysql -g mysql /run/mysqld /var/lib/mysql
+    install -d -m 750 -o mysql -g mysql /var/lib/mysql-files
+    mkdir -p /etc/mysql/conf.d /docker-entrypoint-initdb.d
+    printf '%s\\n' [mysqld] datadir=/var/lib/mysql user=mysql socket=/var/run/mysqld/mysqld.sock \\
+      [client] socket=/var/run/mysqld/mysqld.sock '!includedir /etc/mysql/conf.d/' > /etc/my.cnf
+    ln -sf bash /usr/bin/sh`,
+  without: ['cmp', 'diff', 'haproxy', 'hostname', 'perl'],
+};
+
+/** An earlier release, from conda-forge. */
+const earlier = (release: 'mysql-5.7' | 'mysql-8.0' | 'mysql-8.4'): Image => ({
+  ...MYSQL,
   system: undefined,
-  folders: { '/opt/mysql': join(installed('mysql-8.4'), 'programs') },
-  // In the official image, /etc/my.cnf has the path of the server's socket.
-  environment: { PATH: '/opt/mysql/bin:/usr/bin:/bin', MYSQL_UNIX_PORT: '/var/run/mysqld/mysqld.sock' },
+  folders: { '/opt/mysql': join(installed(release), 'programs') },
+  environment: { PATH: '/opt/mysql/bin:/usr/bin:/bin' },
 });
+
+/** Oracle Linux 7 has bash 4.2, which no package has, and coreutils 8.22, whose `sync` takes no options. */
+function mysql57(): Image {
+  const image = earlier('mysql-5.7');
+  return {
+    ...image,
+    environment: { ...image.environment, BASH_COMPAT: '4.2' },
+    build: `${image.build}
+      mv /usr/bin/sync /usr/lib/sync
+      printf '#!/bin/sh\\ncase $1 in -*) exit 1 ;; esac\\nexec /usr/lib/sync\\n' > /usr/bin/sync; chmod +x /usr/bin/sync`,
+  };
+}
+
 /** https://github.com/docker-library/haproxy */
-const haproxy = (): Image => ({ system: installed('sid'), users: { haproxy: 99 }, stopSignal: 'SIGUSR1' });
+const HAPROXY: Image = { system: MYSQL.system, users: { haproxy: 99 }, user: 99, stopSignal: 'SIGUSR1' };
 
 /** The stand-in for an image that the manifests name. */
-export const mysqlImage = (name: string): Image => toolImage(name) ?? (name.startsWith('haproxy') ? haproxy()
-  : name.startsWith('prom/') ? exporter('mysqld_exporter') : name === 'mysql:8.4' ? earlier() : mysql());
+export function mysqlImage(name: string): Image {
+  if (name.startsWith('haproxy')) return HAPROXY;
+  if (name.startsWith('prom/')) return exporter('mysqld_exporter');
+  if (name === 'mysql:5.7') return mysql57();
+  if (name === 'mysql:8.0') return earlier('mysql-8.0');
+  return toolImage(name) ?? (name === 'mysql:8.4' ? earlier('mysql-8.4') : MYSQL);
+}

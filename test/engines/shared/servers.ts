@@ -149,8 +149,11 @@ const STEPS = {
   'trixie': () => debian('trixie', 'rabbitmq-server', 'mariadb-server', 'mariadb-backup', 'galera-4', 'socat', 'procps', 'curl', 'openssl'),
   /** The previous release of Debian, for an earlier MariaDB. */
   'bookworm': () => debian('bookworm', 'mariadb-server', 'mariadb-backup', 'galera-4', 'socat', 'procps'),
+  /** The oldest MariaDB that `asynchronous` accepts. */
+  'bullseye': () => debian('bullseye', 'mariadb-server'),
   /** Only Debian unstable has MySQL. */
   'sid': () => debian('sid', 'mysql-server-core', 'mysql-client-core', 'haproxy'),
+  'mysql-5.7': () => conda('/opt/mysql', 'mysql=5.7'),
   /** The release that most charts have installed. */
   'mysql-8.0': () => conda('/opt/mysql', 'mysql-server=8.0.33', 'mysql-client=8.0.33'),
   /** The previous long-term release. */
