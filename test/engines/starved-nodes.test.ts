@@ -10,7 +10,7 @@ import { synthesized } from './shared/synthesized';
 import { variantsOf } from './shared/variants';
 import { sourceOf } from '../../projenrc/scripts';
 
-const CHECKED = ENGINES.filter(({ name }) => !['mariadb', 'mongodb', 'mysql', 'postgresql'].includes(name));
+const CHECKED = ENGINES.filter(({ name }) => name !== 'postgresql');
 const VARIANTS = CHECKED.flatMap(variantsOf);
 const podOf = (objects: any[]): any => objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
 const probesOf = (container: any): any[] => [container.startupProbe, container.livenessProbe, container.readinessProbe].filter(Boolean);

@@ -1,4 +1,5 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
+import * as crypto from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { AddressInfo, createServer, Server } from 'node:net';
@@ -27,6 +28,10 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const host = (ordinal: number): string => `db-${ordinal}.db-headless.shop.svc:27017`;
 
+/** `require` in a pod with these files. */
+const modules = (files: { readonly [path: string]: string }) => (name: string) => name === 'crypto' ? crypto
+  : { existsSync: (path: string) => path in files, readFileSync: (path: string) => files[path] };
+
 /**
  * The state of the replica set as one server sees it. Absent fields mean that there is no such member, answer or user.
  */
@@ -39,9 +44,6 @@ interface Situation {
   /** Errors when the server creates the replica set and the user root. */
   readonly initiate?: string;
   readonly createUser?: string;
-  /** Users that are declared, and users that already exist. */
-  readonly declared?: readonly string[];
-  readonly users?: readonly string[];
   readonly password?: string;
 }
 
@@ -50,29 +52,17 @@ interface Situation {
  * code.
  */
 function step(ordinal: number, situation: Situation): { readonly calls: unknown[]; readonly code: number } {
-  const { members, refuses, isMember = false, initiate, createUser, declared = [], users = [], password: PASSWORD = 'secret' } = situation;
+  const { members, refuses, isMember = false, initiate, createUser, password: PASSWORD = 'secret' } = situation;
   const calls: unknown[] = [];
   const answer = (codeName?: string): void => { if (codeName) throw Object.assign(new Error(codeName), { codeName }); };
   const context: any = createContext({
-    process: {
-      env: {
-        ...{ DATABASE: 'db', DOMAIN: 'db-headless.shop.svc', HOST: host(ordinal).split(':')[0], PASSWORD, REPLICAS: '3', OPTIONS: '' },
-        ...declared.length > 0 && { DATABASES: String(declared.length) },
-        ...Object.fromEntries(declared.flatMap((user, index) =>
-          Object.entries({ NAME: `${user}s`, USER: user, PASSWORD: `${user}'s` }).map(([name, value]) => [`DATABASE_${index + 1}_${name}`, value]))),
-      },
-    },
+    require: modules({ '/accounts/admin/password': PASSWORD }),
+    process: { env: { DATABASE: 'db', DOMAIN: 'db-headless.shop.svc', HOST: host(ordinal).split(':')[0], KEY: 'c2VjcmV0', REPLICAS: '3', OPTIONS: '' } },
     db: { hello: () => isMember ? { setName: 'db' } : { isreplicaset: true }, createUser: (user: unknown) => { calls.push(user); answer(createUser); } },
-    connect: (uri: string, user: string, password: string) => {
-      expect([uri, user, password]).toEqual([`mongodb://${[0, 1, 2].map(host)}/admin?replicaSet=db&serverSelectionTimeoutMS=5000`, 'root', 'secret']);
+    connect: (uri: string) => {
+      expect(uri).toContain(`mongodb://${[0, 1, 2].map(host)}/admin?replicaSet=db&serverSelectionTimeoutMS=5000`);
       answer(refuses ?? (members ? undefined : 'no primary'));
-      return {
-        isPrimary: true,
-        getUser: (name: string) => users.includes(name) ? { user: name } : null,
-        createUser: (made: unknown) => { calls.push(made); },
-        updateUser: (name: string, change: unknown) => { calls.push([name, change]); },
-        grantRolesToUser: (name: string, roles: unknown) => { calls.push([name, roles]); },
-      };
+      return { isPrimary: true };
     },
     rs: {
       conf: () => { expect(context.db.isPrimary).toBe(true); return { members: members!.map(each => ({ host: host(each) })) }; },
@@ -90,7 +80,7 @@ function step(ordinal: number, situation: Situation): { readonly calls: unknown[
   return { calls: JSON.parse(JSON.stringify(calls)), code: 0 };
 }
 
-const SET = { _id: 'db', members: [0, 1, 2].map(ordinal => ({ _id: ordinal, host: host(ordinal) })) };
+const SET = { _id: 'db', members: [0, 1, 2].map(ordinal => ({ _id: ordinal, host: host(ordinal) })), settings: { electionTimeoutMillis: 5000 } };
 const ROOT = { user: 'root', pwd: 'secret', roles: ['root'] };
 
 test.each<[string, number, Situation, unknown[], number]>([
@@ -101,22 +91,79 @@ test.each<[string, number, Situation, unknown[], number]>([
   ['the replica set exists: the others wait for the user root', 1, { isMember: true, createUser: 'NotWritablePrimary' }, [ROOT], 1],
   ['a restart: nothing is left to do', 0, { isMember: true, createUser: 'Unauthorized' }, [ROOT], 0],
   ['the server refuses the password: the log has the reason', 0, { isMember: true, password: 'secret\n', createUser: 'Location50692' },
-    ['PASSWORD has a control character, such as the end of a line, which MongoDB takes in no password. Change the Secret, and delete the pods.', { ...ROOT, pwd: 'secret\n' }], 1],
+    ['The password of root has a control character, such as the end of a line, which MongoDB takes in no password. Change the Secret.', { ...ROOT, pwd: 'secret\n' }], 1],
   ['a new server: it joins the replica set', 2, { members: [0, 1] }, [`add ${host(2)}`], 1],
   ['a member lost its volume: it waits for the others to contact it', 1, { members: [0, 1, 2] }, [], 1],
   ['ordinal 0 lost its volume: it does not create a new replica set', 0, { members: [0, 1, 2] }, [], 1],
   ['ordinal 0 lost its volume and there is no primary: creating a replica set fails', 0, { initiate: 'NewReplicaSetConfigurationIncompatible' }, [SET], 1],
-  ['the password was changed in the Secret only: the log has the reason', 0, { refuses: 'AuthenticationFailed' }, ['This server cannot join: the password of root is not that of the Secret.'], 1],
-  ['databases are declared: a missing user is created, and an existing one gets its current password', 2, { isMember: true, createUser: 'Unauthorized', members: [0], declared: ['shop', 'clerk'], users: ['clerk'] }, [
-    ROOT,
-    { user: 'shop', pwd: "shop's", roles: [] }, ['shop', [{ role: 'readWrite', db: 'shops' }, { role: 'dbAdmin', db: 'shops' }]],
-    ['clerk', { pwd: "clerk's" }], ['clerk', [{ role: 'readWrite', db: 'clerks' }, { role: 'dbAdmin', db: 'clerks' }]],
-  ], 0],
-  ['databases are declared and there is no primary: it is tried again', 0, { isMember: true, createUser: 'Unauthorized', declared: ['shop'] }, [ROOT], 1],
-  ['databases are declared and the password of root was changed: the log has the reason', 0, { isMember: true, createUser: 'Unauthorized', refuses: 'AuthenticationFailed', declared: ['shop'] },
-    [ROOT, 'Databases of applications are not as declared: the password of root is not that of the Secret.'], 0],
+  ['the others accept neither the password nor the key: the log has the reason', 0, { refuses: 'AuthenticationFailed' }, ['This server cannot join: the others have another keyfile.'], 1],
 ])('join.js: %s', (_case, ordinal, situation, calls, code) => {
   expect(step(ordinal, situation)).toEqual({ calls, code });
+});
+
+describe('accounts.js', () => {
+  type Users = { [name: string]: { pwd: string; roles: { role: string; db: string }[] } };
+
+  /** Runs it against a primary with these users, which it changes. Returns the commands that wrote, and its output. */
+  function apply(users: Users, declared: string[][], passwords: { [key: string]: string }, KEY = 'c2Vj\ncmV0\n') {
+    const [writes, printed]: string[][] = [[], []];
+    const write = (name: string, change: (...args: any[]) => unknown) => ({ [name]: (...args: any[]) => { writes.push(name); change(...args); } });
+    const admin = {
+      getUser: (name: string) => users[name] ?? null,
+      getMongo: () => ({ close: () => undefined }),
+      ...write('createUser', ({ user, pwd, roles }) => users[user] = { pwd, roles }),
+      ...write('updateUser', (user, { pwd }) => users[user].pwd = pwd),
+      ...write('grantRolesToUser', (user, roles) => users[user].roles.push(...roles)),
+      ...write('revokeRolesFromUser', (user, roles: Users[string]['roles']) =>
+        users[user].roles = users[user].roles.filter(({ role, db }) => !roles.some(each => each.role === role && each.db === db))),
+    };
+    let code: number | undefined;
+    runInContext(fileOf(SCRIPTS, 'accounts.js'), createContext({
+      require: modules({
+        '/accounts/declared': declared.map(fields => `${fields.join('\t')}\n`).join(''),
+        ...Object.fromEntries(Object.entries({ 'admin/password': 'secret', ...passwords }).map(([key, text]) => [`/accounts/${key}`, text])),
+      }),
+      process: { env: { LOCAL: 'mongodb://127.0.0.1/admin?directConnection=true', KEY } },
+      connect: (uri: string, user: string, password: string) => {
+        if (uri.endsWith('&authSource=local') ? user === '__system' && password === 'c2VjcmV0' : users[user]?.pwd === password) return admin;
+        throw Object.assign(new Error('Authentication failed.'), { codeName: 'AuthenticationFailed' });
+      },
+      print: (text: string) => { printed.push(text); },
+      quit: (status: number) => { code = status; },
+    }));
+    return { writes, printed, code };
+  }
+  const root = () => ({ root: { pwd: 'secret', roles: [] } });
+  const shop = (access: string) => [['login', 'shop', 'shop', 'key'], ['grant', 'shop', 'orders', access]];
+
+  test('creates a user with its rights, and writes nothing the second time', () => {
+    const users: Users = root();
+    expect(apply(users, shop('owner'), { key: "it's" })).toMatchObject({ writes: ['createUser', 'grantRolesToUser'], code: 0 });
+    expect(users.shop).toEqual({ pwd: "it's", roles: [{ role: 'readWrite', db: 'orders' }, { role: 'dbAdmin', db: 'orders' }] });
+    expect(apply(users, shop('owner'), { key: "it's" })).toMatchObject({ writes: [], code: 0 });
+  });
+
+  test('lowers the access to one database, and leaves other rights', () => {
+    const users: Users = { ...root(), shop: { pwd: 'old', roles: [{ role: 'dbAdmin', db: 'orders' }, { role: 'dbAdmin', db: 'stock' }] } };
+    apply(users, shop('read-only'), { key: 'new' });
+    expect(users.shop).toEqual({ pwd: 'new', roles: [{ role: 'dbAdmin', db: 'stock' }, { role: 'read', db: 'orders' }] });
+  });
+
+  test.each(['c2Vj\ncmV0\n', '- c2VjcmV0\n- b3RoZXI=\n', '["c2VjcmV0", "b3RoZXI="]'])('sets the password of root without the old one, with the keyfile %j', (key) => {
+    const users: Users = root();
+    expect(apply(users, [], { 'admin/password': 'new' }, key).code).toBe(0);
+    expect(users.root.pwd).toBe('new');
+  });
+
+  test('a bad or missing password holds up no other user, and a revoked one no longer works', () => {
+    const users: Users = { ...root(), old: { pwd: 'old', roles: [] } };
+    const declared = [['login', 'bad', 'bad', 'bad'], ['login', 'late', 'late', 'late'], ...shop('owner'), ['revoked', 'old'], ['revoked', 'older']];
+    expect(apply(users, declared, { bad: 'word\n', key: 'word' })).toMatchObject({
+      printed: ['The user bad is not as declared, which is tried again: its password has a control character, such as the end of a line.'], code: 1,
+    });
+    expect(Object.keys(users)).toEqual(['root', 'old', 'shop']);
+    expect(users.old.pwd).toMatch(/^[\da-f]{48}$/);
+  });
 });
 
 /**
@@ -127,7 +174,9 @@ function exporterUser(names: readonly string[], refuses?: string): { readonly ca
   const calls: unknown[] = [];
   const record = (...functions: string[]) => Object.fromEntries(functions.map(name => [name, (...args: unknown[]) => { calls.push(name, ...args); }]));
   const context = createContext({
-    process: { env: { DATABASE: 'db', HOST: 'db-1.db-headless.shop.svc', PASSWORD: 'secret', EXPORTER_PASSWORD: 'word', OPTIONS: '' } },
+    // A pod of an earlier release has no files in /accounts.
+    require: modules({}),
+    process: { env: { DATABASE: 'db', HOST: 'db-1.db-headless.shop.svc', PASSWORD: 'secret', KEY: 'c2VjcmV0', EXPORTER_PASSWORD: 'word', OPTIONS: '' } },
     connect: (uri: string, user: string, password: string) => {
       expect([uri, user, password]).toEqual(['mongodb://db-1.db-headless.shop.svc/admin?replicaSet=db&serverSelectionTimeoutMS=5000', 'root', 'secret']);
       if (refuses) throw Object.assign(new Error(refuses), { codeName: refuses });
@@ -155,7 +204,6 @@ test('exporter.js creates a user that cannot read data, and sets its password ag
   });
   expect(exporterUser(['exporter'])).toEqual({ calls: ['updateRole', 'exporter', { privileges }, 'updateUser', 'exporter', { pwd: 'word' }], code: 0 });
   expect(exporterUser([], 'no primary')).toEqual({ calls: [], code: 1 });
-  expect(exporterUser([], 'AuthenticationFailed')).toEqual({ calls: ['The exporter cannot log in: the password of root is not that of the Secret.'], code: 0 });
 });
 
 test.each([[undefined, ''], ['certificate', '?tls=true&tlsInsecure=true']])('the exporter logs in as its own user, with the certificate %s', (tlsSecretName, options) => {
@@ -210,20 +258,22 @@ test.each([['without', false], ['with', true]])('a server is ready if it is prim
   expect(await asks({ isWritablePrimary: false, secondary: false, isreplicaset: true })).toBe(1);
 });
 
-test('start.sh waits until its own host name resolves, writes the key file, and runs join.js until it succeeds', async () => {
+test('start.sh waits until its own host name resolves, writes the key file, runs join.js until it succeeds, and then the others', async () => {
   const program = (name: string, text: string) => writeFileSync(join(folder, name), `#!/bin/bash\ncd ${folder}\n${text}\n`, { mode: 0o755 });
   writeFileSync(join(folder, 'replicas'), '5');
   // A server with data. One without first waits for the others, which test/disasters checks.
   writeFileSync(join(folder, 'WiredTiger'), '');
   // The first address is that of an earlier pod. join.js succeeds in its second run.
   program('getent', 'echo "10.0.0.$([ -e asked ] && echo 7 || echo 71) STREAM $2"; touch asked');
-  program('sleep', 'true');
-  program('mongosh', 'echo "$REPLICAS $2" >> joined; [ "$(wc -l < joined)" -ge 2 ]');
-  program('mongod', 'until [ "$(wc -l 2> /dev/null < joined)" = 3 ]; do /bin/sleep 0.05; done; echo "mongod $@"');
-  const { code, output } = await listening(createServer(), port =>
+  // Ends the loop of the accounts, as the end of the container would.
+  program('sleep', 'if grep -qs accounts.js joined; then kill $PPID; fi');
+  program('mongosh', 'echo "$REPLICAS $2 ${3##*/}" >> joined; [ "$(wc -l < joined)" -ge 2 ]');
+  program('mongod', 'until grep -qs accounts.js joined; do /bin/sleep 0.05; done; echo "mongod $@"');
+  const primary = createServer(socket => socket.on('error', () => undefined).once('data', () => socket.end(reply({ isWritablePrimary: true }))));
+  const { code, output } = await listening(primary, port =>
     run('start.sh', port, { HOST: 'db-0.db-headless.shop.svc', POD_IP: '10.0.0.7', KEY: 'c2VjcmV0', CERTIFICATES: '', EXPORTER_PASSWORD: 'word' }, '--replSet=db'));
   expect({ code, output }).toEqual({ code: 0, output: 'Waiting until db-0.db-headless.shop.svc leads to 10.0.0.7.\nmongod --replSet=db\n' });
-  expect(readFileSync(join(folder, 'joined'), 'utf8')).toMatch(/^(5 mongodb:\/\/127\.0\.0\.1\/admin\?directConnection=true&tlsAllowInvalidHostnames=true\n){2}5 --nodb\n$/);
+  expect(readFileSync(join(folder, 'joined'), 'utf8')).toMatch(/^(5 mongodb:\/\/127\.0\.0\.1\/admin\?directConnection=true&tlsAllowInvalidHostnames=true join.js\n){2}5 --nodb exporter.js\n5 --nodb accounts.js\n$/);
   expect([readFileSync(join(folder, 'key'), 'utf8'), statSync(join(folder, 'key')).mode % 0o1000]).toEqual(['c2VjcmV0\n', 0o600]);
 });
 
@@ -281,6 +331,11 @@ test('the cache is half of the memory limit, but at least 0.25 GB', () => {
 
 test('with certificates, connections must be encrypted', () => {
   expect(parse(fileOf(synthesize({ tlsSecretName: 'tls' }), 'mongod.conf'))).toMatchObject({ 'net.tls.mode': 'requireTLS', 'security.keyFile': '/tmp/key' });
+});
+
+test('a line end that would add a setting is refused, and a value may go on in indented lines', () => {
+  expect(() => synthesize({}, { configuration: { 'operationProfiling.mode': 'off\nmarker: 1' } })).toThrow('the setting "operationProfiling.mode" of MongoDB has a line end');
+  expect(parse(fileOf(synthesize({}, { configuration: { setParameter: '\n  notablescan: true' } }), 'mongod.conf')).setParameter).toEqual({ notablescan: true });
 });
 
 test('more than 7 servers are refused, because no more can vote', () => {

@@ -46,7 +46,7 @@ export const checkPython = (text: string): string[] =>
     .map(({ code, message }: any) => `${code} ${message}`);
 
 /** https://www.mongodb.com/docs/mongodb-shell/reference/methods/ */
-const MONGOSH = { connect: false, db: true, print: false, process: false, quit: false, rs: false };
+const MONGOSH = { connect: false, db: true, print: false, process: false, quit: false, require: false, rs: false };
 
 export const checkJavaScript = (text: string): string[] => new Linter({ configType: 'flat' }).verify(text, {
   languageOptions: { sourceType: 'script', globals: MONGOSH },

@@ -9,7 +9,8 @@ hosts() { for ordinal in $(seq 0 $(($(cat "$replicas_file") - 1))); do echo "$DA
 # The proxy of a service mesh connects from 127.0.0.1 or 127.0.0.6.
 addresses() {
   names=$(hosts)
-  { printf '%s\n' 127.0.0.1 127.0.0.6 "$POD_IP"; getent ahosts $names | cut -d ' ' -f 1; } | sort -u | paste -sd ,
+  { printf '%s\n' 127.0.0.1 127.0.0.6 "$POD_IP"; timeout 10 getent ahosts $names | cut -d ' ' -f 1; } \
+    | sort -u | paste -sd ,
 }
 
 # Prints the statements that make the table equal to a list. The table is never empty in between: that would allow all.

@@ -1,4 +1,6 @@
 import { Duration } from 'cdk8s';
+import { AccountSupport } from '../../accounts/account-support';
+import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
@@ -8,8 +10,10 @@ import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
 import { MARIADB_DIALECT } from '../mysql/dialects';
-import { addMysqlExporter, backupScript, encryption, probes, restoreScript } from '../mysql/protocol';
-import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
+import {
+  addMysqlExporter, backupScript, encryption, literalSettings, mysqlAccounts, probes, refuseUbi, restoreScript,
+} from '../mysql/protocol';
+import { ApplicationDatabase } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
 import { plannedMemory } from '../shared/memory';
@@ -35,17 +39,15 @@ export interface MariadbOptions {
    * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *
-   * The settings are the defaults of the server, whatever the memory limit is, and binary logs are kept for 30 days. Do
-   * not change this option for a database that exists.
+   * Binary logs are kept for 30 days. Do not change this option for a database that exists.
    *
    * @default false
    */
   readonly asynchronous?: boolean;
 
   /**
-   * Databases for applications, each with a role that has all rights in it, and none elsewhere. They are created when
-   * servers start, and never deleted. `database.clientEnvironment(name)` has the connection settings for an
-   * application.
+   * Databases for applications, each with a role that has all rights in it, and none elsewhere: the same as
+   * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
    *
    * @default - none: only `root` can log in
    */
@@ -107,7 +109,8 @@ export class Mariadb extends SharedEngine {
       why: 'a tag that names no release moves to the next one, whose data the one before does not read',
       example: '11.8',
     });
-    addServer(workload, request, {
+    refuseUbi(workload, request);
+    const server = addServer(workload, request, {
       name: 'mariadb',
       command: ['bash', `${PINNED}/start.sh`],
       args: Object.entries(this.settings(workload, request)).map(([name, value]) => `${name}=${value}`),
@@ -117,7 +120,6 @@ export class Mariadb extends SharedEngine {
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName }),
         ...(request.tls ? values({ CERTIFICATES }) : {}),
         PASSWORD: passwordOf(workload, request),
-        ...databaseVariables(workload, this.databases, MARIADB_NAMING),
       },
       dataPath: IMAGE.dataPath,
       scripts: {
@@ -132,6 +134,13 @@ export class Mariadb extends SharedEngine {
       // A new server answers only after it has copied another one. If it is killed earlier, the copy begins again.
       ...probes('mariadb-admin ping', script('mariadb/ready.sh'), Duration.days(7)),
     });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password']), { readOnly: true });
+  }
+
+  /** @internal */
+  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    const facts = { databases: this.databases, naming: MARIADB_NAMING, client: 'mariadb', service: 'client' };
+    return mysqlAccounts(workload, request, facts);
   }
 
   public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
@@ -169,7 +178,7 @@ export class Mariadb extends SharedEngine {
       skip_name_resolve: 'ON',
       ...(memory ? { innodb_buffer_pool_size: `${Math.floor(memory * 2 / 3)}M` } : {}),
       ...encryption(request),
-      ...this.options.configuration,
+      ...literalSettings(this.options.configuration),
     };
   }
 }

@@ -10,7 +10,6 @@ server=$1 first=$2
 
 # Each server has a list of its own, and can change it without a majority.
 local_sql() { timeout 10 mariadb -NBe "SET wsrep_on = OFF, sql_log_bin = OFF; $1" 2> /dev/null; }
-status() { local_sql "SHOW STATUS LIKE '$1'" | cut -f 2; }
 
 is_peer_running() {
   for host in $(hosts); do
@@ -23,16 +22,25 @@ majority_timeout=60
 since=$SECONDS
 allowed=
 while sleep 1; do
-  component=$(status wsrep_cluster_status)
+  answer=$(local_sql "SHOW STATUS WHERE Variable_name IN ('wsrep_cluster_status', 'wsrep_gcomm_uuid')")
+  component='' id=
+  while read -r name value; do
+    if [ "$name" = wsrep_cluster_status ]; then component=$value; else id=$value; fi
+  done <<< "$answer"
   # mariadb-backup does not sync its copy, and a power cut would leave files empty. So it counts only after a sync.
-  if [ -e /var/lib/mysql/data/sst_in_progress ] && [ ! -e /var/lib/mysql/copying ]; then touch /var/lib/mysql/copying; sync /var/lib/mysql; fi
+  if [ -e /var/lib/mysql/data/sst_in_progress ] && [ ! -e /var/lib/mysql/copying ]; then
+    touch /var/lib/mysql/copying
+    sync /var/lib/mysql
+  fi
   if [ -n "$component" ]; then
     if [ -e /var/lib/mysql/copying ]; then sync -f /var/lib/mysql; rm /var/lib/mysql/copying; sync /var/lib/mysql; fi
     first='done'
-    status wsrep_gcomm_uuid > /tmp/id.new
+    echo "$id" > /tmp/id.new
     mv /tmp/id.new /tmp/id
     wanted=$(addresses)
-    if [ -e /var/lib/mysql/guarded ] && [ "$wanted" != "$allowed" ] && local_sql "$(allowlist_sql "$wanted")"; then allowed=$wanted; fi
+    if [ -e /var/lib/mysql/guarded ] && [ "$wanted" != "$allowed" ] && local_sql "$(allowlist_sql "$wanted")"; then
+      allowed=$wanted
+    fi
   fi
   case $component in
     Primary) since=$SECONDS ;;
@@ -40,7 +48,8 @@ while sleep 1; do
     '') if [ "$first" != no ] || is_peer_running; then since=$SECONDS; fi ;;
   esac
   if [ "$((SECONDS - since))" -ge "$majority_timeout" ]; then
-    echo "This server has had no majority for $majority_timeout seconds. It starts again, to compare its data with the others."
+    echo "This server has had no majority for $majority_timeout seconds. It starts again, to compare its data with" \
+      'the others.'
     # A server that still waits for its first majority does not end on SIGTERM.
     if [ -z "$component" ]; then kill -KILL "$server"; else kill -TERM "$server"; fi
     exit

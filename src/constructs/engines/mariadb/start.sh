@@ -1,7 +1,7 @@
 #!/bin/bash
 # Starts a server. If another server runs, it joins that one. Otherwise the servers compare their last transactions, and
 # the one with the most recent data starts first, as an administrator would do after a crash of all servers. When the
-# server is ready, it creates the databases of applications.
+# server is ready, it applies the accounts.
 #
 # Variables: POD_NAME, PASSWORD, METRICS with an exporter, CERTIFICATES with encryption, and those of allowlist.sh.
 # Arguments: settings of the server. Values: replicas_file, create_exporter.
@@ -9,6 +9,9 @@
 set -eu
 umask 077
 #include ../shared/watch-certificates.sh
+#include ../shared/accounts.sh
+#include ../shared/supervise.sh
+#include ../mysql/passwords.sh
 data=/var/lib/mysql/data
 replicas=$(cat "$replicas_file")
 #include allowlist.sh
@@ -21,9 +24,10 @@ for setting; do case $setting in wsrep[-_]allowlist=*) has_allowlist=no ;; esac;
 # The settings go into a file, because mariadb-backup, which copies the data to a new server, refuses some as arguments.
 {
   echo '[mariadbd]'
-  for setting in "datadir=$data" "socket=/run/mysqld/mysqld.sock" "wsrep_node_name=$POD_NAME" "wsrep_node_address=$POD_IP" \
-    "wsrep_cluster_address=gcomm://$(echo $hosts | tr ' ' ,)" "$@"; do
-    echo "${setting%%=*}=\"${setting#*=}\""
+  for setting in "datadir=$data" "socket=/run/mysqld/mysqld.sock" "wsrep_node_name=$POD_NAME" \
+    "wsrep_node_address=$POD_IP" "wsrep_cluster_address=gcomm://$(echo $hosts | tr ' ' ,)" "$@"; do
+    value=$(printf %s "${setting#*=}" | sed -z 's/[\\"]/\\&/g; s/\n/\\n/g')
+    printf '%s="%s"\n' "${setting%%=*}" "$value"
   done
   # State transfers use the server's certificate, too. encrypt=4 accepts any name from the same authority.
   if [ -e /certificates ]; then printf '[sst]\nencrypt=4\n'; fi
@@ -53,6 +57,12 @@ trap 'exit 143' TERM
 : > /tmp/id
 socat -T 5 TCP-LISTEN:4569,fork,reuseaddr SYSTEM:'if read -r request; then cat /tmp/id; else cat /tmp/position; fi' &
 
+# The others admit this server by the address of its name, and DNS may have cached that of the previous pod.
+while [ "$replicas" -gt 1 ] && ! timeout 5 getent ahosts "$POD_NAME.$SERVICE" | grep -qwF "$POD_IP"; do
+  echo "Waiting until $POD_NAME.$SERVICE leads to $POD_IP."
+  sleep 2
+done
+
 first=
 round=0
 while [ -z "$first" ]; do
@@ -63,7 +73,11 @@ while [ -z "$first" ]; do
   running=
   is_known_member=no
   for host in $hosts; do
-    if [ "${host%%.*}" = "$POD_NAME" ]; then answer=$(cat /tmp/position); else answer=$(socat -t 2 -T 2 - "TCP:$host:4569,connect-timeout=2" < /dev/null 2> /dev/null || true); fi
+    if [ "${host%%.*}" = "$POD_NAME" ]; then
+      answer=$(cat /tmp/position)
+    else
+      answer=$(socat -t 2 -T 2 - "TCP:$host:4569,connect-timeout=2" < /dev/null 2> /dev/null || true)
+    fi
     if [ -n "$answer" ]; then
       answered=$((answered + 1))
       known="$known${known:+,} $answer"
@@ -81,7 +95,9 @@ while [ -z "$first" ]; do
     first=yes
   else
     if [ "$((round % 30))" = 29 ]; then
-      echo "No server runs, and $answered of $replicas have said how far their data goes:$known. If one never comes back, its last writes are lost. Then let the server with the highest number start without it: kubectl exec POD -- touch /var/lib/mysql/first"
+      echo "No server runs, and $answered of $replicas have said how far their data goes:$known. If one never comes" \
+        'back, its last writes are lost. Then let the server with the highest number start without it:' \
+        'kubectl exec POD -- touch /var/lib/mysql/first'
     fi
     round=$((round + 1))
     sleep 1
@@ -99,9 +115,11 @@ if [ "$first" = yes ]; then
   if [ ! -d "$data/mysql" ]; then
     echo 'All servers are new: this one makes the database.'
     rm -rf "$data.new"
-    mariadb-install-db --no-defaults --datadir="$data.new" --auth-root-authentication-method=socket --auth-root-socket-user=mysql --skip-test-db > /dev/null
-    quoted=$(printf %s "$PASSWORD" | sed "s/\\\\/\\\\\\\\/g; s/'/''/g")
-    printf '%s\n' 'FLUSH PRIVILEGES;' "CREATE USER root@'%' IDENTIFIED BY '$quoted';" "GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;" \
+    mariadb-install-db --no-defaults --datadir="$data.new" --auth-root-authentication-method=socket \
+      --auth-root-socket-user=mysql --skip-test-db > /dev/null
+    printf '%s\n' 'FLUSH PRIVILEGES;' \
+      "CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password "$PASSWORD")");" \
+      "GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;" \
       | mariadbd --no-defaults --datadir="$data.new" --bootstrap --log-warnings=0
     sync -f "$data.new"
     rm -rf "$data"
@@ -112,7 +130,8 @@ if [ "$first" = yes ]; then
     position="$(cat /proc/sys/kernel/random/uuid):$((highest_seqno + 1000000000))"
     echo "This server starts without all others, and begins a new history at $position."
     rm -f "$data/galera.cache"
-    printf '# GALERA saved state\nversion: 2.1\nuuid: %s\nseqno: %s\nsafe_to_bootstrap: 1\n' "${position%:*}" "${position#*:}" > "$data/grastate.dat"
+    printf '# GALERA saved state\nversion: 2.1\nuuid: %s\nseqno: %s\nsafe_to_bootstrap: 1\n' \
+      "${position%:*}" "${position#*:}" > "$data/grastate.dat"
   else
     echo "This server has the most data, up to transaction $highest_seqno: it goes first."
     sed -i 's/^safe_to_bootstrap: .*/safe_to_bootstrap: 1/' "$data/grastate.dat" 2> /dev/null || true
@@ -122,7 +141,10 @@ mkdir -p "$data"
 
 # The server reads the setting until it has opened its tables, and the table from then on. The addresses in the table
 # are those of the last run, and would keep out the server that sends the missing transactions.
-offline_sql() { mariadbd --defaults-extra-file=/tmp/server.cnf --wsrep-on=OFF --wsrep-provider=none --skip-log-bin --bootstrap --log-warnings=0; }
+offline_sql() {
+  mariadbd --defaults-extra-file=/tmp/server.cnf --wsrep-on=OFF --wsrep-provider=none --skip-log-bin --bootstrap \
+    --log-warnings=0
+}
 has_table() { [ -e "$data/mysql/wsrep_allowlist.frm" ]; }
 if [ "$has_allowlist" = yes ]; then
   touch /var/lib/mysql/guarded
@@ -142,15 +164,15 @@ watch_certificates mariadb -e 'FLUSH LOCAL SSL'
 is_ready() {
   #include ready.sh
 }
-# Run the server as a child: member.sh could not kill PID 1.
-mariadbd "$@" & server=$!
-trap 'kill -TERM "$server"' TERM
-bash "$(dirname "$0")/member.sh" "$server" "$first" &
+serve() {
+  server=$BASHPID
+  bash "$(dirname "$0")/member.sh" "$server" "$first" &
+  exec mariadbd "$@"
+}
 {
   until is_ready 2> /dev/null; do sleep 1; done
   if [ -n "${METRICS:-}" ]; then until mariadb -e "$create_exporter"; do sleep 30; done; fi
-  until bash "$(dirname "$0")/databases.sh" mariadb; do sleep 30; done
+  apply() { bash "$(dirname "$0")/databases.sh" mariadb; }
+  watch_accounts true apply
 } &
-# `wait` also returns on a signal, so repeat it until the server has exited.
-while kill -0 "$server" 2> /dev/null; do wait "$server" || true; done
-wait "$server"
+supervise serve "$@"

@@ -4,11 +4,7 @@
 
 set -euo pipefail
 umask 077
-# mongosh writes its logs to HOME.
-export HOME=/tmp
-options=authSource=admin
-if [ -n "$CERTIFICATES" ]; then options="$options&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"; fi
-export ADDRESS="mongodb://$HOST/?replicaSet=$NAME&$options"
+#include address.sh
 run_script() { mongosh --quiet --nodb /tmp/script.js; }
 
 # Pass the password as YAML through a pipe: arguments show in the process list.

@@ -2,14 +2,14 @@
 // built-in role clusterMonitor could also read the oplog, and so all writes
 // (https://github.com/mongodb/mongo/blob/master/src/mongo/db/auth/builtin_roles.yml and .../ftdc/ftdc_commands.cpp).
 
-const { DATABASE, EXPORTER_PASSWORD, HOST, OPTIONS, PASSWORD } = process.env;
+#include administrator.js
+const { DATABASE, EXPORTER_PASSWORD, HOST, OPTIONS } = process.env;
 let admin;
 try {
-  admin = connect('mongodb://' + HOST + '/admin?replicaSet=' + DATABASE + '&serverSelectionTimeoutMS=5000' + OPTIONS, 'root', PASSWORD);
-} catch (error) {
-  if (error.codeName !== 'AuthenticationFailed') quit(1);
-  print('The exporter cannot log in: the password of root is not that of the Secret.');
-  quit(0);
+  const options = 'replicaSet=' + DATABASE + '&serverSelectionTimeoutMS=5000' + OPTIONS;
+  admin = connectAsAdministrator('mongodb://' + HOST + '/admin?' + options);
+} catch {
+  quit(1);
 }
 const name = 'exporter';
 const privileges = [

@@ -1,4 +1,7 @@
 import { Duration } from 'cdk8s';
+import { Access } from '../../accounts/access';
+import { AccountSupport } from '../../accounts/account-support';
+import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
@@ -7,8 +10,8 @@ import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, Naming } from '../shared/application-databases';
-import { backupTask } from '../shared/backup-task';
+import { ApplicationDatabase, Naming } from '../shared/application-databases';
+import { backupTask, clientTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
 import { plannedMemory } from '../shared/memory';
@@ -43,9 +46,9 @@ export interface MongodbOptions {
   readonly version: string;
 
   /**
-   * Databases for applications, each with a user that can read, write and index it, and has no rights elsewhere. The
-   * users are created when servers start, and never deleted. `database.clientEnvironment(name)` has the connection
-   * settings for an application.
+   * Databases for applications, each with a user that can read, write and index it, and has no rights elsewhere: the
+   * same as `database.addDatabase` with a Secret of your own. The running servers create the users, and never delete
+   * them.
    *
    * @default - none: only `root` can log in
    */
@@ -111,6 +114,7 @@ export class Mongodb extends SharedEngine {
       example: '8.0',
     });
     requireVoters(workload, request);
+    requireSingleSettings(workload, this.options.configuration);
     const credentials = requireCredentials(workload, request, 'MongoDB', ['password', 'keyfile']);
     const server = addServer(workload, request, {
       name: 'mongodb',
@@ -131,7 +135,6 @@ export class Mongodb extends SharedEngine {
         }),
         PASSWORD: credentials.envValue('password'),
         KEY: credentials.envValue('keyfile'),
-        ...databaseVariables(workload, this.databases, MONGODB_NAMING),
       },
       dataPath: IMAGE.dataPath,
       scripts: {
@@ -139,21 +142,30 @@ export class Mongodb extends SharedEngine {
           replicas_file: REPLICAS_FILE, data_folder: IMAGE.dataPath, empty_port: EMPTY_PORT,
         }),
         'join.js': script('mongodb/join.js'),
+        'accounts.js': script('mongodb/accounts.js'),
+        'certificates.js': script('mongodb/certificates.js'),
         'exporter.js': script('mongodb/exporter.js'),
         'ready.sh': script('mongodb/ready.sh'),
       },
       files: { replicas: String(request.replicas) },
       filesPath: SCRIPTS,
       // The port opens after recovery.
-      startup: kplus.Probe.fromTcpSocket({ port: PORT, failureThreshold: 360 }),
+      startup: kplus.Probe.fromTcpSocket({ port: PORT, periodSeconds: Duration.seconds(2), failureThreshold: 1800 }),
       liveness: kplus.Probe.fromTcpSocket({ port: PORT, failureThreshold: 6 }),
       readiness: kplus.Probe.fromCommand(['bash', `${PINNED}/ready.sh`], {
         periodSeconds: Duration.seconds(5),
-        timeoutSeconds: Duration.seconds(5),
+        timeoutSeconds: Duration.seconds(10),
       }),
     });
     const settings = workload.addConfigurationFiles('settings', { 'mongod.conf': this.settings(request) });
     server.mount(SETTINGS, settings, { readOnly: true });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password']), { readOnly: true });
+  }
+
+  /** @internal */
+  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    const check = clientTask(workload, request, script('mongodb/check.sh'), 'client');
+    return { databases: this.databases, naming: MONGODB_NAMING, access: Object.values(Access), check };
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
@@ -229,6 +241,19 @@ const ENCRYPTION: { readonly [name: string]: string } = {
 function task(workload: StatefulWorkload, request: DatabaseRequest, text: string): DatabaseTask {
   const password = requireCredentials(workload, request, 'MongoDB', ['password', 'keyfile']).envValue('password');
   return backupTask(workload, request, { script: text, service: 'client', password });
+}
+
+/** Values are YAML, and may go on in indented lines. */
+function requireSingleSettings(workload: StatefulWorkload, settings: { readonly [name: string]: string } = {}): void {
+  for (const [name, value] of Object.entries(settings)) {
+    if (!/[\r\n]/.test(name) && !/[\r\n]\S/.test(value)) continue;
+    refuse(
+      workload,
+      `the setting ${JSON.stringify(name)} of MongoDB has a line end`,
+      'the next line would be another setting in mongod.conf',
+      'Write each setting as an entry of its own',
+    );
+  }
 }
 
 function requireVoters(workload: StatefulWorkload, { replicas }: DatabaseRequest): void {

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Starts a server. In the background, it runs join.js until nothing is left to do, and then exporter.js.
+# Starts a server. In the background, it runs join.js until nothing is left to do, then exporter.js, and then
+# accounts.js for each change.
 #
 # Variables: HOST (the DNS name of this server), POD_IP, KEY, CERTIFICATES (empty without encryption), EXPORTER_PASSWORD
 # with metrics. Arguments: those of mongod. Values: replicas_file, data_folder, empty_port.
@@ -9,15 +10,20 @@ umask 077
 #include ../shared/empty-voter.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
+#include ../shared/accounts.sh
+#include ../shared/supervise.sh
+#include hello.sh
 here=$(dirname "$0")
 REPLICAS=$(cat "$replicas_file")
-export REPLICAS OPTIONS=
+export REPLICAS OPTIONS=${CERTIFICATES:+"&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"}
+export LOCAL="mongodb://127.0.0.1/admin?directConnection=true&tlsAllowInvalidHostnames=true$OPTIONS"
+# The limit is for a peer that accepts a connection and then never answers.
+shell() { timeout 120 mongosh --quiet "$@"; }
 
 # mongod refuses a key file that others can read, and needs the TLS key and certificate in one file.
 printf '%s\n' "$KEY" > /tmp/key
 if [ -n "$CERTIFICATES" ]; then
-  OPTIONS="&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"
-  reload_certificates() { write_keystore /tmp/server.pem && mongosh --quiet "mongodb://127.0.0.1/admin?directConnection=true&tlsAllowInvalidHostnames=true$OPTIONS" --eval 'db.auth("root", process.env.PASSWORD); db.rotateCertificates()'; }
+  reload_certificates() { write_keystore /tmp/server.pem && shell --nodb "$here/certificates.js"; }
   watch_certificates reload_certificates
   write_keystore /tmp/server.pem
 fi
@@ -26,7 +32,7 @@ fi
 trap 'exit 143' TERM
 
 # A server whose name does not resolve to its address becomes REMOVED. If all do, the replica set never recovers.
-until getent ahosts "$HOST" | grep -qwF "$POD_IP"; do
+until timeout 5 getent ahosts "$HOST" | grep -qwF "$POD_IP"; do
   echo "Waiting until $HOST leads to $POD_IP."
   sleep 1
 done
@@ -36,22 +42,30 @@ if [ "$REPLICAS" -gt 1 ] && [ ! -e "$data_folder/WiredTiger" ]; then
   #include ../shared/is-open.sh
   have_leader() {
     for host; do
-      if is_open "$host" 27017 && mongosh --quiet "mongodb://$host/?directConnection=true$OPTIONS" --eval 'quit(db.hello().isWritablePrimary ? 0 : 1)' 2> /dev/null; then return 0; fi
+      is_open "$host" 27017 || continue
+      if shell "mongodb://$host/?directConnection=true&serverSelectionTimeoutMS=5000$OPTIONS" \
+        --eval 'quit(db.hello().isWritablePrimary ? 0 : 1)' 2> /dev/null; then return 0; fi
     done
     return 1
   }
   others=$(seq -f "$DATABASE-%g.$DOMAIN" 0 $((REPLICAS - 1)) | grep -vxF "$HOST")
   announce_empty() {
-    mongosh --quiet --nodb --eval 'require("net").createServer(peer => peer.on("error", () => {}).end("empty\n")).listen('"$empty_port"');
+    mongosh --quiet --nodb --eval 'require("net").createServer(peer => peer.on("error", () => {}).end("empty\n"))
+    .listen('"$empty_port"');
     while (!require("fs").existsSync("/tmp/is-member")) sleep(500); quit()'
   }
   await_other_voters /tmp/vote
 fi
 
+# Each new primary applies the accounts: the one before may have missed a change.
+role() { hello 2> /dev/null | grep -ao 'isWritablePrimary .'; }
+apply() { answer=$(role) && { [ "$answer" != 'isWritablePrimary 1' ] || shell --nodb "$here/accounts.js"; }; }
 {
   until (: < /dev/tcp/127.0.0.1/27017) 2> /dev/null; do sleep 1; done
-  until mongosh --quiet "mongodb://127.0.0.1/admin?directConnection=true&tlsAllowInvalidHostnames=true$OPTIONS" "$here/join.js"; do sleep 5; done
+  until shell "$LOCAL" "$here/join.js"; do sleep 5; done
   touch /tmp/is-member
-  [ -z "${EXPORTER_PASSWORD:-}" ] || until mongosh --quiet --nodb "$here/exporter.js"; do sleep 5; done
+  [ -z "${EXPORTER_PASSWORD:-}" ] || until shell --nodb "$here/exporter.js"; do sleep 5; done
+  watch_accounts role apply
 } &
-exec mongod "$@"
+# On SIGTERM, a primary hands over by itself.
+supervise mongod "$@"

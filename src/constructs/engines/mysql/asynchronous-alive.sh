@@ -1,9 +1,6 @@
 #!/bin/sh
-# Succeeds if the server runs, even if it refuses the password.
+# Succeeds if the server runs.
 #
 # Values: admin.
 
-# Strip the trailing newline that Secrets made from files often have.
-MYSQL_PWD=$(printf %s "$PASSWORD")
-export MYSQL_PWD
-"$admin" ping
+MYSQL_HOME=/tmp/local "$admin" ping

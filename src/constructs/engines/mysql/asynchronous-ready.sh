@@ -1,9 +1,8 @@
 #!/bin/sh
 # A replica is ready unless an error has stopped its replication. It stays ready while the primary is away.
 #
-# Values: client, status.
+# Values: admin, client, replica.
 
-set -e
-#include asynchronous-alive.sh
-case $POD_NAME in *-0) exit 0 ;; esac
-[ "$("$client" -E -e "$status" | grep -cE '_Running: (Yes|Connecting|Preparing)')" = 2 ]
+export MYSQL_HOME=/tmp/local
+case $POD_NAME in *-0) exec "$admin" ping ;; esac
+[ "$("$client" -E -e "SHOW $replica STATUS" | grep -cE '_Running: (Yes|Connecting|Preparing)')" = 2 ]

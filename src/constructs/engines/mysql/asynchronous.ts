@@ -1,7 +1,12 @@
 import { Duration } from 'cdk8s';
 import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
-import { Dialect, MARIADB_DIALECT, MYSQL_DIALECT, OLD_MYSQL_DIALECT } from './dialects';
-import { addMysqlExporter, backupScript, encryption, probes, restoreScript } from './protocol';
+import { Dialect, MARIADB_DIALECT, MARIADB_REPLICA, MYSQL_DIALECT, mysqlReplica, ReplicaDialect } from './dialects';
+import {
+  addMysqlExporter, backupScript, encryption, literalSettings, LOCAL_USER, mysqlAccounts, probes, refuseUbi,
+  restoreScript,
+} from './protocol';
+import { AccountSupport } from '../../accounts/account-support';
+import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
@@ -11,9 +16,10 @@ import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import type { MariadbOptions } from '../mariadb/mariadb';
-import { databaseVariables, Naming } from '../shared/application-databases';
+import { Naming } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
+import { plannedMemory } from '../shared/memory';
 import { clientPorts, officialImage } from '../shared/official-image';
 import { PINNED, SCRIPTS } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
@@ -23,7 +29,11 @@ import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 
 const PORT = clientPorts('mysql').client;
-const REPLICATION_USER = 'replicator';
+const REPLICATION = { replication_user: 'replicator' };
+
+/** In MiB. */
+const DEFAULT_BUFFER_POOL = 128;
+const SETS_BUFFER_POOL = /^(loose[-_])?innodb[-_](buffer[-_]pool[-_]size|dedicated[-_]server)$/;
 
 /** Clients in the pod read this file, because MYSQL_HOME names its folder. */
 const CLIENT_CONFIGURATION = '[client]\nuser=root\nsocket=/run/mysqld/mysqld.sock\n';
@@ -33,7 +43,11 @@ interface Product {
   readonly naming: Naming;
   readonly since: readonly [number, number];
   readonly example: string;
-  readonly dialect: (version: string) => Dialect;
+  readonly admin: string;
+  readonly dialect: Dialect;
+  readonly replica: (version: string) => ReplicaDialect;
+  /** The memory of a server without data, in MiB, that `plannedMemory` does not allow for. */
+  readonly idleMemory: number;
   readonly settings: { readonly [name: string]: string };
 }
 
@@ -42,7 +56,10 @@ const PRODUCTS: { readonly [name in 'mariadb' | 'mysql']: Product } = {
     naming: MARIADB_NAMING,
     since: [10, 5],
     example: '11.8',
-    dialect: () => MARIADB_DIALECT,
+    admin: 'mariadb-admin',
+    dialect: MARIADB_DIALECT,
+    replica: () => MARIADB_REPLICA,
+    idleMemory: 0,
     // The defaults of MySQL. MariaDB would log statements, and keep its logs forever.
     settings: { binlog_format: 'ROW', sync_binlog: '1', expire_logs_days: String(RETENTION.toDays()) },
   },
@@ -50,7 +67,10 @@ const PRODUCTS: { readonly [name in 'mariadb' | 'mysql']: Product } = {
     naming: MYSQL_NAMING,
     since: [5, 7],
     example: '9.7',
-    dialect: (version) => (/^(?:5\.|8\.0\.(?:1?\d|2[0-5])\b)/.test(version) ? OLD_MYSQL_DIALECT : MYSQL_DIALECT),
+    admin: 'mysqladmin',
+    dialect: MYSQL_DIALECT,
+    replica: mysqlReplica,
+    idleMemory: 448,
     // The X protocol would listen at port 33060, which no Service uses. MySQL 5.7 does not know the option.
     settings: { loose_mysqlx: 'OFF' },
   },
@@ -59,7 +79,7 @@ const PRODUCTS: { readonly [name in 'mariadb' | 'mysql']: Product } = {
 /**
  * MariaDB or MySQL with one primary, and replicas that read its binary log. See `asynchronous` in their options.
  *
- * The scripts log in with the password of root, so the servers can run as any user.
+ * The scripts log in with a password, so the servers can run as any user.
  */
 export class AsynchronousMysql extends SharedEngine {
   public readonly applicationName: string;
@@ -100,13 +120,18 @@ export class AsynchronousMysql extends SharedEngine {
       why: 'a tag that names no release moves to the next one, whose data the one before does not read',
       example,
     });
+    // With metrics, a volume provides the folder of the socket.
+    if (!request.metrics) refuseUbi(workload, request);
     const { dataPath } = officialImage(this.applicationName);
     const { datadir = `${dataPath}/data`, ...settings } = this.settings(workload, request);
     const keys = request.replicas > 1 ? ['password', 'replication-password'] : ['password'];
     const credentials = requireCredentials(workload, request, naming.engine, keys);
-    const { admin, status, ...dialect } = this.product.dialect(version);
-    const roles = { ...naming.roles, reserved: new RegExp(`${naming.roles.reserved!.source}|^${REPLICATION_USER}$`) };
-    addServer(workload, request, {
+    const { admin, dialect } = this.product;
+    const { client } = dialect;
+    const replica = this.product.replica(version);
+    const alive = script('mysql/asynchronous-alive.sh', { admin });
+    const hasReplicas = request.replicas > 1;
+    const server = addServer(workload, request, {
       name: this.applicationName,
       command: ['bash', `${PINNED}/start.sh`],
       args: Object.entries(settings).map(([name, value]) => option(name, value)),
@@ -114,22 +139,35 @@ export class AsynchronousMysql extends SharedEngine {
       environment: {
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName, DATA: datadir, MYSQL_HOME: SCRIPTS }),
         PASSWORD: credentials.envValue('password'),
-        ...(request.replicas > 1 ? { REPLICATION_PASSWORD: credentials.envValue('replication-password') } : {}),
-        ...databaseVariables(workload, this.databases, { ...naming, roles }),
+        ...(hasReplicas ? { REPLICATION_PASSWORD: credentials.envValue('replication-password') } : {}),
       },
       dataPath,
       scripts: {
-        'start.sh': script('mysql/asynchronous-start.sh', { ...dialect, replication_user: REPLICATION_USER }),
+        'start.sh': script('mysql/asynchronous-start.sh', { ...dialect, ...REPLICATION, local_user: LOCAL_USER }),
         'databases.sh': script('mysql/databases.sh'),
+        ...(hasReplicas ? { 'replica.sh': script('mysql/replica.sh', { client, ...replica, ...REPLICATION }) } : {}),
       },
       files: { 'my.cnf': CLIENT_CONFIGURATION },
       filesPath: SCRIPTS,
       // A new replica answers only after it has copied the primary. If it is killed earlier, the copy begins again.
       ...probes(
-        script('mysql/asynchronous-alive.sh', { admin }),
-        script('mysql/asynchronous-ready.sh', { admin, client: dialect.client, status }),
+        alive,
+        hasReplicas ? script('mysql/asynchronous-ready.sh', { admin, client, replica: replica.replica }) : alive,
         Duration.days(7),
       ),
+    });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, keys), { readOnly: true });
+  }
+
+  /** @internal */
+  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    const { naming } = this.product;
+    const reserved = new RegExp(`${naming.roles.reserved!.source}|^${REPLICATION.replication_user}$`);
+    return mysqlAccounts(workload, request, {
+      databases: this.databases,
+      naming: { ...naming, roles: { ...naming.roles, reserved } },
+      client: this.applicationName,
+      service: 'read-write',
     });
   }
 
@@ -165,18 +203,29 @@ export class AsynchronousMysql extends SharedEngine {
         'Leave skip_log_bin out and deploy that first. Then add the replicas',
       );
     }
+    const timeout = `${this.product.replica(this.options.version).replica.toLowerCase()}_net_timeout`;
     return {
       skip_name_resolve: 'ON',
       // By default, the logs are named after the host, which changes when a volume is restored under another name.
       ...(hasLog ? { log_bin: 'mysql-bin' } : {}),
       relay_log: 'mysql-relay-bin',
       ...this.product.settings,
+      // Also limits an attempt to connect. With the default, a replica waits a minute for a deleted pod.
+      ...(request.replicas > 1 ? { [timeout]: '10' } : {}),
+      ...this.bufferPool(request),
       ...encryption(request),
-      ...configuration,
+      ...literalSettings(configuration),
     };
+  }
+
+  /** Two thirds of the memory that an idle server leaves, if that is more than the default. */
+  private bufferPool(request: DatabaseRequest): { [name: string]: string } {
+    const size = Math.floor(((plannedMemory(request) ?? 0) - this.product.idleMemory) * 2 / 3);
+    const isSet = Object.keys(this.options.configuration ?? {}).some((name) => SETS_BUFFER_POOL.test(name));
+    return size > DEFAULT_BUFFER_POOL && !isSet ? { innodb_buffer_pool_size: `${size}M` } : {};
   }
 }
 
-/** Some options with `skip` take no value. Kubernetes would expand `$(NAME)` in a value. */
+/** Some options with `skip` take no value. */
 const option = (name: string, value: string): string =>
-  (/^skip[-_]/.test(name) && value === 'ON' ? `--${name}` : `--${name}=${value.replaceAll('$(', '$$$$(')}`);
+  (/^skip[-_]/.test(name) && value === 'ON' ? `--${name}` : `--${name}=${value}`);

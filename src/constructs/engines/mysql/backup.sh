@@ -1,7 +1,7 @@
 #!/bin/bash
 # Writes all databases and users to a new file, and deletes the oldest backups.
 #
-# Variables: KEEP, and those of connection.sh. Values: exporter_account.
+# Variables: KEEP, and those of connection.sh. Values: exporter_account, local_user.
 
 #include connection.sh
 #include ../shared/backup-files.sh
@@ -20,7 +20,8 @@ print_role() { echo "CREATE ROLE IF NOT EXISTS $account;"; }
 print_user() { sql "$show_user $account" | sed 's/^CREATE USER/CREATE USER IF NOT EXISTS/; s/$/;/'; }
 
 # The queries leave out the accounts of the server and of this library.
-users="SELECT CONCAT(QUOTE(user), '@', QUOTE(host)) FROM mysql.user WHERE CONCAT(user, '@', host) <> '$exporter_account'"
+users="SELECT CONCAT(QUOTE(user), '@', QUOTE(host)) FROM mysql.user WHERE CONCAT(user, '@', host)
+  NOT IN ('$exporter_account', '$local_user@localhost')"
 if [ "$client" = mysql ]; then
   dump=(mysqldump --set-gtid-purged=OFF --no-tablespaces)
   roles=
@@ -28,7 +29,7 @@ if [ "$client" = mysql ]; then
   users="$users AND user NOT IN ('root', 'replication', 'mysql', 'mysql.infoschema', 'mysql.session', 'mysql.sys')
     ORDER BY account_locked DESC"
   # Password hashes contain bytes that are not valid text.
-  show_user='SET print_identified_with_as_hex = ON; SHOW CREATE USER'
+  show_user='/*!80017 SET print_identified_with_as_hex = ON */; SHOW CREATE USER'
 else
   dump=(mariadb-dump)
   roles="SELECT QUOTE(user) FROM mysql.user WHERE is_role = 'Y'"
@@ -46,6 +47,7 @@ begin_backup .sql.gz
 {
   if [ -n "$roles" ]; then print_accounts "$roles" print_role; fi
   print_accounts "$users" print_user
-  "${dump[@]}" "${options[@]}" --single-transaction --routines --events --hex-blob --skip-add-locks --databases "${databases[@]}"
+  "${dump[@]}" "${options[@]}" --single-transaction --routines --events --hex-blob --skip-add-locks \
+    --databases "${databases[@]}"
 } | gzip > "$new"
 finish_backup

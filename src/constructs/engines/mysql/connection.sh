@@ -8,8 +8,7 @@ umask 077
 # Strip the trailing newline that Secrets made from files often have.
 MYSQL_PWD=$(printf %s "$PASSWORD")
 export MYSQL_PWD
-options=(-h "$HOST" -u root --default-character-set=utf8mb4)
-if [ "$client" = mysql ]; then verify=--ssl-mode=VERIFY_IDENTITY; else verify=--ssl-verify-server-cert; fi
-if [ -n "$CERTIFICATES" ]; then options+=("--ssl-ca=$CERTIFICATES/ca.crt" "$verify"); fi
+#include client-options.sh
+options+=(-u root)
 sql() { "$client" "${options[@]}" -NBr -e "$1"; }
 not_system="NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys', 'restored')"

@@ -1,46 +1,79 @@
 #!/bin/bash
-# Creates the databases and roles of applications, from the variables of `databaseVariables`, if there are any. It may
-# run again at any time.
+# Applies the passwords of the servers, and the declared databases, roles and grants. It may run again at any time.
 #
-# Usage: databases.sh CLIENT. CLIENT is `mysql` or `mariadb`, and has to connect as an administrator.
+# Usage: databases.sh CLIENT [REPLICATION_USER]. CLIENT is `mysql` or `mariadb`, and has to connect as an administrator.
+# Running pods of releases before 1.2.0 call this file too. They have no /accounts, so it does nothing there.
 
-set -euo pipefail
-client=$1
-if [ "${DATABASES:-0}" = 0 ]; then exit 0; fi
+set -u
+client=$1 failed=0 single="'" double='"'
+#include ../shared/declared.sh
 
-# MariaDB keeps statements verbatim for absent servers, so send it a hash. MySQL rewrites statements with passwords:
-# https://mariadb.com/docs/server/reference/plugins/authentication-plugins/authentication-plugin-mysql_native_password
-password_hash() {
-  once=$(printf %s "$1" | sha1sum | cut -c 1-40 | sed 's/../\\x&/g')
-  printf "$once" | sha1sum | cut -c 1-40
+# sql WHAT STATEMENTS. In these SQL modes, only quotes need escaping. MariaDB would print a failed statement.
+sql() {
+  if output=$("$client" -NBr --binary-mode --default-character-set=utf8mb4 2>&1 <<< "SET sql_log_off = ON,
+    lock_wait_timeout = 10, sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES'; $2"); then return 0; fi
+  fail "$1" "$(grep ^ERROR <<< "$output")"
+}
+fail() { echo "$1 is not as declared, which is tried again: $2" >&2; failed=1; false; }
+text() { printf "'%s'" "${1//$single/$single$single}"; }
+
+# set_password USER PASSWORD [CREATE]. A password that works stays: setting it empties the server's cache of logins.
+set_password() {
+  # At the socket, MariaDB would take root for root@localhost, and log a denied access.
+  if [ "$client $1" != 'mariadb root' ] &&
+    MYSQL_PWD=$2 "$client" --no-defaults -S /run/mysqld/mysqld.sock "--user=$1" -e '' 2> /dev/null; then return; fi
+  if [ -z "$2" ]; then fail "The user $1" 'its password is empty.'; return; fi
+  by=$(text "$2")
+  # MariaDB keeps statements verbatim for absent servers, so send it a hash. MySQL rewrites statements with passwords:
+  # https://mariadb.com/docs/server/reference/plugins/authentication-plugins/authentication-plugin-mysql_native_password
+  if [ "$client" = mariadb ]; then
+    by="PASSWORD '*$(printf "$(printf %s "$2" | sha1sum | cut -c 1-40 | sed 's/../\\x&/g')" | sha1sum | cut -c 1-40)'"
+  fi
+  account="$(text "$1")@'%' IDENTIFIED BY $by"
+  sql "The user $1" "${3:+CREATE USER IF NOT EXISTS $account;} ALTER USER IF EXISTS $account ACCOUNT UNLOCK"
 }
 
-# In these SQL modes, only quotes need escaping.
-statements() {
-  echo "SET sql_log_off = ON, sql_mode = 'ANSI_QUOTES,NO_BACKSLASH_ESCAPES';"
-  single="'" double='"'
-  for number in $(seq "$DATABASES"); do
-    name="DATABASE_${number}_NAME" user="DATABASE_${number}_USER" password="DATABASE_${number}_PASSWORD"
-    name=${!name//$double/$double$double}
-    user=${!user//$single/$single$single}
-    if [ "$client" = mariadb ]; then
-      identified="PASSWORD '*$(password_hash "${!password}")'"
-    else
-      identified="'${!password//$single/$single$single}'"
-    fi
-    # In GRANT, _ and % are wildcards.
-    granted=${name//_/\\_}
-    cat << END
-CREATE DATABASE IF NOT EXISTS "$name";
-CREATE USER IF NOT EXISTS '$user'@'%' IDENTIFIED BY $identified;
-ALTER USER '$user'@'%' IDENTIFIED BY $identified;
-GRANT ALL ON "${granted//%/\\%}".* TO '$user'@'%';
-END
-  done
-}
-
-if ! output=$(statements | "$client" --binary-mode --default-character-set=utf8mb4 2>&1); then
-  echo "Databases and roles of applications are not as declared, which is tried again: $(grep ^ERROR <<< "$output")" >&2
-  exit 1
+if password=$(cat /accounts/admin/password 2> /dev/null); then set_password root "$password"; fi
+if password=$(cat /accounts/admin/replication-password 2> /dev/null); then
+  if [ "$client" = mysql ] && [ "$(printf %s "$password" | wc -c)" -gt 32 ]; then
+    fail "The user $2" 'MySQL takes a replication-password of at most 32 bytes.'
+  else
+    set_password "$2" "$password"
+  fi
 fi
-echo "Databases of applications are there, and their roles have the passwords of the Secrets."
+
+# CREATE DATABASE locks an existing database, even with IF NOT EXISTS. Galera would abort its transactions.
+while IFS=$tab read -r name _; do
+  sql "The database $name" "SELECT 1 FROM information_schema.schemata WHERE schema_name = $(text "$name")
+    AND CAST(schema_name AS BINARY) = $(text "$name")" && [ -z "$output" ] &&
+    sql "The database $name" "CREATE DATABASE IF NOT EXISTS \"${name//$double/$double$double}\""
+done < <(declared database)
+
+# Applications send their password byte for byte, also a newline at its end.
+while IFS=$tab read -r user _ key; do
+  password=$(cat "/accounts/$key" 2> /dev/null && echo .) && set_password "$user" "${password%.}" create || continue
+  while IFS=$tab read -r grantee name access; do
+    if [ "$grantee" != "$user" ]; then continue; fi
+    case $access in
+      owner) rights=ALL ;;
+      read-write) rights='SELECT,SHOW VIEW,INSERT,UPDATE,DELETE,EXECUTE,LOCK TABLES,CREATE TEMPORARY TABLES' ;;
+      *) rights='SELECT,SHOW VIEW' ;;
+    esac
+    # In GRANT, _ and % are wildcards.
+    pattern=$(sed 's/[\\_%]/\\&/g' <<< "$name")
+    on="ON \"${pattern//$double/$double$double}\".*" account="$(text "$user")@'%'"
+    # Revoke what is left of a higher level.
+    sql "The access of $user to $name" "GRANT $rights $on TO $account;
+      SELECT privilege_type FROM information_schema.schema_privileges WHERE '$rights' <> 'ALL'
+      AND CAST(grantee AS BINARY) = $(text "'$user'@'%'") AND CAST(table_schema AS BINARY) = $(text "$pattern")
+      AND NOT FIND_IN_SET(privilege_type, '$rights')" && [ -n "$output" ] &&
+      sql "The access of $user to $name" "REVOKE ${output//$'\n'/,} $on FROM $account"
+  done < <(declared grant)
+done < <(declared login)
+
+while IFS=$tab read -r user; do
+  sql "The user $user" "ALTER USER IF EXISTS $(text "$user")@'%' ACCOUNT LOCK"
+done < <(declared revoked)
+
+if [ "$failed" = 0 ]; then echo 'The accounts are as declared.'; fi
+exit "$failed"

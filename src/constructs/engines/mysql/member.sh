@@ -1,20 +1,40 @@
 #!/bin/bash
 # Keeps a server in its group. If a group exists, the server joins it. Otherwise the servers compare their transactions,
 # and the one with the most starts the group, as an administrator would do after a crash of all servers. The script also
-# points the proxy in the same pod to the current primary, and creates the databases of applications on the primary.
+# points the proxy in the same pod to the current primary.
 #
-# Variables: LOG_BYTES (the space for binary logs, optional), METRICS with an exporter, and those of start.sh and
-# databases.sh. Values: replicas_file, exporter_account.
+# Variables: LOG_BYTES (the space for binary logs, optional), and those of start.sh. Values: replicas_file.
 
 umask 077
-here=$(dirname "$0")
-password=$(printf %s "$REPLICATION_PASSWORD")
 #include member-state.sh
-printf '[client]\nuser=replication\npassword="%s"\nconnect-timeout=3\n' "$(printf %s "$password" | sed 's/\\/\\\\/g')" > /tmp/replication.cnf
+#include passwords.sh
 
 # Pass SQL on stdin: arguments show in the process list.
 local_sql() { mysql -NB <<< "$1"; }
-query_peer() { timeout 5 mysql --defaults-file=/tmp/replication.cnf -h "$1" -P 3307 -NBe "$state_query" 2> /dev/null; }
+query_peer() {
+  MYSQL_PWD=$password timeout 10 mysql --no-defaults -u replication --connect-timeout=3 -h "$1" -P 3307 \
+    -NBe "$state_query" 2> /dev/null
+}
+address_of() { timeout 3 getent hosts "$1" | { read -r found _ && echo "$found"; }; }
+own_address=$(address_of "$HOSTNAME")
+
+# Members read the stored password for each new connection. One in START GROUP_REPLICATION could not change later.
+read_password() {
+  present=$(admin_password replication-password "$REPLICATION_PASSWORD")
+  if [ "${password+=}$password" = "=$present" ] || [ "$state" = RECOVERING ]; then return; fi
+  # databases.sh refuses such a password too, and logs why.
+  if [ "$(printf %s "$present" | wc -c)" -gt 32 ] && [ -n "$password" ]; then return; fi
+  local_sql "SET sql_mode = ''; CHANGE REPLICATION SOURCE TO SOURCE_USER = 'replication',
+    SOURCE_PASSWORD = $(quoted "$present") FOR CHANNEL 'group_replication_recovery'" && password=$present
+}
+
+# A server outside the group misses a change of the password, and the members could not connect to it.
+set_own_password() {
+  if [ -z "$password" ] || query_peer 127.0.0.1 > /dev/null; then return; fi
+  local_sql "SET GLOBAL super_read_only = OFF; SET sql_log_bin = OFF, sql_mode = '';
+    ALTER USER replication@'%' IDENTIFIED BY $(quoted "$password")"
+  local_sql 'SET GLOBAL super_read_only = ON'
+}
 
 # start_group_replication ON|OFF. With ON, it bootstraps the group.
 start_group_replication() {
@@ -24,7 +44,7 @@ start_group_replication() {
   # A new server clones a donor if it lacks more than 1000 transactions. Existing servers replay the binary log.
   if [ -z "$transactions" ]; then local_sql 'SET GLOBAL group_replication_clone_threshold = 1000'; fi
   local_sql "SET GLOBAL group_replication_group_seeds = '$seeds', GLOBAL group_replication_bootstrap_group = $1;
-    START GROUP_REPLICATION USER = 'replication', PASSWORD = '$(printf %s "$password" | sed "s/\\\\/\\\\\\\\/g; s/'/''/g")'"
+    START GROUP_REPLICATION"
   local_sql 'SET GLOBAL group_replication_bootstrap_group = OFF'
 }
 
@@ -39,20 +59,27 @@ find_group() {
     local_sql "STOP GROUP_REPLICATION; RESET REPLICA FOR CHANNEL 'group_replication_applier'"
     return
   fi
+  set_own_password
+  # DNS may have cached the address of the previous pod. The members could not connect back to this server.
+  if ! timeout 3 getent ahosts "$POD_HOST" | grep -qwF "$own_address"; then
+    if [ "$((round++ % 30))" = 0 ]; then echo "Waiting until $POD_HOST leads to $own_address."; fi
+    return
+  fi
   ordinal=${POD_NAME##*-}
   replicas=$(cat "$replicas_file")
   seeds='' running='' answered=1 ahead=
   for other in $(seq 0 $((replicas - 1))); do
     host="$DATABASE-$other.$SERVICE"
-    seeds="$seeds${seeds:+,}$host:3307"
     if [ "$other" = "$ordinal" ] || ! answer=$(query_peer "$host"); then continue; fi
     IFS=$'\t' read -r peer_state peer_primary peer_transactions <<< "$answer"
-    if [ "$peer_primary" != - ]; then running=$host; fi
+    # Only members that answer are seeds: the address of a deleted pod would use up the time for joining.
+    if [ "$peer_primary" != - ]; then running=$host seeds="$seeds${seeds:+,}$host:3307"; fi
     # Skip a member without a majority: it leaves its group soon.
     if [ "$peer_state" != OFFLINE ] && [ "$peer_state" != ERROR ]; then continue; fi
     answered=$((answered + 1))
     # With equal GTID sets, the lowest ordinal wins.
-    if [ "$(local_sql "SELECT GTID_SUBSET('$peer_transactions', '$transactions') AND ($ordinal < $other OR NOT GTID_SUBSET('$transactions', '$peer_transactions'))")" != 1 ]; then
+    if [ "$(local_sql "SELECT GTID_SUBSET('$peer_transactions', '$transactions')
+      AND ($ordinal < $other OR NOT GTID_SUBSET('$transactions', '$peer_transactions'))")" != 1 ]; then
       ahead="$DATABASE-$other"
     fi
   done
@@ -66,16 +93,31 @@ find_group() {
     if [ -z "$transactions" ]; then
       echo 'This server is new. It waits for one that has data, or until all servers are there and new.'
     elif [ -n "$ahead" ]; then
-      echo "No server is in the group. $ahead has no less than this one, and founds it when all $replicas servers answer."
+      echo "No server is in the group. $ahead has no less than this one, and founds it when all $replicas servers" \
+        'answer.'
     else
-      echo "No server is in the group, and $answered of $replicas answer. This one has all that they have. If the others never come back, let it go on without them, and delete their claims: kubectl exec $POD_NAME -- touch /var/lib/mysql/first"
+      echo "No server is in the group, and $answered of $replicas answer. This one has all that they have. If the" \
+        'others never come back, let it go on without them, and delete their claims:' \
+        "kubectl exec $POD_NAME -- touch /var/lib/mysql/first"
     fi
   fi
 }
 
 # Sends a command to the admin port of HAProxy.
 proxy_command() {
-  if exec 3<> /dev/tcp/127.0.0.1/3308; then echo "$1" >&3; cat <&3 > /dev/null; exec 3>&-; fi 2> /dev/null
+  if exec 3<> /dev/tcp/127.0.0.1/3308; then echo "$1" >&3; read -r -t 3 -d '' <&3; exec 3>&-; fi 2> /dev/null
+}
+
+# Resolves the name of the primary each time. If DNS is away, the same primary keeps its last address.
+point_proxy() {
+  if [ "$primary" != "$proxied_primary" ]; then
+    proxy_command 'set server primary/server state maint; shutdown sessions server primary/server'
+    proxied_primary=$primary address=
+  fi
+  if [ "$primary" = - ]; then return; fi
+  if resolved=$(address_of "$primary"); then address=$resolved; fi
+  if [ -z "$address" ]; then return; fi
+  proxy_command "set server primary/server addr $address port 3307; set server primary/server state ready"
 }
 
 # Deletes the oldest binary logs that do not fit into LOG_BYTES.
@@ -88,32 +130,17 @@ purge_binary_logs() {
   done < <(local_sql 'SHOW BINARY LOGS' | tac)
 }
 
-create_exporter() {
-  if [ -z "$METRICS" ]; then return; fi
-  local_sql "CREATE USER IF NOT EXISTS $exporter_account IDENTIFIED WITH auth_socket;
-    GRANT REPLICATION CLIENT ON *.* TO $exporter_account;
-    GRANT SELECT ON performance_schema.replication_group_members TO $exporter_account"
-}
-
 round=0
 proxied_primary=
-apply_at=$SECONDS
+purge_at=$SECONDS
 while sleep 1; do
   answer=$(local_sql "$state_query" 2> /dev/null) || continue
   IFS=$'\t' read -r state primary transactions <<< "$answer"
-  if [ "$primary" != "$proxied_primary" ]; then proxy_command 'shutdown sessions server primary/server'; fi
-  proxied_primary=$primary
-  if [ "$primary" = - ]; then
-    proxy_command 'set server primary/server state maint'
-  else
-    proxy_command "set server primary/server addr $(getent hosts "$primary" | cut -d ' ' -f 1) port 3307; set server primary/server state ready"
-  fi
-  # Apply the databases on each new primary: it may be the first server with a new declaration or new passwords.
-  if [ "$primary" != "$POD_HOST" ]; then
-    apply_at=$SECONDS
-  elif [ -n "$apply_at" ] && [ "$apply_at" -le "$SECONDS" ] && [ "$(local_sql 'SELECT @@super_read_only')" = 0 ]; then
-    if create_exporter && bash "$here/databases.sh" mysql; then apply_at=; else apply_at=$((SECONDS + 30)); fi
-  fi
+  point_proxy
+  read_password
   if [ "$state" = OFFLINE ] || [ "$state" = ERROR ]; then find_group; fi
-  if [ "$state" = ONLINE ] && [ -n "$LOG_BYTES" ]; then purge_binary_logs; fi
+  if [ "$state" = ONLINE ] && [ -n "$LOG_BYTES" ] && [ "$purge_at" -le "$SECONDS" ]; then
+    purge_binary_logs
+    purge_at=$((SECONDS + 5))
+  fi
 done

@@ -1,6 +1,10 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { MYSQL_NAMING, mysqlSettings } from './databases';
-import { addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, probes, restoreScript } from './protocol';
+import {
+  addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, literalSettings, mysqlAccounts, probes, restoreScript,
+} from './protocol';
+import { AccountSupport } from '../../accounts/account-support';
+import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
@@ -9,7 +13,7 @@ import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';
+import { ApplicationDatabase } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
 import { SMALL } from '../shared/exporter';
@@ -38,6 +42,7 @@ const MIN_CACHE = 128;
 /** https://dev.mysql.com/doc/refman/8.4/en/group-replication-limitations.html */
 const MAX_MEMBERS = 9;
 
+const KEYS = ['password', 'replication-password'];
 const RETENTION = 'binlog_expire_logs_seconds';
 
 /** Forwards connections to the primary. member.sh sets its address. */
@@ -48,7 +53,8 @@ const PROXY_CONFIGURATION = `global
 defaults
   mode tcp
   option tcpka
-  timeout connect 5s
+  timeout connect 3s
+  retries 1
   timeout client 1d
   timeout server 1d
 listen primary
@@ -67,17 +73,17 @@ export interface MysqlOptions {
    * may lack its last ones. Clients connect to the Service `<name>-read-write`, or read from any server at
    * `<name>-read-only`, both at port 3306. With replicas, the Secret also needs the key `replication-password`.
    *
-   * The settings are the defaults of the server, whatever the memory limit is, and binary logs are kept for 30 days. Do
-   * not change this option for a database that exists.
+   * With one replica, this is the small MySQL: one container, without a proxy and without group replication. Binary
+   * logs are kept for 30 days. A group of one server can change to it, if you also write
+   * `podManagementPolicy: PodManagementPolicy.PARALLEL`. Do not change this option for any other database that exists.
    *
    * @default false
    */
   readonly asynchronous?: boolean;
 
   /**
-   * Databases for applications, each with a role that has all rights in it, and none elsewhere. They are created when a
-   * server becomes the primary, and never deleted. `database.clientEnvironment(name)` has the connection settings for
-   * an application.
+   * Databases for applications, each with a role that has all rights in it, and none elsewhere: the same as
+   * `database.addDatabase` with a Secret of your own. The running servers create them, and never delete them.
    *
    * @default - none: only `root` can log in
    */
@@ -165,18 +171,19 @@ export class Mysql extends SharedEngine {
         ...(RETENTION in (this.options.configuration ?? {}) ? {} : values({ LOG_BYTES: String(logBytes(request)) })),
         PASSWORD: credentials.envValue('password'),
         REPLICATION_PASSWORD: credentials.envValue('replication-password'),
-        ...databaseVariables(workload, this.databases, MYSQL_NAMING),
       },
       dataPath: IMAGE.dataPath,
       scripts: {
-        'start.sh': script('mysql/start.sh'),
-        'member.sh': script('mysql/member.sh', { replicas_file: REPLICAS_FILE, exporter_account: EXPORTER_ACCOUNT }),
+        'start.sh': script('mysql/start.sh', { exporter_account: EXPORTER_ACCOUNT }),
+        'member.sh': script('mysql/member.sh', { replicas_file: REPLICAS_FILE }),
         'databases.sh': script('mysql/databases.sh'),
       },
       files: { 'haproxy.cfg': PROXY_CONFIGURATION, 'replicas': String(request.replicas) },
       filesPath: SCRIPTS,
       ...probes('mysqladmin ping', script('mysql/ready.sh')),
+      lifecycle: { preStop: kplus.Handler.fromCommand(['sh', '-c', script('mysql/leave.sh')]) },
     });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, KEYS), { readOnly: true });
     const files = server.mounts.find(({ path }) => path === SCRIPTS)!;
     workload.addContainer({
       name: 'proxy',
@@ -187,6 +194,12 @@ export class Mysql extends SharedEngine {
       readiness: kplus.Probe.fromTcpSocket({ port: PROXY_PORT, periodSeconds: Duration.seconds(5) }),
       securityContext: UNPRIVILEGED,
     }).mount(SCRIPTS, files.volume, { readOnly: true });
+  }
+
+  /** @internal */
+  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    const facts = { databases: this.databases, naming: MYSQL_NAMING, client: 'mysql', service: 'read-write' };
+    return mysqlAccounts(workload, request, facts);
   }
 
   public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
@@ -222,16 +235,17 @@ export class Mysql extends SharedEngine {
       ...encryption(request),
       ...verification(request),
       ...caches(workload, request),
-      ...this.options.configuration,
+      ...literalSettings(this.options.configuration),
     };
   }
 }
 
 const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret =>
-  requireCredentials(workload, request, 'MySQL', ['password', 'replication-password']);
+  requireCredentials(workload, request, 'MySQL', KEYS);
 
 /** With `loose_`, the server ignores settings of plugins that are not loaded yet, while it creates the data folder. */
-const optional = (name: string): string => (/^(?:group_replication_|clone_|mysqlx)/.test(name) ? `loose_${name}` : name);
+const optional = (name: string): string =>
+  (/^(?:group_replication_|clone_|mysqlx)/.test(name) ? `loose_${name}` : name);
 
 function requireGroupSize(workload: StatefulWorkload, { replicas }: DatabaseRequest): void {
   if (replicas <= MAX_MEMBERS) return;
@@ -291,6 +305,8 @@ function group(workload: StatefulWorkload): { [name: string]: string } {
     group_replication_start_on_boot: 'OFF',
     group_replication_autorejoin_tries: '0',
     group_replication_exit_state_action: 'READ_ONLY',
+    // Expels a silent member after five seconds. With the default, a lost primary is replaced after about 22.
+    group_replication_member_expel_timeout: '0',
     // A member that loses the majority leaves the group after 30 seconds, and member.sh joins it again.
     group_replication_unreachable_majority_timeout: '30',
   };

@@ -1,17 +1,36 @@
 import { Duration } from 'cdk8s';
+import { Access } from '../../accounts/access';
+import { AccountSupport } from '../../accounts/account-support';
 import * as kplus from '../../kplus';
+import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
+import { clientTask } from '../shared/backup-task';
 import { addExporter } from '../shared/exporter';
 import { script } from '../shared/script';
 import { CERTIFICATES, Server } from '../shared/server';
+import { literal } from '../shared/values';
 
 /** The account of the exporter. It has no password: the server checks the system user at its socket. */
 export const EXPORTER_ACCOUNT = 'nobody@localhost';
 
+/** The user of the scripts and probes of an asynchronous server, at localhost. */
+export const LOCAL_USER = 'mysql.local';
+
+/** @param service the Service for writes */
+export const mysqlAccounts = (
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  { client, service, ...facts }: Pick<AccountSupport, 'databases' | 'naming'> & { client: string; service: string },
+): AccountSupport => ({
+  ...facts,
+  access: Object.values(Access),
+  check: clientTask(workload, request, script('mysql/check.sh', { client }), service),
+});
+
 /** The backup of MySQL or MariaDB, by the name of its client program. */
 export const backupScript = (client: string): string =>
-  script('mysql/backup.sh', { client, exporter_account: EXPORTER_ACCOUNT });
+  script('mysql/backup.sh', { client, exporter_account: EXPORTER_ACCOUNT, local_user: LOCAL_USER });
 
 export const restoreScript = (client: string): string => script('mysql/restore.sh', { client });
 
@@ -50,8 +69,28 @@ export function encryption({ tls }: DatabaseRequest): { [name: string]: string }
   };
 }
 
+/** Escapes the settings of a user for the arguments of a container. */
+export const literalSettings = (settings: { readonly [name: string]: string } = {}): { [name: string]: string } =>
+  Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, literal(value)]));
+
 /**
- * Probes for MySQL and MariaDB.
+ * @throws for the images of MariaDB that are built on Red Hat's UBI
+ * @see https://github.com/MariaDB/mariadb-docker/blob/master/11.8-ubi/Dockerfile
+ */
+export function refuseUbi(workload: StatefulWorkload, { image }: DatabaseRequest): void {
+  const [, version, release] = /^mariadb:((.*)-ubi\d*)$/.exec(image) ?? [];
+  if (version === undefined) return;
+  refuse(
+    workload,
+    `the MariaDB version is '${version}'`,
+    `that image has no folder ${SOCKET}, and Galera at another path, so no server would start`,
+    `Write '${release}'`,
+  );
+}
+
+/**
+ * Probes for MySQL and MariaDB. They share the CPU limit with all clients, so their timeouts are long: a server is
+ * restarted if it has not answered for two minutes.
  *
  * @param alive a shell command that succeeds if the server runs
  * @param ready a shell command that succeeds if the server belongs to the majority
@@ -62,11 +101,13 @@ export function probes(
   ready: string,
   start = Duration.hours(1),
 ): Pick<Server, 'startup' | 'liveness' | 'readiness'> {
-  const probe = (command: string, options: kplus.CommandProbeOptions): kplus.Probe =>
-    kplus.Probe.fromCommand(['sh', '-c', command], { timeoutSeconds: Duration.seconds(5), ...options });
+  const probe = (command: string, period: number, timeout: number, failureThreshold: number): kplus.Probe =>
+    kplus.Probe.fromCommand(['sh', '-c', command], {
+      periodSeconds: Duration.seconds(period), timeoutSeconds: Duration.seconds(timeout), failureThreshold,
+    });
   return {
-    startup: probe(alive, { failureThreshold: start.toSeconds() / 10 }),
-    liveness: probe(alive, { failureThreshold: 6 }),
-    readiness: probe(ready, { periodSeconds: Duration.seconds(5) }),
+    startup: probe(alive, 5, 30, start.toSeconds() / 5),
+    liveness: probe(alive, 30, 30, 4),
+    readiness: probe(ready, 5, 10, 3),
   };
 }

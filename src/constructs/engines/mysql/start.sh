@@ -1,24 +1,31 @@
 #!/bin/bash
-# Starts a server, with member.sh in the background.
+# Starts a server, with member.sh in the background. While it is the primary, it applies the accounts.
 #
-# Variables: POD_NAME, PASSWORD, REPLICATION_PASSWORD, and CERTIFICATES with encryption. Arguments: settings of the
-# server.
+# Variables: POD_NAME, PASSWORD, REPLICATION_PASSWORD, CERTIFICATES with encryption, and METRICS with an exporter.
+# Values: exporter_account. Arguments: settings of the server.
 
 set -eu
 umask 077
 #include ../shared/watch-certificates.sh
+#include ../shared/accounts.sh
+#include ../shared/supervise.sh
+#include passwords.sh
+here=$(dirname "$0")
 data=/var/lib/mysql/data
 set -- --no-defaults --socket=/var/run/mysqld/mysqld.sock "--server-id=$((${POD_NAME##*-} + 1))" "$@"
 
+# PID 1 ignores SIGTERM unless it has a handler.
+trap 'exit 143' TERM
+
 if [ ! -d "$data" ]; then
-  for_replication=$(printf %s "$REPLICATION_PASSWORD")
+  for_replication=$(admin_password replication-password "$REPLICATION_PASSWORD")
   if [ "${#for_replication}" -gt 32 ]; then
-    echo "The replication-password has ${#for_replication} characters, and a group takes 32 at most: no server could join. Write a shorter one into the Secret, and delete this pod." >&2
+    echo "The replication-password has ${#for_replication} characters, and a group takes 32 at most: no server" \
+      'could join. Write a shorter one into the Secret, and delete this pod.' >&2
     exit 1
   fi
   rm -rf "$data.new"
   mysqld "$@" "--datadir=$data.new" --initialize-insecure
-  quoted() { printf "'%s'" "$(printf %s "$1" | sed "s/\\\\/\\\\\\\\/g; s/'/''/g")"; }
   # Each server creates these accounts itself, without logging them. mysql@localhost logs in at the socket, without a
   # password.
   cat > /tmp/accounts.sql << END
@@ -29,10 +36,11 @@ INSTALL PLUGIN group_replication SONAME 'group_replication.so';
 CREATE USER mysql@localhost IDENTIFIED WITH auth_socket;
 GRANT ALL ON *.* TO mysql@localhost WITH GRANT OPTION;
 DROP USER root@localhost;
-CREATE USER root@'%' IDENTIFIED BY $(quoted "$PASSWORD");
+CREATE USER root@'%' IDENTIFIED BY $(quoted "$(admin_password password "$PASSWORD")");
 GRANT ALL ON *.* TO root@'%' WITH GRANT OPTION;
 CREATE USER replication@'%' IDENTIFIED BY $(quoted "$for_replication");
-GRANT PROCESS, REPLICATION CLIENT, REPLICATION SLAVE, CONNECTION_ADMIN, BACKUP_ADMIN, GROUP_REPLICATION_STREAM ON *.* TO replication@'%';
+GRANT PROCESS, REPLICATION CLIENT, REPLICATION SLAVE ON *.* TO replication@'%';
+GRANT CONNECTION_ADMIN, BACKUP_ADMIN, GROUP_REPLICATION_STREAM ON *.* TO replication@'%';
 GRANT SELECT ON performance_schema.* TO replication@'%';
 SHUTDOWN;
 END
@@ -41,6 +49,24 @@ END
   sync -f "$data.new"
   mv "$data.new" "$data"
 fi
+
+is_read_only() { timeout 30 mysql -NBe 'SELECT @@super_read_only'; }
+create_exporter() {
+  if [ -z "${METRICS:-}" ]; then return; fi
+  mysql -e "CREATE USER IF NOT EXISTS $exporter_account IDENTIFIED WITH auth_socket;
+    GRANT REPLICATION CLIENT ON *.* TO $exporter_account;
+    GRANT SELECT ON performance_schema.replication_group_members TO $exporter_account"
+}
+# Each new primary applies the accounts: the one before may have missed a change.
+apply() {
+  read_only=$(is_read_only) || return
+  [ "$read_only" = 1 ] || { create_exporter && bash "$here/databases.sh" mysql replication; }
+}
+
 watch_certificates mysql -e 'ALTER INSTANCE RELOAD TLS'
-bash "$(dirname "$0")/member.sh" &
-exec mysqld "$@" "--datadir=$data" --super-read-only=ON
+bash "$here/member.sh" &
+{
+  until mysql -e '' 2> /dev/null; do sleep 1; done
+  watch_accounts is_read_only apply
+} &
+supervise mysqld "$@" "--datadir=$data" --super-read-only=ON

@@ -13,18 +13,26 @@ interface Script {
   readonly password: kplus.EnvValue;
 }
 
+/** Runs a script as a client of the servers, with the variables NAME, HOST and CERTIFICATES. */
+export const clientTask = (
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  script: string,
+  service: string,
+): DatabaseTask => ({
+  command: ['bash', '-c', script],
+  environment: values({
+    NAME: workload.name, HOST: `${workload.name}-${service}`, CERTIFICATES: request.tls ? CERTIFICATES : '',
+  }),
+  mounts: certificates(workload, request, CERTIFICATES),
+});
+
 /** Runs a script that writes or restores a backup as a client of the servers. */
-export const backupTask = (
+export function backupTask(
   workload: StatefulWorkload,
   request: DatabaseRequest,
   { script, service, password }: Script,
-): DatabaseTask => ({
-  command: ['bash', '-c', script],
-  environment: {
-    ...values({
-      NAME: workload.name, HOST: `${workload.name}-${service}`, CERTIFICATES: request.tls ? CERTIFICATES : '',
-    }),
-    PASSWORD: password,
-  },
-  mounts: certificates(workload, request, CERTIFICATES),
-});
+): DatabaseTask {
+  const task = clientTask(workload, request, script, service);
+  return { ...task, environment: { ...task.environment, PASSWORD: password } };
+}

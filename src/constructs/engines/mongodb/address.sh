@@ -1,0 +1,7 @@
+# Sets ADDRESS for a client of the replica set in another pod.
+
+# mongosh writes its logs to HOME.
+export HOME=/tmp
+options=authSource=admin
+if [ -n "$CERTIFICATES" ]; then options="$options&tls=true&tlsCAFile=$CERTIFICATES/ca.crt"; fi
+export ADDRESS="mongodb://$HOST/?replicaSet=$NAME&$options"

@@ -1,0 +1,4 @@
+// Makes the server in this pod read its certificates again.
+
+#include administrator.js
+connectAsAdministrator(process.env.LOCAL).rotateCertificates();

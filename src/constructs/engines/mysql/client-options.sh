@@ -1,0 +1,7 @@
+# Sets `options` for a client of MySQL or MariaDB in another pod.
+#
+# Variables: HOST, CERTIFICATES (empty without encryption). Values: client (`mysql` or `mariadb`).
+
+options=(-h "$HOST" --default-character-set=utf8mb4)
+if [ "$client" = mysql ]; then verify=--ssl-mode=VERIFY_IDENTITY; else verify=--ssl-verify-server-cert; fi
+if [ -n "$CERTIFICATES" ]; then options+=("--ssl-ca=$CERTIFICATES/ca.crt" "$verify"); fi
