@@ -7,7 +7,7 @@ const INCLUDE = /^( *)#include (\S+)$/;
 
 /** The paths of all files with code for pods, in the folder of the engines. */
 export const scriptFiles = (): string[] => readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
-  .map((path) => path.replaceAll('\\', '/')).filter((path) => /\.(sh|py|js)$/.test(path)).sort();
+  .map((path) => path.replaceAll('\\', '/')).filter((path) => /\.(sh|py|js|sql)$/.test(path)).sort();
 
 export const sourceOf = (path: string): string => readFileSync(join(FOLDER, path), 'utf8');
 
@@ -16,9 +16,11 @@ const resolved = (path: string, included: string): string => posix.join(posix.di
 const includesOf = (path: string): string[] =>
   sourceOf(path).split('\n').flatMap((line) => INCLUDE.exec(line)?.[2] ?? []).map((name) => resolved(path, name));
 
+const commentOf = (path: string): string => ({ '.js': '//', '.sql': '--' })[posix.extname(path)] ?? '#';
+
 /** Expands `#include`, and drops comments: all lines that begin like one, also within strings and here-documents. */
 function linesOf(path: string): string[] {
-  const comment = path.endsWith('.js') ? '//' : '#';
+  const comment = commentOf(path);
   return sourceOf(path).split('\n').flatMap((line) => {
     const [, indent, included] = INCLUDE.exec(line) ?? [];
     if (included === undefined) return line.trimStart().startsWith(comment) ? [] : [line];

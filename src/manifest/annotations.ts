@@ -12,6 +12,9 @@ export const QUORUM_ANNOTATION = 'cdk8s-stateful/quorum';
 /** Findings that the author accepts: `<rule>: <reason>`, one per line. */
 export const ACCEPT_ANNOTATION = 'cdk8s-stateful/accept';
 
+/** Files that running servers apply by themselves, with commas between them: `CONFIGMAP` or `CONFIGMAP/KEY`. */
+export const APPLIED_LIVE_ANNOTATION = 'cdk8s-stateful/applied-live';
+
 /** On the pod template: a hash of the ConfigMaps that the pods read, so that a change of them rolls the pods. */
 export const CONFIGURATION_ANNOTATION = 'cdk8s-stateful/configuration';
 

@@ -9,6 +9,7 @@ import { waitOf } from './tools/order';
 import { violationsOf } from '../admission/pod-security';
 import { minorOf } from '../admission/profile';
 import type { Step } from '../advice/step';
+import { APPLIED_LIVE_ANNOTATION } from '../manifest/annotations';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { list, object, text } from '../manifest/values';
 import { valuesOf } from '../subject/names/configs';
@@ -106,29 +107,33 @@ const RELOADER = /^(?:configmap\.|secret\.)?reloader\.stakater\.com\/(?:auto|rel
 export function changedConfiguration(readers: Readers, { results }: Surroundings): Consequence | undefined {
   const { namespace, pod, rolls, restart, annotations } = readers;
   const references = configReferences(pod);
+  const live = text(annotations, APPLIED_LIVE_ANNOTATION).split(',');
   const changed = [...new Set(references.flatMap(({ kind, name }) => named(results, kind, namespace, name) ?? []))]
     .flatMap(({ old, new: written, outcome }) => {
       if (outcome !== 'configured') return [];
       const read = references.filter(({ kind, name }) => kind === old!.kind && name === old!.name);
       const keys = changedKeys(old!, written!).filter((key) => isKeyRead(key, read));
       const isStale = read.some((each) => each.as === 'variables' && keys.some((key) => isKeyRead(key, [each])));
-      return keys.length === 0 ? [] : [{ what: `${listed(keys)} of ${old!.kind} ${old!.name}`, isStale }];
+      const isLive = !isStale && keys.every((key) => live.includes(old!.name) || live.includes(`${old!.name}/${key}`));
+      return keys.length === 0 ? [] : [{ what: `${listed(keys)} of ${old!.kind} ${old!.name}`, isStale, isLive }];
     });
   if (changed.length === 0) return undefined;
   const isReloaded = Object.entries(annotations).some(([name, value]) => RELOADER.test(name) && value !== 'false');
   const running = changed.some(({ isStale }) => isStale)
     ? 'running pods keep the old values until they restart'
     : 'files follow in running pods within a minute or so, if the program reads them again';
+  const isLive = changed.every((each) => each.isLive);
+  const unrolled = isLive ? 'the running servers apply that within two minutes' : running;
   const effect = rolls
     ? 'each pod reads the new values when it restarts'
-    : isReloaded ? 'an annotation asks Reloader to restart the pods' : running;
+    : isReloaded && !isLive ? 'an annotation asks Reloader to restart the pods' : unrolled;
   return {
     rule: 'configuration',
     headline: 'CHANGES',
     fails: false,
     details: [
       detail('config', `${listed(changed.map(({ what }) => what))}: ${effect}`),
-      ...(rolls || isReloaded || restart.length === 0 ? [] : [recipe('to apply', restart)]),
+      ...(rolls || isReloaded || isLive || restart.length === 0 ? [] : [recipe('to apply', restart)]),
     ],
   };
 }

@@ -48,8 +48,8 @@ test('the variants of the constructs need no search', () => {
 }, 900_000);
 
 test.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s needs no search in any of its modes', (_, engine) => {
-  for (const { options, isOpen } of [{ options: {}, isOpen: false }, ...Object.values(engine.modes ?? {})]) {
-    for (const replicas of sampled(1, [5, 3, 1])) {
+  for (const { options, isOpen, replicas: only } of [{ options: {}, isOpen: false, replicas: undefined }, ...Object.values(engine.modes ?? {})]) {
+    for (const replicas of only ? [only] : sampled(1, [5, 3, 1])) {
       const chart = Testing.chart();
       const props = { engine: engineOf(engine, options), replicas, storage: Size.gibibytes(1) };
       new StatefulDatabase(chart, 'db', { ...props, ...(isOpen ? {} : secretsOf(engine)) });

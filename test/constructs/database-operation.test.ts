@@ -80,7 +80,7 @@ test('timeouts change the probes that the engine has, and a JSON patch of the us
   const props = { probeTimeout: Duration.seconds(20), startupTimeout: Duration.hours(3), metrics: true };
   const [server, exporter] = podOf(synthesize(props, database => ApiObject.of(database).addJsonPatch(patch)), 'StatefulSet').containers;
   expect(server).toMatchObject({
-    startupProbe: { timeoutSeconds: 20, periodSeconds: 10, failureThreshold: 1080 },
+    startupProbe: { timeoutSeconds: 20, periodSeconds: 2, failureThreshold: 5400 },
     readinessProbe: { timeoutSeconds: 20 },
     livenessProbe: { timeoutSeconds: 7 },
   });
@@ -110,7 +110,8 @@ describe('the NetworkPolicy', () => {
       labels.push(...users.map(({ matchLabels }) => matchLabels));
       application(chart, 'unrelated');
     }), 'NetworkPolicy');
-    expect(ingress.slice(1)).toEqual(labels.map(matchLabels => ({ from: [{ podSelector: { matchLabels } }], ports: [{ port: 5432, protocol: 'TCP' }] })));
+    const accounts = expect.objectContaining({ 'app.kubernetes.io/name': 'accounts' });
+    expect(ingress.slice(1)).toEqual([...labels, accounts].map(matchLabels => ({ from: [{ podSelector: { matchLabels } }], ports: [{ port: 5432, protocol: 'TCP' }] })));
   });
 
   test('has one rule for a client that is named and uses clientEnvironment', () => {
@@ -118,7 +119,7 @@ describe('the NetworkPolicy', () => {
     const shop = application(chart, 'shop');
     const database = new StatefulDatabase(chart, 'db', { engine: POSTGRESQL, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName: 'db', clients: [shop] });
     shop.containers[0].env.addVariable('PGHOST', database.clientEnvironment('shop').PGHOST);
-    expect(specOf(Testing.synth(chart), 'NetworkPolicy').ingress).toHaveLength(2);
+    expect(specOf(Testing.synth(chart), 'NetworkPolicy').ingress).toHaveLength(3); // With those of the servers and of their accounts.
   });
 
   test.each([

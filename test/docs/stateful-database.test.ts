@@ -10,7 +10,8 @@ const ROOT = join(__dirname, '../..');
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 const ENGINES = readdirSync(join(ROOT, 'docs/reference/engines')).map((name) => `docs/reference/engines/${name}`);
 const PAGES = ['docs/reference/stateful-database.md', 'docs/how-to/run-a-database.md', 'docs/tutorials/first-database.md', 'docs/reference/engines.md', ...ENGINES,
-  'docs/how-to/recover-a-database.md', 'docs/how-to/free-a-full-volume.md', 'docs/how-to/watch-a-database.md'];
+  'docs/how-to/recover-a-database.md', 'docs/how-to/free-a-full-volume.md', 'docs/how-to/watch-a-database.md',
+  'docs/how-to/declare-databases-and-roles.md'];
 const reference = read(PAGES[0]);
 
 function properties(path: string, name: string): string[] {

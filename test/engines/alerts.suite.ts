@@ -39,6 +39,7 @@ test.each<[string, Series, string[]]>([
   ['a healthy database', {}, []],
   ['one server down', { [READY]: 2 }, ['DatabaseServerNotReady']],
   ['two servers down', { [READY]: 1 }, ['DatabaseServerNotReady', 'DatabaseMajorityNotReady']],
+  ['a login that does not work', { 'kube_deployment_status_replicas_unavailable{namespace="shop", deployment="orders-accounts"}': 1 }, ['DatabaseAccountsNotApplied']],
   ['a volume that is 80% full', { [FREE]: 20 }, ['DatabaseVolumeFills']],
   ['an old backup', { [SUCCESS]: 60 }, ['DatabaseBackupMissing']],
   ['no backup yet', { [SUCCESS]: undefined }, ['DatabaseBackupMissing']],

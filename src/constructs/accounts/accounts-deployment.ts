@@ -32,6 +32,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
   public readonly podMetadata: ApiObjectMetadataDefinition;
   protected readonly apiObject: ApiObject;
   private readonly mounts: kplus.VolumeMount[];
+  private filesOfEngine: AccountSupport['files'];
 
   constructor(
     private readonly accounts: Declarations & Construct,
@@ -79,8 +80,10 @@ export class AccountsDeployment extends kplus.AbstractPod {
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
   }
 
-  /** Adds the container that tries each login. */
-  public addCheck({ command, environment, image = this.serverImage, mounts }: AccountSupport['check']): void {
+  /** Adds the files of the engine, and the container that tries each login. */
+  public addSupport({ check, files }: AccountSupport): void {
+    const { command, environment, image = this.serverImage, mounts } = check;
+    this.filesOfEngine = files;
     this.add({ name: 'check', image, command, envVariables: environment, volumeMounts: mounts });
   }
 
@@ -91,7 +94,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
   }
 
   private files(): { [name: string]: string } {
-    return { declared: declared(this.accounts), sources: sources(this.accounts) };
+    return { ...this.filesOfEngine, declared: declared(this.accounts), sources: sources(this.accounts) };
   }
 
   /** With the checksum, the rollout of the Deployment ends when the new declarations are in force. */

@@ -169,7 +169,7 @@ export class Accounts extends Construct implements Declarations {
 
   private deploy(): void {
     this.deployment ??= new AccountsDeployment(this, this.workload, this.props, this.request!.image);
-    if (this.databases.length === 1) this.deployment.addCheck(this.requireSupport().check);
+    if (this.databases.length === 1) this.deployment.addSupport(this.requireSupport());
   }
 }
 

@@ -11,6 +11,7 @@ import { Mysql, MysqlOptions } from './mysql/mysql';
 import { Nats, NatsOptions } from './nats/nats';
 import { Patroni } from './postgresql/patroni';
 import { Postgresql, PostgresqlOptions } from './postgresql/postgresql';
+import { StandalonePostgresql } from './postgresql/standalone';
 import { Rabbitmq, RabbitmqOptions } from './rabbitmq/rabbitmq';
 import { ELASTICSEARCH } from './search/elasticsearch';
 import { OPENSEARCH } from './search/opensearch';
@@ -25,7 +26,7 @@ export class Engine {
    *
    * Needs a Secret with the keys `password` (of the superuser `postgres`) and `replication-password`. Clients write
    * through the Service `<name>-read-write`. The Service `<name>-read-only` leads to any server that is ready, which
-   * may be slightly behind the primary. With certificates, unencrypted connections are refused. `databases` gives
+   * may be slightly behind the primary. With certificates, unencrypted connections are refused. `addDatabase` gives
    * applications databases and roles of their own.
    *
    * With `failover`, a standby takes over when the primary is lost. Without it, nobody can write while the primary is
@@ -38,6 +39,7 @@ export class Engine {
    * @throws if the version is older than 14, or if there are more servers than the primary has connections for
    */
   public static postgresql(options: PostgresqlOptions): DatabaseEngine {
+    if (options.standalone) return new StandalonePostgresql(options);
     return options.failover ? new Patroni(options) : new Postgresql(options);
   }
 
@@ -47,7 +49,7 @@ export class Engine {
    *
    * Needs a Secret with the key `password`, for the servers and for Sentinel. Clients have to support Sentinel: they
    * ask the Service `<name>-sentinel`, at port 26379, for the primary of `<name>`, and ask again when they lose the
-   * connection. Clients that only read, and accept slightly old data, can use `<name>-read-only`. `databases` gives
+   * connection. Clients that only read, and accept slightly old data, can use `<name>-read-only`. `addDatabase` gives
    * applications users with keys and channels of their own.
    *
    * The primary answers a write before its replicas have it. Use the command `WAIT` for writes that must survive the

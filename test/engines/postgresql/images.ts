@@ -46,6 +46,7 @@ function withPatroni(image: Image): Image {
 export function postgresqlImage(name: string): Image {
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;
-  const image = official(/:(\d+)/.exec(name)![1]);
+  const plain = official(/:(?:pg)?(\d+)/.exec(name)![1]);
+  const image = name.includes('pgvector') ? { ...plain, packages: [...plain.packages!, 'postgresql-17-pgvector'] } : plain;
   return name.includes('patroni') ? withPatroni(image) : image;
 }

@@ -1,5 +1,6 @@
-import { Chart, Cron, Size, Testing } from 'cdk8s';
+import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import { accountsScript } from '../../../src/constructs/engines/postgresql/accounts';
 import { hostBasedAuthentication, IDENTITIES } from '../../../src/constructs/engines/postgresql/authentication';
 import { script } from '../../../src/constructs/engines/shared/script';
 import * as kplus from '../../../src/constructs/kplus';
@@ -7,6 +8,8 @@ import * as kplus from '../../../src/constructs/kplus';
 const SCRIPTS = {
   'library.sh': script('postgresql/library.sh', { replicas_file: '/etc/postgresql-configuration/replicas' }),
   'prepare.sh': script('postgresql/prepare.sh'),
+  'accounts.sh': accountsScript(),
+  'passfile.sh': script('postgresql/passfile.sh'),
   'start.sh': script('postgresql/start.sh'),
   'take-over.sh': script('postgresql/take-over.sh'),
   'alive.sh': script('postgresql/alive.sh'),
@@ -33,18 +36,22 @@ test('a database synthesizes these objects', () => {
   const mounts = [
     { mountPath: '/var/lib/postgresql/data', name: 'data' },
     { mountPath: '/etc/postgresql-configuration', name: 'configuration', readOnly: true },
+    { mountPath: '/accounts', name: 'accounts', readOnly: true },
     { mountPath: '/run/replication', name: 'replication' },
     { mountPath: '/dev/shm', name: 'shared-memory' },
     ...Object.keys(SCRIPTS).map(subPath => ({ mountPath: `/pinned-scripts/${subPath}`, name: 'configuration', readOnly: true, subPath })),
   ];
+  const items = ['password', 'replication-password'].map(key => ({ key, path: `admin/${key}` }));
+  const optional = { name: 'db-accounts', optional: true };
+  const accounts = { name: 'accounts', projected: { sources: [{ configMap: optional }, { secret: optional }, { secret: { name: 'db-credentials', items } }] } };
   const pgdata = { name: 'PGDATA', value: '/var/lib/postgresql/data/pgdata' };
-  const alive = { exec: { command: ['sh', '/pinned-scripts/alive.sh'] }, periodSeconds: 10, timeoutSeconds: 5 };
+  const alive = { exec: { command: ['sh', '/pinned-scripts/alive.sh'] }, periodSeconds: 10, timeoutSeconds: 30 };
   const place = [
     podName,
     pgdata,
     { name: 'PRIMARY', value: 'db-0' },
     { name: 'PRIMARY_HOST', value: 'db-0.db-headless' },
-    { name: 'PRIMARY_CONNECTION', value: 'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile' },
+    { name: 'PRIMARY_CONNECTION', value: 'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000' },
     { name: 'SERVICE', value: 'db-headless' },
     { name: 'PASSFILE', value: '/run/replication/passfile' },
   ];
@@ -54,8 +61,7 @@ test('a database synthesizes these objects', () => {
     '-c', 'unix_socket_directories=/var/run/postgresql',
     '-c', 'hba_file=/etc/postgresql-configuration/pg_hba.conf',
     '-c', 'ident_file=/etc/postgresql-configuration/pg_ident.conf',
-    '-c', 'primary_conninfo=host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile application_name=$(POD_NAME)',
-    '-c', 'wal_keep_size=1024MB',
+    '-c', 'primary_conninfo=host=db-0.db-headless,db-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)',
   ];
 
   expect(database()).toEqual([
@@ -73,6 +79,7 @@ test('a database synthesizes these objects', () => {
       data: {
         ...SCRIPTS,
         'replicas': '3',
+        'sizes.conf': 'wal_keep_size = 1024MB\n',
         'pg_hba.conf': hostBasedAuthentication({ encrypted: false, superuser: true }),
         'pg_ident.conf': IDENTITIES,
       },
@@ -80,7 +87,7 @@ test('a database synthesizes these objects', () => {
     {
       apiVersion: 'apps/v1',
       kind: 'StatefulSet',
-      metadata: { name: 'db', labels, annotations: { 'cdk8s-stateful/readiness': 'ordinal-0' } },
+      metadata: { name: 'db', labels, annotations: { 'cdk8s-stateful/readiness': 'ordinal-0', 'cdk8s-stateful/applied-live': expect.stringContaining('db-accounts') } },
       spec: {
         replicas: 3,
         serviceName: 'db-headless',
@@ -106,7 +113,6 @@ test('a database synthesizes these objects', () => {
                 { name: 'VOLUME', value: '/var/lib/postgresql/data' },
                 { name: 'POSTGRES_PASSWORD', valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'password' } } },
                 { name: 'REPLICATION_PASSWORD', valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'replication-password' } } },
-                { name: 'DATABASES', value: '0' },
               ],
               securityContext,
               volumeMounts: mounts,
@@ -119,10 +125,10 @@ test('a database synthesizes these objects', () => {
               args,
               env: place,
               ports: [{ containerPort: 5432, name: 'postgresql' }],
-              startupProbe: { ...alive, failureThreshold: 360 },
+              startupProbe: { ...alive, periodSeconds: 2, timeoutSeconds: 10, failureThreshold: 1800 },
               livenessProbe: { ...alive, failureThreshold: 6 },
               readinessProbe: {
-                exec: { command: ['sh', '/pinned-scripts/ready.sh'] }, periodSeconds: 5, timeoutSeconds: 5, failureThreshold: 3,
+                exec: { command: ['sh', '/pinned-scripts/ready.sh'] }, periodSeconds: 5, timeoutSeconds: 15, failureThreshold: 3,
               },
               securityContext,
               volumeMounts: mounts,
@@ -134,7 +140,7 @@ test('a database synthesizes these objects', () => {
             securityContext: { fsGroup: 999, fsGroupChangePolicy: 'OnRootMismatch', runAsGroup: 999, runAsNonRoot: true, runAsUser: 999 },
             setHostnameAsFQDN: false,
             terminationGracePeriodSeconds: 300,
-            volumes: [{ name: 'configuration', configMap: { name: 'db-configuration' } }, { name: 'replication', emptyDir: { medium: 'Memory' } }, { name: 'shared-memory', emptyDir: { medium: 'Memory' } }],
+            volumes: [{ name: 'configuration', configMap: { name: 'db-configuration' } }, accounts, { name: 'replication', emptyDir: { medium: 'Memory' } }, { name: 'shared-memory', emptyDir: { medium: 'Memory' } }],
           },
         },
         volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } } } }],
@@ -175,7 +181,7 @@ test.each([
 
 test('parameters of the user override the defaults', () => {
   const [server] = podOf(database({ version: '17', parameters: { max_connections: '200', wal_keep_size: '2GB' } })).containers;
-  expect(server.args.slice(-4)).toEqual(['-c', 'wal_keep_size=2GB', '-c', 'max_connections=200']);
+  expect(server.args.slice(-4)).toEqual(['-c', 'max_connections=200', '-c', 'wal_keep_size=2GB']);
 });
 
 test('the pod template does not depend on the number of replicas, so scaling restarts no pods', () => {
@@ -192,8 +198,8 @@ test.each(['13.9', 'latest', ''])('version %j is refused', version => {
 
 test('a database without credentials is refused', () => {
   expect(() => database({ version: '17' }, { credentialsSecretName: undefined })).toThrow(
-    'test/db/Workload: PostgreSQL has no credentials: the superuser and the standbys need passwords, which do not belong in a manifest. '
-    + "Create a Secret with the keys 'password' and 'replication-password' and give its name in credentialsSecretName.");
+    'test/db/Workload: PostgreSQL has no credentials: everybody who can reach it could read and change everything. '
+    + "Create a Secret with the keys 'password' and 'replication-password' and give its name in credentialsSecretName, or write credentials: Credentials.generated().");
 });
 
 test('eleven servers are refused unless max_wal_senders is raised', () => {
@@ -212,9 +218,9 @@ test('with certificates, clients and standbys must use encrypted connections', (
   const mount = { name: 'certificates', mountPath: '/etc/postgresql-certificates', readOnly: true };
   for (const container of [pod.initContainers[0], pod.containers[0]]) expect(container.volumeMounts).toContainEqual(mount);
   expect(pod.containers[0].args).toEqual(expect.arrayContaining(['ssl=on', 'ssl_cert_file=/etc/postgresql-certificates/tls.crt', 'ssl_key_file=/etc/postgresql-certificates/tls.key']));
-  const connection = 'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile sslmode=verify-full sslrootcert=/etc/postgresql-certificates/ca.crt';
+  const connection = 'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 sslmode=verify-full sslrootcert=/etc/postgresql-certificates/ca.crt';
   expect(pod.initContainers[0].env).toContainEqual({ name: 'PRIMARY_CONNECTION', value: connection });
-  expect(pod.containers[0].args).toContain(`primary_conninfo=${connection} application_name=$(POD_NAME)`);
+  expect(pod.containers[0].args).toContain(`primary_conninfo=${connection.replace('headless', 'headless,db-read-write')} application_name=$(POD_NAME)`);
   const rules = objects.find(object => object.kind === 'ConfigMap').data['pg_hba.conf'].split('\n').filter((line: string) => line.startsWith('host'));
   expect(rules).toHaveLength(2);
   for (const rule of rules) expect(rule).toMatch(/^hostssl /);
@@ -314,7 +320,22 @@ test('an Alpine image is refused if neither the version nor the user matches it'
   expect(podOf(database({ version: '17' }, { image, securityContext: { user: 70 } })).securityContext.runAsUser).toBe(70);
 });
 
-test.each([['200Mi', 'max_wal_size=32MB'], ['5Gi', 'max_wal_size=512MB'], ['100Gi', undefined]])('the maximum size of the write-ahead log fits a claim of %s', (size, expected) => {
+test.each([['200Mi', '32MB'], ['5Gi', '512MB'], ['100Gi', undefined]])('the maximum size of the write-ahead log fits a claim of %s', (size, expected) => {
   const storage = size.endsWith('Gi') ? Size.gibibytes(Number.parseInt(size, 10)) : Size.mebibytes(Number.parseInt(size, 10));
-  expect(podOf(database({ version: '17' }, { storage })).containers[0].args.find((arg: string) => arg.startsWith('max_wal_size'))).toBe(expected);
+  const { data } = database({ version: '17' }, { storage }).find(({ kind }) => kind === 'ConfigMap');
+  expect(/max_wal_size = (.*)/.exec(data['sizes.conf'])?.[1]).toBe(expected);
+});
+
+test.each([undefined, { image: 'patroni' }])('a larger claim restarts no server, with failover %j', (failover) => {
+  const [small, large] = [5, 50].map(size => podOf(database({ version: '17', failover }, { storage: Size.gibibytes(size) })));
+  expect(large).toEqual(small);
+});
+
+test('a standalone server has at most 300 lines, and the claims and Services of the others', () => {
+  const [small, other] = [true, false].map(standalone => database({ version: '17', standalone }, { replicas: 1 }));
+  const lasting = (objects: any[]) => objects.map(({ kind, metadata, spec }) => kind === 'Service' ? spec : [metadata.name, spec?.selector, spec?.volumeClaimTemplates]);
+  expect(Yaml.stringify(...small).trimEnd().split('\n').length).toBeLessThanOrEqual(300);
+  expect(lasting(small)).toEqual(lasting(other));
+  expect(() => database({ version: '17', standalone: true })).toThrow('PostgreSQL is standalone, and has 3 replicas');
+  expect(() => database({ version: '17', standalone: true, failover: { image: 'patroni' } }, { replicas: 1 })).toThrow('and has failover');
 });

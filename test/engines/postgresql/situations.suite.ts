@@ -135,25 +135,6 @@ test('a changed script does not reach a running server, and the number of server
   expect(await run('sh', '/pinned-scripts/ready.sh')).toMatchObject({ status: 0 });
 });
 
-test('passwords can be changed with the steps in the documentation', async () => {
-  start('17');
-  const { cluster } = database;
-  await database.deploy({}, { replicas: 2 });
-  cluster.setSecret('shop', { password: 'another' });
-  await cluster.delete('orders-0');
-  await cluster.settled('orders');
-  expect((await database.client('SELECT 1', { PGPASSWORD: 'another' })).stdout).toBe('1\n');
-  expect((await database.client('SELECT 1')).stderr).toContain('password authentication failed');
-
-  await database.ask(0, "ALTER ROLE replicator PASSWORD 'changed'");
-  cluster.setSecret('credentials', { 'password': 'too', 'replication-password': 'changed' });
-  for (const pod of ['orders-1', 'orders-0']) {
-    await cluster.delete(pod);
-    await cluster.settled('orders');
-    await database.streams(1);
-  }
-});
-
 test('with certificates, connections must be encrypted, and standbys check the host name of the primary', async () => {
   start('15');
   const { cluster } = database;

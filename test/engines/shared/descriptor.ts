@@ -33,6 +33,8 @@ export interface Mode {
   readonly since?: string;
   /** Whether the mode refuses Secrets, certificates and databases. */
   readonly isOpen?: boolean;
+  /** The only number of servers that the mode accepts. */
+  readonly replicas?: number;
 }
 
 interface Voting {

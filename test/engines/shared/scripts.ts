@@ -11,7 +11,7 @@ export interface Script {
   readonly siblings: { readonly [name: string]: string };
 }
 
-const ORIGIN = /^(?:#|\/\/) From cdk8s-stateful, src\/constructs\/engines\/(\S+)\n/;
+const ORIGIN = /^(?:#|\/\/|--) From cdk8s-stateful, src\/constructs\/engines\/(\S+)\n/;
 
 const scriptOf = (text: string, shell?: string, siblings = {}): Script => ({ text, origin: ORIGIN.exec(text)?.[1], shell, siblings });
 
@@ -28,6 +28,6 @@ export function scriptsIn(objects: readonly any[]): Script[] {
   return [
     ...calls.filter(([, option]) => /^-\w*c$/.test(option)).map(([shell, , text]) => scriptOf(text, shell)),
     ...objects.filter(({ kind }) => kind === 'ConfigMap').flatMap(({ data = {} }) =>
-      Object.keys(data).filter(name => /\.(sh|py|js)$/.test(name)).map(name => scriptOf(data[name], shellOf(name), data))),
+      Object.keys(data).filter(name => /\.(sh|py|js|sql)$/.test(name)).map(name => scriptOf(data[name], shellOf(name), data))),
   ];
 }

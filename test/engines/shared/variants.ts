@@ -28,8 +28,8 @@ function synthesize(props: StatefulDatabaseProps): any[] {
   return Testing.synth(chart);
 }
 
-const plain = (descriptor: Descriptor, { options, isOpen }: Mode): StatefulDatabaseProps =>
-  ({ engine: engineOf(descriptor, options), replicas: 3, storage: Size.gibibytes(10), ...isOpen ? {} : secretsOf(descriptor) });
+const plain = (descriptor: Descriptor, { options, isOpen, replicas = 3 }: Mode): StatefulDatabaseProps =>
+  ({ engine: engineOf(descriptor, options), replicas, storage: Size.gibibytes(10), ...isOpen ? {} : secretsOf(descriptor) });
 
 function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps {
   const databases = mode.isOpen ? undefined : [{ name: 'shop', credentialsSecretName: 'shop' }];

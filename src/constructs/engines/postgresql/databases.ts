@@ -7,7 +7,7 @@ export interface PostgresqlDatabase {
 
   /**
    * The name of an existing Secret in the namespace of the chart. Its key `password` has the password of the role,
-   * which is set whenever the primary starts.
+   * and the servers follow its changes.
    */
   readonly credentialsSecretName: string;
 

@@ -61,3 +61,5 @@ use_copy() {
   mv "$PGDATA.copy" "$PGDATA"
   rm -f "$PGDATA.closed"
 }
+
+#include include-sizes.sh

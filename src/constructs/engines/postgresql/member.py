@@ -1,11 +1,12 @@
 # `member.py prepare` decides whether Patroni may start on this volume, and writes its configuration.
+# `member.py update PID` gives the running Patroni the password in the variable replication_password, and the sizes.
 # `member.py unlabel` takes the label of the primary off the other pods.
 #
 # Patroni itself never creates a database: which member does is a race, also if others have data. The annotations are
 # those of patroni/dcs/kubernetes.py.
 #
 # Variables: those of prepare.sh, and for `prepare` SETTINGS (Patroni's configuration as JSON).
-# Values: REPLICAS_FILE, PEER_TIMEOUT.
+# Values: REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT.
 
 import hashlib, json, os, shutil, signal, ssl, subprocess, sys, time, urllib.request
 from pathlib import Path
@@ -88,31 +89,61 @@ def prepare_data():
             subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
             CLOSED.unlink(missing_ok=True)
 
+def store_config(config):
+    api(f'configmaps/{SCOPE}-config', {'metadata': {'annotations': {'config': json.dumps(config)}}})
+
 # Patroni reads the shared settings from its configuration only while the store has none.
 def share_settings():
     wanted = settings['bootstrap']['dcs']
+    wanted['postgresql']['parameters'].update(set_sizes())
     present = json.loads(stored('config', 'config') or 'null')
     if present is not None and present != {**present, **wanted}:
-        api(f'configmaps/{SCOPE}-config', {'metadata': {'annotations': {'config': json.dumps({**present, **wanted})}}})
+        store_config({**present, **wanted})
 
 def write_settings():
     if not (DATA / 'PG_VERSION').exists():
         del settings['bootstrap']
     host = f"{POD}.{os.environ['SERVICE']}"
-    password = os.environ['REPLICATION_PASSWORD'].rstrip('\n')
     server, rest = settings['postgresql'], settings['restapi']
     settings['name'] = POD
     settings['kubernetes']['namespace'] = NAMESPACE
     for part in server, rest:
         part['connect_address'] = part['listen'].replace('*', host)
     server['data_dir'] = str(DATA)
+    set_password(os.environ['REPLICATION_PASSWORD'].rstrip('\n'))
+    save()
+    WRITTEN.with_name('pg_service.conf').write_text(f'[peers]\n{PEER_TIMEOUT}\n')
+
+def set_password(password):
+    server, rest = settings['postgresql'], settings['restapi']
     for use in 'replication', 'rewind':
         server['authentication'][use]['password'] = password
     # Derived, so that the Secret needs no third key, and this password does not give the data away.
     derived = hashlib.pbkdf2_hmac('sha256', password.encode(), b'patroni', 4096).hex()
     rest['authentication'] = {'username': 'patroni', 'password': derived}
-    WRITTEN.write_text(json.dumps(settings))
-    WRITTEN.with_name('pg_service.conf').write_text(f'[peers]\n{PEER_TIMEOUT}\n')
+
+# The parameters that follow the size of the claim. Returns those that Patroni takes only from the store.
+def set_sizes():
+    sizes = dict(line.split(' = ') for line in Path(SIZES_FILE).read_text().splitlines())
+    shared = {name: sizes.pop(name) for name in ['wal_keep_size'] if name in sizes}
+    settings['postgresql']['parameters'].update(sizes)
+    return shared
+
+def save():
+    new = WRITTEN.with_suffix('.new')
+    new.write_text(json.dumps(settings))
+    new.replace(WRITTEN)
+
+def update(patroni):
+    set_password(os.environ['replication_password'])
+    shared = set_sizes()
+    if settings != json.loads(WRITTEN.read_text()):
+        save()
+        os.kill(patroni, signal.SIGHUP)
+    config = json.loads(stored('config', 'config') or 'null')
+    if config and not shared.items() <= config['postgresql']['parameters'].items():
+        config['postgresql']['parameters'].update(shared)
+        store_config(config)
 
 # Removes the label from a former primary that is cut off or frozen, or the Service would route to both.
 def unlabel():
@@ -121,12 +152,14 @@ def unlabel():
         if pod['metadata']['labels'].get(label) == 'primary' and stored('leader', 'leader') == POD:
             api(f"pods/{pod['metadata']['name']}", {'metadata': {'labels': {label: None}}})
 
+os.umask(0o077)
 if sys.argv[1] == 'unlabel':
     unlabel()
+elif sys.argv[1] == 'update':
+    update(int(sys.argv[2]))
 else:
     # PID 1 ignores SIGTERM unless it has a handler.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    os.umask(0o077)
     prepare_data()
     share_settings()
     write_settings()

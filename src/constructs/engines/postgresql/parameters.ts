@@ -67,3 +67,8 @@ export function withStandbyNames(workload: StatefulWorkload, parameters: Paramet
 export function settings(parameters: Parameters): string[] {
   return Object.entries(parameters).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 }
+
+/** The text of a configuration file with these parameters, except those that the user sets. */
+export function settingsFile(parameters: Parameters, own: Parameters = {}): string {
+  return Object.entries(parameters).map(([name, value]) => (name in own ? '' : `${name} = ${value}\n`)).join('');
+}

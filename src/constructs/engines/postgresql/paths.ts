@@ -5,6 +5,8 @@ export const PORT = clientPorts('postgres').client;
 export const CONFIGURATION = '/etc/postgresql-configuration';
 /** The number of servers. In the pod template, a new number would restart every server. */
 export const REPLICAS_FILE = `${CONFIGURATION}/replicas`;
+/** The settings that follow the size of the claim. Running servers load a change. */
+export const SIZES_FILE = `${CONFIGURATION}/sizes.conf`;
 export const CERTIFICATES = '/etc/postgresql-certificates';
 export const ARCHIVE = '/archive';
 /** A volume in memory, for files with passwords. */

@@ -1,6 +1,6 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import { PEER_TIMEOUT, slotSize } from './parameters';
-import { CERTIFICATES, MEMORY, PORT, REPLICAS_FILE } from './paths';
+import { CERTIFICATES, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE } from './paths';
 import { allowPatroni } from './patroni-rights';
 import { ContainerParts, Postgresql } from './postgresql';
 import { ClientService } from '../../client-service';
@@ -68,22 +68,20 @@ export class Patroni extends Postgresql {
     requireParameters(workload, Object.keys(this.options.parameters ?? {}));
     allowPatroni(workload, request.replicas);
     workload.podMetadata.addLabel(SCOPE_LABEL, workload.name);
-    // The server has the passwords, too: whichever becomes the primary sets them.
-    const envVariables = { ...environment, ...preparation };
     const settings = JSON.stringify(this.settings(workload, request));
     const containers = [
       workload.addInitContainer({
         ...common,
         name: 'prepare',
         command: ['python3', `${PINNED}/member.py`, 'prepare'],
-        envVariables: { ...envVariables, ...values({ SETTINGS: literal(settings) }) },
+        envVariables: { ...environment, ...preparation, ...values({ SETTINGS: literal(settings) }) },
       }),
       workload.addContainer({
         ...common,
         name: 'postgresql',
         // As process 1, it gets the signal to stop, and hands over before it ends.
-        command: ['patroni', SETTINGS],
-        envVariables: { ...envVariables, ...values({ PATRONICTL_CONFIG_FILE: SETTINGS, ...CONNECTION_DEFAULTS }) },
+        command: ['sh', `${PINNED}/patroni.sh`],
+        envVariables: { ...environment, ...values({ PATRONICTL_CONFIG_FILE: SETTINGS, ...CONNECTION_DEFAULTS }) },
         ports: [{ number: PORT, name: 'postgresql' }, { number: API_PORT, name: 'patroni' }],
         ...probes(request),
       }),
@@ -99,18 +97,23 @@ export class Patroni extends Postgresql {
     const { 'take-over.sh': _takeOver, 'recover.sh': _recover, ...ofOldPods } = super.scripts();
     return {
       ...ofOldPods,
-      'member.py': script('postgresql/member.py', { REPLICAS_FILE, PEER_TIMEOUT }),
+      'member.py': script('postgresql/member.py', { REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT }),
+      'patroni.sh': script('postgresql/patroni.sh'),
       'on-role.sh': script('postgresql/on-role.sh'),
       ...this.options.archive && { 'fetch.sh': script('postgresql/fetch.sh') },
     };
   }
 
-  /** Patroni's configuration, without what member.py adds: the name of the pod, and the passwords. */
+  protected sizes(request: DatabaseRequest): { [name: string]: string } {
+    // With the default written out, a larger claim takes the smaller value back.
+    return { max_wal_size: '1GB', ...super.sizes(request), ...slotSize(request) };
+  }
+
+  /** Patroni's configuration, without what member.py adds: the name of the pod, the passwords, and the sizes. */
   private settings(workload: StatefulWorkload, request: DatabaseRequest): object {
     const { archive } = this.options;
-    const replication = { ...TIMEOUTS, ...slotSize(request) };
     // Standbys archive, too: a lost primary may not have archived its last segments.
-    const parameters = { ...this.parameters(request, replication), ...archive ? { archive_mode: 'always' } : {} };
+    const parameters = { ...this.parameters(request, TIMEOUTS), ...archive ? { archive_mode: 'always' } : {} };
     const all = Object.entries(parameters);
     const shared = Object.fromEntries(all.filter(([name]) => SHARED_PARAMETERS.includes(name)));
     const [certfile, keyfile, cacert] = ['tls.crt', 'tls.key', 'ca.crt'].map((file) => `${CERTIFICATES}/${file}`);

@@ -1,9 +1,14 @@
 import { Duration, Size } from 'cdk8s';
+import { accountsScript, CREDENTIAL_KEYS, postgresqlAccounts } from './accounts';
 import { hostBasedAuthentication, IDENTITIES } from './authentication';
-import { POSTGRESQL_NAMING, PostgresqlDatabase } from './databases';
+import { PostgresqlDatabase } from './databases';
 import { PostgresqlFailover } from './failover';
-import { logSizes, MAX_WAL_SENDERS, memorySizes, PEER_TIMEOUT, settings, withStandbyNames } from './parameters';
+import {
+  logSizes, MAX_WAL_SENDERS, memorySizes, PEER_TIMEOUT, settings, settingsFile, withStandbyNames,
+} from './parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
+import { AccountSupport } from '../../accounts/account-support';
+import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
@@ -12,9 +17,9 @@ import { explain, refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { databaseVariables } from '../shared/application-databases';
 import { certificates, mountCertificates } from '../shared/certificates';
 import { configuration } from '../shared/configuration';
+import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
 import { officialImage } from '../shared/official-image';
 import { PINNED, pinScripts } from '../shared/pinned-scripts';
@@ -55,15 +60,21 @@ export interface PostgresqlOptions {
   readonly version: string;
 
   /**
-   * Databases for applications, each with a role that owns it. They are created when the primary starts, and never
-   * deleted. `database.clientEnvironment(name)` has the connection settings for an application.
+   * Databases for applications, each with a role that owns it: the same as `addDatabase` with
+   * `Credentials.fromSecretName`, except that they change the default of `superuserAccess`.
    *
-   * With this option, the superuser can log in only within the pods of the servers. `restore` lifts that limit, because
-   * its Job needs the superuser.
-   *
-   * @default - none: only the superuser can log in
+   * @default - none
    */
   readonly databases?: PostgresqlDatabase[];
+
+  /**
+   * Whether the superuser `postgres` can log in over the network. If not, it can log in only within the pods of the
+   * servers, and backups use the read-only role `backup`. A change restarts no server. With `restore` it always can,
+   * because the Job needs it.
+   *
+   * @default - false with `databases` or with `Credentials.generated()`, otherwise true
+   */
+  readonly superuserAccess?: boolean;
 
   /**
    * Replaces a lost primary by a standby within about half a minute, without losing a committed write. Patroni does
@@ -75,6 +86,15 @@ export interface PostgresqlOptions {
    * @default - none: ordinal 0 is always the primary, and while it is away, nobody can write
    */
   readonly failover?: PostgresqlFailover;
+
+  /**
+   * One server in one container, without the code for standbys: the manifests are less than half as long. It cannot
+   * have more `replicas`, `failover` or an `archive`. Adding or removing this option restarts the server, which keeps
+   * its data.
+   *
+   * @default false - `replicas` can grow without a restart
+   */
+  readonly standalone?: boolean;
 
   /**
    * A claim for an archive of the write-ahead log. With it, you can restore any point in time since the oldest backup,
@@ -141,6 +161,7 @@ export class Postgresql extends SharedEngine {
   public readonly reloadsCertificates: boolean = true;
 
   protected readonly options: PostgresqlOptions;
+  protected readonly hasStandbys: boolean = true;
 
   constructor(options: PostgresqlOptions) {
     super(options.databases);
@@ -161,7 +182,7 @@ export class Postgresql extends SharedEngine {
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
     const directories = dataDirectories(requireVersion(workload, this.options.version));
     requireUser(workload, request.image);
-    const credentials = requireCredentials(workload, request);
+    const credentials = credentialsOf(workload, request);
     requireSenders(workload, request.replicas, this.options.parameters?.max_wal_senders ?? MAX_WAL_SENDERS);
     const environment = {
       POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
@@ -178,25 +199,19 @@ export class Postgresql extends SharedEngine {
         ...values({ VOLUME: directories.mount }),
         POSTGRES_PASSWORD: credentials.envValue('password'),
         REPLICATION_PASSWORD: credentials.envValue('replication-password'),
-        // Set even without databases: a change of the pod template would restart the servers of existing users.
-        ...values({ DATABASES: '0' }),
-        ...databaseVariables(workload, this.databases, POSTGRESQL_NAMING),
       },
     });
     workload.node.addValidation({ validate: () => ignored(workload) });
 
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
-    const scripts = {
-      'library.sh': script('postgresql/library.sh', { replicas_file: REPLICAS_FILE }),
-      'prepare.sh': script('postgresql/prepare.sh'),
-      ...this.scripts(),
-    };
+    const scripts = this.scripts();
     const files = configuration(workload, {
       ...scripts,
-      'replicas': String(request.replicas),
+      ...this.hasStandbys && { replicas: String(request.replicas) },
+      'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
       'pg_hba.conf': hostBasedAuthentication({
         encrypted: request.tls !== undefined,
-        superuser: this.databases.length === 0 || request.restore === true,
+        superuser: this.admitsSuperuser(request),
         localReplication: this.options.failover !== undefined,
       }),
       'pg_ident.conf': IDENTITIES,
@@ -207,10 +222,13 @@ export class Postgresql extends SharedEngine {
     const passwords = kplus.Volume.fromEmptyDir(workload, 'Passwords', 'replication', memory);
     // The default of container runtimes is 64 MiB, which is too little for parallel queries.
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
+    const live = ['pg_hba.conf', 'replicas', 'sizes.conf'].map((key) => `${workload.name}-configuration/${key}`);
+    const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, live);
     for (const container of containers) {
       container.mount(directories.mount, data);
       container.mount(CONFIGURATION, files, { readOnly: true });
-      container.mount(MEMORY, passwords);
+      container.mount(ACCOUNTS, accounts, { readOnly: true });
+      if (this.hasStandbys) container.mount(MEMORY, passwords);
       container.mount('/dev/shm', shared);
       if (log) container.mount(ARCHIVE, log);
       mountCertificates(container, workload, request, CERTIFICATES);
@@ -237,7 +255,7 @@ export class Postgresql extends SharedEngine {
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const { environment, mounts = [] } = task(workload, request, this.databases.length === 0 ? 'postgres' : 'backup');
+    const { environment, mounts = [] } = task(workload, request, this.admitsSuperuser(request) ? 'postgres' : 'backup');
     const { archive } = this.options;
     return {
       command: ['sh', '-c', script('postgresql/backup.sh')],
@@ -245,7 +263,7 @@ export class Postgresql extends SharedEngine {
         ...environment,
         ...values({ ARCHIVE: archive ? `${ARCHIVE}/${workload.name}` : '' }),
         ...(archive
-          ? { REPLICATION_PASSWORD: requireCredentials(workload, request).envValue('replication-password') }
+          ? { REPLICATION_PASSWORD: credentialsOf(workload, request).envValue('replication-password') }
           : {}),
       },
       mounts: archive
@@ -283,6 +301,15 @@ export class Postgresql extends SharedEngine {
     };
   }
 
+  /** @internal */
+  public _accountSupport(workload: StatefulWorkload, { tls }: DatabaseRequest): AccountSupport {
+    return postgresqlAccounts(workload, tls !== undefined, this.databases);
+  }
+
+  private admitsSuperuser({ restore, generatedCredentials }: DatabaseRequest): boolean {
+    return restore || (this.options.superuserAccess ?? (this.databases.length === 0 && !generatedCredentials));
+  }
+
   /** Adds the container that prepares the data, and the server. */
   protected addContainers(
     workload: StatefulWorkload,
@@ -295,9 +322,7 @@ export class Postgresql extends SharedEngine {
     // only to a primary that is ready.
     const hosts = `${workload.podHost(0)},${workload.name}-read-write`;
     const following = { primary_conninfo: `${primaryConnection(hosts, request)} application_name=$(POD_NAME)` };
-    const own = Object.entries(this.options.parameters ?? {}).map(([name, value]) => [name, literal(value)]);
-    const parameters = { listen_addresses: '*', ...this.parameters(request, following), ...Object.fromEntries(own) };
-    const args = ['postgres', ...settings(withStandbyNames(workload, parameters))];
+    const args = this.commandOfServer(workload, request, following);
     return [
       workload.addInitContainer({
         ...common,
@@ -311,16 +336,28 @@ export class Postgresql extends SharedEngine {
         args,
         name: 'postgresql',
         command: ['sh', `${PINNED}/start.sh`],
-        envVariables: { ...environment, ...(request.tls ? values({ CERTIFICATES }) : {}) },
+        envVariables: environment,
         ports: [{ number: PORT, name: 'postgresql' }],
         ...probes(),
       }),
     ];
   }
 
-  /** The files of the ConfigMap that these containers run, beside library.sh and prepare.sh. */
+  protected commandOfServer(
+    workload: StatefulWorkload, request: DatabaseRequest, replication: { [name: string]: string },
+  ): string[] {
+    const own = Object.entries(this.options.parameters ?? {}).map(([name, value]) => [name, literal(value)]);
+    const parameters = { listen_addresses: '*', ...this.parameters(request, replication), ...Object.fromEntries(own) };
+    return ['postgres', ...settings(withStandbyNames(workload, parameters))];
+  }
+
+  /** The files of the ConfigMap that these containers run. */
   protected scripts(): { [name: string]: string } {
     return {
+      'library.sh': script('postgresql/library.sh', { replicas_file: REPLICAS_FILE }),
+      'prepare.sh': script('postgresql/prepare.sh'),
+      'accounts.sh': accountsScript(),
+      'passfile.sh': script('postgresql/passfile.sh'),
       'start.sh': script('postgresql/start.sh'),
       'take-over.sh': script('postgresql/take-over.sh'),
       ...this.options.archive && {
@@ -331,6 +368,12 @@ export class Postgresql extends SharedEngine {
     };
   }
 
+  /** The settings that follow the size of the claim. They are in a file, so that a larger claim restarts no server. */
+  protected sizes(request: DatabaseRequest): { [name: string]: string } {
+    // wal_keep_size instead of replication slots: the slot of a removed standby would fill the disk of the primary.
+    return logSizes(request);
+  }
+
   /** @param replication the settings by which standbys follow the primary */
   protected parameters(request: DatabaseRequest, replication: { [name: string]: string }): { [name: string]: string } {
     return {
@@ -339,8 +382,6 @@ export class Postgresql extends SharedEngine {
       hba_file: `${CONFIGURATION}/pg_hba.conf`,
       ident_file: `${CONFIGURATION}/pg_ident.conf`,
       ...replication,
-      // wal_keep_size instead of replication slots: the slot of a removed standby would fill the disk of the primary.
-      ...logSizes(request),
       ...memorySizes(request),
       ...(request.tls
         ? { ssl: 'on', ssl_cert_file: `${CERTIFICATES}/tls.crt`, ssl_key_file: `${CERTIFICATES}/tls.key` }
@@ -390,7 +431,7 @@ function task(
         PGUSER: user,
         ...(request.tls ? { PGSSLMODE: 'verify-full', PGSSLROOTCERT: `${CERTIFICATES}/ca.crt` } : {}),
       }),
-      PGPASSWORD: requireCredentials(workload, request).envValue('password'),
+      PGPASSWORD: credentialsOf(workload, request).envValue('password'),
     },
     mounts: certificates(workload, request, CERTIFICATES),
   };
@@ -409,7 +450,7 @@ function ignored(workload: StatefulWorkload): string[] {
     explain(
       `the server is given ${what}`,
       'only the entry point of the image reads it, and this engine does not run it',
-      "Declare roles and databases with 'databases' of the engine, and let the application create its tables",
+      "Declare roles and databases with addDatabase, and let the application create its tables",
     ),
   );
 }
@@ -459,17 +500,8 @@ function requireUser(workload: StatefulWorkload, image: string): void {
   );
 }
 
-function requireCredentials(workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret {
-  return (
-    request.credentials ??
-    refuse(
-      workload,
-      'PostgreSQL has no credentials',
-      'the superuser and the standbys need passwords, which do not belong in a manifest',
-      "Create a Secret with the keys 'password' and 'replication-password' and give its name in credentialsSecretName",
-    )
-  );
-}
+const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kplus.ISecret =>
+  requireCredentials(workload, request, 'PostgreSQL', CREDENTIAL_KEYS);
 
 /** Each standby needs a connection, and a new one needs a second connection while it copies the primary. */
 function requireSenders(workload: StatefulWorkload, replicas: number, senders: string): void {

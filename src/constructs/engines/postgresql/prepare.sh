@@ -2,16 +2,13 @@
 # Creates the data folder of a server, if there is none: a new database on the primary, a copy of the primary on a
 # standby. On the primary, it also creates the declared databases and roles, and sets the passwords of the Secrets.
 #
-# Variables: VOLUME (mount path of the claim), POSTGRES_PASSWORD, REPLICATION_PASSWORD, and those of
-# `databaseVariables`. Arguments: the command of the server. Values: replicas_file.
+# Variables: VOLUME (mount path of the claim), POSTGRES_PASSWORD, REPLICATION_PASSWORD. Arguments:
+# the command of the server. Values: replicas_file.
 
 . "$(dirname "$0")/library.sh"
 trap stop TERM INT
 
-# Write the passfile at every start, and only to memory: a restart picks up a new password, and no backup contains it.
-printf '*:*:*:replicator:%s\n' "$(printf %s "$REPLICATION_PASSWORD" | sed 's/[\\:]/\\&/g')" > "$PASSFILE"
-
-#include roles.sh
+sh "$here/passfile.sh"
 
 # The entry point of the image does not run, so refuse files that rely on it.
 if [ -n "$(ls -A /docker-entrypoint-initdb.d 2> /dev/null)" ] && [ ! -s "$PGDATA/PG_VERSION" ]; then
@@ -23,10 +20,7 @@ fi
 apply_secrets() {
   "$@" -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
   until is_accepting -h "$memory"; do kill -0 "$child"; sleep 0.1; done
-  # apply_roles turns off synchronous commits, because no standby is connected yet, and the logging of passwords.
-  export PGHOST="$memory" PGUSER=postgres PGDATABASE=postgres
-  apply_roles
-  unset PGHOST PGUSER PGDATABASE PGOPTIONS
+  ACCOUNTS_SOCKET=$memory sh "$here/accounts.sh" once
   # SIGTERM is a smart shutdown: it waits for open sessions.
   kill -TERM "$child"
   wait "$child"
@@ -41,6 +35,7 @@ if [ -s "$PGDATA/PG_VERSION" ]; then
   chmod 700 "$PGDATA"
   # The pod template of release 0.0.0 runs this script without the command of the server.
   if [ "$#" = 0 ]; then exit 0; fi
+  include_sizes
   if [ "$POD_NAME" = "$PRIMARY" ]; then
     if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
     exit 0
@@ -56,16 +51,7 @@ if [ -s "$PGDATA/PG_VERSION" ]; then
   rm -rf "$PGDATA"
 fi
 
-# The data path of the image differs between releases. An empty database beside the old one would look like data loss.
-for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
-  if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
-    echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other. Upgrade it with pg_upgrade, or go back to its version." >&2
-    exit 1
-  fi
-done
-
-# rmdir fails if the folder has files: never delete data that this script did not create.
-if [ -d "$PGDATA" ]; then rmdir "$PGDATA"; fi
+#include refuse-other-data.sh
 
 # Build in $PGDATA.new and rename at the end, so that an interrupted start leaves no partial database.
 new="$PGDATA.new"

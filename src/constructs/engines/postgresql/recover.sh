@@ -4,10 +4,11 @@
 
 . "$(dirname "$0")/library.sh"
 if [ -e "$PGDATA.closed" ]; then port=$closed_port; else port=5432; fi
+#include tables.sh
 local="host=$socket port=$port user=postgres"
 for each in $(sql -d "$local dbname=postgres" -c "SELECT oid FROM pg_database WHERE datallowconn AND datname <> 'template1'"); do
   name=$(sql -d "$local dbname=postgres" -c "SELECT quote_literal(datname) FROM pg_database WHERE oid = $each")
-  if [ "$(sql -d "$local dbname=$name" -c 'SELECT count(*) FROM pg_class WHERE oid >= 16384')" != 0 ]; then
+  if [ "$(sql -d "$local dbname=$name" -c "$tables")" != 0 ]; then
     echo "The database $name of $POD_NAME has data. Recover to a new database: under another name, whose claims are empty." >&2
     exit 1
   fi

@@ -15,22 +15,26 @@ fi
 echo "Waiting for $PGHOST."
 until pg_isready -q; do sleep 2; done
 
-sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 -d "$@"; }
+# In a variable, because psql takes an argument such as a=b for a connection string.
+sql() { database=$1; shift; PGDATABASE=$database psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
+#include tables.sh
 restored="restored from $FILE"
 if [ "$(sql postgres -c "SELECT shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'")" = "$restored" ]; then
   echo "$FILE is restored already."
   exit 0
 fi
-sql postgres -c "SELECT datname FROM pg_database WHERE datallowconn AND datname <> 'template1'" | while read -r name; do
-  # psql reads a name with `=` as a connection string, so write one.
-  quoted=$(printf %s "$name" | sed "s/[\\\\']/\\\\&/g")
-  if [ "$(sql "dbname='$quoted'" -c "SELECT count(*) FROM pg_class JOIN pg_namespace ON pg_namespace.oid = relnamespace WHERE nspname !~ '^pg_' AND nspname <> 'information_schema'")" != 0 ]; then
+sql postgres -c "SELECT datname FROM pg_database WHERE datallowconn AND datname <> 'template1'" | while IFS= read -r name; do
+  if [ "$(sql "$name" -c "$tables")" != 0 ]; then
     echo "The database $name of $PGHOST has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
     exit 1
   fi
 done
 
 echo "Restoring $FILE."
+# With this comment, accounts.sh creates no database or role until the end.
+sql postgres -c "COMMENT ON DATABASE postgres IS 'restoring'"
+applying="SELECT count(*) FROM pg_stat_activity WHERE application_name = 'accounts'"
+until sleep 3 && [ "$(sql postgres -c "$applying")" = 0 ]; do :; done
 # Drop the declared databases, which are empty: the dump creates them again.
 echo "SELECT format('DROP DATABASE %I', datname) FROM pg_database WHERE datallowconn AND datname NOT IN ('postgres', 'template1') \gexec" | sql postgres
 # Keep existing roles with their current passwords. The dump has all roles before its first \connect, and data only

@@ -4,7 +4,6 @@
 # Values: replicas_file.
 
 . "$(dirname "$0")/library.sh"
-#include ../shared/watch-certificates.sh
 # ready.sh found this standby too far behind. Keep the old data until the new copy is complete.
 if [ -e "$memory/behind" ]; then
   trap stop TERM INT
@@ -20,6 +19,7 @@ if [ -e "$memory/behind" ]; then
   rm -rf "$PGDATA.new" "$memory/behind"
 fi
 use_copy
+include_sizes
 
 # A killed server leaves its lock files, and another process of this container may have the number that is in them.
 rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
@@ -88,7 +88,7 @@ if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C r
   set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
 fi
 
-watch_certificates pg_ctl reload -s
+sh "$here/accounts.sh" watch "sh $here/passfile.sh" &
 
 # The server must not be process 1: it would inherit orphans, such as those of a probe that timed out, take the exit of
 # one for a crashed backend, and end all sessions. This shell stays process 1, reaps orphans, and forwards signals.

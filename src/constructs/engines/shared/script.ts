@@ -11,7 +11,8 @@ export type ScriptValues = { readonly [name: string]: string | number };
  * The origin names no version, or each release would restart all servers.
  */
 export function script(path: ScriptPath, values: ScriptValues = {}): string {
-  const origin = `${path.endsWith('.js') ? '//' : '#'} From cdk8s-stateful, src/constructs/engines/${path}`;
+  const comment = { js: '//', sql: '--' }[path.split('.')[1]] ?? '#';
+  const origin = `${comment} From cdk8s-stateful, src/constructs/engines/${path}`;
   const assignments = Object.entries(values).map(([name, value]) =>
     path.endsWith('.sh') ? `${name}=${shellWord(String(value))}` : `${name} = ${JSON.stringify(value)}`);
   return [origin, ...assignments, SCRIPT_CODE[path], ''].join('\n');

@@ -1,0 +1,27 @@
+#!/bin/sh
+# Tries each declared login, and whether its database has the declared owner, extensions and access.
+#
+# Variables: those of libpq.
+
+set -eu
+#include ../shared/check-logins.sh
+
+log_in() {
+  lacks=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password psql -X -A -t -q -w -v ON_ERROR_STOP=1 <<'SQL'
+\set lines `cat /accounts/declared`
+WITH lines AS (SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line)
+SELECT 'The extension ' || f[3] || ' is missing.' FROM lines
+WHERE f[1:2] = ARRAY['extension', current_database()::text] AND f[3] NOT IN (SELECT extname FROM pg_extension)
+UNION ALL SELECT 'The owner is not ' || f[3] || '.' FROM lines, pg_database
+WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database() AND f[3] <> pg_get_userbyid(datdba)
+UNION ALL SELECT 'The access is not ' || f[4] || '.' FROM lines, pg_database
+WHERE f[1:3] = ARRAY['grant', session_user::text, datname::text] AND datname = current_database()
+AND NOT pg_has_role(datdba, 'USAGE') AND f[4] IS DISTINCT FROM (
+  SELECT CASE WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
+  FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user);
+SQL
+  ) || return 1
+  echo "$lacks"
+  [ -z "$lacks" ]
+}
+check_logins

@@ -1,0 +1,77 @@
+-- Gives the database of the connection its declared owner, extensions and grants.
+
+#include declared.sql
+CREATE TEMP VIEW owner AS SELECT oid, rolname AS owner
+FROM lines JOIN pg_roles ON rolname = f[3] WHERE f[1] = 'database' AND f[2] = current_database();
+CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid AS owner_id
+FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
+
+-- A new owner gets the objects of the former one, in one transaction.
+DO $$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
+  SELECT pg_roles.* INTO former FROM pg_roles JOIN pg_database ON datdba = pg_roles.oid
+  WHERE datname = current_database();
+  SELECT owner INTO new FROM owner WHERE oid <> former.oid;
+  IF new IS NULL THEN RETURN; END IF;
+  EXECUTE format('ALTER DATABASE %I OWNER TO %I', current_database(), new);
+  IF former.rolsuper THEN
+    -- REASSIGN OWNED refuses the first superuser, who also owns the catalog. Objects of users have an OID from 16384 on.
+    FOR statement IN SELECT format('ALTER %s %s OWNER TO %I', replace(type, 'composite ', ''), identity, new) FROM (
+      SELECT tableoid, oid, nspowner FROM pg_namespace WHERE nspname !~ '^pg_'
+      UNION ALL SELECT tableoid, oid, relowner FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S', 'c')
+      UNION ALL SELECT tableoid, oid, proowner FROM pg_proc WHERE NOT prosecdef
+      UNION ALL SELECT tableoid, oid, typowner FROM pg_type WHERE typtype IN ('e', 'd', 'r')
+    ) AS objects (class, id, owner_id), pg_identify_object(class, id, 0)
+    WHERE id >= 16384 AND owner_id = former.oid AND coalesce(schema, '') !~ '^pg_' AND NOT EXISTS (
+      SELECT FROM pg_depend WHERE (classid, objid, objsubid) = (class, id, 0)
+      AND (deptype = 'e' OR type = 'sequence' AND deptype IN ('a', 'i'))
+    ) LOOP EXECUTE statement; END LOOP;
+    RETURN;
+  END IF;
+  -- REASSIGN OWNED also takes the other databases of the former owner. Give them back.
+  others := ARRAY(SELECT format('ALTER DATABASE %I OWNER TO %I', datname, former.rolname)
+    FROM pg_database WHERE datdba = former.oid);
+  EXECUTE format('REASSIGN OWNED BY %I TO %I', former.rolname, new);
+  FOREACH statement IN ARRAY others LOOP EXECUTE statement; END LOOP;
+  -- Old pods of the application still log in as the former owner.
+  IF pg_has_role(new, former.oid, 'MEMBER') THEN EXECUTE format('REVOKE %I FROM %I', former.rolname, new); END IF;
+  EXECUTE format('GRANT %I TO %I', new, former.rolname);
+  EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
+END $$;
+
+-- An extension is created in the first schema of the path.
+SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'
+FROM lines WHERE f[1] = 'extension' AND f[2] = current_database()
+AND f[3] NOT IN (SELECT extname FROM pg_extension) \gexec
+
+SELECT format('GRANT %I TO %I', owner, role),
+  format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
+FROM grants WHERE access = 'owner' AND role <> owner \gexec
+SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
+FROM grants WHERE access <> 'owner' OR role = owner \gexec
+
+-- Access that was lowered is taken back, unless the role needs the membership for another database of this owner.
+CREATE TEMP VIEW limited AS SELECT DISTINCT role, owner, owner_id, access = 'read-write' AS writes
+FROM grants WHERE access <> 'owner';
+SELECT format('REVOKE %I FROM %I', owner, role) FROM limited
+WHERE EXISTS (SELECT FROM pg_auth_members WHERE roleid = owner_id AND pg_get_userbyid(member) = role)
+AND NOT EXISTS (SELECT FROM grants, lines AS given JOIN lines AS base ON base.f[1:2] = ARRAY['database', given.f[3]]
+  WHERE grants.role = limited.role AND given.f = ARRAY['grant', login, given.f[3], 'owner']
+  AND base.f[3] = limited.owner) \gexec
+
+SELECT format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), role) FROM limited
+WHERE NOT has_database_privilege(role, current_database(), 'CONNECT') \gexec
+SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, role) FROM limited, pg_namespace
+WHERE (nspowner = owner_id OR nspname = 'public') AND NOT has_schema_privilege(role, oid, 'USAGE') \gexec
+
+CREATE TEMP VIEW privileges AS SELECT role, owner, owner_id, kind, privilege,
+  CASE WHEN writes OR privilege = 'SELECT' OR kind = 'SCHEMA' THEN 'GRANT %s TO %I' ELSE 'REVOKE %s FROM %I' END AS form
+FROM limited, (VALUES ('SCHEMA', 'USAGE'), ('TABLE', 'SELECT'), ('TABLE', 'INSERT'), ('TABLE', 'UPDATE'),
+  ('TABLE', 'DELETE'), ('SEQUENCE', 'SELECT'), ('SEQUENCE', 'USAGE')) AS known (kind, privilege);
+SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I ' || form, owner, format('%s ON %sS', privilege, kind), role)
+FROM privileges \gexec
+-- Only where something changes: a GRANT fails a migration that alters the same table at that moment.
+SELECT format(form, format('%s ON %s %s', privilege, kind, oid::regclass), role)
+FROM privileges JOIN pg_class ON relowner = owner_id AND relpersistence <> 't'
+AND kind = CASE WHEN relkind = 'S' THEN 'SEQUENCE' WHEN relkind IN ('r', 'p', 'v', 'm', 'f') THEN 'TABLE' END
+WHERE form LIKE 'GRANT%' <> EXISTS (
+  SELECT FROM aclexplode(relacl) WHERE pg_get_userbyid(grantee) = role AND privilege_type = privilege) \gexec

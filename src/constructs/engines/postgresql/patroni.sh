@@ -1,0 +1,8 @@
+#!/bin/sh
+# Starts Patroni, and the loop that applies the accounts. Patroni gets the PID of this shell.
+#
+# Variables: PATRONICTL_CONFIG_FILE.
+
+here=$(dirname "$0")
+sh "$here/accounts.sh" watch "python3 $here/member.py update $$" &
+exec patroni "$PATRONICTL_CONFIG_FILE"

@@ -1,0 +1,12 @@
+# Ends the script if a new database would hide data. Variables: PGDATA, VOLUME (mount path of the claim).
+
+# The data path of the image differs between releases. An empty database beside the old one would look like data loss.
+for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
+  if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
+    echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
+      'Upgrade it with pg_upgrade, or go back to its version.' >&2
+    exit 1
+  fi
+done
+# rmdir fails if the folder has files: never delete data that this script did not create.
+if [ -d "$PGDATA" ]; then rmdir "$PGDATA"; fi

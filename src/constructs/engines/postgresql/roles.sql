@@ -1,0 +1,26 @@
+-- Creates the declared roles and databases, and sets the passwords. psql goes on after an error, so one declaration
+-- that fails does not hold up the others.
+
+#include declared.sql
+
+SELECT DISTINCT format('CREATE ROLE %I', name) FROM logins, unnest(ARRAY[login, role]) AS name
+WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
+
+-- A further version of a password is a member that acts as its role, so it owns nothing itself.
+SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
+FROM logins WHERE login <> role \gexec
+
+-- The server reads the files itself, so no statement of a client has a password. The context of an error would.
+DO $$ DECLARE each record; BEGIN
+  FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
+  WHERE password IS NOT NULL LOOP BEGIN
+    EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', each.login, convert_from(each.password, 'UTF8'));
+  EXCEPTION WHEN others THEN RAISE WARNING 'cannot set the password of %: SQLSTATE %', each.login, SQLSTATE;
+  END; END LOOP;
+END $$;
+
+SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname)
+FROM lines JOIN pg_roles ON rolname = f[2] WHERE f[1] = 'revoked' AND rolcanlogin \gexec
+
+SELECT format('CREATE DATABASE %I OWNER %I', f[2], f[3])
+FROM lines WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
