@@ -23,6 +23,72 @@ metadata:
     app.kubernetes.io/name: postgresql
   name: orders-configuration
 data:
+  accounts.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/accounts.sh
+    files='/etc/postgresql-configuration/*.conf /etc/postgresql-certificates/tls.crt'
+    set -u
+    on_change=${2:-true}
+    tab=$(printf '\t')
+    declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+    password_of() { cat "/accounts/$1" 2> /dev/null; }
+
+    watch_accounts() {
+      applied=
+      while true; do
+        present=$({ set +e; "$1"; cat /accounts/* /accounts/admin/*; } 2> /dev/null | cksum) || true
+        if [ "$present" = "$applied" ] || "$2"; then applied=$present; else applied=; sleep 10; fi
+        sleep 5
+      done
+    }
+    export PGHOST="${ACCOUNTS_SOCKET:-/var/run/postgresql}" PGUSER=postgres PGDATABASE=postgres PGAPPNAME=accounts
+    PATH=$(dirname "$(command -v postgres)"):$PATH
+    export PGOPTIONS="-c synchronous_commit=local -c log_statement=none -c log_min_duration_statement=-1 -c role=none
+      -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off -c search_path=pg_catalog
+      -c client_min_messages=warning -c lock_timeout=2s -c statement_timeout=0" PGCLIENTENCODING=UTF8
+    sql() { psql -X -A -t -q -w "$@"; }
+
+    state() {
+      cat $files
+      sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
+        shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
+    }
+
+    apply_on_server() {
+      sql -c 'SELECT pg_reload_conf() FROM pg_hba_file_rules HAVING count(error) = 0' > /dev/null 2>&1
+      case $(state 2> /dev/null) in *'|restoring'*) return ;; *'false|'*) ;; *) return ;; esac
+      sql <<'SQL'
+    \set password `printf '%s\n' "$superuser_password"`
+    \set replication `printf '%s\n' "$replication_password"`
+    SELECT 'CREATE ROLE ' || n || ' LOGIN' FROM unnest(ARRAY['replicator', 'exporter']) n WHERE to_regrole(n) IS NULL \gexec
+    ALTER ROLE postgres PASSWORD :'password';
+    ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
+    GRANT pg_monitor TO replicator, exporter;
+    SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject') OR EXISTS (
+      SELECT FROM pg_roles WHERE rolname = 'backup' AND 'lo_compat_privileges=on' = ANY (rolconfig)) AS backup \gset
+    \if :backup
+    SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec
+    ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
+    ALTER ROLE backup SET default_transaction_read_only = on;
+    ALTER ROLE backup SET lo_compat_privileges = on;
+    GRANT pg_read_all_data TO backup;
+    GRANT SELECT ON pg_authid TO backup;
+    SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
+    \endif
+    SQL
+      if [ ! -e /accounts/roles.sql ]; then return; fi
+      sql -f /accounts/roles.sql
+      declared database | while IFS=$tab read -r name _; do PGDATABASE=$name sql -f /accounts/grants.sql; done
+    }
+
+    apply() {
+      superuser_password=$({ password_of admin/password || printenv POSTGRES_PASSWORD; } | tr -d '\r')
+      replication_password=$(password_of admin/replication-password || printenv REPLICATION_PASSWORD)
+      export superuser_password replication_password
+      errors=$({ $on_change; apply_on_server; } 2>&1)
+      if [ -n "$errors" ]; then printf 'Not all accounts are as declared. Trying again:\n%s\n' "$errors" >&2; return 1; fi
+    }
+
+    if [ "$1" = once ]; then apply || true; else watch_accounts state apply; fi
   alive.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/alive.sh
     . "$(dirname "$0")/library.sh"
@@ -79,6 +145,18 @@ data:
       mv "$PGDATA.copy" "$PGDATA"
       rm -f "$PGDATA.closed"
     }
+
+    include_sizes() {
+      line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
+      grep -qxF "$line" "$PGDATA/postgresql.conf" || printf '\n%s\n' "$line" >> "$PGDATA/postgresql.conf"
+    }
+  passfile.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
+    set -eu
+    umask 077
+    escaped=$(printf %s "${replication_password:-$REPLICATION_PASSWORD}" | sed 's/[\\:]/\\&/g')
+    printf '*:*:*:replicator:%s\n' "$escaped" > "$PASSFILE.new"
+    mv "$PASSFILE.new" "$PASSFILE"
   pg_hba.conf: |
     # TYPE  DATABASE     USER        ADDRESS    METHOD
     local   all          postgres               peer
@@ -96,52 +174,7 @@ data:
     . "$(dirname "$0")/library.sh"
     trap stop TERM INT
 
-    printf '*:*:*:replicator:%s\n' "$(printf %s "$REPLICATION_PASSWORD" | sed 's/[\\:]/\\&/g')" > "$PASSFILE"
-
-    superuser_password=$(printf %s "$POSTGRES_PASSWORD" | tr -d '\r')
-    replication_password=$(printf %s "$REPLICATION_PASSWORD")
-    export superuser_password replication_password
-
-    create_backup_role() {
-      sql <<'SQL'
-    \set password `printf '%s\n' "$superuser_password"`
-    SELECT 'CREATE ROLE backup' WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = 'backup') \gexec
-    ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
-    ALTER ROLE backup SET default_transaction_read_only = on;
-    ALTER ROLE backup SET lo_compat_privileges = on;
-    GRANT pg_read_all_data TO backup;
-    GRANT SELECT ON pg_authid TO backup;
-    SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
-    SQL
-    }
-
-    apply_roles() {
-      export PGOPTIONS='-c synchronous_commit=local -c log_statement=none -c log_min_duration_statement=-1 -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off'
-      sql <<'SQL'
-    \set password `printf '%s\n' "$superuser_password"`
-    \set replication `printf '%s\n' "$replication_password"`
-    SELECT format('CREATE ROLE %I', name) FROM unnest(ARRAY['replicator', 'exporter']) AS name
-    WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = name) \gexec
-    ALTER ROLE postgres PASSWORD :'password';
-    ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
-    GRANT pg_monitor TO replicator;
-    ALTER ROLE exporter LOGIN;
-    GRANT pg_monitor TO exporter;
-    SQL
-      if [ "$DATABASES" -gt 0 ]; then create_backup_role; fi
-      number=1 name='' user=''
-      while [ "$number" -le "$DATABASES" ]; do
-        eval "name=\$DATABASE_${number}_NAME user=\$DATABASE_${number}_USER role_password=\$DATABASE_${number}_PASSWORD"
-        export role_password
-        sql -v name="$name" -v user="$user" <<'SQL'
-    \set password `printf '%s\n' "$role_password"`
-    SELECT format('CREATE ROLE %I', :'user') WHERE NOT EXISTS (SELECT FROM pg_roles WHERE rolname = :'user') \gexec
-    ALTER ROLE :"user" LOGIN PASSWORD :'password';
-    SELECT format('CREATE DATABASE %I OWNER %I', :'name', :'user') WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'name') \gexec
-    SQL
-        number=$((number + 1))
-      done
-    }
+    sh "$here/passfile.sh"
 
     if [ -n "$(ls -A /docker-entrypoint-initdb.d 2> /dev/null)" ] && [ ! -s "$PGDATA/PG_VERSION" ]; then
       echo "There are files in /docker-entrypoint-initdb.d, which nobody would run. Declare roles and databases with 'databases', and make tables as their owner." >&2
@@ -151,9 +184,7 @@ data:
     apply_secrets() {
       "$@" -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
       until is_accepting -h "$memory"; do kill -0 "$child"; sleep 0.1; done
-      export PGHOST="$memory" PGUSER=postgres PGDATABASE=postgres
-      apply_roles
-      unset PGHOST PGUSER PGDATABASE PGOPTIONS
+      ACCOUNTS_SOCKET=$memory sh "$here/accounts.sh" once
       kill -TERM "$child"
       wait "$child"
       child=
@@ -165,6 +196,7 @@ data:
       echo "There is a database in $PGDATA."
       chmod 700 "$PGDATA"
       if [ "$#" = 0 ]; then exit 0; fi
+      include_sizes
       if [ "$POD_NAME" = "$PRIMARY" ]; then
         if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
         exit 0
@@ -181,11 +213,11 @@ data:
 
     for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
       if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
-        echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other. Upgrade it with pg_upgrade, or go back to its version." >&2
+        echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
+          'Upgrade it with pg_upgrade, or go back to its version.' >&2
         exit 1
       fi
     done
-
     if [ -d "$PGDATA" ]; then rmdir "$PGDATA"; fi
 
     new="$PGDATA.new"
@@ -274,19 +306,11 @@ data:
     fi
     exit 1
   replicas: "3"
+  sizes.conf: |
+    wal_keep_size = 1024MB
   start.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/start.sh
     . "$(dirname "$0")/library.sh"
-    read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
-    watch_certificates() {
-      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
-      loaded=$(read_certificates)
-      while sleep 10; do
-        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
-        echo 'The certificates in the Secret have changed.'
-        if "$@"; then loaded=$mounted; fi
-      done &
-    }
     if [ -e "$memory/behind" ]; then
       trap stop TERM INT
       echo "$PRIMARY no longer has the log that this standby needs. Copying $PRIMARY_HOST."
@@ -301,6 +325,7 @@ data:
       rm -rf "$PGDATA.new" "$memory/behind"
     fi
     use_copy
+    include_sizes
 
     rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
 
@@ -361,7 +386,7 @@ data:
       set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
     fi
 
-    watch_certificates pg_ctl reload -s
+    sh "$here/accounts.sh" watch "sh $here/passfile.sh" &
 
     (exec "$@") & child=$!
     forward() { is_interrupted=true; kill "-$1" "$child" || true; }
@@ -402,6 +427,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
     cdk8s-stateful/readiness: ordinal-0
   labels:
     app.kubernetes.io/instance: orders
@@ -418,7 +444,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: a86b4b0947dd349f4e10dd6da0874301f841c07ff395a2999bf03ef29e7dde7c
+        cdk8s-stateful/scripts: 0567d9395cd4f7fdfd3ad3f064701f71e6d605b02b069aa334573dba3d060457
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -445,8 +471,6 @@ spec:
             - ident_file=/etc/postgresql-configuration/pg_ident.conf
             - -c
             - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
-            - -c
-            - wal_keep_size=1024MB
             - -c
             - shared_buffers=256MB
             - -c
@@ -520,6 +544,9 @@ spec:
             - mountPath: /etc/postgresql-configuration
               name: configuration
               readOnly: true
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
             - mountPath: /run/replication
               name: replication
             - mountPath: /dev/shm
@@ -532,6 +559,14 @@ spec:
               name: configuration
               readOnly: true
               subPath: prepare.sh
+            - mountPath: /pinned-scripts/accounts.sh
+              name: configuration
+              readOnly: true
+              subPath: accounts.sh
+            - mountPath: /pinned-scripts/passfile.sh
+              name: configuration
+              readOnly: true
+              subPath: passfile.sh
             - mountPath: /pinned-scripts/start.sh
               name: configuration
               readOnly: true
@@ -564,8 +599,6 @@ spec:
             - ident_file=/etc/postgresql-configuration/pg_ident.conf
             - -c
             - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
-            - -c
-            - wal_keep_size=1024MB
             - -c
             - shared_buffers=256MB
             - -c
@@ -602,17 +635,6 @@ spec:
                 secretKeyRef:
                   key: replication-password
                   name: orders-passwords
-            - name: DATABASES
-              value: "1"
-            - name: DATABASE_1_NAME
-              value: shop
-            - name: DATABASE_1_USER
-              value: shop
-            - name: DATABASE_1_PASSWORD
-              valueFrom:
-                secretKeyRef:
-                  key: password
-                  name: orders-shop
           image: postgres:17-trixie
           imagePullPolicy: IfNotPresent
           name: prepare
@@ -635,6 +657,9 @@ spec:
             - mountPath: /etc/postgresql-configuration
               name: configuration
               readOnly: true
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
             - mountPath: /run/replication
               name: replication
             - mountPath: /dev/shm
@@ -647,6 +672,14 @@ spec:
               name: configuration
               readOnly: true
               subPath: prepare.sh
+            - mountPath: /pinned-scripts/accounts.sh
+              name: configuration
+              readOnly: true
+              subPath: accounts.sh
+            - mountPath: /pinned-scripts/passfile.sh
+              name: configuration
+              readOnly: true
+              subPath: passfile.sh
             - mountPath: /pinned-scripts/start.sh
               name: configuration
               readOnly: true
@@ -676,6 +709,22 @@ spec:
         - configMap:
             name: orders-configuration
           name: configuration
+        - name: accounts
+          projected:
+            sources:
+              - configMap:
+                  name: orders-accounts
+                  optional: true
+              - secret:
+                  name: orders-accounts
+                  optional: true
+              - secret:
+                  items:
+                    - key: password
+                      path: admin/password
+                    - key: replication-password
+                      path: admin/replication-password
+                  name: orders-passwords
         - emptyDir:
             medium: Memory
           name: replication
@@ -705,6 +754,445 @@ spec:
     matchLabels:
       app.kubernetes.io/instance: orders
       app.kubernetes.io/name: postgresql
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+data:
+  declared: |
+    database	shop	shop
+    login	shop	shop	login.shop
+    grant	shop	shop	owner
+  grants.sql: |
+    -- From cdk8s-stateful, src/constructs/engines/postgresql/grants.sql
+    \set lines `cat /accounts/declared`
+    CREATE TEMP TABLE lines AS
+    SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
+    CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
+    CREATE TEMP VIEW owner AS SELECT oid, rolname AS owner
+    FROM lines JOIN pg_roles ON rolname = f[3] WHERE f[1] = 'database' AND f[2] = current_database();
+    CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid AS owner_id
+    FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
+
+    DO $$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
+      SELECT pg_roles.* INTO former FROM pg_roles JOIN pg_database ON datdba = pg_roles.oid
+      WHERE datname = current_database();
+      SELECT owner INTO new FROM owner WHERE oid <> former.oid;
+      IF new IS NULL THEN RETURN; END IF;
+      EXECUTE format('ALTER DATABASE %I OWNER TO %I', current_database(), new);
+      IF former.rolsuper THEN
+        FOR statement IN SELECT format('ALTER %s %s OWNER TO %I', replace(type, 'composite ', ''), identity, new) FROM (
+          SELECT tableoid, oid, nspowner FROM pg_namespace WHERE nspname !~ '^pg_'
+          UNION ALL SELECT tableoid, oid, relowner FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S', 'c')
+          UNION ALL SELECT tableoid, oid, proowner FROM pg_proc WHERE NOT prosecdef
+          UNION ALL SELECT tableoid, oid, typowner FROM pg_type WHERE typtype IN ('e', 'd', 'r')
+        ) AS objects (class, id, owner_id), pg_identify_object(class, id, 0)
+        WHERE id >= 16384 AND owner_id = former.oid AND coalesce(schema, '') !~ '^pg_' AND NOT EXISTS (
+          SELECT FROM pg_depend WHERE (classid, objid, objsubid) = (class, id, 0)
+          AND (deptype = 'e' OR type = 'sequence' AND deptype IN ('a', 'i'))
+        ) LOOP EXECUTE statement; END LOOP;
+        RETURN;
+      END IF;
+      others := ARRAY(SELECT format('ALTER DATABASE %I OWNER TO %I', datname, former.rolname)
+        FROM pg_database WHERE datdba = former.oid);
+      EXECUTE format('REASSIGN OWNED BY %I TO %I', former.rolname, new);
+      FOREACH statement IN ARRAY others LOOP EXECUTE statement; END LOOP;
+      IF pg_has_role(new, former.oid, 'MEMBER') THEN EXECUTE format('REVOKE %I FROM %I', former.rolname, new); END IF;
+      EXECUTE format('GRANT %I TO %I', new, former.rolname);
+      EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
+    END $$;
+
+    SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'
+    FROM lines WHERE f[1] = 'extension' AND f[2] = current_database()
+    AND f[3] NOT IN (SELECT extname FROM pg_extension) \gexec
+
+    SELECT format('GRANT %I TO %I', owner, role),
+      format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
+    FROM grants WHERE access = 'owner' AND role <> owner \gexec
+    SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
+    FROM grants WHERE access <> 'owner' OR role = owner \gexec
+
+    CREATE TEMP VIEW limited AS SELECT DISTINCT role, owner, owner_id, access = 'read-write' AS writes
+    FROM grants WHERE access <> 'owner';
+    SELECT format('REVOKE %I FROM %I', owner, role) FROM limited
+    WHERE EXISTS (SELECT FROM pg_auth_members WHERE roleid = owner_id AND pg_get_userbyid(member) = role)
+    AND NOT EXISTS (SELECT FROM grants, lines AS given JOIN lines AS base ON base.f[1:2] = ARRAY['database', given.f[3]]
+      WHERE grants.role = limited.role AND given.f = ARRAY['grant', login, given.f[3], 'owner']
+      AND base.f[3] = limited.owner) \gexec
+
+    SELECT format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), role) FROM limited
+    WHERE NOT has_database_privilege(role, current_database(), 'CONNECT') \gexec
+    SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, role) FROM limited, pg_namespace
+    WHERE (nspowner = owner_id OR nspname = 'public') AND NOT has_schema_privilege(role, oid, 'USAGE') \gexec
+
+    CREATE TEMP VIEW privileges AS SELECT role, owner, owner_id, kind, privilege,
+      CASE WHEN writes OR privilege = 'SELECT' OR kind = 'SCHEMA' THEN 'GRANT %s TO %I' ELSE 'REVOKE %s FROM %I' END AS form
+    FROM limited, (VALUES ('SCHEMA', 'USAGE'), ('TABLE', 'SELECT'), ('TABLE', 'INSERT'), ('TABLE', 'UPDATE'),
+      ('TABLE', 'DELETE'), ('SEQUENCE', 'SELECT'), ('SEQUENCE', 'USAGE')) AS known (kind, privilege);
+    SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I ' || form, owner, format('%s ON %sS', privilege, kind), role)
+    FROM privileges \gexec
+    SELECT format(form, format('%s ON %s %s', privilege, kind, oid::regclass), role)
+    FROM privileges JOIN pg_class ON relowner = owner_id AND relpersistence <> 't'
+    AND kind = CASE WHEN relkind = 'S' THEN 'SEQUENCE' WHEN relkind IN ('r', 'p', 'v', 'm', 'f') THEN 'TABLE' END
+    WHERE form LIKE 'GRANT%' <> EXISTS (
+      SELECT FROM aclexplode(relacl) WHERE pg_get_userbyid(grantee) = role AND privilege_type = privilege) \gexec
+  roles.sql: |
+    -- From cdk8s-stateful, src/constructs/engines/postgresql/roles.sql
+    \set lines `cat /accounts/declared`
+    CREATE TEMP TABLE lines AS
+    SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
+    CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
+
+    SELECT DISTINCT format('CREATE ROLE %I', name) FROM logins, unnest(ARRAY[login, role]) AS name
+    WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
+
+    SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
+    FROM logins WHERE login <> role \gexec
+
+    DO $$ DECLARE each record; BEGIN
+      FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
+      WHERE password IS NOT NULL LOOP BEGIN
+        EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', each.login, convert_from(each.password, 'UTF8'));
+      EXCEPTION WHEN others THEN RAISE WARNING 'cannot set the password of %: SQLSTATE %', each.login, SQLSTATE;
+      END; END LOOP;
+    END $$;
+
+    SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname)
+    FROM lines JOIN pg_roles ON rolname = f[2] WHERE f[1] = 'revoked' AND rolcanlogin \gexec
+
+    SELECT format('CREATE DATABASE %I OWNER %I', f[2], f[3])
+    FROM lines WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
+  sources: |
+    login.shop	orders-login-shop	password	shop	orders-shop	password
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-accounts
+      - orders-login-shop
+    resources:
+      - secrets
+    verbs:
+      - get
+      - create
+      - patch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-shop
+    resources:
+      - secrets
+    verbs:
+      - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: orders-accounts
+subjects:
+  - kind: ServiceAccount
+    name: orders-accounts
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: orders-accounts
+      app.kubernetes.io/name: accounts
+      app.kubernetes.io/part-of: orders
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      annotations:
+        cdk8s-stateful/accounts: 2769a8601dda2ce9bcfadc8da91b7a4d4184666c2ee9443f582e4349b97fbbde
+      labels:
+        app.kubernetes.io/instance: orders-accounts
+        app.kubernetes.io/name: accounts
+        app.kubernetes.io/part-of: orders
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/copy-passwords.sh
+              set -eu
+              export LC_ALL=C
+              trap 'exit 143' TERM INT
+              tab=$(printf '\t')
+              account=/var/run/secrets/kubernetes.io/serviceaccount
+              host=$KUBERNETES_SERVICE_HOST
+              case $host in *:*) host="[$host]" ;; esac
+              secrets="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat $account/namespace)/secrets"
+
+              request() {
+                printf 'Authorization: Bearer %s' "$(cat $account/token)" | curl --silent --show-error --max-time 20 \
+                  --noproxy '*' --cacert $account/ca.crt --header @- --output /logins/answer --write-out '%{http_code}' "$@"
+              }
+
+              read_secret() {
+                case $(request "$secrets/$1?pretty=true") in
+                  200) sed -n '/^  "data": {$/,/^  }/ s/^    "\(.*\)": "\(..*\)",\{0,1\}$/\1 \2/p' /logins/answer ;;
+                  404) ;;
+                  *) echo "Cannot read the Secret $1. Apply the Role $SECRET, and let this pod reach the API server." >&2; false ;;
+                esac
+              }
+
+              value_of() { printf '%s\n' "$1" | awk -v key="$2" '$1 == key { print $2 }'; }
+
+              write_secret() {
+                merged=$(printf '%s\n' "$3" "$2" | awk 'NF == 2 && !seen[$1]++' | sort)
+                if [ "$merged" = "$(printf '%s\n' "$2" | sort)" ]; then return 0; fi
+                printf '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"%s","labels":%s},"data":{%s}}' "$1" "$LABELS" \
+                  "$(printf '%s\n' "$merged" | sed 's/\(.*\) \(.*\)/"\1":"\2"/; $!s/$/,/')" > /logins/request
+                case $(request --request PATCH --header 'Content-Type: application/apply-patch+yaml' --data-binary @/logins/request \
+                  "$secrets/$1?fieldManager=cdk8s-stateful&force=true") in
+                  200 | 201) echo "Wrote the Secret $1." ;;
+                  *) echo "Cannot write the Secret $1: $(sed -n 's/.*"message": *"\(.*\)",.*/\1/p' /logins/answer)" >&2; false ;;
+                esac
+              }
+
+              encode() { base64 | tr -d '\n'; }
+              random_password() { head -c 1024 /dev/urandom | tr -dc A-Za-z0-9 | cut -c 1-32 | tr -d '\n'; }
+              url_encode() {
+                od -An -v -tu1 | awk '{ for (i = 1; i <= NF; i++) {
+                  plain = $i > 32 && $i < 127 && sprintf("%c", $i + 0) ~ /[A-Za-z0-9._~-]/
+                  printf plain ? "%c" : "%%%02X", $i + 0
+                } }'
+              }
+
+              copy_passwords() {
+                copies=$(read_secret "$SECRET")
+                changes='' pending=''
+                while IFS=$tab read -r key target field user source source_field; do
+                  data=$(read_secret "${source:-$target}")
+                  value=$(value_of "$data" "${source_field:-$field}")
+                  if [ -z "$value" ] && [ -n "$source" ]; then
+                    echo "The role $user needs the key $source_field in the Secret $source." >&2
+                    pending=yes
+                  fi
+                  if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi
+                  if [ -z "$value$source" ]; then value=$(random_password | encode); fi
+                  changes=$(printf '%s\n' "$changes" "$key $value")
+                done < /accounts/sources
+                write_secret "$SECRET" "$copies" "$changes"
+
+                while IFS=$tab read -r key target field user source _; do
+                  value=$(value_of "$changes" "$key")
+                  if [ -z "$value" ]; then continue; fi
+                  if [ -n "$user" ]; then
+                    printf %s "$value" | base64 -d > /logins/new
+                    mv /logins/new "/logins/$key"
+                    if ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
+                    fields=$(printf '%s\n' "$field $value" "username $(printf %s "$user" | encode)" \
+                      "password-urlencoded $(url_encode < "/logins/$key" | encode)")
+                  else
+                    fields=$(printf '%s\n' "$changes" | sed -n 's/^admin\.//p')
+                  fi
+                  data=$(read_secret "$target")
+                  if [ -z "$source" ]; then
+                    case $(value_of "$data" "$field") in '' | "$value") ;; *) pending=yes; continue ;; esac
+                  fi
+                  write_secret "$target" "$data" "$fields"
+                done < /accounts/sources
+                [ -z "$pending" ]
+              }
+
+              while true; do
+                copy_passwords &
+                if wait "$!"; then touch /logins/ready; pause=10; else rm -f /logins/ready; pause=3; fi
+                sleep "$pause" & wait "$!"
+              done
+          env:
+            - name: SECRET
+              value: orders-accounts
+            - name: LABELS
+              value: '{"cdk8s-stateful/passwords-of":"orders"}'
+          image: curlimages/curl:8.16.0
+          imagePullPolicy: IfNotPresent
+          name: passwords
+          readinessProbe:
+            exec:
+              command:
+                - test
+                - -e
+                - /logins/ready
+            failureThreshold: 1
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            privileged: false
+            readOnlyRootFilesystem: false
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /accounts
+              name: accounts
+            - mountPath: /logins
+              name: logins
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/postgresql/check.sh
+              set -eu
+              tab=$(printf '\t')
+              declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+
+              check_login() {
+                password=$(cat "/logins/$key" && echo .)
+                password=${password%.}
+                if [ "$(cat "/logins/works/$key" 2> /dev/null && echo .)" = "$password." ]; then return 0; fi
+                problem=$(declared grant | while IFS=$tab read -r grantee database _; do
+                  if [ "$grantee" = "$user" ] && ! reason=$(log_in 2>&1 < /dev/null); then echo "$database: $reason"; fi
+                done)
+                if [ -z "$problem" ]; then
+                  printf %s "$password" > "/logins/works/$key"
+                  rm -f "/logins/problems/$key"
+                  echo "The login $user works."
+                elif [ "$problem" != "$(cat "/logins/problems/$key" 2> /dev/null)" ]; then
+                  printf '%s\n' "$problem" > "/logins/problems/$key"
+                  printf 'The login %s does not work yet. If this lasts two minutes, see the log of the servers. %s\n' \
+                    "$user" "$problem" >&2
+                fi
+              }
+
+              check_logins() {
+                trap 'exit 143' TERM INT
+                mkdir -p /logins/works /logins/problems
+                while true; do
+                  declared login | while IFS=$tab read -r user _ key; do
+                    if [ -e "/logins/$key" ]; then check_login; fi
+                  done &
+                  wait "$!" || true
+                  sleep 3 & wait "$!"
+                done
+              }
+
+              log_in() {
+                lacks=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password psql -X -A -t -q -w -v ON_ERROR_STOP=1 <<'SQL'
+              \set lines `cat /accounts/declared`
+              WITH lines AS (SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line)
+              SELECT 'The extension ' || f[3] || ' is missing.' FROM lines
+              WHERE f[1:2] = ARRAY['extension', current_database()::text] AND f[3] NOT IN (SELECT extname FROM pg_extension)
+              UNION ALL SELECT 'The owner is not ' || f[3] || '.' FROM lines, pg_database
+              WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database() AND f[3] <> pg_get_userbyid(datdba)
+              UNION ALL SELECT 'The access is not ' || f[4] || '.' FROM lines, pg_database
+              WHERE f[1:3] = ARRAY['grant', session_user::text, datname::text] AND datname = current_database()
+              AND NOT pg_has_role(datdba, 'USAGE') AND f[4] IS DISTINCT FROM (
+                SELECT CASE WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
+                FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user);
+              SQL
+                ) || return 1
+                echo "$lacks"
+                [ -z "$lacks" ]
+              }
+              check_logins
+          env:
+            - name: PGHOST
+              value: orders-read-write
+            - name: PGPORT
+              value: "5432"
+            - name: PGCONNECT_TIMEOUT
+              value: "5"
+            - name: PGCLIENTENCODING
+              value: UTF8
+          image: postgres:17-trixie
+          imagePullPolicy: IfNotPresent
+          name: check
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            privileged: false
+            readOnlyRootFilesystem: false
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /accounts
+              name: accounts
+            - mountPath: /logins
+              name: logins
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: false
+      hostNetwork: false
+      restartPolicy: Always
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: Always
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+      serviceAccountName: orders-accounts
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 30
+      volumes:
+        - configMap:
+            name: orders-accounts
+          name: accounts
+        - emptyDir:
+            medium: Memory
+          name: logins
 ---
 apiVersion: v1
 kind: Service
