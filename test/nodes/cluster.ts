@@ -130,7 +130,7 @@ export class Cluster {
     return stdout;
   }
 
-  /** Waits until the set has all of its pods and no others, and each is ready with the current template. */
+  /** Waits until the set has all of its pods and no others, each is ready with the current template, and its logins work. */
   public async settled(name: string): Promise<void> {
     const generation = Number(await this.type(`kubectl get statefulset ${name} --output=jsonpath={.metadata.generation}`));
     await this.until(`${name} is rolled out`, () => {
@@ -139,6 +139,8 @@ export class Cluster {
       return status?.observedGeneration >= generation && pods.length === spec.replicas
         && pods.every(({ ready, metadata }) => ready && metadata.labels['controller-revision-hash'] === status.updateRevision);
     });
+    const accounts = (await this.type(`kubectl get deployment ${name}-accounts --ignore-not-found --output=name`)).trim();
+    if (accounts) await this.until(`the logins of ${name} work`, () => this.type(`kubectl rollout status ${accounts} --timeout=10s`).then(() => true, () => false));
   }
 
   public async until(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {

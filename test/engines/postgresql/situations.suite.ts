@@ -90,9 +90,8 @@ test.each([['15', '17'], ['17', '18'], ['18', '18']])('a backup of %s can be res
   for (const sql of ["CREATE ROLE other LOGIN PASSWORD 'of another'", 'CREATE DATABASE other OWNER other', 'REVOKE CONNECT ON DATABASE other FROM PUBLIC']) {
     await database.ask(0, sql);
   }
-  // The role for backups gets access to a new database at the next start of the primary.
-  await cluster.delete('orders-0');
-  await cluster.settled('orders');
+  await cluster.until('the role for backups has access to the new database', async () =>
+    await database.ask(0, "SELECT has_database_privilege('backup', 'other', 'CONNECT')") === 't');
   const result = await cluster.run('orders-backup');
   expect(result).toMatchObject({ status: 0 });
   const file = /^Wrote (.*)\.$/m.exec(result.stdout)![1];
@@ -228,10 +227,14 @@ test('a standby that is cut off leaves the Service for readers, and catches up f
 });
 
 test('passwords are in no arguments of psql', async () => {
-  start('17', image => recordingArguments(image, 'psql', '/var/lib/postgresql/data/arguments'));
+  start('17', (image) => {
+    const recording = recordingArguments(image, 'psql', '/var/lib/postgresql/data/arguments');
+    // The scripts take the psql that is beside the server.
+    return { ...recording, build: `${recording.build}\nln -s /usr/lib/postgresql/17/bin/postgres /recording` };
+  });
   await database.deploy({}, ALONE);
   const calls = readFileSync(join(database.cluster.claim('data-orders-0'), 'arguments'), 'utf8');
-  expect(calls).toContain('name=shop');
+  expect(calls).toContain('/accounts/grants.sql');
   expect(calls).not.toMatch(/super user|it's a|"word"/);
   expect((await database.client('SELECT 1')).stdout).toBe('1\n');
 });
