@@ -43,7 +43,7 @@ const projectFiles = (): Files => inTemporaryFolder((folder) => {
   cpSync(join(ROOT, 'package.json'), join(folder, 'package.json'));
   run('ts-node', ['-T', '-P', 'test/tsconfig.json', '.projenrc.ts'], { PROJEN_DISABLE_POST: 'true', PROJECT_OUTDIR: folder });
   const written = (path: string): string => readFileSync(join(folder, path), 'utf8');
-  const paths: string[] = ['package.json', ...JSON.parse(written('.projen/files.json')).files];
+  const paths: string[] = ['package.json', '.npmignore', ...JSON.parse(written('.projen/files.json')).files];
   return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'CONTRIBUTING.md': withSuitesTable(read('CONTRIBUTING.md')) };
 });
 
