@@ -390,6 +390,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    cdk8s-stateful/engine: valkey
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
   labels:

@@ -222,6 +222,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    cdk8s-stateful/engine: zookeeper
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: self
   labels:

@@ -28,8 +28,18 @@ export interface StatefulDatabaseProps {
    */
   readonly replicas: number;
 
-  /** The storage of each server. Plan ahead: claims never shrink, and to grow them each claim has to be resized. */
+  /** The storage of each server. Claims never shrink. To grow them, write the old size in `initialStorage`. */
   readonly storage: Size;
+
+  /**
+   * The `storage` with which the database was created. The claim template keeps this size, because the API server
+   * refuses any change of it, and so do the settings that follow the storage. The claims with the data become objects
+   * of the chart, and grow to `storage` without a restart.
+   *
+   * @default - the same as `storage`, and the chart has no claims
+   * @see docs/how-to/grow-claims.md
+   */
+  readonly initialStorage?: Size;
 
   /**
    * The name of the StatefulSet. All other names begin with it. At most 52 lower-case letters, digits and hyphens.

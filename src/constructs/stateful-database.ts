@@ -11,6 +11,7 @@ import { createTasks } from './database-tasks';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import { RELOAD_ANNOTATION, renameCertificates } from './engines/shared/certificates';
+import { growData } from './grown-claims';
 import * as kplus from './kplus';
 import { setProbeTimeouts } from './probe-timeouts';
 import { requireQuorum } from './quorum';
@@ -22,7 +23,7 @@ import { StatefulWorkload } from './stateful-workload';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
 import { Zones } from './zones';
 import { dns1035Label, dnsSubdomain } from '../admission/names';
-import { QUORUM_ANNOTATION } from '../manifest/annotations';
+import { ENGINE_ANNOTATION, QUORUM_ANNOTATION } from '../manifest/annotations';
 
 /** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
 const OVER_ZONES: TopologySpreadConstraint[] = [
@@ -69,13 +70,14 @@ export class StatefulDatabase extends Construct {
     this.workload = this.createWorkload(props.name ?? id.toLowerCase());
     this.workload._dataClaimName = props.claimName;
     this.node.defaultChild = this.workload;
+    this.workload.metadata.addAnnotation(ENGINE_ANNOTATION, engine.applicationName);
     if (engine.needsMajority) this.workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
 
     this._accounts = new Accounts(this, this.workload, props);
     this.credentialsSecretName = this._accounts.credentials?.secretName;
     this.request = {
       replicas: props.replicas,
-      storage: props.storage,
+      storage: props.initialStorage ?? props.storage,
       storageClassName: props.storageClassName,
       image: props.image ?? engine.image,
       resources: props.resources,
@@ -98,6 +100,7 @@ export class StatefulDatabase extends Construct {
     if (props.tlsSecretKeys) renameCertificates(this.workload, this.request, props.tlsSecretKeys);
     engine.addTo(this.workload, this.request);
     props.claim?._applyTo(this, this.workload);
+    if (props.initialStorage) growData(this, this.workload, props);
     const services = engine.clientServices(this.request);
     for (const service of services) clientService(this, this.workload, service, props.clientServices);
     this.certificateNames = [

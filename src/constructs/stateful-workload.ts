@@ -7,6 +7,7 @@ import { isSidecar, patientStartup, restrictedContext, withoutStatelessDefaults 
 import { DisruptionBudget } from './disruption-budget';
 import { requireSince } from './dropped-fields';
 import { GoverningService } from './governing-service';
+import { grownClaims } from './grown-claims';
 import * as kplus from './kplus';
 import { closedTo, isolated } from './network-policies';
 import { plainObject } from './plain-object';
@@ -223,7 +224,9 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if a claim of that name exists
    */
   public addClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
-    return this.createClaim(name === 'data' ? this._dataClaimName ?? name : name, options);
+    const template = this.createClaim(name === 'data' ? this._dataClaimName ?? name : name, options);
+    this._addGrownClaims(template);
+    return template;
   }
 
   /**
@@ -346,6 +349,11 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** @internal */
   public get _claimTemplates(): readonly VolumeClaimTemplate[] {
     return this.claimTemplates;
+  }
+
+  /** @internal */
+  public _addGrownClaims(template: VolumeClaimTemplate): void {
+    this.apiObject.addDependency(...grownClaims(this, template, this.props.ordinalsStart ?? 0));
   }
 
   /**

@@ -13,12 +13,19 @@ export interface VolumeClaimTemplateOptions {
   /**
    * The storage of each pod.
    *
-   * Plan ahead: claims never shrink, and the API server refuses to change this number while the set exists. To grow
-   * claims, resize each of them, and then replace the set without its pods.
+   * Claims never shrink. To grow those of a set that exists, write the old size in `initialStorage`.
    *
    * @see docs/how-to/grow-claims.md
    */
   readonly storage: Size;
+
+  /**
+   * The `storage` with which the set was created. The claim template keeps this size, because the API server refuses
+   * any change of it. The claims become objects of the chart, and grow to `storage` without a restart.
+   *
+   * @default - the same as `storage`, and the chart has no claims
+   */
+  readonly initialStorage?: Size;
 
   /**
    * The storage class. The empty string means no class: only a volume that was created by hand fits.
@@ -119,6 +126,7 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
         'Write how much each pod needs, such as Size.gibibytes(10)',
       );
     }
+    requireGrowth(this, options);
     // The empty string is valid: no class.
     requireName(this, 'storageClassName', options.storageClassName || undefined, dnsSubdomain);
     requireName(this, 'volumeAttributesClassName', options.volumeAttributesClassName, dnsSubdomain);
@@ -172,6 +180,21 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
   }
 
   /** @internal */
+  public get _grownStorage(): Size | undefined {
+    return this.options.initialStorage && this.options.storage;
+  }
+
+  /**
+   * Sets the size of the claims, and leaves that of the template.
+   *
+   * @internal
+   */
+  public _growTo(storage: Size): void {
+    this.options = { ...this.options, initialStorage: this.options.storage, storage };
+    requireGrowth(this, this.options);
+  }
+
+  /** @internal */
   public _addMetadata({ labels, annotations }: Pick<VolumeClaimTemplateOptions, 'labels' | 'annotations'>): void {
     const { options } = this;
     this.options = {
@@ -215,6 +238,7 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
   public _toJson(): any {
     const {
       storage,
+      initialStorage = storage,
       storageClassName,
       accessModes,
       volumeMode,
@@ -231,13 +255,23 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
         storageClassName,
         volumeAttributesClassName,
         volumeMode,
-        resources: { requests: { storage: storage.asString() } },
+        resources: { requests: { storage: initialStorage.asString() } },
         selector: selector?._toKube(),
         // The older field dataSource accepts only snapshots and claims. The API server copies each field to the other.
         dataSourceRef: dataSource && { apiGroup: dataSource.apiGroup, kind: dataSource.kind, name: dataSource.name },
       },
     };
   }
+}
+
+function requireGrowth(where: Construct, { storage, initialStorage = storage }: VolumeClaimTemplateOptions): void {
+  if (initialStorage.toKibibytes() > 0 && initialStorage.toKibibytes() <= storage.toKibibytes()) return;
+  refuse(
+    where,
+    `initialStorage is ${initialStorage.asString()}, and storage ${storage.asString()}`,
+    'a claim can only grow',
+    'Write the size with which the set was created in initialStorage, and a larger one in storage',
+  );
 }
 
 /** core/validation/validation.go:ValidatePersistentVolumeClaimSpec, 1.28 to 1.36. */

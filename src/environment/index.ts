@@ -8,7 +8,8 @@ import type {
 } from '../manifest/objects';
 import type { Quantity } from '../manifest/quantity';
 import { quantityOf } from '../manifest/quantity';
-import { fieldOf, flag, list, object, objectIf, pairs, text, texts } from '../manifest/values';
+import { templateOfClaim } from '../manifest/template-claims';
+import { fieldOf, flag, list, object, objectIf, pairs, same, text, texts } from '../manifest/values';
 
 export interface ClusterNode {
   readonly name: string;
@@ -61,7 +62,7 @@ export interface Cluster {
   readonly assumesStorage: boolean;
   /** The labels of the namespaces in the manifests. */
   readonly namespaces: { readonly [name: string]: Labels };
-  /** The claims in the manifests, as `namespace/name`. */
+  /** The claims in the manifests, as `namespace/name`, without those that only repeat a claim template. */
   readonly claims: readonly string[];
   /** Whether the manifests have objects or annotations of OpenShift. */
   readonly isOpenShift: boolean;
@@ -92,7 +93,8 @@ export function clusterOf(profile: ClusterProfile | undefined, manifests: Manife
     volumes: withOthers(volumesOf(profile), given('PersistentVolume', 'v1').map(volumeIn)),
     assumesStorage: profile?.storageClasses === undefined && profile?.volumes === undefined,
     namespaces: Object.fromEntries(given('Namespace', 'v1').map(({ name, raw }) => [name, labelsOf(raw)])),
-    claims: manifests.claims.map(({ namespace, name }) => `${namespace}/${name}`),
+    claims: manifests.claims.filter((claim) => !isLikeTemplate(claim, manifests))
+      .map(({ namespace, name }) => `${namespace}/${name}`),
   };
 }
 
@@ -262,3 +264,10 @@ export const provisions = ({ provisioner }: StorageClass): boolean => provisione
  */
 export const defaultClass = ({ storageClasses }: Cluster): StorageClass | undefined =>
   storageClasses.filter((each) => each.default).sort((a, b) => (a.name < b.name ? -1 : 1))[0];
+
+/** Whether a claim differs from the template of its set only in its size. */
+function isLikeTemplate(claim: WrittenObject, { statefulSets }: Manifests): boolean {
+  const { template } = templateOfClaim(claim, statefulSets) ?? {};
+  const [own, other] = [claim.raw, template ?? {}].map((each) => ({ ...object(each, 'spec'), resources: {} }));
+  return template !== undefined && same(own, other);
+}

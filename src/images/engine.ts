@@ -91,6 +91,8 @@ interface Data {
   /** Matches members of such a database that hold no data, such as nodes that only route requests. */
   readonly withoutData?: RegExp;
   readonly upgrades?: UpgradeRule;
+  /** Indexes are in the order of the image's C library. `unless` matches settings that choose another order. */
+  readonly sortsByCLibrary?: Fact & { readonly why: string; readonly mend: string; readonly unless: RegExp };
   /** Settings that a standby must not have lower than its primary: it does not start, or stops. */
   readonly standbySettings?: Fact & {
     readonly names: readonly string[];

@@ -23,3 +23,9 @@ export const SCRIPTS_ANNOTATION = 'cdk8s-stateful/scripts';
 
 /** On the Job of a migration: `CONFIGMAP/KEY`, which it writes when it has succeeded, and for which pods wait. */
 export const MIGRATION_ANNOTATION = 'cdk8s-stateful/migration';
+
+/** The engine of a `StatefulDatabase`, such as `postgresql`. Advice for such a set names its properties. */
+export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
+
+/** The volume with the certificate of a `StatefulDatabase`, in every release. */
+export const CERTIFICATES_VOLUME = 'certificates';

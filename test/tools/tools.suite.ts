@@ -1,4 +1,5 @@
 /** Goal: the real tools do what `plan` says. The tests share one control plane, and each has a namespace of its own. */
+import { growClaims } from './real-growth';
 import { RECIPES, followRecipe } from './real-recipes';
 import { annotateClaim, dropDefinition, dropNamespace, runTrial } from './real-table';
 import { Tools } from './tools';
@@ -11,6 +12,8 @@ afterAll(async () => (await started).end());
 // Tests that wait long come first.
 test.concurrent('a definition takes the resource of another unit along, and the claim that this owns', async () =>
   dropDefinition(await started));
+
+test.concurrent('one merge grows the claims of a database under Argo CD, and none is pruned', async () => growClaims(await started));
 
 test.concurrent.each(RECIPES)('a refused $change under $setup', async (recipe) => followRecipe(await started, recipe));
 

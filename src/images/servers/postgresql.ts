@@ -72,6 +72,12 @@ export const POSTGRESQL: Engine = {
     down: 'the old server refuses the new data: "database files are incompatible with server"',
     source: 'the error of the server; the file PG_VERSION in the data folder',
   },
+  sortsByCLibrary: {
+    why: 'queries with existing indexes can miss rows, and unique indexes accept duplicates',
+    mend: 'reindexdb --all, and from 15 on ALTER DATABASE ... REFRESH COLLATION VERSION for each database',
+    unless: /--(?:no-locale|(?:locale|lc-collate)[= ](?:C|POSIX)(?![\w.])|locale-provider[= ]builtin)/,
+    source: 'wiki.postgresql.org/wiki/Locale_data_changes; postgresql.org/docs, ALTER COLLATION, Notes',
+  },
   standbySettings: {
     names: [
       'max_connections',

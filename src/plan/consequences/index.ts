@@ -1,6 +1,8 @@
 /** The rules that look for consequences of a change, and those that they find for one set. */
 import { bitnamiImage } from './bitnami-image';
 import { brokenGuarantees } from './broken-guarantees';
+import { certificates } from './certificates';
+import { collation } from './collation';
 import { claimPolicy, dataLoss } from './data-loss';
 import { dataPlace } from './data-place';
 import { engineSettings } from './engine-settings';
@@ -33,6 +35,8 @@ const RULES: readonly Rule[] = [
   engineUpgrade,
   engineSettings,
   lastingSettings,
+  certificates,
+  collation,
   fileOwner,
   failover,
   lostItems,
@@ -62,6 +66,7 @@ const REPLACES: { readonly [Id in Consequence['rule']]?: readonly Consequence['r
   quorum: ['scaling'],
   // All pods stop together, so none has to be restarted.
   failover: ['rollout', 'configuration'],
+  certificates: ['rollout', 'configuration'],
   recreated: ['configuration'],
 };
 

@@ -8,6 +8,7 @@ import { engineOf } from '../../images';
 import type { Container, JsonObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
 import { list, object, text } from '../../manifest/values';
+import { collation } from '../consequences/collation';
 import { lostWithPod, movedData } from '../consequences/data-place';
 import { engineUpgrade } from '../consequences/engine-upgrade';
 import { fileOwner } from '../consequences/file-owner';
@@ -48,7 +49,8 @@ export function servers({ applied, storage, surroundings }: ObjectChange): Conse
   const isReplaced = (storage.dataOf(applied)?.replaced.length ?? 0) > 0;
   if (isReplaced) return [];
   const place = movedData(change) ?? lostWithPod(change);
-  return [place, engineUpgrade(change), lastingSettings(change), fileOwner(change)].flatMap((each) => each ?? []);
+  const others = [engineUpgrade, lastingSettings, collation, fileOwner].map((rule) => rule(change));
+  return [place, ...others].flatMap((each) => each ?? []);
 }
 
 const isServer = (container: JsonObject): boolean =>

@@ -9,6 +9,7 @@ import type { Subject } from '../../subject';
 import { type KeptTemplate, type TemplateChanges, sizeOf, templateChanges } from '../claim-templates';
 import { detail, detailIf, listed, stay } from '../consequences/rule';
 import { failoverChange } from '../failover';
+import { ownEngineOf } from '../own-database';
 import type { Detail } from '../report';
 import { hasOrdinal, ordinalsOf } from '../run';
 import type { RefusedSet, UpdatedSet } from '../set-change';
@@ -30,9 +31,11 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
   const growing = changes.larger.filter((each) => classOf(old, each.old)?.expands !== false);
   const [afterMerge, atOnce] = [true, false].map((waits) =>
     growing.filter((each) => growsOnlyAfterMerge(later, each) === waits).flatMap((each) => grow(old, each)));
+  const isOnlyGrowth = changes.added.length + changes.removed.length + changes.other.length === 0;
   return [
     ...changes.larger.filter((each) => !growing.includes(each)).flatMap((each) => keepSize(old, each)),
     ...changes.other.flatMap((each) => keepSpec(old, each)),
+    ...isOnlyGrowth ? initialStorage(wanted, growing) : [],
     ...recipes('instead', aroundMerge(appliers, {
       namespace: old.namespace,
       resource: `statefulset ${name}`,
@@ -43,6 +46,19 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
     })),
   ];
 }
+
+/** A StatefulDatabase can leave the template of its data as it is. */
+const initialStorage = (wanted: Subject, growing: readonly KeptTemplate[]): Detail[] =>
+  ownEngineOf(wanted) === undefined || growing.length === 0 ? [] : [detail(
+    'better',
+    `add initialStorage: ${sizeCode(sizeOf(growing[0].old))} to the database, and the claims grow with the merge`,
+  )];
+
+const UNITS: Readonly<Record<string, string>> = { Ki: 'kibi', Mi: 'mebi', Gi: 'gibi', Ti: 'tebi', Pi: 'pebi' };
+
+/** `Size.gibibytes(10)` for `10Gi`. */
+const sizeCode = (size: string): string =>
+  size.replace(/^([\d.]+)([KMGTP]i)$/, (_, amount: string, unit: string) => `Size.${UNITS[unit]}bytes(${amount})`);
 
 const claimsOf = (set: Subject, { name }: KeptTemplate): string[] =>
   ordinalsOf(set).map((ordinal) => `${name}-${set.name}-${ordinal}`);

@@ -1,3 +1,4 @@
+import { CERTIFICATES_VOLUME } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
@@ -7,7 +8,7 @@ const VOLUME = 'Certificates';
 const createVolume = (
   workload: StatefulWorkload, tls: kplus.ISecret, items?: { [key: string]: kplus.PathMapping },
 ): kplus.Volume =>
-  kplus.Volume.fromSecret(workload, VOLUME, tls, { name: 'certificates', defaultMode: 0o440, items });
+  kplus.Volume.fromSecret(workload, VOLUME, tls, { name: CERTIFICATES_VOLUME, defaultMode: 0o440, items });
 
 /** Makes the volume, before an engine asks for it. @param keys for each file, the key of the Secret */
 export function renameCertificates(

@@ -1,0 +1,112 @@
+/** Edits of a StatefulDatabase that need more than a rollout. */
+import { Size, Testing } from 'cdk8s';
+import { SET, changed, planOf } from './manifests';
+import { Claim, Engine, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
+import { ENGINES } from '../engines';
+import { engineOf, secretsOf } from '../engines/shared/descriptor';
+
+type Props = Partial<StatefulDatabaseProps>;
+
+function database(props: Props = {}): string {
+  const chart = Testing.chart();
+  const engine = Engine.postgresql({ version: '17' });
+  new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'passwords', ...props });
+  return Testing.synth(chart).map((each) => JSON.stringify(each)).join('\n---\n');
+}
+
+/** The lines of all consequences, each with its headline. */
+function rowsOf(old: string, written: string): string[] {
+  const { sets, objects } = planOf(old, written);
+  return [...sets, ...objects].flatMap(({ name, consequences = [] }) => consequences.flatMap(({ headline, details }) => (
+    details.map(({ label, lines }) => `${headline} ${name} ${label}: ${lines.join('; ')}`)
+  )));
+}
+
+describe('a larger storage', () => {
+  const GROWN = { storage: Size.gibibytes(20), initialStorage: Size.gibibytes(10) };
+  const grows = (from: string, to: string) => [0, 1, 2].map((ordinal) => `CHANGES data-db-${ordinal} grows: from ${from} to ${to}, if its class has allowVolumeExpansion`);
+
+  test('is refused, and the plan names the property', () => {
+    expect(rowsOf(database(), database({ storage: GROWN.storage })))
+      .toContain('REJECTED db better: add initialStorage: Size.gibibytes(10) to the database, and the claims grow with the merge');
+  });
+
+  test.each(ENGINES)('with initialStorage grows the claims of $name, and restarts nothing', (descriptor) => {
+    const props = { engine: engineOf(descriptor), ...secretsOf(descriptor) };
+    expect(rowsOf(database(props), database({ ...props, ...GROWN }))).toEqual(grows('10Gi', '20Gi'));
+  });
+
+  test('can be repeated', () => {
+    expect(rowsOf(database(GROWN), database({ ...GROWN, storage: Size.gibibytes(30) }))).toEqual(grows('20Gi', '30Gi'));
+  });
+
+  test('is refused in a class that lets no claim grow', () => {
+    const fixed = '\n---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fixed}, provisioner: example.com/disks}';
+    const rows = rowsOf(database({ storageClassName: 'fixed' }) + fixed, database({ storageClassName: 'fixed', ...GROWN }) + fixed);
+    expect(rows[0]).toMatch(/^REJECTED data-db-0 error: .* must support resize$/);
+  });
+
+  test('a claim that is smaller than the one from the template is refused', () => {
+    const claim = '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-db-0}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}';
+    expect(rowsOf(SET, `${SET}---\n${claim}`)).toContain('REJECTED data-db-0 error: the claim exists with 10Gi, and cannot get smaller');
+  });
+
+  test('no tool deletes the claim of a server that leaves', () => {
+    expect(rowsOf(database(GROWN), database({ ...GROWN, replicas: 2 }))).toContainEqual(expect.stringMatching(/^REMOVED data-db-2 effect: it stays: Argo CD .* Flux .* Helm/));
+  });
+
+  test('a workload has the claims of its own ordinals, before its set', () => {
+    const chart = Testing.chart();
+    const workload = new StatefulWorkload(chart, 'db', { replicas: 2, ordinalsStart: 5 });
+    workload.addContainer({ image: 'db:1' }).mount('/data', workload.addClaim('files', GROWN));
+    const order = Testing.synth(chart).filter(({ kind }) => /Claim|Set/.test(kind)).map(({ metadata }) => metadata.name);
+    expect(order).toEqual(['files-db-5', 'files-db-6', 'db']);
+  });
+
+  test.each<[Props, string]>([
+    [{ initialStorage: Size.gibibytes(11) }, 'a claim can only grow'],
+    [{ ...GROWN, replicas: 1, claim: Claim.existing('old') }, 'no claim would grow'],
+  ])('mistake %#', (props, message) => {
+    expect(() => database(props)).toThrow(message);
+  });
+});
+
+describe('a certificate', () => {
+  const withTls = ENGINES.filter((each) => !each.needsTls && engineOf(each).supportsTls);
+
+  test.each(withTls)('for a running $name stops the plan, in both directions', (descriptor) => {
+    const props = { engine: engineOf(descriptor), ...secretsOf(descriptor) };
+    const [plain, encrypted] = [database(props), database({ ...props, tlsSecretName: 'certificate' })];
+    for (const rows of [rowsOf(plain, encrypted), rowsOf(encrypted, plain)]) expect(rows[0]).toMatch(/^BREAKS db members: /);
+  });
+
+  test('only restarts a single server, or one that has another', () => {
+    const edits = [[{ replicas: 1 }, { replicas: 1, tlsSecretName: 'a' }], [{ tlsSecretName: 'a' }, { tlsSecretName: 'b' }]];
+    for (const [old, written] of edits) expect(planOf(database(old), database(written)).accepted).toBe(true);
+  });
+});
+
+describe('the C library under PostgreSQL', () => {
+  const withImage = (image: string, more = '') => changed(changed(changed(SET, 'example.com/server:1.0', image), 'mountPath: /data', 'mountPath: /var/lib/postgresql/data'),
+    '{ name: MODE, value: fast }', `{ name: POSTGRES_INITDB_ARGS, value: "${more}" }`);
+
+  test.each([
+    ['postgres:17-bookworm', 'postgres:17-trixie', true],
+    ['postgres:17-trixie', 'pgvector/pgvector:pg17-bookworm', true],
+    ['postgres:17', 'postgres:17-alpine', true],
+    ['bitnami/postgresql:15.4.0-debian-11-r10', 'bitnami/postgresql:15.6.0-debian-12-r5', true],
+    ['postgres:17.2-alpine3.20', 'postgres:17.5-alpine3.22', false],
+    ['postgres:17.2', 'postgres:17.5-trixie', false],
+    ['postgres:16-bookworm', 'postgres:17-trixie', false],
+    ['redis:7-bookworm', 'redis:7-alpine', false],
+  ])('%s to %s', (old, written, breaks) => {
+    const path = old.startsWith('bitnami') ? '/bitnami/postgresql' : '/var/lib/postgresql/data';
+    const [from, to] = [old, written].map((image) => withImage(image).replace('/var/lib/postgresql/data', path));
+    expect(rowsOf(from, to).some((row) => /^BREAKS db data: .* may sort text otherwise/.test(row))).toBe(breaks);
+  });
+
+  test('does not matter with the locale C', () => {
+    const [from, to] = ['postgres:17-bookworm', 'postgres:17-trixie'].map((image) => withImage(image, '--locale=C'));
+    expect(planOf(from, to).accepted).toBe(true);
+  });
+});
