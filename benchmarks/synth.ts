@@ -1,9 +1,9 @@
-import { App, Chart } from 'cdk8s';
-import { PostgresqlChart } from '../examples/postgresql/main';
-import { PlainPostgresqlChart } from '../examples/postgresql/plain';
+import { App, Chart, Size } from 'cdk8s';
+import { WebChart, WebChartProps } from '../examples/web/main';
+import { PlainWebChart } from '../examples/web/plain';
 
 /**
- * `npm run bench -- synth`: compares the processor time to synthesize a StatefulDatabase with that for the same objects written with cdk8s-plus alone
+ * `npm run bench -- synth`: compares the processor time to synthesize a StatefulWorkload with that for the same objects written with cdk8s-plus alone
  * (test/examples/plain.test.ts checks that they are the same). Each round builds both, and the median of the quotients counts, so that changes of the
  * machine's speed affect both alike.
  */
@@ -13,13 +13,15 @@ const ROUNDS = 100;
 /** Charts per measurement, because the clock of a process is too coarse for one. */
 const CHARTS = 5;
 
-type ChartClass = new (scope: App, id: string) => Chart;
+const PROPS: WebChartProps = { service: 'nginx', claim: 'www', storage: Size.gibibytes(1), storageClassName: 'standard' };
+
+type ChartClass = new (scope: App, id: string, props: WebChartProps) => Chart;
 
 function milliseconds(chart: ChartClass): number {
   const before = process.cpuUsage();
   for (let i = 0; i < CHARTS; i++) {
     const app = new App();
-    new chart(app, 'chart');
+    new chart(app, 'web', PROPS);
     app.synthYaml();
   }
   const { user, system } = process.cpuUsage(before);
@@ -31,8 +33,8 @@ function median(numbers: number[]): number {
 }
 
 const rounds = Array.from({ length: WARM_UP + ROUNDS }, () => (
-  { ours: milliseconds(PostgresqlChart), plain: milliseconds(PlainPostgresqlChart) }
+  { ours: milliseconds(WebChart), plain: milliseconds(PlainWebChart) }
 )).slice(WARM_UP);
 const ours = median(rounds.map(round => round.ours));
 const plain = median(rounds.map(round => round.plain));
-console.log(`StatefulDatabase ${ours.toFixed(2)} ms, cdk8s-plus ${plain.toFixed(2)} ms, quotient ${median(rounds.map(round => round.ours / round.plain)).toFixed(2)} (wanted: at most 1.3)`);
+console.log(`StatefulWorkload ${ours.toFixed(2)} ms, cdk8s-plus ${plain.toFixed(2)} ms, quotient ${median(rounds.map(round => round.ours / round.plain)).toFixed(2)} (wanted: at most 1.3)`);

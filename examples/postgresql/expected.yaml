@@ -428,6 +428,7 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
+    cdk8s-stateful/engine: postgresql
     cdk8s-stateful/readiness: ordinal-0
   labels:
     app.kubernetes.io/instance: orders

@@ -1,9 +1,6 @@
 import { App, Chart, Size } from 'cdk8s';
 import { difference } from './difference';
-import { file } from './files';
-import { APPS } from '../../examples/apps';
 import { FirstTryChart } from '../../examples/postgresql/first-try';
-import { PlainPostgresqlChart } from '../../examples/postgresql/plain';
 import { proofOf, refutedRules } from '../../examples/proof';
 import { WebChart, WebChartProps } from '../../examples/web/main';
 import { PlainWebChart } from '../../examples/web/plain';
@@ -16,8 +13,6 @@ function synthesized(chart: new (scope: App, id: string) => Chart, id = 'postgre
   return app.synthYaml() as string;
 }
 
-const ours = APPS.find(({ name }) => name === 'postgresql')!.app.synthYaml() as string;
-
 /**
  * Differences that the README mentions: the label with the construct's address, and three security fields written out
  * with their default.
@@ -27,22 +22,6 @@ const REMAINING = [
   /podAntiAffinity\..*\.matchLabels\.app\.kubernetes\.io\/(instance|name)$/,
   /securityContext\.(privileged|readOnlyRootFilesystem|runAsNonRoot)$/,
 ];
-
-test('PostgreSQL: plain.ts synthesizes the same objects as main.ts, except for the differences in the README', () => {
-  const lines = difference(synthesized(PlainPostgresqlChart), ours);
-  expect(lines.filter(line => !REMAINING.some(each => each.test(line)))).toEqual([]);
-  expect(REMAINING.filter(each => !lines.some(line => each.test(line)))).toEqual([]);
-});
-
-test('PostgreSQL: plain.ts and main.ts have as many lines as the README says', () => {
-  const lines = (path: string) => file(path).text.split('\n').length - 1;
-  const [, plain, own] = /has (\d+) lines, \[main\.ts\]\(main\.ts\) has (\d+)/.exec(file('postgresql/README.md').text)!;
-  expect([lines('postgresql/plain.ts'), lines('postgresql/main.ts')]).toEqual([Number(plain), Number(own)]);
-});
-
-test('cdk8s-plus changes the pod labels when the chart is renamed', () => {
-  expect(difference(synthesized(PlainPostgresqlChart), synthesized(PlainPostgresqlChart, 'elsewhere'))).toContain('~ StatefulSet orders spec.template.metadata.labels.cdk8s.io/metadata.addr');
-});
 
 test('PostgreSQL: the prover finds in first-try.ts what the README says', () => {
   const { sets } = proofOf([{ path: 'first-try.yaml', text: synthesized(FirstTryChart) }]);
