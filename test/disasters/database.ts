@@ -5,6 +5,7 @@ import { SET, Target } from './target';
 import { StatefulDatabase } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { withRenewal } from '../engines/shared/authority';
+import { ask } from '../engines/shared/drill';
 import { claimsOf } from '../nodes/claims';
 import { Cluster, Secrets } from '../nodes/cluster';
 import { newNamespaceName } from '../nodes/namespace';
@@ -135,8 +136,7 @@ export class Database {
 
   /** Runs a command in the container of a server until it succeeds, and returns its output. */
   public ask(pod: string, command: string): Promise<string> {
-    const attempt = () => this.cluster.exec(pod, this.cluster.pods.get(pod)?.spec.containers[0].name ?? '', ['sh', '-c', command], 300);
-    return this.cluster.untilSucceeds(`${command} succeeds in ${pod}`, attempt, 2);
+    return ask(this.cluster, pod, command, 2);
   }
 
   /** Begins a history, and returns when writes are answered. */

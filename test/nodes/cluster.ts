@@ -157,7 +157,7 @@ export class Cluster {
       if (last) await pause(seconds);
       last = await attempt();
       return last.status === 0;
-    }).catch((error) => { throw new Error(`${last?.stderr ?? ''}\n${error.message}`); });
+    }).catch((error) => { throw new Error(`${last?.stdout}${last?.stderr}\n${error.message}`); });
     return last!.stdout.trim();
   }
 

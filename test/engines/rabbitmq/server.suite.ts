@@ -5,7 +5,7 @@ import { Engine, RabbitmqOptions, StatefulDatabaseProps } from '../../../src';
 import { pause } from '../../nodes/processes';
 import { authority, withRenewal } from '../shared/authority';
 import { renew, shownAt } from '../shared/renewal';
-import { runRestore, storeBackup, toStore, withRclone } from '../shared/stored-backup';
+import { runRestore, storeBackup, toStore } from '../shared/stored-backup';
 import { synthesized } from '../shared/synthesized';
 import { repeatWrites, Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
 
@@ -240,7 +240,7 @@ test.each(['4.0', '4.3'])('with %s, servers encrypt their own traffic after a st
 test('definitions are restored from an object store, only to an empty cluster, and its users keep their passwords', () => {
   const secrets = { ...SUBJECT.secrets, certificate: authority(NAMES), again: { 'password': 'another', 'erlang-cookie': 'anothercookie' } };
   const tls = { tlsSecretName: 'certificate' };
-  return withNewTrial({ ...SUBJECT, imageOf: withRclone(SUBJECT.imageOf), secrets }, synthesize(1, {}, { ...tls, backup: toStore() }), async other => {
+  return withNewTrial({ ...SUBJECT, secrets }, synthesize(1, {}, { ...tls, backup: toStore() }), async other => {
     const { cluster } = other;
     await other.ask(0, api('queues/%2f/orders', { durable: true }, 'PUT').replace('http://', 'https://').replace('curl', 'curl --cacert /certificates/ca.crt'));
     await other.ask(0, 'rabbitmqctl add_user clerk 1234');

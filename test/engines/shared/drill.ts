@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { ObjectStore } from '../../../src';
 import { Cluster, ClusterProps } from '../../nodes/cluster';
-import { Result } from '../../nodes/processes';
 
 /** Runs a check with a cluster in which nothing is deployed yet. */
 export async function withCluster(props: ClusterProps, check: (cluster: Cluster) => Promise<void>): Promise<void> {
@@ -20,14 +19,9 @@ export async function deploy(cluster: Cluster, objects: any[]): Promise<void> {
 }
 
 /** Runs a shell command in the container of a server until it succeeds, and returns its output. */
-export async function ask(cluster: Cluster, pod: string, command: string): Promise<string> {
-  let last: Result | undefined;
-  await cluster.until(`${command} succeeds in ${pod}`, async () => {
-    last = await cluster.exec(pod, cluster.pods.get(pod)?.spec.containers[0].name, ['sh', '-c', command], 300);
-    return last.status === 0;
-  }).catch(error => { throw new Error(`${last?.stdout}${last?.stderr}\n${error.message}`); });
-  return last!.stdout.trim();
-}
+export const ask = (cluster: Cluster, pod: string, command: string, seconds?: number): Promise<string> =>
+  cluster.untilSucceeds(`${command} succeeds in ${pod}`,
+    () => cluster.exec(pod, cluster.pods.get(pod)?.spec.containers[0].name ?? '', ['sh', '-c', command], 300), seconds);
 
 /** Starts the S3 server of rclone in a pod, and creates the Secret for it. */
 export function startObjectStore(cluster: Cluster): ObjectStore {

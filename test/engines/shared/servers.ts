@@ -62,16 +62,6 @@ const debian = (release: string, ...packages: readonly string[]): string =>
 const conda = (mounted: string, ...packages: readonly string[]): string =>
   `micromamba create --quiet --override-channels --channel conda-forge --prefix "$PWD/programs" --relocate-prefix ${mounted} ${packages.join(' ')}`;
 
-/** Debian's PostgreSQL in place of the official image, and the RUN of our Dockerfile on top of it. */
-function patroni(): string {
-  const [, run] = /^RUN ((?:.*\\\n)*.*)/m.exec(readFileSync(join(__dirname, '../../../integrations/patroni/Dockerfile'), 'utf8'))!;
-  return `${debian('trixie', 'postgresql-17', 'ca-certificates')}
-cp /etc/hosts etc/; cp /etc/ssl/certs/ca-certificates.crt etc/ssl/certs/
-chroot . /usr/bin/env PATH=/usr/sbin:/usr/bin sh -e <<'END'
-{ ${run}; } < /dev/null
-END`;
-}
-
 const GO = 'export GOTOOLCHAIN=go1.27.3';
 const go = (program: string): string => `${GO}\nGOBIN="$PWD" go install ${program}`;
 /**
@@ -167,7 +157,6 @@ const STEPS = {
   'rclone': () => conda('/opt/rclone', 'rclone=1.73.3'),
   'open-files': () => `echo '${OPEN_FILES}' | gcc -shared -fPIC -x c -o open-files.so -`,
   'promtool': () => debian('trixie', 'promtool'),
-  'patroni': patroni,
   'helm': () => conda('/opt/helm', 'kubernetes-helm=4.2.0'),
   'flux-ssa': fluxSsa,
   'kubernetes-1.34': () => conda('/opt/kubernetes', 'kubernetes-server=1.34.3', 'kubernetes-client=1.34.3', 'etcd'),

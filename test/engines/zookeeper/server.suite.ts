@@ -3,7 +3,7 @@ import { Engine, StatefulDatabaseProps, ZookeeperOptions } from '../../../src';
 import { pause } from '../../nodes/processes';
 import { authority, withRenewal } from '../shared/authority';
 import { renew } from '../shared/renewal';
-import { runRestore, storeBackup, toStore, withRclone } from '../shared/stored-backup';
+import { runRestore, storeBackup, toStore } from '../shared/stored-backup';
 import { synthesized } from '../shared/synthesized';
 import { Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
 
@@ -161,7 +161,7 @@ test.each([
 ])('a backup of $replicas with $version is restored from an object store with its ACLs and counters, and only to an empty ensemble', ({ version, ...rest }) => {
   const objects = (name: string, props: Partial<StatefulDatabaseProps>): any[] =>
     synthesized({ name, engine: Engine.zookeeper({ version }), clients: [], ...rest, ...props });
-  const subject = { ...SUBJECT, imageOf: withRclone(SUBJECT.imageOf), secrets: { certificate: authority('DNS:*.zk-headless, DNS:*.again-headless') } };
+  const subject = { ...SUBJECT, secrets: { certificate: authority('DNS:*.zk-headless, DNS:*.again-headless') } };
   return withNewTrial(subject, objects('zk', { backup: toStore() }), async other => {
     const { cluster } = other;
     cluster.enforcesPolicies = true;
