@@ -56,20 +56,20 @@ function liveness(ours: Ours, folder: string): void {
   console.log(`SPIN/us ${(medians.get('SPIN -a -f')! / medians.get('ours')!).toFixed(1)}`);
 }
 
-const WANTED: readonly (readonly [name: string, problem: Problem, wanted: string])[] = [
-  ['five replicas, three faults, stale caches', bootstrap(5, 3), '0.5 s'],
-  ['nine replicas, three faults, stale caches', bootstrap(9, 3), '10 s, 1000 MB'],
-  ['the full model: three replicas, two nodes, two faults, force deletion, fresh caches', FULL_MODEL, '2 s'],
-  ['the same with stale caches', { ...FULL_MODEL, staleCaches: true }, '-'],
+const REDUCED: readonly (readonly [name: string, problem: Problem])[] = [
+  ['five replicas, three faults, stale caches', bootstrap(5, 3)],
+  ['nine replicas, three faults, stale caches', bootstrap(9, 3)],
+  ['the full model: three replicas, two nodes, two faults, force deletion, fresh caches', FULL_MODEL],
+  ['the same with stale caches', { ...FULL_MODEL, staleCaches: true }],
 ];
 
 /** With all reductions, as users run it. */
 function withReductions(ours: Ours): void {
-  const rows = WANTED.map(([name, problem, wanted]) => {
+  const rows = REDUCED.map(([name, problem]) => {
     const { found, seconds } = ours({ problem: reduced(problem, false) ?? problem });
-    return [name, grouped(found.states), grouped(found.transitions), seconds.toFixed(2), megabytes(found.resident), wanted];
+    return [name, grouped(found.states), grouped(found.transitions), seconds.toFixed(2), megabytes(found.resident)];
   });
-  console.log(`\n${table([['With reductions', 'states', 'transitions', 'CPU seconds', 'MB', 'wanted: at most'], ...rows])}`);
+  console.log(`\n${table([['With reductions', 'states', 'transitions', 'CPU seconds', 'MB'], ...rows])}`);
 }
 
 function main(folder: string): void {

@@ -44,7 +44,7 @@ const projectFiles = (): Files => inTemporaryFolder((folder) => {
   run('ts-node', ['-T', '-P', 'test/tsconfig.json', '.projenrc.ts'], { PROJEN_DISABLE_POST: 'true', PROJECT_OUTDIR: folder });
   const written = (path: string): string => readFileSync(join(folder, path), 'utf8');
   const paths: string[] = ['package.json', '.npmignore', ...JSON.parse(written('.projen/files.json')).files];
-  return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'CONTRIBUTING.md': withSuitesTable(read('CONTRIBUTING.md')) };
+  return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'test/README.md': withSuitesTable(read('test/README.md')) };
 });
 
 const apiPage = (): Files => inTemporaryFolder((folder) => {
@@ -82,6 +82,7 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
       return { [ENGINES_PAGE]: enginesPage() };
     },
   },
+  { name: 'manual', files: () => load<typeof import('./manual')>('./manual').manualPages() },
   { name: 'api', files: apiPage },
   // Expected outputs in test data and pages. `npm test` compares them.
   {

@@ -6,8 +6,8 @@ function rowOf({ name, when, minutes, needs, checks, hasOutsideData }: Suite): s
   return `| \`${name}\` | ${when} | ${minutes} | ${[...needs, ...hasOutsideData ? ['outside data'] : []].join(', ')} | ${checks} |\n`;
 }
 
-/** CONTRIBUTING.md with the present table of suites. */
+/** test/README.md with the present table of suites. */
 export function withSuitesTable(page: string): string {
-  if (!TABLE.test(page)) throw new Error('CONTRIBUTING.md has no table that begins with "| suite | when |"');
+  if (!TABLE.test(page)) throw new Error('test/README.md has no table that begins with "| suite | when |"');
   return page.replace(TABLE, () => `| suite | when | minutes | needs | what it checks |\n|---|---|---|---|---|\n${SUITES.map(rowOf).join('')}`);
 }

@@ -2,12 +2,12 @@ import { globsOfTestsWith } from './files';
 import type { NeedName } from './needs';
 
 /**
- * Every check of the project. `npm run suite`, .ci/run, the workflows and the table in CONTRIBUTING.md all come from this
+ * Every check of the project. `npm run suite`, .ci/run, the workflows and the table in test/README.md all come from this
  * table: run `npm run generate -- project` after a change.
  */
 export interface Suite {
   readonly name: string;
-  /** The text for CONTRIBUTING.md, in Markdown. */
+  /** The text for test/README.md, in Markdown. */
   readonly checks: string;
   /** `commit`: in .ci/run, and for each pull request. */
   readonly when: 'commit' | 'nightly';
@@ -104,7 +104,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'tools',
-    checks: '[what Argo CD, Flux and Helm delete and keep](docs/reference/tools.md), and their pause and resume, on a real control plane',
+    checks: '[what Argo CD, Flux and Helm delete and keep](../docs/reference/tools.md), and their pause and resume, on a real control plane',
     when: 'nightly',
     minutes: 8,
     needs: ['argocd', 'flux', 'go', 'helm', 'helmfile', 'micromamba', 'namespaces', 'redis'],
@@ -144,7 +144,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'tutorial',
-    checks: '[the tutorial](docs/tutorials/first-database.md) in empty folders, and in a project of `cdk8s init`',
+    checks: '[the tutorial](../docs/tutorials/first-database.md) in empty folders, and in a project of `cdk8s init`',
     when: 'nightly',
     minutes: 10,
     needs: ['python'],
@@ -166,7 +166,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'engines',
-    checks: '[the other engines](docs/reference/engines.md), on real nodes',
+    checks: '[the other engines](../docs/reference/engines.md), on real nodes',
     when: 'nightly',
     minutes: 300,
     needs: SERVERS,
@@ -184,7 +184,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'disasters',
-    checks: '[the same disasters for every engine](docs/reference/engines.md#disasters), with checked histories',
+    checks: '[the same disasters for every engine](../docs/reference/engines.md#disasters), with checked histories',
     when: 'nightly',
     minutes: 240,
     needs: SERVERS,
@@ -202,7 +202,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'failover',
-    checks: '[PostgreSQL with failover](docs/reference/engines.md#postgresql-with-failover), on real nodes',
+    checks: '[PostgreSQL with failover](../docs/reference/engines.md#postgresql-with-failover), on real nodes',
     when: 'nightly',
     minutes: 50,
     needs: ['nodes', 'go'],
@@ -210,7 +210,7 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'adopt',
-    checks: '[the steps of `adopt`](docs/reference/bitnami-charts.md), typed against running releases',
+    checks: '[the steps of `adopt`](../docs/reference/bitnami-charts.md), typed against running releases',
     when: 'nightly',
     minutes: 90,
     needs: SERVERS,

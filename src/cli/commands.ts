@@ -1,4 +1,4 @@
-/** The commands and their options. docs/explanation/architecture.md lists the other places that a new option needs. */
+/** The commands and their options. src/README.md lists the other places that a new option needs. */
 import { Command } from 'commander';
 import type { AdoptFlags } from './adopt-command';
 import type { Core } from './core';

@@ -3,7 +3,7 @@ import type { EditKind, Problem } from './problem';
 
 /**
  * Sound reductions of the state space: some states, or some of their steps, are equivalent, and only one of them is
- * explored. The arguments are at the implementations and listed in docs/explanation/reductions.md. Each is one bit of
+ * explored. The arguments are at the implementations and listed in docs/explanation/how-the-search-works.md. Each is one bit of
  * `Problem.reductions`, and test/prove/reduced.test.ts compares them with the unreduced run.
  */
 

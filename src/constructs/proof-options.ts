@@ -35,7 +35,7 @@ export interface ProofOptions {
    * The path of a cluster profile: the nodes, storage classes and volumes of the cluster.
    *
    * @default - enough nodes for every replica, and every storage class that is named
-   * @see docs/how-to/describe-your-cluster.md
+   * @see docs/reference/cluster-profile.md
    */
   readonly cluster?: string;
 

@@ -7,14 +7,14 @@ import { failuresOf, synthesizedFiles } from './prover';
  * Proves the StatefulSets of an app during its synthesis, in any language: in `cdk8s synth`, `app.synth()` and
  * `Testing.synth(chart)`.
  *
- * @see docs/how-to/prove-in-synth.md
+ * @see docs/how-to/prove-a-repository.md
  */
 export class Proof {
   /**
    * Makes the synthesis fail with the report of the command line if a guarantee is refuted or the proof is
    * inconclusive.
    *
-   * The proof takes longer than the synthesis: docs/how-to/prove-in-synth.md has measurements. Identical sets are
+   * The proof takes longer than the synthesis: docs/how-to/prove-a-repository.md has measurements. Identical sets are
    * proved once.
    *
    * @param scope an app for all its charts, a chart for itself and its nested charts, or a construct for its chart

@@ -16,7 +16,7 @@ export type Undisturbed = Omit<
 type Verdict = Claim['verdict'];
 
 /**
- * The scenarios, written independently of the prover from docs/reference/scenarios.md, to detect a prover that leaves
+ * The scenarios, written independently of the prover from docs/reference/command-line.md, to detect a prover that leaves
  * out events of a scenario.
  */
 export interface Scenario {
@@ -68,7 +68,7 @@ const FREE: Partial<Problem> = {
 const ANY_NUMBER = 2 * MAX_SLOTS;
 
 /**
- * A window of two ordinals is enough for any number of replicas (docs/explanation/every-replica-count.md). A proof
+ * A window of two ordinals is enough for any number of replicas (docs/explanation/how-the-search-works.md). A proof
  * leaves out guards that only prevent actions; a refutation must hold with them.
  */
 function twoOrdinals(

@@ -151,7 +151,7 @@ describe('the schema for editors', () => {
   });
 
   test('accepts the example of the docs, which the reader takes too', () => {
-    const page = readFileSync(join(ROOT, 'docs/reference/settings.md'), 'utf8');
+    const page = readFileSync(join(ROOT, 'docs/reference/command-line.md'), 'utf8');
     const [, example] = /```yaml cdk8s-stateful\.yaml\n([^]*?)```/.exec(page)!;
     expect(mistakes(example)).toEqual([]);
     validate(load(example));

@@ -20,7 +20,7 @@ import { CONFLICT, FAILED, NOT_FOUND } from '../../src/cluster/write';
  * a step of the wide model were missing in the narrow one, proofs would be wrong; if the narrow model had further
  * steps, refutations would be wrong.
  * Method: random runs of the wide model with fixed seeds, projected to narrow states step by step.
- * docs/explanation/exact-and-small.md describes the differences.
+ * conformance/README.md describes the differences.
  */
 
 const ALL = process.env.WIDE === 'all';
@@ -137,7 +137,7 @@ describe('one claim represents all claims of an ordinal: the one that its pod wa
   const claims = 2;
   const isOfClaim = (step: number) => [VOLUMES, COLLECTOR, PROTECTION].includes(actorOf(step));
   const forOne = (step: number) => isOfClaim(step) ? label(actorOf(step), Math.floor(objectOf(step) / claims), 0) : step;
-  // With both policies Delete under Parallel, the owner of only one claim may be removed (exact-and-small.md).
+  // With both policies Delete under Parallel, the owner of only one claim may be removed (conformance/README.md).
   const kinds = KINDS.filter(([, { parallel, whenScaledDelete }]) => !(parallel && whenScaledDelete));
 
   test.each(kinds)('%s', (_, change) => {
@@ -158,7 +158,7 @@ describe('a refused write leads to the same states', () => {
       .map(({ row }) => isMerged(narrow, before, row))));
     return { refused: steps.length > 0, apart: steps.filter((merged) => !merged).length };
   };
-  // Without a rollingUpdate block, a failed sync still writes a status that later syncs read (exact-and-small.md).
+  // Without a rollingUpdate block, a failed sync still writes a status that later syncs read (conformance/README.md).
   const kinds = (parallel: boolean) => KINDS.filter(([, change]) => (change.parallel ?? false) === parallel && !change.noRollingUpdateBlock);
 
   test.each(kinds(false))('%s: as if the sync had been cut short there', (_, change) => {

@@ -1,36 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
-import { tmpdir } from 'os';
+import { readFileSync } from 'fs';
 import { join } from 'path';
-import { blocksOf, changed, commandsOf, shows } from './page';
-import { CORE } from '../../src/cli/core';
+import { blocksOf } from './page';
 import { readClusterProfile } from '../../src/environment/profile';
-import { runCli } from '../cli/fake';
 
-/** Goal: the examples in the pages on cluster profiles work, and print what the pages show. */
-const DOCS = join(__dirname, '../../docs');
-const guide = readFileSync(join(DOCS, 'how-to/describe-your-cluster.md'), 'utf8');
-const reference = readFileSync(join(DOCS, 'reference/cluster-profile.md'), 'utf8');
-
-/** Follows the guide: creates its files, applies its changes and runs its commands, in order. */
-test('the guide shows the output of its commands', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
-  const before = process.cwd();
-  process.chdir(folder);
-  try {
-    const ran = guide.match(/^```[^\n]*\n[^]*?^```$/gm)!.flatMap((part) => {
-      for (const { language, name, text } of blocksOf(part)) {
-        if (language === 'yaml') writeFileSync(name, text);
-        if (language === 'diff') writeFileSync(name, changed(readFileSync(name, 'utf8'), text));
-      }
-      return commandsOf(part).map(({ command, output }) => ({ output, printed: runCli(command.replace('npx cdk8s-stateful ', '').split(' '), CORE).out }));
-    });
-    for (const { output, printed } of ran) if (!shows(output, printed)) expect(printed).toBe(output);
-    expect(ran).toHaveLength(2);
-  } finally {
-    process.chdir(before);
-    rmSync(folder, { recursive: true });
-  }
-});
+/** Goal: the page on cluster profiles has a valid example, and every field. */
+const reference = readFileSync(join(__dirname, '../../docs/reference/cluster-profile.md'), 'utf8');
 
 const profile = blocksOf(reference).find(({ name }) => name === 'profile')!.text;
 

@@ -48,12 +48,7 @@ test.each(shown)('$command', ({ command, output }) => {
   else if (!shows(output, out)) expect(out).toBe(output);
 });
 
-test('each claim has a section with a command, and a row that leads to it', () => {
-  const rows = [...page.matchAll(/^\| \[([^\]]+)\]\(#([^)]+)\) \| (.+) \|$/gm)];
-  const sections = page.split(/^## /m).slice(1).map((section) => ({ title: section.split('\n')[0], commands: blocksOf(section).filter(({ language }) => language === 'console').length }));
-  expect(rows.map(([, claim]) => claim.toLowerCase())).toEqual(sections.map(({ title }) => title.toLowerCase()));
-  // GitHub derives the anchors from the headings in this way.
-  expect(rows.map(([, , anchor]) => anchor)).toEqual(sections.map(({ title }) => title.toLowerCase().replace(/[^\w -]/g, '').replace(/ /g, '-')));
-  expect(sections.filter(({ commands }) => commands === 0)).toEqual([]);
-  expect(rows).toHaveLength(9);
+test('each claim has a command', () => {
+  const sections = page.split(/^## /m).slice(1);
+  expect(sections.map((section) => blocksOf(section).length)).toEqual(Array(9).fill(1));
 });

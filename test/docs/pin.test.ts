@@ -5,10 +5,10 @@ import { CORE } from '../../src/cli/core';
 import { runCli } from '../cli/fake';
 
 /** Goal: the page on tokens shows the output of its commands, and the token that `prove` prints. `npm run generate -- answers` updates both. */
-const PAGE = join(__dirname, '../../docs/how-to/pin-a-counterexample.md');
+const PAGE = join(__dirname, '../../docs/how-to/check-a-proof.md');
 const TOKENS = /\b1[\w-]{30,}(?![\w-])/g;
 const page = readFileSync(PAGE, 'utf8');
-const [prove, ...replays] = commandsOf(page);
+const [prove, ...replays] = commandsOf(page.split('## Keep a certificate')[0]);
 const printedBy = (command: string): string => runCli(command.split(' ').slice(2), CORE).out;
 
 test('the token of the page is the one that the report prints', () => {

@@ -42,7 +42,7 @@ function follow(text: string, prepare: () => void): { readonly followed: string;
         }
         const printed = runCli(wordsOf(command).slice(2), CORE).out;
         ran++;
-        if (process.env.REWRITE) return known.replace(`${command}\n${output}`, () => `${command}\n${printed}`);
+        if (process.env.REWRITE && !shows(output, printed)) return known.replace(`${command}\n${output}`, () => `${command}\n${printed}`);
         if (!shows(output, printed)) expect(printed).toBe(output);
         return known;
       }, part);
@@ -74,6 +74,6 @@ test('every command of the guide prints what the guide shows', () => {
   const end = rest.indexOf('\n## ');
   const repository = follow(`${before}${SECTION}${rest.slice(end)}`, () => undefined);
   const project = follow(rest.slice(0, end), initProject);
-  expect([repository.ran, project.ran]).toEqual([4, 1]);
+  expect([repository.ran, project.ran]).toEqual([2, 1]);
   if (process.env.REWRITE) writeFileSync(PAGE, repository.followed.replace(SECTION, () => `${SECTION}${project.followed}`));
 });

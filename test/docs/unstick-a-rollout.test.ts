@@ -57,7 +57,7 @@ test('the commands with files work', () => {
 
 test('the page has the command that gets the objects', () => {
   expect(page).toContain(`kubectl get ${LIVE_KINDS.join(',')} -o yaml | ${PIPED}`);
-  expect(shown.length).toBeGreaterThan(5);
+  expect(shown.length).toBeGreaterThan(2);
 });
 
 afterAll(() => {

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { build, QUIET } from './languages';
 import { emptyFolder } from './packed';
-import { block, expectedManifest, SYNTHESIZED } from './programs';
+import { block, expectedManifest, SYNTHESIZED, TRANSLATED } from './programs';
 import { run, succeed } from './shell';
 
 const MODULE = 'github.com/example/cdk8s-stateful-go/cdk8sstateful';
@@ -10,10 +10,10 @@ const CORE = 'github.com/cdk8s-team/cdk8s-core-go/cdk8s/v2';
 const CONSTRUCTS = 'github.com/aws/constructs-go/constructs/v10';
 
 test('the Go program in the documentation synthesizes the same manifest as the TypeScript program', () => {
-  const expected = expectedManifest();
+  const expected = expectedManifest(TRANSLATED);
   const module = join(build('go'), 'cdk8sstateful');
   const folder = emptyFolder();
-  writeFileSync(join(folder, 'main.go'), block('docs/how-to/use-from-go.md', 'go', 'NewStatefulDatabase('));
+  writeFileSync(join(folder, 'main.go'), block('docs/how-to/install.md', 'go', 'NewStatefulDatabase('));
   succeed('go', ['mod', 'init', 'example.com/shop'], folder);
   // Not every module proxy has every release, so use two releases near the lowest versions that go.mod requires. The
   // compiler needs `constructs` before 10.5.

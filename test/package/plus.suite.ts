@@ -5,7 +5,7 @@ import { COMMON_JS, expectedManifest, SYNTHESIZED, TYPESCRIPT } from './programs
 import { succeed } from './shell';
 
 /**
- * Checks the statements of docs/reference/cdk8s-plus.md about releases of cdk8s-plus that are not a peer dependency. npm installs them under the
+ * Checks the statements of docs/how-to/install.md about releases of cdk8s-plus that are not a peer dependency. npm installs them under the
  * name of the peer dependency: `npm install cdk8s-plus-28@npm:cdk8s-plus-33`.
  */
 const expected = expectedManifest();

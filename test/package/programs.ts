@@ -18,6 +18,21 @@ export const TYPESCRIPT = block('README.md', 'typescript', 'new StatefulDatabase
 /** The same program as a CommonJS module. */
 export const COMMON_JS = TYPESCRIPT.replace(/^import (\{.*\}) from ('.*');$/gm, 'const $1 = require($2);');
 
+/** The program that docs/how-to/install.md shows in Python, Java and Go. */
+export const TRANSLATED = `
+const { App, Chart, Size } = require('cdk8s');
+const { Engine, StatefulDatabase } = require('cdk8s-stateful');
+
+const app = new App();
+new StatefulDatabase(new Chart(app, 'shop'), 'db', {
+  engine: Engine.postgresql({ version: '17' }),
+  replicas: 3,
+  storage: Size.gibibytes(10),
+  credentialsSecretName: 'db-credentials',
+});
+app.synth();
+`;
+
 /** The file that the program writes. */
 export const SYNTHESIZED = 'dist/shop.k8s.yaml';
 
@@ -25,11 +40,11 @@ export const SYNTHESIZED = 'dist/shop.k8s.yaml';
  * The expected manifest: synthesized in this repository, with the compiled library and the peer versions in the lock
  * file.
  */
-export function expectedManifest(): string {
+export function expectedManifest(program: string = COMMON_JS): string {
   const folder = join(ROOT, 'dist/reference');
   mkdirSync(folder, { recursive: true });
   try {
-    writeFileSync(join(folder, 'main.js'), COMMON_JS);
+    writeFileSync(join(folder, 'main.js'), program);
     succeed(process.execPath, ['main.js'], folder);
     return readFileSync(join(folder, SYNTHESIZED), 'utf8');
   } finally {

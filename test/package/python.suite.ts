@@ -2,11 +2,11 @@ import { readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { build, QUIET } from './languages';
 import { emptyFolder } from './packed';
-import { block, expectedManifest, SYNTHESIZED } from './programs';
+import { block, expectedManifest, SYNTHESIZED, TRANSLATED } from './programs';
 import { run, succeed } from './shell';
 
-const PROGRAM = block('docs/how-to/use-from-python.md', 'python', 'StatefulDatabase(');
-const expected = expectedManifest();
+const PROGRAM = block('docs/how-to/install.md', 'python', 'StatefulDatabase(');
+const expected = expectedManifest(TRANSLATED);
 const wheels = build('python');
 const wheel = join(wheels, readdirSync(wheels).find((file) => file.endsWith('.whl'))!);
 const folder = emptyFolder();

@@ -74,7 +74,7 @@ interface Bug {
   /** The versions that have the bug. */
   readonly where: string;
   readonly title: string;
-  /** The report for upstream in docs/upstream, if there is no issue. */
+  /** The anchor of its section in docs/reference/known-bugs.md, if there is no issue. */
   readonly report?: string;
   readonly shown: readonly (Refuted | Proved | Scenario | Found | Explored | Recorded)[];
 }
@@ -163,7 +163,7 @@ const BUGS: readonly Bug[] = [
     id: 'young pods',
     where: 'from 1.37',
     title: 'under Parallel an update replaces at once all pods that have been ready for less than minReadySeconds',
-    report: 'parallel-min-ready-seconds',
+    report: 'all-young-pods-are-replaced-at-once',
     shown: [{
       how: 'refuted',
       manifest: web(`${PARALLEL}\n  minReadySeconds: 10`),
@@ -179,7 +179,7 @@ const BUGS: readonly Bug[] = [
     id: 'a stale claim',
     where: 'all',
     title: 'the controller waits for a claim that is being deleted, but does not watch claims, so the set stops',
-    report: 'stale-claim-stall',
+    report: 'a-replica-is-not-created-again',
     shown: [
       {
         how: 'refuted',
@@ -572,7 +572,7 @@ test('every listed bug has an entry', () => {
 
 /** The row of a bug on the page: its issues, what happens, in which versions, and links to its tests and rules. */
 function rowOf({ id, where, title, report, shown }: Bug): string {
-  const issues = report !== undefined ? `none, [a report](../upstream/${report}.md)` : !id.startsWith('#') ? 'none' : id.replace(' (', ', ').replace(')', '').replace(/#(\d+)/g, '[#$1](https://github.com/kubernetes/kubernetes/issues/$1)');
+  const issues = report !== undefined ? `none, [see above](#${report})` : !id.startsWith('#') ? 'none' : id.replace(' (', ', ').replace(')', '').replace(/#(\d+)/g, '[#$1](https://github.com/kubernetes/kubernetes/issues/$1)');
   const rule = (name: string) => `[${name}](guarantees/${name.replace('/', '-')}.md)`;
   const links = shown.flatMap((one): string[] => {
     switch (one.how) {

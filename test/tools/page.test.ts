@@ -31,16 +31,16 @@ const SECTIONS: { [E in Event]: [title: string, effects: Record<Effects[E], stri
 
 const nameOf = (tool: Controller): string => (tool === 'Helm' ? 'helmfile' : tool);
 
-function line({ tools, when, effect, unless, rest, source, isRead }: Row, effects: Record<string, string>, rows: readonly Row[]): string {
+function line({ tools, when, effect, unless, rest, isRead }: Row, effects: Record<string, string>, rows: readonly Row[]): string {
   const isOnly = rows.filter((each) => each.tools.includes(tools[0])).length === 1;
   const condition = when.map(({ description }) => description).join('; and ') || (isOnly ? 'always' : 'otherwise');
   const result = [effects[effect], rest, unless && `but ${unless}`].filter(Boolean).join('; ');
-  return `| ${tools.map(nameOf).join(', ')} | ${condition} | ${result} | ${source}${isRead ? ' (*read*)' : ''} |`;
+  return `| ${tools.map(nameOf).join(', ')} | ${condition} | ${result}${isRead ? ' (*read*)' : ''} |`;
 }
 
 const tables = (): string => Object.entries(SECTIONS).map(([event, [title, effects]]) => {
   const rows: readonly Row[] = TABLE[event as Event];
-  return [`## ${title}`, '', '| tool | if | then | source |', '|---|---|---|---|', ...rows.map((row) => line(row, effects, rows))].join('\n');
+  return [`### ${title}`, '', '| tool | if | then |', '|---|---|---|', ...rows.map((row) => line(row, effects, rows))].join('\n');
 }).join('\n\n');
 
 test('the page has all rows', () => {

@@ -1,4 +1,4 @@
-/** The fields of the settings file, described in docs/reference/settings.md. */
+/** The fields of the settings file, described in docs/reference/command-line.md. */
 import { kubernetesOf } from '../../environment/kubernetes';
 import type { Gates } from '../../kubernetes/gates';
 import { readConfiguration } from '../../manifest/configuration';

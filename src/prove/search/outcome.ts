@@ -12,7 +12,7 @@ export interface Exploration {
   readonly depth: number;
   /** States found but not expanded. Zero means that the search was exhaustive. */
   readonly frontier: number;
-  /** Whether reductions applied: see docs/explanation/reductions.md. */
+  /** Whether reductions applied: see docs/explanation/how-the-search-works.md. */
   readonly reduced?: true;
   readonly stopped?: Stopped;
   /** The number of ordinals in the window, in a proof for every replica count. */

@@ -1,0 +1,79 @@
+/** The tables of the manual that are made from the code. */
+import { Command } from 'commander';
+import { read } from './files';
+import type { Files } from './generators';
+import { COMMANDS, type Invocation } from '../src/cli/commands';
+import { GUARANTEES } from '../src/prove';
+import { GUARANTEES as EXPLORED } from '../src/prove/question/guarantees';
+import { SCENARIOS } from '../src/prove/question/scenarios';
+
+type Row = readonly string[];
+
+const COMMAND_LINE = 'docs/reference/command-line.md';
+const RULES = 'docs/reference/guarantees/README.md';
+
+const code = (text: string): string => `\`${text}\``;
+const table = (head: Row, rows: readonly Row[]): string =>
+  [`| ${head.join(' | ')} |`, `|${'---|'.repeat(head.length)}`, ...rows.map((row) => `| ${row.join(' | ')} |`)].join('\n');
+
+function commands(): readonly Command[] {
+  const root = new Command();
+  // A command uses its invocation only when it runs.
+  for (const add of COMMANDS) add(root, { terminal: {} } as Invocation);
+  return root.commands;
+}
+
+function commandsTable(): string {
+  const rows = commands().map((command) =>
+    [code(`${command.name()} ${command.usage().replace('[options] ', '')}`), command.description()]);
+  return table(['command', 'what it does'], rows);
+}
+
+/** Commands that declare an option with the same help share a row. */
+function optionsTable(): string {
+  const all = commands().flatMap((command) =>
+    command.options.map(({ flags, description }) => ({ flags, description, name: command.name() })));
+  const rows = all.map(({ flags, description }) => {
+    const names = all.filter((each) => each.flags === flags && each.description === description).map(({ name }) => name);
+    return [code(flags), names.join(', '), description];
+  });
+  return table(['option', 'commands', 'meaning'], [...new Map(rows.map((row) => [row.join(), row])).values()]);
+}
+
+function settingsTable(): string {
+  type Fields = Readonly<Record<string, { description?: string; items?: { properties?: Fields } }>>;
+  const rowsOf = (fields: Fields, prefix: string): Row[] => Object.entries(fields).flatMap(([name, field]) => [
+    ...field.description === undefined ? [] : [[code(prefix + name), field.description.replaceAll('*', '\\*')]],
+    ...rowsOf(field.items?.properties ?? {}, `${name}[].`),
+  ]);
+  return table(['field', 'meaning'], rowsOf(JSON.parse(read('docs/reference/settings.schema.json')).properties, ''));
+}
+
+const scenariosTable = (): string =>
+  table(['scenario', 'what happens'], SCENARIOS.map(({ name, title }) => [code(name), title]));
+
+/** Rules do not declare their severities, so that column is kept. The tests of the rules' pages check it. */
+function rulesTable(): string {
+  const present = read(RULES).split('\n').map((line) => line.split(' | '));
+  return table(['id', 'holds when', 'severity', 'decided'], GUARANTEES.map(({ id, title }) => {
+    const explored = EXPLORED.find((each) => each.id === id);
+    const decided = explored === undefined ? 'read' : `explored${explored.everyReplicaCount ? ', for every replica count' : ''}`;
+    const severities = present.find(([name]) => name.startsWith(`| [${id}]`))?.[2] ?? 'warning';
+    return [`[${id}](${id.replace('/', '-')}.md)`, title, severities, decided];
+  }));
+}
+
+const TABLES: Readonly<Record<string, () => string>> = {
+  commands: commandsTable,
+  options: optionsTable,
+  settings: settingsTable,
+  scenarios: scenariosTable,
+  rules: rulesTable,
+};
+
+/** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
+export const manualPages = (): Files => Object.fromEntries([COMMAND_LINE, RULES].map((path) => [
+  path,
+  read(path).replace(/(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g, (_, start, name, end) =>
+    `${start}\n${TABLES[name]()}\n${end}`),
+]));
