@@ -24,6 +24,9 @@ export const SCRIPTS_ANNOTATION = 'cdk8s-stateful/scripts';
 /** On the Job of a migration: `CONFIGMAP/KEY`, which it writes when it has succeeded, and for which pods wait. */
 export const MIGRATION_ANNOTATION = 'cdk8s-stateful/migration';
 
+/** The beginning of the name of the variable by which a container waits for that key. */
+export const MIGRATED_VARIABLE = 'MIGRATED_';
+
 /** The engine of a `StatefulDatabase`, such as `postgresql`. Advice for such a set names its properties. */
 export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
 

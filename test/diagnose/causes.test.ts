@@ -25,6 +25,11 @@ const ofOperator: Change = (find) => { find('StatefulSet').metadata.ownerReferen
 test.each<[string, RegExp, Change]>([
   ['image-of-update', /does not reach or trust the registry/, pullError('dial tcp: lookup registry.test: no such host')],
   ['image-of-update', /does not reach or trust the registry/, pullError('x509: certificate signed by unknown authority')],
+  ['secret-without-key', /whose migration has not succeeded yet .* kubectl logs .*name=migration/, (find) => {
+    const { spec, status } = find('Pod');
+    spec.containers[0].env = [{ name: 'MIGRATED_1', valueFrom: { configMapKeyRef: { name: 'db-shop-migrations', key: 'migration-5e6f7a8b' } } }];
+    status.containerStatuses[0].state.waiting.message = "couldn't find key migration-5e6f7a8b in ConfigMap shop/db-shop-migrations";
+  }],
   ['node-without-addresses', /storage driver disks.test does not run/, mountError('driver name disks.test not found in the list of registered CSI drivers')],
   ['node-without-addresses', /damaged file system .* snapshot/, mountError('\'fsck\' found errors on device /dev/sdb but could not correct them')],
   ['crash-of-one-member', /its volume is full .* claim data-db-2/, lastWords('could not write to file: No space left on device')],

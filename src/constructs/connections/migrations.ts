@@ -7,7 +7,7 @@ import { renderContainer } from './render-container';
 import { editRendered } from './rendered';
 import { Servers } from './servers';
 import { containersOf, differ, requirePod } from './workloads';
-import { MIGRATION_ANNOTATION } from '../../manifest/annotations';
+import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
 import { script } from '../engines/shared/script';
 import { refuse } from '../refuse';
 import { taskLabels } from '../task';
@@ -83,6 +83,7 @@ export class Migrations extends Construct {
     const model = application && requirePod(application).spec;
     const container = model?.containers.find((each) => each.image === image) ?? model?.containers[0];
     const record = script('shared/record-migration.sh', { token_folder: TOKEN_FOLDER });
+    const variables = { CONFIG_MAP: this.metadata.name, KEY: key, SET: this.servers.workload.name };
     return {
       restartPolicy: 'Never',
       serviceAccountName: this.metadata.name,
@@ -99,7 +100,7 @@ export class Migrations extends Construct {
         // The Job lacks the volumes to which the application writes.
         securityContext: container?.securityContext && { ...container.securityContext, readOnlyRootFilesystem: false },
       }],
-      containers: [apiContainer(this.servers, 'record', record, { CONFIG_MAP: this.metadata.name, KEY: key })],
+      containers: [apiContainer(this.servers, 'record', record, variables)],
       volumes: [TOKEN_VOLUME],
     };
   }
@@ -114,10 +115,11 @@ export class Migrations extends Construct {
         `Move it to '${namespace}', or leave it out of before`,
       );
     }
-    const variable = { name: `MIGRATED_${shortHash([name, key])}`, valueFrom: { configMapKeyRef: { key, name } } };
     editRendered(workload, (json) => {
       for (const container of containersOf(requirePod(workload, json))) {
-        container.env = [...container.env ?? [], variable];
+        const { env = [] } = container;
+        const number = env.filter((each) => each.name.startsWith(MIGRATED_VARIABLE)).length + 1;
+        container.env = [...env, { name: MIGRATED_VARIABLE + number, valueFrom: { configMapKeyRef: { key, name } } }];
       }
     });
   }

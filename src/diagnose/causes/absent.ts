@@ -1,7 +1,9 @@
 /** Secrets and ConfigMaps that the kubelet does not find, or that lack a key. */
 import { kubectl, patched } from '../../advice/kubectl';
+import { MIGRATED_VARIABLE } from '../../manifest/annotations';
 import type { JsonObject } from '../../manifest/objects';
 import { list, object, text } from '../../manifest/values';
+import { looking } from '../advice';
 import type { Cause, ExistingPod, Remedy } from '../cause';
 import { specOf } from '../live';
 import { allContainersIn } from '../pod';
@@ -61,6 +63,7 @@ export function absence(context: ExistingPod, reported: Reference, evidence: rea
   const holder = context.live.find(kind, name, context.workload.namespace);
   const lacking = holder === undefined ? reported.key : needed.find((each) => !hasKey(holder, each));
   if (holder !== undefined && lacking === undefined) return undefined;
+  if (isOfMigration(context.pod, reported)) return migration(context, name, evidence);
   return {
     id: 'configuration',
     stage: 'start',
@@ -70,6 +73,24 @@ export function absence(context: ExistingPod, reported: Reference, evidence: rea
     remedy: lacking === undefined ? creation(context, reported, needed) : completion(context, reported, lacking),
     persistsIn: (template) =>
       referencesIn(template).some((each) => isSame(each) && (lacking === undefined || each.key === lacking)),
+  };
+}
+
+const isOfMigration = (pod: JsonObject, { kind, name }: Reference): boolean =>
+  kind === 'ConfigMap' && allContainersIn(specOf(pod)).flatMap((container) => list(container, 'env')).some((variable) =>
+    text(variable, 'name').startsWith(MIGRATED_VARIABLE) &&
+    text(object(object(variable, 'valueFrom'), 'configMapKeyRef'), 'name') === name);
+
+/** The Job of `addMigration` writes the key. A key that is added by hand would start the pod on the old tables. */
+function migration({ workload }: ExistingPod, configMap: string, evidence: readonly Evidence[]): Cause {
+  const pods = '--selector=app.kubernetes.io/name=migration';
+  return {
+    id: 'configuration',
+    stage: 'start',
+    which: 'whose migration has not succeeded yet',
+    why: `its Job then writes a key of the ConfigMap ${configMap}; do not add that by hand`,
+    evidence,
+    look: looking(kubectl(workload, ['logs', pods, '--container=migrate', '--prefix', '--ignore-errors'])),
   };
 }
 
