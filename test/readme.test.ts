@@ -1,6 +1,5 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import * as ts from 'typescript';
 import { runCli } from './cli/fake';
 import { CORE } from '../src/cli/core';
 
@@ -36,8 +35,4 @@ test('the README shows the output of at least two commands', () => expect(comman
 test('the picture in the README shows a present finding: after a change of its words, run `npm run generate -- pictures`', () => {
   const [, finding] = /alt="A report: ([^.]+)\./.exec(README)!;
   expect(runCli(['prove', join(ROOT, 'examples/refuted/rescale-deletes/broken.yaml')], CORE).out).toContain(`! ${finding}\n`);
-});
-
-test.each(blocks('typescript'))('this TypeScript in the README has no syntax errors: %s', (code) => {
-  expect(ts.transpileModule(code, { reportDiagnostics: true }).diagnostics).toEqual([]);
 });

@@ -18,14 +18,20 @@ const program = (name: string): string => join(folder, 'node_modules/.bin', name
 const TUTORIAL = readFileSync(join(ROOT, 'docs/tutorials/first-database.md'), 'utf8');
 const MAIN = blocksOf(TUTORIAL).filter(({ language }) => language === 'typescript').at(-1)!.text;
 
-test('objects of cdk8s-plus-33 in the properties give the error that the page quotes', () => {
-  writeFileSync(join(folder, 'main.ts'), MAIN.replace('cdk8s-plus-28', 'cdk8s-plus-33'));
-  expect(run(program('tsc'), ['--noEmit'], folder).stdout).toContain('Types have separate declarations of a private property');
+const WITH_33 = MAIN.replace('cdk8s-plus-28', 'cdk8s-plus-33');
+
+test('a Deployment of cdk8s-plus-33 in clients gives the error that the page quotes, and Peer.of removes it', () => {
+  const errorsWith = (client: string): string => {
+    const more = `new StatefulDatabase(chart, 'other', { engine: Engine.etcd({ version: '3.7.1' }), replicas: 1, storage: Size.gibibytes(1), clients: [${client}] });`;
+    writeFileSync(join(folder, 'main.ts'), `import * as stateful from 'cdk8s-stateful';\n${WITH_33}${more}\nexport { stateful };\n`);
+    return run(program('tsc'), ['--noEmit'], folder).stdout;
+  };
+  expect(errorsWith('api')).toContain('Types have separate declarations of a private property');
+  expect(errorsWith('stateful.Peer.of(api)')).toBe('');
 });
 
-test('the database of the tutorial, beside an object of cdk8s-plus-33, compiles and is proved', () => {
-  const beside = "new ConfigMap(shop, 'settings');\nexport { shop };\napp.synth();";
-  writeFileSync(join(folder, 'main.ts'), `import { ConfigMap } from 'cdk8s-plus-33';\n${MAIN.replace('app.synth();', beside)}`);
+test('the program of the tutorial, with cdk8s-plus-33, compiles and is proved', () => {
+  writeFileSync(join(folder, 'main.ts'), `${WITH_33}export { chart as shop };\n`);
   writeFileSync(join(folder, 'main.test.ts'), "import 'cdk8s-stateful/jest';\nimport { shop } from './main';\ntest('proved', () => expect(shop).toBeProved());\n");
   succeed(program('tsc'), ['--build'], folder);
   succeed(process.execPath, ['main.js'], folder);

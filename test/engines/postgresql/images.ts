@@ -42,8 +42,12 @@ function withPatroni(image: Image): Image {
   return { ...image, environment, build: `${image.build}\n${run}`, stopSignal: 'SIGTERM' };
 }
 
+/** https://github.com/cloudnative-pg/pgbouncer-containers, with the package of Debian in place of that of PGDG. */
+const PGBOUNCER: Image = { packages: ['pgbouncer'], users: { pgbouncer: 998 }, user: 998, build: 'ln -s /usr/sbin/pgbouncer /usr/bin/pgbouncer' };
+
 /** The stand-in for an image that the manifests name. */
 export function postgresqlImage(name: string): Image {
+  if (name.includes('pgbouncer')) return PGBOUNCER;
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;
   const plain = official(/:(?:pg)?(\d+)/.exec(name)![1]);

@@ -1,0 +1,112 @@
+/**
+ * Goal: an application with a URL, an odd password and certificates reaches PostgreSQL through the pooler. It keeps
+ * writing while a migration fails, and while its password is rotated.
+ */
+import { ApiObject, Chart, JsonPatch, Size, Testing } from 'cdk8s';
+import { postgresqlImage } from './images';
+import { Credentials, Engine, LogicalDatabaseOptions, StatefulDatabase } from '../../../src';
+import { POOLER_IMAGE } from '../../../src/constructs/connections/pooler';
+import { CURL_IMAGE } from '../../../src/constructs/engines/shared/curl-image';
+import { Cluster } from '../../nodes/cluster';
+import { Pod } from '../../nodes/pod';
+import { authority } from '../shared/authority';
+
+const IMAGE = 'postgres:17-trixie';
+const ODD = 'it\'s "a\\b" $HOME %41:/@?#& ä\n';
+const CREATE = 'CREATE TABLE IF NOT EXISTS items (id serial)';
+const WRITE = `trap exit TERM
+while true; do psql -XAtq "$DATABASE_URL" -c 'INSERT INTO items DEFAULT VALUES' && echo written || echo failed; sleep 0.3; done`;
+
+let cluster: Cluster;
+const writers = new Set<Pod>();
+
+function apply(migration: string, options: LogicalDatabaseOptions = { credentials: Credentials.fromSecretName('shop') }): void {
+  const chart = new Chart(Testing.app(), 'shop', { namespace: cluster.namespace });
+  const orders = new StatefulDatabase(chart, 'orders', {
+    engine: Engine.postgresql({ version: '17' }),
+    replicas: 1,
+    storage: Size.gibibytes(1),
+    credentials: Credentials.generated(),
+    tlsSecretName: 'certificate',
+    clients: [],
+  });
+  const labels = { app: 'api' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'api', image: IMAGE, command: ['sh', '-c', WRITE] }] } };
+  const api = new ApiObject(chart, 'api', { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'api' }, spec: { selector: { matchLabels: labels }, template } });
+  const shop = orders.addDatabase('shop', options);
+  shop.connect(api, { url: 'DATABASE_URL' });
+  shop.addMigration({ image: IMAGE, command: ['psql', '$(DATABASE_URL)', '-c', migration], before: [api] })
+    .addJsonPatch(JsonPatch.add('/spec/backoffLimit', 0));
+  orders.addPooler();
+  cluster.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'List', items: Testing.synth(chart) });
+}
+
+const podsOf = (prefix: string): Pod[] => [...cluster.pods.values()].filter(({ name, stopping }) => name.startsWith(prefix) && !stopping);
+
+/** Waits until there is one pod of the application, and it has written more rows. */
+async function writes(): Promise<Pod> {
+  await cluster.type('kubectl rollout status deployment/api').catch((error) => { throw new Error(`${error.message}\n${cluster.describe()}`); });
+  await cluster.until('one pod is left', () => podsOf('api-').length === 1);
+  const [pod] = podsOf('api-');
+  writers.add(pod);
+  const before = pod.log('api').length;
+  await cluster.until('it writes', () => pod.log('api').slice(before).includes('written'));
+  return pod;
+}
+
+const failures = (): string[] => [...writers].flatMap((pod) => pod.log('api').split('\n')).filter((line) => !['written', ''].includes(line));
+const query = async (pod: Pod, statement: string) => (await cluster.exec(pod.name, 'api', ['sh', '-c', `psql -XAtq "$DATABASE_URL" -c "${statement}"`])).stdout;
+
+beforeAll(() => {
+  const certificate = authority('DNS:*.orders-headless,DNS:orders-read-write,DNS:orders-pooler');
+  cluster = new Cluster({ imageOf: postgresqlImage, secrets: { certificate, shop: { password: ODD } } });
+  cluster.enforcesPolicies = true;
+  cluster.load(IMAGE, CURL_IMAGE, POOLER_IMAGE);
+});
+
+afterAll(() => cluster.end());
+
+test('one apply gives a migrated database, through the pooler and encrypted on both sides', async () => {
+  apply(CREATE);
+  const pod = await writes();
+  const [pooler] = podsOf('orders-pooler-');
+  expect(await query(pod, 'SELECT ssl, host(inet_client_addr()) FROM pg_stat_ssl WHERE pid = pg_backend_pid()')).toBe(`t|${pooler.address}\n`);
+  expect(pooler.log('pgbouncer')).toMatch(/login attempt: db=shop user=shop tls=TLS/);
+});
+
+test('a pod that is not connected reaches neither the server nor the pooler', async () => {
+  const command = ['sh', '-c', 'for host in orders-read-write orders-pooler; do pg_isready -t 3 -h $host; done; true'];
+  const { stdout } = await cluster.run('stranger', { spec: { containers: [{ name: 'stranger', image: IMAGE, command }] } });
+  expect(stdout).toBe('orders-read-write:5432 - no response\norders-pooler:5432 - no response\n');
+});
+
+test('after a failed migration no new pod starts, and the old one goes on; a corrected one releases it', async () => {
+  const [old] = podsOf('api-');
+  const before = old.log('api').length;
+  apply('SELECT 1 / 0');
+  await cluster.until('the migration has failed', () => podsOf('orders-shop-migrate-').some(({ status }) => status.phase === 'Failed'));
+  const waiting = () => podsOf('api-').find((pod) => pod !== old)?.statuses[0]?.state.waiting?.message ?? '';
+  await cluster.until('the new pod waits', () => /couldn't find key migration-\w+ in ConfigMap/.test(waiting()));
+  expect(podsOf('api-').filter(({ ready }) => ready)).toEqual([old]);
+  // The command of `diagnose`.
+  expect(await cluster.type('kubectl logs --selector=app.kubernetes.io/name=migration --container=migrate --prefix --ignore-errors')).toContain('division by zero');
+  apply('ALTER TABLE items ADD COLUMN IF NOT EXISTS price int');
+  expect(await query(await writes(), 'SELECT count(price) FROM items')).toBe('0\n');
+  expect(old.log('api').slice(before)).not.toContain('failed');
+});
+
+test('the password is rotated without a failed write, and without a new pod of the pooler', async () => {
+  const poolers = podsOf('orders-pooler-');
+  apply('ALTER TABLE items ADD COLUMN IF NOT EXISTS price int', { passwordVersion: 2 });
+  expect(await query(await writes(), 'SELECT session_user')).toBe('shop_v2\n');
+  expect(podsOf('orders-pooler-')).toEqual(poolers);
+  expect(failures()).toEqual([]);
+});
+
+test('a pooler that stops lets a running transaction end', async () => {
+  const [[api], [pooler]] = [podsOf('api-'), podsOf('orders-pooler-')];
+  const answer = query(api, "SELECT 'done' FROM pg_sleep(12)");
+  await cluster.until('the query runs', async () => await query(api, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") === '1\n');
+  await cluster.delete(pooler.name);
+  expect(await answer).toBe('done\n');
+});
