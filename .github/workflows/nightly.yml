@@ -62,8 +62,8 @@ jobs:
       - run: git config --global --add safe.directory '*'
       - run: .ci/run thorough
   tutorial:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 45
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: 60
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -72,6 +72,10 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
       - run: .ci/run tutorial
   node:
     runs-on: ubuntu-24.04

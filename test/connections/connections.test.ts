@@ -115,6 +115,7 @@ describe('connect', () => {
     ["has no container 'web': the application would not get its connection settings. In containers, write any of 'api'", deployment, { containers: ['web'] }],
     ['gets the variable PGHOST twice', (chart) => deployment(chart, 'api', [{ name: 'PGHOST', value: 'other' }])],
     ["url is 'postgres://db'", deployment, { url: 'postgres://db' }],
+    ["service is 'standby': the engine postgresql has no such Service at the port 5432. Write one of read-write, read-only", deployment, { service: 'standby' }],
     ["secretName is 'a b'", deployment, { secretName: 'a b' }],
   ])('refuses: %s', (message, create, options = {}) => {
     const chart = chartIn();

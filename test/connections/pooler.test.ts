@@ -18,11 +18,12 @@ test('applications go through the pooler, unless they opt out; migrations do not
     const shop = servers.addDatabase('shop');
     shop.connect(deployment(chart, 'api'));
     shop.connect(deployment(chart, 'listener'), { pooled: false });
+    shop.addReader('reports').connect(deployment(chart, 'dashboard'), { service: 'read-only' });
     shop.addMigration({ image: 'shop:1' });
     deployment(chart, 'stranger');
   });
-  expect(['api', 'listener', 'orders-shop-migrate'].map((name) => variablesOf(named(objects, name)).PGHOST))
-    .toEqual(['orders-pooler', 'orders-read-write', 'orders-read-write']);
+  expect(['api', 'listener', 'dashboard', 'orders-shop-migrate'].map((name) => variablesOf(named(objects, name)).PGHOST))
+    .toEqual(['orders-pooler', 'orders-read-write', 'orders-read-only', 'orders-read-write']);
   expect(admitted(objects)).toContain('orders-pooler');
   expect(admitted(objects, 'orders-pooler')).toContain('api');
   expect(admitted(objects, 'orders-pooler')).not.toContain('stranger');

@@ -46,7 +46,7 @@ export class Tutorial {
     const before = process.cwd();
     process.chdir(this.folder);
     try {
-      if (args[0] === 'cdk8s-stateful') return runCli(args.slice(1), CORE).out;
+      if (args[0] === 'cdk8s-stateful') return runCli(args.slice(1), CORE).out.replace(/(?<=-migrate-)[0-9a-f]{8}/g, '...');
       if (command === 'npx tsc && node main.js') runProgram(readFileSync('main.ts', 'utf8'));
       else if (program === 'cp') cpSync(args[1], args[2], { recursive: true });
       else throw new Error(`the test does not know the command ${command}`);

@@ -40,7 +40,8 @@ export class Connection {
     const { url, secretName } = options;
     const authority = certificateFile(servers, 'ca.crt');
     this.authority = authority && (secretName ? { secretName, key: 'ca.crt' } : authority);
-    const { url: parts } = this.settings();
+    const { url: parts, port } = this.settings();
+    this.requireService(port);
     if (url !== undefined && !parts) {
       refuse(
         object,
@@ -130,6 +131,18 @@ export class Connection {
 
   private authorityFolder(): string {
     return `/etc/${this.authorityVolume()}`;
+  }
+
+  private requireService(port: number): void {
+    const { options: { service }, servers: { engine, request } } = this;
+    const names = engine.clientServices(request).filter((each) => each.port === port).map(({ name }) => name);
+    if (service === undefined || names.includes(service)) return;
+    refuse(
+      this.object,
+      `service is '${service}'`,
+      `the engine ${engine.applicationName} has no such Service at the port ${port}`,
+      `Write one of ${names.join(', ')}`,
+    );
   }
 
   private requireOptions(): void {

@@ -27,7 +27,7 @@ export class DatabaseConnections {
   /** Gives the pods of a workload the settings for a login, and lets them through the NetworkPolicy. */
   public connect(login: Login, workload: IConstruct, options: ConnectOptions = {}): void {
     this.add(login, workloadObject(workload), options, {
-      service: () => (this.pooler && options.pooled !== false ? POOLER : undefined),
+      service: () => options.service ?? (this.pooler && options.pooled !== false ? POOLER : undefined),
       forms: () => [options.url],
     });
   }

@@ -27,6 +27,13 @@ export interface ConnectOptions {
   readonly secretName?: string;
 
   /**
+   * A Service of the engine, such as `read-only`. The workload then does not use the pooler.
+   *
+   * @default - the Service that takes writes
+   */
+  readonly service?: string;
+
+  /**
    * Whether the workload connects through the pooler, if `addPooler` adds one. Write `false` for a workload that needs
    * a session of its own, for example for `LISTEN`.
    *

@@ -29,11 +29,6 @@ class WorkloadPeer implements kplus.INetworkPolicyPeer, kplus.IPodSelector {
     this.node = object.node;
   }
 
-  /** `IConstruct` has this method since constructs 10.5. */
-  public with(): never {
-    throw new Error(`${this.node.path}: apply mixins to the workload, not to its Peer.`);
-  }
-
   public toPodSelectorConfig(): kplus.PodSelectorConfig {
     const { podSelector, namespace } = podsOf(this.object);
     const labelSelector = kplus.LabelSelector.of();

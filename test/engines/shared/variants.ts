@@ -23,7 +23,7 @@ function synthesize(props: StatefulDatabaseProps): any[] {
   const database = new StatefulDatabase(chart, 'db', props);
   if (props.metrics && props.engine.applicationName === 'postgresql') {
     database.addPooler();
-    database._accounts.connections.addMigration({ database: 'shop', user: 'shop', secretName: 'shop' }, { image: 'shop:1' });
+    database.database('shop').addMigration({ image: 'shop:1' });
   }
   return Testing.synth(chart);
 }

@@ -1,0 +1,29 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { Size, Testing } from 'cdk8s';
+import { deployment, named, variablesOf } from './clients';
+import { Credentials, DatabaseEngine, Engine, StatefulDatabase } from '../../src';
+
+/** Goal: the page names the variables and the URL that each engine gives, and its host is a Service with that port. */
+const PAGE = readFileSync(join(__dirname, '../../docs/how-to/connect-an-application.md'), 'utf8');
+
+test.each<[string, DatabaseEngine]>([
+  ['PostgreSQL', Engine.postgresql({ version: '17' })],
+  ['MySQL, MariaDB', Engine.mysql({ version: '8.4' })],
+  ['MySQL, MariaDB', Engine.mariadb({ version: '11.8' })],
+  ['MongoDB', Engine.mongodb({ version: '8.0' })],
+])('%s', (title, engine) => {
+  const chart = Testing.chart();
+  const shop = new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: Size.gibibytes(1), credentials: Credentials.generated() }).addDatabase('shop', { user: 'clerk' });
+  shop.connect(deployment(chart, 'plain'));
+  shop.connect(deployment(chart, 'api'), { url: 'URL' });
+  const objects = Testing.synth(chart);
+  const [, variables, pattern] = PAGE.split('\n').find((line) => line.startsWith(`| ${title} |`))!.split(' | ');
+  expect(Object.keys(variablesOf(named(objects, 'plain')))).toEqual(expect.arrayContaining(variables.match(/(?<=`)[A-Z_]+(?=`)/g)!));
+
+  const { URL: url } = variablesOf(named(objects, 'api'));
+  const { hostname, port } = new URL(url);
+  const parts: { [word: string]: string } = { USER: 'clerk', PASSWORD: '$(URL_PASSWORD)', HOST: hostname, DATABASE: 'shop', NAME: 'db' };
+  expect(url).toBe(pattern.split('`')[1].replace(/[A-Z]{4,}/g, (word) => parts[word]));
+  expect(objects.find(({ kind, metadata }) => kind === 'Service' && metadata.name === hostname).spec.ports).toMatchObject([{ port: Number(port) }]);
+});
