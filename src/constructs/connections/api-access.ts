@@ -6,6 +6,7 @@ import { variable } from './variables';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
 
 export const TOKEN_FOLDER = '/token';
+const NOBODY = 65534;
 
 export interface Metadata {
   readonly name: string;
@@ -42,7 +43,10 @@ export const TOKEN_VOLUME = {
 };
 
 /** A rendered container for a script that includes kubernetes-api.sh. Its pod needs `TOKEN_VOLUME`. */
-export function apiContainer({ props }: Servers, name: string, text: string, variables: { [name: string]: string }) {
+export function apiContainer(
+  { props }: Servers, name: string, text: string, variables: { [name: string]: string },
+): { readonly volumeMounts: object[]; readonly [field: string]: unknown } {
+  const { user = NOBODY } = props.securityContext ?? props.engine.securityContext;
   return {
     name,
     image: props.accounts?.image ?? CURL_IMAGE,
@@ -50,8 +54,8 @@ export function apiContainer({ props }: Servers, name: string, text: string, var
     env: Object.entries(variables).map(([each, value]) => variable(each, value)),
     resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },
     // The image names its user, and the kubelet can only check a number.
-    securityContext: { ...RESTRICTED, runAsUser: (props.securityContext ?? props.engine.securityContext).user ?? 65534 },
-    volumeMounts: [{ name: TOKEN_VOLUME.name, mountPath: TOKEN_FOLDER, readOnly: true }] as object[],
+    securityContext: { ...RESTRICTED, runAsUser: user },
+    volumeMounts: [{ name: TOKEN_VOLUME.name, mountPath: TOKEN_FOLDER, readOnly: true }],
   };
 }
 

@@ -15,7 +15,7 @@ import * as kplus from '../kplus';
 import { refuse } from '../refuse';
 import { taskLabels } from '../task';
 
-/** The workloads that use one StatefulDatabase. They may come in any order, so all is decided when they are rendered. */
+/** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
 export class DatabaseConnections {
   private readonly connections: Connection[] = [];
   private readonly handedOut: kplus.EnvValue[] = [];

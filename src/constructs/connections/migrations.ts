@@ -50,11 +50,12 @@ export class Migrations extends Construct {
     const key = this.requireKey(options);
     const { name: configMap, namespace, labels } = this.metadata;
     const name = labelFrom(`${this.servers.workload.name}-${this.database}`, MIGRATE, MAX_NAME);
+    const spec = Lazy.any({ produce: () => this.pod(options, key, before[0]) });
     const job = new ApiObject(this, key, {
       apiVersion: 'batch/v1',
       kind: 'Job',
       metadata: { name, namespace, labels, annotations: { [MIGRATION_ANNOTATION]: `${configMap}/${key}` } },
-      spec: { template: { metadata: { labels }, spec: Lazy.any({ produce: () => this.pod(options, key, before[0]) }) } },
+      spec: { template: { metadata: { labels }, spec } },
     });
     job.addDependency(...this.rights);
     connect(job);
