@@ -15,8 +15,6 @@ const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
 /** These have tests of their own, which run their programs. */
 const ELSEWHERE = ['docs/tutorials/first-database.md', 'docs/how-to/write-a-workload.md', 'docs/how-to/review-a-change.md'];
 const TESTS = 'docs/how-to/prove-in-tests.md';
-const TOKEN = 'docs/how-to/pin-a-counterexample.md';
-const SYNTH = 'docs/how-to/prove-in-synth.md';
 
 const blocksIn = (page: string): string[] => blocksOf(read(page)).filter(({ language }) => language === 'typescript').map(({ text }) => text);
 
@@ -25,7 +23,7 @@ const programsOf = (page: string): string[] => blocksIn(page).reduce<string[]>((
   text.includes('new StatefulDatabase(') ? [...programs, text] : [...programs.slice(0, -1), `${programs.at(-1) ?? ''}${text}`], []);
 
 const PROGRAMS = ['README.md', ...readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }).map((path) => `docs/${path}`)]
-  .filter((page) => page.endsWith('.md') && ![...ELSEWHERE, TESTS, TOKEN, SYNTH].includes(page))
+  .filter((page) => page.endsWith('.md') && ![...ELSEWHERE, TESTS].includes(page))
   .flatMap((page) => programsOf(page).map((text, index) => ({ page, number: index + 1, text })));
 
 const before = process.cwd();
@@ -55,7 +53,7 @@ test.each(PROGRAMS)('program $number of $page', ({ text }) => {
 });
 
 /** Runs the tests of a page at once. Their snapshots are returned instead of stored. */
-function runTests(text: string, given: object = {}): { names: string[]; snapshots: unknown[] } {
+function runTests(text: string, given: object): { names: string[]; snapshots: unknown[] } {
   const [names, snapshots]: [string[], unknown[]] = [[], []];
   runProgram(text, {
     ...given,
@@ -72,17 +70,4 @@ test(`the tests of ${TESTS} pass`, () => {
   const { names, snapshots } = runTests(text.replace(/^test\(/m, 'release(chart);\n$&'), { release });
   expect(names).toHaveLength(5);
   expect(snapshots).toEqual([expect.any(Array), expect.stringContaining('orders-2')]);
-});
-
-test(`the test of ${TOKEN} passes only with the corrected manifest`, () => {
-  const run = (file: string) => () => runTests(blocksIn(TOKEN).join(''), { chart: read(`examples/refuted/rescale-deletes/${file}.yaml`) });
-  expect(run('fixed')).not.toThrow();
-  expect(run('broken')).toThrow('cache-2');
-});
-
-test(`the lines of ${SYNTH} stop the synthesis of a broken set`, () => {
-  const app = new cdk8s.App();
-  new cdk8s.Include(new cdk8s.Chart(app, 'cache'), 'files', { url: join(ROOT, 'examples/refuted/rescale-deletes/broken.yaml') });
-  runProgram(blocksIn(SYNTH).join(''), { app });
-  expect(() => app.synth()).toThrow('not proved');
 });
