@@ -11,7 +11,7 @@ server=$!
 
 # Go on until the Service sends no more clients. On SIGINT, PgBouncer lets running transactions end; on SIGTERM it would
 # wait for clients that never disconnect. https://www.pgbouncer.org/usage.html#signals
-trap 'sleep 5; kill -INT "$server"; wait "$server"; exit' TERM INT
+trap 'sleep 5; kill -INT "$server"; wait "$server"; exit 0' TERM INT
 
 certificate() { cksum "$certificate_file" 2> /dev/null || true; }
 loaded=$(certificate)
