@@ -8,6 +8,7 @@ export const valkey: Descriptor = {
   sample: { name: 'cache' },
   modes: {
     'without-sentinel': { options: { sentinel: false }, since: '1.1.0' },
+    'standalone': { options: { standalone: true }, replicas: 1 },
     'named-primary': { options: { primaryName: 'mymaster' } },
   },
   applications: {

@@ -1,39 +1,41 @@
-# The parts of a start that are the same with and without Sentinel.
+# The parts of a start that all servers have.
 #
 # Values: lines_file (the lines of the user, if there are any).
 
-#include ../shared/supervise.sh
-#include ../shared/watch-certificates.sh
 #include modules.sh
 
-# configure NAME VALUE repeats until the server takes the setting.
-configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; do sleep 1; done; }
+# Functions are global, so applications may not use them. Redis 6.2 has none, and refuses the rule.
+case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
+
+# A user has the keys and channels of its databases. Client libraries send ROLE and INFO when they connect.
+rights_of() {
+  printf %s "resetchannels +@all -@admin -@dangerous $functions -script +script|load +script|exists +role +info"
+  declared grant | user=$1 awk -F '\t' '
+    $1 "" != ENVIRON["user"] { next }
+    $3 == "read-only" { printf " %%R~%s:* (resetchannels &%s:* +subscribe +psubscribe)", $2, $2; next }
+    { printf " ~%s:* &%s:*", $2, $2; writes = 1 }
+    END { if (!writes) printf " -@write" }'
+}
 
 # A power cut can leave zeros at the end of the append-only file, and the server would never start again.
-repair_log() {
-  for file in "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof"; do
-    if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
-    echo "$file ends with a write that a power cut has interrupted, which is removed."
-    echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
-  done
-}
+for file in "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof"; do
+  if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
+  echo "$file ends with a write that a power cut has interrupted, which is removed."
+  echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
+done
 
 reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
 
-# run_server LINES ARGUMENT... starts the server, with more lines in its configuration file.
+# run_server LINES ARGUMENT... starts the server, with more lines in its configuration file. It needs `apply_accounts`.
 run_server() {
-  lines=$1
-  shift
-  # Functions are global, so applications may not use them. Redis 6.2 has none, and refuses the rule.
-  case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
+  watch_certificates reload_certificates
   {
     listen_settings 6379
-    printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$lines"
+    printf '%s\n' "dir $DATA" "$1"
     { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
-    # Client libraries send ROLE and INFO when they connect.
-    acl_users +@all -@admin -@dangerous $functions -script '+script|load' '+script|exists' +role +info
+    acl_rules | sed 's/^/user /'
   } > "$DATA/server.conf"
-  echo "$primary" | save "$DATA/primary"
-  watch_certificates reload_certificates
+  shift
+  watch_accounts true apply_accounts &
   supervise "$server" "$DATA/server.conf" "$@"
 }

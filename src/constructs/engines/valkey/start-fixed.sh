@@ -3,8 +3,7 @@
 # server.
 
 . "$(dirname "$0")/library.sh"
-#include server.sh
-#include link.sh
+#include member.sh
 primary="$DATABASE-0.$SERVICE"
 
 # Replicas mirror their primary, so an empty primary would erase their data.
@@ -22,8 +21,6 @@ if [ "$me" = "$primary" ]; then
     pause
   done
 fi
-repair_log
-if [ "$me" = "$primary" ]; then run_server '' "$@"; fi
-watch_link &
+if [ "$me" = "$primary" ]; then run_member '' "$@"; fi
 # The address of the Service stays when the primary gets a new one, so no cache of DNS delays the replica.
-run_server "replicaof $DATABASE-read-write 6379" "$@"
+run_member "replicaof $DATABASE-read-write 6379" "$@"

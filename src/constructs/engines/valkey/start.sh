@@ -2,8 +2,7 @@
 # Starts the server, as primary or replica. Arguments: settings of the server.
 
 . "$(dirname "$0")/library.sh"
-#include server.sh
-#include link.sh
+#include member.sh
 
 # Prints EPOCH PRIMARY FLAGS from the Sentinel of each other server, highest epoch first.
 sentinel_views() {
@@ -68,7 +67,6 @@ watch_scale_down() {
   configure min-replicas-to-write 0
 }
 
-repair_log
 waiting=
 if [ ! -e "$DATA/primary" ]; then
   touch "$DATA/empty"
@@ -126,5 +124,4 @@ esac
 # A primary without replicas may have been replaced, so it refuses writes.
 required=0
 if [ "$replicas" -gt 1 ]; then required=1; watch_scale_down & fi
-watch_link &
-run_server "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
+run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"

@@ -1,4 +1,7 @@
 import { Duration } from 'cdk8s';
+import { valkeyAccounts } from './accounts';
+import { addMember, addStandalone, IMAGE, LINES_FILE, PORT, SENTINEL_PORT } from './containers';
+import { AccountSupport } from '../../accounts/account-support';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
@@ -7,39 +10,18 @@ import { refuse } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
-import { ApplicationDatabase, databaseVariables, Naming } from '../shared/application-databases';
-import { certificates, mountCertificates } from '../shared/certificates';
-import { configuration } from '../shared/configuration';
+import { ApplicationDatabase } from '../shared/application-databases';
+import { certificates } from '../shared/certificates';
 import { requireCredentials } from '../shared/credentials';
-import { addExporter, SMALL } from '../shared/exporter';
+import { addExporter } from '../shared/exporter';
 import { plannedMemory } from '../shared/memory';
-import { clientPorts, officialImage } from '../shared/official-image';
-import { PINNED, pinScripts, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
-import { UNPRIVILEGED } from '../shared/unprivileged';
 import { literal, values } from '../shared/values';
 
-const PORT = clientPorts('valkey/valkey').client;
-const SENTINEL_PORT = clientPorts('valkey/valkey').sentinel;
 const METRICS_PORT = 9121;
-const IMAGE = officialImage('valkey/valkey');
-const DATA = IMAGE.dataPath;
-const LINES = 'more.conf';
-const LINES_FILE = `${SCRIPTS}/${LINES}`;
-
-/**
- * Databases are prefixes of keys and channels. A colon follows them, so no database can match the keys of another.
- *
- * https://valkey.io/topics/acl/
- */
-const VALKEY_NAMING: Naming = {
-  engine: 'Valkey',
-  databases: { without: ' \t:*?[]\\"\'' },
-  roles: { reserved: /^default$/, without: ' \t\\"\'' },
-};
 
 /** Options of `Engine.valkey` and `Engine.redis`. */
 export interface ValkeyOptions {
@@ -48,7 +30,8 @@ export interface ValkeyOptions {
 
   /**
    * Applications, each with a user of its own. With the name `shop`, the user can use keys and channels that begin with
-   * `shop:`, and no others. `database.clientEnvironment(name)` has the connection settings for an application.
+   * `shop:`, and no others. `database.clientEnvironment(name)` has the connection settings for an application. A change
+   * restarts no server. `database.addDatabase` does the same, and generates the password.
    *
    * @default - none: all clients log in with the password of the servers
    */
@@ -77,9 +60,17 @@ export interface ValkeyOptions {
    * through the Service `<name>-read-write`; while that server is away, nobody can. Do not change it for a database
    * that has replicas: another server than ordinal 0 may have the latest writes.
    *
-   * @default true
+   * @default - true, unless the server is `standalone`
    */
   readonly sentinel?: boolean;
+
+  /**
+   * One server without Sentinel and without the code for replicas: the manifests are less than half as long. Clients
+   * connect as with `sentinel: false`. A change between the two restarts the server, which keeps its data.
+   *
+   * @default false - `replicas` can grow without a restart
+   */
+  readonly standalone?: boolean;
 
   /**
    * The name by which clients ask Sentinel for the primary. Set it before the first start.
@@ -143,7 +134,7 @@ export class Valkey extends SharedEngine {
     this.options = options;
     this.applicationName = product;
     this.image = `${product === 'valkey' ? 'valkey/valkey' : product}:${options.version}`;
-    this.hasSentinel = options.sentinel ?? true;
+    this.hasSentinel = options.sentinel ?? !options.standalone;
     this.needsMajority = this.hasSentinel;
     this.readinessModel = this.hasSentinel ? ReadinessModel.MAJORITY : ReadinessModel.ORDINAL_0;
   }
@@ -159,7 +150,7 @@ export class Valkey extends SharedEngine {
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
-    const { applicationName: name, hasSentinel, options: { configurationLines: lines } } = this;
+    const { applicationName: name, hasSentinel } = this;
     const isValkey = name === 'valkey';
     requireRelease(workload, {
       engine: isValkey ? 'Valkey' : 'Redis',
@@ -169,52 +160,17 @@ export class Valkey extends SharedEngine {
       example: isValkey ? '9.1' : '8.2',
     });
     requireNames(workload, this.options);
-    const common = {
-      image: request.image,
-      securityContext: UNPRIVILEGED,
-      envVariables: {
-        ...environment(workload, request, this.options),
-        ...databaseVariables(workload, this.databases, VALKEY_NAMING),
-      },
-    };
-    const containers = [
-      workload.addContainer({
-        ...common,
-        name,
-        command: ['sh', `${PINNED}/start.sh`],
-        args: Object.entries(this.settings(request)).flatMap(([setting, value]) => [`--${setting}`, value]),
-        ports: [{ number: PORT, name }],
-        resources: request.resources,
-        startup: probe('alive.sh', { failureThreshold: 360 }),
-        liveness: probe('alive.sh', { failureThreshold: 6 }),
-        readiness: probe('ready.sh', { periodSeconds: Duration.seconds(5) }),
-        lifecycle: hasSentinel ? leave('server') : undefined,
-      }),
-      ...hasSentinel ? [workload.addContainer({ ...common, ...sentinelContainer() })] : [],
-    ];
-    const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
-    const scripts = {
-      'library.sh': script('valkey/library.sh', { replicas_file: REPLICAS_FILE }),
-      'start.sh': script(hasSentinel ? 'valkey/start.sh' : 'valkey/start-fixed.sh', { lines_file: LINES_FILE }),
-      ...hasSentinel && {
-        'sentinel.sh': script('valkey/sentinel.sh'),
-        'leave.sh': script('valkey/leave.sh'),
-        'take-over.sh': script('valkey/take-over.sh'),
-      },
-      'alive.sh': script('valkey/alive.sh'),
-      'ready.sh': script('valkey/ready.sh'),
-    };
-    const files = configuration(workload, {
-      ...scripts,
-      ...lines && { [LINES]: lines.map((line) => `${line}\n`).join('') },
-      replicas: String(request.replicas),
-    });
-    for (const container of containers) {
-      container.mount(DATA, data);
-      container.mount(SCRIPTS, files, { readOnly: true });
-      mountCertificates(container, workload, request, CERTIFICATES);
-    }
-    pinScripts(workload, containers, files, scripts);
+    const args = Object.entries(this.settings(request)).flatMap(([setting, value]) => [`--${setting}`, value]);
+    const server = { ...this.options, name, args, hasSentinel, password: passwordOf(workload, request, this.options) };
+    if (!this.options.standalone) return addMember(workload, request, server);
+    requireAlone(workload, request, this.options);
+    return addStandalone(workload, request, server);
+  }
+
+  /** @internal */
+  public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
+    const { databases, hasSentinel, options: { version } } = this;
+    return valkeyAccounts(workload, request, { databases, hasSentinel, version });
   }
 
   public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
@@ -278,17 +234,16 @@ export class Valkey extends SharedEngine {
   }
 }
 
-const sentinelContainer = (): kplus.ContainerOpts => ({
-  name: 'sentinel',
-  command: ['sh', `${PINNED}/sentinel.sh`],
-  ports: [{ number: SENTINEL_PORT, name: 'sentinel' }],
-  resources: SMALL,
-  readiness: kplus.Probe.fromTcpSocket({ port: SENTINEL_PORT, periodSeconds: Duration.seconds(5) }),
-  lifecycle: leave('sentinel'),
-});
-
-const leave = (container: string): kplus.ContainerLifecycle =>
-  ({ preStop: kplus.Handler.fromCommand(['sh', `${PINNED}/leave.sh`, container]) });
+/** @throws if a standalone server would have peers */
+function requireAlone(workload: StatefulWorkload, { replicas }: DatabaseRequest, { sentinel }: ValkeyOptions): void {
+  if (replicas <= 1 && !sentinel) return;
+  refuse(
+    workload,
+    `a standalone server has ${sentinel ? 'a Sentinel' : `${replicas} replicas`}`,
+    'it has no code for replication, so each server would have data of its own',
+    'Leave standalone out. Without Sentinel, write sentinel: false in its place. The server keeps its data',
+  );
+}
 
 /** The `loadmodule` lines of the user. */
 function modulesOf({ configuration: { loadmodule } = {}, configurationLines = [] }: ValkeyOptions): string[] {
@@ -316,24 +271,6 @@ function requireNames(workload: StatefulWorkload, { primaryName, domain }: Valke
   }
 }
 
-/** The variables of library.sh. None depends on the number of replicas, so that scaling restarts no server. */
-function environment(
-  workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions,
-): { [name: string]: kplus.EnvValue } {
-  const { primaryName, domain } = options;
-  return {
-    POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
-    ...values({
-      SERVICE: domain ? `${workload.serviceName}.${domain}` : workload.serviceName,
-      DATABASE: workload.name,
-      DATA,
-      CERTIFICATES: request.tls ? CERTIFICATES : '',
-      ...primaryName && { PRIMARY_NAME: literal(primaryName) },
-    }),
-    PASSWORD: passwordOf(workload, request, options),
-  };
-}
-
 function task(
   workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions, commands: string,
 ): DatabaseTask {
@@ -347,19 +284,12 @@ function task(
   };
 }
 
-function probe(name: string, options: kplus.CommandProbeOptions): kplus.Probe {
-  return kplus.Probe.fromCommand(['sh', `${PINNED}/${name}`], {
-    periodSeconds: Duration.seconds(10),
-    timeoutSeconds: Duration.seconds(5),
-    ...options,
-  });
-}
-
 function passwordOf(workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions): kplus.EnvValue {
   if (options.authentication ?? true) {
     return requireCredentials(workload, request, 'Valkey', ['password']).envValue('password');
   }
-  if (options.sentinel !== false || request.restore || request.credentials || options.databases?.length) {
+  const hasSentinel = options.sentinel ?? !options.standalone;
+  if (hasSentinel || request.restore || request.credentials || options.databases?.length) {
     refuse(
       workload,
       'authentication is false, and the database has Sentinels, a Secret, users or a backup to restore',

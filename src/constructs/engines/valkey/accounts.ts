@@ -1,0 +1,52 @@
+import { PORT, SENTINEL_PORT } from './containers';
+import { Access } from '../../accounts/access';
+import { AccountSupport } from '../../accounts/account-support';
+import { StatefulWorkload } from '../../stateful-workload';
+import { DatabaseRequest } from '../database-request';
+import { ApplicationDatabase, Naming } from '../shared/application-databases';
+import { certificates } from '../shared/certificates';
+import { isAtLeast } from '../shared/release';
+import { script } from '../shared/script';
+import { CERTIFICATES, members } from '../shared/server';
+import { values } from '../shared/values';
+
+/**
+ * Databases are prefixes of keys and channels. A colon follows them, so no database can match the keys of another.
+ *
+ * https://valkey.io/topics/acl/
+ */
+const VALKEY_NAMING: Naming = {
+  engine: 'Valkey',
+  databases: { without: ' \t:*?[]\\"\'' },
+  roles: { reserved: /^default$/, without: ' \t\\"\'' },
+};
+
+interface Servers {
+  readonly databases: readonly ApplicationDatabase[];
+  readonly hasSentinel: boolean;
+  readonly version: string;
+}
+
+export function valkeyAccounts(
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  { databases, hasSentinel, version }: Servers,
+): AccountSupport {
+  const ports = hasSentinel ? [PORT, SENTINEL_PORT] : [PORT];
+  const peers = members(workload, request, (host) => ports.map((port) => `${host}:${port}`).join(' '));
+  return {
+    databases,
+    naming: VALKEY_NAMING,
+    // Redis 6.2 has no rule for keys that a user may only read.
+    access: Object.values(Access).filter((each) => each !== Access.READ_ONLY || isAtLeast(version, [7])),
+    check: {
+      command: ['sh', '-c', script('valkey/check.sh')],
+      environment: values({
+        SERVICE: hasSentinel ? `${workload.name}-sentinel:${SENTINEL_PORT}` : `${workload.name}-read-write:${PORT}`,
+        PEERS: peers.join(' '),
+        CERTIFICATES: request.tls ? CERTIFICATES : '',
+      }),
+      mounts: certificates(workload, request, CERTIFICATES),
+    },
+  };
+}

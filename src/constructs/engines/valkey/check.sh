@@ -1,0 +1,25 @@
+#!/bin/sh
+# Tries each declared login. Every server and Sentinel has users of its own, so none that answers may refuse it.
+#
+# Variables: SERVICE (HOST:PORT, which has to answer), PEERS (more of them), CERTIFICATES (empty without encryption).
+
+set -eu
+#include ../shared/check-logins.sh
+cli=$(command -v valkey-cli || command -v redis-cli)
+
+ask() {
+  address=$1
+  shift
+  REDISCLI_AUTH=$password VALKEYCLI_AUTH=$password timeout 3 "$cli" --raw --user "$user" \
+    -h "${address%:*}" -p "${address#*:}" ${CERTIFICATES:+--tls --cacert "$CERTIFICATES/ca.crt"} "$@" 2>&1
+}
+
+log_in() {
+  answer=$(ask "$SERVICE" ping) || true
+  if [ "$answer" != PONG ]; then echo "$SERVICE: ${answer:-no answer}"; return 1; fi
+  for peer in $PEERS; do
+    case $peer in *:6379) answer=$(ask "$peer" exists "$database:") ;; *) answer=$(ask "$peer" ping) ;; esac || true
+    case $answer in *WRONGPASS* | *NOAUTH* | *NOPERM*) echo "$peer: $answer"; return 1 ;; esac
+  done
+}
+check_logins

@@ -1,0 +1,133 @@
+import { Duration } from 'cdk8s';
+import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
+import * as kplus from '../../kplus';
+import { StatefulWorkload } from '../../stateful-workload';
+import { DatabaseRequest } from '../database-request';
+import { mountCertificates } from '../shared/certificates';
+import { configuration } from '../shared/configuration';
+import { SMALL } from '../shared/exporter';
+import { clientPorts, officialImage } from '../shared/official-image';
+import { PINNED, pinScripts, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
+import { script } from '../shared/script';
+import { CERTIFICATES } from '../shared/server';
+import { UNPRIVILEGED } from '../shared/unprivileged';
+import { literal, values } from '../shared/values';
+
+export const { client: PORT, sentinel: SENTINEL_PORT } = clientPorts('valkey/valkey');
+export const IMAGE = officialImage('valkey/valkey');
+const DATA = IMAGE.dataPath;
+const LINES = 'more.conf';
+export const LINES_FILE = `${SCRIPTS}/${LINES}`;
+
+/** A server of Valkey or Redis, with the options of the user that reach its containers. */
+interface Server {
+  /** The name of its container and of its port. */
+  readonly name: string;
+  readonly args: string[];
+  readonly password: kplus.EnvValue;
+  readonly hasSentinel: boolean;
+  readonly configurationLines?: readonly string[];
+  readonly primaryName?: string;
+  readonly domain?: string;
+}
+
+/** Adds a server that can have replicas. No variable depends on their number, so that scaling restarts no server. */
+export function addMember(workload: StatefulWorkload, request: DatabaseRequest, server: Server): void {
+  const { hasSentinel, primaryName } = server;
+  const envVariables = {
+    POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
+    ...values({
+      SERVICE: serviceOf(workload, server),
+      DATABASE: workload.name,
+      DATA,
+      CERTIFICATES: request.tls ? CERTIFICATES : '',
+      ...primaryName && { PRIMARY_NAME: literal(primaryName) },
+    }),
+    PASSWORD: server.password,
+  };
+  const probe = (name: string, options: kplus.CommandProbeOptions) => probeOf(['sh', `${PINNED}/${name}`], options);
+  const containers = addContainers(workload, request, [
+    {
+      ...serverContainer(request, server),
+      envVariables,
+      command: ['sh', `${PINNED}/start.sh`],
+      startup: probe('alive.sh', { failureThreshold: 360 }),
+      liveness: probe('alive.sh', { failureThreshold: 6 }),
+      readiness: probe('ready.sh', { periodSeconds: Duration.seconds(5) }),
+      lifecycle: hasSentinel ? leave('server') : undefined,
+    },
+    ...hasSentinel ? [{ ...sentinelContainer(), envVariables }] : [],
+  ]);
+  const scripts = {
+    'library.sh': script('valkey/library.sh', { replicas_file: REPLICAS_FILE }),
+    'start.sh': script(hasSentinel ? 'valkey/start.sh' : 'valkey/start-fixed.sh', { lines_file: LINES_FILE }),
+    ...hasSentinel && {
+      'sentinel.sh': script('valkey/sentinel.sh'),
+      'leave.sh': script('valkey/leave.sh'),
+      'take-over.sh': script('valkey/take-over.sh'),
+    },
+    'alive.sh': script('valkey/alive.sh'),
+    'ready.sh': script('valkey/ready.sh'),
+  };
+  const files = configuration(workload, { ...scripts, ...linesOf(server), replicas: String(request.replicas) });
+  for (const container of containers) container.mount(SCRIPTS, files, { readOnly: true });
+  pinScripts(workload, containers, files, scripts);
+}
+
+/** Adds a server without peers. Nothing could take its place, so no liveness probe restarts it. */
+export function addStandalone(workload: StatefulWorkload, request: DatabaseRequest, server: Server): void {
+  const [container] = addContainers(workload, request, [{
+    ...serverContainer(request, server),
+    envVariables: {
+      ...values({
+        PRIMARY: `${workload.name}-0.${serviceOf(workload, server)}`,
+        DATA,
+        CERTIFICATES: request.tls ? CERTIFICATES : '',
+      }),
+      PASSWORD: server.password,
+    },
+    command: ['sh', '-c', script('valkey/standalone.sh', { lines_file: LINES_FILE }), server.name],
+    readiness: probeOf(['sh', '-c', script('valkey/standalone-ready.sh')], { periodSeconds: Duration.seconds(5) }),
+  }]);
+  const lines = linesOf(server);
+  if (lines) container.mount(SCRIPTS, workload.addConfigurationFiles('settings', lines), { readOnly: true });
+}
+
+function addContainers(
+  workload: StatefulWorkload, request: DatabaseRequest, all: readonly kplus.ContainerOpts[],
+): kplus.Container[] {
+  const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
+  return all.map((options) => {
+    const container = workload.addContainer({ ...options, image: request.image, securityContext: UNPRIVILEGED });
+    container.mount(DATA, data);
+    container.mount(ACCOUNTS, accountsVolume(workload, request, ['password']), { readOnly: true });
+    mountCertificates(container, workload, request, CERTIFICATES);
+    return container;
+  });
+}
+
+const serverContainer = ({ resources }: DatabaseRequest, { name, args }: Server): kplus.ContainerOpts =>
+  ({ name, args, ports: [{ number: PORT, name }], resources });
+
+const sentinelContainer = (): kplus.ContainerOpts => ({
+  name: 'sentinel',
+  command: ['sh', `${PINNED}/sentinel.sh`],
+  ports: [{ number: SENTINEL_PORT, name: 'sentinel' }],
+  resources: SMALL,
+  readiness: kplus.Probe.fromTcpSocket({ port: SENTINEL_PORT, periodSeconds: Duration.seconds(5) }),
+  lifecycle: leave('sentinel'),
+});
+
+const leave = (container: string): kplus.ContainerLifecycle =>
+  ({ preStop: kplus.Handler.fromCommand(['sh', `${PINNED}/leave.sh`, container]) });
+
+const serviceOf = ({ serviceName }: StatefulWorkload, { domain }: Server): string =>
+  domain ? `${serviceName}.${domain}` : serviceName;
+
+const linesOf = ({ configurationLines }: Server): { [name: string]: string } | undefined =>
+  configurationLines && { [LINES]: configurationLines.map((line) => `${line}\n`).join('') };
+
+const probeOf = (command: string[], options: kplus.CommandProbeOptions): kplus.Probe =>
+  kplus.Probe.fromCommand(command, {
+    periodSeconds: Duration.seconds(10), timeoutSeconds: Duration.seconds(5), ...options,
+  });
