@@ -24,6 +24,7 @@ const image = (server: string): Image => withOpenFiles({
     '/opt/java': `${installed('java')}/programs`,
   },
   users: { elasticsearch: 1000 },
+  user: 1000,
   environment: { PATH: `${HOME}/bin:/usr/bin:/bin`, ELASTIC_CONTAINER: 'true', CLI_JAVA_OPTS: '-XX:TieredStopAtLevel=1' },
   build: `cd ${HOME}
     ln -s /opt/java/lib/jvm jdk
@@ -32,8 +33,7 @@ const image = (server: string): Image => withOpenFiles({
     echo -XX:TieredStopAtLevel=1 > config/jvm.options.d/quick.options
     cat > config/log4j2.properties <<'END'\n${SEARCH_LOGGING}\nEND
     cat > /usr/local/bin/docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND
-    printf '#!/bin/bash\\nshift\\nexec "$@"\\n' > /usr/bin/tini
-    chmod 755 /usr/local/bin/docker-entrypoint.sh /bin/tini
+    chmod 755 /usr/local/bin/docker-entrypoint.sh
     chown -R 1000:0 config data logs`,
   entrypoint: ['/bin/tini', '--', '/usr/local/bin/docker-entrypoint.sh'],
   command: ['eswrapper'],

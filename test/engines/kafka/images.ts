@@ -32,10 +32,11 @@ const image = (servers: 'kafka' | 'kafka-4.0'): Image => ({
   ...withJava(),
   folders: { '/opt/kafka/libs': installed(servers) },
   users: { appuser: 1000 },
+  user: 1000,
   without: ['python3', 'perl'],
   build: [
     // The image is based on Alpine.
-    'for each in nc awk find sed timeout head grep sort mkfifo; do ln -s /usr/bin/busybox /usr/local/bin/$each; done',
+    'for each in sh nc awk find sed timeout head grep sort mkfifo; do ln -s /usr/bin/busybox /usr/local/bin/$each; done',
     'mkdir /opt/kafka/bin /opt/kafka/config',
     `cat > /opt/kafka/config/log4j2.xml <<'END'\n${LOGGING}\nEND`,
     ...Object.entries(PROGRAMS).map(([name, main]) => `cat > /opt/kafka/bin/${name}.sh <<'END'

@@ -7,7 +7,7 @@ import { installed } from '../shared/servers';
  */
 export const withOpenFiles = (image: Image): Image => ({
   ...image,
-  packages: ['curl', 'openssl'],
+  packages: ['curl', 'openssl', 'tini'],
   folders: { ...image.folders, '/opt/open-files': installed('open-files') },
   environment: { ...image.environment, LD_PRELOAD: '/opt/open-files/open-files.so' },
 });

@@ -113,6 +113,9 @@ const STEPS = {
   'postgres_exporter': () => go('github.com/prometheus-community/postgres_exporter/cmd/postgres_exporter@v0.19.0'),
   'prometheus-nats-exporter': () => go('github.com/nats-io/prometheus-nats-exporter@v0.20.1'),
   'redis': () => debian('trixie', 'redis-server'),
+  'redis-6.2': () => conda('/opt/redis', 'redis-server=6.2.6'),
+  'redis-8.8': () => `${conda('/opt/redis', 'redis-server=8.8.0')}
+    mkdir modules; gcc -std=gnu17 -shared -fPIC -o modules/flag.so -x c - <<'END'\n${readFileSync(join(__dirname, '../valkey/flag-module.c'), 'utf8')}END`,
   'redis_exporter': () => go('github.com/oliver006/redis_exporter@v1.74.0'),
   'zookeeper': () => maven('zookeeper/pom.xml'),
   'zookeeper-3.8': () => maven('zookeeper/pom.xml', '3.8.4'),

@@ -1,20 +1,29 @@
+import { join } from 'node:path';
 import { Image } from '../../nodes/image';
 import { exporter } from '../shared/exporter';
 import { installed } from '../shared/servers';
 import { toolImage } from '../shared/tool-images';
 
-/**
- * Debian's Valkey, arranged like https://github.com/valkey-io/valkey-container. The official image also has the client
- * under its Redis name.
- */
-const valkey = (name: 'valkey' | 'valkey-8.1'): Image => ({ system: installed(name), users: { valkey: 999 }, build: 'ln -s valkey-cli /usr/bin/redis-cli' });
+/** The facts of https://github.com/valkey-io/valkey-container and https://github.com/redis/docker-library-redis */
+const official = (user: string, build = ''): Image =>
+  ({ users: { [user]: 999 }, workingDirectory: '/data', build: `install -d -o ${user} -g ${user} /data\n${build}` });
 
-/** Debian's Redis, arranged like https://github.com/redis/docker-library-redis */
-const redis = (): Image => ({ system: installed('redis'), users: { redis: 999 } });
+/** Debian's Valkey. The official image also has the client under its Redis name. */
+const valkey = (name: 'valkey' | 'valkey-8.1'): Image => ({ ...official('valkey', 'ln -s valkey-cli /usr/bin/redis-cli'), system: installed(name) });
+
+/** The Redis of conda-forge. It lacks the modules of Redis 8, so flag-module.c is in their folder. */
+const redis = (name: 'redis-6.2' | 'redis-8.8'): Image => ({
+  ...official('redis', 'ln -s /opt/redis/bin/redis-* /usr/local/bin/'),
+  folders: {
+    '/opt/redis': join(installed(name), 'programs'),
+    ...name === 'redis-8.8' && { '/usr/local/lib/redis/modules': join(installed(name), 'modules') },
+  },
+});
 
 /** The stand-in for an image that the manifests name. */
 export function valkeyImage(name: string): Image {
-  if (name.startsWith('redis:')) return redis();
+  if (name === 'redis:6.2' || name === 'redis:8.8') return redis(name === 'redis:6.2' ? 'redis-6.2' : 'redis-8.8');
+  if (name.startsWith('redis:')) return { ...official('redis'), system: installed('redis') };
   if (name.startsWith('valkey/valkey:8')) return valkey('valkey-8.1');
   return name.startsWith('valkey/') ? valkey('valkey') : toolImage(name) ?? exporter('redis_exporter');
 }

@@ -8,7 +8,7 @@ import { recordingArguments } from '../shared/arguments';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { synthesized } from '../shared/synthesized';
-import { Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
+import { Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
 
 const RECORDING = recordingArguments(valkeyImage('valkey/valkey:9.1'), 'valkey-cli', '/backups/arguments');
 
@@ -50,7 +50,7 @@ async function put(command: string): Promise<string> {
 
 /**
  * Writes to the primary that Sentinel names, and asks again for the primary when a write fails. A number counts as
- * written only if a replica has it too.
+ * written only if a replica has it too, or if the server is the only one.
  */
 const WRITER = `${AUTHENTICATED}
 number=0
@@ -60,7 +60,7 @@ while true; do
     answer=$(printf 'SADD written %s\\nWAIT 1 1000\\n' "$number" | timeout 3 redis-cli --raw -h "$primary" 2> /dev/null | xargs)
     case $answer in
       [01]' '[1-9]) break ;;
-      [01]' '0) ;;
+      [01]' '0) if timeout 3 redis-cli --raw -h "$primary" config get min-replicas-to-write | grep -qx 0; then break; fi ;;
       *) primary=$(timeout 3 redis-cli --raw -h sessions-sentinel -p 26379 sentinel get-master-addr-by-name sessions 2> /dev/null | head -n 1) ;;
     esac
     sleep 0.1
@@ -117,6 +117,7 @@ async function checkApplicationAccess(given: Trial): Promise<void> {
   const { cluster } = given;
   const run = (command: string): Promise<string> => asApplication(given, command);
   const refused = (subject: string): RegExp => new RegExp(`NOPERM .*${subject}`);
+  await cluster.type('kubectl rollout status deployment/sessions-accounts');
   expect(await run('primary set "${REDIS_PREFIX}1" kept')).toBe('OK');
   expect(await run('primary set stock:1 3')).toBe('OK');
   expect(await run('primary publish "${REDIS_PREFIX}new" 1')).toBe('0');
@@ -146,9 +147,8 @@ async function checkApplicationAccess(given: Trial): Promise<void> {
 test('an application can use only its own keys and channels', async () => {
   await trial.survives('a lost primary', () => checkApplicationAccess(trial));
   trial.cluster.setSecret('application', { password: 'changed' });
-  await trial.restart();
-  expect(await asApplication(trial, 'primary get "${REDIS_PREFIX}1"')).toContain('WRONGPASS');
-  expect(await asApplication(trial, 'REDISCLI_AUTH=changed; primary get "${REDIS_PREFIX}1"')).toBe('kept');
+  await trial.cluster.until('the new password works', async () => await asApplication(trial, 'REDISCLI_AUTH=changed; primary get "${REDIS_PREFIX}1"') === 'kept');
+  await trial.cluster.until('the old one is refused', async () => (await asApplication(trial, 'primary get "${REDIS_PREFIX}1"')).includes('WRONGPASS'));
 });
 
 test('with Redis, an application can use only its own keys and channels too', () =>
@@ -214,7 +214,7 @@ test('no acknowledged writes are lost if all servers and the volume of the prima
   });
 });
 
-test('the password can be changed with the steps in the documentation', async () => {
+test('servers that are all replaced at once find each other, with another password', async () => {
   trial.cluster.setSecret('sessions', { password: 'another' });
   await Promise.all(['sessions-0', 'sessions-1', 'sessions-2'].map(pod => trial.cluster.delete(pod)));
   await trial.cluster.settled('sessions');
@@ -258,4 +258,85 @@ test('the password is in no arguments of a restore', async () => {
   const calls = readFileSync(join(trial.cluster.claim('backups'), 'arguments'), 'utf8');
   expect(calls).toContain('migrate');
   expect(calls).not.toContain('pass\\word');
+});
+
+describe.each(['6.2', '8.8'])('Redis %s', (version) => {
+  test('starts with an application, and its backup is restored with the keys of modules', () => withEmptyCluster(SUBJECT, async ({ cluster }) => {
+    const engine = Engine.redis({ version, sentinel: false, databases: DATABASES });
+    const run = async (set: string, command: string) => (await cluster.exec(`${set}-0`, 'redis', ['sh', '-c', `${AUTHENTICATED}; redis-cli ${command}`])).stdout;
+    cluster.apply(synthesize(1, {}, { engine }));
+    await cluster.settled('sessions');
+    await cluster.type('kubectl rollout status deployment/sessions-accounts');
+    await run('sessions', version === '6.2' ? 'set key 1' : 'flag.set key');
+    const file = /^Wrote (.*)\.$/m.exec((await cluster.run('sessions-backup')).stdout)![1];
+    cluster.apply(synthesized({ name: 'again', engine: Engine.redis({ version, standalone: true }), replicas: 1, credentialsSecretName: 'sessions', restore: { claim: backups(), file } }));
+    await cluster.settled('again');
+    expect(await cluster.run('again-restore')).toMatchObject({ status: 0 });
+    expect(await run('again', 'type key')).toBe(version === '6.2' ? 'string\n' : 'test-flag\n');
+  }));
+});
+
+describe('with DNS that caches old addresses', () => {
+  const logs = (container: string): string => [...trial.cluster.pods.values()].filter(({ name }) => /^sessions-\d$/.test(name)).map(pod => pod.log(container)).join();
+
+  beforeAll(async () => {
+    await trial.end();
+    trial = new Trial({ ...SUBJECT, synthesize: replicas => synthesize(replicas, { databases: [] }, { resources: { cpu: { limit: kplus.Cpu.millis(250) } } }) });
+    await trial.bootstrap();
+  });
+
+  test('40 busy clients at a CPU limit of 250m restart nothing, and orphans are reaped', async () => {
+    const { cluster } = trial;
+    const load = `timeout 70 valkey-benchmark -h ${await primary()}.sessions-headless -a "$(printf %s "$PASSWORD")" -c 40 -P 10 -l -t lrange_600`;
+    await cluster.exec('sessions-0', 'valkey', ['sh', '-c', '(sleep 1; exit 2) > /dev/null 2>&1 &']);
+    expect(await cluster.exec('writer', 'writer', ['sh', '-c', `${load} > /dev/null`], 100)).toMatchObject({ status: 124 });
+    expect([0, 1, 2].map(ordinal => cluster.pod(`sessions-${ordinal}`).restarts)).toEqual([0, 0, 0]);
+    expect(logs('sentinel')).not.toContain('+odown');
+    await cluster.until('no zombie is left', async () => (await cluster.exec('sessions-0', 'valkey', ['sh', '-c', 'grep -l "^State:.Z" /proc/[0-9]*/status'])).stdout === '');
+  });
+
+  test('in a rolling restart, the primary hands over before the Sentinels miss it', async () => {
+    const pods = [0, 1, 2].map(ordinal => trial.cluster.pod(`sessions-${ordinal}`));
+    await trial.survives('rolling restart', () => trial.restart());
+    const all = pods.map(pod => pod.log('sentinel')).join() + logs('sentinel');
+    expect(all).toContain('user requested FAILOVER');
+    expect(all).not.toContain('+odown');
+  });
+
+  test('a replica gives up the address of a deleted pod, and then has its usual time limit again', async () => {
+    const leader = await primary();
+    const [gone, replica] = [0, 1, 2].map(ordinal => `sessions-${ordinal}`).filter(pod => pod !== leader);
+    const { address } = trial.cluster.pod(gone);
+    await trial.cluster.delete(gone);
+    await ask(replica, `replicaof ${address} 6379`);
+    await trial.cluster.until('it has given up', () => trial.cluster.pod(replica).log('valkey').includes('Timeout connecting'));
+    expect(await ask(replica, 'config get repl-timeout')).toBe('repl-timeout\n2');
+    await ask(replica, `replicaof ${leader}.sessions-headless 6379`);
+    await trial.cluster.until('the limit is as before', async () => await ask(replica, 'config get repl-timeout') === 'repl-timeout\n60');
+    await trial.cluster.settled('sessions');
+  });
+
+  test('from three servers to one, a primary that leaves hands over to the one that stays', async () => {
+    while (await primary() === 'sessions-0') {
+      await trial.cluster.delete('sessions-0');
+      await trial.cluster.settled('sessions');
+    }
+    await trial.survives('3 servers to 1', () => trial.deploy(1), 1);
+    expect(await primary()).toBe('sessions-0');
+    await trial.survives('restart of the only server', () => trial.restart(1), 1);
+  });
+
+  test('the old claims join again, and the last server takes over from a primary that was killed', async () => {
+    await trial.survives('1 server to 3', () => trial.deploy(3));
+    await trial.cluster.delete('sessions-0');
+    await trial.cluster.settled('sessions');
+    expect(await primary()).not.toBe('sessions-0');
+    await trial.survives('3 servers to 1 without a handover', async () => {
+      await trial.cluster.powerOff('sessions-1', 'sessions-2');
+      const deployed = trial.restart(1);
+      trial.cluster.bringBack('sessions-1', 'sessions-2');
+      await deployed;
+    }, 1);
+    expect(trial.cluster.pod('sessions-0').log('valkey')).toContain('was scaled away without handing over');
+  });
 });
