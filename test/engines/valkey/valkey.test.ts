@@ -1,6 +1,7 @@
-import { Size, Testing } from 'cdk8s';
-import { Engine, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
+import { Size, Testing, Yaml } from 'cdk8s';
+import { Engine, StatefulDatabase, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
+import { planOf } from '../../plan/manifests';
 import { synthesized } from '../shared/synthesized';
 
 /** Synthesized manifests of Valkey. server.suite.ts tests them with real servers. */
@@ -53,4 +54,43 @@ test('a missing Secret, two replicas and an invalid backup file are refused', ()
   expect(() => database({}, { replicas: 2 })).toThrow('2 valkey servers are no safer than 1');
   const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
   expect(() => database({}, { restore: { claim, file: '../x' } })).toThrow('the backup to restore is');
+});
+
+test('an entry of databases does not restart the servers', () => {
+  expect(setOf(database({ databases: [{ name: 'shop', credentialsSecretName: 'shop' }] })).spec.template).toEqual(setOf(database()).spec.template);
+});
+
+test('Redis 6.2 has no readers', () => {
+  const addReader = (version: string) => () =>
+    new StatefulDatabase(Testing.chart(), 'db', { engine: Engine.redis({ version }), replicas: 1, storage: Size.gibibytes(1), credentialsSecretName: 'passwords' })
+      .addDatabase('shop').addReader('reports');
+  expect(addReader('6.2')).toThrow('a role has the access read-only');
+  expect(addReader('7.2')).not.toThrow();
+});
+
+test('for a scale-down, plan advises a failover, and does not advise to delete the claims', () => {
+  const [three, one] = [3, 1].map(replicas => Yaml.stringify(...database({}, { replicas })));
+  const details = planOf(three, one).sets[0].consequences.find(({ rule }) => rule === 'quorum')!.details;
+  expect(JSON.stringify(details)).toMatch(/SENTINEL FAILOVER until the primary is a pod that stays.*one may have the last writes/);
+});
+
+describe('a standalone server', () => {
+  const standalone = Yaml.stringify(...database({ standalone: true }, { replicas: 1 }));
+
+  test('takes at most 300 lines', () => expect(standalone.split('\n').length).toBeLessThanOrEqual(300));
+
+  test('refuses replicas and a Sentinel', () => {
+    expect(() => database({ standalone: true })).toThrow('a standalone server has 3 replicas');
+    expect(() => database({ standalone: true, sentinel: true }, { replicas: 1 })).toThrow('a standalone server has a Sentinel');
+  });
+
+  test('can get replicas on its claim, with sentinel: false', () => {
+    const plan = planOf(standalone, Yaml.stringify(...database({ sentinel: false })));
+    expect(plan).toMatchObject({ accepted: true, sets: [{ end: 'settled', claims: { deleted: [], left: [] } }] });
+  });
+
+  test('restarts for other configurationLines', () => {
+    const templateOf = (line: string) => setOf(database({ standalone: true, configurationLines: [line] }, { replicas: 1 })).spec.template;
+    expect(templateOf('save ""')).not.toEqual(templateOf('save 60 1'));
+  });
 });

@@ -18,10 +18,10 @@ apply_users() {
   latest=$(read_password)
   answers=$({
     acl_rules | sed 's/^/acl setuser /'
-    declared revoked | sed 's/^/acl deluser /'
+    declared revoked | sed 's/.*/acl setuser & off resetpass/'
     if [ "${latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
     echo 'acl whoami'
-  } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|[01]|')
+  } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|')
   if [ "$answers" = default ]; then return 0; fi
   if [ -n "$answers" ]; then echo "The users are not as declared, which is tried again: ${answers%default}" >&2; fi
   return 1
