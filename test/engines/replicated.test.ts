@@ -50,7 +50,7 @@ describe.each(CASES)('$name', ({ engine, accepted, refused, setting: [name, valu
 });
 
 test('etcd refuses a password that it would not check, and Kafka one that it would send unencrypted', () => {
-  expect(() => synthesize(Engine.etcd({ version: '3.7.1' }), { credentialsSecretName: 'passwords' })).toThrow('Leave credentialsSecretName out');
+  expect(() => synthesize(Engine.etcd({ version: '3.7.1' }), { credentialsSecretName: 'passwords' })).toThrow('credentialsSecretName out');
   expect(() => synthesize(Engine.kafka({ version: '4.3.1' }), { tlsSecretName: undefined })).toThrow('give its name in tlsSecretName');
 });
 

@@ -10,8 +10,7 @@ import { synthesized } from './shared/synthesized';
 import { variantsOf } from './shared/variants';
 import { sourceOf } from '../../projenrc/scripts';
 
-const CHECKED = ENGINES.filter(({ name }) => name !== 'postgresql');
-const VARIANTS = CHECKED.flatMap(variantsOf);
+const VARIANTS = ENGINES.flatMap(variantsOf);
 const podOf = (objects: any[]): any => objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
 const probesOf = (container: any): any[] => [container.startupProbe, container.livenessProbe, container.readinessProbe].filter(Boolean);
 
@@ -52,7 +51,7 @@ describe.each(VARIANTS)('$name', ({ objects }) => {
   });
 });
 
-test.each(CHECKED)('the settings of $name follow its memory limit', (descriptor) => {
+test.each(ENGINES)('the settings of $name follow its memory limit', (descriptor) => {
   const settingsWith = (gibibytes: number) => JSON.stringify(
     synthesized({ name: 'db', engine: engineOf(descriptor), replicas: 3, ...secretsOf(descriptor), resources: { memory: { limit: Size.gibibytes(gibibytes) } } }),
     (key, value) => key === 'resources' ? undefined : value);

@@ -10,7 +10,7 @@ const database = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> 
 const valkey = (options: object, props = {}): any[] => database(Engine.valkey({ version: '9.1', ...options }), props);
 const restore = { claim: backupClaim(), file: 'db.rdb' };
 
-describe.each(ENGINES.filter(({ name }) => name !== 'postgresql'))('the version of $name', (descriptor) => {
+describe.each(ENGINES)('the version of $name', (descriptor) => {
   const withSuffix = (suffix: string) => () => synthesized({
     name: 'db', engine: engineOf(descriptor, { version: descriptor.version + suffix }), replicas: 3, ...secretsOf(descriptor),
   });

@@ -87,6 +87,11 @@ export class AccountsDeployment extends kplus.AbstractPod {
     this.add({ name: 'check', image, command, envVariables: environment, volumeMounts: mounts });
   }
 
+  /** Writes the Secret of each login without trying it. */
+  public skipChecks(): void {
+    this.containers[0].env.addVariable('UNCHECKED', kplus.EnvValue.fromValue('yes'));
+  }
+
   private add(container: kplus.ContainerProps): void {
     const volumeMounts = [...this.mounts, ...container.volumeMounts ?? []];
     const whole = { ...container, volumeMounts, resources: SMALL, securityContext: UNPRIVILEGED };

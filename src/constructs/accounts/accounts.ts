@@ -8,7 +8,7 @@ import { DatabaseRole } from './database-role';
 import { Declarations, DeclaredDatabase } from './declarations';
 import { DatabaseConnections } from '../connections/database-connections';
 import { DatabaseRequest } from '../engines/database-request';
-import { requireAccountName, requireDatabases, userOf } from '../engines/shared/application-databases';
+import { declaredDatabase, requireAccountName, requireDatabases, userOf } from '../engines/shared/application-databases';
 import * as kplus from '../kplus';
 import { refuse } from '../refuse';
 import { StatefulDatabaseProps } from '../stateful-database-props';
@@ -97,7 +97,7 @@ export class Accounts extends Construct implements Declarations {
   }
 
   public database(name: string): DeclaredDatabase {
-    this.requireSupport();
+    if (!this.support) return this.databases.find((each) => each.name === name) ?? this.addDatabaseOfStart(name);
     const names = this.databases.map((each) => each.name);
     return this.databases.find((each) => each.name === name) ?? refuse(
       this.servers,
@@ -147,6 +147,23 @@ export class Accounts extends Construct implements Declarations {
     database.extensions.add(name);
   }
 
+  /**
+   * For an engine that creates its `databases` when servers start. The Deployment then only writes the Secrets for
+   * `connect`, so a program that does not ask for such a database has none.
+   */
+  private addDatabaseOfStart(name: string): DeclaredDatabase {
+    const entries = this.props.engine._databases() ?? this.requireSupport().databases;
+    const entry = declaredDatabase(this.workload, entries, name);
+    const user = userOf(entry);
+    const credentials = Credentials.fromSecretName(entry.credentialsSecretName);
+    const owner = this.role(user) ?? DatabaseRole._create(this, name, user, { credentials });
+    if (!this.roles.includes(owner)) this.roles.push(owner);
+    const database = { name, owner, extensions: new Set<string>(), isOfEngine: true };
+    this.databases.push(database);
+    this.deploy();
+    return database;
+  }
+
   /** The role of this name, if there is one and the options say nothing of its password. Otherwise a new role. */
   private ownerFor(database: string, options: LogicalDatabaseOptions): DatabaseRole {
     const { user = database, credentials, passwordVersion, oldestPasswordVersion } = options;
@@ -159,17 +176,22 @@ export class Accounts extends Construct implements Declarations {
   }
 
   private requireSupport(): AccountSupport {
+    const { engine } = this.props;
     return this.support ?? refuse(
       this.servers,
-      `the engine ${this.props.engine.applicationName} cannot apply databases and roles to running servers`,
+      `the engine ${engine.applicationName} cannot apply databases and roles to running servers`,
       'they would not exist',
-      "Use the engine's option databases, if it has one, with clientEnvironment",
+      engine._databases()
+        ? "Write them in the engine's option databases, and connect with database(name).connect(workload)"
+        : 'Give clients the address from clientHost, and name them in clients',
     );
   }
 
   private deploy(): void {
     this.deployment ??= new AccountsDeployment(this, this.workload, this.props, this.request!.image);
-    if (this.databases.length === 1) this.deployment.addSupport(this.requireSupport());
+    if (this.databases.length !== 1) return;
+    if (this.support) this.deployment.addSupport(this.support);
+    else this.deployment.skipChecks();
   }
 }
 

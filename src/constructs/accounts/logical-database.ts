@@ -49,7 +49,8 @@ export class LogicalDatabase extends Construct {
    * @throws if there is no workload, or if it cannot read the Secret
    */
   public connect(workload: IConstruct, options: ConnectOptions = {}): void {
-    this.owner.connect(workload, options);
+    const { user, secretName } = this.owner;
+    this.accounts.connections.connect({ database: this.name, user, secretName }, workload, options);
   }
 
   /**

@@ -1,6 +1,7 @@
 import { Duration } from 'cdk8s';
 import { DatabaseRequest } from './database-request';
 import { DatabaseTask, MaintenanceTask } from './database-task';
+import type { ApplicationDatabase } from './shared/application-databases';
 import { AccountSupport } from '../accounts/account-support';
 import { AntiAffinity } from '../anti-affinity';
 import { ClientService } from '../client-service';
@@ -191,6 +192,15 @@ export abstract class DatabaseEngine {
    * @internal
    */
   public _accountSupport(_workload: StatefulWorkload, _request: DatabaseRequest): AccountSupport | undefined {
+    return undefined;
+  }
+
+  /**
+   * The entries of the engine's option `databases`. Undefined if it has no such option.
+   *
+   * @internal
+   */
+  public _databases(): readonly ApplicationDatabase[] | undefined {
     return undefined;
   }
 }

@@ -114,7 +114,7 @@ export class Etcd extends DatabaseEngine {
         workload,
         'etcd is given a Secret with passwords',
         'it would not ask for them, and everybody who can reach it could write',
-        'Leave credentialsSecretName out; with tlsSecretName, clients need a certificate',
+        'Leave credentials and credentialsSecretName out; with tlsSecretName, clients need a certificate',
       );
     }
     // Servers read this only when they start without data. In the pod template, a new number of servers would restart

@@ -9,7 +9,8 @@
 #
 # Passwords stay in base64, and never are arguments of a program, because arguments show in the process list.
 #
-# Variables: SECRET (that of the servers), LABELS (JSON), and those that the kubelet sets for the API server.
+# Variables: SECRET (that of the servers), LABELS (JSON), UNCHECKED (if nothing tries the logins), and those that
+# the kubelet sets for the API server.
 
 set -eu
 export LC_ALL=C
@@ -82,7 +83,7 @@ copy_passwords() {
     if [ -n "$user" ]; then
       printf %s "$value" | base64 -d > /logins/new
       mv /logins/new "/logins/$key"
-      if ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
+      if [ -z "${UNCHECKED:-}" ] && ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
       fields=$(printf '%s\n' "$field $value" "username $(printf %s "$user" | encode)" \
         "password-urlencoded $(url_encode < "/logins/$key" | encode)")
     else

@@ -18,6 +18,11 @@ export abstract class SharedEngine extends DatabaseEngine {
   /** The variables and the URL with which a client connects. */
   public abstract clientSettings(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings;
 
+  /** @internal */
+  public _databases(): readonly ApplicationDatabase[] {
+    return this.databases;
+  }
+
   public clientEnvironment(
     workload: StatefulWorkload,
     request: DatabaseRequest,

@@ -105,6 +105,14 @@ export class Zookeeper extends DatabaseEngine {
       why: 'releases before 3.5 do not read the list of members',
       example: '3.9',
     });
+    if (request.generatedCredentials) {
+      refuse(
+        workload,
+        'ZooKeeper is to have generated passwords',
+        'its servers ask for none, so everybody who can reach them could still connect',
+        'Leave credentials out, name the clients, and let applications protect their nodes with ACLs',
+      );
+    }
     const { storage, storageClassName } = request;
     const data = workload.addClaim('data', { storage, storageClassName });
     const log = workload.addClaim('datalog', { storage: this.options.logStorage ?? storage, storageClassName });
