@@ -1025,7 +1025,7 @@ spec:
                   if [ -n "$user" ]; then
                     printf %s "$value" | base64 -d > /logins/new
                     mv /logins/new "/logins/$key"
-                    if ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
+                    if [ -z "${UNCHECKED:-}" ] && ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
                     fields=$(printf '%s\n' "$field $value" "username $(printf %s "$user" | encode)" \
                       "password-urlencoded $(url_encode < "/logins/$key" | encode)")
                   else

@@ -78,24 +78,73 @@ data:
     replicas_file='/scripts/replicas'
     set -eu
     umask 077
-    here=$(dirname "$0")
-    me="$POD_NAME.$SERVICE"
-    primary_name=${PRIMARY_NAME:-$DATABASE}
-    replicas=$(cat "$replicas_file")
+    supervise() {
+      "$@" &
+      supervised=$!
+      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
+      while true; do
+        is_interrupted='' status=0
+        wait "$supervised" || status=$?
+        if [ -z "$is_interrupted" ]; then exit "$status"; fi
+      done
+    }
+    read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
+    watch_certificates() {
+      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
+      loaded=$(read_certificates)
+      while sleep 10; do
+        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
+        echo 'The certificates in the Secret have changed.'
+        if "$@"; then loaded=$mounted; fi
+      done &
+    }
+    tab=$(printf '\t')
+    declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+    password_of() { cat "/accounts/$1" 2> /dev/null; }
+
+    watch_accounts() {
+      applied=
+      while true; do
+        present=$({ set +e; "$1"; cat /accounts/* /accounts/admin/*; } 2> /dev/null | cksum) || true
+        if [ "$present" = "$applied" ] || "$2"; then applied=$present; else applied=; sleep 10; fi
+        sleep 5
+      done
+    }
+
+    digest() { sha256sum | cut -c 1-64; }
+
+    acl_rules() {
+      declared login | while IFS=$tab read -r user _ key; do
+        if [ -e "/accounts/$key" ]; then echo "$user reset on #$(password_of "$key" | digest) $(rights_of "$user")"; fi
+      done
+    }
+
+    apply_users() {
+      latest=$(read_password)
+      answers=$({
+        acl_rules | sed 's/^/acl setuser /'
+        declared revoked | sed 's/.*/acl setuser & off resetpass/'
+        if [ "${latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
+        echo 'acl whoami'
+      } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|')
+      if [ "$answers" = default ]; then return 0; fi
+      if [ -n "$answers" ]; then echo "The users are not as declared, which is tried again: ${answers%default}" >&2; fi
+      return 1
+    }
     server=$(command -v valkey-server || command -v redis-server)
     cli=$(command -v valkey-cli || command -v redis-cli)
-    waiting_port=26380
-
-    password=$(printf %s "$PASSWORD" | tr -d '\r')
-    if [ -n "$password" ]; then export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"; fi
-    quoted=$(printf %s "$password" | sed 's/["\\]/\\&/g')
+    read_password() { { cat /accounts/admin/password 2> /dev/null || printf %s "${PASSWORD:-}"; } | tr -d '\r'; }
+    use_password() { if [ -n "$1" ]; then export REDISCLI_AUTH="$1" VALKEYCLI_AUTH="$1"; fi; }
+    password=$(read_password)
+    use_password "$password"
 
     send_command() {
       host=$1 port=$2
       shift 2
-      if [ -n "$CERTIFICATES" ]; then set -- --tls --cacert "$CERTIFICATES/ca.crt" "$@"; fi
-      timeout 3 "$cli" --raw -h "$host" -p "$port" "$@" 2> /dev/null | tr -d '\r'
+      timeout 3 "$cli" --raw -h "$host" -p "$port" ${CERTIFICATES:+--tls --cacert "$CERTIFICATES/ca.crt"} "$@" \
+        2> /dev/null | tr -d '\r'
     }
+    quote() { printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"; }
 
     listen_settings() {
       if [ -n "$CERTIFICATES" ]; then
@@ -104,21 +153,39 @@ data:
       else
         echo "port $1"
       fi
-      printf '%s\n' 'protected-mode no' "requirepass \"$quoted\""
+      printf '%s\n' 'protected-mode no' "requirepass $(quote "$password")"
+    }
+    saved_users() {
+      missing=$(
+        declared login | while IFS=$tab read -r user _ key; do [ -e "/accounts/$key" ] || echo "$user"; done
+        env | sed -n 's/^DATABASE_[0-9]*_USER=//p'
+      )
+      for_missing='index("\n" ENVIRON["missing"] "\n", "\n" $2 "\n")'
+      grep -s '^user ' "$1" | missing=$missing awk "$for_missing"
     }
 
-    acl_users() {
-      for number in $(seq "${DATABASES:-0}"); do
-        eval "printf %s \"\$DATABASE_${number}_PASSWORD\"" | sha256sum
-      done | awk -v rules="$*" '
-        {
-          user = ENVIRON["DATABASE_" NR "_USER"]
-          prefix = ENVIRON["DATABASE_" NR "_NAME"] ":*"
-          password[user] = $1
-          prefixes[user] = prefixes[user] " ~" prefix " &" prefix
-        }
-        END { for (user in prefixes) print "user", user, "on", "#" password[user], "resetchannels" prefixes[user], rules }'
+    sent=$password
+    change_password() {
+      if [ "${latest:-$sent}" = "$sent" ]; then return 0; fi
+      for each in $(other_hosts); do
+        if (use_password "$latest"; send_command "$each" 6379 ping; send_command "$each" 26379 ping) | grep -q NOAUTH; then
+          return 1
+        fi
+      done
+      own_port=$1
+      shift
+      for command; do
+        [ "$(printf '%s %s\n' "$command" "$(quote "$latest")" | send_command 127.0.0.1 "$own_port")" = OK ] || return 1
+      done
+      sent=$latest
+      echo 'The new password is in force. The old one is valid until this container restarts.'
     }
+
+    here=$(dirname "$0")
+    me="$POD_NAME.$SERVICE"
+    primary_name=${PRIMARY_NAME:-$DATABASE}
+    replicas=$(cat "$replicas_file")
+    waiting_port=26380
 
     other_hosts() {
       ordinal=0
@@ -145,26 +212,17 @@ data:
   sentinel.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/sentinel.sh
     . "$(dirname "$0")/library.sh"
-    supervise() {
-      "$@" &
-      supervised=$!
-      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
-      while true; do
-        is_interrupted='' status=0
-        wait "$supervised" || status=$?
-        if [ -z "$is_interrupted" ]; then exit "$status"; fi
-      done
+
+    rights_of() {
+      printf '%s ' allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe
+      printf '+sentinel|%s ' get-master-addr-by-name master masters replicas slaves sentinels
     }
-    read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
-    watch_certificates() {
-      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
-      loaded=$(read_certificates)
-      while sleep 10; do
-        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
-        echo 'The certificates in the Secret have changed.'
-        if "$@"; then loaded=$mounted; fi
-      done &
+    apply_accounts() {
+      apply_users 26379 &&
+      change_password 26379 "sentinel set $primary_name auth-pass" 'sentinel config set sentinel-pass' &&
+      [ "$(send_command 127.0.0.1 26379 sentinel flushconfig)" = OK ]
     }
+
     until [ -s "$DATA/primary" ]; do pause; done
     file="$DATA/sentinel.conf"
     touch "$file"
@@ -175,20 +233,22 @@ data:
     fi
     {
       listen_settings 26379
-      printf '%s\n' 'dir /tmp' "sentinel sentinel-pass \"$quoted\"" 'sentinel resolve-hostnames yes' 'sentinel announce-hostnames yes' "sentinel announce-ip $me"
+      printf '%s\n' 'dir /tmp' "sentinel sentinel-pass $(quote "$password")" 'sentinel resolve-hostnames yes' \
+        'sentinel announce-hostnames yes' "sentinel announce-ip $me"
       setting() { printf 'sentinel %s %s %s\n' "$1" "$primary_name" "$2"; }
       setting monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))"
-      setting auth-pass "\"$quoted\""
+      setting auth-pass "$(quote "$password")"
       setting down-after-milliseconds 5000
       setting failover-timeout 30000
       setting parallel-syncs "$replicas"
-      acl_users allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe '+sentinel|get-master-addr-by-name' \
-        '+sentinel|master' '+sentinel|masters' '+sentinel|replicas' '+sentinel|slaves' '+sentinel|sentinels'
+      acl_rules | sed 's/^/user /'
+      saved_users "$file"
       awk -v replicas="$replicas" '
         /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
         /^sentinel known-(replica|sentinel) / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
       ' "$file"
     } | save "$file"
+    watch_accounts true apply_accounts &
     if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
     reload_certificates() { touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; }
@@ -203,26 +263,6 @@ data:
     # From cdk8s-stateful, src/constructs/engines/valkey/start.sh
     lines_file='/scripts/more.conf'
     . "$(dirname "$0")/library.sh"
-    supervise() {
-      "$@" &
-      supervised=$!
-      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
-      while true; do
-        is_interrupted='' status=0
-        wait "$supervised" || status=$?
-        if [ -z "$is_interrupted" ]; then exit "$status"; fi
-      done
-    }
-    read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
-    watch_certificates() {
-      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
-      loaded=$(read_certificates)
-      while sleep 10; do
-        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
-        echo 'The certificates in the Secret have changed.'
-        if "$@"; then loaded=$mounted; fi
-      done &
-    }
     image_modules() {
       named=$(cat)
       for module in /usr/local/lib/redis/modules/*.so; do
@@ -231,32 +271,41 @@ data:
       done
     }
 
-    configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; do sleep 1; done; }
+    case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
 
-    repair_log() {
-      for file in "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof"; do
-        if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
-        echo "$file ends with a write that a power cut has interrupted, which is removed."
-        echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
-      done
+    rights_of() {
+      printf %s "resetchannels +@all -@admin -@dangerous $functions -script +script|load +script|exists +role +info"
+      declared grant | user=$1 awk -F '\t' '
+        $1 "" != ENVIRON["user"] { next }
+        $3 == "read-only" { printf " %%R~%s:* (resetchannels &%s:* +subscribe +psubscribe)", $2, $2; next }
+        { printf " ~%s:* &%s:*", $2, $2; writes = 1 }
+        END { if (!writes) printf " -@write" }'
     }
+
+    for file in "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof"; do
+      if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
+      echo "$file ends with a write that a power cut has interrupted, which is removed."
+      echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
+    done
 
     reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
 
     run_server() {
-      lines=$1
-      shift
-      case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
+      watch_certificates reload_certificates
       {
         listen_settings 6379
-        printf '%s\n' "dir $DATA" "masterauth \"$quoted\"" "replica-announce-ip $me" "$lines"
+        printf '%s\n' "dir $DATA" "$1"
         { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
-        acl_users +@all -@admin -@dangerous $functions -script '+script|load' '+script|exists' +role +info
+        acl_rules | sed 's/^/user /'
       } > "$DATA/server.conf"
-      echo "$primary" | save "$DATA/primary"
-      watch_certificates reload_certificates
+      shift
+      watch_accounts true apply_accounts &
       supervise "$server" "$DATA/server.conf" "$@"
     }
+
+    configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; do sleep 1; done; }
+    apply_accounts() { apply_users 6379 && change_password 6379 'config set masterauth'; }
+
     is_connecting() { send_command 127.0.0.1 6379 role | grep -qxE 'connect(ing)?'; }
     watch_link() {
       while sleep 2; do
@@ -266,6 +315,14 @@ data:
         while is_connecting; do sleep 1; done
         configure repl-timeout "$usual"
       done
+    }
+
+    run_member() {
+      lines=$(printf '%s\n' "$1" "masterauth $(quote "$password")" "replica-announce-ip $me"; saved_users "$DATA/server.conf")
+      shift
+      echo "$primary" | save "$DATA/primary"
+      watch_link &
+      run_server "$lines" "$@"
     }
 
     sentinel_views() {
@@ -323,7 +380,6 @@ data:
       configure min-replicas-to-write 0
     }
 
-    repair_log
     waiting=
     if [ ! -e "$DATA/primary" ]; then
       touch "$DATA/empty"
@@ -376,8 +432,7 @@ data:
     esac
     required=0
     if [ "$replicas" -gt 1 ]; then required=1; watch_scale_down & fi
-    watch_link &
-    run_server "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
+    run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/take-over.sh
     . "$(dirname "$0")/library.sh"
@@ -390,6 +445,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    cdk8s-stateful/applied-live: sessions-accounts
     cdk8s-stateful/engine: valkey
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
@@ -408,7 +464,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: c04fda78635704f7cb9444f84233b79477eefd40c4665bdd21a7bd3b1f7dac2b
+        cdk8s-stateful/scripts: 03c3e8acda06b4188261ffdb884aeac0a7ee4225a5b82e996e97ad7f8dc9ebdf
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
@@ -502,6 +558,9 @@ spec:
           volumeMounts:
             - mountPath: /data
               name: data
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
             - mountPath: /scripts
               name: configuration
               readOnly: true
@@ -588,6 +647,9 @@ spec:
           volumeMounts:
             - mountPath: /data
               name: data
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
             - mountPath: /scripts
               name: configuration
               readOnly: true
@@ -632,6 +694,20 @@ spec:
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 120
       volumes:
+        - name: accounts
+          projected:
+            sources:
+              - configMap:
+                  name: sessions-accounts
+                  optional: true
+              - secret:
+                  name: sessions-accounts
+                  optional: true
+              - secret:
+                  items:
+                    - key: password
+                      path: admin/password
+                  name: sessions-password
         - configMap:
             name: sessions-configuration
           name: configuration

@@ -20,8 +20,8 @@ function codeOf(objects: any[], words: string[] = []): string {
   return words.map(word => word.startsWith('/') ? files[basename(word)] ?? word : word).join('\n');
 }
 
-/** Programs that reap orphans as PID 1, and images whose entry point is one. */
-const INIT = /^ *(supervise |exec rabbitmq-server$)|\/tini$|^docker\.elastic\.co\//m;
+/** A shell that waits for the server, programs that reap orphans as PID 1, and images whose entry point is one. */
+const INIT = /^ *(supervise |exec rabbitmq-server$)|"\$@"\)? & |\/tini$|^docker\.elastic\.co\//m;
 
 describe.each(VARIANTS)('$name', ({ objects }) => {
   const { containers, shareProcessNamespace } = podOf(objects);

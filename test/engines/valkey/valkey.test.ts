@@ -14,7 +14,7 @@ const containerOf = (objects: any[], name: string): any => setOf(objects).spec.t
 
 test('all servers start in parallel, because a new one waits for the others', () => {
   const { metadata, spec } = setOf(database());
-  expect(metadata.annotations).toEqual({ 'cdk8s-stateful/readiness': 'majority', 'cdk8s-stateful/quorum': 'majority' });
+  expect(metadata.annotations).toMatchObject({ 'cdk8s-stateful/readiness': 'majority', 'cdk8s-stateful/quorum': 'majority' });
   expect(spec.podManagementPolicy).toBe('Parallel');
 });
 

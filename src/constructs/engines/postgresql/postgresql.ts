@@ -23,6 +23,7 @@ import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
 import { officialImage } from '../shared/official-image';
 import { PINNED, pinScripts } from '../shared/pinned-scripts';
+import { requireTag } from '../shared/release';
 import { script } from '../shared/script';
 import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
@@ -484,6 +485,7 @@ function requireVersion(workload: StatefulWorkload, version: string): number {
       "Write a version that begins with its release, such as '17' or '17.2'",
     );
   }
+  requireTag(workload, 'PostgreSQL', version, '17');
   return release;
 }
 

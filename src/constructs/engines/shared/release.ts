@@ -34,11 +34,22 @@ export function requireRelease(workload: StatefulWorkload, release: Release): vo
   const { engine, version, since, parts = 1, allowsNames = false, why, example } = release;
   const { length } = numbersOf(version);
   const isSupported = length === 0 ? allowsNames : isAtLeast(version, since) && length >= parts;
-  if (isSupported && TAG.test(version)) return;
+  if (isSupported) return requireTag(workload, engine, version, example);
   refuse(
     workload,
     `the ${engine} version is '${version}'`,
-    isSupported ? 'no image has such a tag, so no server would start' : why,
+    why,
     `Write a version that begins with its release, such as '${example}'`,
+  );
+}
+
+/** @throws if the version cannot be the tag of an image */
+export function requireTag(workload: StatefulWorkload, engine: string, version: string, example: string): void {
+  if (TAG.test(version)) return;
+  refuse(
+    workload,
+    `the ${engine} version is '${version}'`,
+    'no image has such a tag, so no server would start',
+    `Write the tag alone, such as '${example}'`,
   );
 }
