@@ -61,5 +61,5 @@ export const ADOPT_EXIT_CODES = exitCodes({
   passed: 'the construct and the steps are written',
   failed: 'they are written, but `plan` finds a reason not to take the steps',
   unreadable: 'usage error, unreadable input, or no safe way is known',
-  inconclusive: 'they are written, but the steps have not been tried for such a release',
+  inconclusive: 'they are written, but the steps are untested for such a release',
 });

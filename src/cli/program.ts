@@ -46,7 +46,7 @@ function printError(error: unknown, terminal: Terminal): number {
 
 function program(invocation: Invocation): Command {
   const root = new Command('cdk8s-stateful')
-    .description('Proves what a StatefulSet guarantees, or shows the shortest way to break it.')
+    .description('Shows what a change does to pods and data, checks StatefulSets, and diagnoses stuck rollouts.')
     .version(invocation.version);
   configure(root, invocation.terminal);
   COMMANDS.forEach((add) => add(root, invocation));

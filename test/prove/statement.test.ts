@@ -23,7 +23,7 @@ test.each<[string, number, Partial<Exploration>, string]>([
   ['roll-image', 0, { frontier: 5678 }, 'For 9 replicas under Kubernetes 1.34.4, when it happens, with no fault, '
     + 'fresh caches, fair controllers and kubelets, a node for every pod: it holds. 1,234 states, depth 9, 5,678 states not expanded.'],
   ['stale-caches', 2, { reduced: true }, 'For 2 replicas (they stand for 9: what happens to more also happens to these) under Kubernetes 1.34.4, when it happens, with at most 2 faults among {pod failed, pod deleted}, '
-    + 'caches that lag behind, fair controllers and kubelets, a node for every pod: it holds. 1,234 states after reductions, frontier empty.'],
+    + 'stale caches, fair controllers and kubelets, a node for every pod: it holds. 1,234 states after reductions, frontier empty.'],
   ['drain-each-node', 0, {}, 'For 3 replicas (they stand for 9: what happens to more also happens to these) under Kubernetes 1.34.4, when it happens (1 drain), with no fault, '
     + 'fresh caches, fair controllers and kubelets, 10 nodes in 3 zones (assumed), storage class standard (assumed): it holds. 1,234 states, depth 9, frontier empty.'],
 ])('the statement about a scenario: %s, %d faults, %j', (name, faults, exploration, text) => {

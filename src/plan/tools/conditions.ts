@@ -24,8 +24,7 @@ export interface Condition {
 
 type Side = 'live' | 'wanted';
 
-const WHERE: { readonly [sides: string]: string } =
-  { 'live': 'on the live object', 'wanted': 'in the manifest', 'wanted,live': 'in the manifest or on the live object' };
+const WHERE: { readonly [sides: string]: string } = { 'live': '(live)', 'wanted': '(new)', 'wanted,live': '(new or live)' };
 
 const metadataOf = (of: JsonObject | undefined, field: string): JsonObject =>
   object(object(of ?? {}, 'metadata'), field);
@@ -42,7 +41,7 @@ const mark = (written: string, sides: readonly Side[], find: (of: JsonObject) =>
 /** Flux reads labels and annotations, and ignores the case of the value (fluxcd/pkg, ssa/utils/meta.go). */
 export function fluxMark(name: string, value: string, ...sides: readonly Side[]): Condition {
   const key = `kustomize.toolkit.fluxcd.io/${name}`;
-  return mark(`annotation or label \`${key}: ${value}\`, in any case,`, sides, (of) => ['annotation', 'label']
+  return mark(`\`${key}: ${value}\``, sides, (of) => ['annotation', 'label']
     .map((field) => ({ field, found: text(metadataOf(of, `${field}s`), key) }))
     .filter(({ found }) => found.toLowerCase() === value.toLowerCase())
     .map(({ field, found }) => `${field} ${name}: ${found}`)[0]);
@@ -51,7 +50,7 @@ export function fluxMark(name: string, value: string, ...sides: readonly Side[])
 export const HELM_KEEP = 'helm.sh/resource-policy';
 
 export const helmKeep = (where: string): Condition => ({
-  description: `annotation \`${HELM_KEEP}: keep\` ${where}`,
+  description: `\`${HELM_KEEP}: keep\` ${where}`,
   find: ({ live }) => (annotation(live, HELM_KEEP) === 'keep' ? 'annotation resource-policy: keep' : undefined),
 });
 
@@ -60,7 +59,7 @@ const optionsOf = (of: JsonObject | undefined): string[] =>
 
 /** Argo CD compares its options exactly. */
 export const argoMark = (option: string, ...sides: readonly Side[]): Condition =>
-  mark(`annotation \`argocd.argoproj.io/sync-options: ${option}\``, sides, (of) =>
+  mark(`\`argocd.argoproj.io/sync-options: ${option}\``, sides, (of) =>
     (optionsOf(of).includes(option) ? `annotation sync-options: ${option}` : undefined));
 
 /** The value of a field of the applier, such as `spec.prune`. */
@@ -74,7 +73,7 @@ export const syncOptionsOf = (applier: Applier | undefined): readonly string[] =
 export function argoOption(option: string, overridden?: Side): Condition {
   const isOther = (each: string): boolean => each !== option && each.split('=')[0] === option.split('=')[0];
   return {
-    description: `\`${option}\` in \`syncOptions\` of the Application`,
+    description: `\`${option}\` in \`syncOptions\``,
     find: (situation) => {
       const isOverridden = optionsOf(overridden && situation[overridden]).some(isOther);
       return syncOptionsOf(situation.applier).includes(option) && !isOverridden ? `syncOptions: ${option}` : undefined;
@@ -122,7 +121,7 @@ export function automatedSyncOf({ object: application }: Applier): JsonObject | 
 }
 
 /** @param events a pattern for one of the events. @default - any hook */
-export function hook(key: string, side: Side, events = /./, description = `annotation \`${key}\``): Condition {
+export function hook(key: string, side: Side, events = /./, description = `\`${key}\``): Condition {
   return mark(description, [side], (of) => {
     const found = annotation(of, key);
     return valuesIn(found).some((each) => events.test(each)) ? `annotation hook: ${found}` : undefined;

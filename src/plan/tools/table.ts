@@ -102,7 +102,7 @@ const DROPPED: readonly Row<'dropped'>[] = [
   {
     id: 'helm-dropped-keep',
     tools: HELM,
-    when: [helmKeep('on the live object')],
+    when: [helmKeep('(live)')],
     effect: 'keeps',
     source: HELM_UPDATE,
   },
@@ -316,7 +316,7 @@ const UNINSTALLED: readonly Row<'uninstalled'>[] = [
     effect: 'keeps',
     source: ARGO_DELETE,
   },
-  { id: 'argo-helm-keep', tools: ARGO, when: [helmKeep('on the live object')], effect: 'keeps', source: ARGO_DELETE },
+  { id: 'argo-helm-keep', tools: ARGO, when: [helmKeep('(live)')], effect: 'keeps', source: ARGO_DELETE },
   {
     id: 'argo-definition',
     tools: ARGO,
@@ -340,10 +340,10 @@ const ARGO_REPLACE = either(argoMark('Replace=true', 'wanted', 'live'), argoOpti
 const ARGO_SERVER_SIDE =
   either(argoMark('ServerSideApply=true', 'wanted'), argoOption('ServerSideApply=true', 'wanted'));
 const ARGO_SYNC_HOOK = either(
-  hook(ARGO_HOOK, 'wanted', /^(?:Pre|Post)?Sync$/, `annotation \`${ARGO_HOOK}\` for a phase of a sync`),
+  hook(ARGO_HOOK, 'wanted', /^(?:Pre|Post)?Sync$/, `\`${ARGO_HOOK}\` for a phase of a sync`),
   hook(HELM_HOOK, 'wanted', /^(?:pre|post)-(?:install|upgrade)$/, `\`${HELM_HOOK}\` for an install or an upgrade`),
 );
-const HELM_UPGRADE_HOOK = hook(HELM_HOOK, 'wanted', /-upgrade$/, `annotation \`${HELM_HOOK}\` for an upgrade`);
+const HELM_UPGRADE_HOOK = hook(HELM_HOOK, 'wanted', /-upgrade$/, `\`${HELM_HOOK}\` for an upgrade`);
 const WAS_NO_HOOK = not(hook(HELM_HOOK, 'live'), 'the live object is no hook');
 
 const SYNCED: readonly Row<'synced'>[] = [
