@@ -8,6 +8,7 @@ import { selects, serviceSelector, serviceSelects } from '../../manifest/selecto
 import { selectorIndex } from '../../manifest/selector-index';
 import { object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
+import { POD_NAME_LABEL } from '../../subject/surroundings';
 import type { Applied } from '../apply';
 import { type Templates, changedConfiguration, laterWave, missingConfiguration, refusedByNamespace } from '../needs';
 import { restart } from '../recipes/steps';
@@ -96,8 +97,10 @@ const indexOf = perObject((services: Subject['services']) => ({
 
 function lostServices(old: Subject, wanted: Subject): string[] {
   const now = indexOf(wanted.services).byName;
-  const isLost = (name: string): boolean =>
-    now.has(name) && !serviceSelects(now.get(name)!.spec.selector, podLabels(wanted));
+  const { name: set, object: { spec: { ordinals } } } = wanted.manifest;
+  // A Service may be narrowed to the first pod, by the label that the controller adds.
+  const labels = { ...podLabels(wanted), [POD_NAME_LABEL]: `${set}-${ordinals?.start ?? 0}` };
+  const isLost = (name: string): boolean => now.has(name) && !serviceSelects(now.get(name)!.spec.selector, labels);
   return indexOf(old.services).selecting(podLabels(old)).map(({ name }) => name).filter(isLost);
 }
 

@@ -1,5 +1,7 @@
-import { Size } from 'cdk8s';
+import { Size, Yaml } from 'cdk8s';
 import { DatabaseEngine, Engine, StatefulDatabaseProps } from '../../../src';
+import * as kplus from '../../../src/constructs/kplus';
+import { planOf } from '../../plan/manifests';
 import { synthesized } from '../shared/synthesized';
 
 const synthesize = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
@@ -12,6 +14,14 @@ test('one asynchronous server has no proxy, and no code for groups or replicas',
   expect(containersOf(objects).map(({ name }) => name)).toEqual(['mysql']);
   expect(Object.keys(filesOf(objects)).sort()).toEqual(['databases.sh', 'my.cnf', 'start.sh']);
   expect(JSON.stringify(objects)).not.toMatch(/START GROUP_REPLICATION|CHANGE REPLICATION|REPLICA STATUS/);
+});
+
+test('a group of one server changes to that form on its claim', () => {
+  const group = synthesize(Engine.mysql({ version: '8.4' }));
+  const small = synthesize(Engine.mysql({ version: '8.4', asynchronous: true }), { podManagementPolicy: kplus.PodManagementPolicy.PARALLEL });
+  const plan = planOf(Yaml.stringify(...group), Yaml.stringify(...small));
+  expect(plan.sets.flatMap(({ consequences }) => consequences).filter(({ fails }) => fails)).toEqual([]);
+  expect(plan).toMatchObject({ accepted: true, sets: [{ end: 'settled', claims: { created: [], deleted: [], left: [] } }] });
 });
 
 test.each([
