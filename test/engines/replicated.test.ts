@@ -120,7 +120,7 @@ test('Elasticsearch refuses settings with capital letters, which its image ignor
 test('the caches of MySQL fit into its memory limit', () => {
   const argumentsOf = (limit: Size): string[] => templateOf(synthesize(Engine.mysql({ version: '9.7' }), { resources: { memory: { limit } } })).spec.containers[0].args;
   const sizes = (limit: Size): string[] => argumentsOf(limit).filter(each => each.endsWith('M')).map(each => each.split('=')[1]);
-  expect(sizes(Size.gibibytes(1))).toEqual(['128M', '128M']);
-  expect(sizes(Size.gibibytes(16))).toEqual(['7765M', '728M']);
+  expect(sizes(Size.gibibytes(1))).toEqual(['128M', '128M', '64M']);
+  expect(sizes(Size.gibibytes(16))).toEqual(['7765M', '728M', '1024M']);
   expect(() => argumentsOf(Size.mebibytes(1000))).toThrow('Write a limit of 1 GiB or more');
 });

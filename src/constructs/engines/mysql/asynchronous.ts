@@ -3,7 +3,7 @@ import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
 import { Dialect, MARIADB_DIALECT, MARIADB_REPLICA, MYSQL_DIALECT, mysqlReplica, ReplicaDialect } from './dialects';
 import {
   addMysqlExporter, backupScript, encryption, literalSettings, LOCAL_USER, mysqlAccounts, probes, refuseUbi,
-  restoreScript,
+  restoreScript, temporaryTables,
 } from './protocol';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
@@ -22,7 +22,7 @@ import { requireCredentials } from '../shared/credentials';
 import { plannedMemory } from '../shared/memory';
 import { clientPorts, officialImage } from '../shared/official-image';
 import { PINNED, SCRIPTS } from '../shared/pinned-scripts';
-import { requireRelease } from '../shared/release';
+import { isAtLeast, requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
@@ -213,6 +213,8 @@ export class AsynchronousMysql extends SharedEngine {
       // Also limits an attempt to connect. With the default, a replica waits a minute for a deleted pod.
       ...(request.replicas > 1 ? { [timeout]: '10' } : {}),
       ...this.bufferPool(request),
+      // MySQL 5.7 lacks the setting, and 8.0 overflows into memory-mapped files first.
+      ...(this.applicationName === 'mysql' && isAtLeast(this.options.version, [8, 4]) ? temporaryTables(request) : {}),
       ...encryption(request),
       ...literalSettings(configuration),
     };

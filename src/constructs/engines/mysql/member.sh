@@ -3,7 +3,8 @@
 # and the one with the most starts the group, as an administrator would do after a crash of all servers. The script also
 # points the proxy in the same pod to the current primary.
 #
-# Variables: LOG_BYTES (the space for binary logs, optional), and those of start.sh. Values: replicas_file.
+# Variables: LOG_BYTES (the space for binary logs, optional), POD_IP (not in pods of releases before 1.2.0), and those
+# of start.sh. Values: replicas_file.
 
 umask 077
 #include member-state.sh
@@ -16,7 +17,6 @@ query_peer() {
     -NBe "$state_query" 2> /dev/null
 }
 address_of() { timeout 3 getent hosts "$1" | { read -r found _ && echo "$found"; }; }
-own_address=$(address_of "$HOSTNAME")
 
 # Members read the stored password for each new connection. One in START GROUP_REPLICATION could not change later.
 read_password() {
@@ -61,8 +61,8 @@ find_group() {
   fi
   set_own_password
   # DNS may have cached the address of the previous pod. The members could not connect back to this server.
-  if ! timeout 3 getent ahosts "$POD_HOST" | grep -qwF "$own_address"; then
-    if [ "$((round++ % 30))" = 0 ]; then echo "Waiting until $POD_HOST leads to $own_address."; fi
+  if [ -n "$POD_IP" ] && ! timeout 3 getent ahosts "$POD_HOST" | grep -qwF "$POD_IP"; then
+    if [ "$((round++ % 30))" = 0 ]; then echo "Waiting until $POD_HOST leads to $POD_IP."; fi
     return
   fi
   ordinal=${POD_NAME##*-}

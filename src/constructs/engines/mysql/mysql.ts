@@ -2,6 +2,7 @@ import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { MYSQL_NAMING, mysqlSettings } from './databases';
 import {
   addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, literalSettings, mysqlAccounts, probes, restoreScript,
+  temporaryTables,
 } from './protocol';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
@@ -165,6 +166,7 @@ export class Mysql extends SharedEngine {
       args: Object.entries(this.settings(workload, request)).map(([name, value]) => `--${optional(name)}=${value}`),
       ports: { server: PORT },
       environment: {
+        POD_IP: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_IP),
         ...values({ DATABASE: workload.name, SERVICE: workload.serviceName }),
         ...(request.tls ? values({ CERTIFICATES }) : {}),
         // Users who set a retention may have readers of the log that rely on it.
@@ -235,6 +237,7 @@ export class Mysql extends SharedEngine {
       ...encryption(request),
       ...verification(request),
       ...caches(workload, request),
+      ...temporaryTables(request),
       ...literalSettings(this.options.configuration),
     };
   }

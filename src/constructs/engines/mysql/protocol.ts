@@ -7,6 +7,7 @@ import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { clientTask } from '../shared/backup-task';
 import { addExporter } from '../shared/exporter';
+import { plannedMemory } from '../shared/memory';
 import { script } from '../shared/script';
 import { CERTIFICATES, Server } from '../shared/server';
 import { literal } from '../shared/values';
@@ -67,6 +68,15 @@ export function encryption({ tls }: DatabaseRequest): { [name: string]: string }
     ssl_key: `${CERTIFICATES}/tls.key`,
     require_secure_transport: 'ON',
   };
+}
+
+/**
+ * A sixteenth of the memory limit for the internal temporary tables of MySQL; more of them go to disk. By default they
+ * may take a gibibyte or more: https://dev.mysql.com/doc/refman/8.4/en/internal-temporary-tables.html
+ */
+export function temporaryTables(request: DatabaseRequest): { [name: string]: string } {
+  const memory = plannedMemory(request);
+  return memory ? { temptable_max_ram: `${Math.max(16, Math.floor(memory / 12))}M` } : {};
 }
 
 /** Escapes the settings of a user for the arguments of a container. */

@@ -39,7 +39,7 @@ copy() {
 
 follow() {
   # An administrator may have stopped it.
-  "$client" -E -e "SHOW $replica STATUS" | grep -E 'IO_Running: (Yes|Connecting|Preparing)' > /dev/null
+  [ "$("$client" -E -e "SHOW $replica STATUS" | grep -cE '_Running: (Yes|Connecting|Preparing)')" = 2 ]
   trap '"$client" -e "START $replica $threads"' EXIT
   "$client" --binary-mode <<< "SET sql_mode = ''; STOP $replica $threads;
     $change ${source}_PASSWORD = $(replication_password), ${source}_CONNECT_RETRY = 2,

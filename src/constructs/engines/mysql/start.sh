@@ -50,7 +50,7 @@ END
   mv "$data.new" "$data"
 fi
 
-is_read_only() { timeout 30 mysql -NBe 'SELECT @@super_read_only'; }
+is_read_only() { timeout 30 mysql -NBe 'SELECT @@super_read_only' 2> /dev/null; }
 create_exporter() {
   if [ -z "${METRICS:-}" ]; then return; fi
   mysql -e "CREATE USER IF NOT EXISTS $exporter_account IDENTIFIED WITH auth_socket;
