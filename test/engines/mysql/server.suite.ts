@@ -88,11 +88,8 @@ test('clients log in only with the password in the Secret', async () => {
 });
 
 test('the replication password can be changed with the steps in the documentation', () => trial.survives('another replication-password', async () => {
-  const alter = (change: string): Promise<string> => trial.ask(0, login(`ALTER USER replication@'%' ${change}`));
-  await alter("IDENTIFIED BY 'a new one' RETAIN CURRENT PASSWORD");
   trial.cluster.setSecret('shop', { ...SUBJECT.secrets!.shop, 'replication-password': 'a new one' });
-  await trial.restart();
-  await alter('DISCARD OLD PASSWORD');
+  await trial.ask(0, "MYSQL_PWD='a new one' mysql -h shop-read-write -u replication -e ''");
   await trial.kill(await SUBJECT.leader(trial));
 }));
 
