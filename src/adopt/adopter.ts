@@ -45,7 +45,7 @@ export interface AsDatabase {
   /** Such as `call('Engine.postgresql', { version })`. */
   readonly engine: Code;
   readonly replicas: number;
-  /** For each key that the engine expects in `credentialsSecretName`, its place. All have to be in one Secret. */
+  /** For each key that the engine expects in its `credentials`, its place. All have to be in one Secret. */
   readonly credentials?: { readonly [key: string]: SecretKey };
   /** The keys of `credentials` that may not exist yet. The migration fills them with random passwords. */
   readonly generated?: readonly string[];
@@ -98,12 +98,14 @@ export interface EngineSteps {
 
 /**
  * A script that runs as root in a pod of its own, once for each claim of `primary`, while no server runs. The claim is
- * mounted at `/volume`; DATA has the place of `dataPath` there, and ORDINAL the ordinal. It runs with `sh -eu`, and
- * must pass when it runs again.
+ * mounted at `/volume`, with the subPath of the server; DATA has the place of `dataPath` there, and ORDINAL the
+ * ordinal. It runs with `sh -eu` in the image of the new servers, and must pass when it runs again.
  */
 export interface Move {
   readonly words: string;
   readonly script: string;
-  /** @default - the image of the new servers */
-  readonly image?: string;
+  /** The user and group that get the files, such as `999:999`. */
+  readonly owner: string;
+  /** A script that runs in the same way after the checks, beside the first server. It must not touch the data. */
+  readonly trial?: { readonly words: string; readonly script: string };
 }

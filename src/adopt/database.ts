@@ -2,15 +2,19 @@
 import { CannotAdopt, type AsDatabase } from './adopter';
 import { POD, type SecretKey, type ChartWorkload } from './chart-workload';
 import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
-import { isOfHelm, withoutHelm } from './helm';
-import { podLabelsOf } from './labels';
+import { podLabelsOf, podOf } from './labels';
+import { isOfOldPod } from './notes';
+import { isOfOwner, OWNER_IS_GONE, withoutOwner } from './owner';
 import { type Patch, patchStatement } from './patches';
 import { without } from './plain';
-import { antiAffinity, disruptionBudget, placement, resources, seconds, size, tolerations, topologySpread, updateStrategy } from './properties';
+import {
+  antiAffinity, disruptionBudget, placement, resources, seconds, size, tolerations, topologySpread, updateStrategy,
+  withOwnAntiAffinity,
+} from './properties';
 import type { Release } from './release';
 import { governingName, keptServices } from './services';
-import { storageOf } from './volumes';
-import { budgetOf, type Written } from './workload';
+import { type Storage, storageOf } from './volumes';
+import { budgetOf, type Synthesize, type Written } from './workload';
 import type { Path } from '../manifest/fields';
 import type { JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';
 import { selects } from '../manifest/selector';
@@ -21,11 +25,15 @@ const OWN = 'the construct has its own';
 /** Fields of the pod that mean the same for any image, and have no property. */
 const PATCHED = ['nodeSelector', 'schedulerName', 'runtimeClassName', 'hostAliases', 'dnsConfig', 'dnsPolicy'];
 
-export function database(release: Release, servers: readonly ChartWorkload[], asDatabase: AsDatabase): Written {
+export function database(
+  release: Release, servers: readonly ChartWorkload[], asDatabase: AsDatabase, synthesize: Synthesize,
+): Written {
   const { primary } = asDatabase;
-  const { spec, pod, set } = primary;
+  const { spec, set } = primary;
+  const pod = placedPod(primary);
   const storage = storageOf(primary, asDatabase.dataPath);
-  const claim = object(storage.template ?? primary.find('PersistentVolumeClaim', storage.claims[0])?.raw ?? {}, 'spec');
+  const claim = storage.spec ?? {};
+  noteStorage(primary, storage);
   if (storage.template === undefined && asDatabase.replicas > 1) {
     throw new CannotAdopt(`StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, but in one set either every `
       + 'server has a claim from a template, or none. Adopt the release without its replicas');
@@ -35,17 +43,21 @@ export function database(release: Release, servers: readonly ChartWorkload[], as
   const services = keptServices(release, servers, asDatabase);
   const patches = podPatches(primary);
   const governing = governingName(primary);
+  const [passwords, certificate] = [asDatabase.credentials, asDatabase.certificate].map(inOneSecret);
   const props: Props = {
     engine: asDatabase.engine,
     replicas: asDatabase.replicas,
     storage: size(object(object(claim, 'resources'), 'requests').storage ?? '8Gi'),
     storageClassName: storage.template && textIf(claim, 'storageClassName'),
+    claim: storage.template ? undefined : call('Claim.existing', storage.claims[0]),
     claimName: storage.name === 'data' ? undefined : storage.name,
     matchLabels: selector as Value,
-    labels: unlessEmpty(without(withoutHelm(podLabelsOf(set.raw)), Object.keys(selector ?? {}))) as Value,
+    labels: unlessEmpty(without(withoutOwner(podLabelsOf(set.raw)), Object.keys(selector ?? {}))) as Value,
     service: governing === undefined ? undefined : call('GoverningService.create', { name: governing }),
-    ...secretProps('credentials', asDatabase.credentials),
-    ...secretProps('tls', asDatabase.certificate),
+    credentials: passwords && call('Credentials.fromSecretName', passwords.secret, passwords.renamed),
+    tlsSecretName: certificate?.secret,
+    // With tlsSecretKeys, the servers get only the files that it names.
+    tlsSecretKeys: certificate?.renamed && certificate.keys,
     resources: resources(primary.container),
     updateStrategy: updateStrategy(spec),
     terminationGracePeriod: number(pod, 'terminationGracePeriodSeconds') > 300 ? seconds(pod.terminationGracePeriodSeconds) : undefined,
@@ -54,25 +66,52 @@ export function database(release: Release, servers: readonly ChartWorkload[], as
     ...placement(spec, pod, primary.name),
     ...asDatabase.props,
   };
-  const existingClaim: Patch[] = storage.template
-    ? []
-    : [
-      { path: ['spec', 'volumeClaimTemplates'], value: undefined },
-      { path: [...POD, 'volumes', '-'], value: { name: storage.name, persistentVolumeClaim: { claimName: storage.claims[0] } } },
-    ];
   const target = call('ApiObject.of', name('database'));
+  const code = create('StatefulDatabase', CHART, primary.name, props);
+  const folder = subPathPatches(primary, storage, () => synthesize([{ code }]));
   const rest: Statement[] = [
     ...annotations(primary),
     ...tolerations('database.workload', pod),
     ...patchStatement(target, patches),
-    ...patchStatement(target, existingClaim, 'The claim is not one of a template, so this database can have only one server.'),
+    ...patchStatement(target, folder, 'The data stay in their subPath, and the rest of the claim stays as it is.'),
     ...services.statements,
   ];
   for (const server of servers) accountFor(server, asDatabase);
   return {
-    statements: [{ constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, primary.name, props) }, ...rest],
+    statements: [{ constant: rest.length > 0 ? 'database' : undefined, code }, ...rest],
     taken: [...services.taken, ...budget ? [budget] : []],
   };
+}
+
+/** The old pod, with Bitnami's default anti-affinity in the form that has a property. */
+export const placedPod = ({ spec, pod, namespace }: ChartWorkload): JsonObject =>
+  withOwnAntiAffinity(spec, pod, namespace);
+
+function noteStorage({ account, set }: ChartWorkload, { spec, claims: [claim], isForOnePod }: Storage): void {
+  if (spec === undefined) {
+    account.note(set, `claim ${claim}`, 'open', 'the input lacks it, so the size of the claim in the program is a '
+      + `guess. Correct storage, or add the output of kubectl get pvc ${claim} -o yaml to the input`);
+  } else if (isForOnePod) {
+    account.note(set, `claim ${claim}`, 'open', 'with ReadWriteOncePod, no pod can try the volume before writes stop. '
+      + 'Try the steps on a copy of it');
+  }
+}
+
+/** With another fsGroup, the kubelet would change the group of all files on the claim, also outside of the subPath. */
+function subPathPatches(
+  primary: ChartWorkload, { name: volume, subPath }: Storage, synthesize: () => JsonObject[],
+): Patch[] {
+  if (subPath === undefined) return [];
+  const pod = podOf(synthesize().find(({ kind }) => kind === 'StatefulSet')!);
+  const [old, now] = [primary.pod, pod].map((each) => object(each, 'securityContext').fsGroup);
+  return [
+    ...['initContainers', 'containers'].flatMap((field) => list(pod, field).flatMap((container, index) =>
+      list(container, 'volumeMounts').flatMap((mount, at) => mount.name !== volume ? [] : [{
+        path: [...POD, field, index, 'volumeMounts', at, 'subPath'],
+        value: mount.subPath === undefined ? subPath : `${subPath}/${mount.subPath}`,
+      }]))),
+    ...old === now ? [] : [{ path: [...POD, 'securityContext', 'fsGroup'], value: old }],
+  ];
 }
 
 /**
@@ -83,16 +122,18 @@ const budgetOfPods = ({ set, objects }: ChartWorkload): WrittenObject | undefine
     kind === 'PodDisruptionBudget' && own === set.name && disruptionBudget(raw) !== undefined
       && selects(object(object(raw, 'spec'), 'selector') as LabelSelector, podLabelsOf(set.raw)));
 
-function secretProps(prefix: string, keys: { readonly [key: string]: SecretKey } = {}): Props {
+/** @returns the Secret, its key for each wanted one, and those of them that have another name */
+function inOneSecret(
+  keys: { readonly [key: string]: SecretKey } | undefined,
+): { secret: string; keys: Props; renamed?: Props } | undefined {
+  if (keys === undefined) return undefined;
   const secrets = [...new Set(Object.values(keys).map(({ secret }) => secret))];
   if (secrets.length > 1) {
     throw new CannotAdopt(`the servers read from the Secrets ${secrets.join(' and ')}, and the construct from one. Put the keys into one Secret first`);
   }
   const all = Object.entries(keys).map(([wanted, { key }]) => [wanted, key]);
-  const different = all.filter(([wanted, key]) => wanted !== key);
-  // With tlsSecretKeys, the servers get only the files that it names.
-  const renamed = prefix === 'tls' && different.length > 0 ? all : different;
-  return { [`${prefix}SecretName`]: secrets[0], [`${prefix}SecretKeys`]: unlessEmpty(Object.fromEntries(renamed)) };
+  const renamed = unlessEmpty(Object.fromEntries(all.filter(([wanted, key]) => wanted !== key)));
+  return { secret: secrets[0], keys: Object.fromEntries(all), renamed };
 }
 
 /** @param isWanted by the key of an annotation */
@@ -100,12 +141,13 @@ export function annotations(
   { set, spec }: ChartWorkload, isWanted: (key: string) => boolean = () => true,
 ): Statement[] {
   return ([['metadata', set.raw], ['podMetadata', object(spec, 'template')]] as const).flatMap(([member, owner]) =>
-    Object.entries(withoutHelm(object(object(owner, 'metadata'), 'annotations'))).filter(([key]) => isWanted(key))
+    Object.entries(withoutOwner(object(object(owner, 'metadata'), 'annotations')))
+      .filter(([key, value]) => isWanted(key) && !isOfOldPod(key, value))
       .map(([key, value]) => ({ code: call(`database.workload.${member}.addAnnotation`, key, value as Value) })));
 }
 
 export function podPatches(server: ChartWorkload): Patch[] {
-  const { spec, pod } = server;
+  const [spec, pod] = [server.spec, placedPod(server)];
   // It decides which time a server stores for `now`.
   const zone = server.take('TZ');
   const affinity = object(pod, 'affinity');
@@ -138,7 +180,7 @@ export function accountFor(server: ChartWorkload, { primary, dataPath }: Pick<As
   for (const [owner, path] of [[set.raw, ['metadata']], [object(spec, 'template'), ['spec', 'template', 'metadata']]] as const) {
     for (const field of ['labels', 'annotations']) {
       for (const key of Object.keys(object(object(owner, 'metadata'), field))) {
-        if (isOfHelm(key)) replaced([...path, field, key], 'Helm no longer manages the set');
+        if (isOfOwner(key)) replaced([...path, field, key], OWNER_IS_GONE);
         else if (field === 'annotations' || key in podLabelsOf(set.raw)) ofPrimary([...path, field, key]);
         else account.mark(set, [...path, field, key], 'open', 'add it with database.workload.metadata.addLabel');
       }

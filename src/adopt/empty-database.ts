@@ -5,9 +5,9 @@
 import type { AsEmptyDatabase } from './adopter';
 import { POD, type ChartWorkload } from './chart-workload';
 import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
-import { accountFor, annotations, podPatches } from './database';
-import { withoutHelm } from './helm';
+import { accountFor, annotations, placedPod, podPatches } from './database';
 import { podLabelsOf } from './labels';
+import { withoutOwner } from './owner';
 import { patchStatement } from './patches';
 import { without } from './plain';
 import { antiAffinity, placement, resources, size, tolerations, topologySpread, updateStrategy } from './properties';
@@ -25,10 +25,10 @@ export function emptyDatabase(
   release: Release, servers: readonly ChartWorkload[], result: AsEmptyDatabase,
 ): Statement[] {
   const { primary, dataPath } = result;
-  const { spec, pod, set } = primary;
+  const { spec, set } = primary;
+  const pod = placedPod(primary);
   const id = emptyDatabaseName(primary);
-  const storage = storageIf(primary, dataPath);
-  const claim = object(storage?.template ?? primary.find('PersistentVolumeClaim', storage?.claims[0] ?? '')?.raw ?? {}, 'spec');
+  const claim = storageIf(primary, dataPath)?.spec ?? {};
   const selector = Object.keys(object(object(spec, 'selector'), 'matchLabels'));
   const props: Props = {
     engine: result.engine,
@@ -36,7 +36,7 @@ export function emptyDatabase(
     storage: size(object(object(claim, 'resources'), 'requests').storage ?? '8Gi'),
     storageClassName: textIf(claim, 'storageClassName'),
     // With the labels of the old selector, the old Services would lead to the empty servers.
-    labels: unlessEmpty(without(withoutHelm(podLabelsOf(set.raw)), [...selector, 'app', 'app.kubernetes.io/part-of'])) as Value,
+    labels: unlessEmpty(without(withoutOwner(podLabelsOf(set.raw)), [...selector, 'app', 'app.kubernetes.io/part-of'])) as Value,
     resources: resources(primary.container),
     updateStrategy: updateStrategy(spec),
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.PREFERRED'),
@@ -79,7 +79,9 @@ function accountForNames(server: ChartWorkload, id: string, isPrimary: boolean, 
   }
   if (!isPrimary) return;
   const others = 'it refers to the old pods. Write it for the new ones';
-  if (antiAffinity(spec, pod) === undefined) account.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'replaced', 'the new servers prefer different nodes');
+  if (antiAffinity(spec, placedPod(server)) === undefined) {
+    account.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'replaced', 'the new servers prefer different nodes');
+  }
   account.mark(set, [...POD, 'affinity', 'podAffinity'], 'open', others);
   if (topologySpread(spec, pod) === undefined) account.mark(set, [...POD, 'topologySpreadConstraints'], 'open', others);
 }

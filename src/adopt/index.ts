@@ -2,30 +2,31 @@
  * Takes over running StatefulSets: writes them as constructs, accounts for each of their fields, and finds the steps
  * from the old objects to the new ones, and back.
  */
-import { dump } from 'js-yaml';
 import { type Entry, titleOf } from './account';
 import { CannotAdopt } from './adopter';
 import type { Program, Statement } from './code';
+import { judgeEnd } from './end-state';
 import { evaluate, type Library } from './evaluate';
+import { backObjects, keptObjects, podFiles, setsOf, triedBy, yaml } from './files';
 import { type Choice, releaseIn } from './find-release';
-import { lettingGo } from './helm';
+import { handoverOf, OWNER_SCRIPT } from './handover';
 import { judge, judgeAlone, type Judgement } from './judgement';
-import { podOf } from './labels';
-import { type Leftover, leftoverOf, missingIn, othersOf } from './leftovers';
+import { foreignLeftovers, type Leftover, leftoverOf, missingIn, partsOf } from './leftovers';
 import { FILES, type Migration, rollbackSteps, migrationSteps } from './migration';
-import { movePods, runScript, trialPod } from './move';
-import { noteAutoscalers, noteClosedPorts, noteLostMetadata, noteOtherServices } from './notes';
+import { noteAutoscalers, noteBackupVolumes, noteLostMetadata, noteOtherServices } from './notes';
+import { type Owner, ownerTitle } from './owner';
+import { ownerScript } from './owner-script';
+import { referenceTo } from './references';
 import type { Release } from './release';
-import { type Translation, translate } from './translation';
+import { translate } from './translation';
 import { typescript } from './typescript';
 import { nameOf } from './workload';
 import { type Step, wordsOf } from '../advice/step';
 import { TOOL_VERSION } from '../base/version';
 import type { ClusterOptions } from '../environment/options';
-import { withdrawalOf } from '../images/registries';
 import { EXIT, type ReportExitCode } from '../manifest/exit-code';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
-import { list, object, text } from '../manifest/values';
+import { object } from '../manifest/values';
 
 export { CannotAdopt, type Library };
 
@@ -49,8 +50,10 @@ export interface Adoption {
   /** The file with the new objects. */
   readonly manifest: string;
   readonly account: readonly Entry[];
-  /** Whether the last step makes Helm let go. The rollback holds until then. */
+  /** Whether the last steps make Helm let go, also under Flux. */
   readonly isOfHelm: boolean;
+  /** The tool that the last steps take the objects from. Absent if the input shows none, and if there are no steps. */
+  readonly owner?: Owner;
   readonly way: readonly AdoptionStep[];
   readonly back: readonly AdoptionStep[];
   readonly backLoses?: string;
@@ -93,34 +96,39 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const old = [...new Set([...release.objects.filter((each) => each.kind !== 'StatefulSet' && isWritten(each)), ...translation.taken, ...translation.old])];
   const isOld = (each: JsonObject): boolean =>
     old.some((other) => other.kind === each.kind && other.name === nameOf(each));
+  const sets = setsOf(translation, written);
+  const parts = partsOf(release, old, written);
+  const leftovers = parts.others.map((each) => leftoverOf(each, release, parts, sets));
+  const needed = parts.others.filter((_, index) => leftovers[index].isNeeded);
+  const kept = keptObjects(needed);
+  const manifest = manifestOf(name, options);
+  // The set that follows a Deployment has no old namesake, and Argo CD may track it by its labels.
+  const replacing = written.filter((each) => isOld(each) || sets.includes(each));
+  const references = replacing.map((each) => referenceTo(each, namespace));
+  const handover = handoverOf(release, parts, references, [manifest, ...kept.length > 0 ? [KEPT] : []]);
   const migration: Migration = {
     ...translation,
     namespace,
     old: translation.old.map(({ raw }) => raw),
-    new: translation.names.map((own) => written.find((each) => each.kind === 'StatefulSet' && nameOf(each) === own)!),
-    manifest: manifestOf(name, options),
+    new: sets,
+    manifest,
     added: written.filter((each) => !isOld(each)),
     hasTrial: translation.moved.length > 0,
+    tried: triedBy(translation, written),
+    handover,
   };
-  const others = othersOf(release, old);
-  const leftovers = others.map((each) => leftoverOf(each, release, migration.new));
-  const needed = others.filter((_, index) => leftovers[index].isNeeded);
   // A StatefulWorkload has the ports of the old pods.
-  if (translation.construct === 'StatefulDatabase') {
-    noteClosedPorts(release, others, migration.new);
-    noteOtherServices(release, others);
-  }
+  if (translation.construct === 'StatefulDatabase') noteOtherServices(release, parts.others);
+  if (release.bitnami) noteBackupVolumes(release, sets);
   noteLostMetadata(release, translation.taken, written);
-  noteAutoscalers(release, migration.new);
-  const inNamespace = ({ raw }: WrittenObject): JsonObject => ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace } });
-  const back = old.map(inNamespace).map((each) => release.bitnami ? withPullableImages(each) : each);
-  const judged =
-    judge(migration, { old: old.map(inNamespace), new: written, back, staying: needed.map(inNamespace) }, options);
-  const judgement = { ...judged, failures: [...missingIn(release, migration), ...judged.failures] };
-  // Helm deletes a claim that is an object of the chart.
-  const claims = release.objects.filter((each) => each.kind === 'PersistentVolumeClaim' && migration.claims.includes(each.name));
-  const last = lettingGo(release, [...old.filter(isWritten), ...needed, ...claims]);
-  const kept = needed.filter(({ kind }) => kind !== 'Secret').map(inNamespace);
+  noteAutoscalers(release, sets);
+  const back = backObjects(release, old);
+  const inNamespace = ({ raw, namespace: own }: WrittenObject): JsonObject =>
+    ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace: own } });
+  const staying = needed.map(inNamespace);
+  const sides = { old: release.bitnami ? old.map(inNamespace) : back, new: written, back, staying };
+  const judged = judge(migration, sides, judgeEnd(handover, replacing, options), options);
+  const judgement = { ...judged, failures: [...missingIn(release, migration.added), ...judged.failures] };
   return {
     adoption: {
       ...HEADER,
@@ -130,11 +138,12 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
       sets: release.sets.map((each) => each.name),
       manifest: migration.manifest,
       account: release.account.entries(),
-      isOfHelm: last.length > 0,
-      way: [...migrationSteps(migration), ...last].map(adoptionStep),
+      isOfHelm: release.owner?.release !== undefined,
+      owner: release.owner,
+      way: migrationSteps(migration).map(adoptionStep),
       back: rollbackSteps(migration).map(adoptionStep),
       backLoses: migration.steps.backLoses,
-      leftovers: [...leftovers, ...translation.unused.map((claim) => (
+      leftovers: [...leftovers, ...foreignLeftovers(release, parts), ...translation.unused.map((claim) => (
         { object: titleOf({ kind: 'PersistentVolumeClaim', name: claim }), isNeeded: false, words: 'the copy of an old replica' }))],
       judgement,
       notTried: translation.notTried,
@@ -145,7 +154,8 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
       [migration.manifest]: yaml(written),
       [FILES.back]: yaml(back),
       ...kept.length > 0 ? { [KEPT]: yaml(kept) } : {},
-      ...podFiles(translation, migration),
+      [OWNER_SCRIPT]: ownerScript(handover),
+      ...podFiles(translation, written, back),
       ...migration.steps.files,
     },
   };
@@ -163,7 +173,13 @@ function beside(
 ): Adopted {
   const written = synthesized(program, library);
   const manifest = manifestOf(program.name, options);
-  const words = 'the new database does not need it. `helm uninstall` deletes the objects of the release, and leaves the claims of its sets';
+  const { others, rest } = partsOf(release, [], []);
+  const { owner } = release;
+  const removal = owner?.tool === 'Helm' ? '`helm uninstall`' : 'The removal of the release';
+  const advice = rest.length === 0 || owner === undefined
+    ? `${removal} deletes these objects, and leaves the claims of the sets' templates`
+    : `But ${ownerTitle(owner)} also has ${titleOf(rest[0])}, so do not remove it: switch off only these servers`;
+  const words = `the new database does not need it. ${advice}`;
   return {
     adoption: {
       ...HEADER,
@@ -177,7 +193,7 @@ function beside(
       way: [],
       back: [],
       ownMeans,
-      leftovers: [...release.sets, ...othersOf(release, [])]
+      leftovers: [...release.sets, ...others]
         .map((each) => ({ object: titleOf(each), isNeeded: false, words })),
       judgement: judgeAlone(written, manifest, options),
       exitCode: EXIT.inconclusive,
@@ -193,32 +209,4 @@ function synthesized(program: Program, library: Library): JsonObject[] {
     const reason = (error as Error).message.replace(/^Validation failed with the following errors:/, '').replace(/\s+/g, ' ').trim();
     throw new CannotAdopt(`the construct refuses this set, so correct it first: ${reason}`);
   }
-}
-
-/** The compatible schema quotes `on` and `no`, which Kubernetes reads as booleans. */
-const yaml = (objects: readonly JsonObject[]): string =>
-  objects.map((each) => dump(JSON.parse(JSON.stringify(each)), { lineWidth: -1, noRefs: true })).join('---\n');
-
-function podFiles({ moved, steps: { forth, back } }: Translation, migration: Migration): Adopted['files'] {
-  if (moved.length === 0) return {};
-  const image = text(list(podOf(migration.new[0]), 'containers')[0], 'image');
-  const pods = (move: NonNullable<typeof forth.move>): string =>
-    yaml(moved.flatMap(({ server, storage }) => movePods(server, storage, move, image)));
-  return {
-    [FILES.run]: runScript(migration),
-    [FILES.trial]: yaml([trialPod(moved[0].server, image, migration.steps)]),
-    ...forth.move && { [FILES.move]: pods(forth.move) },
-    ...back.move && { [FILES.moveBack]: pods(back.move) },
-  };
-}
-
-/** In a rollback, a pod may come to a node that has no copy of an image that its registry has lost. */
-function withPullableImages(raw: JsonObject): JsonObject {
-  if (raw.kind !== 'StatefulSet' && raw.kind !== 'Deployment') return raw;
-  const [spec, pod] = [object(raw, 'spec'), podOf(raw)];
-  const containers = (field: string): JsonObject[] | undefined => pod[field] === undefined
-    ? undefined
-    : list(pod, field).map((each) => ({ ...each, image: withdrawalOf(text(each, 'image')) ? text(each, 'image').replace('bitnami/', 'bitnamilegacy/') : each.image }));
-  const changed = { ...pod, containers: containers('containers'), initContainers: containers('initContainers') };
-  return { ...raw, spec: { ...spec, template: { ...object(spec, 'template'), spec: changed } } };
 }

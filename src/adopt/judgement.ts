@@ -33,7 +33,8 @@ export interface Sides {
 
 const isSet = ({ kind }: JsonObject): boolean => kind === 'StatefulSet';
 
-export function judge(migration: Migration, sides: Sides, where: ClusterOptions): Judgement {
+/** @param end the answer about the time after the last step */
+export function judge(migration: Migration, sides: Sides, end: Answer, where: ClusterOptions): Judgement {
   // A step adds these passwords. The value is `random` in base64.
   const staying = sides.staying.map((each) => {
     const keys = migration.generated.filter(({ secret }) => each.kind === 'Secret' && secret === nameOf(each)).map(({ key }) => [key, 'cmFuZG9t']);
@@ -43,16 +44,18 @@ export function judge(migration: Migration, sides: Sides, where: ClusterOptions)
     readObjects([...staying, ...objects], migration.manifest);
   const between = (old: readonly JsonObject[], written: readonly JsonObject[]): Plan =>
     plan(read(old), read(written), where);
-  const { holds, failures } = migration.isRolling ? rolling(sides, between) : replacing(migration, sides, between);
+  const { holds, failures } = migration.isRolling
+    ? rolling(migration, sides, between)
+    : replacing(migration, sides, between);
   const proof = proved(read(sides.new), migration.manifest, where);
-  return { ...proof, holds: [...holds, ...proof.holds], failures };
+  return { ...proof, holds: [...holds, ...end.holds, ...proof.holds], failures: [...failures, ...end.failures] };
 }
 
 /** Judges new objects that replace none. */
 export const judgeAlone = (objects: readonly JsonObject[], manifest: string, where: ClusterOptions): Judgement =>
   proved(readObjects(objects, manifest), manifest, where);
 
-const readObjects = (objects: readonly JsonObject[], path: string): ReadResult =>
+export const readObjects = (objects: readonly JsonObject[], path: string): ReadResult =>
   readManifests([{ path, bytes: new TextEncoder().encode(objects.map((each) => JSON.stringify(each)).join('\n---\n')) }]);
 
 function proved(read: ReadResult, manifest: string, where: ClusterOptions): Judgement {
@@ -71,7 +74,7 @@ function proved(read: ReadResult, manifest: string, where: ClusterOptions): Judg
 }
 
 type Between = (old: readonly JsonObject[], written: readonly JsonObject[]) => Plan;
-type Answer = Pick<Judgement, 'holds' | 'failures'>;
+export type Answer = Pick<Judgement, 'holds' | 'failures'>;
 
 const refusals = ({ sets, objects }: Plan): string[] => [...sets.map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects]
   .flatMap(({ kind, name, errors }) => errors.map((error) => `The API server refuses ${kind} ${name}: ${errorText(error)}`));
@@ -79,14 +82,19 @@ const refusals = ({ sets, objects }: Plan): string[] => [...sets.map((set) => ({
 const unsettled = ({ sets }: Plan): string[] => sets.filter(({ end }) => end === 'stuck')
   .map(({ name, notReady }) => `StatefulSet ${name} gets stuck: ${inProse(notReady)} would not be ready.`);
 
-function rolling(sides: Sides, between: Between): Answer {
+/** The consequences that fail a plan, apart from refusals. */
+export const failuresOf = (planned: Plan): string[] => affectedBy(planned)
+  .flatMap(({ name, consequences }) => consequences.filter((each) => failsRun(each) && each.rule !== 'rejected')
+    .map(({ headline, details }) => `${headline} ${name}: ${details.map(({ lines }) => lines.join(', ')).join('; ')}`));
+
+function rolling({ hasTrial }: Migration, sides: Sides, between: Between): Answer {
   const [forth, back] = [between(sides.old, sides.new), between(sides.new, sides.back)];
+  const restarted = forth.sets.flatMap(({ deleted }) => deleted);
   const failures = [
     ...[forth, back].flatMap(refusals),
-    ...affectedBy(forth).flatMap(({ name, consequences }) => consequences.filter((each) => failsRun(each) && each.rule !== 'rejected')
-      .map(({ headline, details }) => `${headline} ${name}: ${details.map(({ lines }) => lines.join(', ')).join('; ')}`)),
+    ...failuresOf(forth),
+    ...hasTrial || restarted.length === 0 ? [] : [`${inProse(restarted)} would restart, although the images stay.`],
   ];
-  const restarted = forth.sets.flatMap(({ deleted }) => deleted);
   const pods = restarted.length === 0 ? 'no pod restarts' : `${plural(restarted.length, 'pod')} will restart`;
   const holds = `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no claim is deleted, and ${pods}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };

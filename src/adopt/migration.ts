@@ -3,19 +3,27 @@
  *
  * No step deletes a claim or a Secret with a password, and each can be repeated.
  */
-import type { Hooks, EngineSteps } from './adopter';
+import { CannotAdopt, type Hooks, type EngineSteps } from './adopter';
 import type { SecretKey } from './chart-workload';
-import { resourceOf } from './helm';
+import { givingBack, type Handover, lettingGo, ownerCheck, pause, pauseAgain, stillPaused } from './handover';
 import { podOf } from './labels';
+import { referenceTo, resourceOf } from './references';
 import { nameOf } from './workload';
 import { kubectlIn, shellWord } from '../advice/kubectl';
-import { type Step, wordsOf } from '../advice/step';
+import type { Step } from '../advice/step';
+import { inProse } from '../base/format';
 import type { JsonObject } from '../manifest/objects';
 import { list, number, numberIf, object, text } from '../manifest/values';
-import { pauseSteps } from '../plan/tools/pause';
 
 /** The files of the migration. */
-export const FILES = { back: 'back.yaml', trial: 'trial.yaml', move: 'move.yaml', moveBack: 'move-back.yaml', run: 'run.sh' };
+export const FILES = {
+  back: 'back.yaml',
+  images: 'images.yaml',
+  trial: 'trial.yaml',
+  move: 'move.yaml',
+  moveBack: 'move-back.yaml',
+  run: 'run.sh',
+};
 
 export interface Migration {
   readonly namespace: string;
@@ -37,30 +45,34 @@ export interface Migration {
   readonly isRolling: boolean;
   /** Whether the images change. */
   readonly hasTrial: boolean;
+  /** What the pods of trial.yaml show, beside that the new image runs. Each completes "Try". */
+  readonly tried: readonly string[];
+  readonly handover: Handover;
 }
 
-/** The input has objects, and not the repository that declares their tool. */
-const pause = (): Step[] => pauseSteps(undefined)
-  .map((step) => ({ words: `If a tool deploys these objects, ${wordsOf(step)}. Keep it paused for all steps.` }));
-
 export function migrationSteps(migration: Migration): Step[] {
-  const { forth } = migration.steps;
+  const { steps: { forth }, handover, tried, hasTrial } = migration;
+  const words = `While the old servers run, try ${inProse(['that the new image runs', ...tried])}.`;
   return [
     identity(migration),
+    ownerCheck(handover),
     ...forth.checks ?? [],
-    ...pause(),
+    ...hasTrial ? [{ words, commands: [`sh ${FILES.run} ${FILES.trial}`] }] : [],
+    ...pause(handover),
     preparation(migration),
     ...migration.isRolling
       ? rolling(migration, migration.manifest, migration.new)
       : replacing(migration, forth, migration.old, migration.new, migration.manifest, FILES.move),
     ...forth.proof ? [forth.proof] : [],
+    ...lettingGo(handover),
   ];
 }
 
 export function rollbackSteps(migration: Migration): Step[] {
   const { back } = migration.steps;
-  const added = migration.added.map((each) => resourceOf({ apiVersion: text(each, 'apiVersion'), kind: text(each, 'kind'), name: nameOf(each) }));
+  const added = migration.added.map((each) => resourceOf(referenceTo(each, migration.namespace)));
   return [
+    pauseAgain,
     ...back.checks ?? [],
     ...migration.isRolling
       ? rolling(migration, FILES.back, [...migration.old].reverse())
@@ -69,8 +81,12 @@ export function rollbackSteps(migration: Migration): Step[] {
     ...added.length === 0
       ? []
       : [{ words: 'Delete the objects that only the new servers needed.', commands: [kubectlIn(migration, `delete ${added.join(' ')} --ignore-not-found`)] }],
+    ...givingBack(migration.handover, migration.hasTrial),
   ];
 }
+
+/** `test` says nothing when it fails. */
+const orSay = (command: string, message: string): string => `{ ${command} || ! echo ${shellWord(message)}; }`;
 
 const names = (sets: readonly JsonObject[]): string => sets.map((set) => shellWord(nameOf(set))).join(' ');
 
@@ -84,6 +100,9 @@ function podsOf(set: JsonObject): string[] {
   return Array.from({ length: numberIf(spec, 'replicas') ?? 1 }, (_, index) => `${nameOf(set)}-${first + index}`);
 }
 
+const PULLS = ', and can pull the new images and the images of the way back. If the official image lacks this patch '
+  + 'release, the next one will do: write it into all files of the folder';
+
 /** The input may be older than the cluster, or rendered with other values. */
 function identity(migration: Migration): Step {
   const same = migration.old.map((set) => {
@@ -94,15 +113,16 @@ function identity(migration: Migration): Step {
     const get = kubectlIn(migration, `get ${titleOf(set)} -o 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
     // The rollback names the images where they can still be pulled.
     const moved = images.some((each) => each.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
-    return `test "$(${get}${moved})" = ${shellWord(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'))}`;
+    const expected = shellWord(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'));
+    return orSay(`test "$(${get}${moved})" = ${expected}`, `${nameOf(set)} is not as in the input.`);
   });
   return {
-    words: `Check that the cluster has the replicas and images of the input${migration.hasTrial ? ', and can run the new image' : ''}. `
+    words: `Check that the cluster has the replicas and images of the input${migration.hasTrial ? PULLS : ''}. `
       + 'Then make a backup.',
     commands: [
       ...same,
       ...migration.claims.length === 0 ? [] : [kubectlIn(migration, `get pvc ${migration.claims.map(shellWord).join(' ')}`)],
-      ...migration.hasTrial ? [`sh ${FILES.run} ${FILES.trial}`] : [],
+      ...migration.hasTrial ? [`sh ${FILES.run} ${FILES.images} --pull`] : [],
     ],
   };
 }
@@ -132,11 +152,47 @@ function ready(migration: Migration, set: JsonObject): string {
 }
 
 function rolling(migration: Migration, file: string, sets: readonly JsonObject[]): Step[] {
-  const unblocking = file === FILES.back && migration.hasTrial ? sets.flatMap((set) => unblock(migration, set)) : [];
+  const isBack = file === FILES.back;
+  const paused = isBack ? [] : stillPaused(migration.handover);
+  const apply = kubectlIn(migration, `apply -f ${file}`);
+  if (!migration.hasTrial) {
+    const templates = (command: string): string => `$(${command} -o 'jsonpath={..spec.template}')`;
+    const live = templates(kubectlIn(migration, `get -f ${file} --ignore-not-found`));
+    const restarts = 'The pods would restart: their template is not that of the input, or the program has changed it.';
+    return [{
+      words: 'Apply the objects. No pod restarts: the step ends at once if a pod template would change.',
+      commands: [
+        ...paused,
+        `live=${live}`,
+        orSay(`test "${templates(`${apply} --dry-run=server`)}" = "$live"`, restarts),
+        apply,
+      ],
+    }];
+  }
+  const order = sets.length > 1 ? ' One set follows the other, so that only one server is down at a time.' : '';
   return [{
-    words: 'Apply the objects. The pods are replaced by their update strategy, and a single server is away until it is ready again.',
-    commands: [kubectlIn(migration, `apply -f ${file}`), ...unblocking, ...sets.map((set) => ready(migration, set))],
+    words: 'Apply the objects. The pods are replaced one by one, and a single server is away until it is '
+      + `ready again.${order}`,
+    commands: [...paused, ...sets.flatMap((set, index) => [
+      index === sets.length - 1 ? apply : `${apply} -l ${shellWord(allBut(sets.slice(index + 1), sets))}`,
+      ...isBack ? unblock(migration, set) : [],
+      ready(migration, set),
+    ])],
   }];
+}
+
+export const selectorOf = (set: JsonObject): JsonObject =>
+  object(object(object(set, 'spec'), 'selector'), 'matchLabels');
+
+/** A selector for all objects but those of some sets. Both manifests give a set the labels of its selector. */
+function allBut(later: readonly JsonObject[], sets: readonly JsonObject[]): string {
+  const valuesOf = (some: readonly JsonObject[], key: string): string[] =>
+    some.map((set) => text(selectorOf(set), key));
+  const key = Object.keys(selectorOf(later[0])).find((each) =>
+    new Set(valuesOf(sets, each)).size === sets.length && !valuesOf(later, each).includes(''));
+  if (key !== undefined) return `${key} notin (${valuesOf(later, key).join()})`;
+  throw new CannotAdopt(`no label of their selectors tells ${inProse(sets.map(nameOf))} apart, so the steps cannot `
+    + 'replace one after the other. Deploy a StatefulDatabase under another name, and copy the data');
 }
 
 /**
@@ -182,8 +238,9 @@ function replacing(
       words: 'Stop the servers, and delete their sets. The claims stay: the step ends at once if one has an owner.',
       writes: 'stop',
       commands: [
+        ...file === FILES.back ? [] : stillPaused(migration.handover),
         `owners=$(${owners})`,
-        'test -z "$owners"',
+        orSay('test -z "$owners"', 'A claim has an owner.'),
         ...direction.beforeStop ?? [],
         kubectlIn(migration, `delete statefulset ${names(sets)} --ignore-not-found`),
         // The names of its pods are not known, so the Deployment itself has to wait for them.

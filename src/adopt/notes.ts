@@ -1,11 +1,11 @@
 /** Entries of the account that show only when the new objects are compared with the rest of the release. */
-import { withoutHelm } from './helm';
-import { maySelect, podLabelsOf, podOf } from './labels';
+import { POD } from './chart-workload';
+import { maySelect, podOf } from './labels';
+import { withoutOwner } from './owner';
 import type { Release } from './release';
 import { nameOf } from './workload';
-import type { JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';
-import { selects } from '../manifest/selector';
-import { list, numberIf, object } from '../manifest/values';
+import type { Json, JsonObject, WrittenObject } from '../manifest/objects';
+import { list, object, text } from '../manifest/values';
 
 /** The constructs write their own metadata on a governing Service and a budget. */
 export function noteLostMetadata(
@@ -15,7 +15,7 @@ export function noteLostMetadata(
     const successor = written.find((each) => each.kind === old.kind && nameOf(each) === old.name) ?? {};
     for (const field of ['labels', 'annotations']) {
       const [before, after] = [old.raw, successor].map((each) => object(object(each, 'metadata'), field));
-      for (const key of Object.keys(withoutHelm(before)).filter((each) => after[each] !== before[each])) {
+      for (const key of Object.keys(withoutOwner(before)).filter((each) => after[each] !== before[each])) {
         // Clusters ignore it since Kubernetes 1.24.
         if (key.endsWith('/tolerate-unready-endpoints')) account.mark(old, ['metadata', field, key], 'replaced', 'it has no effect');
         else account.mark(old, ['metadata', field, key], 'open', 'if a tool reads it, add it to the metadata of that object');
@@ -44,27 +44,58 @@ export function noteOtherServices({ sets, account }: Release, others: readonly W
   }
 }
 
-export function noteClosedPorts(release: Release, others: readonly WrittenObject[], sets: readonly JsonObject[]): void {
-  for (const set of release.bitnami ? sets.filter((each) => (numberIf(object(each, 'spec'), 'replicas') ?? 1) > 1) : []) {
-    const closed = closedPorts(others, set);
-    if (closed === undefined) continue;
-    const words = `the new servers cannot reach each other at port ${closed.ports.join(', ')}. Allow that first, for pods with the labels of ${nameOf(set)}`;
-    release.account.note(closed.policy, 'spec.ingress', 'open', words, ['spec', 'ingress']);
+/** Annotations by which a backup tool runs a command in the pod, or finds its volumes. */
+const BACKUP_HOOKS = [
+  /\.hook\.(?:backup|restore)\.velero\.io\//,
+  /^k8up\.(?:io|syn\.tools)\/(?:backupcommand|file-ext)/,
+  /^kanister\.kasten\.io\//,
+];
+
+/**
+ * Whether an annotation of a set or its pods depends on the old image or its containers. Backup hooks go together,
+ * because their commands use its variables and programs.
+ */
+export const isOfOldPod = (key: string, value: Json | undefined): boolean =>
+  BACKUP_HOOKS.some((each) => each.test(key)) || String(value).includes('/bitnami/');
+
+/** Call it before the engine marks the annotations as taken. */
+export function noteHooks({ sets, account }: Release): void {
+  for (const set of sets) {
+    for (const path of [['metadata', 'annotations'], ['spec', 'template', 'metadata', 'annotations']]) {
+      const found = Object.entries(path.reduce(object, set.raw)).filter(([key, value]) => isOfOldPod(key, value));
+      for (const [key] of found) {
+        account.mark(set, [...path, key], 'open', 'it is written for the programs, paths and containers of the old '
+          + 'pods, so it is left out, and backups run without it. Write it for the new pods');
+      }
+    }
   }
 }
 
-/** The ports at which a NetworkPolicy of the release would keep new servers from reaching each other. */
-function closedPorts(
-  policies: readonly WrittenObject[], set: JsonObject,
-): { policy: WrittenObject; ports: number[] } | undefined {
-  const labels = podLabelsOf(set);
-  const applying = policies.filter(({ kind, raw }) =>
-    kind === 'NetworkPolicy' && selects(object(object(raw, 'spec'), 'podSelector') as LabelSelector, labels));
-  const rules = applying.flatMap(({ raw }) => list(object(raw, 'spec'), 'ingress')).filter((rule) => list(rule, 'from').length === 0
-    || list(rule, 'from').some((peer) => peer.ipBlock === undefined && selects(object(peer, 'podSelector') as LabelSelector, labels)));
-  const ports = list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')).filter(({ name }) => name !== 'metrics')
-    .filter(({ name, containerPort }) => !rules.some((rule) => list(rule, 'ports').length === 0
-      || list(rule, 'ports').some(({ port }) => port === undefined || port === containerPort || port === name)))
-    .map(({ containerPort }) => containerPort as number);
-  return applying.length === 0 || ports.length === 0 ? undefined : { policy: applying[0], ports };
+const BACKUP_VOLUMES = 'backup.velero.io/backup-volumes';
+
+/** Velero skips a volume that the pod lacks, with a warning in its log. */
+export function noteBackupVolumes({ sets, account }: Release, written: readonly JsonObject[]): void {
+  for (const set of written) {
+    const spec = object(set, 'spec');
+    const volumes =
+      [...list(podOf(set), 'volumes').map(({ name }) => name), ...list(spec, 'volumeClaimTemplates').map(nameOf)];
+    const lost = text(object(object(object(spec, 'template'), 'metadata'), 'annotations'), BACKUP_VOLUMES).split(',')
+      .filter((name) => name !== '' && !volumes.includes(name.trim()));
+    const old = sets.find(({ name }) => name === nameOf(set))!;
+    if (lost.length === 0) continue;
+    account.note(old, BACKUP_VOLUMES, 'open', `the new pods have no volume ${lost.join(', ')}. Name theirs`);
+  }
+}
+
+/** For sets that keep their pods. */
+export function noteEmptyDirs({ sets, account }: Release): void {
+  for (const set of sets.filter(({ raw }) => list(object(raw, 'spec'), 'volumeClaimTemplates').length === 0)) {
+    const volumes = list(podOf(set.raw), 'volumes');
+    if (volumes.some((each) => each.persistentVolumeClaim ?? each.hostPath ?? each.nfs)) continue;
+    volumes.forEach((volume, index) => {
+      if (volume.emptyDir === undefined) return;
+      account.mark(set, [...POD, 'volumes', index], 'open', 'its files are not on a claim, and end with the pod. The '
+        + 'steps restart no pod, but your next change of the pods does: if it has data, copy them to a claim first');
+    });
+  }
 }

@@ -1,5 +1,6 @@
 /** Fields of the API as properties of cdk8s-plus and of the constructs. Each is undefined where it has no property. */
 import { call, CHART, type Code, name, type Props, type Statement, unlessEmpty, type Value } from './code';
+import { without } from './plain';
 import type { Json, JsonObject } from '../manifest/objects';
 import { parseQuantity } from '../manifest/quantity';
 import { list, numberIf, object, objectIf, same, text, textIf, texts } from '../manifest/values';
@@ -86,6 +87,27 @@ const TOPOLOGIES = new Map([
 
 const topology = (key: string): Code =>
   TOPOLOGIES.has(key) ? name(`kplus.Topology.${TOPOLOGIES.get(key)}`) : call('kplus.Topology.custom', key);
+
+/** Labels that some releases of Bitnami's charts have only in the selector, or only in their default anti-affinity. */
+const UNSTEADY = ['app.kubernetes.io/component', 'app.kubernetes.io/part-of', 'role'];
+
+/** The pod with its one term of anti-affinity as the constructs write it, if that places the pods in the same way. */
+export function withOwnAntiAffinity(spec: JsonObject, pod: JsonObject, namespace: string): JsonObject {
+  const affinity = object(pod, 'affinity');
+  const [[field, terms] = [], ...more] = Object.entries(object(affinity, 'podAntiAffinity'));
+  if (!Array.isArray(terms) || terms.length !== 1 || more.length > 0) return pod;
+  const written = terms[0] as JsonObject;
+  const { namespaces = [namespace], ...term } = objectIf(written, 'podAffinityTerm') ?? written;
+  if (!same(namespaces, [namespace])) return pod;
+  const selectors = [object(spec, 'selector'), object(term, 'labelSelector')];
+  const [own, named] = selectors
+    .map((each) => ({ ...each, matchLabels: without(object(each, 'matchLabels'), UNSTEADY) }));
+  const isPreferred = written.podAffinityTerm !== undefined;
+  const isOfOthers = new Set(selectors.flatMap((each) => object(each, 'matchLabels')[UNSTEADY[0]] ?? [])).size > 1;
+  const changed = isPreferred && same(own, named) && !isOfOthers ? { ...term, labelSelector: spec.selector } : term;
+  const podAntiAffinity = { [field!]: [isPreferred ? { ...written, podAffinityTerm: changed } : changed] };
+  return { ...pod, affinity: { ...affinity, podAntiAffinity } };
+}
 
 /** A single term that keeps the pods of the set itself apart. */
 export function antiAffinity(spec: JsonObject, pod: JsonObject): Code | undefined {

@@ -2,7 +2,7 @@
 import type { AsDatabase } from './adopter';
 import type { ChartWorkload } from './chart-workload';
 import { call, type Statement, unlessEmpty, type Value } from './code';
-import { withoutHelm } from './helm';
+import { withoutOwner } from './owner';
 import { patchStatement, portNumber } from './patches';
 import { without } from './plain';
 import { member } from './properties';
@@ -41,7 +41,7 @@ export function keptServices(release: Release, servers: readonly ChartWorkload[]
 
 /** Clusters ignore this annotation since Kubernetes 1.24. */
 const annotationsOf = ({ raw }: WrittenObject): JsonObject =>
-  without(withoutHelm(object(object(raw, 'metadata'), 'annotations')), ['service.alpha.kubernetes.io/tolerate-unready-endpoints']);
+  without(withoutOwner(object(object(raw, 'metadata'), 'annotations')), ['service.alpha.kubernetes.io/tolerate-unready-endpoints']);
 
 interface Port {
   readonly written: JsonObject;
@@ -85,7 +85,7 @@ function serviceStatements(
     type: member('kplus.ServiceType', type),
     loadBalancerSourceRanges: loadBalancerSourceRanges as Value,
     // Monitors select Services by their labels.
-    labels: unlessEmpty(Object.fromEntries(Object.entries(withoutHelm(object(object(service.raw, 'metadata'), 'labels')))
+    labels: unlessEmpty(Object.fromEntries(Object.entries(withoutOwner(object(object(service.raw, 'metadata'), 'labels')))
       .filter(([key, value]) => !known.includes(key) || object(object(primary.spec, 'selector'), 'matchLabels')[key] !== value))) as Value,
     annotations: unlessEmpty(annotationsOf(service)) as Value,
   });

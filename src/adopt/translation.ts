@@ -2,14 +2,18 @@
 import type { Account } from './account';
 import { CannotAdopt, type EngineSteps, type AsWorkload, type AsDatabase } from './adopter';
 import { POD, type SecretKey, type ChartWorkload } from './chart-workload';
+import { call, method, name as named } from './code';
 import { database } from './database';
 import { emptyDatabase, emptyDatabaseName } from './empty-database';
-import { isOfHelm } from './helm';
+import { noteImagesOfWayBack, noteWithdrawnImages, withPullableImages } from './images';
 import { bitnamiName, podOf } from './labels';
-import { keptPolicies } from './policies';
+import { noteEmptyDirs, noteHooks } from './notes';
+import { isOfOwner, OWNER_IS_GONE } from './owner';
+import { keptPolicies, memberPolicy } from './policies';
 import type { Release } from './release';
+import { spellingPatches } from './same-template';
 import { type Storage, storageIf, storageOf } from './volumes';
-import { type Synthesize, workloads, type Written } from './workload';
+import { nameOf, type Synthesize, workloads, type Written } from './workload';
 import { admitted } from '../admission/admitted';
 import { type ClusterOptions, whereOf } from '../environment/options';
 import type { Path } from '../manifest/fields';
@@ -43,39 +47,62 @@ export interface Beside extends Pick<Written, 'statements'> {
 export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation | Beside {
   const { refusals: [refusal] } = admitted({ ...emptyLists(), statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet') }, whereOf(where).kubernetes);
   if (refusal) throw new CannotAdopt(`no cluster runs StatefulSet ${refusal.object.name} as it is written: ${refusal.diagnostics[0].message}`);
-  if (release.bitnami === undefined) return unchanged(release, synthesize);
+  if (release.bitnami === undefined) return unchanged(release, synthesize, whereOf(where).kubernetes.version);
   const { adopter, servers } = release.bitnami;
+  noteHooks(release);
   const result = adopter.takeOver(servers);
   if ('ownMeans' in result) return { name: emptyDatabaseName(result.primary), statements: emptyDatabase(release, servers, result), ownMeans: result.ownMeans };
-  const translation = 'sets' in result ? rewritten(release, result, synthesize) : merged(release, servers, result);
-  const policies = keptPolicies(release, 'sets' in result ? [] : result.memberPorts);
+  const translation = 'sets' in result
+    ? rewritten(release, result, synthesize)
+    : merged(release, servers, result, synthesize);
+  noteImagesOfWayBack(release);
+  const policies = keptPolicies(release);
   for (const each of policies.taken) markWhole(release.account, each);
-  return {
-    ...translation,
-    statements: [...translation.statements, ...policies.statements],
-    taken: [...translation.taken, ...policies.taken],
-  };
+  const statements = [...translation.statements, ...policies.statements];
+  const taken = [...translation.taken, ...policies.taken];
+  // A StatefulWorkload has the labels and ports of the old pods.
+  if ('sets' in result) return { ...translation, statements, taken };
+  const staying = release.objects.filter((each) => !taken.includes(each)).map(({ raw }) => raw);
+  const objects = [...synthesize(statements), ...staying];
+  const [[set], all] = ['StatefulSet', 'NetworkPolicy'].map((wanted) => objects.filter(({ kind }) => kind === wanted));
+  const opening = memberPolicy(set, all, release.namespace, result.memberPorts);
+  return { ...translation, statements: [...statements, ...opening], taken };
 }
 
-function unchanged(release: Release, synthesize: Synthesize): Translation {
-  const { sets, objects, account } = release;
-  const written = workloads(sets.map(({ raw }) => raw), objects, [], synthesize);
+/** The pods keep their template to the byte, so that none restarts. */
+function unchanged(release: Release, synthesize: Synthesize, version: string): Translation {
+  const { sets, account } = release;
+  const { constants, taken, statements } = workloads(sets.map(({ raw }) => raw), release, [], synthesize);
+  const synthesized = synthesize(statements);
+  const spellings = sets.flatMap((set, index) => {
+    const got = synthesized.find((each) => each.kind === 'StatefulSet' && nameOf(each) === set.name)!;
+    const patches = spellingPatches(got, release.templateOf(set), version);
+    return patches.length === 0 ? [] : [{
+      comment: 'These patches only keep the pods from restarting. Delete them with your next change of the pods.',
+      code: method(call('ApiObject.of', named(constants[index])), 'addJsonPatch', ...patches),
+    }];
+  });
+  noteWithdrawnImages(release);
+  noteEmptyDirs(release);
   for (const set of sets) {
     for (const field of ['initContainers', 'containers']) {
       list(podOf(set.raw), field).forEach((container, index) => {
-        if (bitnamiName(container) !== undefined) {
+        if (bitnamiName(container) !== undefined && text(container, 'image').includes('bitnami')) {
           account.mark(set, [...POD, field, index, 'image'], 'open', 'the image of Bitnami stays: no way to another image has been tried for this one');
         }
         list(container, 'env').forEach((each, at) => {
           if (!isLiteralSecret(text(each, 'name'), text(each, 'value'))) return;
-          account.mark(set, [...POD, field, index, 'env', at], 'open', 'its value is written in the program and its manifests: move it to a Secret before you commit them');
+          account.mark(set, [...POD, field, index, 'env', at], 'open',
+            'its value is written in the program and its manifests: after the steps, and before you commit them, '
+            + 'move it to a Secret');
         });
       });
     }
   }
-  for (const each of [...sets, ...written.taken]) markWhole(account, each);
+  for (const each of [...sets, ...taken]) markWhole(account, each);
   return {
-    ...written,
+    statements: [...statements, ...spellings],
+    taken,
     construct: 'StatefulWorkload',
     old: sets,
     names: sets.map(({ name }) => name),
@@ -88,23 +115,24 @@ function unchanged(release: Release, synthesize: Synthesize): Translation {
   };
 }
 
-function markHelm(account: Account, each: WrittenObject): void {
+function markOwner(account: Account, each: WrittenObject): void {
   for (const field of ['labels', 'annotations']) {
-    for (const key of Object.keys(object(object(each.raw, 'metadata'), field)).filter(isOfHelm)) {
-      account.mark(each, ['metadata', field, key], 'replaced', 'Helm no longer manages the object');
+    for (const key of Object.keys(object(object(each.raw, 'metadata'), field)).filter(isOfOwner)) {
+      account.mark(each, ['metadata', field, key], 'replaced', OWNER_IS_GONE);
     }
   }
 }
 
 function markWhole(account: Account, each: WrittenObject): void {
-  markHelm(account, each);
+  markOwner(account, each);
   account.mark(each, [], 'taken');
 }
 
 function rewritten(release: Release, asWorkload: AsWorkload, synthesize: Synthesize): Translation {
-  const written = workloads(asWorkload.sets.map(({ set }) => set), release.objects, asWorkload.added ?? [], synthesize);
+  const sets = asWorkload.sets.map(({ set }) => withPullableImages(set));
+  const written = workloads(sets, release, asWorkload.added ?? [], synthesize);
   for (const { server, set } of asWorkload.sets) {
-    markHelm(release.account, server.set);
+    markOwner(release.account, server.set);
     markEqual(server, server.set.raw, set, []);
   }
   for (const each of written.taken) markWhole(release.account, each);
@@ -147,12 +175,14 @@ function markEqual(server: ChartWorkload, old: Json | undefined, written: Json |
   }
 }
 
-function merged(release: Release, servers: readonly ChartWorkload[], asDatabase: AsDatabase): Translation {
+function merged(
+  release: Release, servers: readonly ChartWorkload[], asDatabase: AsDatabase, synthesize: Synthesize,
+): Translation {
   const { primary, dataPath, credentials = {} } = asDatabase;
   if (primary.replicas === 0 || primary.spec.ordinals !== undefined) {
     throw new CannotAdopt(`StatefulSet ${primary.name} has no pod ${primary.name}-0, and the steps ask that server. Start it first`);
   }
-  const written = database(release, servers, asDatabase);
+  const written = database(release, servers, asDatabase, synthesize);
   for (const each of written.taken) markWhole(release.account, each);
   const storage = storageOf(primary, dataPath);
   const rest = servers.filter((each) => each !== primary);

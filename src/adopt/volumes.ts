@@ -2,7 +2,7 @@
 import { CannotAdopt } from './adopter';
 import type { ChartWorkload } from './chart-workload';
 import type { JsonObject } from '../manifest/objects';
-import { list, object, text } from '../manifest/values';
+import { list, object, objectIf, text, texts } from '../manifest/values';
 
 export interface Storage {
   /** The name of the volume in the pod. */
@@ -11,18 +11,34 @@ export interface Storage {
   readonly template?: JsonObject;
   /** By ordinal. */
   readonly claims: readonly string[];
-  /** The place of the data within the volume. */
+  /** The folder of the volume that the server mounts. Other folders may have the data of other programs. */
+  readonly subPath?: string;
+  /** The place of the data within that folder. */
   readonly within: string;
+  /** The spec of the claim or its template. Absent if the input lacks the claim. */
+  readonly spec?: JsonObject;
+  /** Whether no second pod can mount the claim, not even on the same node. */
+  readonly isForOnePod: boolean;
 }
 
 export function storageIf(server: ChartWorkload, dataPath: string): Storage | undefined {
   const mount = server.mountAt(dataPath);
   if (mount === undefined) return undefined;
-  const { name, within, volume } = mount;
+  const { name, volume, index } = mount;
+  const written = list(server.container, 'volumeMounts')[index];
+  if (written.subPathExpr) {
+    throw new CannotAdopt(`${server.name} has its data in a subPathExpr, whose folder the steps cannot know. `
+      + 'Write that folder as subPath first');
+  }
+  const subPath = text(written, 'subPath').split('/').filter((part) => part !== '').join('/') || undefined;
+  const within = mount.within.slice(subPath?.length).replace(/^\//, '');
   const template = list(server.spec, 'volumeClaimTemplates').find((each) => object(each, 'metadata').name === name);
-  if (template) return { name, within, template, claims: server.pods.map((pod) => `${name}-${pod}`) };
   const claim = text(object(volume, 'persistentVolumeClaim'), 'claimName');
-  return claim === '' ? undefined : { name, within, claims: [claim] };
+  if (template === undefined && claim === '') return undefined;
+  const spec = objectIf(template ?? server.find('PersistentVolumeClaim', claim)?.raw ?? {}, 'spec');
+  const claims = template ? server.pods.map((pod) => `${name}-${pod}`) : [claim];
+  const isForOnePod = texts(spec ?? {}, 'accessModes').includes('ReadWriteOncePod');
+  return { name, template, claims, subPath, within, spec, isForOnePod };
 }
 
 /** @throws CannotAdopt if the data are not on a claim */

@@ -1,12 +1,14 @@
 /** Writes any StatefulSet as a StatefulWorkload that synthesizes to the same spec, with its Services and its budget. */
 import { call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty, type Value } from './code';
 import { containerProps, distinctPorts, type Existing, mountOptions, volumeCode } from './container';
-import { withoutHelm } from './helm';
 import { podLabelsOf, podOf } from './labels';
+import { withoutOwner } from './owner';
 import { patchesBetween, patchStatement, portNumber } from './patches';
 import {
   antiAffinity, claimOptions, disruptionBudget, member, placement, seccompProfile, seconds, tolerations, updateStrategy,
+  withOwnAntiAffinity,
 } from './properties';
+import type { Release } from './release';
 import { identifier } from './typescript';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { serviceSelects } from '../manifest/selector';
@@ -39,12 +41,12 @@ export const budgetOf = (set: JsonObject, objects: readonly WrittenObject[]): Wr
 /** @param added new objects that the pods need */
 export function workloads(
   written: readonly JsonObject[],
-  objects: readonly WrittenObject[],
+  { objects, namespace }: Release,
   added: readonly JsonObject[],
   synthesize: Synthesize,
-): Written {
+): Written & { readonly constants: readonly string[] } {
   const sets = written.map((set) => withToken(set, objects));
-  const writer = new Writer(objects, added);
+  const writer = new Writer(objects, namespace, added);
   const constants = sets.map((set) => writer.addSet(set));
   const services = objects
     .filter((each) => !writer.taken.includes(each) && sets.some((set) => selectsPodsOf(each, set)));
@@ -56,11 +58,11 @@ export function workloads(
     patchesBetween(synthesized.find((each) => each.kind === 'StatefulSet' && nameOf(each) === nameOf(set))!, set),
     'Fields that have no property, or that the construct would write in another way.',
   ));
-  return { statements: [...statements, ...patches], taken: [...writer.taken, ...services] };
+  return { statements: [...statements, ...patches], taken: [...writer.taken, ...services], constants };
 }
 
 const metadataProps = (raw: JsonObject, known: JsonObject = {}): Props => {
-  const [labels, annotations] = ['labels', 'annotations'].map((field) => withoutHelm(object(object(raw, 'metadata'), field)));
+  const [labels, annotations] = ['labels', 'annotations'].map((field) => withoutOwner(object(object(raw, 'metadata'), field)));
   return { labels: unlessEmpty(beyond(labels, known)), annotations: unlessEmpty(annotations) as Value };
 };
 
@@ -95,7 +97,11 @@ class Writer {
   private readonly constants = new Set(KEYWORDS);
   private readonly declared = new Map<string, Code>();
 
-  constructor(private readonly objects: readonly WrittenObject[], private readonly added: readonly JsonObject[]) {}
+  constructor(
+    private readonly objects: readonly WrittenObject[],
+    private readonly namespace: string,
+    private readonly added: readonly JsonObject[],
+  ) {}
 
   /** The new objects that no container has asked for. */
   public undeclared(): JsonObject[] {
@@ -169,7 +175,7 @@ class Writer {
         whenDeleted: member('ClaimRetention', retention.whenDeleted), whenScaled: member('ClaimRetention', retention.whenScaled),
       },
       disruptionBudget: budget ? disruptionBudget(budget.raw) : (replicas ?? 2) > 1 ? call('DisruptionBudget.none') : undefined,
-      antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.NONE'),
+      antiAffinity: antiAffinity(spec, withOwnAntiAffinity(spec, pod, this.namespace)) ?? name('AntiAffinity.NONE'),
       ...placement(spec, pod, id),
       automountServiceAccountToken: pod.automountServiceAccountToken !== false || undefined,
       enableServiceLinks: pod.enableServiceLinks === undefined || undefined,

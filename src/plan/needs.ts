@@ -67,7 +67,7 @@ function isGone({ results, pruned }: Surroundings, kind: string, namespace: stri
 /**
  * The Secret that a custom resource makes if it makes one, as an ExternalSecret, a SealedSecret or a Certificate does.
  */
-function secretOf({ raw, name }: WrittenObject): string {
+export function secretOf({ raw, name }: WrittenObject): string {
   const spec = object(raw, 'spec');
   return text(spec, 'secretName') || text(object(spec, 'target'), 'name') || text(object(spec, 'destination'), 'name') || name;
 }

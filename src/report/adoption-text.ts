@@ -39,7 +39,8 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
       ...steps(way, '', palette),
     ]),
     ...section('The way back', back.length === 0 ? [] : [
-      ...paragraph(`From any step${adoption.isOfHelm ? ' before the last' : ''}.${adoption.backLoses ? ` It loses ${adoption.backLoses}.` : ''}`),
+      ...paragraph('From any step, also after the last.'
+        + (adoption.backLoses ? ` It loses ${adoption.backLoses}.` : '')),
       ...steps(back, 'B', palette),
     ]),
     ...section('What stays behind', leftovers(adoption, KEPT in files)),

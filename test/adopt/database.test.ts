@@ -1,5 +1,5 @@
 import { loadAll } from 'js-yaml';
-import { adopted, fieldsOf, manifestOf, podIn, setIn } from './adopted';
+import { adopted, fieldsOf, find, manifestOf, podIn, setIn } from './adopted';
 import { rendering } from './releases';
 
 /** A rendering after a change. */
@@ -39,9 +39,9 @@ describe.each(RELEASES)('%s', (name) => {
     expect(values.flatMap((each) => [each, atob(each)]).filter((each) => everything.replaceAll(`${each}word`, '').includes(each))).toEqual([]);
   });
 
-  test('deletes no claim, and no Secret but the records of Helm', () => {
+  test('deletes no claim and no Secret', () => {
     const deleted = [...adoption.way, ...adoption.back].flatMap(({ commands }) => commands).filter((each) => / delete /.test(each));
-    expect(deleted.filter((each) => /pvc|persistentvolume|secret/.test(each))).toEqual(['kubectl -n default delete secret -l owner=helm,name=shop']);
+    expect(deleted.filter((each) => /pvc|persistentvolume|secret/.test(each))).toEqual([]);
   });
 
   test('goes back to images that can be pulled', () => {
@@ -96,11 +96,58 @@ test('warns against the steps if the input has only the set', () => {
   expect(adoption).toMatchObject({ exitCode: 1, judgement: { failures: [expect.stringContaining('The input has no Service')] } });
 });
 
-test('names a NetworkPolicy that would keep the new standbys from their primary', () => {
-  const objects = changed('postgresql-replicated', (all) => {
-    all.find(({ kind }) => kind === 'NetworkPolicy').spec.ingress[0].from = [{ podSelector: { matchLabels: { 'app.kubernetes.io/component': 'read' } } }];
+describe('the network between the new servers', () => {
+  const read = [{ podSelector: { matchLabels: { 'app.kubernetes.io/component': 'read' } } }];
+  const members = [{ podSelector: setIn(rendering('postgresql-replicated')).spec.selector }];
+  const ports = [{ port: 5432 }];
+
+  test.each([
+    ['ingress', { ingress: [{ from: read }] }, { policyTypes: ['Ingress'], ingress: [{ from: members, ports }] }],
+    ['egress', { egress: [{ to: read }] }, { policyTypes: ['Egress'], egress: [{ to: members, ports }] }],
+    ['DNS', { egress: [{ ports }] }, { policyTypes: ['Egress'], egress: [{ ports: ['UDP', 'TCP'].map((protocol) => ({ port: 53, protocol })) }] }],
+  ])('gets a policy that opens only %s, and a step tries it', (_name, closed, opened) => {
+    const result = adopted(changed('postgresql-replicated', (all) => Object.assign(find(all, 'NetworkPolicy').spec, closed)));
+    const spec = { ...members[0], ...opened };
+    expect(find(manifestOf(result), 'NetworkPolicy').spec).toEqual(spec);
+    expect(loadAll(result.files['trial.yaml'])).toMatchObject([{}, { spec }, { metadata: { labels: members[0].podSelector.matchLabels } }]);
   });
-  expect(fieldsOf(adopted(objects), 'open')).toContain('spec.ingress');
+});
+
+test('the data stay in their subPath, and the claim keeps its group', () => {
+  const result = adopted(rendering('postgresql-existing-claim').filter(({ kind }) => kind !== 'PersistentVolumeClaim'));
+  const pods = [podIn(manifestOf(result)), ...['trial', 'move', 'move-back'].map((name) => (loadAll(result.files[`${name}.yaml`])[0] as any).spec)];
+  const mounts = pods.flatMap((pod) => [...pod.initContainers ?? [], ...pod.containers]).flatMap(({ volumeMounts }) => volumeMounts)
+    .filter(({ name }) => name === 'data' || name === 'volume');
+  expect(mounts.length).toBeGreaterThan(3);
+  expect(mounts.filter(({ subPath }) => subPath !== 'pg')).toEqual([]);
+  expect(pods[0].securityContext.fsGroup).toBe(1001);
+  // The input lacks the claim, so nothing may follow from its size.
+  expect(fieldsOf(result, 'open')).toEqual(['claim mine']);
+  expect(pods[0].containers[0].args).toEqual(expect.arrayContaining(['wal_keep_size=128MB', 'max_wal_size=400MB']));
+});
+
+test('backup hooks of the old pods are named, and left out', () => {
+  const annotations = { 'pre.hook.backup.velero.io/container': 'fsfreeze', 'k8up.io/backupcommand': 'dump', 'backup.velero.io/backup-volumes': 'data,dumps' };
+  const result = adopted(changed('postgresql-default', (all) => setIn(all).spec.template.metadata.annotations = annotations));
+  expect(fieldsOf(result, 'open').map((each) => each.replace(/.*annotations\./, ''))).toEqual(Object.keys(annotations));
+  expect(result.files['main.ts']).not.toMatch(/fsfreeze|k8up/);
+});
+
+test.each([
+  ['names its namespace', (term: any) => term.namespaces = ['default']],
+  ['lacks the component', (term: any) => delete term.labelSelector.matchLabels['app.kubernetes.io/component']],
+])('a default anti-affinity that %s needs no patch', (_name, change) => {
+  const objects = changed('postgresql-default', (all) =>
+    change(podIn(all).affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].podAffinityTerm));
+  expect(adopted(objects).files['main.ts']).toMatch(/^(?![^]*JsonPatch)[^]*AntiAffinity\.preferredBy/);
+});
+
+test('an image that bitnamilegacy lacks keeps its name on the way back, and the first step asks the registry for it', () => {
+  const old = 'bitnami/postgresql:11.14.0-debian-10-r22';
+  const result = adopted(changed('postgresql-default', image(old)));
+  expect(podIn(loadAll(result.files['back.yaml'])).containers[0].image).toBe(old);
+  expect(loadAll(result.files['images.yaml'])).toMatchObject([{ spec: { containers: [{ image: old, imagePullPolicy: 'Always' }, { image: 'postgres:17-trixie' }] } }]);
+  expect(result.adoption.way[0].commands).toContain('sh run.sh images.yaml --pull');
 });
 
 test('names a Service that selects a single pod', () => {
@@ -108,12 +155,6 @@ test('names a Service that selects a single pod', () => {
   const objects = rendering('postgresql-default');
   const service = { apiVersion: 'v1', kind: 'Service', metadata: { name: 'first', labels: setIn(objects).metadata.labels }, spec: { selector, ports: [{ port: 5432 }] } };
   expect(fieldsOf(adopted([...objects, service]), 'open')).toEqual(['spec.selector']);
-});
-
-test('keeps the history of a release that has other workloads', () => {
-  const application = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'shop', labels: { 'app.kubernetes.io/instance': 'shop', 'helm.sh/chart': 'shop-1.0.0' } } };
-  const last = adopted([...rendering('postgresql-default'), application]).adoption.way.at(-1)!;
-  expect(last.commands).toEqual([expect.stringMatching(/ annotate .*secret\/shop-postgresql .*resource-policy=keep$/)]);
 });
 
 test('asks which release is meant', () => {
@@ -161,6 +202,15 @@ describe('Redis', () => {
     expect(fieldsOf(adopted(rendering(name)), 'open').filter((each) => !each.endsWith('/part-of'))).toEqual([]);
   });
 
+  test('a cache without a claim gets a new one beside it, and no step stops it', () => {
+    const result = adopted(changed('valkey-snapshots', (all) => {
+      delete setIn(all).spec.volumeClaimTemplates;
+      podIn(all).volumes.push({ name: 'valkey-data', emptyDir: {} });
+    }));
+    expect(result.adoption).toMatchObject({ exitCode: 3, way: [], ownMeans: expect.stringContaining('not on a claim') });
+    expect(setIn(manifestOf(result)).spec.volumeClaimTemplates).toBeUndefined();
+  });
+
   test('names the commands that ran before the server', () => {
     const objects = rendering('redis-default');
     const { data } = objects.find((each) => each.data?.['start-master.sh']);
@@ -190,6 +240,7 @@ test.each<[string, string, Parameters<typeof changed>[1], RegExp]>([
     server.image = 'bitnami/redis:latest';
     delete setIn(all).metadata.labels['app.kubernetes.io/version'];
   }, /does not tell its version/],
+  ['a tag without a minor version', 'redis-default', image('bitnami/redis:7'), /into the label app.kubernetes.io\/version/],
   ['Redis 6.0', 'redis-default', image('bitnami/redis:6.0.11'), /cannot pause its writes/],
   ['two Sentinels', 'redis-sentinel', (all) => setIn(all).spec.replicas = 2, /needs an odd number/],
   ['a password in the configuration', 'redis-default', configuration('redis.conf', 'requirepass hunter2'), /^(?!.*hunter2).*Move it to a Secret/],

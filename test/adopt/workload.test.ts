@@ -3,12 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import * as cdk8s from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
+import { loadAll } from 'js-yaml';
 import * as ts from 'typescript';
 import { adopted, fieldsOf, manifestOf, setIn } from './adopted';
 import { differences } from './differences';
 import { rendering } from './releases';
 import * as constructs from '../../src';
 import { defaulted } from '../../src/admission/admit';
+import { revisionName } from '../../src/admission/revision-name';
 
 const labels = { app: 'web' };
 const claim = (name: string, spec = {}): object =>
@@ -72,6 +74,7 @@ const SETS: { readonly [name: string]: object } = {
   'a port that two containers declare': set({}, {
     containers: [set().spec.template.spec.containers[0], { name: 'metrics', image: 'exporter:1', ports: [{ name: 'web', containerPort: 80 }] }],
   }),
+  'values that mean the same as none': set({ securityContext: { privileged: false, seLinuxOptions: {} } }, { securityContext: { fsGroupChangePolicy: 'Always' } }),
   'a pod without root whose container keeps its capabilities': set({}, { securityContext: { runAsNonRoot: true, runAsUser: 1000 } }),
   'placement and a selector with expressions': set({}, {
     nodeSelector: { disk: 'ssd' },
@@ -87,6 +90,12 @@ describe.each(Object.entries(SETS))('%s', (_name, old) => {
   test('synthesizes to the same spec', () => {
     expect(differences(old, setIn(manifestOf(result)))).toEqual([]);
     expect(result.adoption.judgement.failures).toEqual([]);
+  });
+
+  test('restarts no pod, in either direction', () => {
+    const sets = [manifestOf(result), loadAll(result.files['back.yaml'])].map(setIn);
+    const revision = (each: any): string => revisionName('1.34', defaulted('1.34', 'StatefulSet', each));
+    expect(sets.map(revision)).toEqual([old, old].map(revision));
   });
 
   test('the text of the program synthesizes the manifest', () => {
@@ -123,9 +132,9 @@ test('all programs compile, without an unused name', () => {
   }
 });
 
-test('an ordinary set needs no patch, and gets its governing Service from the construct', () => {
+test('an ordinary set needs no patch but those against a restart, and gets its governing Service from the construct', () => {
   const { files } = adopted([set(), service]);
-  expect(files['main.ts']).not.toContain('JsonPatch');
+  expect(files['main.ts']).not.toMatch(/JsonPatch\.(?!remove)|Fields that have no property/);
   expect(files['main.ts']).toContain('GoverningService.create({ name: \'nginx\', publishNotReadyAddresses: false })');
 });
 
@@ -142,6 +151,13 @@ test('a live object gives the same program as its manifest', () => {
 test('a password in a variable is named, and so is an image of Bitnami that no engine takes over', () => {
   const old = set({ image: 'bitnami/solr:9', env: [{ name: 'ADMIN_PASSWORD', value: 'hunter2hunter2' }] });
   expect(fieldsOf(adopted([old]), 'open')).toEqual(['containers[nginx].image', 'containers[nginx].env[ADMIN_PASSWORD]']);
+});
+
+test('names data that are not on a claim, and an image that is gone', () => {
+  const old = set({ image: 'minio/minio:RELEASE.2024' }, { volumes: [{ name: 'www', emptyDir: {} }] }, { volumeClaimTemplates: undefined });
+  const result = adopted([old, service]);
+  expect(fieldsOf(result, 'open')).toEqual(['containers[nginx].image', 'volumes[www]']);
+  expect(result.adoption.judgement.holds[0]).toContain('no pod restarts');
 });
 
 test.each([3, '100%'])('a budget that blocks every drain with %s is kept, and accepted', (minAvailable) => {
@@ -183,7 +199,7 @@ test('of objects without an instance label, a chosen set keeps only those that i
   };
   const among = adopted(['db', ...Array.from({ length: 99 }, (_, index) => `other${index}`)].flatMap(objectsOf), { set: 'db' });
   expect(among.adoption.leftovers.map(({ object }) => object).sort())
-    .toEqual(['ConfigMap', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'RoleBinding', 'Service'].map((kind) => `${kind} db`));
+    .toEqual(['ConfigMap', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'RoleBinding', 'Service', 'ServiceAccount'].map((kind) => `${kind} db`));
   expect(among.files).toEqual(adopted(objectsOf('db')).files);
 });
 

@@ -21,7 +21,8 @@ test('it reads standard input, and writes each file that a step names', () => {
   expect(out).toMatch(/WRITES STOP HERE[^]*WRITES RESUME HERE[^]*The way back/);
   const named = out.match(/(?<= )[\w/-]+(?:\.k8s)?\.(?:sh|yaml|ts)\b(?!\/)/g)!;
   expect(named.length).toBeGreaterThan(10);
-  expect(named.filter((name) => !existsSync(join(written, name)))).toEqual([]);
+  // A step writes the one that is left.
+  expect([...new Set(named.filter((name) => !existsSync(join(written, name))))]).toEqual(['old-values.yaml']);
 });
 
 test('--yaml writes no TypeScript, and the same manifest', () => {

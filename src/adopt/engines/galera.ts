@@ -57,13 +57,21 @@ export const galera: Adopter = {
             { words: 'Create the account mysql@localhost, which only the user of the new servers can use.', commands: [run(server, 'administrator')] },
           ],
           beforeStop: leaveFirst(server),
-          move: { words: 'Give the files to the user of the official image.', script: `chown -hR ${USER}:${USER} /volume` },
+          move: {
+            words: 'Give the files to the user of the official image.',
+            script: `chown -hR ${USER}:${USER} /volume`,
+            owner: `${USER}:${USER}`,
+          },
           proof: proof(server, 'mariadb', []),
         },
         back: {
           beforeStop: leaveFirst(server),
           // The list has the addresses of the new pods, and would keep out the old ones.
-          move: { words: 'Give the files back, and empty the list of addresses that may join.', script: moveBack(server) },
+          move: {
+            words: 'Give the files back, and empty the list of addresses that may join.',
+            script: moveBack(server),
+            owner: ownerOf(server),
+          },
           proof: proof(server, server.containerName, []),
         },
         files: { [SCRIPT]: script({ product: 'mariadb', version, user: userOf(server), dataPath: DATA, configuration }) },
@@ -76,7 +84,10 @@ export const galera: Adopter = {
 
 function requireSupport(server: ChartWorkload): void {
   const instead = 'Deploy a StatefulDatabase under another name, and load a dump into it';
-  if (storageOf(server, DATA).within !== 'data') throw new CannotAdopt(`StatefulSet ${server.name} has its data in a subPath of its claims. ${instead}`);
+  const { subPath, within } = storageOf(server, DATA);
+  if (subPath !== undefined || within !== 'data') {
+    throw new CannotAdopt(`StatefulSet ${server.name} has its data in a subPath of its claims. ${instead}`);
+  }
   if (server.peek('MARIADB_ENABLE_LDAP') === 'yes') throw new CannotAdopt(`the users of StatefulSet ${server.name} are in LDAP, which the official image cannot ask`);
 }
 

@@ -33,6 +33,7 @@ export interface Options {
 
 type Settings = { readonly [name: string]: Json | undefined };
 
+const BYPASS = 'enableLocalhostAuthBypass';
 const DEFAULT_DATA = '/bitnami/mongodb/data/db';
 
 /** The flags for the settings that the image takes from variables. */
@@ -75,6 +76,10 @@ export function optionsOf(server: ChartWorkload): Options {
     flags: [
       '--bind_ip_all',
       ...mounted ? [`--config=${SETTINGS}/mongod.conf`] : kept.flatMap(([name, value]) => FLAGS[name](value!) || []),
+      // As the image sets it. Otherwise a server without users would let anybody in its pod create one.
+      ...!mounted && settings['security.authorization'] === 'enabled' && !extra.join().includes(BYPASS)
+        ? [`--setParameter=${BYPASS}=false`]
+        : [],
       ...needsKey ? [`--keyFile=${KEY_FILE}`] : [],
       ...extra,
     ],

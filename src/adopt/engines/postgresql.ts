@@ -5,10 +5,10 @@
  * bitnami/charts, postgresql/templates; bitnami/containers, libpostgresql.sh
  */
 import { ifRunning, isYes, ownerOf, takeExporter, versionOf } from './bitnami';
+import { describeScript, dumpScript, restoreScript, trialRestoreScript, unrestoreScript } from './postgresql-dump';
 import {
-  checkScript, dumpScript, hurry, moveBackScript, moveScript, NEW_CONNECTION, oldConnection,
-  type OldServer, proofScript, restoreScript,
-  unrestoreScript,
+  checkScript, hurry, moveBackScript, moveScript, NEW_CONNECTION, oldConnection, type OldServer, proofScript,
+  type Target, trialScript,
 } from './postgresql-scripts';
 import { parametersOf, spellings } from './postgresql-settings';
 import { kubectlIn, shellWord } from '../../advice/kubectl';
@@ -16,14 +16,20 @@ import type { Step } from '../../advice/step';
 import { list, object, text } from '../../manifest/values';
 import { type Adopter, CannotAdopt, type EngineSteps, type AsDatabase } from '../adopter';
 import type { SecretKey, ChartWorkload } from '../chart-workload';
-import { call, commented, unlessEmpty } from '../code';
+import { call, commented } from '../code';
 import { exec, execFile } from '../exec';
-import { storageOf } from '../volumes';
+import { storageIf, storageOf } from '../volumes';
 
 const DEBIAN: { readonly [release: string]: string } = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' };
 
 /** The oldest release of the engine, and the one that older data are restored to. */
 const [OLDEST, UPGRADED] = [14, 17];
+
+/** The construct derives both from the size of the claim. libpostgresql.sh sets these. */
+const OLD_LOG_SIZES = {
+  max_wal_size: commented('As before, because the size of the claim is not known.', '400MB'),
+  wal_keep_size: '128MB',
+};
 
 /** The user of the official image. */
 const USER = 999;
@@ -50,7 +56,8 @@ export const postgresql: Adopter = {
       primary.mark(['image'], 'open', `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. Test your applications and parameters with it`);
     }
     const synchronous = Number(primary.take(...spellings('NUM_SYNCHRONOUS_REPLICAS')) ?? 0);
-    const steps = engineSteps(primary, old, target, debian, certificate !== undefined);
+    const isEncrypted = certificate !== undefined;
+    const steps = engineSteps(primary, old, { major: target, debian, isEncrypted, parameters });
     const names = certificate && replicas > 1 ? [certificateCheck(primary, certificate['tls.crt'])] : [];
     return {
       primary,
@@ -59,7 +66,12 @@ export const postgresql: Adopter = {
         version: debian === undefined
           ? `${target}-trixie`
           : commented('Another release of Debian sorts text differently, and breaks the indexes.', `${major}.${minor}-${DEBIAN[debian]}`),
-        parameters: unlessEmpty({ ...parameters, synchronous_standby_names: synchronous > 0 ? `ANY ${synchronous} (*)` : undefined }),
+        parameters: {
+          jit: commented('As before: the old image has no compiler for queries.', 'off'),
+          ...storageOf(primary, old.data).spec === undefined && OLD_LOG_SIZES,
+          ...parameters,
+          synchronous_standby_names: synchronous > 0 ? `ANY ${synchronous} (*)` : undefined,
+        },
       }),
       replicas,
       credentials: { 'password': password, 'replication-password': replication ?? { secret: password.secret, key: 'replication-password' } },
@@ -156,58 +168,76 @@ function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): S
   };
 }
 
-function engineSteps(
-  primary: ChartWorkload, old: OldServer, major: number, debian: number | undefined, isEncrypted: boolean,
-): EngineSteps {
+function engineSteps(primary: ChartWorkload, old: OldServer, target: Target): EngineSteps {
   const { within } = storageOf(primary, old.data);
-  if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within)) {
-    throw new CannotAdopt(`the data of ${primary.name} lie in /${within} of their volume, where the steps cannot move them aside. Restore a dump to a new database`);
+  if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within) || storageIf(primary, old.volume)?.within !== '') {
+    throw new CannotAdopt(`the data of ${primary.name} lie in /${within} of their mount, where the steps cannot move `
+      + 'them aside. Restore a dump to a new database');
   }
   // The places of the engine, which follow the official image.
-  const [mount, folder] = major >= 18 ? ['/var/lib/postgresql', `${major}/docker`] : ['/var/lib/postgresql/data', 'pgdata'];
-  const root = storageOf(primary, old.volume).within;
+  const [mount, folder] = target.major >= 18
+    ? ['/var/lib/postgresql', `${target.major}/docker`]
+    : ['/var/lib/postgresql/data', 'pgdata'];
   const check: Step = {
-    words: 'Check that the official image can take the data: password, extensions, locales, tablespaces.',
-    commands: [execFile(primary, 'check.sh')],
+    words: 'Check that the official image can take the data: version, password, extensions, locales, tablespaces'
+      + `${target.debian === undefined ? ', room for the dump. Then dump the schema, for the next step' : ''}.`,
+    commands: [execFile(primary, 'check.sh'), ...target.debian === undefined ? [execFile(primary, 'describe.sh')] : []],
   };
   const proof = (file: string, container?: string): Step => ({
     words: 'Prove that this is the same database, and that it goes on from the last checkpoint of the stopped server.',
     commands: [execFile(primary, file, { container })],
   });
-  const forth = {
-    checks: [check],
-    proof: proof('prove.sh', 'postgresql'),
-  };
-  const files = { 'check.sh': checkScript(old, debian, isEncrypted), 'prove.sh': proofScript(NEW_CONNECTION, mount) };
-  const owner = ownerOf(primary);
-  if (debian !== undefined) {
+  const forth = { checks: [check], proof: proof('prove.sh', 'postgresql') };
+  const files = { 'check.sh': checkScript(old, target), 'prove.sh': proofScript(NEW_CONNECTION, mount) };
+  const [owner, oldOwner] = [`${USER}:${USER}`, ownerOf(primary)];
+  if (target.debian !== undefined) {
     return {
       forth: {
         ...forth,
         whileStopping: [`{ ${exec(primary, hurry(old))} 2> /dev/null || true; }`],
-        move: { words: 'Rename the data folder, and give it to the user of the official image.', script: moveScript(folder, USER) },
+        move: {
+          words: 'Rename the data folder, and give it to the user of the official image.',
+          script: moveScript(folder, USER),
+          owner,
+          trial: { words: 'that the name of the new data folder is free', script: trialScript(folder) },
+        },
       },
       back: {
-        move: { words: 'Rename the data folder, and give it to its old user.', script: moveBackScript(folder, owner) },
-        // With a subPath, the old pod does not see the root of the volume.
-        proof: root === '' ? proof('prove-back.sh') : undefined,
+        move: {
+          words: 'Rename the data folder, and give it to its old user.',
+          script: moveBackScript(folder, oldOwner),
+          owner: oldOwner,
+        },
+        proof: proof('prove-back.sh'),
       },
-      files: { ...files, ...root === '' && { 'prove-back.sh': proofScript(oldConnection(old), old.volume) } },
+      files: { ...files, 'prove-back.sh': proofScript(oldConnection(old), old.volume) },
     };
   }
-  const dump = root === '' ? 'dump' : `${root}/dump`;
   return {
     forth: {
       ...forth,
       beforeStop: [ifRunning(primary, `${primary.name}-0`, execFile(primary, 'dump.sh'))],
       move: {
-        words: 'No official image can use this data folder, so restore the dump of the last step into a new one, and count the rows of each table. '
-          + 'The time grows with the data. The old folder stays on the claim, in before-adopt.',
-        script: restoreScript(folder, USER, dump),
+        words: 'No official image can use this data folder, so restore the dump of the last step into a new one. It '
+          + 'gets the settings of the old one, such as default_text_search_config and those of ALTER SYSTEM, and the '
+          + 'rights in the schema public. Compare the rows of each table, the settings and the rights. The time grows '
+          + 'with the data. dump.sql and the old folder, in before-adopt, stay on the claim until you delete them.',
+        script: restoreScript(folder, USER),
+        owner,
+        trial: {
+          words: 'that the new server can restore the schema, with the same settings and rights',
+          script: `${trialScript(folder)}\n${trialRestoreScript(USER)}`,
+        },
       },
     },
-    back: { move: { words: 'Put the old data folder back. The new one stays on the claim, in given-up-*.', script: unrestoreScript(folder, owner, dump) } },
-    files: { ...files, 'dump.sh': dumpScript(old) },
+    back: {
+      move: {
+        words: 'Put the old data folder back. The new one stays on the claim, in given-up-*.',
+        script: unrestoreScript(folder, oldOwner),
+        owner: oldOwner,
+      },
+    },
+    files: { ...files, 'describe.sh': describeScript(old), 'dump.sh': dumpScript(old) },
     backLoses: 'what was written to the new servers',
   };
 }

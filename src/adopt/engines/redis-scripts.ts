@@ -1,4 +1,5 @@
 /** The scripts that take the data of Bitnami's Redis or Valkey to the official image, and back. */
+import { IN_THE_LABEL } from './same-server';
 import { kubectlIn, shellWord } from '../../advice/kubectl';
 import type { ChartWorkload } from '../chart-workload';
 
@@ -6,6 +7,8 @@ import type { ChartWorkload } from '../chart-workload';
 export interface OldServers {
   /** `REDIS` or `VALKEY`. */
   readonly prefix: string;
+  /** The version of the new image, such as `7.2` or `7.2.4`. */
+  readonly version: string;
   readonly port: string;
   readonly data: string;
   readonly isAppendOnly: boolean;
@@ -41,10 +44,18 @@ field() { ask "$1" info "$2" | sed -n "s/^$3://p"; }`;
 export const checkScript = (server: ChartWorkload, old: OldServers, hasModules: boolean): string => String.raw`${library(server, old)}
 pod=${shellWord(server.pods[0])}
 [ "$(ask "$pod" ping)" = PONG ] || fail "$pod does not accept the password of the Secret."
+running=$(field "$pod" server ${old.prefix.toLowerCase()}_version)
+case $running in ${old.version} | ${old.version}.*) ;; *)
+  fail "The server has version $running, not ${old.version}. Write that ${IN_THE_LABEL}, and run adopt again."
+esac
 [ "$(field "$pod" persistence aof_enabled)" = ${old.isAppendOnly ? 1 : 0} ] || fail 'appendonly is not as in the input, so the new server would load another file.'
 if ask "$pod" info persistence | grep -q '_status:err'; then fail "$pod cannot write its data to the volume."; fi
-[ "$(ask "$pod" acl users | grep -cvx default)" = 0 ] || fail 'There are other users than default, which the new servers would not have. Declare them with databases of the engine, and leave out this step.'${hasModules ? '' : String.raw`
-if ask "$pod" info modules | grep -vE 'name=(vectorset|lua),' | grep '^module:'; then fail 'The new servers would not load these modules.'; fi`}
+${hasModules ? '' : String.raw`if ask "$pod" info modules | grep -vE 'name=(vectorset|lua),' | grep '^module:'; then
+  fail 'The new servers would not load these modules.'
+fi
+`}[ "$(ask "$pod" acl users | grep -cvx default)" = 0 ] ||
+  fail 'There are other users than default, which the new servers would not have.' \
+    'All other checks have passed: declare the users with addDatabase, and go on.'
 echo 'The official image can take these data.'
 `;
 

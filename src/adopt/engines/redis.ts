@@ -5,13 +5,15 @@
  * bitnami/charts, redis/templates and valkey/templates
  */
 import { isYes, ownerOf, takeExporter, versionOf } from './bitnami';
+import { newCertificate } from './carried-settings';
 import { checkScript, hurryScript, moveBackScript, moveScript, type OldServers, stopScript } from './redis-scripts';
 import { type Settings, settingsOf } from './redis-settings';
+import { exactVersion } from './same-server';
 import { list, object, text } from '../../manifest/values';
-import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
+import { type Adopter, CannotAdopt, type AsDatabase, type AsEmptyDatabase } from '../adopter';
 import type { SecretKey, ChartWorkload } from '../chart-workload';
 import { call, commented } from '../code';
-import { storageOf } from '../volumes';
+import { storageIf } from '../volumes';
 
 /** The user of both official images. */
 const USER = 999;
@@ -22,7 +24,7 @@ const LOADING = /^(?:append\w+|dbfilename|databases|loadmodule|rename-command|ao
 export const redis: Adopter = { images: ['redis'], takeOver: (servers) => takeOver('redis', servers) };
 export const valkey: Adopter = { images: ['valkey'], takeOver: (servers) => takeOver('valkey', servers) };
 
-function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]): AsDatabase {
+function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]): AsDatabase | AsEmptyDatabase {
   const prefix = product.toUpperCase();
   const primaries = servers.filter((each) => !/^(?:slave|replica)$/.test(each.take(`${prefix}_REPLICATION_MODE`) ?? ''));
   const [primary] = primaries;
@@ -31,8 +33,8 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
     throw new CannotAdopt(`${servers[0].name} has ${primaries.length === 0 ? 'no primary in the input' : 'several primaries, or one outside of the release'}, `
       + 'and a StatefulDatabase has one. Give the command the whole release of the primary');
   }
-  const version = versionOf(primary);
-  if (version[0] * 100 + (version[1] ?? 99) < 602) {
+  const version = releaseOf(primary);
+  if (version[0] * 100 + version[1] < 602) {
     throw new CannotAdopt(`${primary.name} runs Redis ${version.join('.')}, which cannot pause its writes. Upgrade it to 6.2 or later first: bitnamilegacy has the images`);
   }
   if (primary.containers(/^kubectl-shared$/, 'open').length > 0) {
@@ -45,18 +47,16 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
   const all = servers.map((each) => read(each, product, version[0]));
   const { settings, password, certificate, hasMetrics, port, data } = all[servers.indexOf(primary)];
   servers.forEach((server, index) => noteOthers(server, all[index].settings, settings));
-  if (storageOf(primary, data).within !== '') {
-    throw new CannotAdopt(`the data of ${primary.name} lie in a subPath of their volume, and the new server reads its root. Restore a backup to a new database`);
+  const storage = storageIf(primary, data);
+  if (storage !== undefined && storage.within !== '') {
+    throw new CannotAdopt(`the data of ${primary.name} lie in a folder of their mount, and the new server reads its `
+      + 'root. Restore a backup to a new database');
   }
   const sentinel = watcher && sentinelOf(primary, product, settings, password !== undefined);
   const appendonly = settings.single.appendonly?.toLowerCase() ?? 'no';
-  const old: OldServers = { prefix, port, data, isAppendOnly: appendonly === 'yes', sentinel };
-  if (!old.isAppendOnly && settings.single.save === '') {
-    primary.account.note(primary.set, 'save', 'open', 'the server saves nothing, but the steps leave it a dump.rdb that it loads at each start. Delete that file after the last step');
-  }
-  const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}${sentinel?.domain ? `.${sentinel.domain}` : ''}`;
-  const loading = [...settings.lines, ...Object.entries(settings.single).map((each) => each.join(' '))].filter((line) => LOADING.test(line));
-  return {
+  const isAppendOnly = appendonly === 'yes';
+  const old: OldServers = { prefix, version: version.join('.'), port, data, isAppendOnly, sentinel };
+  const common = {
     primary,
     dataPath: data,
     engine: call(`Engine.${product}`, {
@@ -73,6 +73,16 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
       configurationLines: settings.lines.length > 0 ? settings.lines : undefined,
     }),
     replicas: servers.reduce((sum, each) => sum + each.replicas, 0),
+  };
+  if (storage === undefined) return cache(common, password !== undefined, certificate !== undefined, hasMetrics);
+  if (!old.isAppendOnly && settings.single.save === '') {
+    primary.account.note(primary.set, 'save', 'open', 'the server saves nothing, but the steps leave it a dump.rdb that it loads at each start. Delete that file after the last step');
+  }
+  const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}${sentinel?.domain ? `.${sentinel.domain}` : ''}`;
+  const owner = ownerOf(primary);
+  const loading = [...settings.lines, ...Object.entries(settings.single).map((each) => each.join(' '))].filter((line) => LOADING.test(line));
+  return {
+    ...common,
     credentials: password && { password },
     certificate,
     props: { metrics: hasMetrics || undefined },
@@ -80,17 +90,21 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
     ports: { [product]: 6379, ...sentinel && { [`${product}-sentinel`]: 26379 }, ...hasMetrics && { metrics: 9121 } },
     steps: {
       forth: {
-        checks: [{ words: 'Check that the official image can take the data: password, files, users, modules.', commands: ['sh check.sh'] }],
+        checks: [{
+          words: 'Check that the official image can take the data: version, password, files, modules, users.',
+          commands: ['sh check.sh'],
+        }],
         beforeStop: ['sh stop-writes.sh'],
         whileStopping: sentinel && ['sh shut-down.sh'],
         move: {
           words: 'Prove that the new server loads as many keys as the old one had, and give the files to the user of the official image.',
           script: moveScript(loading, host, USER),
+          owner: `${USER}:${USER}`,
         },
       },
       back: {
         beforeStop: ['sh stop-writes.sh --even-if-down'],
-        move: { words: 'Give the files to their old user.', script: moveBackScript(ownerOf(primary)) },
+        move: { words: 'Give the files to their old user.', script: moveBackScript(owner), owner },
       },
       files: {
         'check.sh': checkScript(primary, old, settings.lines.some((line) => line.startsWith('loadmodule '))),
@@ -104,6 +118,27 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
       certificate !== undefined && (sentinel !== undefined || servers.length > 1) && 'replicas with TLS',
     ].find((kind) => kind !== false),
   };
+}
+
+/** The steps would stop the servers, and their keys would be gone. */
+const cache = (
+  common: Omit<AsEmptyDatabase, 'ownMeans'>, hasPassword: boolean, hasTls: boolean, hasMetrics: boolean,
+): AsEmptyDatabase => ({
+  ...common,
+  props: {
+    claim: call('Claim.none'),
+    credentials: hasPassword ? call('Credentials.generated') : undefined,
+    ...hasTls ? newCertificate(common.primary) : {},
+    metrics: hasMetrics || undefined,
+  },
+  ownMeans: 'Its data are not on a claim, so they end with its pods. Deploy the new cache, and switch the clients to '
+    + 'it. If they need the old keys, copy those with MIGRATE first.',
+});
+
+/** Each minor release may have another format of its files, so a tag such as `7` is not enough. */
+function releaseOf(server: ChartWorkload): number[] {
+  const version = versionOf(server);
+  return version.length > 1 ? version : exactVersion(server).split('.').map(Number);
 }
 
 interface Read extends Pick<OldServers, 'port' | 'data'> {

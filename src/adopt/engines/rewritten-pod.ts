@@ -1,12 +1,14 @@
 /** Parts of an `AsWorkload` that do not depend on the engine. */
 import { userOf } from './same-server';
 import type { JsonObject } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
+import { list, object, same, text } from '../../manifest/values';
 import { CannotAdopt } from '../adopter';
 import { POD, type SecretKey, type ChartWorkload } from '../chart-workload';
-import { withoutHelm } from '../helm';
 import { bitnamiName } from '../labels';
+import { isOfOldPod } from '../notes';
+import { OWNER_IS_GONE, withoutOwner } from '../owner';
 import { without } from '../plain';
+import { withOwnAntiAffinity } from '../properties';
 
 export const fromSecret = (name: string, { secret, key }: SecretKey): JsonObject =>
   ({ name, valueFrom: { secretKeyRef: { name: secret, key } } });
@@ -65,13 +67,17 @@ export function withPod(server: ChartWorkload, { initContainers, containers, vol
   const metadata = object(template, 'metadata');
   const [labels, annotations] = ['labels', 'annotations'].map((field) => {
     const [written, selector] = [object(metadata, field), object(object(spec, 'selector'), 'matchLabels')];
-    const kept = { ...withoutHelm(written), ...field === 'labels' ? selector : {} };
+    const own = Object.entries(withoutOwner(written)).filter(([key, value]) => !isOfOldPod(key, value));
+    const kept = { ...Object.fromEntries(own), ...field === 'labels' ? selector : {} };
     for (const key of Object.keys(written).filter((each) => !(each in kept))) {
-      account.mark(set, ['spec', 'template', 'metadata', field, key], 'replaced', 'Helm no longer manages the set');
+      account.mark(set, ['spec', 'template', 'metadata', field, key], 'replaced', OWNER_IS_GONE);
     }
     return kept;
   });
-  const changed = { ...pod, initContainers, containers, volumes: [...list(pod, 'volumes'), ...volumes].filter(({ name }) => mounted.has(name)) };
+  const placed = withOwnAntiAffinity(spec, pod, set.namespace);
+  if (!same(placed, pod)) account.mark(set, [...POD, 'affinity'], 'taken');
+  const used = [...list(pod, 'volumes'), ...volumes].filter(({ name }) => mounted.has(name));
+  const changed = { ...placed, initContainers, containers, volumes: used };
   return withoutEmpty({ ...set.raw, kind: 'StatefulSet', spec: { ...specOfSet(server), template: { metadata: { ...metadata, labels, annotations }, spec: changed } } });
 }
 

@@ -4,6 +4,9 @@ import { numberIf, object, text } from '../../manifest/values';
 import { CannotAdopt } from '../adopter';
 import type { ChartWorkload } from '../chart-workload';
 
+/** The tag has to stay, because the first step compares it with the cluster. */
+export const IN_THE_LABEL = 'into the label app.kubernetes.io/version of the set in the input';
+
 /** USER in the Dockerfiles of github.com/bitnami/containers. */
 const BITNAMI_USER = 1001;
 
@@ -20,7 +23,7 @@ export function exactVersion({ tag, set, name }: ChartWorkload): string {
     .filter((each) => known === '' || `${known}.`.startsWith(`${each}.`) || `${each}.`.startsWith(`${known}.`));
   if (version !== undefined) return version;
   throw new CannotAdopt(`the image of StatefulSet ${name} does not name its exact version. A newer server would upgrade the data, and close `
-    + 'the way back. Ask the running server for its version, and write that as the tag in the input, such as 8.0.41');
+    + `the way back. Ask the running server for its version, such as 8.0.41, and write that ${IN_THE_LABEL}`);
 }
 
 /** @throws CannotAdopt if the engine does not run this version */
@@ -50,7 +53,7 @@ export function userOf({ pod, container, name }: ChartWorkload): User {
 /** Lines of a shell script that fail with a remedy if the running server is not the one that the input describes. */
 export const requireSameServer = (version: string, running: string, { user }: User): string => `running=${running}
 case $running in ${version} | ${version}[!0-9]*) ;; *)
-  echo "The server has version $running, not ${version}. Write that as the tag in the input, and run adopt again." >&2; exit 1
+  echo "The server has version $running, not ${version}. Write that ${IN_THE_LABEL}, and run adopt again." >&2; exit 1
 esac
 if [ "$(id -u)" != ${user} ]; then
   echo "The server runs as the user $(id -u), not ${user}. Write that as runAsUser in the input, and run adopt again." >&2; exit 1

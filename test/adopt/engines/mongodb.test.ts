@@ -3,11 +3,13 @@ import { load } from 'js-yaml';
 import { adopted, fieldsOf, find, manifestOf, serverOf } from '../adopted';
 import { rendering } from '../releases';
 
+const NO_BYPASS = '--setParameter=enableLocalhostAuthBypass=false';
+
 test.each([
-  ['mongodb-default', [], ['--bind_ip_all', '--auth']],
-  ['mongodb-replicated', ['containers[mongodb].command'], ['--bind_ip_all', '--auth', '--replSet=rs0', '--keyFile=/tmp/keyfile']],
+  ['mongodb-default', [], ['--bind_ip_all', '--auth', NO_BYPASS]],
+  ['mongodb-replicated', ['containers[mongodb].command'], ['--bind_ip_all', '--auth', '--replSet=rs0', NO_BYPASS, '--keyFile=/tmp/keyfile']],
   ['mongodb-tls-metrics', [], [
-    '--bind_ip_all', '--directoryperdb', '--auth', '--tlsMode=requireTLS', '--tlsCertificateKeyFile=/certs/mongodb.pem', '--tlsCAFile=/certs/mongodb-ca-cert',
+    '--bind_ip_all', '--directoryperdb', '--auth', NO_BYPASS, '--tlsMode=requireTLS', '--tlsCertificateKeyFile=/certs/mongodb.pem', '--tlsCAFile=/certs/mongodb-ca-cert',
   ]],
 ])('%s runs on the same folder, with no image of Bitnami', (name, open, args) => {
   const result = adopted(rendering(name));
@@ -60,4 +62,13 @@ test.each([
   ['storage: { dbPath: /tmp/db }', /not on a claim/],
 ])('no steps are written for the file %s', (text, message) => {
   expect(() => adopted(configured(text))).toThrow(message);
+});
+
+test('the arbiter and the servers are replaced one set after the other, in both directions', () => {
+  const { way, back } = adopted(rendering('mongodb-replicated')).adoption;
+  const order = (steps: typeof way): string[] => steps.flatMap(({ commands }) => commands)
+    .flatMap((each) => /apply -f \S+(.*)|rollout status statefulset (.*)/.exec(each)?.slice(1).join('') ?? []);
+  const without = (component: string): string => ` -l 'app.kubernetes.io/component notin (${component})'`;
+  expect(order(way)).toEqual([without('arbiter'), 'shop-mongodb', '', 'shop-mongodb-arbiter']);
+  expect(order(back)).toEqual([without('mongodb'), 'shop-mongodb-arbiter', '', 'shop-mongodb']);
 });

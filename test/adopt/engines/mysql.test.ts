@@ -60,9 +60,9 @@ test('a setting of the secondaries alone is open', () => {
   expect(fieldsOf(adopted(objects), 'open')).toEqual(['my.cnf: max_connections']);
 });
 
-test('the server is pointed to the folder in the subPath, and encryption stays optional', () => {
+test('the server mounts only its subPath, and encryption stays optional', () => {
   const server = serverOf(manifestOf(adopted(rendering('mariadb-tls-metrics'))));
-  expect(server.env).toContainEqual({ name: 'DATA', value: '/var/lib/mysql/shop/data' });
+  expect(server.volumeMounts).toContainEqual({ name: 'data', mountPath: '/var/lib/mysql', subPath: 'shop' });
   expect(server.args).toContain('--require_secure_transport=OFF');
 });
 

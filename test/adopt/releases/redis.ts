@@ -70,7 +70,7 @@ const volumesOf = ({ fullName }: Chart): { [name: string]: object } => ({
   'sentinel-data': EMPTY,
 });
 
-const chart = new Chart('redis', '23.1.1', { appVersion: '8.2.1' });
+const chart = new Chart('redis', '23.1.1', { appVersion: '8.0.2' });
 const REDIS_MOUNTS = { ...mountsOf('redis'), '/opt/bitnami/redis/secrets/': 'redis-password' };
 
 /** The objects of every release of Redis but its sets and Services. */
@@ -85,7 +85,7 @@ const shared = (scripts: { [name: string]: string }, ports: number[], settings =
   chart.configMap('shop-redis-scripts', scripts),
 ];
 
-const server = (script: string, env: Variables, fields = {}): object => chart.container('redis', 'bitnami/redis:8.2.1-debian-12-r0', {
+const server = (script: string, env: Variables, fields = {}): object => chart.container('redis', 'bitnami/redis:8.0.2-debian-12-r0', {
   command: ['/bin/bash'],
   args: ['-ec', `${SCRIPTS}/${script}`],
   ports: { redis: 6379 },
@@ -134,7 +134,7 @@ function withSentinel(): object[] {
     chart.service('shop-redis', { 'tcp-redis': [6379, 6379], 'tcp-sentinel': [26379, 26379] }, { component: 'node' }),
     ...set('shop-redis-node', 'node', 3, [
       server('start-node.sh', { ...env, ...OF_A_REPLICA, REDIS_DATA_DIR: '/data' }, { mounts, lifecycle: { preStop: exec(`${SCRIPTS}/prestop-redis.sh`) } }),
-      chart.container('sentinel', 'bitnami/redis-sentinel:8.2.1-debian-12-r0', {
+      chart.container('sentinel', 'bitnami/redis-sentinel:8.0.2-debian-12-r0', {
         command: bash(`${SCRIPTS}/start-sentinel.sh`),
         ports: { 'redis-sentinel': 26379 },
         env: { ...env, REDIS_PASSWORD_FILE: PASSWORD_FILE },
@@ -173,10 +173,10 @@ function withTlsAndMetrics(): object[] {
 
 /** One server without a password and without an append-only file. */
 function valkey(): object[] {
-  const own = new Chart('valkey', '4.0.2', { appVersion: '8.1.3', labels: { 'app.kubernetes.io/part-of': 'valkey' } });
+  const own = new Chart('valkey', '4.0.2', { appVersion: '8.1.1', labels: { 'app.kubernetes.io/part-of': 'valkey' } });
   const [name, component] = ['shop-valkey-primary', 'primary'];
   const flags = ['--port "$VALKEY_PORT" --protected-mode no', ...includes('valkey', component), '"--maxmemory-policy allkeys-lru"'];
-  const container = own.container('valkey', 'bitnami/valkey:8.1.3-debian-12-r3', {
+  const container = own.container('valkey', 'bitnami/valkey:8.1.1-debian-12-r3', {
     command: bash(`${SCRIPTS}/start-primary.sh`),
     ports: { redis: 6379 },
     env: { BITNAMI_DEBUG: 'false', VALKEY_REPLICATION_MODE: component, ALLOW_EMPTY_PASSWORD: 'yes', VALKEY_TLS_ENABLED: 'no', VALKEY_PORT: '6379' },

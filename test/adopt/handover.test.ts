@@ -1,0 +1,107 @@
+/** Goal: the last steps keep all that the database needs, under each tool. bench/handover.suite.ts types them. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { loadAll } from 'js-yaml';
+import { adopted, find, manifestOf } from './adopted';
+import { rendering } from './releases';
+import { backups, ofArgoCd, ofFlux, ofHelm, otherChart, web } from './releases/surroundings';
+import type { Adopted } from '../../src/adopt';
+import * as handover from '../../src/adopt/handover';
+import { temporaryFolder } from '../cli/fake';
+
+const database = (): any[] => rendering('postgresql-default');
+const application = (): any => web('library/postgres:17', 'shop-postgresql', 'postgres-password');
+const commandsOf = ({ adoption }: Adopted): string[] => adoption.way.flatMap(({ commands }) => commands);
+const markedBy = (result: Adopted): string[] => commandsOf(result).filter((each) => each.includes(' annotate --overwrite ')).join(' ').split(' ');
+
+const TOOLS = [
+  { tool: 'Helm', mark: 'helm.sh/resource-policy=keep', deploy: ofHelm },
+  { tool: 'Flux HelmRelease', mark: 'helm.sh/resource-policy=keep', deploy: (all: any[]) => ofFlux(ofHelm(all), 'helm', 'flux-system') },
+  { tool: 'Flux Kustomization', mark: 'kustomize.toolkit.fluxcd.io/prune=disabled', deploy: (all: any[]) => ofFlux(all, 'kustomize', 'flux-system') },
+  { tool: 'Argo CD', mark: 'argocd.argoproj.io/sync-options=Prune=false,Delete=false', deploy: (all: any[]) => ofArgoCd(all) },
+];
+
+describe.each(TOOLS)('a subchart under $tool, from an input without Secrets', ({ tool, mark, deploy }) => {
+  const input = deploy([...database(), ...backups(), application()].filter(({ kind }) => kind !== 'Secret'));
+  let result: Adopted;
+  beforeAll(() => { result = adopted(input); });
+
+  test('marks all that a pod or a kept object names, and nothing of the application', () => {
+    expect(result.adoption).toMatchObject({ exitCode: 0, owner: { tool } });
+    expect(markedBy(result)).toEqual(expect.arrayContaining([
+      mark, 'statefulset/shop-postgresql', 'service/shop-postgresql', 'secret/shop-postgresql', 'serviceaccount/shop-postgresql',
+      'cronjob/shop-postgresql-dump', 'persistentvolumeclaim/shop-postgresql-dumps', 'configmap/shop-postgresql-dump-settings',
+    ]));
+    expect(JSON.stringify([commandsOf(result), result.files['kept.yaml']])).not.toMatch(/shop-web|owner\.sh forget/);
+  });
+
+  test('the new owner gets no mark of the old one, and cannot prune the claim', () => {
+    const kept = loadAll(result.files['kept.yaml']);
+    expect(JSON.stringify([...manifestOf(result), ...kept])).not.toMatch(/tracking-id|toolkit\.fluxcd\.io\/name|meta\.helm\.sh|"bitnami\//);
+    expect(Object.entries(find(kept, 'PersistentVolumeClaim').metadata.annotations).map((each) => each.join('='))).toContain(mark);
+  });
+
+  test('without the marks, plan warns against the steps', () => {
+    const { handoverOf } = handover;
+    const spy = jest.spyOn(handover, 'handoverOf').mockImplementation((...args) => ({ ...handoverOf(...args), marks: {} }));
+    const { exitCode, judgement: { failures } } = adopted(input).adoption;
+    spy.mockRestore();
+    expect(exitCode).toBe(1);
+    expect(failures.join('\n')).toMatch(/^Secret shop-postgresql would be deleted[^]*^DATA LOSS shop-postgresql/m);
+  });
+});
+
+test('the Application of a database alone is removed, and keeps its Namespace and what another one owns', () => {
+  const objects = otherChart('shop-data');
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default' } };
+  const result = adopted([...ofArgoCd([namespace, ...objects.filter(({ kind }) => kind !== 'Secret')]), ...ofArgoCd([find(objects, 'Secret')], 'secrets')]);
+  expect(markedBy(result)).toEqual(expect.arrayContaining(['namespace/default', 'persistentvolumeclaim/shop-data']));
+  expect(markedBy(result)).not.toContain('secret/shop-postgresql');
+  expect(commandsOf(result)).toContain('sh owner.sh gone');
+  expect(result.adoption.exitCode).toBe(0);
+});
+
+test('the objects of an application in the same chart stay with the release', () => {
+  const objects = otherChart();
+  const metadata = { ...find(objects, 'Secret').metadata, name: 'shop-web' };
+  const own = { ...metadata, labels: { ...metadata.labels, 'app.kubernetes.io/name': 'web' } };
+  const service = { apiVersion: 'v1', kind: 'Service', metadata: own, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } };
+  const result = adopted([...objects, service, { apiVersion: 'v1', kind: 'ConfigMap', metadata: own }]);
+  expect(JSON.stringify([commandsOf(result), result.files['kept.yaml']])).not.toMatch(/shop-web|owner\.sh forget/);
+});
+
+test('the sets of two releases are not adopted together', () => {
+  const other = JSON.parse(JSON.stringify(otherChart()).replaceAll('shop', 'blog'));
+  expect(() => adopted([...otherChart(), ...other])).toThrow('the input has 2 releases');
+});
+
+describe('owner.sh, with programs that answer as a cluster would', () => {
+  const folder = temporaryFolder();
+  let script: string;
+  beforeEach(() => {
+    writeFileSync(join(folder(), 'owner.sh'), script ??= adopted(otherChart()).files['owner.sh']);
+    mkdirSync(join(folder(), 'bin'));
+    writeFileSync(join(folder(), 'bin/helm'), '#!/bin/sh\n[ -n "$DEPLOYED" ] && echo "$DEPLOYED"', { mode: 0o755 });
+    writeFileSync(join(folder(), 'bin/kubectl'), '#!/bin/sh\ncase $* in *--local*) cat ;; *tracking-id*) echo "$OTHER" ;; *delete\\ *) exit 9 ;; esac', { mode: 0o755 });
+  });
+  const SET = 'StatefulSet/shop-postgresql';
+
+  test.each([
+    ['check', {}, 'Helm has no release shop'],
+    ['forget', {}, 'Helm has no release shop'],
+    ['released', {}, 'Helm has no release shop'],
+    ['check', { DEPLOYED: 'Secret/shop-postgresql' }, 'These sets are not among the objects'],
+    ['check', { DEPLOYED: SET, OTHER: 'shop:apps/StatefulSet' }, 'the input does not show that'],
+    ['forget', { DEPLOYED: `${SET}\nDeployment/shop-web` }, 'The input lacks these objects'],
+    ['released', { DEPLOYED: SET }, 'still among the objects'],
+  ])('%s fails for %j', (action, answers, message) => {
+    const env = { PATH: `${join(folder(), 'bin')}:${process.env.PATH}`, ...answers };
+    expect(spawnSync('sh', ['owner.sh', action], { cwd: folder(), env, encoding: 'utf8' })).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
+  });
+
+  test('check passes for the release of the input', () => {
+    const env = { PATH: `${join(folder(), 'bin')}:${process.env.PATH}`, DEPLOYED: `${SET}\nSecret/shop-postgresql` };
+    expect(execFileSync('sh', ['owner.sh', 'check'], { cwd: folder(), env, encoding: 'utf8' })).toBe('');
+  });
+});
