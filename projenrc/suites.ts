@@ -213,7 +213,7 @@ export const SUITES: readonly Suite[] = [
     checks: '[the steps of `adopt`](../docs/reference/bitnami-charts.md), typed against running releases',
     when: 'nightly',
     minutes: 90,
-    needs: SERVERS,
+    needs: [...SERVERS, 'argocd', 'flux', 'helm', 'redis'],
     isCompiled: true,
     files: ['adopt/bench/*.suite.ts'],
     testMinutes: 60,

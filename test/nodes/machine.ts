@@ -55,6 +55,9 @@ export class Machine {
   public readonly kubectl = [join(this.programs, 'in-cluster'), join(installed('kubernetes-1.34'), 'programs/bin/kubectl')];
   public readonly kubeconfig = join(RUN, 'pki/kubeconfig');
 
+  /** The stand-ins that this process has put on the nodes, by their names. */
+  private readonly loaded = new Map<string, string>();
+
   private constructor() {}
 
   public get nodes(): string[] {
@@ -79,8 +82,11 @@ export class Machine {
 
   /** Puts a stand-in on all nodes under the name of the image that it stands for. */
   public load(name: string, image: Image): void {
+    const key = JSON.stringify([image, this.nodes]);
+    if (this.loaded.get(name) === key) return;
     const archive = archiveOf(name, image, layersOf(image).map(onNode));
     for (const node of this.nodes) this.onNode(node, IMPORT, archive);
+    this.loaded.set(name, key);
   }
 
   /** Starts the NetworkPolicy controller of kube-router on the nodes that lack it. */

@@ -25,13 +25,16 @@ const CONFIGURATION: readonly Manifest[] = [
  * the program `argocd`. Argo CD's definitions must exist.
  *
  * @param folder for logs and clones
+ * @param network the command that runs a program in the closed network of the nodes. Default: this process has only loopback
  * @returns the function that ends them
  */
-export async function startArgoCd(bench: Bench, folder: string): Promise<() => void> {
-  if (Object.values(networkInterfaces()).flat().some((address) => !address!.internal)) {
+export async function startArgoCd(
+  bench: Pick<Bench, 'type' | 'kubeconfig'>, folder: string, network?: string,
+): Promise<() => void> {
+  if (network === undefined && Object.values(networkInterfaces()).flat().some((address) => !address!.internal)) {
     throw new Error('Argo CD would serve its metrics to the network. Run `npm run suite -- tools`, which has only loopback.');
   }
-  await bench.apply(yamlOf(CONFIGURATION));
+  await bench.type('kubectl apply -f -', yamlOf(CONFIGURATION));
   // The first answer takes long, and the controller gives up on it.
   await bench.type('kubectl get --raw /openapi/v2 > /dev/null');
   mkdirSync(folder);
@@ -49,7 +52,7 @@ export async function startArgoCd(bench: Bench, folder: string): Promise<() => v
   };
   const start = (name: string, command: string): ChildProcess => {
     const log = openSync(join(folder, `${name}.log`), 'w');
-    return spawnTied(command.split(' '), { env: { ...env, ARGOCD_BINARY_NAME: `argocd-${name}` }, cwd: folder, stdio: ['ignore', log, log] });
+    return spawnTied([...network ? [network] : [], ...command.split(' ')], { env: { ...env, ARGOCD_BINARY_NAME: `argocd-${name}` }, cwd: folder, stdio: ['ignore', log, log] });
   };
   const [redis, repositories, metrics, webhook, open] = await freePorts(5);
   const local = (port: number): string => `127.0.0.1:${port}`;

@@ -14,7 +14,7 @@ import { pause } from '../kubelet/pod';
 const TIMEOUT = 150;
 
 /** Without a schema, the API server stores what it gets. */
-function definitionOf(apiVersion: string, kind: string, hasStatus: boolean): Manifest {
+export function definitionOf(apiVersion: string, kind: string, hasStatus: boolean): Manifest {
   const [group, name] = apiVersion.split('/');
   const plain = definition(group, kind);
   const versions = [{ ...plain.spec.versions[0], name, ...(hasStatus && { subresources: { status: {} } }) }];

@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { blocksOf } from '../../docs/page';
+import type { Cluster } from '../../nodes/cluster';
 
 /** The database after the last step of `adopt`, while its client still writes. */
 export interface Adopted {
+  readonly cluster: Cluster;
   /** Runs commands in the working directory, and stops at the first that fails. */
   type(commands: string): Promise<string>;
   /** Repeats commands until they succeed. */

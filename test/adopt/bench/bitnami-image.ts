@@ -1,4 +1,4 @@
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 /**
  * Functions for the scripts of the stand-ins. `read_files` sets each variable NAME from the file in NAME_FILE, as all of
@@ -47,3 +47,6 @@ export function bitnamiImage(product: string, base: Omit<Image, 'users'>, run: s
 }
 
 export const isBitnami = (image: string): boolean => /(^|\/)bitnami(legacy)?\//.test(image);
+
+/** The programs of an official image, without its users and its settings. */
+export const programsOf = ({ system, packages, folders }: Image): Partial<Image> => ({ system, packages, folders });

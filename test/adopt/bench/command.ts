@@ -8,22 +8,26 @@ const ROOT = resolve(__dirname, '../../..');
 /** The folder that `adopt` writes, below the working directory. */
 export const OUT = 'adopted';
 
-/** The command line of each step. */
 export interface Way {
-  readonly steps: readonly string[];
-  readonly back: readonly string[];
+  readonly steps: readonly AdoptionStep[];
+  readonly back: readonly AdoptionStep[];
 }
 
+type Type = (commands: string) => Promise<string>;
+
 /**
- * Runs the built command on the release `shop`. It compiles the program that the command wrote, and checks that it
- * synthesizes the manifests that the steps apply.
+ * Runs the built command on the output of `input`.
  *
  * @param type runs a command line in `folder`
  */
-export async function adopt(type: (commands: string) => Promise<string>, folder: string): Promise<Way> {
-  await type(`helm get manifest shop > release.yaml\nnode ${ROOT}/lib/cli/index.js adopt release.yaml --out ${OUT} --output json > adopted.json`);
+export async function adopt(type: Type, folder: string, input: string): Promise<Way> {
+  await type(`${input} > release.yaml\nnode ${ROOT}/lib/cli/index.js adopt release.yaml --out ${OUT} --output json=adopted.json --output text`);
   const { way, back } = JSON.parse(readFileSync(join(folder, 'adopted.json'), 'utf8'));
+  return { steps: way, back };
+}
 
+/** Compiles the program that the command wrote, and checks that it synthesizes the manifests that the steps apply. */
+export async function compile(type: Type, folder: string): Promise<void> {
   const modules = { 'cdk8s-stateful': ROOT, ...Object.fromEntries(['cdk8s', 'cdk8s-plus-28', 'constructs'].map((name) => [name, join(ROOT, 'node_modules', name)])) };
   for (const [name, target] of Object.entries(modules)) {
     const link = join(folder, 'node_modules', name);
@@ -35,12 +39,7 @@ export async function adopt(type: (commands: string) => Promise<string>, folder:
   const options = '--strict --noUnusedLocals --skipLibCheck --module nodenext --target es2022';
   await type(`cd ${OUT}; node ${ROOT}/node_modules/typescript-native/bin/tsc ${options} main.ts; node main.js`);
   expect(manifestsIn(synthesized)).toEqual(manifestsIn(written));
-
-  return { steps: commandLines(way), back: commandLines(back) };
 }
 
 const manifestsIn = (folder: string): object =>
   Object.fromEntries(readdirSync(folder).map((name) => [name, Yaml.load(join(folder, name))]));
-
-const commandLines = (steps: readonly AdoptionStep[]): string[] =>
-  steps.filter(({ commands }) => commands.length > 0).map(({ commands }) => commands.join(' && '));

@@ -1,18 +1,14 @@
 import { Adopted, documented, loseVolumes } from './afterwards';
-import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { bitnamiImage, file, isBitnami, programsOf } from './bitnami-image';
 import { OUT } from './command';
 import { Client } from './release';
 import { testTakeOvers } from './take-over';
 import { elasticsearchImage } from '../../engines/elasticsearch/images';
 import { authority } from '../../engines/shared/authority';
 import { repeatWrites } from '../../engines/shared/trial';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 const HOME = '/usr/share/elasticsearch';
-
-/** A node refuses to start with the usual limit of open files, unless it is bound to loopback addresses only, which pods of test/kubelet have. */
-const SERVER = file('/usr/local/sbin/elasticsearch', `#!/bin/bash
-ES_JAVA_OPTS="$ES_JAVA_OPTS -XX:TieredStopAtLevel=1" exec ${HOME}/bin/elasticsearch "-Enetwork.bind_host=127.0.0.1,$(hostname -i)" "$@"`);
 
 /** As in libelasticsearch.sh. */
 const RUN = String.raw`export ES_PATH_CONF=/opt/bitnami/elasticsearch/config ES_JAVA_OPTS="-Xms$ELASTICSEARCH_HEAP_SIZE -Xmx$ELASTICSEARCH_HEAP_SIZE"
@@ -40,12 +36,11 @@ const HEALTH = `#!/bin/bash
 curl -fks -u "elastic:$ELASTICSEARCH_PASSWORD" "http\${ELASTICSEARCH_PASSWORD:+s}://127.0.0.1:9200/_cluster/health?local=true"`;
 
 function imageOf(name: string): Image {
-  const base = elasticsearchImage(name);
-  const environment = { ...base.environment, PATH: `/usr/local/sbin:${base.environment!.PATH}` };
-  const build = `${base.build}\n${SERVER}`;
-  if (!isBitnami(name)) return { ...base, environment, build };
-  return bitnamiImage('elasticsearch', { folders: base.folders, environment, build: `${build}\n${file('/opt/bitnami/scripts/elasticsearch/healthcheck.sh', HEALTH)}` },
-    RUN);
+  const image = elasticsearchImage(name);
+  const base = { ...image, packages: [...image.packages ?? [], 'curl'] };
+  if (!isBitnami(name)) return base;
+  const build = `${base.build}\n${file('/opt/bitnami/scripts/elasticsearch/healthcheck.sh', HEALTH)}`;
+  return bitnamiImage('elasticsearch', { ...programsOf(base), environment: base.environment, build }, RUN);
 }
 
 function client(isSecure: boolean): Client {
@@ -66,8 +61,8 @@ function client(isSecure: boolean): Client {
   };
 }
 
-const NAMES = ['shop-elasticsearch', ...['master', 'data'].map((role) => `*.shop-elasticsearch-${role}-hl.default.svc.cluster.local`),
-  ...['master', 'data'].map((role) => `shop-elasticsearch-${role}-hl.default.svc.cluster.local`)];
+const namesIn = (domain: string): string => ['master', 'data'].map((role) => `shop-elasticsearch-${role}-hl.${domain}`)
+  .flatMap((host) => [host, `*.${host}`]).concat('shop-elasticsearch').map((name) => `DNS:${name}`).join();
 
 async function afterwards(database: Adopted): Promise<void> {
   await loseVolumes(database, 'data', 'shop-elasticsearch-data-1');
@@ -84,5 +79,5 @@ async function afterwards(database: Adopted): Promise<void> {
 
 testTakeOvers(
   { name: 'elasticsearch-single', imageOf, client: client(false) },
-  { name: 'elasticsearch-tls', imageOf, secrets: { certificate: authority(NAMES.map((name) => `DNS:${name}`).join()) }, client: client(true), afterwards },
+  { name: 'elasticsearch-tls', imageOf, secrets: (domain) => ({ certificate: authority(namesIn(domain)) }), client: client(true), afterwards },
 );

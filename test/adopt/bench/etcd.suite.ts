@@ -3,7 +3,7 @@ import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { testTakeOvers } from './take-over';
 import { etcdImage } from '../../engines/etcd/images';
 import { repeatWrites } from '../../engines/shared/trial';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 /** As in libetcd.sh, the first member creates the user root, and etcd reads the variables of the chart itself. */
 const RUN = String.raw`if [ ! -d "$ETCD_DATA_DIR" ] && [[ $HOSTNAME = *-0 ]]; then

@@ -1,10 +1,10 @@
 import { documented, loseVolumes } from './afterwards';
-import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { bitnamiImage, file, isBitnami, programsOf } from './bitnami-image';
 import { Client } from './release';
 import { testTakeOvers } from './take-over';
 import { kafkaImage } from '../../engines/kafka/images';
 import { authority } from '../../engines/shared/authority';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 /** The functions of libkafka.sh that the chart calls. Unlike their replacements, they use sed, and change a line in its place. */
 const LIBRARY = String.raw`. /opt/bitnami/scripts/libos.sh
@@ -24,7 +24,7 @@ function imageOf(name: string): Image {
   const base = kafkaImage('apache/kafka:4.0.0');
   if (!isBitnami(name)) return base;
   const build = [base.build, file('/opt/bitnami/scripts/libkafka.sh', LIBRARY), 'ln -s /opt/kafka/libs /opt/bitnami/kafka/libs'].join('\n');
-  return bitnamiImage('kafka', { folders: base.folders, build }, RUN);
+  return bitnamiImage('kafka', { ...programsOf(base), build }, RUN);
 }
 
 /** The user of the chart logs in with SCRAM, whose passwords are in the data, and with PLAIN, whose are in the settings. */
@@ -51,24 +51,24 @@ function client(copies: number, isEncrypted: boolean): Client {
 testTakeOvers({
   name: 'kafka-default',
   imageOf,
-  secrets: {
+  secrets: () => ({
     kraft: { 'cluster-id': 'c2hvcC1rYWZrYS0wMDAwMQ', ...Object.fromEntries([0, 1, 2].map((id) => [`controller-${id}-id`, `${id}2hvcC1rYWZrYS0wMDAwMQ`])) },
-  },
+  }),
   client: client(3, false),
   afterwards: async (database) => {
     await loseVolumes(database, 'data', 'shop-kafka-controller-1');
     await database.rolledOut();
     await database.type(documented('kafka-controller'));
     // The other two are a majority only if the emptied one has a vote.
-    await database.type('kubectl cordon -l kubernetes.io/os=linux; kubectl delete pod shop-kafka-controller-0');
+    await database.cluster.powerOff('shop-kafka-controller-0');
     await database.ask(client(2, false).prepare.replace('written', 'later'));
-    await database.type('kubectl uncordon -l kubernetes.io/os=linux');
+    database.cluster.bringBack('shop-kafka-controller-0');
     await database.rolledOut();
     await database.hasAllWrites();
   },
 }, {
   name: 'kafka-31-tls',
   imageOf,
-  secrets: { certificate: authority('DNS:shop-kafka, DNS:*.shop-kafka-broker-headless.default.svc.cluster.local') },
+  secrets: (domain) => ({ certificate: authority(`DNS:shop-kafka, DNS:*.shop-kafka-broker-headless.${domain}`) }),
   client: client(1, true),
 });

@@ -12,7 +12,7 @@ testTakeOvers(
   {
     name: 'mariadb-tls-metrics',
     imageOf,
-    secrets: { 'shop-certificate': authority('DNS:shop-mariadb') },
+    secrets: () => ({ 'shop-certificate': authority('DNS:shop-mariadb') }),
     client: withMetric(mysqlClient({ program, hosts: ['shop-mariadb'], certificates: 'shop-certificate' }), 'shop-mariadb', 9104, 'mysql_up 1'),
   },
   {

@@ -1,19 +1,12 @@
-import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { bitnamiImage, file, isBitnami, programsOf } from './bitnami-image';
+import { mongodbImage } from '../../engines/mongodb/images';
 import { exporter } from '../../engines/shared/exporter';
-import { installed } from '../../engines/shared/servers';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
-/**
- * A server bound to all addresses treats every loopback address as its own, and all test pods have such addresses, so
- * bind it to its pod's address: https://github.com/mongodb/mongo/blob/master/src/mongo/db/repl/isself.cpp
- */
-const MONGOD = '#!/bin/bash\nexec /opt/mongodb/bin/mongod "${@/#--bind_ip_all/--bind_ip=127.0.0.1,$(hostname -i | cut -d " " -f 1)}"';
-
-const programs = (name: string): Image => ({
-  folders: { '/opt/mongodb': `${installed(name.includes(':7.') ? 'mongodb-7.0' : 'mongodb-8.0')}/programs`, '/opt/clients': installed('mongodb-clients') },
-  users: { mongodb: 999 },
-  build: `ln -s /opt/clients/node_modules/.bin/mongosh /usr/bin; install -d -o 999 /data/db; install -d -m 777 /.mongodb\n${file('/usr/bin/mongod', MONGOD)}`,
-});
+function programs(name: string): Image {
+  const image = mongodbImage(name.includes(':7.') ? 'mongo:7.0' : 'mongo:8.0');
+  return { ...image, packages: [...image.packages!, 'openssl'] };
+}
 
 /** The first start of libmongodb.sh: ordinal 0 founds the replica set with a higher priority, and the others add themselves. */
 const FIRST_START = `const env = process.env;
@@ -58,9 +51,10 @@ exec mongod --bind_ip_all "${'$'}{flags[@]}" $MONGODB_EXTRA_FLAGS`;
 /** The stand-ins for the images of MongoDB, by Bitnami and by Docker. Bitnami's nginx only creates certificates. */
 export function imageOf(name: string): Image {
   if (name.includes('exporter')) return { ...exporter('mongodb_exporter'), build: 'ln -s /opt/bin/mongodb_exporter /usr/bin' };
-  if (name.includes('nginx')) return { users: {}, user: 1001 };
+  if (name.includes('nginx')) return { users: {}, user: 1001, packages: ['openssl'] };
   const base = programs(name);
   if (!isBitnami(name)) return base;
-  return bitnamiImage('mongodb', { ...base, build: `${base.build}\n${file('/first-start.js', FIRST_START)}` }, RUN,
-    'export MONGODB_DATA_DIR=/bitnami/mongodb/data');
+  const build = `ln -s /opt/clients/node_modules/.bin/mongosh /opt/mongodb/bin/mongod /usr/bin; install -d -m 777 /.mongodb
+${file('/first-start.js', FIRST_START)}`;
+  return bitnamiImage('mongodb', { ...programsOf(base), build }, RUN, 'export MONGODB_DATA_DIR=/bitnami/mongodb/data');
 }

@@ -16,7 +16,7 @@ export interface ClientProps {
 }
 
 /** An application with the passwords that the renderings have. `auditor` is a user that the chart does not know. */
-export function mysqlClient({ program, image = program, hosts, certificates }: ClientProps): Client {
+export function mysqlClient({ program, image = program === 'mysql' ? 'mysql:9.7' : 'mariadb:11.8', hosts, certificates }: ClientProps): Client {
   const verify = program === 'mariadb' ? '--ssl-verify-server-cert' : '--ssl-mode=VERIFY_IDENTITY';
   const options = `--connect-timeout=2 --default-character-set=utf8mb4${certificates ? ` --ssl-ca=/certificates/ca.crt ${verify}` : ''}`;
   const sql = (user: string, statements: string, host = hosts[0], password = `${user}-pass`): string =>
@@ -32,7 +32,7 @@ export function mysqlClient({ program, image = program, hosts, certificates }: C
       CREATE OR REPLACE VIEW sorted AS SELECT name FROM names ORDER BY name;
       CREATE USER IF NOT EXISTS auditor IDENTIFIED BY 'auditor-pass'; GRANT SELECT ON my_database.* TO auditor${persisted}`),
     // REPLACE, because the client repeats a number if the acknowledgement was lost.
-    writer: repeatWrites(`${sql('root', 'REPLACE INTO my_database.written VALUES ($number)')} 2> /dev/null`, 0.2),
+    writer: repeatWrites(`${sql('root', 'REPLACE INTO my_database.written VALUES ($number)')} 2> /dev/null`, 1),
     readers: hosts.map((host) => sql('auditor', 'SELECT number FROM my_database.written', host)),
     facts: hosts.flatMap((host) => [
       sql('root', `${accounts}; SELECT ${SETTINGS.map((name) => `@@${name}`).join(', ')}`, host),

@@ -4,7 +4,7 @@ import { mariadbImage } from '../../engines/mariadb/images';
 import { mysqlImage } from '../../engines/mysql/images';
 import { exporter } from '../../engines/shared/exporter';
 import { installed } from '../../engines/shared/servers';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 type Product = 'mariadb' | 'mysql';
 

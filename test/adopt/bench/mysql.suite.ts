@@ -13,7 +13,7 @@ testTakeOvers(
   {
     name: 'mysql-tls-metrics',
     imageOf,
-    secrets: { 'shop-certificate': authority('DNS:shop-mysql') },
+    secrets: () => ({ 'shop-certificate': authority('DNS:shop-mysql') }),
     client: withMetric(mysqlClient({ program, hosts: ['shop-mysql'], certificates: 'shop-certificate' }), 'shop-mysql-metrics', 9104, 'mysql_up 1'),
   },
 );

@@ -1,9 +1,8 @@
 import { join } from 'node:path';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { postgresqlImage } from '../../engines/postgresql/images';
-import { exporter } from '../../engines/shared/exporter';
 import { installed } from '../../engines/shared/servers';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 /**
  * Starts a server as libpostgresql.sh does: postgresql.conf and pg_hba.conf lie outside of the data folder, every login
@@ -54,11 +53,12 @@ const release11 = (): Image => ({
 
 /** The stand-ins for the images of PostgreSQL. Debian's release 17 stands for each but 11. */
 export function imageOf(name: string): Image {
-  if (name.includes('exporter')) return { ...exporter('postgres_exporter'), entrypoint: ['/opt/bin/postgres_exporter'] };
-  if (!isBitnami(name)) return postgresqlImage('postgres:17');
-  const { stopSignal: _signal, ...base } = name.includes(':11.') ? release11() : postgresqlImage('postgres:17');
+  if (name.includes('exporter')) return postgresqlImage(name);
+  const official = postgresqlImage('postgres:17');
+  if (!isBitnami(name)) return official;
+  const { stopSignal: _signal, ...base } = name.includes(':11.') ? release11() : official;
   // Bitnami's image gives the user a name with nss_wrapper, because initdb needs one.
-  const build = `${file('/etc/os-release.new', 'VERSION_ID="12"')}\nmv /etc/os-release.new /etc/os-release
+  const build = `${base.build ?? ''}\n${file('/etc/os-release.new', 'VERSION_ID="12"')}\nmv /etc/os-release.new /etc/os-release
     echo 'nss:x:1001:1001::/:/bin/false' >> /etc/passwd`;
   return bitnamiImage('postgresql', { ...base, build }, RUN);
 }

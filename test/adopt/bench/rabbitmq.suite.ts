@@ -1,8 +1,8 @@
-import { bitnamiImage, isBitnami } from './bitnami-image';
+import { bitnamiImage, isBitnami, programsOf } from './bitnami-image';
 import { testTakeOvers } from './take-over';
 import { rabbitmqImage } from '../../engines/rabbitmq/images';
 import { repeatWrites } from '../../engines/shared/trial';
-import { Image } from '../../kubelet/image';
+import { Image } from '../../nodes/image';
 
 const HOME = '/opt/bitnami/rabbitmq/.rabbitmq';
 
@@ -19,7 +19,7 @@ function imageOf(name: string): Image {
   const base = rabbitmqImage('rabbitmq:4.2');
   if (!isBitnami(name)) return base;
   return bitnamiImage('rabbitmq', {
-    folders: base.folders,
+    ...programsOf(base),
     environment: { ...base.environment, HOME },
     build: `mkdir /opt/bitnami/rabbitmq/plugins; ln -s ${HOME}/mnesia /bitnami/rabbitmq/mnesia
       mkdir -p /etc/rabbitmq; echo 'NODENAME=$RABBITMQ_NODE_NAME' > /etc/rabbitmq/rabbitmq-env.conf`,

@@ -1,14 +1,27 @@
 import { Adopted } from './afterwards';
-import { Image } from '../../kubelet/image';
+import type { OwnerAt } from './owners';
+import type { Secrets } from '../../nodes/cluster';
+import { Image } from '../../nodes/image';
 
-/** A release of one of Bitnami's charts, called `shop`, and an application that uses it. */
+/** A release called `shop`, and an application that uses it. */
 export interface Release {
-  /** Its name in ../releases. */
+  /** Its name in ../releases, unless it has `objects`. */
   readonly name: string;
+  readonly objects?: readonly any[];
+  /** The objects of a parent chart. Default: the release has only the database. */
+  readonly application?: readonly any[];
+  /** Default: Helm. */
+  readonly owner?: OwnerAt;
+  /** The command that prints the input of `adopt`. Default: the one that the guide names for the owner. */
+  readonly input?: string;
+  /** Whether the takeover keeps the images, and so must restart no pod. */
+  readonly keepsPods?: boolean;
+  /** Commands that have to succeed once the old owner has let go and all pods have restarted. */
+  readonly atTheEnd?: string;
   /** The stand-ins for Bitnami's images, and for those that `adopt` writes. */
   readonly imageOf: (name: string) => Image;
-  /** Secrets that exist before the release, such as certificates. */
-  readonly secrets?: { readonly [name: string]: { readonly [key: string]: string } };
+  /** Secrets that exist before the release, such as certificates for names that end with `domain`. */
+  readonly secrets?: (domain: string) => Secrets;
   readonly client: Client;
   /** Whether the way back returns to the data as they were when the old servers stopped. */
   readonly backLoses?: boolean;

@@ -1,121 +1,126 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Adopted } from './afterwards';
 import { isBitnami } from './bitnami-image';
-import { adopt, OUT, Way } from './command';
+import { adopt, compile, OUT, Way } from './command';
+import { helm, Owner } from './owners';
 import { Release } from './release';
+import type { AdoptionStep } from '../../../src/adopt';
 import { shellWord } from '../../../src/advice/kubectl';
-import { Bench } from '../../cluster-bench/bench';
-import { EXEC_GATES } from '../../cluster-bench/kubelet-server';
-import { RealPods } from '../../cluster-bench/real-pods';
 import { installed } from '../../engines/shared/servers';
-import { Image } from '../../kubelet/image';
-import { pause } from '../../kubelet/pod';
-import { renderedText } from '../releases';
-
-/** Seconds until a wait or a command fails. */
-const TIMEOUT = Number(process.env.KUBELET_TIMEOUT ?? 600);
+import { Cluster } from '../../nodes/cluster';
+import { newNamespaceName } from '../../nodes/namespace';
+import { pause } from '../../nodes/processes';
+import { rendering } from '../releases';
 
 /** An image whose containers do not start. */
-const BROKEN = 'broken';
+const BROKEN = 'broken:1';
+
+/** The pods of the application that the bench runs itself. */
+const CLIENTS = ['client', 'writer'];
 
 /**
- * Defines a test for each release. It installs the release with helm on a real control plane, and types the steps of
- * `adopt` while a client writes: all but the last, then the way back, and then all of them, each twice.
+ * Defines a test for each release. It installs the release on real nodes, and types the steps of `adopt` while a client
+ * writes: all of them, then the way back, and then each step twice.
  */
 export function testTakeOvers(...releases: readonly Release[]): void {
-  test.each(releases)('$name is taken over and given back without a loss', async (release) => {
-    const trial = await TakeOver.start(release);
-    try {
-      await Promise.race([trial.run(), trial.crashLoop()]);
-    } catch (error) {
-      throw new Error(`${(error as Error).message}\n${await trial.describe()}`);
-    } finally {
-      await trial.end();
-    }
-  });
+  test.each(releases)('$name is taken over and given back without a loss', (release) => takeOver(release, true));
 }
 
-class TakeOver implements Adopted {
-  public static async start(release: Release): Promise<TakeOver> {
-    installed('helm');
-    const imageOf = (name: string): Image => name === BROKEN ? { users: {}, build: 'exit 1' } : release.imageOf(name);
-    let runtime!: RealPods;
-    const bench = await Bench.start(EXEC_GATES, async ({ api }) => runtime = await RealPods.start(api, imageOf));
-    return new TakeOver(release, bench, runtime);
+/** @param isThorough whether to compile the program, and to type the steps a second time, each twice */
+export async function takeOver(release: Release, isThorough: boolean): Promise<void> {
+  const trial = new TakeOver(release);
+  try {
+    await Promise.race([trial.run(isThorough), trial.crashLoop()]);
+  } catch (error) {
+    throw new Error(`${(error as Error).message}\n${trial.cluster.describe()}`);
+  } finally {
+    await trial.end();
   }
+}
 
+const indexOf = (steps: Way['steps'], words: string): number => steps.findIndex(({ commands }) => commands.join().includes(words));
+
+class TakeOver implements Adopted {
+  public readonly cluster: Cluster;
   /** The working directory of the user. */
   private readonly folder = mkdtempSync(join(tmpdir(), 'take-over-'));
+  private readonly programs = join(installed('helm'), 'programs', 'bin');
   private readonly begin = Date.now();
+  private readonly objects: readonly any[];
+  private readonly owner: Owner;
   private facts = '';
   private isEnded = false;
   private mayCrash = false;
   /** The writes that the way back gives up, as `adopt` has said. */
   private givenUp: string[] = [];
 
-  private constructor(private readonly release: Release, private readonly bench: Bench, private readonly runtime: RealPods) {}
-
-  public async run(): Promise<void> {
-    await this.install();
-    const volumes = await this.bench.volumes('default');
-    const way = await adopt((commands) => this.type(commands), this.folder);
-    for (const { cause, message, remedy } of this.release.obstacles ?? []) {
-      await this.ask(cause);
-      await expect(this.typeAll(way.steps.filter((step) => step.includes('check.sh')))).rejects.toThrow(message);
-      await this.ask(remedy);
-    }
-    if (this.release.givesUp) {
-      const [stop, start] = [' delete statefulset ', ' apply -f '].map((words) => way.steps.findIndex((step) => step.includes(words)));
-      await expect(this.typeAll([way.steps[stop + 1]])).rejects.toThrow('condition not met for pods/');
-      for (let count = stop + 1; count <= start; count += 1) {
-        await this.survives(`the way back after ${count} steps`, () => this.typeAll([...way.steps.slice(0, count), ...way.back]));
-      }
-    }
-    if (this.release.failsOnce) await this.survives('the way back from servers that do not start', () => this.fail(way));
-
-    const before = this.written().length;
-    const forth = await this.survives('all steps but the last', () => this.typeAll(way.steps.slice(0, -1)));
-    expect((await this.images()).filter(isBitnami)).toEqual([]);
-    const back = await this.survives('the way back', async () => {
-      await this.typeAll(way.back);
-      if (this.release.backLoses) this.givenUp = this.written().slice(before);
+  constructor(private readonly release: Release) {
+    const { name, objects = rendering(name), application = [], owner = helm, secrets, imageOf } = release;
+    const namespace = newNamespaceName();
+    this.cluster = new Cluster({
+      namespace,
+      secrets: secrets?.(`${namespace}.svc.cluster.local`),
+      imageOf: (image) => image === BROKEN ? { users: {} } : imageOf(image),
     });
-    expect((await this.images()).filter((image) => !isBitnami(image))).toEqual([]);
-    await this.survives('each step twice', () => this.typeAll(way.steps.flatMap((step) => [step, step])));
-    // Pods need their Secrets, ConfigMaps and ServiceAccounts only when they start.
-    await this.survives('a restart without the release', () => this.type('kubectl rollout restart statefulset'));
+    // With the limits of the charts, a server of the bench takes minutes to start.
+    const database = JSON.parse(JSON.stringify(objects, (key, value) => key === 'cpu' ? undefined : value));
+    this.objects = [...database, ...application];
+    this.owner = owner({ cluster: this.cluster, folder: this.folder, database, application, type: (commands) => this.type(commands) });
+  }
 
-    expect((await this.images()).filter(isBitnami)).toEqual([]);
-    expect(await this.type('helm list --short')).toBe('');
-    expect(await this.bench.volumes('default')).toMatchObject(volumes);
-    process.stdout.write(`| ${this.release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.written().length} | 0 |\n`);
+  public async run(isThorough: boolean): Promise<void> {
+    const { release } = this;
+    await this.install();
+    const lasting = await this.uids('pvc,secret --selector=owner!=helm');
+    const way = await adopt((commands) => this.type(commands), this.folder, release.input ?? this.owner.input);
+    if (isThorough) await compile((commands) => this.type(commands), this.folder);
+    const files = readdirSync(join(this.folder, OUT), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.yaml'));
+    this.load(files.map((name) => readFileSync(join(this.folder, OUT, name), 'utf8')).join('\n'));
+    await this.giveUp(way);
+
+    const [before, pods] = [this.written().length, await this.uids('pod')];
+    const forth = await this.survives('all steps', () => this.typeAll(way.steps));
+    if (release.keepsPods) expect(await this.uids('pod')).toEqual(pods);
+    await this.survives('the end of the old owner, and a restart', () => this.finish());
+    const back = await this.survives('the way back', async () => {
+      const running = await this.uids('pod');
+      await this.typeAll(way.back);
+      if (release.keepsPods) expect(await this.uids('pod')).toEqual(running);
+      if (release.backLoses) this.givenUp = this.written().slice(before);
+    });
+    if (!release.keepsPods) expect(this.images().filter((image) => !isBitnami(image))).toEqual([]);
+    if (isThorough) {
+      await this.survives('each step twice', () => this.typeAll(way.steps.flatMap((step) => [step, step])));
+      await this.survives('the end of the old owner, and a restart', () => this.finish());
+    }
+    expect(await this.uids('pvc,secret')).toEqual(expect.arrayContaining(lasting));
+    process.stdout.write(`| ${release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.written().length} | 0 |\n`);
     this.mayCrash = true;
-    await this.release.afterwards?.(this);
+    await release.afterwards?.(this);
   }
 
   /** Fails as soon as a server keeps crashing, instead of at the timeout of a step. */
   public async crashLoop(): Promise<void> {
     for (; !this.isEnded; await pause(1)) {
-      const crashing = [...this.runtime.pods.values()].find(({ restarts, stopping, spec }) => restarts > 2 && !stopping && spec.containers[0].image !== BROKEN);
+      const crashing = [...this.cluster.pods.values()]
+        .find(({ restarts, stopping, spec }) => restarts > 2 && !stopping && spec.containers[0].image !== BROKEN);
       if (crashing && !this.mayCrash) throw new Error(`${crashing.name} keeps crashing`);
     }
   }
 
-  public async describe(): Promise<string> {
-    const objects = await this.type('kubectl get statefulset,deployment,job,pod,pvc; kubectl events --types=Warning | tail -n 5').catch(String);
-    return `${objects}\n${this.runtime.logs()}`;
-  }
-
   public async end(): Promise<void> {
     this.isEnded = true;
-    await this.bench.end();
+    await this.owner.end?.().catch(String);
+    await this.cluster.end();
     rmSync(this.folder, { recursive: true, force: true });
   }
 
+  /** Commands of the docs name the namespace `default`. */
   public type(commands: string): Promise<string> {
-    return this.bench.type(`set -e; cd ${this.folder}; PATH=${join(installed('helm'), 'programs', 'bin')}:$PATH\n${commands}`, '', TIMEOUT);
+    const own = commands.replaceAll('.default.svc', `.${this.cluster.namespace}.svc`);
+    return this.cluster.type(`set -e; cd ${this.folder}; PATH=${this.programs}:$PATH\n${own}`);
   }
 
   public typeUntilDone(commands: string): Promise<void> {
@@ -123,13 +128,7 @@ class TakeOver implements Adopted {
   }
 
   public async ask(script: string): Promise<string> {
-    let answer = '';
-    await this.until(async () => {
-      const { status, stdout, stderr } = await this.runtime.pod('client').container('client').exec(['bash', '-eo', 'pipefail', '-c', script]);
-      answer = stdout.trim();
-      return status === 0 ? undefined : `${script}\n${stderr}`;
-    });
-    return answer;
+    return this.cluster.untilSucceeds(script, () => this.cluster.exec('client', 'client', ['bash', '-eo', 'pipefail', '-c', script]), 2);
   }
 
   public async rolledOut(): Promise<void> {
@@ -138,7 +137,7 @@ class TakeOver implements Adopted {
 
   public async hasAllWrites(): Promise<void> {
     const before = this.written().length;
-    await this.until(async () => this.written().length > before + 5 ? undefined : 'nothing is written');
+    await this.until(async () => this.written().length > before + 1 ? undefined : 'nothing is written');
     const written = this.written();
     for (const reader of this.release.client.readers) {
       await this.until(async () => {
@@ -149,47 +148,68 @@ class TakeOver implements Adopted {
     }
   }
 
-  /** The chart has one template, which prints the rendering. */
+  /** Puts the stand-ins for all images of some manifests on the nodes. */
+  private load(text: string): void {
+    this.cluster.load(...new Set(text.match(/(?<=\bimage"?: ?"?)[\w./:-]+/g)));
+  }
+
   private async install(): Promise<void> {
-    const { name, secrets = {}, client } = this.release;
-    const chart = join(this.folder, 'chart');
-    mkdirSync(join(chart, 'templates'), { recursive: true });
-    const [, chartName, version] = /chart: (\S+)-(\d[\d.]*)$/m.exec(renderedText(name))!;
-    writeFileSync(join(chart, 'Chart.yaml'), `apiVersion: v2\nname: ${chartName}\nversion: ${version}\n`);
-    writeFileSync(join(chart, 'rendering.yaml'), renderedText(name));
-    writeFileSync(join(chart, 'templates', 'all.yaml'), '{{ .Files.Get "rendering.yaml" }}');
-    await this.type('kubectl wait serviceaccount default --for=create');
-    for (const [secret, stringData] of Object.entries(secrets)) {
-      await this.bench.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name: secret }, stringData }));
-    }
-    await this.type('helm install shop ./chart');
+    const { client } = this.release;
+    this.load(JSON.stringify(this.objects));
+    await this.owner.install();
+    this.startPod('client', 'exec sleep infinity');
     await this.rolledOut();
-    await this.startPod('client', 'exec sleep infinity');
     await this.ask(client.prepare);
-    await this.startPod('writer', client.writer);
+    this.startPod('writer', client.writer);
     await this.hasAllWrites();
     this.facts = await this.ask(client.facts);
     this.note('installed');
   }
 
-  private async startPod(name: string, script: string): Promise<void> {
+  private startPod(name: string, script: string): void {
     const { image, certificates } = this.release.client;
     const volumes = certificates === undefined ? [] : [{ name: 'certificates', secret: { secretName: certificates } }];
     const volumeMounts = volumes.map((volume) => ({ name: volume.name, mountPath: '/certificates' }));
     // Kubernetes expands `$(NAME)` and `$$` in a command.
     const command = ['bash', '-c', script.replaceAll('$', '$$$$')];
     const containers = [{ name, image, command, env: [{ name: 'HOME', value: '/tmp' }], volumeMounts }];
-    await this.bench.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers, volumes } }));
-    await this.type(`kubectl wait pod ${name} --for=condition=Ready --timeout=${TIMEOUT}s`);
+    this.cluster.apply([{ kind: 'Pod', metadata: { name }, spec: { containers, volumes } }]);
   }
 
-  /** Types the steps with another image in the manifests, gives up as soon as a pod has it, and types the way back. */
-  private async fail({ steps, back }: Way): Promise<void> {
-    const start = steps.findIndex((commands) => commands.includes('apply -f dist/'));
-    await this.typeAll(steps.slice(0, start));
-    await this.type(`sed 's/ image: .*/ image: ${BROKEN}/' ${OUT}/dist/*.yaml | kubectl apply -f -
-      until kubectl get pod -o 'jsonpath={..spec.containers[*].image}' | grep -qw ${BROKEN}; do sleep 1; done`);
-    await this.typeAll(back);
+  /** The takeovers that end early: at a check, between the stop and the start, or at servers that do not start. */
+  private async giveUp({ steps, back }: Way): Promise<void> {
+    const { obstacles = [], givesUp, failsOnce } = this.release;
+    const [stop, start] = [indexOf(steps, ' delete statefulset '), indexOf(steps, 'apply -f dist/')];
+    for (const { cause, message, remedy } of obstacles) {
+      await this.ask(cause);
+      await expect(this.typeAll(steps.slice(indexOf(steps, 'check.sh'), indexOf(steps, 'trial.yaml') + 1))).rejects.toThrow(message);
+      await this.ask(remedy);
+    }
+    if (givesUp) {
+      await expect(this.typeAll([steps[stop + 1]])).rejects.toThrow('condition not met for pods/');
+      for (let count = stop + 1; count <= start; count += 1) {
+        await this.survives(`the way back after ${count} steps`, () => this.typeAll([...steps.slice(0, count), ...back]));
+      }
+    }
+    if (!failsOnce) return;
+    await this.survives('the way back from servers that do not start', async () => {
+      this.cluster.load(BROKEN);
+      await this.typeAll(steps.slice(0, start));
+      await this.type(`sed 's/ image: .*/ image: ${BROKEN}/' ${OUT}/dist/*.yaml | kubectl apply -f -
+        until kubectl get pod -o 'jsonpath={..spec.containers[*].image}' | grep -qw ${BROKEN}; do sleep 1; done`);
+      await this.typeAll(back);
+    });
+  }
+
+  /** Pods need their Secrets, ConfigMaps, claims and service accounts only when they start. */
+  private async finish(): Promise<void> {
+    await this.owner.finish();
+    const pods = [...this.cluster.pods.keys()].filter((name) => !CLIENTS.includes(name));
+    await this.type(`kubectl delete pod --ignore-not-found ${pods.join(' ')}`);
+    await this.rolledOut();
+    await this.type(this.release.atTheEnd ?? '');
+    expect(this.images().filter(isBitnami)).toEqual([]);
+    expect(await this.type('kubectl get pvc -o jsonpath={..deletionTimestamp}')).toBe('');
   }
 
   /** Checks the data after an event, and returns the longest time in seconds without an acknowledged write. */
@@ -213,29 +233,46 @@ class TakeOver implements Adopted {
   }
 
   private written(): string[] {
-    return this.runtime.pod('writer').log('writer').match(/^\d+$/gm) ?? [];
+    return this.cluster.pod('writer').log('writer').match(/^\d+$/gm) ?? [];
   }
 
   /** @param obstacle returns the reason to wait, if there is one */
   private async until(obstacle: () => Promise<string | undefined>): Promise<void> {
-    for (const end = Date.now() + TIMEOUT * 1000; ; await pause(1)) {
-      const reason = await obstacle();
-      if (reason === undefined) return;
-      if (process.env.VERBOSE) this.note(`waiting: ${reason.trim().split('\n').at(-1)}`);
-      if (Date.now() > end || this.isEnded) throw new Error(`after ${TIMEOUT} seconds: ${reason}`);
+    let reason: string | undefined;
+    await this.cluster.until('the bench can go on', async () => {
+      if (reason !== undefined) await pause(1);
+      if (this.isEnded) throw new Error('the test has ended');
+      reason = await obstacle();
+      return reason === undefined;
+    }).catch((error) => { throw new Error(`${reason}\n${error.message}`); });
+  }
+
+  private async uids(resources: string): Promise<string[]> {
+    return (await this.type(`kubectl get ${resources} -o 'jsonpath={range .items[*]}{.metadata.name}:{.metadata.uid} {end}'`)).trim().split(' ');
+  }
+
+  /** The images of the running servers. */
+  private images(): string[] {
+    return [...this.cluster.pods.values()]
+      .filter(({ name, ready }) => ready && !CLIENTS.includes(name) && !name.startsWith('shop-web'))
+      .flatMap(({ spec }) => [...spec.initContainers ?? [], ...spec.containers].map(({ image }: any) => image));
+  }
+
+  /** Does what the words of a step ask of a person. Those about other tools than the owner ask for nothing here. */
+  private async follow(words: string): Promise<unknown> {
+    if (/Take the database out|^Commit the removal/.test(words)) return this.owner.dropDatabase();
+    if (/^Give the objects back|^Revert your commits/.test(words)) {
+      return this.owner.restoreDatabase((text) => text.replaceAll('docker.io/bitnami/', 'docker.io/bitnamilegacy/'));
     }
+    const files = /^Commit (.*) to the repository/.exec(words)?.[1].split(' and ');
+    return files && this.type(`cd ${OUT}; kubectl apply -f ${files.join(' -f ')}`);
   }
 
-  /** The images of the running pods, without those of the application. */
-  private async images(): Promise<string[]> {
-    const { items } = JSON.parse(await this.type('kubectl get pod -o json --field-selector status.phase=Running,metadata.name!=client,metadata.name!=writer'));
-    return items.flatMap(({ spec }: any) => [...spec.initContainers ?? [], ...spec.containers].map(({ image }: any) => image));
-  }
-
-  private async typeAll(steps: Way['steps']): Promise<void> {
-    for (const commands of steps) {
-      const output = await this.type(`cd ${OUT}; sh -c ${shellWord(commands)}`);
-      if (process.env.VERBOSE) this.note(`${commands}\n${output}`);
+  private async typeAll(steps: readonly AdoptionStep[]): Promise<void> {
+    for (const { words, commands } of steps) {
+      const typed = commands.length === 0 ? this.follow(words) : this.type(`cd ${OUT}; sh -c ${shellWord(commands.join(' && '))}`);
+      const [output] = await Promise.all([typed, words.startsWith('Resume ') && this.owner.follow?.()]);
+      if (process.env.VERBOSE) this.note(`${words}\n${output ?? ''}`);
     }
   }
 

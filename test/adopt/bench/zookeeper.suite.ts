@@ -1,10 +1,10 @@
 import { Adopted, loseVolumes } from './afterwards';
-import { bitnamiImage, file, isBitnami } from './bitnami-image';
+import { bitnamiImage, file, isBitnami, programsOf } from './bitnami-image';
 import { OUT } from './command';
 import { testTakeOvers } from './take-over';
 import { zookeeperImage } from '../../engines/zookeeper/images';
-import { Image } from '../../kubelet/image';
-import { pause } from '../../kubelet/pod';
+import { Image } from '../../nodes/image';
+import { pause } from '../../nodes/processes';
 
 const java = (main: string): string => `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '/opt/zookeeper/*' org.apache.zookeeper.${main}`;
 const SERVER = java('server.quorum.QuorumPeerMain');
@@ -24,7 +24,7 @@ function imageOf(name: string): Image {
   // The jar files lack the scripts of the distribution.
   if (!isBitnami(name)) return { ...base, build: `${base.build}\n${file('/usr/local/bin/zkServer.sh', `#!/bin/sh\nexec ${SERVER.replace('java', 'java $JVMFLAGS')} /conf/zoo.cfg`)}` };
   const health = file('/opt/bitnami/scripts/zookeeper/healthcheck.sh', '#!/bin/bash\nexec 3<> /dev/tcp/127.0.0.1/2181; printf ruok >&3; grep -q imok <&3');
-  return bitnamiImage('zookeeper', { folders: base.folders, build: `${health}\nln -s /opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh /` }, RUN);
+  return bitnamiImage('zookeeper', { ...programsOf(base), build: `${health}\nln -s /opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh /` }, RUN);
 }
 
 const shell = (host: string): string => `${java('ZooKeeperMain')} -server ${host}`;
