@@ -318,7 +318,10 @@ data:
     }
 
     run_member() {
-      lines=$(printf '%s\n' "$1" "masterauth $(quote "$password")" "replica-announce-ip $me"; saved_users "$DATA/server.conf")
+      lines=$(
+        printf '%s\n' "$1" "masterauth $(quote "$password")" "replica-announce-ip $me"
+        saved_users "$DATA/server.conf"
+      )
       shift
       echo "$primary" | save "$DATA/primary"
       watch_link &
@@ -409,12 +412,15 @@ data:
       wait "$waiting" || true
     fi
 
-    if [ -z "$(other_hosts)" ] && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
+    is_only_server() { [ "$replicas" = 1 ] && [ "$POD_NAME" = "$DATABASE-0" ]; }
+    if is_only_server && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
       if [ -e "$DATA/empty" ]; then
-        echo "This is the only server, and it never got the data of $primary. Scale up again. To start empty, delete the claim and the pod." >&2
+        echo "This is the only server, and it never got the data of $primary." \
+          "Scale up again. To start empty, delete the claim and the pod." >&2
         exit 1
       fi
-      echo "The primary $primary was scaled away without handing over, so this server takes over. Its last writes may be only on its claim." >&2
+      echo "The primary $primary was scaled away without handing over, so this server takes over." \
+        "Its last writes may be only on its claim." >&2
       primary=$me
     fi
 
@@ -464,7 +470,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 03c3e8acda06b4188261ffdb884aeac0a7ee4225a5b82e996e97ad7f8dc9ebdf
+        cdk8s-stateful/scripts: 31ca488b0cda90b11b3494040121918982b1c2e03735c6b722cf767187ac6f74
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

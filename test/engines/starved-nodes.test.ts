@@ -41,7 +41,8 @@ describe.each(VARIANTS)('$name', ({ objects }) => {
     const probes = containers.flatMap(({ livenessProbe }: any) => livenessProbe ?? [])
       // The kernel answers for a starved server. Patroni's probe fences a primary that has lost its lease.
       .filter(({ tcpSocket, httpGet }: any) => !tcpSocket && httpGet?.path !== '/liveness');
-    expect(probes.filter(({ periodSeconds = 10, failureThreshold = 3, timeoutSeconds = 1 }: any) => periodSeconds * failureThreshold < 30 || timeoutSeconds < 3)).toEqual([]);
+    const isHasty = ({ periodSeconds = 10, failureThreshold = 3, timeoutSeconds = 1 }: any) => periodSeconds * failureThreshold < 30 || timeoutSeconds < 3;
+    expect(probes.filter(isHasty)).toEqual([]);
   });
 
   // Packets to the address of a deleted pod are dropped, and the kernel tries for two minutes.

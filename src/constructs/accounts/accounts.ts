@@ -8,7 +8,9 @@ import { DatabaseRole } from './database-role';
 import { Declarations, DeclaredDatabase } from './declarations';
 import { DatabaseConnections } from '../connections/database-connections';
 import { DatabaseRequest } from '../engines/database-request';
-import { declaredDatabase, requireAccountName, requireDatabases, userOf } from '../engines/shared/application-databases';
+import {
+  declaredDatabase, requireAccountName, requireDatabases, userOf,
+} from '../engines/shared/application-databases';
 import * as kplus from '../kplus';
 import { refuse } from '../refuse';
 import { StatefulDatabaseProps } from '../stateful-database-props';

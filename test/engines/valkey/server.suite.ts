@@ -277,11 +277,13 @@ describe.each(['6.2', '8.8'])('Redis %s', (version) => {
 });
 
 describe('with DNS that caches old addresses', () => {
-  const logs = (container: string): string => [...trial.cluster.pods.values()].filter(({ name }) => /^sessions-\d$/.test(name)).map(pod => pod.log(container)).join();
+  const logs = (container: string): string =>
+    [...trial.cluster.pods.values()].filter(({ name }) => /^sessions-\d$/.test(name)).map(pod => pod.log(container)).join();
 
   beforeAll(async () => {
     await trial.end();
-    trial = new Trial({ ...SUBJECT, synthesize: replicas => synthesize(replicas, { databases: [] }, { resources: { cpu: { limit: kplus.Cpu.millis(250) } } }) });
+    const resources = { cpu: { limit: kplus.Cpu.millis(250) } };
+    trial = new Trial({ ...SUBJECT, synthesize: replicas => synthesize(replicas, { databases: [] }, { resources }) });
     await trial.bootstrap();
   });
 

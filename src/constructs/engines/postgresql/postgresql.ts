@@ -451,7 +451,7 @@ function ignored(workload: StatefulWorkload): string[] {
     explain(
       `the server is given ${what}`,
       'only the entry point of the image reads it, and this engine does not run it',
-      "Declare roles and databases with addDatabase, and let the application create its tables",
+      'Declare roles and databases with addDatabase, and let the application create its tables',
     ),
   );
 }

@@ -7,8 +7,8 @@ configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; d
 apply_accounts() { apply_users 6379 && change_password 6379 'config set masterauth'; }
 
 # Packets to a deleted pod are dropped, and DNS caches its address, so an attempt to connect can hang until
-# repl-timeout, by default 60 seconds. That limit also covers a full copy, so it is lowered only while the replica has no
-# connection. Each attempt resolves the name anew.
+# repl-timeout, by default 60 seconds. That limit also covers a full copy, so it is lowered only while the replica has
+# no connection. Each attempt resolves the name anew.
 is_connecting() { send_command 127.0.0.1 6379 role | grep -qxE 'connect(ing)?'; }
 watch_link() {
   while sleep 2; do
@@ -22,7 +22,10 @@ watch_link() {
 
 # run_member LINES ARGUMENT... starts the server, and records `primary`.
 run_member() {
-  lines=$(printf '%s\n' "$1" "masterauth $(quote "$password")" "replica-announce-ip $me"; saved_users "$DATA/server.conf")
+  lines=$(
+    printf '%s\n' "$1" "masterauth $(quote "$password")" "replica-announce-ip $me"
+    saved_users "$DATA/server.conf"
+  )
   shift
   echo "$primary" | save "$DATA/primary"
   watch_link &

@@ -11,8 +11,8 @@ saved_users() {
   grep -s '^user ' "$1" | missing=$missing awk "$for_missing"
 }
 
-# change_password PORT COMMAND... sends a changed password of the servers to each command, as its last argument. It fails
-# until all other pods accept that password: the kubelet updates their files at different times.
+# change_password PORT COMMAND... sends a changed password of the servers to each command, as its last argument. It
+# fails until all other pods accept that password: the kubelet updates their files at different times.
 sent=$password
 change_password() {
   if [ "${latest:-$sent}" = "$sent" ]; then return 0; fi

@@ -97,12 +97,15 @@ if [ -n "$waiting" ]; then
   wait "$waiting" || true
 fi
 
-if [ -z "$(other_hosts)" ] && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
+is_only_server() { [ "$replicas" = 1 ] && [ "$POD_NAME" = "$DATABASE-0" ]; }
+if is_only_server && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
   if [ -e "$DATA/empty" ]; then
-    echo "This is the only server, and it never got the data of $primary. Scale up again. To start empty, delete the claim and the pod." >&2
+    echo "This is the only server, and it never got the data of $primary." \
+      "Scale up again. To start empty, delete the claim and the pod." >&2
     exit 1
   fi
-  echo "The primary $primary was scaled away without handing over, so this server takes over. Its last writes may be only on its claim." >&2
+  echo "The primary $primary was scaled away without handing over, so this server takes over." \
+    "Its last writes may be only on its claim." >&2
   primary=$me
 fi
 

@@ -13,7 +13,7 @@ acl_rules() {
   done
 }
 
-# apply_users PORT. The password with which the process started stays valid, too: the exporter and clients still have it.
+# apply_users PORT. The password of the start stays valid beside a new one: the exporter and clients still have it.
 apply_users() {
   latest=$(read_password)
   answers=$({
