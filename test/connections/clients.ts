@@ -21,10 +21,10 @@ export const podSpecOf = (object: any): any => podOf(object).spec;
 /** The workload whose name begins like this. */
 export const named = (objects: any[], name: string): any => objects.find((each) => podOf(each) && each.metadata.name.startsWith(name));
 
-/** The variables of the first container that runs. A reference is written as NAME/KEY. */
+/** The variables of the last init container, or else of the first container. A reference is written as NAME/KEY. */
 export function variablesOf(object: any): { [name: string]: string } {
   const { initContainers = [], containers } = podSpecOf(object);
-  return Object.fromEntries([...initContainers, ...containers][0].env.map(({ name, value, valueFrom }: any) => {
+  return Object.fromEntries((initContainers.at(-1) ?? containers[0]).env.map(({ name, value, valueFrom }: any) => {
     const reference = valueFrom?.secretKeyRef ?? valueFrom?.configMapKeyRef;
     return [name, reference ? `${reference.name}/${reference.key}` : value];
   }));

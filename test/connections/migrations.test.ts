@@ -31,9 +31,10 @@ test('a migration has a role of its own, the URL of its application, and a rule 
 
 test('the application needs the key that the Job writes, and only the container that writes it has a token', () => {
   const objects = release('shop:1');
-  const { initContainers: [migrate], containers: [record], automountServiceAccountToken } = podSpecOf(jobOf(objects));
+  const { initContainers: [wait, migrate], containers: [record], automountServiceAccountToken } = podSpecOf(jobOf(objects));
   expect(awaitedBy(named(objects, 'api'))).toEqual([record.env.slice(0, 2).map(({ value }: any) => value).join('/')]);
-  expect([automountServiceAccountToken, migrate.volumeMounts]).toEqual([false, undefined]);
+  expect([automountServiceAccountToken, wait.volumeMounts, migrate.volumeMounts]).toEqual([false, undefined, undefined]);
+  expect(wait.env).toEqual([{ name: 'ADDRESS', value: 'orders-read-write:5432' }]);
   expect(objects.find(({ kind, metadata }) => kind === 'Role' && metadata.name === 'orders-shop-migrations').rules)
     .toEqual([{ apiGroups: [''], resources: ['configmaps'], resourceNames: ['orders-shop-migrations'], verbs: ['create', 'patch'] }]);
 });

@@ -29,7 +29,7 @@ test('an application reads its row, and each of its pods starts after its migrat
   await tutorial.follow(SECTIONS.slice(0, POOLER));
   const pods = itemsOf('pods');
   const migrations = pods.filter(({ metadata }) => metadata.name.startsWith('orders-shop-migrate-'));
-  const ends = migrations.map(({ status }) => status.initContainerStatuses[0].state.terminated.finishedAt).sort();
+  const ends = migrations.map(({ status }) => status.initContainerStatuses.at(-1).state.terminated.finishedAt).sort();
   const api = pods.find(({ metadata }) => metadata.name.startsWith('api-') && !metadata.deletionTimestamp);
   expect(ends).toHaveLength(2);
   expect(api.status.containerStatuses[0].state.running.startedAt >= ends[1]).toBe(true);

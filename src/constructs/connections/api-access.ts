@@ -42,10 +42,13 @@ export const TOKEN_VOLUME = {
   },
 };
 
-/** A rendered container for a script that includes kubernetes-api.sh. Its pod needs `TOKEN_VOLUME`. */
-export function apiContainer(
+/** For a script that includes kubernetes-api.sh. */
+export const TOKEN_MOUNT = { name: TOKEN_VOLUME.name, mountPath: TOKEN_FOLDER, readOnly: true };
+
+/** A rendered container that runs a script in the image of curl. */
+export function curlContainer(
   { props }: Servers, name: string, text: string, variables: { [name: string]: string },
-): { readonly volumeMounts: object[]; readonly [field: string]: unknown } {
+): object {
   const { user = NOBODY } = props.securityContext ?? props.engine.securityContext;
   return {
     name,
@@ -55,7 +58,6 @@ export function apiContainer(
     resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },
     // The image names its user, and the kubelet can only check a number.
     securityContext: { ...RESTRICTED, runAsUser: user },
-    volumeMounts: [{ name: TOKEN_VOLUME.name, mountPath: TOKEN_FOLDER, readOnly: true }],
   };
 }
 

@@ -53,11 +53,7 @@ export class Connection {
     editRendered(object, (json) => this.edit(json));
   }
 
-  public get host(): string {
-    return this.settings().host;
-  }
-
-  private settings(): ClientSettings {
+  public settings(): ClientSettings {
     const { engine, workload, request } = this.servers;
     if (!(engine instanceof SharedEngine)) {
       refuse(

@@ -41,11 +41,15 @@ export class DatabaseConnections {
     const urlsOfApplication = (): (string | undefined)[] => this.connections
       .filter((each) => before.includes(each.object) && each.login.database === login.database)
       .map((each) => each.options.url);
-    return migrations.add(options, before, (job) => this.add(login, job, { url: options.url, containers: [MIGRATE] }, {
+    const route: Route = {
       // Tools for migrations hold locks for a session, which a pooler does not keep.
       service: () => undefined,
       forms: () => [...new Set([undefined, ...options.url === undefined ? urlsOfApplication() : [options.url]])],
-    }));
+    };
+    return migrations.add(options, before, (job) => {
+      const { host, port } = this.add(login, job, { url: options.url, containers: [MIGRATE] }, route).settings();
+      return `${host}:${port}`;
+    });
   }
 
   /** @returns the Deployment */
@@ -58,7 +62,8 @@ export class DatabaseConnections {
     if (this.pooler) refuse(scope, 'there are two poolers', 'one serves all databases', 'Call addPooler once');
     this.pooler = new Pooler(this.servers, options);
     if (this.policy) this.pooler.closeLike(this.policy);
-    this.addCertificateNames([`${this.servers.workload.name}-${POOLER}`, ...this.connections.map(({ host }) => host)]);
+    const hosts = this.connections.map((each) => each.settings().host);
+    this.addCertificateNames([`${this.servers.workload.name}-${POOLER}`, ...hosts]);
     return this.pooler.deployment;
   }
 
@@ -95,10 +100,11 @@ export class DatabaseConnections {
     });
   }
 
-  private add(login: Login, object: ApiObject, options: ConnectOptions, route: Route): void {
+  private add(login: Login, object: ApiObject, options: ConnectOptions, route: Route): Connection {
     const connection = new Connection(this.servers, login, object, options, route);
     this.connections.push(connection);
-    this.addCertificateNames([connection.host]);
+    this.addCertificateNames([connection.settings().host]);
+    return connection;
   }
 
   private addCertificateNames(hosts: readonly string[]): void {

@@ -1,6 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addServiceAccount, apiContainer, Metadata, TOKEN_FOLDER, TOKEN_VOLUME } from './api-access';
+import { addServiceAccount, curlContainer, Metadata, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from './api-access';
 import { labelFrom, shortHash } from './names';
 import { MigrationOptions } from './options';
 import { renderContainer } from './render-container';
@@ -44,9 +44,9 @@ export class Migrations extends Construct {
   /**
    * Adds a Job, and makes the workloads wait for it.
    *
-   * @param connect gives the Job its login
+   * @param connect gives the Job its login, and returns the address of the servers
    */
-  public add(options: MigrationOptions, before: readonly ApiObject[], connect: (job: ApiObject) => void): ApiObject {
+  public add(options: MigrationOptions, before: readonly ApiObject[], connect: (job: ApiObject) => string): ApiObject {
     const key = this.requireKey(options);
     const { name: configMap, namespace, labels } = this.metadata;
     const name = labelFrom(`${this.servers.workload.name}-${this.database}`, MIGRATE, MAX_NAME);
@@ -58,7 +58,8 @@ export class Migrations extends Construct {
       spec: { template: { metadata: { labels }, spec } },
     });
     job.addDependency(...this.rights);
-    connect(job);
+    const wait = curlContainer(this.servers, 'wait', script('shared/await-port.sh'), { ADDRESS: connect(job) });
+    editRendered(job, (json) => json.spec.template.spec.initContainers.unshift(wait));
     // A Job is immutable, so a change of its pod has to change its name.
     editRendered(job, (json) => (json.metadata.name += `-${shortHash(json.spec)}`));
     for (const workload of before) this.holdBack(workload, key);
@@ -101,7 +102,7 @@ export class Migrations extends Construct {
         // The Job lacks the volumes to which the application writes.
         securityContext: container?.securityContext && { ...container.securityContext, readOnlyRootFilesystem: false },
       }],
-      containers: [apiContainer(this.servers, 'record', record, variables)],
+      containers: [{ ...curlContainer(this.servers, 'record', record, variables), volumeMounts: [TOKEN_MOUNT] }],
       volumes: [TOKEN_VOLUME],
     };
   }

@@ -29,6 +29,8 @@ const DEFAULTS = {
 
 const ENCRYPTED = {
   client_tls_sslmode: 'require',
+  // Without it, PgBouncer does not start in an image that has no authorities of its own.
+  client_tls_ca_file: `${CERTIFICATES}/ca.crt`,
   client_tls_cert_file: `${CERTIFICATES}/tls.crt`,
   client_tls_key_file: `${CERTIFICATES}/tls.key`,
   server_tls_sslmode: 'verify-full',

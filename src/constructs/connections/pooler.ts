@@ -1,6 +1,8 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addServiceAccount, apiContainer, Metadata, RESTRICTED, TOKEN_FOLDER, TOKEN_VOLUME } from './api-access';
+import {
+  addServiceAccount, curlContainer, Metadata, RESTRICTED, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME,
+} from './api-access';
 import { PoolerOptions } from './options';
 import { CERTIFICATES, poolerSettings, USERS_FILE } from './pooler-settings';
 import { renderContainer } from './render-container';
@@ -85,7 +87,7 @@ export class Pooler extends Construct {
     const { servers, metadata: { name }, options: { image = POOLER_IMAGE, resources = SMALL } } = this;
     const { workload, props } = servers;
     const usersMount = { name: 'users', mountPath: USERS_FILE.replace(/\/[^/]+$/, '') };
-    const users = apiContainer(
+    const users = curlContainer(
       servers,
       'users',
       script('postgresql/pooler-users.sh', { token_folder: TOKEN_FOLDER, users_file: USERS_FILE }),
@@ -121,7 +123,7 @@ export class Pooler extends Construct {
             ...certificates.map((volume) => ({ name: volume.name, mountPath: CERTIFICATES, readOnly: true })),
           ],
         },
-        { ...users, securityContext: RESTRICTED, volumeMounts: [...users.volumeMounts, usersMount] },
+        { ...users, securityContext: RESTRICTED, volumeMounts: [TOKEN_MOUNT, usersMount] },
       ],
       volumes: [
         { name: 'settings', configMap: { name, items: [{ key: SETTINGS_KEY, path: SETTINGS_KEY }] } },

@@ -14,7 +14,9 @@ import { authority } from '../shared/authority';
 const IMAGE = 'postgres:17-trixie';
 const ODD = 'it\'s "a\\b" $HOME %41:/@?#& ä\n';
 const CREATE = 'CREATE TABLE IF NOT EXISTS items (id serial)';
+/** The NetworkPolicy takes some seconds to include a new pod. */
 const WRITE = `trap exit TERM
+until pg_isready -q -t 1 -h orders-pooler; do sleep 1; done
 while true; do psql -XAtq "$DATABASE_URL" -c 'INSERT INTO items DEFAULT VALUES' && echo written || echo failed; sleep 0.3; done`;
 
 let cluster: Cluster;
