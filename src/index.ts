@@ -31,6 +31,7 @@ export type { MariadbOptions } from './constructs/engines/mariadb/mariadb';
 export type { MysqlOptions } from './constructs/engines/mysql/mysql';
 export type { PostgresqlOptions } from './constructs/engines/postgresql/postgresql';
 export type { PostgresqlDatabase } from './constructs/engines/postgresql/databases';
+export type { PostgresqlUpgrade } from './constructs/engines/postgresql/upgrade-options';
 export type { PostgresqlFailover } from './constructs/engines/postgresql/failover';
 export type { RabbitmqOptions } from './constructs/engines/rabbitmq/rabbitmq';
 export type { SearchOptions } from './constructs/engines/search/search';

@@ -32,3 +32,6 @@ export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
 
 /** The volume with the certificate of a `StatefulDatabase`, in every release. */
 export const CERTIFICATES_VOLUME = 'certificates';
+
+/** The major release whose data the pods upgrade in place, before their servers start. */
+export const UPGRADE_ANNOTATION = 'cdk8s-stateful/upgrades-from';

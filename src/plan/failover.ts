@@ -7,7 +7,11 @@ const hasEngineWith = ({ manifest }: Subject, fact: 'oneWriter' | 'failsOver'): 
 /** Whether a change gives the choice of the primary to the servers of a database, or takes it from them. */
 export function failoverChange(old: Subject, wanted: Subject): 'added' | 'removed' | undefined {
   const hasOneWriter = [old, wanted].every((set) => set.claims.length > 0 && hasEngineWith(set, 'oneWriter'));
-  const [before, after] = [old, wanted].map((set) => hasEngineWith(set, 'failsOver'));
+  const [before, after] = [old, wanted].map(hasFailover);
   if (!hasOneWriter || old.replicas === 0 || before === after) return undefined;
   return after ? 'added' : 'removed';
 }
+
+/** An image with Patroni may be named like that of PostgreSQL. */
+export const hasFailover = (set: Subject): boolean => hasEngineWith(set, 'failsOver')
+  || set.manifest.object.spec.template.spec.containers.some(({ ports }) => ports?.some(({ name }) => name === 'patroni'));

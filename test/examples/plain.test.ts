@@ -13,16 +13,6 @@ function synthesized(chart: new (scope: App, id: string) => Chart, id = 'postgre
   return app.synthYaml() as string;
 }
 
-/**
- * Differences that the README mentions: the label with the construct's address, and three security fields written out
- * with their default.
- */
-const REMAINING = [
-  /cdk8s\.io\/metadata\.addr$/,
-  /podAntiAffinity\..*\.matchLabels\.app\.kubernetes\.io\/(instance|name)$/,
-  /securityContext\.(privileged|readOnlyRootFilesystem|runAsNonRoot)$/,
-];
-
 test('PostgreSQL: the prover finds in first-try.ts what the README says', () => {
   const { sets } = proofOf([{ path: 'first-try.yaml', text: synthesized(FirstTryChart) }]);
   expect(refutedRules(sets, 'error')).toEqual(['hygiene/shared-claim']);

@@ -1,7 +1,7 @@
 /** Edits of a StatefulDatabase that need more than a rollout. */
 import { Size, Testing } from 'cdk8s';
 import { SET, changed, planOf } from './manifests';
-import { Claim, Engine, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
+import { Claim, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 
@@ -108,5 +108,37 @@ describe('the C library under PostgreSQL', () => {
   test('does not matter with the locale C', () => {
     const [from, to] = ['postgres:17-bookworm', 'postgres:17-trixie'].map((image) => withImage(image, '--locale=C'));
     expect(planOf(from, to).accepted).toBe(true);
+  });
+});
+
+describe('the next release of PostgreSQL', () => {
+  const at = (options: PostgresqlOptions, more: Props = {}) => database({ engine: Engine.postgresql(options), ...more });
+  const UPGRADE = { version: '18', upgradeFrom: { version: '17' } };
+
+  test('is refused by itself, and the plan names the property', () => {
+    expect(rowsOf(database(), at({ version: '18' }))).toContain("BREAKS db instead: add upgradeFrom: { version: '17' } to the options of the engine");
+  });
+
+  test('passes with upgradeFrom, and so does the removal of that', () => {
+    expect(planOf(database(), at(UPGRADE)).accepted).toBe(true);
+    expect(planOf(at(UPGRADE), at({ version: '18' })).accepted).toBe(true);
+  });
+
+  test.each<[string, PostgresqlOptions, PostgresqlOptions, RegExp]>([
+    ['from another release than the data have', { version: '16' }, UPGRADE, /instead: add upgradeFrom: { version: '16' }/],
+    ['on another Debian', { version: '17-bookworm' }, UPGRADE, /may sort text otherwise/],
+    ['back', UPGRADE, { version: '17' }, /first: kubectl exec db-0 .* back/],
+    ['with failover', { version: '17', failover: { image: 'patroni/postgres:17' } }, { version: '18', failover: { image: 'patroni/postgres:18' } }, /restore into a new set/],
+  ])('is stopped %s', (_name, old, written, row) => {
+    expect(rowsOf(at(old), at(written)).filter((each) => each.startsWith('BREAKS'))).toContainEqual(expect.stringMatching(row));
+  });
+
+  test.each<[Partial<PostgresqlOptions>, Props, string]>([
+    [{ failover: { image: 'patroni:18' } }, {}, 'restore a backup into a new database'],
+    [{ standalone: true }, { replicas: 1 }, 'Leave standalone out'],
+    [{ upgradeFrom: { version: '18' } }, {}, 'only to a later major release'],
+    [{}, { image: 'pgvector/pgvector:pg18' }, 'Write the image of release 17 in upgradeFrom.image'],
+  ])('mistake %#', (options, props, message) => {
+    expect(() => at({ ...UPGRADE, ...options }, props)).toThrow(message);
   });
 });

@@ -5,6 +5,7 @@ import { engineOf } from '../../images';
 import { cLibraryOf, isOtherLibrary } from '../../images/c-library';
 import { upgradeProblem } from '../../images/upgrades';
 import { pairedContainers } from '../containers';
+import { upgradesDataOf } from '../own-database';
 import type { Consequence } from '../report';
 
 export const collation = ruleFor(['updated'], (change) => pairedContainers(change).flatMap((pair): Consequence[] => {
@@ -14,7 +15,8 @@ export const collation = ruleFor(['updated'], (change) => pairedContainers(chang
   const [from, to] = [old, written].map(cLibraryOf);
   if (sorts === undefined || !isOtherLibrary(from, to) || !keepsData(change.old, before)) return [];
   // Data that have to be dumped get new indexes.
-  if (upgradeProblem(old, written) !== undefined || sorts.unless.test(pair.from().everything)) return [];
+  const isDumped = upgradeProblem(old, written) !== undefined && !upgradesDataOf(change.new, old);
+  if (isDumped || sorts.unless.test(pair.from().everything)) return [];
   return [{
     rule: 'collation',
     headline: 'BREAKS',

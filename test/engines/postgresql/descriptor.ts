@@ -12,6 +12,7 @@ export const postgresql: Descriptor = {
   modes: {
     'failover': { options: { version: '17', failover: FAILOVER }, since: '1.1.0' },
     'archive': { options: { archive: backupClaim() } },
+    'upgrade': { options: { version: '18', upgradeFrom: { version: '17' } } },
     'standalone': { options: { standalone: true }, replicas: 1 },
     'failover-with-archive': { options: { failover: FAILOVER, archive: backupClaim() } },
   },

@@ -9,7 +9,8 @@ import { toolImage } from '../shared/tool-images';
 const PROGRAMS: { readonly [release: string]: () => Partial<Image> } = {
   15: () => ({ system: installed('debian-12'), packages: ['postgresql-15', 'locales'] }),
   17: () => ({ packages: ['postgresql-17', 'locales'] }),
-  18: () => ({ packages: ['locales', 'openssl'], folders: { '/usr/lib/postgresql/18': join(installed('postgresql-18.6'), 'programs') } }),
+  // With the libraries of Debian's build, which the programs of 17 need during an upgrade.
+  18: () => ({ packages: ['locales', 'openssl', 'libpq5', 'libicu76', 'libxml2', 'libxslt1.1', 'libreadline8t64', 'tzdata'], folders: { '/usr/lib/postgresql/18': join(installed('postgresql-18.6'), 'programs') } }),
 };
 
 export const RELEASES = Object.keys(PROGRAMS);

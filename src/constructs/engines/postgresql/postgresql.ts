@@ -7,6 +7,7 @@ import {
   logSizes, MAX_WAL_SENDERS, memorySizes, PEER_TIMEOUT, settings, settingsFile, withStandbyNames,
 } from './parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
+import { PostgresqlUpgrade } from './upgrade-options';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
@@ -96,6 +97,16 @@ export interface PostgresqlOptions {
    * @default false - `replicas` can grow without a restart
    */
   readonly standalone?: boolean;
+
+  /**
+   * Upgrades the data in place to the major release of `version`, with pg_upgrade. Nobody can write while the primary
+   * copies its data. If a check fails, the old release goes on, and the Job `<name>-initialize` fails. Each volume
+   * needs room for a second copy, because the old data stay. Not with `failover`.
+   *
+   * @default - a server refuses the data of another major release
+   * @see docs/how-to/upgrade-postgresql.md
+   */
+  readonly upgradeFrom?: PostgresqlUpgrade;
 
   /**
    * A claim for an archive of the write-ahead log. With it, you can restore any point in time since the oldest backup,
@@ -336,12 +347,16 @@ export class Postgresql extends SharedEngine {
         ...common,
         args,
         name: 'postgresql',
-        command: ['sh', `${PINNED}/start.sh`],
+        command: this.startCommand(),
         envVariables: environment,
         ports: [{ number: PORT, name: 'postgresql' }],
         ...probes(),
       }),
     ];
+  }
+
+  protected startCommand(): string[] {
+    return ['sh', `${PINNED}/start.sh`];
   }
 
   protected commandOfServer(
@@ -419,10 +434,11 @@ function addresses(workload: StatefulWorkload, request: DatabaseRequest): { [nam
  * Variables of libpq with which a task connects to the primary:
  * https://www.postgresql.org/docs/current/libpq-envars.html
  */
-function task(
+export function task(
   workload: StatefulWorkload,
   request: DatabaseRequest,
   user: string,
+  key = 'password',
 ): Pick<DatabaseTask, 'environment' | 'mounts'> {
   return {
     environment: {
@@ -432,7 +448,7 @@ function task(
         PGUSER: user,
         ...(request.tls ? { PGSSLMODE: 'verify-full', PGSSLROOTCERT: `${CERTIFICATES}/ca.crt` } : {}),
       }),
-      PGPASSWORD: credentialsOf(workload, request).envValue('password'),
+      PGPASSWORD: credentialsOf(workload, request).envValue(key),
     },
     mounts: certificates(workload, request, CERTIFICATES),
   };
@@ -470,12 +486,12 @@ function probes(): kplus.ContainerOpts {
 }
 
 /** The data are always below the mount: a new volume may contain `lost+found`, and PostgreSQL needs an empty folder. */
-function dataDirectories(version: number): { mount: string; data: string } {
+export function dataDirectories(version: number): { mount: string; data: string } {
   const { dataPath, folders: [{ path }] } = officialImage(`postgres:${version}`);
   return { mount: dataPath, data: path === dataPath ? `${path}/pgdata` : path };
 }
 
-function requireVersion(workload: StatefulWorkload, version: string): number {
+export function requireVersion(workload: StatefulWorkload, version: string): number {
   const release = Number(/^\d+/.exec(version)?.[0]);
   if (!(release >= OLDEST_VERSION)) {
     refuse(

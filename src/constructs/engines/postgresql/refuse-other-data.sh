@@ -4,7 +4,7 @@
 for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
   if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
     echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
-      'Upgrade it with pg_upgrade, or go back to its version.' >&2
+      'Write that release in upgradeFrom, or go back to it.' >&2
     exit 1
   fi
 done

@@ -1,0 +1,20 @@
+#!/bin/sh
+# Ends when the primary has the new release, and fails if its upgrade has failed.
+#
+# Variables: NAME, NEW_RELEASE, and those of libpq.
+
+set -eu
+PGPASSWORD=$(printf %s "$PGPASSWORD")
+export PGDATABASE=postgres PGCONNECT_TIMEOUT=5
+echo "Waiting until $PGHOST has release $NEW_RELEASE."
+query="SELECT current_setting('server_version_num')::int / 10000, current_setting('upgrade.failed', true)"
+while true; do
+  case $(psql -X -A -t -w -c "$query" 2> /dev/null || true) in
+    "$NEW_RELEASE|"*) echo 'It has.'; exit 0 ;;
+    *'|on')
+      echo "The upgrade has failed, and the old release goes on. See: kubectl logs $NAME-0 -c upgrade" >&2
+      exit 1
+      ;;
+  esac
+  sleep 3 & wait "$!"
+done
