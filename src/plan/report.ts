@@ -86,7 +86,7 @@ export const PLAN_RULES = [
   'rejected', 'recreated', 'data-loss', 'new-volume', 'engine-version', 'engine-setting', 'file-owner', 'failover',
   'missing-configuration', 'lost-items',
   'service', 'stuck', 'quorum', 'first-pods', 'renamed', 'removed', 'way', 'rollout', 'scaling', 'waiting', 'created', 'claim-policy',
-  'configuration', 'around', 'image', 'operator', 'certificates', 'collation',
+  'configuration', 'around', 'image', 'operator', 'certificates', 'collation', 'accounts',
 ] as const;
 
 /** One consequence of a change for a set. */

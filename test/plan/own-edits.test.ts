@@ -142,3 +142,22 @@ describe('the next release of PostgreSQL', () => {
     expect(() => at({ ...UPGRADE, ...options }, props)).toThrow(message);
   });
 });
+
+describe('accounts', () => {
+  const shop = { name: 'shop', credentialsSecretName: 'shop' };
+  const at = (options: Partial<PostgresqlOptions>, more: Props = {}) => database({ engine: Engine.postgresql({ version: '17', ...options }), ...more });
+
+  test('another name of a database is stopped, and a second one is not', () => {
+    const store = { ...shop, name: 'store' };
+    expect(rowsOf(at({ databases: [shop] }), at({ databases: [store] }))[0]).toMatch(/^BREAKS db data: the database store starts empty/);
+    expect(planOf(at({ databases: [shop] }), at({ databases: [shop, store] })).accepted).toBe(true);
+    expect(planOf(at({ databases: [shop, store] }), at({ databases: [store] })).accepted).toBe(true);
+  });
+
+  test('the first database would shut the superuser out, unless it keeps its access', () => {
+    expect(rowsOf(at({}), at({ databases: [shop] }))[0]).toMatch(/^BREAKS db login: postgres can no longer log in/);
+    const both = at({ databases: [shop], superuserAccess: true });
+    expect(planOf(at({}), both).accepted).toBe(true);
+    expect(planOf(both, at({ databases: [shop] })).accepted).toBe(true);
+  });
+});

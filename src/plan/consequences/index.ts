@@ -11,6 +11,7 @@ import { failover } from './failover';
 import { fileOwner } from './file-owner';
 import { firstPods } from './first-pods';
 import { lastingSettings } from './lasting-settings';
+import { logins } from './logins';
 import { lostItems } from './lost-items';
 import { members } from './members';
 import { created, removed, renamed, withoutNamespace } from './new-and-removed-sets';
@@ -37,6 +38,7 @@ const RULES: readonly Rule[] = [
   lastingSettings,
   certificates,
   collation,
+  logins,
   fileOwner,
   failover,
   lostItems,

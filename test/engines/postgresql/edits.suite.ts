@@ -11,7 +11,7 @@ const RELEASE = "SELECT current_setting('server_version_num')::int / 10000";
 
 function withDatabase(check: (orders: Database) => Promise<void>): () => Promise<void> {
   return async () => {
-    const orders = new Database('17');
+    const orders = new Database('17.10-trixie');
     try {
       await orders.deploy({}, TWO);
       await check(orders);

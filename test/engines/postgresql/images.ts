@@ -13,13 +13,16 @@ const PROGRAMS: { readonly [release: string]: () => Partial<Image> } = {
   18: () => ({ packages: ['locales', 'openssl', 'libpq5', 'libicu76', 'libxml2', 'libxslt1.1', 'libreadline8t64', 'tzdata'], folders: { '/usr/lib/postgresql/18': join(installed('postgresql-18.6'), 'programs') } }),
 };
 
+/** For upgrades: 18.6 refuses the tables of 17.12, which is younger, and gives their columns the option pg_attver. */
+const EARLY_17 = (): Partial<Image> => ({ packages: ['locales'], folders: { '/usr/lib/postgresql/17': join(installed('postgresql-17.10'), 'programs') } });
+
 export const RELEASES = Object.keys(PROGRAMS);
 
 /** https://github.com/docker-library/postgres, without its entry point: the constructs name their own command. */
-function official(release: string): Image {
+function official(release: string, programs = PROGRAMS[release]): Image {
   const hasOwnFolder = Number(release) >= 18;
   return {
-    ...PROGRAMS[release](),
+    ...programs(),
     users: { postgres: 999 },
     environment: {
       PATH: `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/lib/postgresql/${release}/bin`,
@@ -51,7 +54,7 @@ export function postgresqlImage(name: string): Image {
   if (name.includes('pgbouncer')) return PGBOUNCER;
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;
-  const plain = official(/:(?:pg)?(\d+)/.exec(name)![1]);
+  const plain = official(/:(?:pg)?(\d+)/.exec(name)![1], name.includes(':17.10-') ? EARLY_17 : undefined);
   const image = name.includes('pgvector') ? { ...plain, packages: [...plain.packages!, 'postgresql-17-pgvector'] } : plain;
   return name.includes('patroni') ? withPatroni(image) : image;
 }
