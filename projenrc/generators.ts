@@ -71,6 +71,7 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
     files: () => Object.fromEntries(load<typeof import('../examples/apps')>('../examples/apps').APPS.map(({ name, app }) =>
       [`examples/${name}/expected.yaml`, app.synthYaml()])),
   },
+  { name: 'edits', isSlow: true, files: () => ({ 'docs/reference/edits.md': load<typeof import('../test/edits/page')>('../test/edits/page').editsPage() }) },
   {
     name: 'surface',
     files: () => ({ 'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n` }),

@@ -1,10 +1,8 @@
 /** Claims that have outgrown their template, which cannot change: each is an object of the chart. */
 import type { ApiObject } from 'cdk8s';
-import type { IConstruct } from 'constructs';
+import type * as kplus from './kplus';
 import { plainObject } from './plain-object';
 import { refuse } from './refuse';
-import type { StatefulDatabaseProps } from './stateful-database-props';
-import type { StatefulWorkload } from './stateful-workload';
 import type { VolumeClaimTemplate } from './volume-claim-template';
 
 /** Fewer replicas take claims out of the chart. These marks keep each tool from deleting them (plan/tools/table.ts). */
@@ -16,8 +14,10 @@ const KEPT = {
 };
 
 /** @returns the claims, which have to be applied before the set: its controller would create them in the old size */
-export function grownClaims(workload: StatefulWorkload, template: VolumeClaimTemplate, start: number): ApiObject[] {
-  const { replicas, matchLabels, metadata: { namespace } } = workload;
+export function grownClaims(
+  workload: kplus.Workload, template: VolumeClaimTemplate, replicas: number | undefined, start = 0,
+): ApiObject[] {
+  const { matchLabels, metadata: { namespace } } = workload;
   const storage = template._grownStorage;
   if (storage === undefined) return [];
   if (replicas === undefined) {
@@ -42,17 +42,4 @@ export function grownClaims(workload: StatefulWorkload, template: VolumeClaimTem
     },
     () => ({ ...spec, resources: { requests: { storage: storage.asString() } } }),
   ));
-}
-
-/** Grows the claims with the data of a database, whose engine has made their template in the initial size. */
-export function growData(database: IConstruct, workload: StatefulWorkload, props: StatefulDatabaseProps): void {
-  const name = props.claimName ?? 'data';
-  const template = workload._claimTemplates.find((each) => each.name === name) ?? refuse(
-    database,
-    `there is initialStorage, and no claim template '${name}'`,
-    'no claim would grow',
-    'Leave initialStorage out. To grow an existing claim, change that claim',
-  );
-  template._growTo(props.storage);
-  workload._addGrownClaims(template);
 }

@@ -11,7 +11,6 @@ import { createTasks } from './database-tasks';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import { RELOAD_ANNOTATION, renameCertificates } from './engines/shared/certificates';
-import { growData } from './grown-claims';
 import * as kplus from './kplus';
 import { setProbeTimeouts } from './probe-timeouts';
 import { requireQuorum } from './quorum';
@@ -100,7 +99,7 @@ export class StatefulDatabase extends Construct {
     if (props.tlsSecretKeys) renameCertificates(this.workload, this.request, props.tlsSecretKeys);
     engine.addTo(this.workload, this.request);
     props.claim?._applyTo(this, this.workload);
-    if (props.initialStorage) growData(this, this.workload, props);
+    if (props.initialStorage) this.growData();
     const services = engine.clientServices(this.request);
     for (const service of services) clientService(this, this.workload, service, props.clientServices);
     this.certificateNames = [
@@ -242,6 +241,19 @@ export class StatefulDatabase extends Construct {
       readinessModel: engine.readinessModel,
       kubernetes: props.kubernetes,
     });
+  }
+
+  /** The engine has made its claim templates in the initial size. */
+  private growData(): void {
+    const { claimName = 'data', storage } = this.props;
+    const template = this.workload._claimTemplates.find(({ name }) => name === claimName) ?? refuse(
+      this,
+      `there is initialStorage, and no claim template '${claimName}'`,
+      'no claim would grow',
+      'Leave initialStorage out. To grow an existing claim, change that claim',
+    );
+    template._growTo(storage);
+    this.workload._addGrownClaims(template);
   }
 
   private serviceOfEngine(name: string): ClientService {

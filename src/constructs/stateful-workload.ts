@@ -353,7 +353,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
   /** @internal */
   public _addGrownClaims(template: VolumeClaimTemplate): void {
-    this.apiObject.addDependency(...grownClaims(this, template, this.props.ordinalsStart ?? 0));
+    this.apiObject.addDependency(...grownClaims(this, template, this.replicas, this.props.ordinalsStart));
   }
 
   /**

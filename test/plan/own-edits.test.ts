@@ -22,6 +22,8 @@ function rowsOf(old: string, written: string): string[] {
   )));
 }
 
+const passes = (old: string, written: string): boolean => !rowsOf(old, written).some((row) => /^(REJECTED|DATA LOSS|BREAKS|STUCK|QUORUM|RENAMED)/.test(row));
+
 describe('a larger storage', () => {
   const GROWN = { storage: Size.gibibytes(20), initialStorage: Size.gibibytes(10) };
   const grows = (from: string, to: string) => [0, 1, 2].map((ordinal) => `CHANGES data-db-${ordinal} grows: from ${from} to ${to}, if its class has allowVolumeExpansion`);
@@ -82,7 +84,7 @@ describe('a certificate', () => {
 
   test('only restarts a single server, or one that has another', () => {
     const edits = [[{ replicas: 1 }, { replicas: 1, tlsSecretName: 'a' }], [{ tlsSecretName: 'a' }, { tlsSecretName: 'b' }]];
-    for (const [old, written] of edits) expect(planOf(database(old), database(written)).accepted).toBe(true);
+    for (const [old, written] of edits) expect(passes(database(old), database(written))).toBe(true);
   });
 });
 
@@ -107,7 +109,7 @@ describe('the C library under PostgreSQL', () => {
 
   test('does not matter with the locale C', () => {
     const [from, to] = ['postgres:17-bookworm', 'postgres:17-trixie'].map((image) => withImage(image, '--locale=C'));
-    expect(planOf(from, to).accepted).toBe(true);
+    expect(passes(from, to)).toBe(true);
   });
 });
 
@@ -120,8 +122,8 @@ describe('the next release of PostgreSQL', () => {
   });
 
   test('passes with upgradeFrom, and so does the removal of that', () => {
-    expect(planOf(database(), at(UPGRADE)).accepted).toBe(true);
-    expect(planOf(at(UPGRADE), at({ version: '18' })).accepted).toBe(true);
+    expect(passes(database(), at(UPGRADE))).toBe(true);
+    expect(passes(at(UPGRADE), at({ version: '18' }))).toBe(true);
   });
 
   test.each<[string, PostgresqlOptions, PostgresqlOptions, RegExp]>([
@@ -150,14 +152,29 @@ describe('accounts', () => {
   test('another name of a database is stopped, and a second one is not', () => {
     const store = { ...shop, name: 'store' };
     expect(rowsOf(at({ databases: [shop] }), at({ databases: [store] }))[0]).toMatch(/^BREAKS db data: the database store starts empty/);
-    expect(planOf(at({ databases: [shop] }), at({ databases: [shop, store] })).accepted).toBe(true);
-    expect(planOf(at({ databases: [shop, store] }), at({ databases: [store] })).accepted).toBe(true);
+    expect(passes(at({ databases: [shop] }), at({ databases: [shop, store] }))).toBe(true);
+    expect(passes(at({ databases: [shop, store] }), at({ databases: [store] }))).toBe(true);
   });
 
   test('the first database would shut the superuser out, unless it keeps its access', () => {
     expect(rowsOf(at({}), at({ databases: [shop] }))[0]).toMatch(/^BREAKS db login: postgres can no longer log in/);
     const both = at({ databases: [shop], superuserAccess: true });
-    expect(planOf(at({}), both).accepted).toBe(true);
-    expect(planOf(both, at({ databases: [shop] })).accepted).toBe(true);
+    expect(passes(at({}), both)).toBe(true);
+    expect(passes(both, at({ databases: [shop] }))).toBe(true);
   });
+});
+
+test('passwords from another Secret are stopped until they are copied', () => {
+  expect(rowsOf(database(), database({ credentialsSecretName: 'other' })))
+    .toContain('BREAKS db first: copy these keys of Secrets, and then accept the change: passwords/password to other/password, passwords/replication-password to other/replication-password');
+});
+
+test('etcd grows only with isFormed', () => {
+  const etcd = (replicas: number, isFormed: boolean) => database({ engine: Engine.etcd({ version: '3.6.7', isFormed }), replicas, credentialsSecretName: undefined });
+  expect([false, true].map((isFormed) => passes(etcd(3, false), etcd(5, isFormed)))).toEqual([false, true]);
+});
+
+test('the name of the primary of Valkey stays, however it is written', () => {
+  const valkey = (primaryName?: string) => database({ engine: Engine.valkey({ version: '9.1', primaryName }) });
+  expect(['other', 'db'].map((name) => passes(valkey(), valkey(name)))).toEqual([false, true]);
 });

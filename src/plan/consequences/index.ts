@@ -15,6 +15,7 @@ import { logins } from './logins';
 import { lostItems } from './lost-items';
 import { members } from './members';
 import { created, removed, renamed, withoutNamespace } from './new-and-removed-sets';
+import { ownMembers } from './own-members';
 import { refusedCreation, refusedUpdate } from './refusal';
 import { pending, rollout, stuck } from './rollout';
 import type { Rule } from './rule';
@@ -39,6 +40,7 @@ const RULES: readonly Rule[] = [
   certificates,
   collation,
   logins,
+  ownMembers,
   fileOwner,
   failover,
   lostItems,

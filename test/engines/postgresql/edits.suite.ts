@@ -36,7 +36,7 @@ const merge = ({ cluster }: Database, objects: any[]): void => cluster.apply(obj
 
 test.concurrent('one merge upgrades to the next release, and one command goes back', withDatabase(async (orders) => {
   await orders.client('CREATE TABLE before AS SELECT generate_series(1, 1000) AS number');
-  expect(planFrom(orders.objects({}, TWO), orders.objects(UPGRADE, TWO)).accepted).toBe(true);
+  expect(planFrom(orders.objects({}, TWO), orders.objects(UPGRADE, TWO)).sets[0].consequences.filter(({ fails }) => fails)).toEqual([]);
   const { answered } = await orders.writes(async () => {
     merge(orders, orders.objects(UPGRADE, TWO));
     await haveRelease(orders, 18);

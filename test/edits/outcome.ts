@@ -1,0 +1,46 @@
+/** The answer of synthesis and `plan` to one edit, in the words of the page. */
+import { Chart, Size, Testing } from 'cdk8s';
+import type { Row } from './rows';
+import { StatefulDatabase } from '../../src';
+import { Descriptor, engineOf, secretsOf } from '../engines/shared/descriptor';
+import { planOf } from '../plan/manifests';
+
+export interface Edited {
+  readonly engine: Descriptor;
+  readonly name: string;
+  readonly row: Row;
+  readonly isOption: boolean;
+}
+
+/** Undefined if the construct refuses it. */
+function manifests({ engine: descriptor, name, row, isOption }: Edited, value: unknown): string | undefined {
+  const chart = new Chart(Testing.app(), 'test', { namespace: 'shop' });
+  try {
+    const engine = engineOf(descriptor, { ...row.options, ...isOption && value !== undefined && { [name]: value } });
+    const filled = typeof value === 'string' ? value.replace('IMAGE', engine.image) : value;
+    const own = value === undefined ? {} : { ...row.along, ...!isOption && { [name]: filled } };
+    new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: Size.gibibytes(10), ...secretsOf(descriptor), ...row.props, ...own });
+    return Testing.synth(chart).map((each) => JSON.stringify(each)).join('\n---\n');
+  } catch (error) {
+    if (!/test\/db/.test((error as Error).message)) throw error;
+    return undefined;
+  }
+}
+
+function outcome(old: string | undefined, written: string | undefined): string {
+  if (old === undefined || written === undefined) return '-';
+  if (old === written) return 'nothing';
+  const { sets, objects } = planOf(old, written);
+  const all = [...sets, ...objects].flatMap(({ consequences = [] }) => consequences);
+  const rules = all.filter(({ fails }) => fails).map(({ rule }) => `\`${rule}\``);
+  if (rules.length > 0) return rules[0];
+  if (sets.some(({ rollout, deleted = [] }) => rollout && deleted.length > 0)) return 'rolls';
+  return all.some(({ details }) => details.some(({ label }) => label === 'to apply')) ? 'next restart' : 'live';
+}
+
+/** The outcomes when the property is added, changed and removed. */
+export function outcomesOf(edited: Edited): string[] {
+  const { values, isRequired } = edited.row;
+  const [without, first, second] = [isRequired ? undefined : manifests(edited, undefined), ...values.map((value) => manifests(edited, value))];
+  return [outcome(without, first), outcome(first, second), outcome(first, without)];
+}
