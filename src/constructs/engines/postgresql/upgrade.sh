@@ -136,7 +136,7 @@ watch_primary() {
 
 # pg_upgrade carries no statistics over before 18, and from then on not all of them.
 analyze() {
-  until is_accepting; do sleep 1; done
+  until is_accepting -h "$socket"; do sleep 1; done
   if [ "$NEW_RELEASE" -ge 18 ]; then how=--analyze-only; else how=--analyze-in-stages; fi
   PGOPTIONS='-c synchronous_commit=local' vacuumdb -h "$socket" -U postgres --all "$how" && rm "$kept/analyze"
 }
