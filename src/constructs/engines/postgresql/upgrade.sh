@@ -117,8 +117,9 @@ upgrade_primary() {
   if wait "$child"; then
     mv "$kept/work" "$VOLUME/upgraded"
   else
-    # pg_upgrade lists the objects that it refuses in files.
-    find "$kept/work/pg_upgrade_output.d" -name '*.txt' -exec cat {} + >> "$kept/log" 2> /dev/null || true
+    # pg_upgrade names files with the objects that it refuses, and with the errors of its programs.
+    find "$kept/work/pg_upgrade_output.d" -name '*.txt' -exec cat {} + \
+      -o -name '*.log' -exec grep -h -i -A 3 -e 'error:' -e 'fatal:' {} + >> "$kept/log" 2> /dev/null || true
     rm -rf "$kept/work"
   fi
   cat "$kept/log"
