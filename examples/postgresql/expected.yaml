@@ -214,7 +214,7 @@ data:
     for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
       if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
         echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
-          'Upgrade it with pg_upgrade, or go back to its version.' >&2
+          'Write that release in upgradeFrom, or go back to it.' >&2
         exit 1
       fi
     done
@@ -445,7 +445,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 0567d9395cd4f7fdfd3ad3f064701f71e6d605b02b069aa334573dba3d060457
+        cdk8s-stateful/scripts: 843afdcbcaf102a51a37b4b644fb376bee9132dc52aa94d61a5e84e51de33ca6
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
