@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { Api, ApiObject } from './api';
 import { RunningPod, Runtime } from './kubelet';
 import { KubeletServer } from './kubelet-server';
+import { copiedPasswords } from '../kubelet/accounts';
 import { line } from '../kubelet/cluster';
 import { Image } from '../kubelet/image';
 import { pause, Pod } from '../kubelet/pod';
 import { GATEWAY, Network } from '../kubelet/sandbox';
-import { copiedPasswords } from '../kubelet/accounts';
 import { giveTo } from '../kubelet/volumes';
 
 const NAMESPACE = '/api/v1/namespaces/default';

@@ -99,8 +99,8 @@ export class DatabaseRole extends Construct {
   }
 
   /**
-   * Connects a workload with this role. Its containers get the address, the user, the password and the certificate of the
-   * authority, and its pods a rule in the NetworkPolicy.
+   * Connects a workload with this role. Its containers get the address, the user, the password and the certificate of
+   * the authority, and its pods a rule in the NetworkPolicy.
    *
    * @param workload a workload of any release of cdk8s-plus, a `KubeDeployment`, a plain `ApiObject`, or an object of
    * an included file or chart

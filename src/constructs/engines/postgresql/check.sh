@@ -1,5 +1,6 @@
 #!/bin/sh
 # Tries each declared login, and whether its database has the declared owner, extensions and access.
+# An old version of a password that still works counts as a failure, too.
 #
 # Variables: those of libpq.
 
@@ -16,9 +17,12 @@ UNION ALL SELECT 'The owner is not ' || f[3] || '.' FROM lines, pg_database
 WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database() AND f[3] <> pg_get_userbyid(datdba)
 UNION ALL SELECT 'The access is not ' || f[4] || '.' FROM lines, pg_database
 WHERE f[1:3] = ARRAY['grant', session_user::text, datname::text] AND datname = current_database()
-AND NOT pg_has_role(datdba, 'USAGE') AND f[4] IS DISTINCT FROM (
-  SELECT CASE WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
-  FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user);
+AND f[4] IS DISTINCT FROM (
+  SELECT CASE WHEN pg_has_role(datdba, 'USAGE') THEN 'owner'
+    WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
+  FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user)
+UNION ALL SELECT rolname || ' is not revoked.' FROM lines, pg_roles
+WHERE f = ARRAY['revoked', rolname::text] AND rolcanlogin;
 SQL
   ) || return 1
   echo "$lacks"

@@ -14,7 +14,7 @@ DO $$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
   IF new IS NULL THEN RETURN; END IF;
   EXECUTE format('ALTER DATABASE %I OWNER TO %I', current_database(), new);
   IF former.rolsuper THEN
-    -- REASSIGN OWNED refuses the first superuser, who also owns the catalog. Objects of users have an OID from 16384 on.
+    -- REASSIGN OWNED refuses the first superuser, who also owns the catalog. OIDs from 16384 on are of users.
     FOR statement IN SELECT format('ALTER %s %s OWNER TO %I', replace(type, 'composite ', ''), identity, new) FROM (
       SELECT tableoid, oid, nspowner FROM pg_namespace WHERE nspname !~ '^pg_'
       UNION ALL SELECT tableoid, oid, relowner FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S', 'c')
