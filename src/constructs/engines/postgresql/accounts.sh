@@ -46,10 +46,8 @@ SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject') OR EX
 \if :backup
 SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec
 ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
-ALTER ROLE backup SET default_transaction_read_only = on;
-ALTER ROLE backup SET lo_compat_privileges = on;
-GRANT pg_read_all_data TO backup;
-GRANT SELECT ON pg_authid TO backup;
+ALTER ROLE backup SET default_transaction_read_only = on; ALTER ROLE backup SET lo_compat_privileges = on;
+GRANT pg_read_all_data TO backup; GRANT SELECT ON pg_authid TO backup;
 SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
 \endif
 SQL
