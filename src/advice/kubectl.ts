@@ -13,7 +13,8 @@ export const CLUSTER: InNamespace = { namespace: 'default' };
 type Arguments = string | readonly string[];
 
 /** Quotes an argument for a POSIX shell (Shell Command Language, 2.2 Quoting). */
-export const shellWord = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, '\'\\\'\'')}'`);
+export const shellWord = (word: string): string =>
+  (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, '\'\\\'\'')}'`);
 
 const shellCode = (args: Arguments): string => typeof args === 'string' ? args : args.map(shellWord).join(' ');
 

@@ -23,7 +23,8 @@ export interface RunCache {
 const FORMAT = 1;
 /** The folders of code that decide the output of a run. A test compares them with the imports. */
 export const CODE = [
-  'admission', 'advice', 'base', 'cache', 'cli', 'cluster', 'diagnose', 'environment', 'images', 'input', 'kubernetes', 'manifest',
+  'admission', 'advice', 'base', 'cache', 'cli', 'cluster', 'diagnose', 'environment', 'images', 'input',
+  'kubernetes', 'manifest',
   'operators', 'plan', 'prove', 'report', 'subject', 'verify',
 ];
 /** Dependencies that decide it too: the YAML parser. */

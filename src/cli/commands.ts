@@ -180,8 +180,10 @@ export const COMMANDS = [
 const withUnitOptions = (command: Command): Command =>
   withClusterOptions(command)
     .option('--unit <path[=values,...]>', 'treat this folder as one unit, applied together; for a chart, add values files (repeatable)', collect)
-    .option('--fetch', 'pull charts and remote bases from the network; `plan` contacts only addresses that the old version names')
-    .option('--no-render', 'run neither kustomize, helm nor helmfile, nor cdk8s apps for `plan`; the report names the folders that need them');
+    .option('--fetch', 'pull charts and remote bases from the network;'
+      + ' `plan` contacts only addresses that the old version names')
+    .option('--no-render', 'run neither kustomize, helm nor helmfile, nor cdk8s apps for `plan`;'
+      + ' the report names the folders that need them');
 
 /** Adds the options of every command that models the cluster. */
 function withClusterOptions(command: Command, defaultVersion: string = KUBERNETES): Command {

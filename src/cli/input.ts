@@ -124,7 +124,8 @@ function refuseWithoutSet(input: ProveInput): void {
   const nothing = nothingToProve(input);
   if (nothing === undefined) return;
   throw new UsageError(
-    `${nothing} in ${counted(input.files, 'file')}. Name the folder that \`cdk8s synth\`, \`helm template\` or \`kustomize build\` wrote`,
+    `${nothing} in ${counted(input.files, 'file')}.`
+      + ' Name the folder that `cdk8s synth`, `helm template` or `kustomize build` wrote',
   );
 }
 

@@ -3,8 +3,8 @@ import type { EditKind, Problem } from './problem';
 
 /**
  * Sound reductions of the state space: some states, or some of their steps, are equivalent, and only one of them is
- * explored. The arguments are at the implementations and listed in docs/explanation/how-the-search-works.md. Each is one bit of
- * `Problem.reductions`, and test/prove/reduced.test.ts compares them with the unreduced run.
+ * explored. The arguments are at the implementations and listed in docs/explanation/how-the-search-works.md.
+ * Each is one bit of `Problem.reductions`, and test/prove/reduced.test.ts compares them with the unreduced run.
  */
 
 /** A cache that lags shows only differences that decide a sync (show.ts). */

@@ -99,7 +99,8 @@ function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods
     const volumes = [...new Set(deleted.map(({ volume }) => volume))].join(', ');
     return [
       {
-        words: `before the next restart: ${pause}stop the pod, take the uid out of the claimRef of ${volumes}, and create the claim again`,
+        words: `before the next restart: ${pause}stop the pod, take the uid out of the claimRef of ${volumes},`
+          + ' and create the claim again',
       },
     ];
   }

@@ -96,7 +96,8 @@ export const refusedSet = (name: string, namespace: string, field?: string): Fin
   ],
   steps: [
     {
-      words: `${field ? '' : 'find the field with cdk8s-stateful plan OLD NEW, and '}take that change back if it is not meant`,
+      words: `${field ? '' : 'find the field with cdk8s-stateful plan OLD NEW, and '}take that change back if`
+        + ' it is not meant',
     },
     {
       first: 'if it is meant, make sure that the selector and the names of the claim templates stay the same',

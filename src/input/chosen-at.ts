@@ -14,7 +14,9 @@ export function chosenAt(written: string, paths: readonly string[], { kindAt }: 
   const isFile = (path: string): boolean => kindAt(path) === 'file';
   const chosen = chosenIn(withSlashes(written));
   const { folder, values } = chosen;
-  if (kindAt(folder) === undefined) throw refused(written, `there is no folder ${folder}`, 'write its path as seen from here');
+  if (kindAt(folder) === undefined) {
+    throw refused(written, `there is no folder ${folder}`, 'write its path as seen from here');
+  }
   if (isFile(folder)) throw refused(written, `${folder} is a file`, `name its folder: --unit ${posix.dirname(folder)}`);
   const named = paths.filter((path) => kindAt(path) !== undefined)
     .find((path) => isInside(resolve(path), resolve(folder)));

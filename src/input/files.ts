@@ -1,4 +1,7 @@
-import { type Dirent, type Stats, closeSync, constants, existsSync, fstatSync, lstatSync, openSync, readdirSync, readSync, realpathSync } from 'fs';
+import {
+  type Dirent, type Stats, closeSync, constants, existsSync, fstatSync, lstatSync, openSync, readdirSync, readSync,
+  realpathSync,
+} from 'fs';
 import { basename, join, relative, sep } from 'path';
 import { METADATA_FILE } from './construct-paths';
 import { readToEnd } from './read-to-end';
@@ -117,7 +120,8 @@ export function readFile(path: string, limit: number = LIMITS.bytesPerDocument):
  * @param namesAt lists a folder
  */
 export function foundAmong(
-  files: readonly InputFile[], folder: string, isIgnored: ReadOptions['isIgnored'], namesAt: (path: string) => readonly string[],
+  files: readonly InputFile[], folder: string, isIgnored: ReadOptions['isIgnored'],
+  namesAt: (path: string) => readonly string[],
 ): InputFile[] {
   return files.filter((file) => {
     const names = relative(folder, file.path).split(sep);
@@ -129,7 +133,9 @@ export function foundAmong(
   });
 }
 
-const isSkipped = (folder: string, name: string, beside: () => readonly string[], isIgnored: ReadOptions['isIgnored']): boolean =>
+const isSkipped = (
+  folder: string, name: string, beside: () => readonly string[], isIgnored: ReadOptions['isIgnored'],
+): boolean =>
   name === 'vendor' && VENDORING.some((each) => beside().includes(each))
   || name.startsWith('.') || IGNORED.includes(name) || isIgnored(join(folder, name));
 

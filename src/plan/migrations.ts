@@ -16,7 +16,9 @@ const keyWrittenBy = (job: WrittenObject | undefined): string =>
 
 function needs(workload: WrittenObject | undefined, key: string): boolean {
   return workload !== undefined && configReferences(podSpecOf(workload.kind, workload.raw))
-    .some(({ kind, name, required = [] }) => kind === 'ConfigMap' && required.some((each) => `${name}/${each}` === key));
+    .some(({ kind, name, required = [] }) => (
+      kind === 'ConfigMap' && required.some((each) => `${name}/${each}` === key)
+    ));
 }
 
 /** Pods that needed the key before do not wait: it is there already. */

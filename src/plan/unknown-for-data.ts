@@ -54,7 +54,7 @@ export function unknownForData(
   const [from, to] = [before ?? old.raw, asked ?? old.raw].map((each) => sideOf(old.kind, each));
   if (from.writers.length === 0) return {};
   const names = new Set([...from.writers, ...to.writers].map((container) => text(container, 'name')));
-  const changes = [...[...names].flatMap((name) => changesOf(name, from, to)), ...isConfigured ? ['configuration'] : []];
+  const changes = [...names].flatMap((name) => changesOf(name, from, to)).concat(isConfigured ? 'configuration' : []);
   return changes.length === 0 ? {} : { unknownForData: [...new Set(changes)] };
 }
 
@@ -62,7 +62,8 @@ function changesOf(name: string, from: Side, to: Side): string[] {
   const [old, now] = [from, to].map(({ pod }) => containersOf(pod).find((each) => text(each, 'name') === name));
   if (old === undefined || now === undefined) return ['containers'];
   const identity = ({ pod }: Side, container: JsonObject): JsonObject => {
-    const { runAsUser, runAsGroup, fsGroup } = { ...object(pod, 'securityContext'), ...object(container, 'securityContext') };
+    const { runAsUser, runAsGroup, fsGroup } =
+      { ...object(pod, 'securityContext'), ...object(container, 'securityContext') };
     return { runAsUser, runAsGroup, fsGroup };
   };
   const [was, is] = [identity(from, old), identity(to, now)];

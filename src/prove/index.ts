@@ -92,7 +92,8 @@ export interface ProveOptions extends ClusterOptions {
   /** The most states of one exploration; an answer that needs more is BOUNDED. @default MAX_STATES */
   readonly maxStates?: number;
   /**
-   * Whether graphs of more than 200,000 states are reduced; no violation is lost (docs/explanation/how-the-search-works.md).
+   * Whether graphs of more than 200,000 states are reduced; no violation is lost
+   * (docs/explanation/how-the-search-works.md).
    * @default true
    */
   readonly reductions?: boolean;

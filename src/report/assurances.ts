@@ -26,14 +26,16 @@ const named = (sets: Sets): string =>
   `${sets[0].name}${sets.some(({ name }) => name !== sets[0].name) ? ' and others' : ''}`;
 
 const aboutPlacement = (sets: Sets): string =>
-  `The proofs of scheduling and drains of ${named(sets)} leave out ${sets.length > 1 ? 'fields, such as ' : ''}${sets[0].internal!.notDecided!.join('; ')}.`;
+  `The proofs of scheduling and drains of ${named(sets)} leave out`
+    + ` ${sets.length > 1 ? 'fields, such as ' : ''}${sets[0].internal!.notDecided!.join('; ')}.`;
 
 const keepData = (sets: Sets): boolean =>
   sets.every(({ internal }) => internal?.data === 'no loss found' || internal?.data === 'unknown program');
 
 /** None beside a finding that doubts the start. A place for its data is a precondition of a server. */
 function aboutStart(sets: Sets): string[] {
-  if (!areProved(sets, 'boot/completes', 'boot/restarts') || sets.some(({ internal }) => internal?.mayNotStart)) return [];
+  if (!areProved(sets, 'boot/completes', 'boot/restarts')) return [];
+  if (sets.some(({ internal }) => internal?.mayNotStart)) return [];
   const proved = 'Scheduling, volumes, order and names let all pods start, also after all were lost at once.';
   const met = sets.map(({ internal }) => internal?.preconditionsMet);
   if (met.includes(undefined)) return [proved];
@@ -45,7 +47,10 @@ function aboutStart(sets: Sets): string[] {
 /** The guarantees are about claims. Readers take the sentence to be about data, so these have to be on the claims. */
 function aboutVolumes(sets: Sets): string[] {
   const unknown = sets.filter(({ internal }) => internal?.data === 'not known');
-  if (unknown.length > 0) return [`Whether the data of ${named(unknown)} are on a volume that outlives the pod is not known.`];
+  if (unknown.length > 0) {
+    return [`Whether the data of ${named(unknown)} are on a volume that outlives the pod`
+    + ' is not known.'];
+  }
   if (!keepData(sets) || !areProved(sets, 'storage/sticky', 'storage/kept')) return [];
   const isOpen = sets.some(({ internal }) => internal?.data === 'unknown program');
   return [`Each pod gets its own volume back${isOpen ? '; whether its program writes there is not known' : ''}.`];

@@ -54,8 +54,11 @@ function imageRows(image: string, facts: ImageFacts): Row[] {
     ...folders.map((folder): Row => ['data', folderText(folder), source]),
     ...rowOf(facts.refuses, (path) => ['data', `it does not start with a volume at ${path}`, source]),
     ...rowOf(facts.wantsEmpty, ({ why }) => ['data', `not in the root of an ext4 volume, which has lost+found: ${why}`, source]),
-    ...rowOf(facts.privateFolder, (fact) => ['data', 'its user must own the folder, and no group may write to it', fact.source]),
-    ...rowOf(facts.folderPerName, (fact) => ['data', `in a subfolder with the name of the server, ${fact.variables[0]}`, fact.source]),
+    ...rowOf(facts.privateFolder, (fact) => (
+      ['data', 'its user must own the folder, and no group may write to it', fact.source]
+    )),
+    ...rowOf(facts.folderPerName, (fact) => ['data', 'in a subfolder with the name of the server,'
+      + ` ${fact.variables[0]}`, fact.source]),
     ...rowOf(facts.onlyItsOwn, (why) => ['data', why, source]),
     ...rowOf(user, (id) => ['user', `${id}; ${startsAsRoot ? 'it starts as root, and takes the data folder' : 'a disk needs an fsGroup'}`, source]),
     ...rowOf(facts.movingTag?.matches.test(image) ? facts.movingTag : undefined, (tag) => ['tag', tag.why, tag.source]),

@@ -21,7 +21,8 @@ export function planSummary(plan: Plan, palette: Palette): string[] {
   const paint = exitColour(exitCode, palette);
   const isLong = counts.length + end.length + 2 > presentWidth();
   return [
-    ...[...checkedText(plan), ...notCheckedLines(plan), ...unknownDataText(plan)].flatMap((line) => wrap(line, '')).map(palette.faint),
+    ...[...checkedText(plan), ...notCheckedLines(plan), ...unknownDataText(plan)].flatMap((line) => wrap(line, ''))
+      .map(palette.faint),
     ...(counts === '' || isLong ? [...(counts === '' ? [] : wrap(counts, '')), paint(end)] : [`${counts}  ${paint(end)}`]),
   ];
 }
@@ -35,7 +36,9 @@ function passedText(plan: Plan): string {
   const consequences = affectedBy(plan).flatMap((each) => each.consequences);
   if (consequences.some(({ accepted }) => accepted !== undefined)) return 'every consequence that fails is accepted';
   if (checked === 0 && isWhole) {
-    return files.length === 0 ? 'there is nothing to check' : `no unit reads the ${counted(files.length, 'changed file')}`;
+    return files.length === 0
+      ? 'there is nothing to check'
+      : `no unit reads the ${counted(files.length, 'changed file')}`;
   }
   // The API server can store an equal set in other words, which lists no change.
   const isChanged = sets.some(({ changes, outcome }) => changes.length > 0 || outcome === 'created' || outcome === 'left') ||
@@ -120,5 +123,7 @@ function unknownDataText(plan: Plan): string[] {
   const all = [...new Set(withUnknownData(plan).filter(({ consequences = [] }) => !consequences.some(failsRun))
     .map(({ name, unknownForData }) => `${name} (changed: ${unknownForData!.join(', ')})`))];
   const more = all.length > MOST_NAMES ? ` and ${counted(all.length - MOST_NAMES, 'other')}` : '';
-  return all.length === 0 ? [] : [`Not known: the effect on the data of ${all.slice(0, MOST_NAMES).join(', ')}${more}.`];
+  return all.length === 0
+    ? []
+    : [`Not known: the effect on the data of ${all.slice(0, MOST_NAMES).join(', ')}${more}.`];
 }

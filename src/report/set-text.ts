@@ -78,7 +78,8 @@ export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions
   const at = `${place(set.where)}${set.where.construct === undefined ? '' : ` (construct ${set.where.construct})`}`;
   const spaces = presentWidth() - head.length - at.length;
   const gap = spaces < 2 ? '\n  ' : ' '.repeat(spaces);
-  const suggested = (finding: Finding): string[] => wrap(suggestionText(finding, earlierOf(finding), set), '  - ', '    ');
+  const suggested = (finding: Finding): string[] =>
+    wrap(suggestionText(finding, earlierOf(finding), set), '  - ', '    ');
   const assured = status === 'PASSED' ? assurances([set]) : '';
   return [
     `${palette.strong(`${name}: `)}${paint(status)}${head.slice(name.length + 2 + status.length)}${gap}${palette.faint(at)}`,

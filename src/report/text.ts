@@ -133,7 +133,8 @@ function meaningOf({ exitCode, diagnostics }: Report, sets: Report['sets'], fail
     set.internal?.data === 'lost' && outcomeOf(set, failOn).suggestions.some(isAboutLostData));
   const names = [...new Set(losing.map(({ name }) => name))];
   if (names.length === 0) return MEANING[exitCode] ?? 'unknown';
-  return `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'set') : names[0]} can be lost with a pod`;
+  return `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'set') : names[0]} can be`
+    + ' lost with a pod';
 }
 
 export function summary(report: Report, failOn: FailOn, palette: Palette): string[] {

@@ -16,8 +16,8 @@ export type Undisturbed = Omit<
 type Verdict = Claim['verdict'];
 
 /**
- * The scenarios, written independently of the prover from docs/reference/command-line.md, to detect a prover that leaves
- * out events of a scenario.
+ * The scenarios, written independently of the prover from docs/reference/command-line.md, to detect a prover that
+ * leaves out events of a scenario.
  */
 export interface Scenario {
   /** The numbers of replicas that may be explored for a set: its own, or fewer if these are enough. */

@@ -58,7 +58,9 @@ const pathOfUnit = (path: string): readonly string[] =>
   /[=,]/.test(path) ? ['a path with = or , cannot be named'] : notEmpty(path);
 
 const address = (text: string): readonly string[] =>
-  /^(?:https?|oci):\/\/[^\sA-Z/@]+(?:\/\S*)?$/.test(text) ? [] : ['it is not a URL such as https://charts.example.com or oci://ghcr.io/org'];
+  /^(?:https?|oci):\/\/[^\sA-Z/@]+(?:\/\S*)?$/.test(text)
+    ? []
+    : ['it is not a URL such as https://charts.example.com or oci://ghcr.io/org'];
 
 const unit: Read<UnitSetting> = record('a unit', {
   path: required(validText('the path of a unit', pathOfUnit)),

@@ -89,7 +89,8 @@ function findSettings(): InputFile | undefined {
 
 /** The settings for fetching, from the old version: a change must not allow itself anything. */
 export function fetchSettingsIn({ bytesAt, kindAt }: Disk, from: string): Pick<SettingsFile, 'fetch' | 'fetchFrom'> {
-  const path = [...foldersUpFrom(from)].map((folder) => posix.join(folder, SETTINGS_FILE)).find((each) => kindAt(each) === 'file');
+  const path = [...foldersUpFrom(from)].map((folder) => posix.join(folder, SETTINGS_FILE))
+    .find((each) => kindAt(each) === 'file');
   const bytes = path === undefined ? undefined : bytesAt(path);
   try {
     return bytes === undefined ? { fetchFrom: [] } : settingsIn({ path: path!, bytes });

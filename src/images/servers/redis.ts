@@ -32,7 +32,8 @@ const COMMON = {
     // Bitnami's images have it on by default.
     unless: /^\S*bitnami/,
     why: 'the server then reads only the append-only file, which is empty, and starts without the data of its snapshot',
-    instead: 'run CONFIG SET appendonly yes in each server, wait until its rewrite has ended, and then accept the change',
+    instead: 'run CONFIG SET appendonly yes in each server, wait until its rewrite has ended,'
+      + ' and then accept the change',
     source: 'redis.io/docs/management/persistence: how to switch to AOF; redis/redis#12484',
   }],
   memory: [{ settings: ['maxmemory'], source: 'github.com/redis/redis, redis.conf' }],

@@ -109,7 +109,10 @@ function synthesizeBoth(pair: Pair, { base: { root, commit }, trees, mayRun, isF
     Object.values(trees).forEach((tree) => removeOutput(app, tree));
     return [finding(`${name} is not compared, because its manifests are not in git, and ${reason}`, advice)];
   };
-  if (isFirst) return leftOut('with --fetch no code is run in a repository that had no app before', 'plan this change without --fetch');
+  if (isFirst) {
+    const why = 'with --fetch no code is run in a repository that had no app before';
+    return leftOut(why, 'plan this change without --fetch');
+  }
   const refusal = refusalToRun(app, root, mayRun);
   if (refusal !== undefined) return leftOut(refusal.reason, refusal.advice);
   for (const [version, title] of [['new', 'in the present files'], ['old', `at ${revision}`]] as const) {

@@ -19,7 +19,8 @@ const OTHER_FOLDERS = ['node_modules', 'venv', 'vendor', 'target', 'coverage', '
 /** @param paths the manifests that were read */
 export function staleOutputs(paths: readonly string[]): Diagnostic[] {
   const byFolder = groupedBy(paths.map(withSlashes), (path) => posix.dirname(path));
-  const above = new Set([...byFolder.keys()].flatMap((folder) => ['.', '..', '../..'].map((up) => posix.join(folder, up))));
+  const above = new Set([...byFolder.keys()]
+    .flatMap((folder) => ['.', '..', '../..'].map((up) => posix.join(folder, up))));
   return [...above].flatMap(appsAt).flatMap((app): Diagnostic[] => {
     const manifests = [...byFolder].flatMap(([folder, files]) =>
       posix.normalize(folder) === app.output || isBelow(app.output, folder) ? files : []);
@@ -30,8 +31,10 @@ export function staleOutputs(paths: readonly string[]): Diagnostic[] {
     return newer === undefined ? [] : [{
       rule: STALE_OUTPUT,
       severity: 'warning',
-      message: `the manifests in ${app.output} are older than ${newer}, so the verdicts may be about an earlier version of the app`,
-      advice: `synthesize them again: ${typed(app.folder, basename(app.file) === PACKAGE ? app.command : 'npx cdk8s synth')}`,
+      message: `the manifests in ${app.output} are older than ${newer},`
+        + ' so the verdicts may be about an earlier version of the app',
+      advice: 'synthesize them again:'
+        + ` ${typed(app.folder, basename(app.file) === PACKAGE ? app.command : 'npx cdk8s synth')}`,
     }];
   });
 }

@@ -6,7 +6,8 @@ import type { Sentence } from '../../manifest/diagnostic';
 import type { NotWritten } from '../render/run-program';
 
 const NO_LOGIN = /unauthorized|credential not found|could not read Username|Authentication failed/i;
-const NO_ANSWER = /dial tcp|connection re(?:fused|set)|timeout|Could not resolve|Failed to connect|Empty reply|\bEOF\b/i;
+const NO_ANSWER =
+  /dial tcp|connection re(?:fused|set)|timeout|Could not resolve|Failed to connect|Empty reply|\bEOF\b/i;
 const NOT_FOUND = /not found|no chart (?:name|version)|could not locate a version|find remote ref|not our ref/i;
 
 export function failureOf(source: Source, address: string, { reason, cause }: NotWritten): NotFetched {

@@ -77,7 +77,8 @@ export function declaredTargets(following: Following): Target[] {
     return objects.flatMap((written) => targetsOf(written, context)).flatMap((target): Branch[] => {
       if (++count > MOST_TARGETS || lineageOf(parent).length > MOST_DEPTH) {
         throw new UsageError(
-          `${parent.name} applies more than ${MOST_TARGETS} units, or more than ${MOST_DEPTH} within each other: name a smaller folder`,
+          `${parent.name} applies more than ${MOST_TARGETS} units, or more than ${MOST_DEPTH} within each other:`
+            + ' name a smaller folder',
         );
       }
       const unit = isPointer(target) ? unitAt(target, layout) : undefined;

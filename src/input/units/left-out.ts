@@ -38,7 +38,8 @@ export const notRendered = (unit: Rendered, failure: NotWritten, where: Location
 function remedyFor(unit: Rendered, { cause }: NotWritten): string {
   if (cause === 'not installed') return `install ${unit.kind === 'chart' ? 'helm' : 'kustomize'}`;
   if (cause === undefined && unit.kind === 'chart' && unit.unknown !== undefined) {
-    return `if the chart needs the values of ${unit.unknown.join(' or ')}, which are not known here, give it stand-ins for them among its other values`;
+    return `if the chart needs the values of ${unit.unknown.join(' or ')}, which are not known here,`
+      + ' give it stand-ins for them among its other values';
   }
   // The command would lack the values and patches of the declaration, or the folder is not on the disk.
   if (unit.declared !== undefined && (unit.kind === 'chart' || unit.name !== unit.folder)) {

@@ -41,9 +41,13 @@ export const lostWithPod = ruleFor(['updated'], ({ old, new: wanted, before, ask
 });
 
 function lossOf({ fate, isRenamed, folders }: Store): string {
-  if (isRenamed) return 'names its folder after the address or the host name of its pod: each new pod starts with an empty one';
+  if (isRenamed) {
+    return 'names its folder after the address or the host name of its pod:'
+    + ' each new pod starts with an empty one';
+  }
   return fate === 'lost'
-    ? `has no volume that outlives its pod${folders.length === 1 ? ` at ${folders[0].path}` : ' for all of its data'}: the data of each pod are lost when it is replaced`
+    ? `has no volume that outlives its pod${folders.length === 1 ? ` at ${folders[0].path}` : ' for all of its data'}:`
+      + ' the data of each pod are lost when it is replaced'
     : 'keeps its data in a folder of its node: a new pod on another node starts without them';
 }
 

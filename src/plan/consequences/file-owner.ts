@@ -34,7 +34,8 @@ function otherUser({ old, new: wanted }: UpdatedSet, from: Store, to: Store): De
   if (fsGroupOf(wanted) !== undefined && to.facts?.privateFolder === undefined) return undefined;
   const [{ path }] = to.folders;
   return [
-    detail('data', `${to.engine.name} does not start: user ${user} does not own the files in ${path}, which user ${owner} wrote`),
+    detail('data', `${to.engine.name} does not start: user ${user} does not own the files in ${path},`
+      + ` which user ${owner} wrote`),
     detail('instead', `write runAsUser: ${owner}, or run chown -R ${user} ${path} as root in an init container`),
   ];
 }

@@ -67,13 +67,16 @@ export const lastingSettings = ruleFor(['updated', 'unchanged'], (change) => {
     details: [...new Set(found.map(({ setting }) => setting))].flatMap((setting) => {
       const own = found.filter((each) => each.setting === setting);
       const names = listed(own.map(({ name }) => name));
-      return setting.ifChanged === 'ignored' && own.some(({ isRandom }) => isRandom) ? randomDetails(names) : detailsOf(setting, names);
+      return setting.ifChanged === 'ignored' && own.some(({ isRandom }) => isRandom)
+        ? randomDetails(names)
+        : detailsOf(setting, names);
     }),
   };
 });
 
 const randomDetails = (names: string): Detail[] => [
-  detail('login', `${names} gets a new random value, and the server keeps the old one: clients that restart cannot log in`),
+  detail('login', `${names} gets a new random value, and the server keeps the old one:`
+    + ' clients that restart cannot log in'),
   detail('instead', 'give the chart the value that the cluster has now, best from a Secret of your own'),
 ];
 

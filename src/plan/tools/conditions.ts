@@ -24,7 +24,8 @@ export interface Condition {
 
 type Side = 'live' | 'wanted';
 
-const WHERE: { readonly [sides: string]: string } = { 'live': '(live)', 'wanted': '(new)', 'wanted,live': '(new or live)' };
+const WHERE: { readonly [sides: string]: string } =
+  { 'live': '(live)', 'wanted': '(new)', 'wanted,live': '(new or live)' };
 
 const metadataOf = (of: JsonObject | undefined, field: string): JsonObject =>
   object(object(of ?? {}, 'metadata'), field);

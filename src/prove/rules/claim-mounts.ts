@@ -1,4 +1,6 @@
-import { type ClaimVolume, type Store, claimsWithoutMount, forgottenClaim, mountsClaim, removalOf, storesOf } from './data-fate';
+import {
+  type ClaimVolume, type Store, claimsWithoutMount, forgottenClaim, mountsClaim, removalOf, storesOf,
+} from './data-fate';
 import { foldersOf, mountsFor } from './data-mounts';
 import { containersOf, found, podOf, runningContainers } from './pods';
 import type { StaticRule } from './rule';
@@ -35,8 +37,11 @@ function lostData(subject: Subject, store: Store, { name, path }: ClaimVolume): 
     : `write ${mountsFor(subject, container, folders, { name })}`;
   return found(id, subject, path, {
     severity: isCertain ? 'error' : 'warning',
-    message: `the data of StatefulSet ${subject.name} are lost ${fate === 'lost' ? 'with each pod' : 'when a pod moves'}: container ${container.name} does not mount the claim ${name}`,
-    reason: `the volume is made and paid for, and ${engine.name} writes ${fate === 'lost' ? 'into its pod' : 'to a folder of the node'}`,
+    message: `the data of StatefulSet ${subject.name} are lost`
+      + ` ${fate === 'lost' ? 'with each pod' : 'when a pod moves'}:`
+      + ` container ${container.name} does not mount the claim ${name}`,
+    reason: 'the volume is made and paid for,'
+      + ` and ${engine.name} writes ${fate === 'lost' ? 'into its pod' : 'to a folder of the node'}`,
     advice: ifRunning('dump', `${mounts}${removalOf(subject, store, name)}`),
   });
 }

@@ -31,8 +31,10 @@ export const folderMode: StaticRule = {
     if (policy === 'OnRootMismatch' && !isRoot || mayChangeMode(subject, manifests, mount.name)) return [];
     return [found(id, subject, [...POD, 'securityContext', 'fsGroup'], {
       severity: start === 'script' ? 'warning' : 'error',
-      message: `${engine.name} in StatefulSet ${subject.name} does not start a second time: fsGroup makes ${folder.path} writable for the group, and the server refuses that mode`,
-      reason: `the command skips the entry point of the image, which resets the mode, and the server ends with: ${refusal.error}`,
+      message: `${engine.name} in StatefulSet ${subject.name} does not start a second time:`
+        + ` fsGroup makes ${folder.path} writable for the group, and the server refuses that mode`,
+      reason: 'the command skips the entry point of the image, which resets the mode, and the server ends with:'
+        + ` ${refusal.error}`,
       advice: start === 'script'
         ? `run chmod 0700 ${folder.path} in the script before the server starts`
         : 'write args instead of command, so that the entry point runs',

@@ -28,7 +28,8 @@ export function activeCommands(commandLine: string): string[] {
   const values = new Map(assignments.map(([, , name, value]) => [name, value]));
   const active = commands
     .filter((command) => command !== '' && !ASSIGNMENT.test(command))
-    .filter((command) => !HANDLES_TEXT.has(command.split(/\s/, 1)[0].split('/').at(-1)!) || command.includes('/dev/tcp/'))
+    .filter((command) => !HANDLES_TEXT.has(command.split(/\s/, 1)[0].split('/').at(-1)!)
+      || command.includes('/dev/tcp/'))
     .map((command) => command.replace(/\$\{?(\w+)\}?/g, (written, name: string) => values.get(name) ?? written));
   const exported = assignments.filter(([, keyword]) => keyword?.startsWith('export')).map(([whole]) => whole);
   return active.length === 0 ? [] : [...active, ...exported];

@@ -41,12 +41,14 @@ export const syncOrder: StaticRule = {
 /** A Job that makes a ConfigMap or a Secret of the pods cannot move behind them. */
 function ifNeeded(job: WrittenObject, subject: Subject, manifests: Manifests): Pick<Diagnostic, 'advice'> {
   const pod = object(object(object(job.raw, 'spec'), 'template'), 'spec');
-  const script = [...list(pod, 'initContainers'), ...list(pod, 'containers')].map(containerIn).map(commandLine).join(' ');
+  const script = [...list(pod, 'initContainers'), ...list(pod, 'containers')].map(containerIn).map(commandLine)
+    .join(' ');
   const words = new Set(/\bkubectl\b/.test(script) ? script.split(/[^\w.-]+/) : []);
   const made = configsNamedBy(subject).find(({ kind, name }) =>
     words.has(name) && configNamed(manifests, subject.namespace, kind, name) === undefined);
   return made === undefined ? {} : {
-    advice: `split Job ${job.name}: keep the part that makes ${made.kind} ${made.name}, and connect in a Job after the set`,
+    advice: `split Job ${job.name}: keep the part that makes ${made.kind} ${made.name},`
+      + ' and connect in a Job after the set',
   };
 }
 

@@ -36,7 +36,8 @@ function problemOf(subject: Subject, class_: StorageClass): Finding | undefined 
   if (nodeName && volumeBindingMode === 'WaitForFirstConsumer' && !isBound) {
     return {
       severity: 'error',
-      message: `new claims of StatefulSet ${subject.name} stay Pending: StorageClass ${name} waits for the scheduler, and nodeName passes over it`,
+      message: `new claims of StatefulSet ${subject.name} stay Pending: StorageClass ${name} waits for the scheduler,`
+        + ' and nodeName passes over it',
       reason: 'with volumeBindingMode: WaitForFirstConsumer a volume is made only once the scheduler has chosen a node',
       advice: `write nodeSelector: {${HOSTNAME}: ${String(nodeName)}} instead of nodeName`,
     };

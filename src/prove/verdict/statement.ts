@@ -74,7 +74,8 @@ export const statementForEveryEnd = (
 
 /** The assumptions about caches, fairness and placement. */
 const given = (set: Traits, { staleCaches, nodes }: Problem): string =>
-  `${staleCaches ? 'stale caches' : 'fresh caches'}, fair controllers and kubelets, ${nodes ? set.clusterText : 'a node for every pod'}`;
+  `${staleCaches ? 'stale caches' : 'fresh caches'}, fair controllers and kubelets,`
+    + ` ${nodes ? set.clusterText : 'a node for every pod'}`;
 
 function drainsIn({ edits }: Problem): string {
   const count = edits.filter(({ kind }) => kind === EDIT_DRAIN_ANY_NODE).length;

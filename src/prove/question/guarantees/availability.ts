@@ -164,11 +164,15 @@ function nodeForEach({ placement, replicas }: Subject, filter: Obstacle['filter'
   const nodes = mostPodsApart(placement);
   const forVolumes = 'add a second node wherever their volumes are';
   if (nodes >= replicas) {
-    return 'give each pod a node of its own: write podAntiAffinity with requiredDuringSchedulingIgnoredDuringExecution and topologyKey: kubernetes.io/hostname' +
-      (filter === 'volume' ? `; or ${forVolumes}` : '');
+    return 'give each pod a node of its own: write podAntiAffinity with requiredDuringSchedulingIgnoredDuringExecution'
+      + ' and topologyKey: kubernetes.io/hostname'
+      + (filter === 'volume' ? `; or ${forVolumes}` : '');
   }
-  const more = filter === 'volume' ? forVolumes : 'let the pods use more nodes: add some, or widen nodeSelector, node affinity and tolerations';
-  return `${more}. They can use ${plural(nodes, 'node')}, so anti-affinity alone would leave ${plural(replicas - nodes, 'pod')} Pending`;
+  const more = filter === 'volume'
+    ? forVolumes
+    : 'let the pods use more nodes: add some, or widen nodeSelector, node affinity and tolerations';
+  return `${more}. They can use ${plural(nodes, 'node')},`
+    + ` so anti-affinity alone would leave ${plural(replicas - nodes, 'pod')} Pending`;
 }
 
 /**
