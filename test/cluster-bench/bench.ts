@@ -4,17 +4,15 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Api, ApiObject, Change } from './api';
 import { ControlPlane } from './control-plane';
-import { Kubelet, RunningPod, Runtime } from './kubelet';
+import { Kubelet, RunningPod } from './kubelet';
 import { registerNodes } from './nodes';
 import { Volumes } from './volumes';
 import type { Gates } from '../../src/kubernetes/gates';
 import { installed } from '../engines/shared/servers';
-import { pause } from '../kubelet/pod';
+import { pause } from '../nodes/processes';
 
 /** Seconds until a wait fails. Most waits end in a few seconds. */
 const TIMEOUT = 60;
-
-type RuntimeOn = (controlPlane: ControlPlane) => Promise<Runtime>;
 
 /**
  * A real Kubernetes control plane, on which tests type what the product advises. Nodes, containers and disks are fake:
@@ -23,12 +21,11 @@ type RuntimeOn = (controlPlane: ControlPlane) => Promise<Runtime>;
 export class Bench {
   /**
    * @param gates feature gates that differ from the defaults
-   * @param runtimeOn runs real containers instead
    */
-  public static async start(gates: Gates = {}, runtimeOn?: RuntimeOn): Promise<Bench> {
+  public static async start(gates: Gates = {}): Promise<Bench> {
     const bench = new Bench(join(installed('kubernetes-1.34'), 'programs', 'bin'), mkdtempSync(join(tmpdir(), 'control-plane-')));
     try {
-      await bench.start(gates, runtimeOn);
+      await bench.start(gates);
       return bench;
     } catch (error) {
       await bench.end();
@@ -116,13 +113,11 @@ export class Bench {
     return this.type(`kubectl get statefulset,pod,pvc -n ${namespace}; kubectl events -n ${namespace} --types=Warning | tail -n 5`);
   }
 
-  private async start(gates: Gates, runtimeOn?: RuntimeOn): Promise<void> {
+  private async start(gates: Gates): Promise<void> {
     this.controlPlane = await ControlPlane.start(this.programs, this.folder, gates);
     this.ends.push(() => this.controlPlane.end());
     const { api } = this;
-    const runtime = await runtimeOn?.(this.controlPlane);
-    this.ends.push(() => runtime?.end());
-    const kubelet = new Kubelet(api, (pod) => runtime?.run(pod) ?? this.fakePod(pod));
+    const kubelet = new Kubelet(api, (pod) => this.fakePod(pod));
     this.ends.push(() => kubelet.end());
     const volumes = new Volumes(api);
     const watch = (path: string, see: (change: Change) => Promise<void>): void => api.watch(path, (change) => {
@@ -133,7 +128,7 @@ export class Bench {
     watch('/api/v1/persistentvolumeclaims', (change) => volumes.seeClaim(change));
     watch('/api/v1/persistentvolumes', (change) => volumes.seeVolume(change));
     await volumes.createClass();
-    const nodes = await registerNodes(api, runtime?.port);
+    const nodes = await registerNodes(api);
     this.ends.push(() => nodes.end());
   }
 

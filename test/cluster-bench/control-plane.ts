@@ -5,8 +5,8 @@ import { AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { Api } from './api';
 import type { Gates } from '../../src/kubernetes/gates';
-import { pause } from '../kubelet/pod';
-import { spawnTied } from '../kubelet/sandbox';
+import { pause } from '../nodes/processes';
+import { spawnTied } from '../nodes/processes';
 
 const USER = 'admin';
 

@@ -1,21 +1,13 @@
 import { Api, ApiObject, Change } from './api';
-import { pause } from '../kubelet/pod';
+import { pause } from '../nodes/processes';
 
-/** Containers that run. `Pod` of test/kubelet is one, too. */
+/** Containers that run. */
 export interface RunningPod {
   readonly ready: boolean;
   /** The phase of a pod that is not restarted, as soon as it has ended. */
   readonly phase?: 'Succeeded' | 'Failed';
   /** Resolves when all containers have ended. */
   delete(grace?: number): Promise<void>;
-}
-
-/** Runs the containers of pods. */
-export interface Runtime {
-  /** The port on 127.0.0.1 that serves `kubectl exec` and `kubectl logs`. */
-  readonly port?: number;
-  run(pod: ApiObject): RunningPod;
-  end(): Promise<void>;
 }
 
 /** Seconds between two looks at the containers. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { type Manifest, yamlOf } from './versions';
 import type { Bench } from '../cluster-bench/bench';
 import { freePorts } from '../cluster-bench/control-plane';
-import { spawnTied } from '../kubelet/sandbox';
+import { spawnTied } from '../nodes/processes';
 
 const inArgoCd = (kind: string, name: string, fields: Manifest): Manifest =>
   ({ apiVersion: 'v1', kind, metadata: { name, namespace: 'argocd', labels: { 'app.kubernetes.io/part-of': 'argocd' } }, ...fields });

@@ -8,7 +8,7 @@ import { type Manifest, applier, application, applicationSet, applierOf, inNames
 import type { Applier } from '../../src/manifest/applier';
 import { planOfUnits } from '../../src/plan';
 import { detailsOf } from '../cluster-bench/trial';
-import { pause } from '../kubelet/pod';
+import { pause } from '../nodes/processes';
 
 const workload = (kind: string, labels: Manifest, spec: Manifest = {}): Manifest => ({
   apiVersion: 'apps/v1',

@@ -6,7 +6,7 @@ import { type Manifest, applierOf, inNamespace, merged, sideOf, yamlOf } from '.
 import { type Plan, planOfUnits } from '../../src/plan';
 import { planText } from '../../src/report/plan-text';
 import { detailsOf } from '../cluster-bench/trial';
-import { pause } from '../kubelet/pod';
+import { pause } from '../nodes/processes';
 
 /** Deploys one side of a trial, and returns once the tool has finished. */
 type Deploy = (tools: Tools, trial: Trial, side: 'old' | 'new') => Promise<unknown>;

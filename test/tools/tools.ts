@@ -8,7 +8,7 @@ import { type Manifest, merged, yamlOf } from './versions';
 import type { Applier } from '../../src/manifest/applier';
 import { Bench } from '../cluster-bench/bench';
 import { installed } from '../engines/shared/servers';
-import { pause } from '../kubelet/pod';
+import { pause } from '../nodes/processes';
 
 /** Seconds until a wait or a command fails. */
 const TIMEOUT = 150;

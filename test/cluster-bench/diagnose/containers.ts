@@ -1,7 +1,7 @@
 /** Situations in which a container does not start, crashes or is not ready. */
 import { Scene, Wanted } from './scene';
 import { Situations, remedy } from './situation';
-import { pause } from '../../kubelet/pod';
+import { pause } from '../../nodes/processes';
 
 const deployed = (wanted: Wanted, shown: RegExp) => async (scene: Scene) => {
   await scene.deploy(wanted);

@@ -3,7 +3,7 @@ import { Server, createServer } from 'node:https';
 import { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { Condition, Event, conditionOf, programOf } from './pod-faults';
-import { pause } from '../../kubelet/pod';
+import { pause } from '../../nodes/processes';
 import { Api } from '../api';
 
 const PATHS = {

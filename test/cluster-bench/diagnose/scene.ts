@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { FaultyNodes } from './faulty-nodes';
 import { Program } from './pod-faults';
 import { installed } from '../../engines/shared/servers';
-import { pause } from '../../kubelet/pod';
+import { pause } from '../../nodes/processes';
 import { Api } from '../api';
 import { ControlPlane } from '../control-plane';
 import { Volumes } from '../volumes';
