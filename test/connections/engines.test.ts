@@ -8,6 +8,8 @@ import { Credentials, DatabaseEngine, Engine, StatefulDatabase } from '../../src
 const PAGE = readFileSync(join(__dirname, '../../docs/how-to/connect-an-application.md'), 'utf8');
 
 test.each<[string, DatabaseEngine]>([
+  ['Valkey, Redis', Engine.valkey({ version: '9.1', sentinel: false })],
+  ['the same with Sentinel', Engine.valkey({ version: '9.1' })],
   ['PostgreSQL', Engine.postgresql({ version: '17' })],
   ['MySQL, MariaDB', Engine.mysql({ version: '8.4' })],
   ['MySQL, MariaDB', Engine.mariadb({ version: '11.8' })],
