@@ -43,7 +43,7 @@ function writeChart({ folder, cluster, database, application }: Place, change = 
   const write = (path: string, name: string, objects: readonly any[], more: object): void => {
     mkdirSync(join(folder, path, 'templates'), { recursive: true });
     writeFileSync(join(folder, path, 'Chart.yaml'), JSON.stringify({ apiVersion: 'v2', name, version: '1.0.0', ...more }));
-    const text = change(objects).replaceAll('namespace: default', `namespace: ${cluster.namespace}`);
+    const text = change(objects).replace(/(?<=namespace"?: ?"?)default\b/g, cluster.namespace);
     writeFileSync(join(folder, path, 'rendering.yaml'), text.replaceAll('.default.svc', `.${cluster.namespace}.svc`));
     writeFileSync(join(folder, path, 'templates/all.yaml'), '{{ .Files.Get "rendering.yaml" }}');
   };
