@@ -3,7 +3,7 @@ import { type Handover, OLD_VALUES, OWNER_SCRIPT } from './handover';
 import { instanceOf, nameLabelOf } from './labels';
 import { LIVE_INPUT } from './leftovers';
 import { type Owner, OWNER_MARKS, ownerTitle } from './owner';
-import { type Reference, resourceOf } from './references';
+import { isAmong, type Reference, resourceOf } from './references';
 import type { Release } from './release';
 import { kubectlIn, shellWord } from '../advice/kubectl';
 import { groupedBy } from '../manifest/grouped';
@@ -143,13 +143,19 @@ function otherOwners({ owner, sets }: Release): string {
     "Run adopt again with: $live"`).join('');
 }
 
+/** Lines that fail unless the objects exist, and are not being deleted. */
+function existing(objects: readonly Reference[]): string {
+  const required = groupedBy(objects.filter(({ isOptional }) => !isOptional), ({ namespace }) => namespace);
+  return [...required.values()].map((group) => `
+  ending=$(${kubectlIn(group[0], `get ${group.map(resourceOf).join(' ')} -o 'jsonpath={..deletionTimestamp}'`)})
+  [ -z "$ending" ] || fail 'An object that has to stay is being deleted. Restart no pod before you have saved it.'`)
+    .join('');
+}
+
 export function ownerScript({ release, isAlone, marked }: Handover): string {
   const { owner, sets, all } = release;
-  const required = groupedBy(marked.filter(({ isOptional }) => !isOptional), ({ namespace }) => namespace);
-  const kept = [...required.values()].map((group) => `
-  ending=$(${kubectlIn(group[0], `get ${group.map(resourceOf).join(' ')} -o 'jsonpath={..deletionTimestamp}'`)})
-  [ -z "$ending" ] ||
-    fail 'One of the objects in kept() of ${OWNER_SCRIPT} is being deleted. Restart no pod before you have saved it.'`);
+  // The set that follows a Deployment does not exist at first.
+  const old = marked.filter((each) => each.kind !== 'StatefulSet' || isAmong(each, all));
   const prefix = isAlone ? '/' : `/${prefixOf(release)}`;
   const known = [...new Set([...all, ...marked].map(idOf))].filter((each) => each.includes(prefix));
   const asking = owner && String.raw`owner=${shellWord(ownerTitle(owner))}
@@ -173,10 +179,9 @@ released() {
 set -eu
 fail() { echo "$*" >&2; exit 1; }
 live=${shellWord(LIVE_INPUT.replace('kubectl', `kubectl -n ${release.namespace}`))}
-${asking ?? ''}kept() {${kept.join('')}
+${asking ?? ''}check() {${otherOwners(release)}${owner ? '\n  complete' : ''}${existing(old)}
 }
-check() {${otherOwners(release)}
-  ${owner ? 'complete\n  ' : ''}kept
+kept() {${existing(marked)}
 }
 "$1"
 `;

@@ -80,7 +80,7 @@ export const helm: OwnerAt = (place) => ({
 });
 
 const define = (cluster: Cluster, ...definitions: readonly object[]): Promise<string> =>
-  cluster.type('kubectl apply --server-side --force-conflicts -f - && kubectl wait crd --all --for=condition=Established', yamlOf(definitions));
+  cluster.type('set -e; kubectl apply --server-side --force-conflicts -f -; until kubectl wait crd --all --for=condition=Established; do sleep 1; done', yamlOf(definitions));
 
 /**
  * Flux's layout with `targetNamespace`: the HelmRelease and Helm's records are in another namespace than the objects.
@@ -99,7 +99,7 @@ export const fluxHelmRelease: OwnerAt = (place) => {
   }]));
   const follow = async (): Promise<void> => {
     const observedGeneration = Number(await type(`until [ "$(kubectl get ${release} -o jsonpath={.spec.suspend})" != true ]; do sleep 1; done
-      helm upgrade --install shop ./chart -n ${namespace} --take-ownership --force-conflicts > /dev/null
+      helm upgrade --install shop ./chart -n ${namespace} --take-ownership --force-conflicts > helm.log 2>&1 || { cat helm.log; exit 1; }
       kubectl get ${release} -o jsonpath={.metadata.generation}`));
     const ready = { type: 'Ready', status: 'True', reason: 'Succeeded', message: '', observedGeneration, lastTransitionTime: '2026-01-01T00:00:00Z' };
     const status = { observedGeneration, storageNamespace: namespace, conditions: [ready] };

@@ -64,6 +64,11 @@ test.each([
   expect(() => adopted(configured(text))).toThrow(message);
 });
 
+test('the first check does not look for the set that follows a Deployment, and the last one does', () => {
+  const [, check, kept] = adopted(rendering('mongodb-default')).files['owner.sh'].split(/^(?:check|kept)\(\)/m);
+  expect([check, kept].map((each) => each.includes('statefulset/shop-mongodb'))).toEqual([false, true]);
+});
+
 test('the arbiter and the servers are replaced one set after the other, in both directions', () => {
   const { way, back } = adopted(rendering('mongodb-replicated')).adoption;
   const order = (steps: typeof way): string[] => steps.flatMap(({ commands }) => commands)
