@@ -24,7 +24,7 @@ forget() {
   records=$(storage)
   found=$(kubectl -n "$records" get secret,configmap -l "owner=helm,name=$release" -o name)
   if [ -z "$found" ] && [ -e ${OLD_VALUES} ]; then echo "Helm has forgotten $release already."; return; fi
-  complete
+  whole
   (umask 077; helm get values "$release" -n "$records" -o yaml > ${OLD_VALUES}.new)
   mv ${OLD_VALUES}.new ${OLD_VALUES}
   kubectl -n "$records" delete secret,configmap -l "owner=helm,name=$release"
@@ -162,7 +162,7 @@ export function ownerScript({ release, isAlone, marked }: Handover): string {
 sets=${shellWord(sets.map(idOf).join('\n'))}
 known=${shellWord(known.join('\n'))}
 ${functionsOf(owner)}
-complete() {
+whole() {
   deployed=$(objects)
   if echo "$sets" | grep -vxF "$deployed"; then fail "These sets are not among the objects of $owner."; fi
   if echo "$deployed" | grep -F ${shellWord(prefix)} | grep -vxF "$known"; then
@@ -179,7 +179,7 @@ released() {
 set -eu
 fail() { echo "$*" >&2; exit 1; }
 live=${shellWord(LIVE_INPUT.replace('kubectl', `kubectl -n ${release.namespace}`))}
-${asking ?? ''}check() {${otherOwners(release)}${owner ? '\n  complete' : ''}${existing(old)}
+${asking ?? ''}check() {${otherOwners(release)}${owner ? '\n  whole' : ''}${existing(old)}
 }
 kept() {${existing(marked)}
 }

@@ -18,6 +18,7 @@ import { backups, otherChart, web } from '../releases/surroundings';
 
 const postgresql = { imageOf, objects: rendering('postgresql-default'), client: postgresqlClient(['shop-postgresql'], 'postgres') };
 const application = [web('library/postgres:17', 'shop-postgresql', 'postgres-password')];
+const ownClaim = { ...postgresql, objects: otherChart('shop-data'), application, keepsPods: true };
 
 const RELEASES: readonly Release[] = [
   {
@@ -35,7 +36,7 @@ const RELEASES: readonly Release[] = [
     input: 'kubectl get statefulset,deployment,service,configmap,pdb,networkpolicy,serviceaccount -o yaml',
     client: redisClient({ hosts: ['shop-redis-master', 'shop-redis-replicas'], password: 'default-pass' }),
   },
-  { ...postgresql, name: 'subchart-with-its-own-claim', objects: otherChart('shop-data'), application, keepsPods: true },
+  { ...ownClaim, name: 'subchart-with-its-own-claim' },
   {
     name: 'flux-release-with-a-dump',
     imageOf,
@@ -44,8 +45,8 @@ const RELEASES: readonly Release[] = [
     client: postgresqlClient(['shop-postgresql']),
     backLoses: true,
   },
-  { ...postgresql, name: 'argo-cd-subchart', application, owner: argoCd },
-  { ...postgresql, name: 'flux-subchart', application, owner: fluxHelmRelease },
+  { ...ownClaim, name: 'argo-cd-subchart', owner: argoCd },
+  { ...ownClaim, name: 'flux-subchart', owner: fluxHelmRelease },
   { name: 'release-on-a-subpath', imageOf, objects: rendering('postgresql-existing-claim'), client: postgresqlClient(['shop-postgresql']) },
   { ...postgresql, name: 'release-of-another-chart', objects: otherChart(), keepsPods: true },
   {
