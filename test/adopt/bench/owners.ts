@@ -59,7 +59,7 @@ const setEnabled = (folder: string, enabled: boolean): void =>
 /** `helm uninstall` must find nothing, or the upgraded release must have the application. */
 const finishRelease = ({ type, application }: Place, records: string): Promise<string> => type(application.length === 0
   ? `if helm uninstall shop -n ${records}; then exit 1; fi`
-  : `helm upgrade shop ./chart -n ${records}; helm get manifest shop -n ${records} | grep 'name: shop-web'`);
+  : `helm upgrade shop ./chart -n ${records}; helm get manifest shop -n ${records} | grep -cw shop-web`);
 
 export const helm: OwnerAt = (place) => ({
   input: 'helm get manifest shop',
