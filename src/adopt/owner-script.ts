@@ -1,5 +1,5 @@
 /** The script that asks the old owner. Each of its checks fails if it does not find the owner or the sets. */
-import { type Handover, OLD_VALUES, OWNER_SCRIPT } from './handover';
+import { type Handover, OLD_VALUES } from './handover';
 import { instanceOf, nameLabelOf } from './labels';
 import { LIVE_INPUT } from './leftovers';
 import { type Owner, OWNER_MARKS, ownerTitle } from './owner';
