@@ -27,8 +27,7 @@ test('a set that was deleted without its pods adopts them, with their volumes', 
 });
 
 test('a rollout stops at a pod whose image is missing', async () => {
-  bench.missingImages.add('example.com/server:2.0');
-  await bench.apply(LARGER.replace('server:1.0', 'server:2.0'));
+  await bench.apply(LARGER.replace('server:1.0', 'server:missing'));
   await bench.type('kubectl wait pod db-2 --for=jsonpath={.status.containerStatuses[0].state.waiting.reason}=ImagePullBackOff');
   await bench.apply(LARGER);
   await bench.type('kubectl delete pod db-2');

@@ -1,31 +1,39 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Api, ApiObject, Change } from './api';
 import { ControlPlane } from './control-plane';
-import { Kubelet, RunningPod } from './kubelet';
-import { registerNodes } from './nodes';
+import { soundCondition } from './pod-faults';
+import { Script, ScriptedNodes } from './scripted-nodes';
 import { Volumes } from './volumes';
 import type { Gates } from '../../src/kubernetes/gates';
 import { installed } from '../engines/shared/servers';
-import { pause } from '../nodes/processes';
+import { pause, resultOf } from '../nodes/processes';
 
 /** Seconds until a wait fails. Most waits end in a few seconds. */
 const TIMEOUT = 60;
 
-/**
- * A real Kubernetes control plane, on which tests type what the product advises. Nodes, containers and disks are fake:
- * a pod is ready as soon as its images can be pulled.
- */
+/** A real Kubernetes control plane, on which tests type what the product advises. Nodes, containers and disks are scripted. */
 export class Bench {
   /**
+   * Starts it with three nodes in three zones, on which each pod is ready unless its image has the tag `missing`.
+   *
    * @param gates feature gates that differ from the defaults
    */
   public static async start(gates: Gates = {}): Promise<Bench> {
+    const bench = await Bench.withoutNodes(soundCondition, gates);
+    for (const [index, zone] of ['zone-a', 'zone-b', 'zone-c'].entries()) {
+      const labels = { 'kubernetes.io/os': 'linux', 'topology.kubernetes.io/zone': zone };
+      await bench.nodes.add(`node-${index}`, labels, { cpu: '16', memory: '64Gi', pods: '110' });
+    }
+    return bench;
+  }
+
+  public static async withoutNodes(script: Script, gates: Gates = {}): Promise<Bench> {
     const bench = new Bench(join(installed('kubernetes-1.34'), 'programs', 'bin'), mkdtempSync(join(tmpdir(), 'control-plane-')));
     try {
-      await bench.start(gates);
+      await bench.start(script, gates);
       return bench;
     } catch (error) {
       await bench.end();
@@ -33,11 +41,8 @@ export class Bench {
     }
   }
 
-  /** Images that cannot be pulled. */
-  public readonly missingImages = new Set<string>();
+  public nodes!: ScriptedNodes;
   private controlPlane!: ControlPlane;
-  /** The first error of a kubelet or of the storage driver. */
-  private fault?: Error;
   /** By namespace. */
   private readonly seen = new Map<string, string[]>();
   private readonly ends: (() => unknown)[];
@@ -63,15 +68,17 @@ export class Bench {
    * throws that if it fails.
    */
   public async type(commands: string, input = '', seconds = TIMEOUT): Promise<string> {
-    const environment = { PATH: `${this.programs}:${process.env.PATH}`, KUBECONFIG: this.controlPlane.kubeconfig, HOME: this.folder };
+    return this.output(`exec 2>&1\n${commands}`, input, seconds);
+  }
+
+  /** The same, but it returns only the standard output. */
+  public async output(commands: string, input: string, seconds: number): Promise<string> {
+    const env = { PATH: `${this.programs}:${process.env.PATH}`, KUBECONFIG: this.controlPlane.kubeconfig, HOME: this.folder };
     // `timeout` ends the whole command line, also when this process ends.
-    const shell = spawn('setpriv', ['--pdeathsig', 'TERM', '--', 'timeout', String(seconds), 'bash', '-c', commands], { env: environment });
-    let output = '';
-    for (const stream of [shell.stdout, shell.stderr]) stream.setEncoding('utf8').on('data', (part) => { output += part; });
-    shell.stdin.on('error', () => undefined).end(input);
-    const status = await new Promise((resolve, reject) => shell.on('error', reject).on('close', resolve));
-    if (status !== 0) throw new Error(`${commands}\n${output}`);
-    return output;
+    const shell = spawn('setpriv', ['--pdeathsig', 'TERM', '--', 'timeout', String(seconds), 'bash', '-c', commands], { env });
+    const { status, stdout, stderr } = await resultOf(shell, seconds + 5, input);
+    if (status !== 0) throw new Error(`${commands}\n${stdout}${stderr}`);
+    return stdout;
   }
 
   public async apply(manifests: string): Promise<string> {
@@ -86,7 +93,7 @@ export class Bench {
       return sets.flatMap((set) => unsettled(set, pods));
     };
     for (const end = Date.now() + TIMEOUT * 1000; ; await pause(0.2)) {
-      if (this.fault !== undefined) throw this.fault;
+      if (this.nodes.fault !== undefined) throw this.nodes.fault;
       const left = await open();
       if (left.length === 0) return;
       if (Date.now() > end) {
@@ -113,32 +120,23 @@ export class Bench {
     return this.type(`kubectl get statefulset,pod,pvc -n ${namespace}; kubectl events -n ${namespace} --types=Warning | tail -n 5`);
   }
 
-  private async start(gates: Gates): Promise<void> {
+  private async start(script: Script, gates: Gates): Promise<void> {
     this.controlPlane = await ControlPlane.start(this.programs, this.folder, gates);
     this.ends.push(() => this.controlPlane.end());
     const { api } = this;
-    const kubelet = new Kubelet(api, (pod) => this.fakePod(pod));
-    this.ends.push(() => kubelet.end());
+    const [cert, key] = ['apiserver.crt', 'apiserver.key'].map((name) => readFileSync(join(this.folder, name)));
+    this.nodes = new ScriptedNodes(api, { cert, key }, script);
+    this.ends.push(() => this.nodes.end());
+    await this.nodes.start();
     const volumes = new Volumes(api);
-    const watch = (path: string, see: (change: Change) => Promise<void>): void => api.watch(path, (change) => {
+    const watch = (path: string, see?: (change: Change) => Promise<void>): void => api.watch(path, (change) => {
       this.note(change);
-      see(change).catch((error) => { this.fault ??= error; });
+      see?.(change).catch((error) => { this.nodes.fault ??= error; });
     });
-    watch('/api/v1/pods', (change) => kubelet.see(change));
+    watch('/api/v1/pods');
     watch('/api/v1/persistentvolumeclaims', (change) => volumes.seeClaim(change));
     watch('/api/v1/persistentvolumes', (change) => volumes.seeVolume(change));
     await volumes.createClass();
-    const nodes = await registerNodes(api);
-    this.ends.push(() => nodes.end());
-  }
-
-  private fakePod({ spec }: ApiObject): RunningPod {
-    const { missingImages } = this;
-    return {
-      get ready() { return !spec.containers.some(({ image }: any) => missingImages.has(image)); },
-      // kubectl delete waits for ever if a new pod has the name before it has begun to watch the old one.
-      delete: () => pause(1),
-    };
   }
 
   private note({ type, object: { kind, metadata: { namespace = '', name } } }: Change): void {
@@ -162,5 +160,5 @@ function unsettled({ metadata: { name, generation }, spec, status }: ApiObject, 
   return [...waiting, ...owned.flatMap(({ metadata }) => wanted.some(({ pod }) => pod === metadata.name) ? [] : [metadata.name])];
 }
 
-const isReady = ({ metadata, status }: ApiObject): boolean =>
+export const isReady = ({ metadata, status }: ApiObject): boolean =>
   metadata.deletionTimestamp === undefined && status.conditions?.some(({ type, status: is }: any) => type === 'Ready' && is === 'True');

@@ -1,9 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { Bench, isReady } from './bench';
 import { CONTAINERS } from './diagnose/containers';
 import { CONTROLLERS } from './diagnose/controllers';
-import { Cluster, Scene, isReady, startCluster } from './diagnose/scene';
+import { Scene, startBench } from './diagnose/scene';
 import { Situation } from './diagnose/situation';
 import { STORAGE } from './diagnose/storage';
 import { Diagnosis } from '../../src/diagnose';
@@ -19,15 +20,15 @@ import { RECORDED, Recording } from '../diagnose/recordings';
  * node runs. `REWRITE=1` keeps the input of each situation for `test/diagnose/recorded.test.ts`.
  */
 
-let cluster: Cluster;
-beforeAll(async () => { cluster = await startCluster(); });
-afterAll(() => cluster?.end());
+let bench: Bench;
+beforeAll(async () => { bench = await startBench(); });
+afterAll(() => bench?.end());
 
 /** The words in capitals that a person replaces. Others are taken as they are. */
 const IMAGE = 'registry.test/server:2';
 
 test.concurrent.each(Object.entries({ ...STORAGE, ...CONTAINERS, ...CONTROLLERS }))('%s', async (name, situation) => {
-  const scene = new Scene(cluster, name);
+  const scene = new Scene(bench, name);
   await scene.open();
   await situation.make(scene);
   const objects = later(JSON.parse(await scene.type(everything(name).replace('-o yaml', '-o json'))).items);
@@ -47,7 +48,7 @@ test.concurrent.each(Object.entries({ ...STORAGE, ...CONTAINERS, ...CONTROLLERS 
 }, 400_000);
 
 test.concurrent('the error of an update that changes a claim template', async () => {
-  const scene = new Scene(cluster, 'refused-update');
+  const scene = new Scene(bench, 'refused-update');
   await scene.open();
   await scene.run();
   const apply = () => scene.kubectl('apply -f -', JSON.stringify(scene.manifest).replace('1Gi', '2Gi'));
@@ -62,7 +63,7 @@ test.concurrent('the error of an update that changes a claim template', async ()
 }, 400_000);
 
 test.concurrent('the commands that only look, for less input than all objects', async () => {
-  const scene = new Scene(cluster, 'less-input');
+  const scene = new Scene(bench, 'less-input');
   await scene.open();
   await scene.deploy({ container: { image: 'registry.test/server:crash' } });
   await scene.shows(/CrashLoopBackOff/);

@@ -55,7 +55,6 @@ test.concurrent.each(['Parallel', 'OrderedReady'])('the command in the line "if 
   const trial = await Trial.of(await started, name, set, changed(set, 'server:1.0', 'server:missing'));
   const [line] = detailsOf(planOf(trial.old, trial.written, { featureGates: GATES })).find(({ label }) => label === 'if bad')!.lines;
   expect(line).toMatch(/^db-1, db-2 are down together/);
-  trial.bench.missingImages.add('example.com/server:missing');
   await trial.bench.apply(trial.written);
   await trial.bench.type(`until kubectl wait pod db-1 -n ${name} --for=jsonpath={.status.containerStatuses[0].ready}=false; do sleep 1; done
     kubectl wait statefulset db -n ${name} --for=jsonpath={.status.readyReplicas}=1`);

@@ -1,12 +1,13 @@
-import { Cluster, Scene, Wanted, startCluster } from './diagnose/scene';
+import { Bench } from './bench';
+import { Scene, Wanted, startBench } from './diagnose/scene';
 import { CORE } from '../../src/cli/core';
 import { runCli } from '../cli/fake';
 
 /** Goal: each command of the runbook of `prove`, typed after its event, ends the effect that the runbook names. */
 
-let cluster: Cluster;
-beforeAll(async () => { cluster = await startCluster(); });
-afterAll(() => cluster?.end());
+let bench: Bench;
+beforeAll(async () => { bench = await startBench(); });
+afterAll(() => bench?.end());
 
 const SET: Wanted = { spec: { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } } };
 
@@ -66,7 +67,7 @@ function runbookOf({ manifest, namespace }: Scene): Map<string, string> {
 }
 
 test.concurrent.each(Object.entries(EVENTS))('%s', async (name, { happen, ended }) => {
-  const scene = new Scene(cluster, name.replace(/\W+/g, '-'));
+  const scene = new Scene(bench, name.replace(/\W+/g, '-'));
   await scene.open();
   await scene.ownNodes({}, {}, {});
   await scene.run(SET);

@@ -1,48 +1,18 @@
-import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { FaultyNodes } from './faulty-nodes';
-import { Program } from './pod-faults';
-import { installed } from '../../engines/shared/servers';
 import { pause } from '../../nodes/processes';
 import { Api } from '../api';
-import { ControlPlane } from '../control-plane';
-import { Volumes } from '../volumes';
+import { Bench, isReady } from '../bench';
+import { conditionOf, Program } from '../pod-faults';
+import { ScriptedNodes } from '../scripted-nodes';
 
 /** Seconds until a wait fails. Controllers look at some things only once a minute. */
 const TIMEOUT = 150;
 
-/** A real control plane, on which many situations run at once. */
-export interface Cluster {
-  readonly api: Api;
-  readonly nodes: FaultyNodes;
-  readonly environment: NodeJS.ProcessEnv;
-  readonly end: () => Promise<void>;
-}
-
-export async function startCluster(): Promise<Cluster> {
-  const [programs, folder] = [join(installed('kubernetes-1.34'), 'programs', 'bin'), mkdtempSync(join(tmpdir(), 'control-plane-'))];
-  const controlPlane = await ControlPlane.start(programs, folder);
-  const { api } = controlPlane;
-  const [nodes, volumes] = [new FaultyNodes(api, folder), new Volumes(api)];
-  const failed = (error: Error): void => { nodes.fault ??= error; };
-  await nodes.start();
-  api.watch('/api/v1/persistentvolumeclaims', (change) => void volumes.seeClaim(change).catch(failed));
-  api.watch('/api/v1/persistentvolumes', (change) => void volumes.seeVolume(change).catch(failed));
-  await volumes.createClass();
-  await api.create('/apis/storage.k8s.io/v1/storageclasses', classOf('manual'));
-  for (const index of [0, 1, 2]) await nodes.add(`shared-${index}`, { pool: 'shared' });
-  return {
-    api,
-    nodes,
-    environment: { PATH: `${programs}:${process.env.PATH}`, KUBECONFIG: controlPlane.kubeconfig, HOME: folder },
-    end: async () => {
-      nodes.end();
-      await controlPlane.end();
-      rmSync(folder, { recursive: true, force: true });
-    },
-  };
+/** A bench on which many situations run at once, and whose pods fail as pod-faults.ts says. */
+export async function startBench(): Promise<Bench> {
+  const bench = await Bench.withoutNodes(conditionOf);
+  await bench.api.create('/apis/storage.k8s.io/v1/storageclasses', classOf('manual'));
+  for (const index of [0, 1, 2]) await bench.nodes.add(`shared-${index}`, { pool: 'shared' });
+  return bench;
 }
 
 export const classOf = (name: string): object =>
@@ -59,19 +29,16 @@ export interface Wanted {
   readonly program?: Program;
 }
 
-export const isReady = ({ metadata, status }: any): boolean =>
-  metadata.deletionTimestamp === undefined && (status.conditions ?? []).some(({ type, status: is }: any) => type === 'Ready' && is === 'True');
-
 /** One situation: a namespace with the workload `db`, and nodes of its own if it changes any. */
 export class Scene {
   public pool = 'shared';
   /** The workload as its owner has it in git. */
   public manifest: any;
   public readonly api: Api;
-  public readonly nodes: FaultyNodes;
+  public readonly nodes: ScriptedNodes;
 
-  constructor(private readonly cluster: Cluster, public readonly namespace: string) {
-    ({ api: this.api, nodes: this.nodes } = cluster);
+  constructor(private readonly bench: Bench, public readonly namespace: string) {
+    ({ api: this.api, nodes: this.nodes } = bench);
   }
 
   public async open(): Promise<void> {
@@ -80,14 +47,8 @@ export class Scene {
   }
 
   /** Runs a command line in bash, and returns what it prints. It throws that if the command fails. */
-  public async type(command: string, input = ''): Promise<string> {
-    const shell = spawn('setpriv', ['--pdeathsig', 'TERM', '--', 'timeout', String(TIMEOUT), 'bash', '-c', command], { env: this.cluster.environment });
-    const output = { stdout: '', stderr: '' };
-    for (const stream of ['stdout', 'stderr'] as const) shell[stream].setEncoding('utf8').on('data', (part) => { output[stream] += part; });
-    shell.stdin.on('error', () => undefined).end(input);
-    const status = await new Promise((resolve, reject) => shell.on('error', reject).on('close', resolve));
-    if (status !== 0) throw new Error(`${command}\n${output.stdout}${output.stderr}`);
-    return output.stdout;
+  public type(command: string, input = ''): Promise<string> {
+    return this.bench.output(command, input, TIMEOUT);
   }
 
   public kubectl(words: string, input?: string): Promise<string> {

@@ -1,10 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { Server, createServer } from 'node:https';
+import { Server, ServerOptions, createServer } from 'node:https';
 import { AddressInfo } from 'node:net';
-import { join } from 'node:path';
-import { Condition, Event, conditionOf, programOf } from './pod-faults';
-import { pause } from '../../nodes/processes';
-import { Api } from '../api';
+import { Api } from './api';
+import { Condition, Event, Surroundings, programOf } from './pod-faults';
+import { pause } from '../nodes/processes';
 
 const PATHS = {
   Pod: '/api/v1/pods',
@@ -23,8 +21,11 @@ const STOP_SECONDS = 1.5;
 
 const now = (): string => new Date().toISOString();
 
-/** The kubelets of all nodes, and the attacher of a CSI driver. Pods fail as `pod-faults.ts` says. */
-export class FaultyNodes {
+/** Says what a kubelet would report of a pod: see pod-faults.ts. */
+export type Script = (pod: any, around: Surroundings) => Condition;
+
+/** The kubelets of all nodes, and the attacher of a CSI driver. Nothing runs on them. */
+export class ScriptedNodes {
   /** The first error of a kubelet. */
   public fault?: Error;
   /** Called at each change of a pod. */
@@ -35,12 +36,12 @@ export class FaultyNodes {
   private readonly writers = new Map<string, string>();
   private readonly switchedOff = new Set<string>();
   private readonly logs: Server;
+  private pods = 0;
   private isEnded = false;
 
-  /** @param folder has the certificate of the API server, which will do for a kubelet too */
-  constructor(private readonly api: Api, folder: string) {
-    const [cert, key] = ['apiserver.crt', 'apiserver.key'].map((name) => readFileSync(join(folder, name)));
-    this.logs = createServer({ cert, key }, (request, answer) => {
+  /** @param certificate that of the API server will do for a kubelet too */
+  constructor(private readonly api: Api, certificate: ServerOptions, private readonly script: Script) {
+    this.logs = createServer(certificate, (request, answer) => {
       answer.writeHead(this.hasLog(request.url!) ? 200 : 400).end('a line of the log\n');
     });
   }
@@ -74,13 +75,12 @@ export class FaultyNodes {
     return this.objects.get(kind)!.get(`${namespace}/${name}`);
   }
 
-  public async add(name: string, labels: object): Promise<void> {
+  public async add(name: string, labels: object, room = { cpu: '4', memory: '8Gi', pods: '250' }): Promise<void> {
     const annotations = { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' };
     const all = { 'kubernetes.io/hostname': name, 'kubernetes.io/arch': 'amd64', ...labels };
     await this.api.create(PATHS.Node, { apiVersion: 'v1', kind: 'Node', metadata: { name, labels: all, annotations } });
     // The lease lasts, so that a test decides when a node is lost, and need not wait for the controller to notice.
     await this.api.create(LEASES, { metadata: { name }, spec: { holderIdentity: name } });
-    const room = { cpu: '4', memory: '8Gi', pods: '250' };
     await this.report(name, {
       capacity: room,
       allocatable: room,
@@ -134,6 +134,7 @@ export class FaultyNodes {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     const current = (): any => [this.find('Pod', name, namespace)].find((pod) => pod?.metadata.uid === uid);
     const find = (kind: string, wanted: string): any => this.find(kind, wanted, namespace);
+    const podIP = `10.244.${Math.floor(++this.pods / 250)}.${this.pods % 250 + 1}`;
     let reported = '';
     for (await pause(PERIOD); current() !== undefined && !this.isEnded; await pause(PERIOD)) {
       const pod = current();
@@ -149,7 +150,7 @@ export class FaultyNodes {
       const volume = claim?.spec.volumeName;
       const isAttached = this.find('PersistentVolume', volume)?.spec.csi === undefined || this.all('VolumeAttachment').some(({ spec, status }) =>
         spec.source.persistentVolumeName === volume && spec.nodeName === pod.spec.nodeName && status?.attached);
-      const condition = conditionOf(pod, { node, find, isAttached, writer: this.writers.get(volume) });
+      const condition = this.script(pod, { node, find, isAttached, writer: this.writers.get(volume) });
       if (JSON.stringify(condition) === reported) continue;
       if (condition.stage === 'ready' && volume !== undefined) this.writers.set(volume, pod.spec.containers[0].image);
       if (reported === '' && claim?.status.conditions) {
@@ -157,7 +158,7 @@ export class FaultyNodes {
       }
       reported = JSON.stringify(condition);
       for (const event of condition.events ?? []) await this.record(pod, event);
-      await this.api.patch(`${path}/status`, { metadata: { uid }, status: statusOf(pod, condition) });
+      await this.api.patch(`${path}/status`, { metadata: { uid }, status: { podIP, ...statusOf(pod, condition) } });
     }
   }
 

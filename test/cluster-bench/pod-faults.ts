@@ -2,7 +2,7 @@
  * What a kubelet would report of a pod. Nothing runs: Secrets, limits, probes and the securityContext are read from the
  * pod, and its annotations say how its program behaves.
  */
-import { quantityOf } from '../../../src/manifest/quantity';
+import { quantityOf } from '../../src/manifest/quantity';
 
 /** The annotation `bench/program`, as JSON. */
 export interface Program {
@@ -50,6 +50,10 @@ export function programOf({ metadata: { name, annotations } }: any): Program {
 
 export const conditionOf = (pod: any, around: Surroundings): Condition =>
   preparing(pod, around) ?? pulling(pod, around) ?? creating(pod, around) ?? crashing(pod, around) ?? serving(pod, around);
+
+/** Whatever the pod refers to is there, and its program works: only its image can be missing. */
+export const soundCondition = (pod: any, around: Surroundings): Condition =>
+  (pod.spec.containers[0].image.endsWith(':missing') ? pulling(pod, around) : undefined) ?? { stage: 'ready' };
 
 const warning = (reason: string, message: string): Event => ['Warning', reason, message];
 const creatingWith = (...events: Event[]): Condition => ({ stage: 'created', waiting: { reason: 'ContainerCreating' }, events });
