@@ -1,6 +1,7 @@
-import { readFileSync } from 'fs';
+import { readFileSync, renameSync } from 'fs';
 import { join } from 'path';
-import { runCli } from './cli/fake';
+import { runCli, temporaryFolder } from './cli/fake';
+import { runProgram } from './docs/program';
 import { CORE } from '../src/cli/core';
 
 /** Runs the commands in the README and expects the output shown there. A line `...` stands for omitted lines. */
@@ -14,11 +15,25 @@ const commands = blocks('console').flatMap((block) => block.split(/^\$ /m).slice
   return { command, shown };
 }).filter(({ shown }) => shown.length > 0);
 
+const folder = temporaryFolder();
+
+/** Synthesizes the program before and after the edit that the README describes. Their folders stand for the commits. */
+function planOfPullRequest(): string[] {
+  const [program] = blocks('typescript');
+  const [, before, after] = /changes `(.+?)` to `(.+?)`/.exec(README.replace(/\s+/g, ' '))!;
+  process.chdir(folder());
+  runProgram(program);
+  renameSync('dist', 'main');
+  runProgram(program.replace(before, after));
+  return ['plan', 'main', 'dist'];
+}
+
 test.each(commands)('the README shows the output of: $command', ({ command, shown }) => {
-  const folder = process.cwd();
+  const before = process.cwd();
   process.chdir(ROOT);
   try {
-    const printed = runCli(command.replace(/^npx cdk8s-stateful /, '').split(' '), CORE).out.split('\n');
+    const args = command.endsWith(' plan main') ? planOfPullRequest() : command.split(' ').slice(2);
+    const printed = runCli(args, CORE).out.split('\n');
     let at = 0;
     for (const line of shown.filter((each) => each !== '...')) {
       const found = printed.indexOf(line, at);
@@ -26,7 +41,7 @@ test.each(commands)('the README shows the output of: $command', ({ command, show
       at = found + 1;
     }
   } finally {
-    process.chdir(folder);
+    process.chdir(before);
   }
 });
 
