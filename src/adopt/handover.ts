@@ -242,8 +242,12 @@ export function givingBack({ release, marks, moved, isAlone }: Handover, hasOthe
       + `--take-ownership, and in Helm 4 with --force-conflicts: kubectl has written the objects since.${values}`;
     return [{ words }, ...unmarking];
   }
+  const remediation = owner.release === undefined
+    ? ''
+    : ' Leave out install.remediation: after a failed install it would uninstall the objects that Helm has taken back.';
+  const reverting = `Revert your commits to ${ownerTitle(owner)}${images}, all in one commit.${remediation}`;
   return [
-    { words: `Revert your commits to ${ownerTitle(owner)}${images}. Wait until the cluster has them.` },
+    { words: `${reverting} Wait until the cluster has it.` },
     { words: `Resume ${ownerTitle(owner)}.`, commands: resume(owner, release) },
     ...unmarking,
   ];
