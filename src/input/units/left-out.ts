@@ -1,6 +1,7 @@
 /** Findings about units and files that are left out of the proof, each with a command that proves them by hand. */
 import type { Gap } from './repository-files';
 import type { ChartUnit, Rendered, Unit, UnknownUnit } from './unit';
+import { shellWord } from '../../advice/kubectl';
 import type { Diagnostic, Location, NotProved } from '../../manifest/diagnostic';
 import { LEFT_OUT, NOT_RENDERED } from '../../manifest/findings';
 import { counted } from '../../report/layout';
@@ -19,8 +20,9 @@ const leftOut = (notProved: NotProved, file: string, advice: string, verb = 'is'
 export const asNote = (found: Diagnostic): Diagnostic => ({ ...found, rule: LEFT_OUT, severity: 'warning' });
 
 /** The command that shows the unit's objects, or the tool's error. */
-const renderCommand = ({ kind, folder }: Rendered): string =>
-  kind === 'chart' ? `helm template ${folder}` : `kustomize build ${folder}`;
+const renderCommand = (unit: Rendered): string => unit.kind === 'chart'
+  ? ['helm template', shellWord(unit.folder), ...unit.values.map((file) => `--values ${shellWord(file)}`)].join(' ')
+  : `kustomize build ${shellWord(unit.folder)}`;
 
 const proveByHand = (unit: Rendered, options = ''): string =>
   `prove what comes out: ${renderCommand(unit)}${options} | npx cdk8s-stateful prove -`;
