@@ -17,7 +17,7 @@ const shellOf = ({ origin, shell }: Script) => origin === undefined ? shell : /^
 
 /** Adds the `#!` line. library.sh is checked once; for it and its users, its variables count as exported. */
 function forShellcheck(each: Script): string {
-  const usesLibrary = each.text.includes('/library.sh'); // Its own first line has that, too.
+  const usesLibrary = each.text.includes('library.sh'); // Its own first line has that, too.
   const names = usesLibrary ? each.siblings['library.sh'].match(/^\w+(?==)/gm)! : [];
   return `#!/bin/${shellOf(each)}\n${names.map(name => `export ${name}\n`).join('')}${each.text.replace(/^\. .*\/library\.sh"$/m, '')}`;
 }
