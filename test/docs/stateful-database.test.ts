@@ -23,6 +23,11 @@ test.each(properties('src/constructs/stateful-database-props.ts', 'StatefulDatab
   expect(reference).toMatch(new RegExp(`\`${name}[.:\`]`));
 });
 
+test.each(ENGINES)('%s follows the template', (page) => {
+  expect([...read(page).matchAll(/^## (.*)$/gm)].map(([, heading]) => heading))
+    .toEqual(['Connect', 'Failures', 'Defaults', 'Operate', 'Back up and restore', 'Limits']);
+});
+
 test('every engine is in the table, and every page of an engine too', () => {
   const names = [...read('src/constructs/engines/engine.ts').matchAll(/^ {2}public static (\w+)\(/gm)].map(([, name]) => name);
   expect([...read('docs/reference/engines.md').matchAll(/^\| `Engine\.(\w+)`/gm)].map(([, name]) => name).sort()).toEqual(names.sort());

@@ -27,7 +27,7 @@ export class Engine {
    *
    * Needs a Secret with the keys `password` (of the superuser `postgres`) and `replication-password`. Clients write
    * through the Service `<name>-read-write`. The Service `<name>-read-only` leads to any server that is ready, which
-   * may be slightly behind the primary. With certificates, unencrypted connections are refused. `addDatabase` gives
+   * may have stale data. With certificates, unencrypted connections are refused. `addDatabase` gives
    * applications databases and roles of their own.
    *
    * With `failover`, a standby takes over when the primary is lost. Without it, nobody can write while the primary is
@@ -51,11 +51,11 @@ export class Engine {
    *
    * Needs a Secret with the key `password`, for the servers and for Sentinel. Clients have to support Sentinel: they
    * ask the Service `<name>-sentinel`, at port 26379, for the primary of `<name>`, and ask again when they lose the
-   * connection. Clients that only read, and accept slightly old data, can use `<name>-read-only`. `addDatabase` gives
+   * connection. Clients that only read, and accept stale data, can use `<name>-read-only`. `addDatabase` gives
    * applications users with keys and channels of their own.
    *
-   * The primary answers a write before its replicas have it. Use the command `WAIT` for writes that must survive the
-   * loss of the primary.
+   * The primary acknowledges a write before its replicas have it. Use the command `WAIT` for writes that must survive
+   * the loss of the primary.
    *
    * @throws if the number of servers is even, or if the version is older than 7.2
    */
@@ -149,8 +149,8 @@ export class Engine {
   }
 
   /**
-   * MariaDB with Galera: every server has all data and accepts writes. A transaction is answered after all servers have
-   * agreed on it. Clients connect to the Service `<name>-client`, at port 3306, as `root`, or as the roles of
+   * MariaDB with Galera: every server has all data and accepts writes. A transaction is acknowledged after all servers
+   * have agreed on it. Clients connect to the Service `<name>-client`, at port 3306, as `root`, or as the roles of
    * `databases`. If two servers change the same row at the same time, one transaction fails like a deadlock, and the
    * client has to retry it.
    *
@@ -195,8 +195,8 @@ export class Engine {
 
   /**
    * MySQL with group replication: one primary takes all writes, and the servers elect another one if it is lost. A
-   * transaction is answered after a majority has received it. Clients connect to the Service `<name>-read-write`, at
-   * port 3306, which always leads to the current primary. Clients that only read, and accept slightly old data, can use
+   * transaction is acknowledged after a majority has received it. Clients connect to the Service `<name>-read-write`,
+   * at port 3306, which always leads to the current primary. Clients that only read, and accept stale data, can use
    * `<name>-read-only`, at port 3307. Both accept `root` and the roles of `databases`.
    *
    * Needs a Secret with the keys `password` and `replication-password`, which has 32 characters at most.

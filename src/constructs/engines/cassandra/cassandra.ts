@@ -50,7 +50,7 @@ export interface CassandraOptions {
    * Settings in `cassandra.yaml`, such as `{ concurrent_writes: '64' }`. They override the defaults of this library. A
    * change restarts the servers one by one.
    *
-   * @default - the defaults of Cassandra, but a write is on disk before it is answered
+   * @default - the defaults of Cassandra, but a write is on disk before it is acknowledged
    * @see https://cassandra.apache.org/doc/latest/cassandra/managing/configuration/cass_yaml_file.html
    */
   readonly configuration?: { [name: string]: string };

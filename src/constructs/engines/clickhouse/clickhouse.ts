@@ -44,7 +44,7 @@ export interface ClickhouseOptions {
    * defaults of this library. An attribute has an `@`: `{ 'trace_log.@remove': '1' }`. A change restarts the servers
    * one by one.
    *
-   * @default - the defaults of ClickHouse, but an insert is on the disk before it is answered. With a memory limit,
+   * @default - the defaults of ClickHouse, but an insert is on the disk before it is acknowledged. With a memory limit,
    * `max_server_memory_usage` is three quarters of it
    * @see https://clickhouse.com/docs/operations/server-configuration-parameters/settings
    */

@@ -64,7 +64,7 @@ export interface KafkaOptions {
    * library. A change restarts the servers one by one.
    *
    * @default - the defaults of Kafka, but with three copies of each partition, two of which store a record before it is
-   * answered
+   * acknowledged
    * @see https://kafka.apache.org/documentation/#configuration
    */
   readonly configuration?: { [name: string]: string };

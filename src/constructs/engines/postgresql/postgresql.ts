@@ -109,8 +109,8 @@ export interface PostgresqlOptions {
   readonly upgradeFrom?: PostgresqlUpgrade;
 
   /**
-   * A claim for an archive of the write-ahead log. With it, you can restore any point in time since the oldest backup,
-   * not only the backups themselves. Every server mounts the claim, so it has to be ReadWriteMany. Several databases
+   * A claim for an archive of the write-ahead log, for point-in-time recovery to any time since the oldest backup.
+   * Every server mounts the claim, so it has to be ReadWriteMany. Several databases
    * can share it.
    *
    * While the archive does not accept files, the log fills the volume of the primary: monitor `pg_stat_archiver`.
