@@ -14,10 +14,11 @@ const VARIANTS = ENGINES.flatMap(variantsOf);
 const podOf = (objects: any[]): any => objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
 const probesOf = (container: any): any[] => [container.startupProbe, container.livenessProbe, container.readinessProbe].filter(Boolean);
 
-/** The words of a command, with the text of each script in place of its path. */
+/** The words of a command, with the text of each script in place of its path, and of the script that it ends in. */
 function codeOf(objects: any[], words: string[] = []): string {
   const files = Object.assign({}, ...objects.filter(({ kind }) => kind === 'ConfigMap').map(({ data }) => data));
-  return words.map(word => word.startsWith('/') ? files[basename(word)] ?? word : word).join('\n');
+  return words.map(word => word.startsWith('/') ? files[basename(word)] ?? word : word).join('\n')
+    .replace(/exec sh "\$here\/([\w.-]+)" "\$@"/g, (_, name) => files[name]);
 }
 
 /** A shell that waits for the server, programs that reap orphans as PID 1, and images whose entry point is one. */
