@@ -382,8 +382,9 @@ volumes: [${policies.map((policy, index) => `{name: v${index}, storageClassName:
     const source = '{apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: v}';
     expect(notDecided(claim(`${RWO}, dataSource: ${source}`))).toContain('dataSource of the claims data');
     expect(notDecided(claim(`${RWO}, dataSourceRef: ${source}`))).toContain('dataSourceRef of the claims data');
-    expect(notDecided(claim(RWO), '', '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-web-0}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}'))
-      .toEqual(['the class of the claim default/data-web-0, which is given by itself']);
+    const given = (more: string) => `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-web-0}, spec: {${RWO}, ${more} resources: {requests: {storage: 2Gi}}}}`;
+    expect(notDecided(claim(RWO), '', given('storageClassName: other,'))).toEqual(['the class of the claim default/data-web-0, which is given by itself']);
+    expect(notDecided(claim(RWO), '', given(''))).toEqual([]);
     expect(notDecided(claim(RWO), 'volumes: [{name: v, persistentVolumeClaim: {claimName: shared}}]')).toEqual(['where the volume of the claim shared is, which all pods share']);
   });
 });
