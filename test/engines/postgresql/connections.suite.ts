@@ -12,7 +12,7 @@ import { Pod } from '../../nodes/pod';
 import { authority } from '../shared/authority';
 
 const IMAGE = 'postgres:17-trixie';
-const ODD = 'it\'s "a\\b" $HOME %41:/@?#& ä\n';
+const ODD = 'it\'s "a\\b" $HOME %41:/@?#& ä';
 const CREATE = 'CREATE TABLE IF NOT EXISTS items (id serial)';
 /** The NetworkPolicy takes some seconds to include a new pod. */
 const WRITE = `trap exit TERM

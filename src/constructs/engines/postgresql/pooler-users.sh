@@ -13,8 +13,11 @@ trap 'exit 143' TERM INT
 # entries FIELD prints KEY BASE64 for each entry in that field of the object on stdin.
 entries() { sed -n '/^  "'"$1"'": {$/,/^  }/ s/^    "\(.*\)": "\(..*\)",\{0,1\}$/\1 \2/p'; }
 
-# The servers strip the trailing newline that Secrets made from files often have.
-quoted() { printf '"%s"' "$(printf %s "$1" | base64 -d | sed 's/"/""/g')"; }
+# The dot keeps a trailing newline, which the servers take as a part of the password of a role.
+quoted() {
+  text=$({ printf %s "$1" | base64 -d; echo .; } | sed 's/"/""/g')
+  printf '"%s"' "${text%.}"
+}
 
 write_users() {
   config_map=$(api "configmaps/$CONFIG_MAP?pretty=true") && secret=$(api "secrets/$SECRET?pretty=true") || return 1
