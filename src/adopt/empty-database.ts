@@ -19,7 +19,8 @@ import { object, textIf } from '../manifest/values';
 /** The longest name that leaves room for the suffixes of the construct. */
 const MAX_NAME = 37;
 
-export const emptyDatabaseName = ({ name: old }: ChartWorkload): string => `${old.slice(0, MAX_NAME - 5).replace(/-+$/, '')}-next`;
+export const emptyDatabaseName = ({ name: old }: ChartWorkload): string =>
+  `${old.slice(0, MAX_NAME - 5).replace(/-+$/, '')}-next`;
 
 export function emptyDatabase(
   release: Release, servers: readonly ChartWorkload[], result: AsEmptyDatabase,

@@ -37,7 +37,8 @@ const isSet = ({ kind }: JsonObject): boolean => kind === 'StatefulSet';
 export function judge(migration: Migration, sides: Sides, end: Answer, where: ClusterOptions): Judgement {
   // A step adds these passwords. The value is `random` in base64.
   const staying = sides.staying.map((each) => {
-    const keys = migration.generated.filter(({ secret }) => each.kind === 'Secret' && secret === nameOf(each)).map(({ key }) => [key, 'cmFuZG9t']);
+    const keys = migration.generated.filter(({ secret }) => each.kind === 'Secret' && secret === nameOf(each))
+      .map(({ key }) => [key, 'cmFuZG9t']);
     return keys.length === 0 ? each : { ...each, data: { ...object(each, 'data'), ...Object.fromEntries(keys) } };
   });
   const read = (objects: readonly JsonObject[]): ReadResult =>
@@ -113,7 +114,8 @@ function replacing(migration: Migration, sides: Sides, between: Between): Answer
     ...[forth, back].flatMap(refusals),
     ...unsettled(forth),
     ...deleted.map((claim) => `The claim ${claim} would be deleted with its set.`),
-    ...migration.claims.filter((claim) => !mounted.includes(claim)).map((claim) => `No new pod would mount the claim ${claim}.`),
+    ...migration.claims.filter((claim) => !mounted.includes(claim))
+      .map((claim) => `No new pod would mount the claim ${claim}.`),
   ];
   const holds = `plan: deleting the sets deletes no claim, Kubernetes ${forth.kubernetes} accepts the objects of both directions, `
     + `and the new pods mount ${inProse(migration.claims)}.`;

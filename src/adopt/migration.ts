@@ -92,7 +92,8 @@ const names = (sets: readonly JsonObject[]): string => sets.map((set) => shellWo
 
 /** A chart may run a single server as a Deployment. */
 const isDeployment = (set: JsonObject): boolean => set.kind === 'Deployment';
-const titleOf = (set: JsonObject): string => `${isDeployment(set) ? 'deployment' : 'statefulset'} ${shellWord(nameOf(set))}`;
+const titleOf = (set: JsonObject): string =>
+  `${isDeployment(set) ? 'deployment' : 'statefulset'} ${shellWord(nameOf(set))}`;
 
 function podsOf(set: JsonObject): string[] {
   const spec = object(set, 'spec');
@@ -110,7 +111,8 @@ function identity(migration: Migration): Step {
     const images = list(podOf(set), 'containers').map((each) => text(each, 'image'));
     // Without replicas in the manifest, an autoscaler may have set them.
     const [path, value] = spec.replicas === undefined ? ['', ''] : ['{.spec.replicas} ', `${spec.replicas} `];
-    const get = kubectlIn(migration, `get ${titleOf(set)} -o 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
+    const get = kubectlIn(migration, `get ${titleOf(set)} -o`
+      + ` 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
     // The rollback names the images where they can still be pulled.
     const moved = images.some((each) => each.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
     const expected = shellWord(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'));
@@ -121,7 +123,9 @@ function identity(migration: Migration): Step {
       + 'Then make a backup.',
     commands: [
       ...same,
-      ...migration.claims.length === 0 ? [] : [kubectlIn(migration, `get pvc ${migration.claims.map(shellWord).join(' ')}`)],
+      ...migration.claims.length === 0
+        ? []
+        : [kubectlIn(migration, `get pvc ${migration.claims.map(shellWord).join(' ')}`)],
       ...migration.hasTrial ? [`sh ${FILES.run} ${FILES.images} --pull`] : [],
     ],
   };
@@ -129,13 +133,17 @@ function identity(migration: Migration): Step {
 
 function preparation(migration: Migration): Step {
   const passwords = migration.generated.map(({ secret, key }) => {
-    const get = kubectlIn(migration, `get secret ${shellWord(secret)} -o ${shellWord(`go-template={{if not (index .data "${key}")}}missing{{end}}`)}`);
+    const get = kubectlIn(migration, `get secret ${shellWord(secret)} -o`
+      + ` ${shellWord(`go-template={{if not (index .data "${key}")}}missing{{end}}`)}`);
     const patch = kubectlIn(migration, `patch secret ${shellWord(secret)} --patch-file /dev/stdin`);
-    return `{ test "$(${get})" != missing || printf ${shellWord(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1 /dev/urandom | tr -d ' \\n')" | ${patch}; }`;
+    return `{ test "$(${get})" != missing || printf ${shellWord(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1`
+      + ` /dev/urandom | tr -d ' \\n')" | ${patch}; }`;
   });
-  const added = migration.generated.map(({ secret, key }) => ` Add a random ${key} to the Secret ${secret}, unless it has one. If an operator writes that Secret, add it at the source.`).join('');
+  const added = migration.generated.map(({ secret, key }) => ` Add a random ${key} to the Secret ${secret},`
+    + ' unless it has one. If an operator writes that Secret, add it at the source.').join('');
   return {
-    words: `Record the old objects as applied, so that \`kubectl apply\` replaces their fields. No pod restarts.${added}`,
+    words: 'Record the old objects as applied, so that `kubectl apply` replaces their fields.'
+      + ` No pod restarts.${added}`,
     commands: [
       kubectlIn(migration, `apply set-last-applied --create-annotation -f ${FILES.back}`),
       ...passwords,
@@ -147,7 +155,8 @@ function ready(migration: Migration, set: JsonObject): string {
   const spec = object(set, 'spec');
   // `rollout status` refuses this strategy.
   return object(spec, 'updateStrategy').type === 'OnDelete'
-    ? kubectlIn(migration, `wait statefulset ${shellWord(nameOf(set))} '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`)
+    ? kubectlIn(migration, `wait statefulset ${shellWord(nameOf(set))}`
+      + ` '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`)
     : kubectlIn(migration, `rollout status ${titleOf(set)}`);
 }
 
@@ -201,13 +210,17 @@ function allBut(later: readonly JsonObject[], sets: readonly JsonObject[]): stri
  */
 function unblock(migration: Migration, set: JsonObject): string[] {
   const field = (path: string): string => `$(${kubectlIn(migration, `get ${titleOf(set)} -o 'jsonpath={${path}}'`)})`;
-  const selector = `"statefulset.kubernetes.io/pod-name in (${podsOf(set).join()}),controller-revision-hash!=$revision"`;
-  const states = '\'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status} {.metadata.name}{"\\n"}{end}\'';
+  const selector = '"statefulset.kubernetes.io/pod-name in'
+    + ` (${podsOf(set).join()}),controller-revision-hash!=$revision"`;
+  const states = '\'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}'
+    + ' {.metadata.name}{"\\n"}{end}\'';
   return [
-    kubectlIn(migration, `wait ${titleOf(set)} "--for=jsonpath={.status.observedGeneration}=${field('.metadata.generation')}"`),
+    kubectlIn(migration, `wait ${titleOf(set)}`
+      + ` "--for=jsonpath={.status.observedGeneration}=${field('.metadata.generation')}"`),
     `revision=${field('.status.updateRevision')}`,
     `stuck=$(${kubectlIn(migration, `get pod -l ${selector} -o ${states}`)} | sed '/^True/d; s/.* //')`,
-    `{ test -z "$stuck" || echo "$stuck" | xargs ${kubectlIn(migration, 'delete pod --ignore-not-found --wait=false')}; }`,
+    '{ test -z "$stuck" || echo "$stuck" | xargs'
+      + ` ${kubectlIn(migration, 'delete pod --ignore-not-found --wait=false')}; }`,
   ];
 }
 
@@ -220,7 +233,8 @@ function replacing(
   moveFile: string,
 ): Step[] {
   const pods = [...new Set([...migration.old, ...migration.new].flatMap(podsOf))];
-  const gone = (seconds: number): string => kubectlIn(migration, `wait pod ${pods.map(shellWord).join(' ')} --for=delete --timeout=${seconds}s`);
+  const gone = (seconds: number): string =>
+    kubectlIn(migration, `wait pod ${pods.map(shellWord).join(' ')} --for=delete --timeout=${seconds}s`);
   const deployments = migration.old.filter(isDeployment);
   const sets =
     [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
@@ -244,7 +258,8 @@ function replacing(
         ...direction.beforeStop ?? [],
         kubectlIn(migration, `delete statefulset ${names(sets)} --ignore-not-found`),
         // The names of its pods are not known, so the Deployment itself has to wait for them.
-        ...deployments.map((each) => kubectlIn(migration, `delete ${titleOf(each)} --ignore-not-found --cascade=foreground`)),
+        ...deployments.map((each) => kubectlIn(migration, `delete ${titleOf(each)} --ignore-not-found`
+          + ' --cascade=foreground')),
         ...direction.whileStopping ?? [],
         gone(600),
       ],

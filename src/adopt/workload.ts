@@ -62,7 +62,8 @@ export function workloads(
 }
 
 const metadataProps = (raw: JsonObject, known: JsonObject = {}): Props => {
-  const [labels, annotations] = ['labels', 'annotations'].map((field) => withoutOwner(object(object(raw, 'metadata'), field)));
+  const [labels, annotations] = ['labels', 'annotations']
+    .map((field) => withoutOwner(object(object(raw, 'metadata'), field)));
   return { labels: unlessEmpty(beyond(labels, known)), annotations: unlessEmpty(annotations) as Value };
 };
 

@@ -40,6 +40,7 @@ export function takeExporter(server: ChartWorkload, usual: RegExp): boolean {
 
 /** Runs a command only if the pod runs. A pod that cannot be asked for is an error, and not a missing one. */
 export function ifRunning(server: ChartWorkload, pod: string, command: string): string {
-  const get = kubectlIn(server, `get pod ${shellWord(pod)} --ignore-not-found -o 'jsonpath={.metadata.deletionTimestamp}{.status.phase}'`);
+  const get = kubectlIn(server, `get pod ${shellWord(pod)} --ignore-not-found -o`
+    + ' \'jsonpath={.metadata.deletionTimestamp}{.status.phase}\'');
   return `state=$(${get}) && { test "$state" != Running || ${command}; }`;
 }

@@ -74,7 +74,8 @@ export function newSecret(server: ChartWorkload, kind: 'credentials' | 'tls', ke
   return { [`${kind}SecretName`]: commented(`Create it first, with ${keys}.`, name) };
 }
 
-export const newCertificate = (server: ChartWorkload): Props => newSecret(server, 'tls', 'the keys tls.crt, tls.key and ca.crt');
+export const newCertificate = (server: ChartWorkload): Props =>
+  newSecret(server, 'tls', 'the keys tls.crt, tls.key and ca.crt');
 
 /**
  * Marks what only the scripts of a chart and its image need.

@@ -14,7 +14,8 @@ export const CONFIGURATION = '/opt/bitnami/elasticsearch/config';
 
 export const isSecure = (server: ChartWorkload): boolean => isYes(server.peek('ELASTICSEARCH_ENABLE_SECURITY'));
 
-const hasHttps = (server: ChartWorkload): boolean => isSecure(server) && isYes(server.peek('ELASTICSEARCH_ENABLE_REST_TLS') ?? 'yes');
+const hasHttps = (server: ChartWorkload): boolean =>
+  isSecure(server) && isYes(server.peek('ELASTICSEARCH_ENABLE_REST_TLS') ?? 'yes');
 
 export const urlOf = (server: ChartWorkload): string =>
   `${hasHttps(server) ? 'https' : 'http'}://127.0.0.1:${Number(server.peek('ELASTICSEARCH_HTTP_PORT_NUMBER') ?? 9200)}`;

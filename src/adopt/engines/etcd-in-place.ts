@@ -23,7 +23,8 @@ export const OF_SCRIPTS = /ETCD_(?:ON_K8S|START_FROM_SNAPSHOT|INIT_SNAPSHOTS?_\w
 
 export const dataPathOf = (server: ChartWorkload): string => server.peek('ETCD_DATA_DIR') ?? '/bitnami/etcd/data';
 
-const portOf = (server: ChartWorkload): string | undefined => /^http:\/\/0\.0\.0\.0:(\d+)$/.exec(server.peek('ETCD_LISTEN_CLIENT_URLS') ?? '')?.[1];
+const portOf = (server: ChartWorkload): string | undefined =>
+  /^http:\/\/0\.0\.0\.0:(\d+)$/.exec(server.peek('ETCD_LISTEN_CLIENT_URLS') ?? '')?.[1];
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function obstacleOf(server: ChartWorkload): string | undefined {

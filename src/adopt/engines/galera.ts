@@ -102,7 +102,9 @@ function leaveFirst(server: ChartWorkload): string[] {
     `{ test "\${replicas:-0}" -le ${ordinal} || ${kubectlIn(server, `scale ${set} --replicas=${ordinal}`)}; }`,
     kubectlIn(server, `wait pod ${shellWord(pod)} --for=delete --timeout=600s`),
   ]).slice(1).reverse().flat();
-  return steps.length === 0 ? [] : [`replicas=$(${kubectlIn(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];
+  return steps.length === 0
+    ? []
+    : [`replicas=$(${kubectlIn(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];
 }
 
 const moveBack = (server: ChartWorkload): string => `if [ -e /volume/guarded ] && [ -e "$DATA/mysql/wsrep_allowlist.frm" ]; then

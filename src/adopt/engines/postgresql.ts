@@ -160,7 +160,8 @@ function noteOtherParameters(servers: readonly ChartWorkload[], all: readonly Se
 /** Standbys verify the certificate of the primary, which those of the chart do not. */
 function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): Step {
   const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}`;
-  const get = (field: string): string => kubectlIn(primary, `get secret ${shellWord(secret)} -o ${shellWord(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`);
+  const get = (field: string): string => kubectlIn(primary, `get secret ${shellWord(secret)} -o`
+    + ` ${shellWord(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`);
   return {
     words: `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that name. `
       + 'Those that the chart generates lack it, so issue a new one.',

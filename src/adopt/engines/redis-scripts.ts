@@ -36,7 +36,8 @@ exec "$cli" --raw -h 127.0.0.1 -p "$port" $tls "$@"`;
 const library = (server: ChartWorkload, { prefix, port }: OldServers): string => String.raw`set -eu
 fail() { echo "$*" >&2; exit 1; }
 client=${shellWord(client(prefix))}
-at() { pod=$1; shift; ${kubectlIn(server, `exec "$pod" -c ${prefix.toLowerCase()} -- sh -c "$client" client "$@"`)} | tr -d '\r'; }
+at() { pod=$1; shift; ${kubectlIn(server, `exec "$pod" -c ${prefix.toLowerCase()} -- sh -c`
+  + ' "$client" client "$@"')} | tr -d '\r'; }
 ask() { pod=$1; shift; at "$pod" ${shellWord(port)} 6379 "$@"; }
 must() { answer=$(ask "$@"); [ "$answer" = OK ] || fail "$*: $answer"; }
 field() { ask "$1" info "$2" | sed -n "s/^$3://p"; }`;
@@ -68,7 +69,8 @@ export const stopScript = (server: ChartWorkload, old: OldServers): string => St
 first=${shellWord(server.pods[0])}
 ready= waiting=
 for pod in ${server.pods.map(shellWord).join(' ')}; do
-  state=$(${kubectlIn(server, 'get pod "$pod" --ignore-not-found -o \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'')})
+  state=$(${kubectlIn(server, 'get pod "$pod" --ignore-not-found -o'
+    + ' \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'')})
   case $state in True) ready="$ready $pod" ;; False) waiting=$pod ;; esac
 done
 if [ -z "$ready" ] && [ -n "$waiting" ] && [ "$#" = 0 ]; then fail "$waiting is not ready, so its latest writes cannot be saved. Wait for it."; fi
@@ -92,7 +94,8 @@ for each in $ready; do
 done
 keys=$(ask "$primary" info keyspace)
 case $keys in *Keyspace*) ;; *) fail "$primary does not tell its keys." ;; esac
-echo "$keys" | ${COUNT} | ${kubectlIn(server, `exec -i "$first" -c ${old.prefix.toLowerCase()} -- sh -c ${shellWord(`cd ${shellWord(old.data)} 2> /dev/null || cd /data; cat > ${MARK}`)}`)}
+echo "$keys" | ${COUNT} | ${kubectlIn(server, `exec -i "$first" -c ${old.prefix.toLowerCase()} -- sh -c`
+  + ` ${shellWord(`cd ${shellWord(old.data)} 2> /dev/null || cd /data; cat > ${MARK}`)}`)}
 echo "Writes have stopped at offset $offset."
 `;
 
@@ -101,7 +104,8 @@ echo "Writes have stopped at offset $offset."
  */
 export const hurryScript = (server: ChartWorkload, old: OldServers, sentinelPort: string): string => String.raw`${library(server, old)}
 for each in ${server.pods.map(shellWord).join(' ')}; do
-  until state=$(${kubectlIn(server, 'get pod "$each" --ignore-not-found -o \'jsonpath=at {.metadata.deletionTimestamp}\'')}) && [ "$state" != 'at ' ]; do sleep 1; done
+  until state=$(${kubectlIn(server, 'get pod "$each" --ignore-not-found -o \'jsonpath=at'
+    + ' {.metadata.deletionTimestamp}\'')}) && [ "$state" != 'at ' ]; do sleep 1; done
   if [ -n "$state" ]; then { at "$each" ${shellWord(sentinelPort)} 26379 shutdown; ask "$each" shutdown; } > /dev/null 2>&1 & fi
 done
 wait

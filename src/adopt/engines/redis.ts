@@ -76,11 +76,13 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
   };
   if (storage === undefined) return cache(common, password !== undefined, certificate !== undefined, hasMetrics);
   if (!old.isAppendOnly && settings.single.save === '') {
-    primary.account.note(primary.set, 'save', 'open', 'the server saves nothing, but the steps leave it a dump.rdb that it loads at each start. Delete that file after the last step');
+    primary.account.note(primary.set, 'save', 'open', 'the server saves nothing,'
+      + ' but the steps leave it a dump.rdb that it loads at each start. Delete that file after the last step');
   }
   const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}${sentinel?.domain ? `.${sentinel.domain}` : ''}`;
   const owner = ownerOf(primary);
-  const loading = [...settings.lines, ...Object.entries(settings.single).map((each) => each.join(' '))].filter((line) => LOADING.test(line));
+  const loading = [...settings.lines, ...Object.entries(settings.single).map((each) => each.join(' '))]
+    .filter((line) => LOADING.test(line));
   return {
     ...common,
     credentials: password && { password },

@@ -27,7 +27,8 @@ export function sameUser(server: ChartWorkload): JsonObject {
 }
 
 /** With OnDelete or a partition, old pods would stay. */
-export const isReplacedWhileRunning = ({ set, spec }: ChartWorkload): boolean => set.kind === 'StatefulSet' && spec.updateStrategy === undefined;
+export const isReplacedWhileRunning = ({ set, spec }: ChartWorkload): boolean =>
+  set.kind === 'StatefulSet' && spec.updateStrategy === undefined;
 
 /** Otherwise a probe must not wait for the other servers: after a stop of all, they would never be created. */
 export const startsTogether = ({ spec }: ChartWorkload): boolean => spec.podManagementPolicy === 'Parallel';
