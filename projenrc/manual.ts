@@ -1,5 +1,6 @@
 /** The tables of the manual that are made from the code. */
 import { Command } from 'commander';
+import { FEATURE_NAMES, featureRows } from './engine-features';
 import { read } from './files';
 import type { Files } from './generators';
 import { COMMANDS, type Invocation } from '../src/cli/commands';
@@ -10,6 +11,7 @@ import { SCENARIOS } from '../src/prove/question/scenarios';
 type Row = readonly string[];
 
 const COMMAND_LINE = 'docs/reference/command-line.md';
+const ENGINES = 'docs/reference/engines.md';
 const RULES = 'docs/reference/guarantees/README.md';
 
 const code = (text: string): string => `\`${text}\``;
@@ -69,10 +71,11 @@ const TABLES: Readonly<Record<string, () => string>> = {
   settings: settingsTable,
   scenarios: scenariosTable,
   rules: rulesTable,
+  features: () => table(['engine', ...FEATURE_NAMES.map(code)], featureRows()),
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
-export const manualPages = (): Files => Object.fromEntries([COMMAND_LINE, RULES].map((path) => [
+export const manualPages = (): Files => Object.fromEntries([COMMAND_LINE, ENGINES, RULES].map((path) => [
   path,
   read(path).replace(/(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g, (_, start, name, end) =>
     `${start}\n${TABLES[name]()}\n${end}`),

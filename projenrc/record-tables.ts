@@ -42,13 +42,13 @@ function tablesOf(runs: readonly Run[]): { readonly [name: string]: string } {
     [disaster.name, ...tried.map(target => appliesTo(target, disaster) ? cellOf(of('disasters', target.server, disaster.name)) : '')]));
   const illegal = (some: readonly Run[], key: 'swaps' | 'reads'): number => some.filter(run => run[key] === 'Illegal').length;
   return {
-    restarts: table(['server', ...RESTARTS, 'other events', 'writes answered', 'lost'], servers('restarts').map((server) => {
+    restarts: table(['server', ...RESTARTS, 'other events', 'writes acknowledged', 'lost'], servers('restarts').map((server) => {
       const own = of('restarts', server);
       const others = cellOf(own.filter(({ event }) => !RESTARTS.includes(event)).map(run => ({ ...run, pause: undefined })));
       return [server, ...RESTARTS.map(event => cellOf(of('restarts', server, event))), others, sum(own, 'answered'), sum(own, 'lost')];
     })),
     disasters: [disasters, ...untried.length > 0 ? [`Not run on real nodes: ${untried.map(({ server }) => server).join(', ')}.`] : []].join('\n\n'),
-    histories: table(['server', 'histories', 'not judged', 'calls', 'writes answered', 'lost', 'swaps not linearizable', 'with stale reads'],
+    histories: table(['server', 'histories', 'not judged', 'calls', 'writes acknowledged', 'lost', 'swaps not linearizable', 'with stale reads'],
       servers('disasters').map((server) => {
         const own = of('disasters', server);
         const unjudged = own.filter(({ calls }) => calls === undefined).length;
@@ -58,7 +58,7 @@ function tablesOf(runs: readonly Run[]): { readonly [name: string]: string } {
       const { lost, swaps, reads } = of('anomalies', undefined, event).at(-1)!;
       return [event, lost ?? 'not judged', swaps ?? '', reads ?? ''];
     })),
-    failover: table(['event', 'runs that passed, pause', 'writes answered', 'lost'], events('failover').map((event) => {
+    failover: table(['event', 'runs that passed, pause', 'writes acknowledged', 'lost'], events('failover').map((event) => {
       const own = of('failover', undefined, event);
       return [event, cellOf(own), sum(own, 'answered'), sum(own, 'lost')];
     })),

@@ -23,7 +23,7 @@ test.each(jobs.publish.steps.filter(({ name }) => name !== undefined))('the rele
 
 test('after the first release, the pages install from npm', () => {
   const git = (...args: string[]): string => execFileSync('git', args, { cwd: folder(), encoding: 'utf8' });
-  const pages = ['docs/how-to/pull-request.md', 'README.md', 'docs/how-to/install.md', 'docs/tutorials/first-database.md'];
+  const pages = ['docs/how-to/review-a-change.md', 'README.md', 'docs/how-to/install.md', 'docs/tutorials/first-database.md'];
   const copies = pages.map((_, n) => join(folder(), `${n}.md`));
   pages.forEach((page, n) => writeFileSync(copies[n], read(page)));
   git('init', '--quiet');

@@ -30,7 +30,7 @@ test.each(ENGINES)('%s follows the template', (page) => {
 
 test('every engine is in the table, and every page of an engine too', () => {
   const names = [...read('src/constructs/engines/engine.ts').matchAll(/^ {2}public static (\w+)\(/gm)].map(([, name]) => name);
-  expect([...read('docs/reference/engines.md').matchAll(/^\| `Engine\.(\w+)`/gm)].map(([, name]) => name).sort()).toEqual(names.sort());
+  expect(names.filter((name) => !read('docs/reference/engines.md').includes(`\`Engine.${name}\``))).toEqual([]);
   expect(ENGINES.filter((page) => !read('docs/reference/engines.md').includes(page.slice('docs/reference/'.length)))).toEqual([]);
 });
 

@@ -6,8 +6,8 @@ import { load } from 'js-yaml';
 import { installed } from './shared/servers';
 import { blocksOf } from '../docs/page';
 
-/** Tests the alerts of docs/how-to/watch-a-database.md with the rule tester of Prometheus. */
-const PAGE = readFileSync(join(__dirname, '../../docs/how-to/watch-a-database.md'), 'utf8');
+/** Tests the alerts of docs/how-to/run-a-database.md with the rule tester of Prometheus. */
+const PAGE = readFileSync(join(__dirname, '../../docs/how-to/run-a-database.md'), 'utf8');
 const { spec: RULES } = load(blocksOf(PAGE).find(({ name }) => name === 'alerts')!.text) as any;
 
 /** The time of the check, in minutes since 1970. Each series is constant until then. */

@@ -104,7 +104,7 @@ export interface PostgresqlOptions {
    * needs room for a second copy, because the old data stay. Not with `failover`.
    *
    * @default - a server refuses the data of another major release
-   * @see docs/how-to/upgrade-postgresql.md
+   * @see docs/reference/engines/postgresql.md
    */
   readonly upgradeFrom?: PostgresqlUpgrade;
 

@@ -1,0 +1,47 @@
+import { type Chart, Cron, Size, Testing } from 'cdk8s';
+import { StatefulDatabase, type StatefulDatabaseProps } from '../src';
+import { PersistentVolumeClaim } from '../src/constructs/kplus';
+import { ENGINES } from '../test/engines';
+import { type Descriptor, engineOf, secretsOf } from '../test/engines/shared/descriptor';
+
+type Use = (engine: Descriptor, chart: Chart) => unknown;
+
+const databaseOf = (engine: Descriptor, chart: Chart, props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase =>
+  new StatefulDatabase(chart, 'db', {
+    engine: engineOf(engine, { databases: [{ name: 'shop', credentialsSecretName: 'shop' }] }),
+    replicas: 3,
+    storage: Size.gibibytes(1),
+    ...secretsOf(engine),
+    tlsSecretName: 'certificate',
+    ...props,
+  });
+
+/** A use of each feature, which an engine without it refuses. */
+const FEATURES: Readonly<Record<string, Use>> = {
+  addDatabase: (engine, chart) => databaseOf(engine, chart).addDatabase('stock'),
+  databases: (engine, chart) => databaseOf(engine, chart).clientEnvironment('shop'),
+  backup: (engine, chart) => databaseOf(engine, chart, {
+    backup: { schedule: Cron.daily(), claim: PersistentVolumeClaim.fromClaimName(chart, 'Backups', 'backups') },
+  }),
+  metrics: (engine, chart) => databaseOf(engine, chart, { metrics: true }),
+};
+
+const REFUSAL = /cannot (?:declare|apply) databases|has no backup of its own|has no exporter/;
+
+function has(engine: Descriptor, use: Use): boolean {
+  try {
+    use(engine, Testing.chart());
+    return true;
+  } catch (error) {
+    if (REFUSAL.test((error as Error).message)) return false;
+    throw error;
+  }
+}
+
+export const FEATURE_NAMES: readonly string[] = Object.keys(FEATURES);
+
+/** For each engine a link to its page, and "yes" or "no" for each feature. */
+export const featureRows = (): string[][] => ENGINES.map((engine) => [
+  `[\`Engine.${engine.name}\`](engines/${engine.name === 'elasticsearch' ? 'opensearch' : engine.name}.md)`,
+  ...Object.values(FEATURES).map((use) => has(engine, use) ? 'yes' : 'no'),
+]);
