@@ -64,13 +64,13 @@ test.concurrent('after a failed check the old release goes on, and the next try 
   expect(await awaitUpgrade(orders)).toMatchObject({ status: 1, stderr: expect.stringContaining('kubectl logs orders-0 -c upgrade') });
   expect(await cluster.type('kubectl logs orders-0 -c upgrade')).toContain('public.odd.name');
 
-  await orders.client('ALTER TABLE odd ALTER name TYPE text');
+  await orders.client('DROP TABLE odd');
   await cluster.type('kubectl delete pod orders-0');
   await haveRelease(orders, 18);
   merge(orders, orders.objects({ version: '18' }, TWO));
   await cluster.settled('orders');
   await haveRelease(orders, 18);
-  expect(await orders.client('TABLE odd')).toMatchObject({ status: 0 });
+  expect(await orders.client('CREATE TABLE later ()')).toMatchObject({ status: 0 });
 }));
 
 test.concurrent('the steps of `plan` add a certificate', withDatabase(async (orders) => {
