@@ -68,10 +68,8 @@ data:
     \if :backup
     SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec
     ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
-    ALTER ROLE backup SET default_transaction_read_only = on;
-    ALTER ROLE backup SET lo_compat_privileges = on;
-    GRANT pg_read_all_data TO backup;
-    GRANT SELECT ON pg_authid TO backup;
+    ALTER ROLE backup SET default_transaction_read_only = on; ALTER ROLE backup SET lo_compat_privileges = on;
+    GRANT pg_read_all_data TO backup; GRANT SELECT ON pg_authid TO backup;
     SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
     \endif
     SQL
@@ -445,7 +443,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 843afdcbcaf102a51a37b4b644fb376bee9132dc52aa94d61a5e84e51de33ca6
+        cdk8s-stateful/scripts: 99c788ec9cb2b2741691f208d01178a13c766f0238c0f632601f4d40c6cb3b0e
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -1132,9 +1130,12 @@ spec:
               WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database() AND f[3] <> pg_get_userbyid(datdba)
               UNION ALL SELECT 'The access is not ' || f[4] || '.' FROM lines, pg_database
               WHERE f[1:3] = ARRAY['grant', session_user::text, datname::text] AND datname = current_database()
-              AND NOT pg_has_role(datdba, 'USAGE') AND f[4] IS DISTINCT FROM (
-                SELECT CASE WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
-                FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user);
+              AND f[4] IS DISTINCT FROM (
+                SELECT CASE WHEN pg_has_role(datdba, 'USAGE') THEN 'owner'
+                  WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
+                FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user)
+              UNION ALL SELECT rolname || ' is not revoked.' FROM lines, pg_roles
+              WHERE f = ARRAY['revoked', rolname::text] AND rolcanlogin;
               SQL
                 ) || return 1
                 echo "$lacks"

@@ -21,7 +21,8 @@ function withDatabase(check: (orders: Database) => Promise<void>): () => Promise
   };
 }
 
-const planFrom = (old: object[], written: object[]) => planOf(Yaml.stringify(...old), Yaml.stringify(...written));
+const withoutClient = (objects: any[]): any[] => objects.filter(({ kind }) => kind !== 'Pod');
+const planFrom = (old: any[], written: any[]) => planOf(Yaml.stringify(...withoutClient(old)), Yaml.stringify(...withoutClient(written)));
 
 async function haveRelease(orders: Database, release: number): Promise<void> {
   for (const ordinal of [0, 1]) await orders.answers(ordinal, RELEASE, String(release));
@@ -32,7 +33,7 @@ async function haveRelease(orders: Database, release: number): Promise<void> {
 const awaitUpgrade = (orders: Database) => orders.cluster.run('awaits', orders.objects(UPGRADE, TWO).find(({ kind }) => kind === 'Job').spec.template);
 
 /** The pod of the client stays as it is. */
-const merge = ({ cluster }: Database, objects: any[]): void => cluster.apply(objects.filter(({ kind }) => kind !== 'Pod'));
+const merge = ({ cluster }: Database, objects: any[]): void => cluster.apply(withoutClient(objects));
 
 test.concurrent('one merge upgrades to the next release, and one command goes back', withDatabase(async (orders) => {
   await orders.client('CREATE TABLE before AS SELECT generate_series(1, 1000) AS number');
