@@ -22,7 +22,7 @@ The answer of \`plan\` when a property of a running \`StatefulDatabase\` with th
 | - | it does not apply, or synthesis refuses it |
 
 For \`replicas\`, "added" is two more servers and "removed" two fewer. For \`databases\`, "changed" is another name. For \`version\`, it stays within one major
-version. Only some of these edits have been made on running servers: for PostgreSQL \`initialStorage\`, \`upgradeFrom\`, \`tlsSecretName\` and \`databases\`.
+version. Few of these edits are tested on running servers: [those of PostgreSQL](../../test/engines/postgresql/edits.suite.ts), and new accounts.
 `;
 
 const line = (...cells: readonly string[]): string => `| ${cells.join(' | ')} |`;

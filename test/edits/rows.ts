@@ -106,6 +106,7 @@ export const OPTIONS: { readonly [Name in Descriptor['name']]?: readonly [type: 
     configuration: setting('maxmemory-policy', 'allkeys-lru', 'allkeys-lfu'),
     configurationLines: { values: [['timeout 1'], ['timeout 2']] },
     sentinel: { values: [false] },
+    standalone: { values: [true], props: { replicas: 1 } },
     primaryName: { values: ['a', 'b'] },
     domain: { values: ['a.svc', 'b.svc'] },
     authentication: { values: [false], options: { sentinel: false }, along: { credentialsSecretName: undefined } },
