@@ -79,6 +79,7 @@ data:
     }
 
     apply() {
+      if [ ! -e /accounts/admin/password ] && [ -z "${POSTGRES_PASSWORD:-}" ]; then return 0; fi
       superuser_password=$({ password_of admin/password || printenv POSTGRES_PASSWORD; } | tr -d '\r')
       replication_password=$(password_of admin/replication-password || printenv REPLICATION_PASSWORD)
       export superuser_password replication_password
@@ -443,7 +444,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 99c788ec9cb2b2741691f208d01178a13c766f0238c0f632601f4d40c6cb3b0e
+        cdk8s-stateful/scripts: a2d811be0e6f7c420b94c37f3d5688a82e52c36ba4e41166a73151da7732c819
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql

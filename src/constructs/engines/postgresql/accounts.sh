@@ -57,8 +57,9 @@ SQL
 }
 
 apply() {
-  # Strip the trailing newline that Secrets made from files often have, as initdb and psql do. Pods of releases before
-  # 1.2.0 have only the variables.
+  # Pods of releases before 1.2.0 have only the variables, and without failover only in their init container.
+  if [ ! -e /accounts/admin/password ] && [ -z "${POSTGRES_PASSWORD:-}" ]; then return 0; fi
+  # Strip the trailing newline that Secrets made from files often have, as initdb and psql do.
   superuser_password=$({ password_of admin/password || printenv POSTGRES_PASSWORD; } | tr -d '\r')
   replication_password=$(password_of admin/replication-password || printenv REPLICATION_PASSWORD)
   export superuser_password replication_password
