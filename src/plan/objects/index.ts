@@ -35,8 +35,11 @@ const RULES: readonly Rule[] = [
   replacedClaim, lostClaims, removedContainer, emptied, servers, lostPods, lostBackends, missingClaims, stuck,
   noPodStarts, releasedVolume, unbound, removed, removedApplier, removedClaim, keptClaim, rollout, inPlace, scaling,
   configuration, autoscaler, budget, removedResource, keptResource, changedResource, createdResource, cronJob, newJob,
-  pinnedVolume, grownClaim,
+  pinnedVolume,
 ];
+
+/** These rules speak of an object that is applied as written, so only if no other one has spoken. */
+const PLAIN_RULES: readonly Rule[] = [newWorkload, grownClaim];
 
 type Effects = Pick<ObjectPlan, 'where' | 'changes' | 'consequences' | 'restarts' | 'data'>;
 
@@ -63,9 +66,9 @@ export function effectsOn(change: ObjectChange, refusal: Consequence | undefined
   const { applied, storage, surroundings } = change;
   const { old, new: written, before, asked, after } = applied;
   const said = RULES.flatMap((rule) => rule(change) ?? []);
-  const others = said.length > 0 ? said : [newWorkload(change) ?? []].flat();
   const standing = isForced(change) ? undefined : refusal;
   const now = [standing, recreated(change), notApplied(change)].flatMap((each) => each ?? []);
+  const others = said.length + now.length > 0 ? said : PLAIN_RULES.flatMap((rule) => rule(change) ?? []);
   const found = standing === undefined
     ? sorted([...now, ...others])
     : withPreparations([...now, ...sorted(others).map((each) => ({ ...each, afterSteps: true as const }))]);
