@@ -5,8 +5,7 @@ import { AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { Api } from './api';
 import type { Gates } from '../../src/kubernetes/gates';
-import { pause } from '../nodes/processes';
-import { spawnTied } from '../nodes/processes';
+import { pause, spawnTied } from '../nodes/processes';
 
 const USER = 'admin';
 

@@ -5,9 +5,9 @@ import { ApiObject, App, Chart, Include, Size, Testing, Yaml } from 'cdk8s';
 import * as plus33 from 'cdk8s-plus-33';
 import { IConstruct } from 'constructs';
 import { admitted, deployment, named, orders, podSpecOf, template, variablesOf } from './clients';
-import { refusals } from '../constructs/support';
 import { AnyRelease, Credentials, Engine, Peer, StatefulDatabase, StatefulWorkload } from '../../src';
 import * as plus28 from '../../src/constructs/kplus';
+import { refusals } from '../constructs/support';
 
 const chartIn = (namespace?: string, app: App = Testing.app(), id = namespace ?? 'chart') => new Chart(app, id, { namespace });
 const metadata = { name: 'api' };

@@ -3,11 +3,11 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { Chart, JsonPatch, Testing, Yaml } from 'cdk8s';
 import { admitted, deployment, named, orders, podSpecOf, variablesOf } from './clients';
-import { refusals } from '../constructs/support';
 import { MigrationOptions } from '../../src';
 import { CORE } from '../../src/cli/core';
 import * as kplus from '../../src/constructs/kplus';
 import { runCli } from '../cli/fake';
+import { refusals } from '../constructs/support';
 
 function release(image: string, options: Partial<MigrationOptions> = {}, env?: object[]): any[] {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });

@@ -1,7 +1,7 @@
 import { Chart, Testing } from 'cdk8s';
 import { admitted, deployment, named, orders, variablesOf } from './clients';
-import { refusals } from '../constructs/support';
 import { Engine, PoolerOptions, PoolMode, StatefulDatabase } from '../../src';
+import { refusals } from '../constructs/support';
 
 function pooled(more: (servers: StatefulDatabase, chart: Chart) => void, options?: PoolerOptions, props = {}): any[] {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
