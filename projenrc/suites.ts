@@ -161,7 +161,7 @@ export const SUITES: readonly Suite[] = [
     checks: 'PostgreSQL 15, 17 and 18, on real nodes',
     when: 'nightly',
     minutes: 30,
-    needs: ['nodes', 'go'],
+    needs: ['nodes', 'go', 'argocd', 'redis'],
     files: ['engines/postgresql/!(disasters|failover*).suite.ts'],
   },
   {
@@ -169,7 +169,7 @@ export const SUITES: readonly Suite[] = [
     checks: '[the other engines](../docs/reference/engines.md), on real nodes',
     when: 'nightly',
     minutes: 300,
-    needs: SERVERS,
+    needs: [...SERVERS, 'argocd', 'redis'],
     files: ['engines/*.suite.ts', 'engines/!(postgresql)/!(disasters).suite.ts'],
     jobs: 8,
   },

@@ -1,11 +1,11 @@
 import { mongodb } from './descriptor';
 import { mongodbImage } from './images';
-import { SET, testAccounts } from '../shared/accounts';
+import { AccountsSubject, SET, testAccounts, testUnderArgoCd } from '../shared/accounts';
 
 const mongosh = (script: string) => `HOME=/tmp mongosh --quiet "$MONGODB_URI" -u "$MONGODB_USER" -p "$MONGODB_PASSWORD" --eval '${script}'`;
 const count = mongosh('db.items.countDocuments()');
 
-testAccounts({
+const SUBJECT: AccountsSubject = {
   descriptor: mongodb,
   imageOf: mongodbImage,
   // A collection is created with its first document. The pause leaves CPU time for others than mongosh.
@@ -16,4 +16,8 @@ testAccounts({
     await trial.cluster.untilSucceeds('root has it', () => trial.run('writer', count, { MONGODB_USER: 'root', MONGODB_PASSWORD: password }), 3);
     expect(trial.lines('failed')).toEqual([]);
   }),
-});
+};
+
+describe('a replica set', () => testAccounts(SUBJECT));
+
+testUnderArgoCd(SUBJECT);

@@ -1,7 +1,7 @@
 import { postgresql } from './descriptor';
 import { postgresqlImage } from './images';
 import { Access } from '../../../src';
-import { AccountsSubject, AccountsTrial, SET, testAccounts } from '../shared/accounts';
+import { AccountsSubject, AccountsTrial, SET, testAccounts, testUnderArgoCd } from '../shared/accounts';
 
 const psql = (statement: string) => `psql -XAtqw -c "${statement}"`;
 
@@ -105,3 +105,5 @@ describe('with failover', () => testAccounts({
 }));
 
 describe('standalone', () => testAccounts({ ...SUBJECT, options: { standalone: true }, props: { ...SUBJECT.props, replicas: 1 } }));
+
+testUnderArgoCd(SUBJECT);

@@ -1,14 +1,20 @@
 /**
- * Goal: from one apply and no Secret, an application has its database. Databases, roles and passwords then change under
- * a writing client, which sees no error, and no server restarts. An engine joins with an accounts.suite.ts.
+ * Goal: from one apply or sync and no Secret, an application has its migrated database. Databases, roles and passwords
+ * then change under a writing client, which sees no error, and no server restarts. An engine joins with an
+ * accounts.suite.ts.
  */
-import { ApiObject, Chart, Size, Testing } from 'cdk8s';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { ApiObject, Chart, Size, Testing, Yaml } from 'cdk8s';
 import { Descriptor, engineOf } from './descriptor';
 import { Access, Credentials, DatabaseRole, LogicalDatabaseOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import { CURL_IMAGE } from '../../../src/constructs/engines/shared/curl-image';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { Pod } from '../../nodes/pod';
 import { Result } from '../../nodes/processes';
+import { ArgoApplication } from '../../tools/argo-application';
 
 export interface AccountsSubject {
   readonly descriptor: Descriptor;
@@ -56,23 +62,32 @@ export class AccountsTrial {
 
   /** Applies the program with these changes. */
   public apply(changes: Program = {}): void {
+    this.cluster.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'List', items: this.synthesize(changes) });
+  }
+
+  public synthesize(changes: Program = {}): any[] {
     this.program = { ...this.program, ...changes };
     const { descriptor, options, props, client } = this.subject;
     const chart = new Chart(Testing.app(), 'chart', { namespace: this.cluster.namespace });
     const engine = engineOf(descriptor, { ...options, ...this.program.options });
     const servers = new StatefulDatabase(chart, SET, { engine, replicas: 3, storage: Size.gibibytes(1), credentials: Credentials.generated(), ...props });
+    const { image } = servers.workload.containers[0];
+    const shell = (work: string) => ['sh', '-c', `trap 'exit 0' TERM\n${work}`.replaceAll('$', '$$$$')];
     const application = (name: string, role: DatabaseRole, work: string) => {
-      const command = ['sh', '-c', `trap 'exit 0' TERM\n${work}`.replaceAll('$', '$$$$')];
-      const template = { metadata: { labels: { app: name } }, spec: { containers: [{ name: 'application', image: servers.workload.containers[0].image, command }] } };
-      const spec = { selector: { matchLabels: { app: name } }, template };
-      role.connect(new ApiObject(chart, name, { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec }));
+      const containers = [{ name: 'application', image, command: shell(work) }];
+      const spec = { selector: { matchLabels: { app: name } }, template: { metadata: { labels: { app: name } }, spec: { containers } } };
+      const deployment = new ApiObject(chart, name, { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec });
+      role.connect(deployment);
+      return deployment;
     };
-    const write = `while true; do if out=$({ ${client.write}; } 2>&1); then echo written; else echo "failed: $out"; fi; sleep 0.3; done`;
-    application('writer', servers.addDatabase('shop', this.program.shop).owner, `${client.create} || echo failed to create\n${write}`);
+    const shop = servers.addDatabase('shop', this.program.shop);
+    const writer = application('writer', shop.owner, `[ "$(${client.count})" -gt 0 ] || echo failed: not migrated
+      while true; do if out=$({ ${client.write}; } 2>&1); then echo written; else echo "failed: $out"; fi; sleep 0.3; done`);
+    shop.addMigration({ image, command: shell(`${client.create} && { ${client.write}; }`), before: [writer] });
     for (const [name, role] of Object.entries(this.program.more?.(servers) ?? {})) application(name, role, 'sleep 3600 & wait');
-    this.objects = Testing.synth(chart);
     this.noteWriters();
-    this.cluster.apply(this.objects);
+    this.cluster.load(image, CURL_IMAGE);
+    return this.objects = Testing.synth(chart);
   }
 
   /** Waits as a user does: for the rollout of each Deployment. */
@@ -107,9 +122,15 @@ export class AccountsTrial {
     return [...this.cluster.pods.values()].filter(({ metadata }) => metadata.ownerReferences?.[0].name === SET);
   }
 
+  /** Changes with each restart of a server. */
+  public get runs(): string[] {
+    return this.servers.map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`).sort();
+  }
+
   /** Deletes all objects of the program, as pruning does. */
   public async prune(): Promise<void> {
-    await this.cluster.type('kubectl delete --filename=- --cascade=foreground', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: this.objects }));
+    const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: this.objects });
+    await this.cluster.type('kubectl delete --filename=- --cascade=foreground && kubectl delete jobs --all', list);
     await this.cluster.until('all pods are gone', () => this.cluster.pods.size === 0);
   }
 
@@ -121,19 +142,18 @@ export class AccountsTrial {
 export function testAccounts(subject: AccountsSubject): void {
   const { client, extension, imageOf } = subject;
   const trial = new AccountsTrial(subject);
-  const runs = () => trial.servers.map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`).sort();
   const works = async (application: string, command: string, variables = {}) => (await trial.run(application, command, variables)).status === 0;
-  const expectUndisturbed = () => expect({ failed: trial.lines('failed'), runs: runs() }).toEqual({ failed: [], runs: firstRuns });
+  const expectUndisturbed = () => expect({ failed: trial.lines('failed'), runs: trial.runs }).toEqual({ failed: [], runs: firstRuns });
   let firstRuns: string[];
 
   beforeAll(() => { trial.cluster = new Cluster({ imageOf }); });
   afterAll(() => trial.cluster.end());
 
-  test('one apply without a Secret gives the application its database', async () => {
+  test('one apply without a Secret gives the application its migrated database', async () => {
     trial.apply();
     await trial.cluster.settled(SET);
     await trial.inForce();
-    firstRuns = runs();
+    firstRuns = trial.runs;
     expect(trial.secret(`${SET}-login-shop`)).toEqual({ 'username': 'shop', 'password': expect.stringMatching(/^\w{32}$/), 'password-urlencoded': expect.any(String) });
     expectUndisturbed();
   });
@@ -214,5 +234,46 @@ export function testAccounts(subject: AccountsSubject): void {
     await trial.inForce();
     expect(trial.secret(`${SET}-credentials`).password).not.toBe(password);
     expect(Number((await trial.run('writer', client.count)).stdout)).toBeGreaterThan(written);
+  });
+}
+
+export function testUnderArgoCd(subject: AccountsSubject): void {
+  const { client, extension, imageOf } = subject;
+
+  test('under Argo CD, one sync is enough, and a merge adds a database and rotates a password', async () => {
+    const trial = new AccountsTrial(subject);
+    const cluster = trial.cluster = new Cluster({ imageOf });
+    const folder = mkdtempSync(join(tmpdir(), 'accounts-'));
+    const application = new ArgoApplication(cluster, folder);
+    const write = (changes: Program) => writeFileSync(join(folder, 'all.yaml'), Yaml.stringify(...trial.synthesize(changes)));
+    const reader = (servers: StatefulDatabase) => ({ reports: servers.database('shop').addReader('reports') });
+    const inForce = async () => {
+      await application.synced();
+      await cluster.settled(SET);
+      await trial.inForce();
+      await application.healthy();
+    };
+    try {
+      write({ shop: { extensions: extension && [extension.name] }, more: reader });
+      await application.start();
+      await inForce();
+      const { runs } = trial;
+      expect(Number((await trial.run('reports', client.count)).stdout)).toBeGreaterThan(0);
+      if (extension) expect(await trial.run('writer', extension.use)).toMatchObject({ status: 0 });
+
+      write({
+        shop: { ...trial.program.shop, passwordVersion: 2 },
+        more: servers => ({ ...reader(servers), stock: servers.addDatabase('stock').owner }),
+      });
+      await application.commit();
+      await inForce();
+      expect((await trial.run('writer', 'env')).stdout).toMatch(/^\w*USER\w*=shop_v2$/m);
+      expect(await trial.run('stock', `${client.create} && { ${client.write}; }`)).toMatchObject({ status: 0 });
+      expect({ failed: trial.lines('failed'), runs: trial.runs }).toEqual({ failed: [], runs });
+    } finally {
+      await application.end();
+      await cluster.end();
+      rmSync(folder, { recursive: true });
+    }
   });
 }

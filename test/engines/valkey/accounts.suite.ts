@@ -1,6 +1,6 @@
 import { valkey } from './descriptor';
 import { valkeyImage } from './images';
-import { AccountsSubject, AccountsTrial, SET, testAccounts } from '../shared/accounts';
+import { AccountsSubject, AccountsTrial, SET, testAccounts, testUnderArgoCd } from '../shared/accounts';
 
 /** Runs a command on the primary, with the variables of `connect`. `awk` fails for any answer but a number. */
 const cli = (command: string) => `export REDISCLI_AUTH="$REDIS_PASSWORD"
@@ -32,3 +32,5 @@ function testOwnPassword(trial: AccountsTrial): void {
 describe('with Sentinel', () => testAccounts({ ...SUBJECT, more: testOwnPassword }));
 
 describe('standalone', () => testAccounts({ ...SUBJECT, options: { standalone: true }, props: { replicas: 1 } }));
+
+testUnderArgoCd(SUBJECT);
