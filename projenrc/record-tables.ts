@@ -3,7 +3,7 @@ import { join } from 'path';
 import { read, ROOT } from './files';
 import { appliesTo, DISASTERS } from '../test/disasters/suite';
 import type { Target } from '../test/disasters/target';
-import { RECORD, type Run } from '../test/nodes/record';
+import { recordedRuns, type Run } from '../test/nodes/record';
 
 export const ENGINES_PAGE = 'docs/reference/engines.md';
 
@@ -78,7 +78,17 @@ function conditionsOf(runs: readonly Run[]): string {
 
 /** The page, with the text between each `<!-- record: NAME -->` and the next `<!-- end -->` made from the record. */
 export function enginesPage(): string {
-  const tables = tablesOf(read(RECORD).split('\n').filter(line => line !== '').map(line => JSON.parse(line) as Run)
-    .sort((a, b) => a.date.localeCompare(b.date)));
+  const tables = tablesOf(recordedRuns());
   return read(ENGINES_PAGE).replace(/(<!-- record: (\w+) -->)[^]*?(<!-- end -->)/g, (_, start, name, end) => `${start}\n${tables[name]}\n${end}`);
+}
+
+/** src/images/started.ts */
+export function startedCode(): string {
+  const servers = distinct(recordedRuns().filter(({ error }) => error === undefined).map(({ server }) => server));
+  return `// Made from test/engines/record.jsonl by \`npm run generate -- record\`.
+
+/** The servers that have run from the manifests of a StatefulDatabase on real nodes, in stand-ins for their images. */
+export const STARTED: readonly string[] = [
+${servers.sort().map(server => `  '${server}',\n`).join('')}];
+`;
 }

@@ -31,7 +31,6 @@ data:
     tab=$(printf '\t')
     declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
     password_of() { cat "/accounts/$1" 2> /dev/null; }
-
     watch_accounts() {
       applied=
       while true; do
@@ -429,6 +428,7 @@ metadata:
     cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
     cdk8s-stateful/engine: postgresql
     cdk8s-stateful/readiness: ordinal-0
+    cdk8s-stateful/start: 585f7c9877
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -444,7 +444,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: a2d811be0e6f7c420b94c37f3d5688a82e52c36ba4e41166a73151da7732c819
+        cdk8s-stateful/scripts: 9363fa8393cec042e72cbbf960cc1a99420c9d83b95b8bdb0b328f5b0c702c4f
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql

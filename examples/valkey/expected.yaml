@@ -101,7 +101,6 @@ data:
     tab=$(printf '\t')
     declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
     password_of() { cat "/accounts/$1" 2> /dev/null; }
-
     watch_accounts() {
       applied=
       while true; do
@@ -455,6 +454,7 @@ metadata:
     cdk8s-stateful/engine: valkey
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
+    cdk8s-stateful/start: 78c587b87d
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -470,7 +470,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 31ca488b0cda90b11b3494040121918982b1c2e03735c6b722cf767187ac6f74
+        cdk8s-stateful/scripts: 496de5b4a4924d05acc4a0233d20ecf48e90bd26e15bedd392125be02be187b9
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

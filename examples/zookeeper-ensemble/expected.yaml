@@ -225,6 +225,7 @@ metadata:
     cdk8s-stateful/engine: zookeeper
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: self
+    cdk8s-stateful/start: 78c66c6559
   labels:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/name: zookeeper

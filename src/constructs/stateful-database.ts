@@ -12,6 +12,7 @@ import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import { RELOAD_ANNOTATION, renameCertificates } from './engines/shared/certificates';
 import * as kplus from './kplus';
+import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
 import { requireQuorum } from './quorum';
 import { refuse } from './refuse';
@@ -70,6 +71,7 @@ export class StatefulDatabase extends Construct {
     this.workload._dataClaimName = props.claimName;
     this.node.defaultChild = this.workload;
     this.workload.metadata.addAnnotation(ENGINE_ANNOTATION, engine.applicationName);
+    if (engine._isBuiltIn && props.image === undefined) markStart(this.workload);
     if (engine.needsMajority) this.workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
 
     this._accounts = new Accounts(this, this.workload, props);

@@ -35,3 +35,6 @@ export const CERTIFICATES_VOLUME = 'certificates';
 
 /** The major release whose data the pods upgrade in place, before their servers start. */
 export const UPGRADE_ANNOTATION = 'cdk8s-stateful/upgrades-from';
+
+/** The `startDigest` of the pods of a `StatefulDatabase` with an engine of this library, before any patch. */
+export const START_ANNOTATION = 'cdk8s-stateful/start';

@@ -1,4 +1,5 @@
 /** Compares two objects field by field, and describes the differences in words. */
+import { START_ANNOTATION } from '../manifest/annotations';
 import type { Json } from '../manifest/objects';
 import { isObject } from '../manifest/objects';
 import { quantityOf, parseQuantity } from '../manifest/quantity';
@@ -142,7 +143,8 @@ export function changesInWords(differences: readonly Difference[]): string[] {
   const found = withoutVersionLabels(differences).flatMap((difference) => {
     const path = difference.path.join('.');
     const place = SERVER_FIELDS.test(path) ? -1 : WORDS.findIndex((each) => each.path.test(path));
-    if (place < 0) return [];
+    // That annotation only follows the pod template.
+    if (place < 0 || difference.path.at(-1) === START_ANNOTATION) return [];
     return [{ place, words: WORDS[place].words(WORDS[place].path.exec(path)!.slice(1), difference) }];
   });
   return [...new Set(found.sort((a, b) => a.place - b.place).map(({ words }) => words))];

@@ -37,11 +37,21 @@ function aboutStart(sets: Sets): string[] {
   if (!areProved(sets, 'boot/completes', 'boot/restarts')) return [];
   if (sets.some(({ internal }) => internal?.mayNotStart)) return [];
   const proved = 'Scheduling, volumes, order and names let all pods start, also after all were lost at once.';
-  const met = sets.map(({ internal }) => internal?.preconditionsMet);
-  if (met.includes(undefined)) return [proved];
-  if (met.some((names) => names!.length === 0)) return [proved, 'Whether the programs in them start is not known.'];
-  if (!keepData(sets)) return [proved];
-  return [proved, `The known preconditions of ${inProse([...new Set(met.flatMap((names) => names!))])} are met.`];
+  if (sets.some(({ internal }) => internal?.preconditionsMet === undefined)) return [proved];
+  const started = [...new Set(sets.flatMap(({ internal }) => internal!.started ?? []))];
+  const others = sets.filter(({ internal }) => internal!.started === undefined);
+  const tested = `${inProse(started)} ${started.length > 1 ? 'have' : 'has'} started from this construct in the tests`
+    + ' of cdk8s-stateful: on real nodes, with a stand-in for the image, and without your options.';
+  return [proved, ...started.length > 0 ? [tested] : [], ...aboutPrograms(others, started.length > 0)];
+}
+
+function aboutPrograms(sets: Sets, areOthers: boolean): string[] {
+  const met = sets.map(({ internal }) => internal!.preconditionsMet!);
+  if (met.some((names) => names.length === 0)) {
+    return [`Whether the programs in ${areOthers ? named(sets) : 'them'} start is not known.`];
+  }
+  if (sets.length === 0 || !keepData(sets)) return [];
+  return [`The known preconditions of ${inProse([...new Set(met.flat())])} are met.`];
 }
 
 /** The guarantees are about claims. Readers take the sentence to be about data, so these have to be on the claims. */

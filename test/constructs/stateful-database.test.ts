@@ -117,6 +117,7 @@ test('patches, additional containers and accepted findings reach the StatefulSet
   expect(set.spec.template.spec.containers.map((container: any) => container.name)).toEqual(['zookeeper', 'exporter']);
   expect(set.metadata.annotations).toEqual({
     'cdk8s-stateful/engine': 'zookeeper',
+    'cdk8s-stateful/start': expect.any(String),
     'cdk8s-stateful/readiness': 'self',
     'cdk8s-stateful/quorum': 'majority',
     'cdk8s-stateful/accept': 'availability/quorum: the test cluster has one node',

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, readFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { join } from 'node:path';
 import { Cluster } from './cluster';
@@ -45,6 +45,10 @@ export interface Run extends Event, Measurement {
 
 const ROOT = join(__dirname, '../..');
 const git = (...args: string[]): string => execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).trim();
+
+/** The oldest first. */
+export const recordedRuns = (): Run[] => readFileSync(join(ROOT, RECORD), 'utf8').split('\n').filter(line => line !== '')
+  .map(line => JSON.parse(line) as Run).sort((a, b) => a.date.localeCompare(b.date));
 
 /**
  * Runs an event, and appends it to the record whether it passes or fails.

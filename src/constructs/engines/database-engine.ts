@@ -186,6 +186,11 @@ export abstract class DatabaseEngine {
     return [];
   }
 
+  /** @internal */
+  public get _isBuiltIn(): boolean {
+    return false;
+  }
+
   /**
    * Undefined unless the running servers apply declared databases and roles.
    *

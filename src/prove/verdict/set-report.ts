@@ -21,6 +21,7 @@ import { type Accepted, type AcceptedFinding, type Cell, type SetReport, STATIC,
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
 import { serversOf } from '../rules/servers';
+import { startedServerOf } from '../rules/started';
 
 /** The report of one set, with its evidence. */
 export interface ProvedSet {
@@ -93,7 +94,8 @@ function preconditions(subject: Subject, manifests: Manifests, { guarantees }: R
   if (diagnostics.some(({ rule }) => rules.includes(rule))) return { mayNotStart: true as const };
   if (!rules.every((rule) => guarantees.includes(rule))) return {};
   const known = serversOf(subject, manifests).filter(({ facts, start }) => facts !== undefined && start !== 'script');
-  return { preconditionsMet: [...new Set(known.map(({ engine }) => engine.name))] };
+  const started = startedServerOf(subject, manifests);
+  return { preconditionsMet: [...new Set(known.map(({ engine }) => engine.name))], ...started && { started } };
 }
 
 interface Findings {

@@ -41,7 +41,7 @@ test('an ensemble synthesizes these objects', () => {
     {
       apiVersion: 'apps/v1',
       kind: 'StatefulSet',
-      metadata: { name: 'zk', labels, annotations: { 'cdk8s-stateful/readiness': 'self', 'cdk8s-stateful/engine': 'zookeeper', 'cdk8s-stateful/quorum': 'majority' } },
+      metadata: { name: 'zk', labels, annotations: { 'cdk8s-stateful/readiness': 'self', 'cdk8s-stateful/engine': 'zookeeper', 'cdk8s-stateful/start': expect.any(String), 'cdk8s-stateful/quorum': 'majority' } },
       spec: {
         replicas: 3,
         serviceName: 'zk-headless',

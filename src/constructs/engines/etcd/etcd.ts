@@ -95,6 +95,11 @@ export class Etcd extends DatabaseEngine {
     this.image = `gcr.io/etcd-development/etcd:v${options.version}`;
   }
 
+  /** @internal */
+  public get _isBuiltIn(): boolean {
+    return true;
+  }
+
   public clientServices(_request: DatabaseRequest): ClientService[] {
     return [{ name: 'client', port: CLIENT_PORT }];
   }

@@ -6,7 +6,6 @@
 # password_of KEY prints a password, and fails if it has not arrived yet. Applications send it byte for byte, so keep a
 # newline at its end: password=$(password_of "$key" && echo .) && password=${password%.}
 password_of() { cat "/accounts/$1" 2> /dev/null; }
-
 # watch_accounts STATE APPLY runs APPLY whenever the files or the output of STATE have changed, and again until it
 # succeeds. It never returns. `set -e` has no effect within these commands, except in their `$(...)` with dash.
 watch_accounts() {

@@ -19,6 +19,11 @@ export abstract class SharedEngine extends DatabaseEngine {
   public abstract clientSettings(workload: StatefulWorkload, request: DatabaseRequest, client: Client): ClientSettings;
 
   /** @internal */
+  public get _isBuiltIn(): boolean {
+    return true;
+  }
+
+  /** @internal */
   public _databases(): readonly ApplicationDatabase[] {
     return this.databases;
   }

@@ -92,6 +92,11 @@ export class Zookeeper extends DatabaseEngine {
     this.reloadsCertificates = !/^3\.[0-8]\b/.test(options.version ?? '');
   }
 
+  /** @internal */
+  public get _isBuiltIn(): boolean {
+    return true;
+  }
+
   public clientServices(request: DatabaseRequest): ClientService[] {
     return [{ name: 'client', port: clientPort(request) }];
   }

@@ -1,0 +1,7 @@
+// Made from test/engines/record.jsonl by `npm run generate -- record`.
+
+/** The servers that have run from the manifests of a StatefulDatabase on real nodes, in stand-ins for their images. */
+export const STARTED: readonly string[] = [
+  'PostgreSQL 17.12',
+  'etcd 3.7.1',
+];

@@ -1,0 +1,45 @@
+/** Goal: `prove` says that a server has been started only of a database as the construct writes it. */
+import { ApiObject, Chart, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
+import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import * as kplus from '../../src/constructs/kplus';
+import { prove } from '../../src/prove';
+import { assurances } from '../../src/report/assurances';
+import { read } from '../prove/manifests';
+
+const STARTED = 'PostgreSQL 17.12 has started from this construct';
+const UNKNOWN = 'Whether the programs in them start is not known';
+
+type Edit = (database: StatefulDatabase) => unknown;
+
+function manifests(props: Partial<StatefulDatabaseProps>, edit?: Edit, name = 'db'): string {
+  const chart = new Chart(Testing.app(), 'test', { namespace: 'shop' });
+  const engine = Engine.postgresql({ version: '17' });
+  const database = new StatefulDatabase(chart, name, { engine, replicas: 1, storage: Size.gibibytes(1), credentials: Credentials.generated(), ...props });
+  edit?.(database);
+  return Yaml.stringify(...Testing.synth(chart));
+}
+
+const said = (text: string): string => assurances(prove(read(text), {}).sets);
+const patch = (path: string, value: unknown): Edit => ({ workload }) => ApiObject.of(workload).addJsonPatch(JsonPatch.add(`/spec/template/spec/${path}`, value));
+const otherScript: Edit = ({ node }) => node.findAll().filter(each => each instanceof kplus.ConfigMap && 'start.sh' in each.data)
+  .forEach(each => ApiObject.of(each).addJsonPatch(JsonPatch.replace('/data/start.sh', 'exit 1')));
+
+test.each<[string, string, Partial<StatefulDatabaseProps>, Edit?]>([
+  ['as it is', STARTED, {}, undefined],
+  ['with metrics, a certificate and a database', STARTED, { metrics: true, tlsSecretName: 'certificate' }, database => database.addDatabase('shop')],
+  ['of another minor release', STARTED, { engine: Engine.postgresql({ version: '17.9-trixie' }) }, undefined],
+  ['with a patch of its placement', STARTED, {}, patch('tolerations', [{ operator: 'Exists' }])],
+  ['of a series that has not run', UNKNOWN, { engine: Engine.postgresql({ version: '16' }) }, undefined],
+  ['in an image of its own', UNKNOWN, { image: 'example.com/postgres:17' }, undefined],
+  ['with a patched variable', UNKNOWN, {}, patch('containers/0/env/-', { name: 'PGPORT', value: '1' })],
+  ['with a patched script', UNKNOWN, {}, otherScript],
+])('a database %s', (_, sentence, props, edit) => {
+  const text = said(manifests(props, edit));
+  expect([STARTED, UNKNOWN].filter(each => text.includes(each))).toEqual([sentence]);
+});
+
+test('beside a started database, the set whose start is not known is named', () => {
+  const text = said(`${manifests({})}---\n${manifests({ image: 'example.com/postgres:17' }, undefined, 'other')}`);
+  expect(text).toContain(STARTED);
+  expect(text).toContain('Whether the programs in other start is not known');
+});
