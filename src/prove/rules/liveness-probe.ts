@@ -16,6 +16,7 @@ export const livenessProbe: StaticRule = {
   check: (subject) => runningContainers(subject).flatMap(({ container, path }) => {
     const { livenessProbe: liveness, readinessProbe: readiness } = container;
     if (
+      subject.replicas <= 1 ||
       subject.readiness.model === READY_SELF ||
       liveness === undefined ||
       readiness === undefined ||

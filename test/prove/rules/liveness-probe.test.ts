@@ -12,6 +12,10 @@ describe('hygiene/liveness-probe', () => {
     expect(findings(probes(ZOOKEEPER, ZOOKEEPER))).toEqual([`hygiene/liveness-probe warning 22:9 ${message}`]);
   });
 
+  it('accepts the same probes on a single server, which has no other pods', () => {
+    expect(findings(probes(ZOOKEEPER, ZOOKEEPER).replace('replicas: 3', 'replicas: 1'))).toEqual([]);
+  });
+
   it('accepts a liveness probe that checks only its own process', () => {
     expect(findings(probes(ZOOKEEPER, ZOOKEEPER.replace('srvr', 'ruok')))).toEqual([]);
     expect(findings(changed(['readinessProbe: {tcpSocket: {port: 5432}}', 'readinessProbe: {tcpSocket: {port: 5432}}\n        livenessProbe: {tcpSocket: {port: 5432}}']))).toEqual([]);
