@@ -957,22 +957,28 @@ spec:
             - -c
             - |
               # From cdk8s-stateful, src/constructs/engines/shared/copy-passwords.sh
+              token_folder='/var/run/secrets/kubernetes.io/serviceaccount'
               set -eu
               export LC_ALL=C
               trap 'exit 143' TERM INT
               tab=$(printf '\t')
-              account=/var/run/secrets/kubernetes.io/serviceaccount
-              host=$KUBERNETES_SERVICE_HOST
-              case $host in *:*) host="[$host]" ;; esac
-              secrets="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat $account/namespace)/secrets"
+              api() {
+                host=$KUBERNETES_SERVICE_HOST
+                case $host in *:*) host="[$host]" ;; esac
+                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
+                shift
+                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
+                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
+              }
 
               request() {
-                printf 'Authorization: Bearer %s' "$(cat $account/token)" | curl --silent --show-error --max-time 20 \
-                  --noproxy '*' --cacert $account/ca.crt --header @- --output /logins/answer --write-out '%{http_code}' "$@"
+                path=secrets/$1
+                shift
+                api "$path" --no-fail --output /logins/answer --write-out '%{http_code}' "$@"
               }
 
               read_secret() {
-                case $(request "$secrets/$1?pretty=true") in
+                case $(request "$1?pretty=true") in
                   200) sed -n '/^  "data": {$/,/^  }/ s/^    "\(.*\)": "\(..*\)",\{0,1\}$/\1 \2/p' /logins/answer ;;
                   404) ;;
                   *) echo "Cannot read the Secret $1. Apply the Role $SECRET, and let this pod reach the API server." >&2; false ;;
@@ -986,8 +992,8 @@ spec:
                 if [ "$merged" = "$(printf '%s\n' "$2" | sort)" ]; then return 0; fi
                 printf '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"%s","labels":%s},"data":{%s}}' "$1" "$LABELS" \
                   "$(printf '%s\n' "$merged" | sed 's/\(.*\) \(.*\)/"\1":"\2"/; $!s/$/,/')" > /logins/request
-                case $(request --request PATCH --header 'Content-Type: application/apply-patch+yaml' --data-binary @/logins/request \
-                  "$secrets/$1?fieldManager=cdk8s-stateful&force=true") in
+                case $(request "$1?fieldManager=cdk8s-stateful&force=true" --request PATCH \
+                  --header 'Content-Type: application/apply-patch+yaml' --data-binary @/logins/request) in
                   200 | 201) echo "Wrote the Secret $1." ;;
                   *) echo "Cannot write the Secret $1: $(sed -n 's/.*"message": *"\(.*\)",.*/\1/p' /logins/answer)" >&2; false ;;
                 esac

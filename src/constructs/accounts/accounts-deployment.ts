@@ -1,10 +1,11 @@
-import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
+import { ApiObject, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { AccountSupport } from './account-support';
 import { ACCOUNTS } from './accounts-volume';
 import { Declarations, declared, sources } from './declarations';
 import { ACCOUNTS_ROLE, accountsName } from './names';
 import { checksumOfFiles } from '../configuration-files';
+import { addRights, Right } from '../connections/api-access';
 import { withoutStatelessDefaults } from '../container-defaults';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
 import { SMALL } from '../engines/shared/exporter';
@@ -20,7 +21,7 @@ import { taskLabels } from '../task';
 
 /** A folder in memory that both containers share. Their scripts have it, too. */
 const LOGINS = '/logins';
-const RBAC = 'rbac.authorization.k8s.io';
+const TOKEN_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /**
  * The Deployment that hands passwords to the servers and tries each login, with its ConfigMap and its rights.
@@ -50,7 +51,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     const metadata = { name, namespace: workload.metadata.namespace, labels };
     const data = Lazy.any({ produce: () => this.files() });
     const files = new ApiObject(this, 'ConfigMap', { apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
-    const rights = this.addRights(metadata);
+    const rights = addRights(this, metadata, () => this.rights(), props.serviceAccount?.name);
     const configMap = kplus.ConfigMap.fromConfigMapName(this, 'Files', name);
     const memory = { medium: kplus.EmptyDirMedium.MEMORY };
     this.mounts = [
@@ -60,7 +61,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
     this.add({
       name: 'passwords',
       image: props.accounts?.image ?? CURL_IMAGE,
-      command: ['sh', '-c', script('shared/copy-passwords.sh')],
+      command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: TOKEN_FOLDER })],
       envVariables: values({ SECRET: name, LABELS: JSON.stringify(secretLabels(workload.name, props.labels)) }),
       readiness: kplus.Probe.fromCommand(['test', '-e', `${LOGINS}/ready`], {
         periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5), failureThreshold: 1,
@@ -115,40 +116,24 @@ export class AccountsDeployment extends kplus.AbstractPod {
       spec: {
         ...pod,
         ...scheduling._toKube(),
-        serviceAccountName: this.accountName,
+        serviceAccountName: this.props.serviceAccount?.name ?? accountsName(this.workload.name),
         imagePullSecrets: pullSecrets(pod, this.props.imagePullSecretNames),
         enableServiceLinks: false,
       },
     };
   }
 
-  private get accountName(): string {
-    return this.props.serviceAccount?.name ?? accountsName(this.workload.name);
-  }
-
   /** Each right is limited to names. For `create`, that works only with server-side apply, which the script uses. */
-  private addRights(metadata: ApiObjectMetadata): ApiObject[] {
-    const rules = (): object[] => {
-      const { credentials, roles } = this.accounts;
-      const logins = roles.flatMap(({ _logins }) => _logins);
-      const generated = credentials?.isGenerated ? [credentials.secretName] : [];
-      const written = [metadata.name, ...generated, ...logins.map(({ secretName }) => secretName)];
-      const read = [...new Set(logins.flatMap(({ source }) => source?.secretName ?? []))];
-      // An empty list of names would allow all.
-      return [{ verbs: ['get', 'create', 'patch'], resourceNames: written }, { verbs: ['get'], resourceNames: read }]
-        .filter(({ resourceNames }) => resourceNames.length > 0)
-        .map((rule) => ({ apiGroups: [''], resources: ['secrets'], ...rule }));
-    };
-    const add = (kind: string, apiVersion: string, fields = {}): ApiObject =>
-      new ApiObject(this, kind, { apiVersion, kind, metadata, ...fields });
-    return [
-      ...this.props.serviceAccount ? [] : [add('ServiceAccount', 'v1')],
-      add('Role', `${RBAC}/v1`, { rules: Lazy.any({ produce: rules }) }),
-      add('RoleBinding', `${RBAC}/v1`, {
-        roleRef: { apiGroup: RBAC, kind: 'Role', name: metadata.name },
-        subjects: [{ kind: 'ServiceAccount', name: this.accountName }],
-      }),
-    ];
+  private rights(): Right[] {
+    const { credentials, roles } = this.accounts;
+    const logins = roles.flatMap(({ _logins }) => _logins);
+    const generated = credentials?.isGenerated ? [credentials.secretName] : [];
+    const written = [accountsName(this.workload.name), ...generated, ...logins.map(({ secretName }) => secretName)];
+    const read = [...new Set(logins.flatMap(({ source }) => source?.secretName ?? []))];
+    // An empty list of names would allow all.
+    return [{ verbs: ['get', 'create', 'patch'], resourceNames: written }, { verbs: ['get'], resourceNames: read }]
+      .filter(({ resourceNames }) => resourceNames.length > 0)
+      .map((right) => ({ resources: ['secrets'], ...right }));
   }
 }
 

@@ -1,5 +1,5 @@
 /** Lets one container of a pod use the API server. */
-import { ApiObject } from 'cdk8s';
+import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Servers } from './servers';
 import { variable } from './variables';
@@ -61,18 +61,26 @@ export function curlContainer(
   };
 }
 
-/** Creates a ServiceAccount with these rights, and returns the objects that have to exist before its pods. */
-export function addServiceAccount(scope: Construct, metadata: Metadata, rights: readonly Right[]): ApiObject[] {
+/**
+ * Gives rights to a ServiceAccount, and returns the objects that have to exist before its pods.
+ *
+ * @param rights is called at synthesis
+ * @param account the user's ServiceAccount. By default, one is created
+ */
+export function addRights(
+  scope: Construct, metadata: Metadata, rights: () => readonly Right[], account?: string,
+): ApiObject[] {
   const { name } = metadata;
   const apiGroup = 'rbac.authorization.k8s.io';
   const add = (kind: string, apiVersion: string, fields = {}): ApiObject =>
     new ApiObject(scope, kind, { apiVersion, kind, metadata, ...fields });
+  const rules = Lazy.any({ produce: () => rights().map((right) => ({ apiGroups: [''], ...right })) });
   return [
-    add('ServiceAccount', 'v1'),
-    add('Role', `${apiGroup}/v1`, { rules: rights.map((right) => ({ apiGroups: [''], ...right })) }),
+    ...account === undefined ? [add('ServiceAccount', 'v1')] : [],
+    add('Role', `${apiGroup}/v1`, { rules }),
     add('RoleBinding', `${apiGroup}/v1`, {
       roleRef: { apiGroup, kind: 'Role', name },
-      subjects: [{ kind: 'ServiceAccount', name }],
+      subjects: [{ kind: 'ServiceAccount', name: account ?? name }],
     }),
   ];
 }

@@ -1,6 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addServiceAccount, curlContainer, Metadata, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from './api-access';
+import { addRights, curlContainer, Metadata, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from './api-access';
 import { labelFrom, shortHash } from './names';
 import { MigrationOptions } from './options';
 import { renderContainer } from './render-container';
@@ -36,7 +36,7 @@ export class Migrations extends Construct {
     const name = labelFrom(`${workload.name}-${database}`, 'migrations');
     const labels = { ...props.labels, ...taskLabels(workload, 'migration') };
     this.metadata = { name, namespace: workload.metadata.namespace, labels };
-    this.rights = addServiceAccount(this, this.metadata, [
+    this.rights = addRights(this, this.metadata, () => [
       { resources: ['configmaps'], resourceNames: [name], verbs: ['create', 'patch'] },
     ]);
   }

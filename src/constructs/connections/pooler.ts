@@ -1,8 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import {
-  addServiceAccount, curlContainer, Metadata, RESTRICTED, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME,
-} from './api-access';
+import { addRights, curlContainer, Metadata, RESTRICTED, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from './api-access';
 import { PoolerOptions } from './options';
 import { CERTIFICATES, poolerSettings, USERS_FILE } from './pooler-settings';
 import { renderContainer } from './render-container';
@@ -45,7 +43,7 @@ export class Pooler extends Construct {
 
     const data = { [SETTINGS_KEY]: poolerSettings(this, servers, options) };
     const settings = this.add('v1', 'ConfigMap', { data, binaryData: Lazy.any({ produce: () => this.users() }) });
-    const rights = addServiceAccount(this, this.metadata, [
+    const rights = addRights(this, this.metadata, () => [
       { resources: ['configmaps'], resourceNames: [name], verbs: ['get'] },
       { resources: ['secrets'], resourceNames: [accountsName(workload.name)], verbs: ['get'] },
     ]);
