@@ -18,7 +18,8 @@ function jobOf({ name, needs, minutes, jobs = 1 }: Suite): object {
     ...isInContainer && { container: DEBIAN },
     ...jobs > 1 && { strategy: { 'fail-fast': false, 'matrix': { shard: shards } } },
     'steps': [
-      { uses: 'actions/checkout@v5', with: { 'persist-credentials': false } },
+      // The disasters take the last release from the history.
+      { uses: 'actions/checkout@v5', with: { 'persist-credentials': false, ...name === 'disasters' && { 'fetch-depth': 0 } } },
       // In the container, the checkout belongs to another user.
       isInContainer ? { run: 'git config --global --add safe.directory \'*\'' } : { uses: 'actions/setup-node@v5', with: { 'node-version': 20 } },
       ...needs.includes('go') ? [{ uses: 'actions/setup-go@v5', with: { 'go-version': '1.26', 'cache': false } }] : [],

@@ -2,7 +2,7 @@ import { Chart, Size, Testing } from 'cdk8s';
 import { Client, CLIENT, CLIENT_LABELS, ClientConfig, clientImage, Recording } from './client';
 import { Call, checkRegisters, checkSet, Judgement, WORKERS_OF_SERVICE } from './history';
 import { SET, Target } from './target';
-import { StatefulDatabase } from '../../src';
+import * as present from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { withRenewal } from '../engines/shared/authority';
 import { ask } from '../engines/shared/drill';
@@ -31,6 +31,8 @@ export interface DatabaseProps {
   readonly isEncrypted: boolean;
   /** The version at the start. By default, the present one. */
   readonly version?: string;
+  /** The library that synthesizes it at the start. By default, the present one. */
+  readonly library?: typeof present;
   /** Runs it in another namespace, beside this one. */
   readonly beside?: Database;
 }
@@ -51,6 +53,7 @@ export class Database {
   private readonly calls: Call[] = [];
   private histories: number;
   private version: string;
+  private library: typeof present;
   private isFormed = false;
   private restarts = 0;
 
@@ -59,6 +62,7 @@ export class Database {
     this.site = beside?.site ?? newSite();
     const { namespaces, certificate } = this.site;
     this.version = props.version ?? target.versions.at(-1)!;
+    this.library = props.library ?? present;
     // Two databases never add the same element.
     this.histories = beside ? 1000 : 0;
     const secrets = this.secrets = secretsOf(target, beside ? 'staging' : 'production');
@@ -81,11 +85,11 @@ export class Database {
   }
 
   public synthesize(): any[] {
-    const { target, version, isFormed } = this;
+    const { target, version, isFormed, library: { Engine, StatefulDatabase } } = this;
     const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
     new StatefulDatabase(chart, SET, {
       name: SET,
-      engine: target.engine({ version, isFormed }),
+      engine: target.engine({ Engine, version, isFormed }),
       replicas: PODS.length,
       storage: STORAGE,
       clients: [kplus.Pods.select(chart, 'applications', { labels: CLIENT_LABELS })],
@@ -109,6 +113,11 @@ export class Database {
     this.version = version;
     this.cluster.apply(this.synthesize());
     await this.settled();
+  }
+
+  public async updateLibrary(): Promise<void> {
+    this.library = present;
+    await this.deploy();
   }
 
   /** Like `kubectl rollout restart`, followed by `kubectl rollout status`. */

@@ -15,7 +15,7 @@ export interface Disaster {
   /** Its row in docs/reference/engines.md. */
   readonly name: string;
   readonly cause: (scene: Scene) => Promise<void>;
-  /** Whether it needs a new database, with the present version or with the first of `target.versions`. */
-  readonly startsWith?: 'present' | 'earliest';
+  /** Whether it needs a new database, as it is now, with the first of `target.versions`, or from the last release. */
+  readonly startsWith?: 'present' | 'earliest' | 'released';
   readonly workers?: Partial<ClientConfig>;
 }

@@ -5,8 +5,9 @@ import { FAULTS, FIRST_MINUTE } from './faults';
 import { FULL, HALF_FULL } from './full-volumes';
 import { measurementOf, ofReplacedPrimaries } from './history';
 import { NAMESAKE, STRANGER } from './intruders';
-import { CRASHING_CONSUMER, DELETION, QUIET, RENEWAL, RESTART, UPGRADE } from './operations';
+import { CRASHING_CONSUMER, DELETION, QUIET, RENEWAL, RESTART, UPDATE, UPGRADE } from './operations';
 import { PASSWORDS, startWatched } from './passwords';
+import { releasedLibrary } from './released-library';
 import { Target } from './target';
 import { pause } from '../nodes/processes';
 import { recorded } from '../nodes/record';
@@ -19,7 +20,8 @@ const IS_ENCRYPTED = process.env.DISASTER_TLS !== 'off';
 
 /** In the order in which they run. FULL leaves large elements behind, so it is the last with its database. */
 export const DISASTERS: readonly Disaster[] = [
-  UPGRADE, QUIET, RESTART, DELETION, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, PASSWORDS, STRANGER, RENEWAL, NAMESAKE, FULL, FIRST_MINUTE,
+  UPGRADE, UPDATE, QUIET, RESTART, DELETION, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, PASSWORDS, STRANGER, RENEWAL,
+  NAMESAKE, FULL, FIRST_MINUTE,
 ];
 
 export const appliesTo = (target: Target, disaster: Disaster): boolean => !target.without?.[disaster.name]
@@ -45,7 +47,8 @@ export function testDisasters(target: Target): void {
     if (startsWith) await end();
     if (running) return running;
     const version = startsWith === 'earliest' ? target.versions[0] : undefined;
-    const database = running = new Database(target, { isEncrypted: IS_ENCRYPTED, version });
+    const library = startsWith === 'released' ? releasedLibrary() : undefined;
+    const database = running = new Database(target, { isEncrypted: IS_ENCRYPTED, version, library });
     await startWatched(database);
     return database;
   }

@@ -1,4 +1,4 @@
-import { DatabaseEngine, StatefulDatabaseProps } from '../../src';
+import { DatabaseEngine, Engine, StatefulDatabaseProps } from '../../src';
 import { Cluster } from '../nodes/cluster';
 import { Image } from '../nodes/image';
 
@@ -7,6 +7,8 @@ export const SET = 'shop';
 
 /** What differs between two syntheses of an engine. */
 export interface Release {
+  /** Of the present library, or of the last release. */
+  readonly Engine: typeof Engine;
   readonly version: string;
   /** Whether the cluster has run before: some engines want to be told. */
   readonly isFormed: boolean;

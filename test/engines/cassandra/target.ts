@@ -1,6 +1,5 @@
 import { Size } from 'cdk8s';
 import { cassandraImage } from './images';
-import { Engine } from '../../../src';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
 
@@ -8,7 +7,7 @@ export const CASSANDRA: Target = {
   name: 'cassandra',
   server: 'Cassandra 5.0.8',
   versions: ['4.1', '5.0'],
-  engine: ({ version }) => Engine.cassandra({ version }),
+  engine: ({ Engine, version }) => Engine.cassandra({ version }),
   props: { resources: { memory: { limit: Size.mebibytes(1366) } } },
   imageOf: cassandraImage,
   service: 'client',

@@ -1,12 +1,11 @@
 import { etcdImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const ETCD: Target = {
   name: 'etcd',
   server: 'etcd 3.7.1',
   versions: ['3.6.0', '3.7.1'],
-  engine: Engine.etcd,
+  engine: ({ Engine, ...options }) => Engine.etcd(options),
   imageOf: etcdImage,
   service: 'client',
   port: 2379,

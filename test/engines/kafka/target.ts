@@ -1,6 +1,5 @@
 import { Size } from 'cdk8s';
 import { kafkaImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const KAFKA: Target = {
@@ -8,7 +7,7 @@ export const KAFKA: Target = {
   server: 'Kafka 4.3.1',
   versions: ['4.0.0', '4.3.1'],
   // With its default, it loses what the kernel has not written when all servers lose power: see known-anomalies.suite.ts.
-  engine: ({ version }) => Engine.kafka({ version, configuration: { 'log.flush.interval.messages': '1' } }),
+  engine: ({ Engine, version }) => Engine.kafka({ version, configuration: { 'log.flush.interval.messages': '1' } }),
   props: { resources: { memory: { limit: Size.mebibytes(512) } } },
   imageOf: kafkaImage,
   service: 'client',

@@ -1,6 +1,5 @@
 import { Size } from 'cdk8s';
 import { mariadbImage } from './images';
-import { Engine } from '../../../src';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
 
@@ -8,7 +7,7 @@ export const MARIADB: Target = {
   name: 'mariadb',
   server: 'MariaDB 11.8',
   versions: ['10.11', '11.8'],
-  engine: ({ version }) => Engine.mariadb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) => Engine.mariadb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   props: { resources: { memory: { limit: Size.mebibytes(512) } } },
   imageOf: mariadbImage,
   service: 'client',

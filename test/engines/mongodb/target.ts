@@ -1,5 +1,4 @@
 import { mongodbImage } from './images';
-import { Engine } from '../../../src';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
 
@@ -9,7 +8,7 @@ export const MONGODB: Target = {
   name: 'mongodb',
   server: 'MongoDB 8.0.23',
   versions: ['7.0', '8.0'],
-  engine: ({ version }) => Engine.mongodb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) => Engine.mongodb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: mongodbImage,
   service: 'client',
   port: 27017,

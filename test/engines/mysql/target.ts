@@ -1,13 +1,12 @@
 import { Size } from 'cdk8s';
 import { mysqlImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const MYSQL: Target = {
   name: 'mysql',
   server: 'MySQL 9.7.4',
   versions: ['8.4', '9.7'],
-  engine: ({ version }) => Engine.mysql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) => Engine.mysql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   props: { resources: { memory: { limit: Size.mebibytes(1024) } } },
   imageOf: mysqlImage,
   service: 'read-write',

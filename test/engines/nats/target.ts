@@ -1,12 +1,11 @@
 import { natsImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const NATS: Target = {
   name: 'nats',
   server: 'NATS 2.14.2',
   versions: ['2.11.0', '2.14.2'],
-  engine: ({ version }) => Engine.nats({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) => Engine.nats({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: natsImage,
   service: 'client',
   port: 4222,

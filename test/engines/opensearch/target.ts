@@ -1,13 +1,12 @@
 import { Size } from 'cdk8s';
 import { opensearchImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const OPENSEARCH: Target = {
   name: 'opensearch',
   server: 'OpenSearch 3.4.0',
   versions: ['2.19.1', '3.4.0'],
-  engine: Engine.opensearch,
+  engine: ({ Engine, ...options }) => Engine.opensearch(options),
   props: { resources: { memory: { limit: Size.mebibytes(1024) } } },
   imageOf: opensearchImage,
   service: 'client',

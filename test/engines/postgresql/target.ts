@@ -1,12 +1,11 @@
 import { postgresqlImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const POSTGRESQL: Target = {
   name: 'postgresql',
   server: 'PostgreSQL 17.12',
   versions: ['17'],
-  engine: ({ version }) => Engine.postgresql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) => Engine.postgresql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: postgresqlImage,
   service: 'read-write',
   port: 5432,

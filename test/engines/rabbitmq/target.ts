@@ -1,6 +1,5 @@
 import { Size } from 'cdk8s';
 import { rabbitmqImage } from './images';
-import { Engine } from '../../../src';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
 
@@ -8,7 +7,7 @@ export const RABBITMQ: Target = {
   name: 'rabbitmq',
   server: 'RabbitMQ 4.3.6',
   versions: ['4.0', '4.2', '4.3'],
-  engine: ({ version }) => Engine.rabbitmq({ version }),
+  engine: ({ Engine, version }) => Engine.rabbitmq({ version }),
   props: { resources: { memory: { limit: Size.mebibytes(1024) } } },
   imageOf: rabbitmqImage,
   service: 'client',

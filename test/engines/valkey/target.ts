@@ -1,5 +1,4 @@
 import { valkeyImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const VALKEY: Target = {
@@ -7,7 +6,7 @@ export const VALKEY: Target = {
   server: 'Valkey 9.1.2',
   versions: ['8.1', '9.1'],
   // With its default, it loses the last second in a power cut: see known-anomalies.suite.ts.
-  engine: ({ version }) => Engine.valkey({ version, configuration: { appendfsync: 'always' }, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) => Engine.valkey({ version, configuration: { appendfsync: 'always' }, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: valkeyImage,
   service: 'sentinel',
   port: 26379,

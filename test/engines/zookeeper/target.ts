@@ -1,12 +1,11 @@
 import { zookeeperImage } from './images';
-import { Engine } from '../../../src';
 import { Target } from '../../disasters/target';
 
 export const ZOOKEEPER: Target = {
   name: 'zookeeper',
   server: 'ZooKeeper 3.9.3',
   versions: ['3.8.4', '3.9.3'],
-  engine: ({ version }) => Engine.zookeeper({ version }),
+  engine: ({ Engine, version }) => Engine.zookeeper({ version }),
   imageOf: zookeeperImage,
   service: 'client',
   port: 2181,

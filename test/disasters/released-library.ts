@@ -1,0 +1,26 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type * as present from '../../src';
+
+/** Release 1.1.0. */
+const COMMIT = 'eabe30e4';
+const ROOT = join(__dirname, '../..');
+
+/** The constructs of the last release, from the history of this repository. A shallow clone lacks them. */
+export function releasedLibrary(): typeof present {
+  const folder = mkdtempSync(join(tmpdir(), 'released-'));
+  try {
+    const code = execFileSync('bash', ['-c', `set -eo pipefail; git archive ${COMMIT} src | tar -x -C "$0"
+      node_modules/.bin/esbuild "$0/src/index.ts" --bundle --platform=node --packages=external \\
+        --tsconfig-raw='{"compilerOptions":{"useDefineForClassFields":false}}'`, folder],
+    { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 });
+    const released = { exports: {} };
+    // With this `require`, it shares cdk8s and cdk8s-plus with the tests.
+    new Function('module', 'require', code)(released, require);
+    return released.exports as typeof present;
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
