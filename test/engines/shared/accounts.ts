@@ -127,10 +127,10 @@ export class AccountsTrial {
     return this.servers.map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`).sort();
   }
 
-  /** Deletes all objects of the program, as pruning does. */
+  /** Deletes all objects of the program and the workloads of earlier ones, as pruning does. */
   public async prune(): Promise<void> {
     const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: this.objects });
-    await this.cluster.type('kubectl delete --filename=- --cascade=foreground && kubectl delete jobs --all', list);
+    await this.cluster.type('kubectl delete --filename=- --cascade=foreground && kubectl delete deployments,jobs --all', list);
     await this.cluster.until('all pods are gone', () => this.cluster.pods.size === 0);
   }
 
