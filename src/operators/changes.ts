@@ -1,6 +1,6 @@
 /** Finds the row for each changed field of a custom resource. */
 import { childrenOf, segmentsOf, valueAt } from './fields';
-import type { FieldChange, FieldRule, Resource } from './resource';
+import type { FieldChange, FieldRule, Rows } from './resource';
 import type { Json, JsonObject } from '../manifest/objects';
 import { isObject } from '../manifest/objects';
 import { same } from '../manifest/values';
@@ -19,7 +19,7 @@ export interface Changes {
 
 type Path = readonly string[];
 
-export function changesOf(resource: Resource, before: JsonObject, after: JsonObject): Changes {
+export function changesOf(resource: Rows, before: JsonObject, after: JsonObject): Changes {
   const [old, now] = [before, after].map((each) => withDefaults(resource, each));
   const patterns = resource.fields.flatMap((rule) => rule.paths.map((path) => ({ rule, pattern: segmentsOf(path) })));
   const matches = new Map<string, Match>();
@@ -40,7 +40,7 @@ export function changesOf(resource: Resource, before: JsonObject, after: JsonObj
 export const sentenceOf = ({ rule: { says }, change }: Match): string =>
   typeof says === 'string' ? says : says(change);
 
-export const withDefaults = ({ defaults = {} }: Resource, object: JsonObject): JsonObject =>
+export const withDefaults = ({ defaults = {} }: Rows, object: JsonObject): JsonObject =>
   Object.entries(defaults).reduce((result, [path, value]) => withValue(result, segmentsOf(path), value), object);
 
 function withValue(object: JsonObject, [key, ...rest]: Path, value: Json): JsonObject {

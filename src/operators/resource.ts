@@ -1,22 +1,35 @@
-/** The fields of an entry in `resources/`: facts about one kind of custom resource, each with its source. */
+/** The fields of an entry in `resources/`: facts about a custom resource or a ConfigMap, each with its source. */
 import type { Fact } from '../images/fact';
 import type { Json, JsonObject } from '../manifest/objects';
 
-export interface Resource {
+/** Everything that the update of an object needs. */
+export interface Rows {
   /** The operator's name in sentences. */
   readonly operator: string;
-  readonly group: string;
-  readonly kind: string;
   /** Values of absent fields, by path. Writing one out is no change. */
   readonly defaults?: { readonly [path: string]: Json };
   /** The claims that the operator creates for an object. */
   readonly claims?: Claims;
+  /** A changed field gets the first row that matches it. A field without a row is reported as not checked. */
+  readonly fields: readonly FieldRule[];
+}
+
+export interface Resource extends Rows {
+  readonly group: string;
+  readonly kind: string;
   /** Data outside of claims that are deleted with the object, such as a topic. */
   readonly contents?: Contents;
   /** Whether a new object begins with the data of another one, or of a backup. @default - it begins empty */
   readonly isRestored?: (object: JsonObject) => boolean;
-  /** A changed field gets the first row that matches it. A field without a row is reported as not checked. */
-  readonly fields: readonly FieldRule[];
+  /** The course of a deletion, if the operator does more than to delete what the object owns. */
+  readonly removal?: Fact & { readonly says: string };
+}
+
+/** A ConfigMap that an operator reads through the API, so that no pod names it. */
+export interface Settings extends Rows {
+  readonly configMap: string;
+  /** The key with a YAML document, whose fields the rows find below `spec`. */
+  readonly key?: string;
 }
 
 export interface Claims extends Fact {

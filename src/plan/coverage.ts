@@ -5,7 +5,7 @@ import { latestOf } from './neighbours';
 import { perObject } from '../manifest/per-object';
 import { isKind } from '../manifest/registered';
 import { same } from '../manifest/values';
-import { resourceOf } from '../operators';
+import { resourceOf, settingsOf } from '../operators';
 import { isDefinition } from './objects/contents';
 import type { ObjectChange } from './objects/context';
 import { unknownFields } from './operators/changed';
@@ -15,6 +15,7 @@ export function isChecked(change: ObjectChange): boolean {
   const latest = latestOf(applied);
   if (applied.pins !== undefined) return applied.pins.isKnown;
   if (applied.outcome === 'unchanged') return true;
+  if (applied.outcome === 'configured' && settingsOf(latest)) return unknownFields(change)?.length === 0;
   if (isModelled(latest)) return !hasUnknownReader(applied, surroundings.results);
   if (applied.outcome === 'left' && isDefinition(latest)) return true;
   // The rows are about changes and deletions. What an operator demands of a new object is not among them.

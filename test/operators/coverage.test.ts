@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { answerOf, cluster, resource } from './resources';
-import { RESOURCES } from '../../src/operators';
+import { RESOURCES, SETTINGS } from '../../src/operators';
 import { planOf } from '../plan/manifests';
 
 const other = (kind: string, metadata: object = {}, spec: object = {}): string =>
@@ -82,4 +82,9 @@ test.each([null, 7, 'text', [1], { instances: 2e9, storage: [], nodeSets: 3, kaf
 test('the reference has a heading for every kind', () => {
   const headings = readFileSync(join(__dirname, '../../docs/reference/tools.md'), 'utf8').match(/^#+ .*/gm)!.join();
   expect(RESOURCES.filter(({ kind }) => !headings.includes(`\`${kind}\``))).toEqual([]);
+});
+
+test('the reference names every ConfigMap', () => {
+  const page = readFileSync(join(__dirname, '../../docs/reference/tools.md'), 'utf8');
+  expect(SETTINGS.filter(({ configMap }) => !page.includes(`\`${configMap}\``))).toEqual([]);
 });

@@ -105,3 +105,86 @@ describe.each(['Prometheus', 'Alertmanager'])('%s', (kind) => {
     ['renamed without claims', server(), server({}, 'other'), ['REMOVED'], 0, ''],
   ])('%s', check);
 });
+
+describe('Rook', () => {
+  const ceph = (spec: object = {}): string => resource('ceph.rook.io/v1', 'CephCluster', { name: 'ceph' },
+    { dataDirHostPath: '/var/lib/rook', cephVersion: { image: 'quay.io/ceph/ceph:v19.2.3' }, ...spec });
+  const release = (tag: string): string => ceph({ cephVersion: { image: `quay.io/ceph/ceph:${tag}` } });
+  const keys = (cephx: object): string => ceph({ security: { cephx } });
+  const generation = (keyGeneration: number): string => keys({ daemon: { keyRotationPolicy: 'KeyGeneration', keyGeneration } });
+  const modules = (...names: string[]): string => ceph({ mgr: { modules: names.map((name) => ({ name, enabled: true })) } });
+  const DOOMED = ceph({ cleanupPolicy: { confirmation: 'yes-really-destroy-data' } });
+
+  test.each<Case>([
+    ['another folder', ceph(), ceph({ dataDirHostPath: '/data' }), ['REJECTED'], 1, 'keep the old path'],
+    ['a newer Ceph', ceph(), release('v20.2.0'), ['ROLLS'], 0, 'only while Ceph is healthy'],
+    ['an older Ceph', ceph(), release('v18.2.7'), ['BREAKS'], 1, 'older major release'],
+    ['new keys', generation(2), generation(3), ['ROLLS'], 0, 'most daemons'],
+    ['older keys', generation(2), generation(1), ['REJECTED'], 1, 'a lower keyGeneration'],
+    ['the keys of CSI', ceph(), keys({ csi: { keyType: 'aes' } }), ['CHANGES'], 0, 'new mounts'],
+    ['resources', ceph(), ceph({ resources: { osd: { limits: { memory: '8Gi' } } } }), ['ROLLS'], 0, 'resources.osd'],
+    ['one more module', modules('rook'), modules('rook', 'insights'), ['CHANGES'], 0, 'on or off'],
+    ['one less', modules('rook', 'insights'), modules('rook'), ['WAITS'], 0, 'enabled: false'],
+    ['other disks', ceph(), ceph({ storage: { deviceFilter: 'sdb' } }), ['CHANGES'], 0, 'not known'],
+    ['the confirmation', ceph(), DOOMED, ['BREAKS'], 1, 'wipes its disks'],
+    ['a removal', ceph(), '', ['REMOVED'], 0, 'holds the deletion back'],
+    ['a removal with the confirmation', DOOMED, '', ['DATA LOSS'], 1, 'each disk'],
+  ])('%s', check);
+});
+
+describe('Grafana Operator', () => {
+  const grafana = (spec: object = {}): string => resource('grafana.integreatly.org/v1beta1', 'Grafana', { name: 'main' }, spec);
+  const mounting = (claimName: string) =>
+    ({ deployment: { spec: { template: { spec: { volumes: [{ name: 'grafana-data', persistentVolumeClaim: { claimName } }] } } } } });
+  const stored = (storage = '5Gi', storageClassName = 'fast', more: object = {}): string =>
+    grafana({ persistentVolumeClaim: { spec: { storageClassName, resources: { requests: { storage } } } }, ...mounting('main-pvc'), ...more });
+
+  test.each<Case>([
+    ['a version', grafana(), grafana({ version: '13.1.1' }), ['ROLLS'], 0, 'is an emptyDir'],
+    ['a setting', stored(), stored('5Gi', 'fast', { config: { log: { mode: 'console' } } }), ['ROLLS'], 0, 'restarts its pods Exit'],
+    ['another database', grafana(), grafana({ config: { database: { type: 'postgres' } } }), ['CHANGES'], 0, 'not known'],
+    ['a version while it is suspended', grafana({ suspend: true }), grafana({ suspend: true, version: '13.1.1' }), ['WAITS'], 0, 'suspend'],
+    ['a larger claim', stored(), stored('8Gi'), ['CHANGES'], 0, 'the claim grows'],
+    ['the same size in other words', stored('1Gi'), stored('1024Mi'), [], 0, ''],
+    ['a smaller claim', stored(), stored('1Gi'), ['REJECTED'], 1, 'refuses the update of the claim'],
+    ['another class', stored(), stored('5Gi', 'slow'), ['REJECTED'], 1, 'keep the old value'],
+    ['another claim', stored(), stored('5Gi', 'fast', mounting('other')), ['BREAKS'], 1, 'no longer mounts main-pvc'],
+    ['a removal', stored(), '', ['DATA LOSS'], 1, 'its claim main-pvc is deleted'],
+  ])('%s', check);
+});
+
+describe('operators without data', () => {
+  const model = (predictor: object): string => resource('serving.kserve.io/v1beta1', 'InferenceService', { name: 'm' }, { predictor });
+  const served = (image: string): string => model({ containers: [{ name: 'kserve-container', image }] });
+  const runners = (spec: object): string => resource('actions.github.com/v1alpha1', 'AutoscalingRunnerSet', { name: 'r' }, spec);
+
+  test.each<Case>([
+    ['the image of a predictor', served('model:1'), served('model:2'), ['ROLLS'], 0, 'image model:1 -> 2'],
+    ['its replicas', model({ minReplicas: 1 }), model({ minReplicas: 2 }), ['SCALES'], 0, 'autoscaler'],
+    ['the pods of runners', runners({}), runners({ template: { spec: { hostNetwork: true } } }), ['ROLLS'], 0, 'running jobs'],
+    ['their number', runners({ maxRunners: 3 }), runners({ maxRunners: 5 }), ['SCALES'], 0, '3 -> 5'],
+  ])('%s', check);
+});
+
+describe('settings in ConfigMaps', () => {
+  const configMap = (name: string, data: object): string => JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data });
+  const written = (text: string): string => configMap('cluster-monitoring-config', { 'config.yaml': text });
+  const monitoring = (prometheusK8s: object = {}): string => written(JSON.stringify({ prometheusK8s }));
+  const stored = (storage: string, name?: string): string =>
+    monitoring({ volumeClaimTemplate: { metadata: { name }, spec: { resources: { requests: { storage } } } } });
+  const policy = (text: string): string => configMap('argocd-rbac-cm', { 'policy.csv': text });
+
+  test.each<Case>([
+    ['a first claim template', monitoring(), stored('40Gi'), ['ROLLS'], 0, 'empty claims'],
+    ['a larger one', stored('40Gi'), stored('80Gi'), ['ROLLS'], 0, 'Existing claims keep their size'],
+    ['the same size in other words', stored('1Gi'), stored('1024Mi'), [], 0, ''],
+    ['a renamed one', stored('40Gi'), stored('40Gi', 'data'), ['BREAKS'], 1, 'start empty'],
+    ['a removed one', stored('40Gi'), monitoring(), ['BREAKS'], 1, 'start empty'],
+    ['other nodes', monitoring(), monitoring({ nodeSelector: { role: 'infra' } }), ['ROLLS'], 0, 'without their data'],
+    ['the retention', monitoring(), monitoring({ retention: '7d' }), ['CHANGES'], 0, 'beyond the new limit'],
+    ['a comment', written('enableUserWorkload: true'), written('# On.\nenableUserWorkload: true'), [], 0, '1 object checked'],
+    ['a setting without a row', monitoring(), monitoring({ queryLogFile: 'log' }), ['CHANGES'], 0, 'not known'],
+    ['a document that cannot be read', stored('40Gi'), written('a: ['), [], 0, 'Not checked'],
+    ['the rules of Argo CD', policy('g, a, role:admin'), policy('g, b, role:admin'), ['CHANGES'], 0, 'without a restart'],
+  ])('%s', check);
+});

@@ -1,10 +1,10 @@
-/** Changed custom resources whose operator is known (src/operators). */
+/** Changed custom resources and ConfigMaps whose operator is known (src/operators). */
 import { type Owned, claimsText, fateOf } from './owned';
 import type { Json, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { claimGroupsOf, resourceOf } from '../../operators';
+import { claimGroupsOf, resourceOf, settingsOf, withDocument } from '../../operators';
 import { type Changes, type Match, changesOf, sentenceOf } from '../../operators/changes';
-import type { ClaimGroup, Effect, Resource } from '../../operators/resource';
+import type { ClaimGroup, Effect, Rows } from '../../operators/resource';
 import type { Applied } from '../apply';
 import { detail, detailIf } from '../consequences/rule';
 import { imageFromTo } from '../differences';
@@ -13,15 +13,19 @@ import type { ObjectChange } from '../objects/context';
 import type { Consequence, Detail } from '../report';
 
 interface Update extends Changes {
-  readonly resource: Resource;
+  readonly resource: Rows;
   readonly old: WrittenObject;
   readonly new: WrittenObject;
 }
 
 const updateOf = perObject(({ old, new: written, outcome }: Applied): Update | undefined => {
-  const resource = written && resourceOf(written);
-  if (old === undefined || written === undefined || resource === undefined || outcome === 'unchanged') return undefined;
-  const { matches, unknown } = changesOf(resource, old.raw, written.raw);
+  if (old === undefined || written === undefined || outcome === 'unchanged') return undefined;
+  const settings = settingsOf(written);
+  const resource = settings ?? resourceOf(written);
+  if (resource === undefined) return undefined;
+  const [before, after] = [old, written].map(({ raw }) => settings === undefined ? raw : withDocument(settings, raw));
+  if (before === undefined || after === undefined) return undefined;
+  const { matches, unknown } = changesOf(resource, before, after);
   return {
     resource,
     old,
@@ -120,7 +124,7 @@ function claimsAfter(effect: Effect, update: Update, storageClasses: readonly Wr
 }
 
 /** @param isLoss whether no other replica has the data of the claims */
-export function claimDetails(resource: Resource, { lost, released, kept, loss }: Owned, isLoss: boolean): Detail[] {
+export function claimDetails(resource: Rows, { lost, released, kept, loss }: Owned, isLoss: boolean): Detail[] {
   const deleted = isLoss ? released : [...lost, ...released];
   const said = (names: readonly string[], one: string, several: string): string =>
     `${claimsText(resource, names)} ${names.length > 1 ? several : one}`;

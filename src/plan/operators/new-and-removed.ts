@@ -59,6 +59,7 @@ export function removedResource({ applied, storage, surroundings }: ObjectChange
   const keep = (resource.contents ?? resource.claims)?.keep;
   const details = [
     ...effectOf(deletion),
+    ...(resource.removal === undefined ? [] : [detail('then', resource.removal.says)]),
     ...claimDetails(resource, owned, true),
     ...(successor === undefined || !hadClaims ? [] : [detail('new', `${titleOf(successor, old)} ${
       isRestored ? 'has only what it can copy or restore when it starts' : 'starts empty'}`)]),

@@ -2,7 +2,7 @@
 import type { WrittenObject } from '../../manifest/objects';
 import { text } from '../../manifest/values';
 import { claimGroupsOf, resourceOf } from '../../operators';
-import type { ClaimGroup, Resource } from '../../operators/resource';
+import type { ClaimGroup, Rows } from '../../operators/resource';
 import { listed } from '../consequences/rule';
 
 export interface Owned {
@@ -27,7 +27,7 @@ export function ownedBy(written: WrittenObject, storageClasses: readonly Written
 }
 
 export function fateOf(
-  resource: Resource,
+  resource: Rows,
   groups: readonly ClaimGroup[],
   isDeleted: (group: ClaimGroup) => boolean,
   storageClasses: readonly WrittenObject[],
@@ -47,7 +47,7 @@ export function fateOf(
 }
 
 /** `its claims db-1, db-2` */
-export function claimsText({ claims }: Resource, names: readonly string[]): string {
+export function claimsText({ claims }: Rows, names: readonly string[]): string {
   const noun = names.length > 1 ? 'its claims' : 'its claim';
   return claims?.areExamples ? `${noun} (such as ${listed(names)})` : `${noun} ${listed(names)}`;
 }
