@@ -8,6 +8,7 @@ import { isEncrypted, otherErrors } from './other-kinds';
 import { partnersOf } from './partners';
 import { NoMergeKey, applyPatch, identical, isEmptyPatch } from './patch';
 import { patched } from './patched';
+import { type TakenClaim, takenClaim } from './taken-claims';
 import { type Sender, sizeError } from './too-large';
 import { webhookErrors } from './webhooks';
 import type { AdmittedKind } from '../../admission/admit';
@@ -43,6 +44,8 @@ export interface Applied {
   readonly hasSchema?: true;
   /** Present for a claim that gets the name of the volume that it has, or may have. */
   readonly pins?: Pin;
+  /** Present for a claim that only the new manifests have, and that this set has created from its claim template. */
+  readonly madeBy?: WrittenObject;
   readonly warnings: readonly Sentence[];
 }
 
@@ -71,12 +74,16 @@ export interface Server extends ApiServer, Sender {
 interface Cluster extends Server {
   /** They decide which claims may grow. */
   readonly storageClasses: readonly WrittenObject[];
+  /** The sets of the old manifests, which have created claims. */
+  readonly runningSets: readonly WrittenObject[];
   /** The other objects of the old and the new manifests, among which are the volumes. */
   readonly others: readonly [old: readonly WrittenObject[], written: readonly WrittenObject[]];
 }
 
 export function applied(old: WrittenManifests, written: WrittenManifests, asked: Server, live: Live): Applied[] {
-  const server = { ...asked, storageClasses: written.storageClasses, others: [old.others, written.others] as const };
+  const { storageClasses } = written;
+  const others = [old.others, written.others] as const;
+  const server = { ...asked, storageClasses, runningSets: old.statefulSets, others };
   const partners = partnersOf(allOf(old), allOf(written), identityOf);
   const results = allOf(written).map((each): Applied => {
     const previous = partners.get(each);
@@ -133,6 +140,8 @@ function answerTo(written: WrittenObject, old: WrittenObject | undefined, server
   if (notServed !== undefined) return unservedAnswer(old, kind, notServed, server);
   if (kind === undefined) return answerToOther(written, old, server);
   if (old !== undefined && !isAlwaysRead(kind) && isSameObject(written, old)) return UNCHANGED;
+  const taken = !old && kind === 'PersistentVolumeClaim' ? takenClaim(written, server.runningSets) : undefined;
+  if (taken !== undefined) return answerToTaken(written, taken, server);
   const found = old && existing(old, kind, server);
   if (old === undefined || found === undefined) return answerToAsked(written.raw, kind, server);
   if (kind === 'PersistentVolumeClaim') return answerToClaim(written, old, found, server);
@@ -154,6 +163,12 @@ function answerToClaim(written: WrittenObject, old: WrittenObject, found: JsonOb
     ...(error && { outcome: 'refused', errors: [error] }),
     ...(pins && !error && answer.outcome !== 'refused' && { outcome: 'configured', pins }),
   };
+}
+
+function answerToTaken(written: WrittenObject, { set, live }: TakenClaim, server: Cluster): Answer {
+  const found = existing(live, 'PersistentVolumeClaim', server);
+  if (found === undefined) return answerToAsked(written.raw, 'PersistentVolumeClaim', server);
+  return { ...answerToClaim(written, live, found, server), madeBy: set };
 }
 
 function answerToUpdate(

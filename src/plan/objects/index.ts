@@ -35,11 +35,8 @@ const RULES: readonly Rule[] = [
   replacedClaim, lostClaims, removedContainer, emptied, servers, lostPods, lostBackends, missingClaims, stuck,
   noPodStarts, releasedVolume, unbound, removed, removedApplier, removedClaim, keptClaim, rollout, inPlace, scaling,
   configuration, autoscaler, budget, removedResource, keptResource, changedResource, createdResource, cronJob, newJob,
-  pinnedVolume,
+  pinnedVolume, grownClaim,
 ];
-
-/** These rules speak of an object that is applied as written, so only if no other one has spoken. */
-const PLAIN_RULES: readonly Rule[] = [newWorkload, grownClaim];
 
 type Effects = Pick<ObjectPlan, 'where' | 'changes' | 'consequences' | 'restarts' | 'data'>;
 
@@ -68,7 +65,7 @@ export function effectsOn(change: ObjectChange, refusal: Consequence | undefined
   const said = RULES.flatMap((rule) => rule(change) ?? []);
   const standing = isForced(change) ? undefined : refusal;
   const now = [standing, recreated(change), notApplied(change)].flatMap((each) => each ?? []);
-  const others = said.length + now.length > 0 ? said : PLAIN_RULES.flatMap((rule) => rule(change) ?? []);
+  const others = said.length + now.length > 0 ? said : [newWorkload(change) ?? []].flat();
   const found = standing === undefined
     ? sorted([...now, ...others])
     : withPreparations([...now, ...sorted(others).map((each) => ({ ...each, afterSteps: true as const }))]);
@@ -78,7 +75,7 @@ export function effectsOn(change: ObjectChange, refusal: Consequence | undefined
   return {
     ...(found.length > 0 && {
       where: latest.at(),
-      changes: before === undefined ? fieldsInWords(change) ?? [] : changesOf(before, asked ?? after, surroundings),
+      changes: fieldsInWords(change) ?? (before === undefined ? [] : changesOf(before, asked ?? after, surroundings)),
       consequences: found,
     }),
     ...(restarts !== undefined && restarts !== 'OnDelete' && { restarts }),

@@ -20,7 +20,7 @@ const isClaim = (written: WrittenObject): boolean => isKind(written, 'Persistent
 /** The effect on data, if an object is deleted and created again. Undefined if it has no data, or finds them again. */
 function harmTo({ applied, storage: { before }, surroundings: { sync } }: ObjectChange):
 { readonly text: string; readonly loses: boolean } | undefined {
-  const old = applied.old!;
+  const old = (applied.old ?? applied.new)!;
   if (!isClaim(old)) {
     const { loss, released = [] } = ownedBy(old, before.storageClasses) ?? {};
     if (loss !== undefined) return { text: `${old.name} comes back empty: ${loss}`, loses: true };

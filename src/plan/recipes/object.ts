@@ -25,6 +25,10 @@ export function stepsForObject(refused: Applied, sets: readonly SetChange[], sur
   if (forManifest.length > 0) return [forManifest];
   const remedies = new Set(webhookRefusals(written, old).flatMap(({ rule }) => rule.instead ?? []));
   if (remedies.size > 0) return [[{ words: [...remedies].join('; ') }]];
+  if (refused.madeBy !== undefined && isValid(refused, written, server)) {
+    const origin = `StatefulSet ${refused.madeBy.name} has created ${name} from its claim template`;
+    return [[{ words: `${origin}: write the spec of that template, with the same size or one that its class allows` }]];
+  }
   if (old === undefined || refused.hasSchema || !isValid(refused, written, server)) return [];
   if (kind === 'PersistentVolumeClaim' && resetsClass(old.raw, written.raw)) {
     const look = kubectl(written, `get pvc ${shellWord(name)}`);

@@ -90,7 +90,7 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
         : { isDeleted: false, because: `the failed upgrade of ${ownerOf(now!)} leaves it behind` };
     }),
     recreationOf: perObject((applied: Applied) => {
-      if (applied.old === undefined || applied.new === undefined) return undefined;
+      if ((applied.old ?? applied.madeBy) === undefined || applied.new === undefined) return undefined;
       const forced = isChanged(applied) || syncsAll() ? forcedRecreationOf(applied, applier) : undefined;
       // A remediation uninstalls by the manifest of the attempt that has failed.
       return reinstallOf(applied.old, deleter, removal) ?? reinstallOf(applied.new, now, remediation) ??

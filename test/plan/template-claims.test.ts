@@ -1,0 +1,48 @@
+/** A claim that the controller has created from a template, and that the new manifests have as an object. */
+import { SET, changed, planOf } from './manifests';
+
+const claim = (spec: string, name = 'data-db-0', metadata = ''): string =>
+  `\n---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}${metadata}}, spec: {${spec}}}`;
+const sized = (size: string, mode = 'ReadWriteOnce'): string => `accessModes: [${mode}], resources: {requests: {storage: ${size}}}`;
+
+function answerTo(added: string, old = SET) {
+  const plan = planOf(old, old + added);
+  const { outcome, consequences = [] } = plan.objects.find(({ kind }) => kind === 'PersistentVolumeClaim')!;
+  const rows = consequences.flatMap(({ headline, details }) => details.map(({ label, lines }) => `${headline} ${label}: ${lines.join('; ')}`));
+  return { outcome, rows: rows.join('\n'), accepted: plan.accepted, exitCode: plan.exitCode };
+}
+
+const FAST = changed(SET, 'accessModes:', 'storageClassName: fast, accessModes:');
+
+test.each([
+  ['a smaller size', sized('1Gi'), /field can not be less than/],
+  ['another access mode', sized('10Gi', 'ReadWriteMany'), /spec is immutable/],
+  ['another class', `${sized('10Gi')}, storageClassName: slow`, /spec is immutable/],
+])('the API server refuses %s', (_name, spec, error) => {
+  const answer = answerTo(claim(spec), FAST);
+  expect(answer).toMatchObject({ outcome: 'refused', accepted: false, exitCode: 1, rows: expect.stringMatching(error) });
+  expect(answer.rows).toContain('instead: StatefulSet db has created data-db-0 from its claim template');
+});
+
+test('another row does not hide the refusal', () => {
+  const volume = '\n---\n{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {capacity: {storage: 5Gi}, accessModes: [ReadWriteMany], nfs: {server: nas, path: /}}}';
+  const answer = answerTo(claim(`${sized('1Gi')}, volumeName: disk`), SET + volume);
+  expect(answer).toMatchObject({ outcome: 'refused', rows: expect.stringMatching(/^REJECTED/) });
+});
+
+test.each([
+  ['without the class of the template', sized('20Gi'), FAST],
+  ['with a class, which may be the default one', `${sized('20Gi')}, storageClassName: fast`, SET],
+  ['with the name of its volume', `${sized('20Gi')}, volumeName: pvc-0a1b2c3d-0000`, SET],
+])('a larger one grows %s', (_name, spec, old) => {
+  expect(answerTo(claim(spec), old)).toMatchObject({ exitCode: 0, rows: expect.stringContaining('CHANGES grows: from 10Gi to 20Gi') });
+});
+
+test.each(['data-db-3', 'data-db-00', 'other-db-0'])('%s is a new claim', (name) => {
+  expect(answerTo(claim(sized('1Gi'), name))).toMatchObject({ outcome: 'created', rows: '' });
+});
+
+test('a tool that forces a refused update deletes the data', () => {
+  const forced = claim(sized('1Gi'), 'data-db-0', ', annotations: {kustomize.toolkit.fluxcd.io/force: enabled}');
+  expect(answerTo(forced).rows).toContain('DATA LOSS data: data-db-0 is deleted with its data');
+});
