@@ -2,7 +2,7 @@
 import { dump } from 'js-yaml';
 import type { Move } from './adopter';
 import { unlessEmpty } from './code';
-import { KEEP_MARKS } from './handover';
+import { KEEP_MARKS } from '../manifest/keep-marks';
 import { withPullableImages } from './images';
 import { annotationsOf, labelsOf, podOf } from './labels';
 import { FILES, selectorOf } from './migration';

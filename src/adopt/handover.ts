@@ -13,6 +13,7 @@ import type { Step } from '../advice/step';
 import { inProse } from '../base/format';
 import type { Applier } from '../manifest/applier';
 import { groupedBy } from '../manifest/grouped';
+import { ARGO_IGNORES, KEEP_MARKS } from '../manifest/keep-marks';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { list, object } from '../manifest/values';
 import { pauseSteps, resumeSteps } from '../plan/tools/pause';
@@ -21,16 +22,6 @@ import { pauseSteps, resumeSteps } from '../plan/tools/pause';
 export const [OWNER_SCRIPT, OLD_VALUES] = ['owner.sh', 'old-values.yaml'];
 
 type Marks = { readonly [annotation: string]: string };
-
-/** The annotations with which a tool leaves an object alone that its manifests no longer have. */
-export const KEEP_MARKS = {
-  helm: { 'helm.sh/resource-policy': 'keep' },
-  flux: { 'kustomize.toolkit.fluxcd.io/prune': 'disabled' },
-  argo: { 'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false' },
-} as const;
-
-/** Without it, an object that Argo CD tracks by a label of its selector keeps the Application out of sync. */
-const ARGO_IGNORES = { 'argocd.argoproj.io/compare-options': 'IgnoreExtraneous' };
 
 export interface Handover {
   readonly release: Release;

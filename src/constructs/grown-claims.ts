@@ -4,14 +4,10 @@ import type * as kplus from './kplus';
 import { plainObject } from './plain-object';
 import { refuse } from './refuse';
 import type { VolumeClaimTemplate } from './volume-claim-template';
+import { ARGO_IGNORES, KEEP_MARKS } from '../manifest/keep-marks';
 
-/** Fewer replicas take claims out of the chart. These marks keep each tool from deleting them (plan/tools/table.ts). */
-const KEPT = {
-  'argocd.argoproj.io/compare-options': 'IgnoreExtraneous',
-  'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
-  'helm.sh/resource-policy': 'keep',
-  'kustomize.toolkit.fluxcd.io/prune': 'disabled',
-};
+/** Fewer replicas take claims out of the chart. These marks keep each tool from deleting them. */
+const KEPT = { ...ARGO_IGNORES, ...KEEP_MARKS.argo, ...KEEP_MARKS.helm, ...KEEP_MARKS.flux };
 
 /** @returns the claims, which have to be applied before the set: its controller would create them in the old size */
 export function grownClaims(

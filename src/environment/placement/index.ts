@@ -16,6 +16,7 @@ import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD, type Placement } from '../.
 import { profileOf } from '../../cluster/profile';
 import { isSince, versionIn } from '../../kubernetes/version';
 import type { JsonObject, ManifestObject, StatefulSet } from '../../manifest/objects';
+import { claimsFrom } from '../../manifest/template-claims';
 import { asJson } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { fieldOf, list, object, objectIf, text } from '../../manifest/values';
@@ -60,7 +61,7 @@ export function placementOf(
     (node) => isSelected(pod, node) && toleratesNode(pod, node.taints) && topology.eligible(node),
   );
   const storage = together(
-    templatesOf(set).map((template) => storageOf(template, nodes, cluster, claimsOf(set, template), notes)),
+    templatesOf(set).map((template) => storageOf(template, nodes, cluster, claimsFrom(set, template), notes)),
     nodes,
     notes,
   );
@@ -132,12 +133,6 @@ const templatesOf = ({ object: { spec } }: ManifestObject<StatefulSet>): JsonObj
   ).values(),
 ];
 
-/** Whether the controller creates a claim from a template. */
-function claimsOf({ name, namespace }: ManifestObject<StatefulSet>, template: JsonObject): (claim: string) => boolean {
-  const start = `${namespace}/${text(object(template, 'metadata'), 'name')}-${name}-`;
-  return (claim) => claim.startsWith(start) && /^[0-9]+$/.test(claim.slice(start.length));
-}
-
 const NO_STORAGE: Omit<Storage, 'places'> = {
   binding: BINDS_WITH_POD,
   staticVolumes: false,
@@ -191,8 +186,8 @@ function notModelled(pod: JsonObject, cluster: Cluster, set: ManifestObject<Stat
   const scheduler = text(pod, 'schedulerName');
   const shared = list(pod, 'volumes').map((volume) => text(object(volume, 'persistentVolumeClaim'), 'claimName'));
   const templates = templatesOf(set);
-  const own = (claim: string) => templates.some((template) => claimsOf(set, template)(`${set.namespace}/${claim}`));
-  const given = cluster.claims.filter((claim) => templates.some((template) => claimsOf(set, template)(claim)));
+  const own = (claim: string) => templates.some((template) => claimsFrom(set, template)(`${set.namespace}/${claim}`));
+  const given = cluster.claims.filter((claim) => templates.some((template) => claimsFrom(set, template)(claim)));
   return [
     ...(text(pod, 'nodeName') === '' ? [] : [`nodeName: ${text(pod, 'nodeName')}, which passes over the scheduler`]),
     ...(scheduler === '' || scheduler === 'default-scheduler' ? [] : [`what the scheduler ${scheduler} does`]),

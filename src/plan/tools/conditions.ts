@@ -1,5 +1,6 @@
 /** The marks on objects and the settings of tools that the rows of table.ts ask for. */
 import type { Applier, Release } from '../../manifest/applier';
+import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
 import type { Json, JsonObject } from '../../manifest/objects';
 import { isObject } from '../../manifest/objects';
 import { object, objectIf, text, texts } from '../../manifest/values';
@@ -41,26 +42,23 @@ const mark = (written: string, sides: readonly Side[], find: (of: JsonObject) =>
 
 /** Flux reads labels and annotations, and ignores the case of the value (fluxcd/pkg, ssa/utils/meta.go). */
 export function fluxMark(name: string, value: string, ...sides: readonly Side[]): Condition {
-  const key = `kustomize.toolkit.fluxcd.io/${name}`;
+  const key = `${FLUX_MARKS}/${name}`;
   return mark(`\`${key}: ${value}\``, sides, (of) => ['annotation', 'label']
     .map((field) => ({ field, found: text(metadataOf(of, `${field}s`), key) }))
     .filter(({ found }) => found.toLowerCase() === value.toLowerCase())
     .map(({ field, found }) => `${field} ${name}: ${found}`)[0]);
 }
 
-export const HELM_KEEP = 'helm.sh/resource-policy';
-
 export const helmKeep = (where: string): Condition => ({
   description: `\`${HELM_KEEP}: keep\` ${where}`,
   find: ({ live }) => (annotation(live, HELM_KEEP) === 'keep' ? 'annotation resource-policy: keep' : undefined),
 });
 
-const optionsOf = (of: JsonObject | undefined): string[] =>
-  valuesIn(annotation(of, 'argocd.argoproj.io/sync-options'));
+const optionsOf = (of: JsonObject | undefined): string[] => valuesIn(annotation(of, ARGO_OPTIONS));
 
 /** Argo CD compares its options exactly. */
 export const argoMark = (option: string, ...sides: readonly Side[]): Condition =>
-  mark(`\`argocd.argoproj.io/sync-options: ${option}\``, sides, (of) =>
+  mark(`\`${ARGO_OPTIONS}: ${option}\``, sides, (of) =>
     (optionsOf(of).includes(option) ? `annotation sync-options: ${option}` : undefined));
 
 /** The value of a field of the applier, such as `spec.prune`. */

@@ -4,6 +4,7 @@ import type { Removal } from './removal';
 import { type Controller, type Decision, controllerOf, decide } from './table';
 import type { Applier } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
+import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
 import type { JsonObject } from '../../manifest/objects';
 import { object } from '../../manifest/values';
 
@@ -48,8 +49,8 @@ function ignoredMark(of: JsonObject): string {
 }
 
 const KEEP_FROM_ANY_TOOL =
-  'merge an annotation first: argocd.argoproj.io/sync-options: Prune=false for Argo CD, ' +
-  'kustomize.toolkit.fluxcd.io/prune: disabled for Flux, helm.sh/resource-policy: keep for Helm';
+  `merge an annotation first: ${ARGO_OPTIONS}: Prune=false for Argo CD, ` +
+  `${FLUX_MARKS}/prune: disabled for Flux, ${HELM_KEEP}: keep for Helm`;
 
 /** A mark is taken as a sign of the tool that reads it, so the object is not deleted for certain. */
 function fateUnderAnyTool(live: JsonObject): Fate {

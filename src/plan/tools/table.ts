@@ -4,10 +4,11 @@
  * the real tool for each.
  */
 import {
-  type Condition, HELM_KEEP, type Situation, argoMark, argoOption, automatedSyncOf,
+  type Condition, type Situation, argoMark, argoOption, automatedSyncOf,
   deletedBetweenRuns, either, fluxMark, helmKeep, hook, not, ofKind, releaseChange, setting, settingOf, settings,
 } from './conditions';
 import type { Applier, Tool } from '../../manifest/applier';
+import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
 import { ARGO_HOOK, HELM_HOOK } from '../../manifest/sync-step';
 import { object, texts } from '../../manifest/values';
 
@@ -93,7 +94,7 @@ const fluxDeletion = <E extends 'dropped' | 'uninstalled'>(event: E): Row<E>[] =
     id: 'deletes',
     when: [],
     effect: 'deletes',
-    advice: mergeFirst('kustomize.toolkit.fluxcd.io/prune: disabled', 'Flux'),
+    advice: mergeFirst(`${FLUX_MARKS}/prune: disabled`, 'Flux'),
   },
 ] as const).map((row) => ({ ...row, id: `flux-${event}-${row.id}`, tools: KUSTOMIZATION, source: FLUX_DELETE }));
 
@@ -145,7 +146,7 @@ const DROPPED: readonly Row<'dropped'>[] = [
     tools: ARGO,
     when: [],
     effect: 'deletes',
-    advice: mergeFirst('argocd.argoproj.io/sync-options: Prune=false', 'Argo CD'),
+    advice: mergeFirst(`${ARGO_OPTIONS}: Prune=false`, 'Argo CD'),
     source: ARGO_PRUNE,
   },
   {
@@ -329,7 +330,7 @@ const UNINSTALLED: readonly Row<'uninstalled'>[] = [
     tools: ARGO,
     when: [],
     effect: 'deletes',
-    advice: mergeFirst('argocd.argoproj.io/sync-options: Delete=false', 'Argo CD'),
+    advice: mergeFirst(`${ARGO_OPTIONS}: Delete=false`, 'Argo CD'),
     source: ARGO_DELETE,
   },
   { id: 'set-uninstalled', tools: ['ApplicationSet'], when: [], effect: 'deletes', source: ARGO_SET },
