@@ -115,7 +115,9 @@ const AROUND_PODS = ['Node', 'VolumeAttachment', 'Namespace'];
 function statuses(live: LiveObjects, diagnosed: readonly Diagnosed[], isTroubled: IsTroubled): Quotation[] {
   const running = live.ofKind('Pod').filter(({ raw }) => !hasEnded(raw));
   const nodes = new Set(running.map(({ raw }) => nodeNameOf(raw)));
-  const mayBeUsed = (node: string): boolean => running.length === 0 || nodes.has('') || nodes.has(node);
+  const isStopped = ({ workload }: Diagnosed): boolean => specOf(workload.object ?? {}).replicas === 0;
+  const mayLackPods = running.length === 0 && (diagnosed.length === 0 || !diagnosed.every(isStopped));
+  const mayBeUsed = (node: string): boolean => mayLackPods || nodes.has('') || nodes.has(node);
   const hasTrouble = diagnosed.some(({ found }) => TROUBLED.includes(found.state));
   const moving = new Set(diagnosed.flatMap(({ workload, found }) => (found.state === 'MOVES' ? workload.pods : [])));
   const problemOf = (source: WrittenObject): Problem | undefined => {

@@ -119,3 +119,9 @@ test('a log is quoted once for each error, and up to a limit', () => {
   const log = Array.from({ length: 2000 }, (_, n) => `09:00:${n} ERROR ${'x'.repeat(n % 20)}`).join('\n');
   expect(diagnosisOfText(log).workloads).toMatchObject([{ what: expect.stringContaining('20 warnings'), evidence: { length: 8 } }]);
 });
+
+test('a lost node says nothing about a set that asks for no pods', () => {
+  const lost = { ...node(0), status: { conditions: [{ type: 'Ready', status: 'Unknown', message: 'Kubelet stopped posting node status.' }] } };
+  const [stopped] = cluster([], { claims: [], nodes: [] }).map((set) => ({ ...set, spec: { ...set.spec as object, replicas: 0 } }));
+  expect(flat(diagnosisOf([stopped, claim(0), lost]))).toMatch(/^HELD db is scaled to 0/);
+});
