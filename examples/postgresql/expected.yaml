@@ -426,7 +426,10 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
+    cdk8s-stateful/credentials: orders-passwords
+    cdk8s-stateful/databases: shop
     cdk8s-stateful/engine: postgresql
+    cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/start: 585f7c9877
   labels:

@@ -451,7 +451,11 @@ kind: StatefulSet
 metadata:
   annotations:
     cdk8s-stateful/applied-live: sessions-accounts
+    cdk8s-stateful/credentials: sessions-password
     cdk8s-stateful/engine: valkey
+    cdk8s-stateful/fixed-options: |-
+      domain=
+      primaryName=sessions
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
     cdk8s-stateful/start: 78c587b87d

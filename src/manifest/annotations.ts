@@ -38,3 +38,18 @@ export const UPGRADE_ANNOTATION = 'cdk8s-stateful/upgrades-from';
 
 /** The `startDigest` of the pods of a `StatefulDatabase` with an engine of this library, before any patch. */
 export const START_ANNOTATION = 'cdk8s-stateful/start';
+
+/** The databases that are declared for applications, one per line. */
+export const DATABASES_ANNOTATION = 'cdk8s-stateful/databases';
+
+/** The Secret from which variables give the servers their own passwords. */
+export const CREDENTIALS_ANNOTATION = 'cdk8s-stateful/credentials';
+
+/** The name of the superuser, if it cannot log in over the network. */
+export const LOCAL_SUPERUSER_ANNOTATION = 'cdk8s-stateful/local-superuser';
+
+/** Options of the engine that all members have to share, so that they cannot roll: `OPTION=VALUE`, one per line. */
+export const FIXED_OPTIONS_ANNOTATION = 'cdk8s-stateful/fixed-options';
+
+/** Present while servers without data found a new cluster: the option of the engine with which they join instead. */
+export const FOUNDING_ANNOTATION = 'cdk8s-stateful/founds-without';

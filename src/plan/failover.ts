@@ -12,7 +12,4 @@ export function failoverChange(old: Subject, wanted: Subject): 'added' | 'remove
   return after ? 'added' : 'removed';
 }
 
-/** An image with Patroni may be named like that of PostgreSQL. */
-export const hasFailover = (set: Subject): boolean => hasEngineWith(set, 'failsOver')
-  || set.manifest.object.spec.template.spec.containers
-    .some(({ ports }) => ports?.some(({ name }) => name === 'patroni'));
+export const hasFailover = (set: Subject): boolean => hasEngineWith(set, 'failsOver');

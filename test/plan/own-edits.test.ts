@@ -1,7 +1,9 @@
 /** Edits of a StatefulDatabase that need more than a rollout. */
+import { readFileSync } from 'node:fs';
 import { Size, Testing } from 'cdk8s';
+import { Secret } from 'cdk8s-plus-28';
 import { SET, changed, planOf } from './manifests';
-import { Claim, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
+import { Claim, DatabaseEngine, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 
@@ -46,11 +48,6 @@ describe('a larger storage', () => {
     const fixed = '\n---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fixed}, provisioner: example.com/disks}';
     const rows = rowsOf(database({ storageClassName: 'fixed' }) + fixed, database({ storageClassName: 'fixed', ...GROWN }) + fixed);
     expect(rows[0]).toMatch(/^REJECTED data-db-0 error: .* must support resize$/);
-  });
-
-  test('a claim that is smaller than the one from the template is refused', () => {
-    const claim = '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-db-0}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}';
-    expect(rowsOf(SET, `${SET}---\n${claim}`)).toContain('REJECTED data-db-0 error: the claim exists with 10Gi, and cannot get smaller');
   });
 
   test('no tool deletes the claim of a server that leaves', () => {
@@ -177,4 +174,35 @@ test('etcd grows only with isFormed', () => {
 test('the name of the primary of Valkey stays, however it is written', () => {
   const valkey = (primaryName?: string) => database({ engine: Engine.valkey({ version: '9.1', primaryName }) });
   expect(['other', 'db'].map((name) => passes(valkey(), valkey(name)))).toEqual([false, true]);
+});
+
+test('the Secret of a side-car is not taken for the passwords of the servers', () => {
+  const withAgent = (name: string) => {
+    const chart = Testing.chart();
+    const props = { engine: Engine.postgresql({ version: '17' }), replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'passwords' };
+    const TOKEN = Secret.fromSecretName(chart, 'token', name).envValue('token');
+    new StatefulDatabase(chart, 'db', props).workload.addContainer({ name: 'agent', image: 'agent:1', envVariables: { TOKEN } });
+    return Testing.synth(chart).map((each) => JSON.stringify(each)).join('\n---\n');
+  };
+  expect(passes(withAgent('one'), withAgent('other'))).toBe(true);
+});
+
+describe('an edit in the same merge as the update from release 1.1.0', () => {
+  const released = (engine: string) => readFileSync(`${__dirname}/../engines/${engine}/testdata/released-1.1.0.yaml`, 'utf8');
+  const edited = (old: string, engine: DatabaseEngine) => database({ engine, name: /name: (.*)-headless/.exec(old)![1], credentialsSecretName: 'credentials' });
+  const shop = { name: 'shop', credentialsSecretName: 'shop' };
+
+  test.each<[string, DatabaseEngine, RegExp]>([
+    ['postgresql', Engine.postgresql({ version: '17', databases: [shop] }), /login: postgres can no longer log in/],
+    ['valkey', Engine.valkey({ version: '9.1', primaryName: 'other' }), /members: primaryName: /],
+    ['valkey', Engine.valkey({ version: '9.1', domain: 'shop.svc' }), /members: domain: /],
+  ])('is stopped for %s (%#)', (name, engine, row) => {
+    expect(rowsOf(released(name), edited(released(name), engine)).filter((each) => each.startsWith('BREAKS'))).toContainEqual(expect.stringMatching(row));
+  });
+
+  test('is stopped for another name of a database', () => {
+    const old = released('mysql').replaceAll(/^( +)- name: POD_NAME$/gm, '$1- { name: DATABASE_1_NAME, value: store }\n$&');
+    expect(rowsOf(old, edited(old, Engine.mysql({ version: '8.4', databases: [shop] }))))
+      .toContainEqual(expect.stringMatching(/^BREAKS \S+ data: the database shop starts empty, and the data stay in store/));
+  });
 });

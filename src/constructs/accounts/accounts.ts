@@ -15,6 +15,7 @@ import * as kplus from '../kplus';
 import { refuse } from '../refuse';
 import { StatefulDatabaseProps } from '../stateful-database-props';
 import { StatefulWorkload } from '../stateful-workload';
+import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 
 /** The passwords, databases and roles of a StatefulDatabase. */
 export class Accounts extends Construct implements Declarations {
@@ -64,6 +65,9 @@ export class Accounts extends Construct implements Declarations {
     this.request = request;
     this.support = this.props.engine._accountSupport(workload, request);
     if (this.credentials?.isGenerated) this.deploy();
+    const secret = this.credentials?.secretName;
+    if (secret && readsAtStart(workload, secret)) workload.metadata.addAnnotation(CREDENTIALS_ANNOTATION, secret);
+    this.annotateDatabases();
     if (!this.support) return;
     requireDatabases(workload, this.support.databases, this.support.naming);
     for (const database of this.support.databases) {
@@ -94,6 +98,7 @@ export class Accounts extends Construct implements Declarations {
     database.owner._grants.set(name, Access.OWNER);
     for (const extension of options.extensions ?? []) this.addExtension(database, extension);
     this.databases.push(database);
+    this.annotateDatabases();
     this.deploy();
     return database;
   }
@@ -189,6 +194,11 @@ export class Accounts extends Construct implements Declarations {
     );
   }
 
+  private annotateDatabases(): void {
+    const names = new Set([...this.props.engine._databases() ?? [], ...this.databases].map(({ name }) => name));
+    if (names.size > 0) this.workload.metadata.addAnnotation(DATABASES_ANNOTATION, [...names].sort().join('\n'));
+  }
+
   private deploy(): void {
     this.deployment ??= new AccountsDeployment(this, this.workload, this.props, this.request!.image);
     if (this.databases.length !== 1) return;
@@ -196,6 +206,10 @@ export class Accounts extends Construct implements Declarations {
     else this.deployment.skipChecks();
   }
 }
+
+const readsAtStart = ({ initContainers, containers }: StatefulWorkload, secret: string): boolean =>
+  [...initContainers, ...containers].flatMap(({ env }) => Object.values(env.variables))
+    .some(({ valueFrom }) => valueFrom?.secretKeyRef?.name === secret);
 
 const usersOf = (role: DatabaseRole): string[] => [...role._revoked, ...role._logins.map(({ user }) => user)];
 

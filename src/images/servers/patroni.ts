@@ -4,6 +4,10 @@ import type { Engine } from '../engine';
 
 const { clientPorts, shutdown } = POSTGRESQL;
 
+/** The program, or a script of its name. */
+const STARTS = /^[^\s=]* (?:(?:\S*\/)?(?:ba)?sh )?(?:\S*\/)?patroni(?:\.sh)?(?:\s|$)/;
+const VARIABLES = /^(?:PATRONI_(?:NAME|SCOPE|KUBERNETES_\w+|POSTGRESQL_DATA_DIR)|SPILO_CONFIGURATION)=/;
+
 /**
  * PostgreSQL under Patroni, in any image. Its tags and folders are not known: the images of Zalando, Percona, Crunchy
  * and Timescale have their own, and Patroni's configuration moves them.
@@ -11,7 +15,7 @@ const { clientPorts, shutdown } = POSTGRESQL;
 export const PATRONI: Engine = {
   name: 'patroni',
   imageNames: ['patroni', 'spilo', 'spilo-14', 'spilo-15', 'spilo-16', 'spilo-17', 'spilo-18'],
-  recognizedBy: /^\S* (?:\S*\/)?patroni\s|^(?:PATRONI_(?:NAME|SCOPE|KUBERNETES_\w+|POSTGRESQL_DATA_DIR)|SPILO_CONFIGURATION)=/m,
+  recognizedBy: new RegExp(`${STARTS.source}|${VARIABLES.source}`, 'm'),
   source: 'github.com/patroni/patroni, patroni/api.py: do_GET_readiness; docs/replication_modes.rst',
   probes: [{
     matches: /\/readiness\b/,

@@ -17,6 +17,7 @@ import { addServer, CERTIFICATES, members } from '../shared/server';
 import { copyShell, SHELL } from '../shared/shell';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { values } from '../shared/values';
+import { FOUNDING_ANNOTATION } from '../../../manifest/annotations';
 
 const DATA = '/var/lib/etcd';
 const CLIENT_PORT = clientPorts('etcd').client;
@@ -128,6 +129,7 @@ export class Etcd extends DatabaseEngine {
       members: initialCluster(workload, request),
       state: isFormed ? 'existing' : 'new',
     });
+    if (!isFormed) workload.metadata.addAnnotation(FOUNDING_ANNOTATION, 'isFormed');
     const hasOwnFounding = this.hasOwnFounding(workload, request);
     // Without a token, clusters of one name in two namespaces have the same id, and accept each other's servers.
     const token = configuration[TOKEN] ?? `${workload.name}.$(POD_NAMESPACE)`;

@@ -29,6 +29,7 @@ import { script } from '../shared/script';
 import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { literal, values } from '../shared/values';
+import { LOCAL_SUPERUSER_ANNOTATION } from '../../../manifest/annotations';
 
 const METRICS_PORT = 9187;
 
@@ -217,13 +218,15 @@ export class Postgresql extends SharedEngine {
 
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
     const scripts = this.scripts();
+    const superuser = this.admitsSuperuser(request);
+    if (!superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
     const files = configuration(workload, {
       ...scripts,
       ...this.hasStandbys && { replicas: String(request.replicas) },
       'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
       'pg_hba.conf': hostBasedAuthentication({
         encrypted: request.tls !== undefined,
-        superuser: this.admitsSuperuser(request),
+        superuser,
         localReplication: this.options.failover !== undefined,
       }),
       'pg_ident.conf': IDENTITIES,

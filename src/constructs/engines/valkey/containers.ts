@@ -12,6 +12,7 @@ import { script } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { literal, values } from '../shared/values';
+import { FIXED_OPTIONS_ANNOTATION } from '../../../manifest/annotations';
 
 export const { client: PORT, sentinel: SENTINEL_PORT } = clientPorts('valkey/valkey');
 export const IMAGE = officialImage('valkey/valkey');
@@ -33,7 +34,9 @@ interface Server {
 
 /** Adds a server that can have replicas. No variable depends on their number, so that scaling restarts no server. */
 export function addMember(workload: StatefulWorkload, request: DatabaseRequest, server: Server): void {
-  const { hasSentinel, primaryName } = server;
+  const { hasSentinel, primaryName, domain = '' } = server;
+  const fixed = `domain=${domain}\nprimaryName=${primaryName || workload.name}`;
+  workload.metadata.addAnnotation(FIXED_OPTIONS_ANNOTATION, fixed);
   const envVariables = {
     POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
     ...values({
