@@ -6,7 +6,8 @@
 import type { Acceptance } from './acceptance';
 import { accepted } from './acceptance';
 import { applied, isSet } from './apply';
-import { type Definitions, type Schemas, schemasIn } from './apply/custom';
+import { type Definitions, type Schemas, definedGroup, definitionsIn, schemasIn } from './apply/custom';
+import { chartDefinitions } from './chart-definitions';
 import { templateChanges } from './claim-templates';
 import { consequencesOf } from './consequences';
 import { refusedObject } from './consequences/refusal';
@@ -61,7 +62,7 @@ export type PlanInput = Read;
 export interface PlanOptions extends ClusterOptions {
   /** Consequences that the user accepts, with the reason. @default - none */
   readonly accept?: readonly Acceptance[];
-  /** @default - only the units have definitions of custom resources */
+  /** Those in files that belong to no unit. @default - only the units have definitions of custom resources */
   readonly definitions?: Definitions;
 }
 
@@ -106,7 +107,11 @@ export function planOfUnits(
   const otherUnitsOf = otherUnitsIn(units, options.untouched);
   const others = [...units.map((unit) =>
     unit.new), ...units.map((unit) => unit.old)].flatMap(({ manifests }) => manifests.others);
-  const schemas = schemasIn(others, options.definitions);
+  const definitions = definitionsIn(others, options.definitions);
+  const isDefined = (each: WrittenObject): boolean =>
+    definitions(definedGroup(each)).some(({ name }) => name === each.name);
+  const ofCharts = units.map((unit) => chartDefinitions(unit.old, unit.new, isDefined));
+  const schemas = schemasIn(definitionsIn(ofCharts.flatMap(({ inCluster }) => inCluster), definitions));
   const planned = units.map((unit) =>
     unitPlan(unit, { ...kubernetes, schemas }, profile, explorations, otherUnitsOf(unit)));
   const { files = [], notChecked = [], isFollowed } = options.account ?? {};
@@ -117,7 +122,7 @@ export function planOfUnits(
       sets: planned.flatMap((each) => each.sets),
       objects: [
         ...withUnits(planned.flatMap((each) => each.objects)),
-        ...units.flatMap(({ name, new: written }) => refusedRelease(written)
+        ...units.flatMap(({ name, new: written }, at) => [...refusedRelease(written), ...ofCharts[at].rows]
           .map((each) => ({ ...name !== undefined && { unit: name }, ...each }))),
       ],
     },

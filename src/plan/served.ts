@@ -14,6 +14,8 @@ export interface Read {
   readonly manifests: WrittenManifests;
   readonly diagnostics: readonly Diagnostic[];
   readonly removed?: readonly RemovedObject[];
+  /** For a release of Helm: the definitions in the folder `crds` of its chart. */
+  readonly crds?: readonly WrittenObject[];
   /** Absent if the tool is not known, and on the side that lacks the unit. */
   readonly applier?: Applier;
   /** Present if the chart of the new version refuses its values. The manifests are then those that stay. */

@@ -407,3 +407,68 @@ releases:
   expect(objects.map(({ unit, changes }) => `${unit} ${changes![0].split(' -> ')[1]}`).sort()).toEqual(real.sort());
   expect([real.length, statuses]).toEqual([4, { 'env/all.yaml': 'judged' }]);
 });
+
+describe('the folder crds of a chart', () => {
+  const definition = (kind: string, version: string, ...fields: string[]) => yaml(resource('apiextensions.k8s.io/v1', 'CustomResourceDefinition', `${kind.toLowerCase()}s.example.com`, {
+    spec: {
+      group: 'example.com',
+      names: { kind, plural: `${kind.toLowerCase()}s` },
+      versions: [{
+        name: version,
+        served: true,
+        storage: true,
+        schema: { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties: Object.fromEntries(fields.map((name) => [name, { type: 'string' }])) } } } },
+      }],
+    },
+  }));
+  const custom = (kind: string, spec: object, version = 'v1') => yaml(resource(`example.com/${version}`, kind, 'main', { spec }));
+  const FIRST = { 'crds/queue.yaml': definition('Queue', 'v1', 'size'), 'templates/queue.yaml': custom('Queue', { size: 's' }) };
+  const WIDER = { ...FIRST, 'crds/queue.yaml': definition('Queue', 'v1', 'size', 'mode') };
+  const CHARTS = {
+    'a new field': WIDER,
+    'a new field in use': { ...WIDER, 'templates/queue.yaml': custom('Queue', { size: 's', mode: 'fast' }) },
+    'a new kind in use': { ...FIRST, 'crds/topic.yaml': definition('Topic', 'v1'), 'templates/topic.yaml': custom('Topic', {}) },
+    'a dropped version': { 'crds/queue.yaml': definition('Queue', 'v2', 'size'), 'templates/queue.yaml': custom('Queue', { size: 's' }, 'v2') },
+    'a dropped definition': { 'templates/queue.yaml': FIRST['templates/queue.yaml'] },
+  };
+  const versionOf = (name: string): string => `2.${Object.keys(CHARTS).indexOf(name)}.0`;
+  const byFlux = (spec: object) => (version: string) => release('operator', version, spec);
+  const TOOLS = {
+    Flux: byFlux({}),
+    CreateReplace: byFlux({ upgrade: { crds: 'CreateReplace' } }),
+    Skip: byFlux({ install: { crds: 'Skip' } }),
+    helmfile: (version: string) => ({ 'helmfile.yaml': helmfile(() => ({ url: http() }), version)['helmfile.yaml']!.replace('vendor/blog', 'vendor/operator') }),
+  };
+
+  beforeAll(() => {
+    server.publish('operator', '0.9.0', { 'templates/crds/queue.yaml': FIRST['crds/queue.yaml'], 'templates/queue.yaml': FIRST['templates/queue.yaml'] });
+    server.publish('operator', '1.0.0', FIRST);
+    for (const [name, files] of Object.entries(CHARTS)) server.publish('operator', versionOf(name), files);
+  });
+
+  test.each<[keyof typeof CHARTS, keyof typeof TOOLS, string[], string]>([
+    ['a new field', 'Flux', ['WAITS queues.example.com'], 'write upgrade.crds: CreateReplace in HelmRelease blog'],
+    ['a new field in use', 'Flux', ['REJECTED main', 'WAITS queues.example.com'], 'unknown field "spec.mode"'],
+    ['a new field in use', 'CreateReplace', [], 'Only the schema was checked for Queue main'],
+    ['a new field in use', 'Skip', [], 'Not checked: Queue main'],
+    ['a new kind in use', 'Flux', [], 'Only the schema was checked for Topic main'],
+    ['a new kind in use', 'helmfile', ['REJECTED topics.example.com'], 'no matches for kind "Topic"'],
+    ['a dropped version', 'CreateReplace', ['REJECTED queues.example.com'], '"v1": must appear in spec.versions'],
+    ['a dropped definition', 'CreateReplace', [], 'Exit 0'],
+  ])('%s, under %s', (chart, tool, rows, words) => {
+    merge(TOOLS[tool]('1.0.0'), TOOLS[tool](versionOf(chart)));
+    const exitCode = rows.some((row) => row.startsWith('REJECTED')) ? 1 : 0;
+    expect(fetching()).toMatchObject({ rows, exitCode, text: expect.stringContaining(words) });
+  });
+
+  test('a definition that moves there from the templates is deleted, with its objects', () => {
+    merge(TOOLS.CreateReplace('0.9.0'), TOOLS.CreateReplace('1.0.0'));
+    expect(fetching()).toMatchObject({ rows: ['BREAKS queues.example.com'], exitCode: 1 });
+  });
+
+  test('a definition that the repository applies itself does not wait', () => {
+    const own = { 'definitions/queue.yaml': WIDER['crds/queue.yaml'] };
+    merge({ ...TOOLS.Flux('1.0.0'), ...own }, TOOLS.Flux(versionOf('a new field in use')));
+    expect(fetching()).toMatchObject({ rows: [], exitCode: 0 });
+  });
+});

@@ -146,7 +146,7 @@ function helmOptions(source: JsonObject, name: string): Omit<ChartOptions, 'valu
     ...setString.length > 0 && { setString },
     ...inline !== undefined && { inline: [inline] },
     ...flag(helm, 'skipSchemaValidation') && { skipsSchema: true },
-    includesCrds: !flag(helm, 'skipCrds'),
+    ...!flag(helm, 'skipCrds') && { crds: 'objects' },
     isOnlyRendered: true,
   };
 }

@@ -163,6 +163,7 @@ function optionsOf(spec: JsonObject): Omit<ChartOptions, 'values'> {
   const upgrade = object(spec, 'upgrade');
   return {
     postRenderers,
+    crds: 'apart',
     skipsSchema: flag(upgrade, 'disableSchemaValidation'),
     skipsHooks: flag(upgrade, 'disableHooks'),
   };

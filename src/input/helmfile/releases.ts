@@ -221,6 +221,7 @@ function optionsOf(release: JsonObject, data: JsonObject, state: State, reader: 
     set: setOf('set'),
     setString: setOf('setString'),
     postRenderers: Object.keys(patches).length === 0 ? [] : [patches],
+    crds: 'apart',
     skipsSchema: flag(release, 'skipSchemaValidation'),
     ...missing.length > 0 && { unknown: missing },
   };

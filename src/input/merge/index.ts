@@ -13,6 +13,7 @@ import type { Versions } from './versions';
 import type { Applier } from '../../manifest/applier';
 import { readManifests } from '../../manifest/read';
 import type { PlanUnit, RepositoryPlanOptions } from '../../plan';
+import { isBelow } from '../units/paths';
 import { cached } from '../units/reader';
 
 export interface MergeOptions extends SideOptions {
@@ -44,6 +45,10 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
   const read = { versions, sides: [written, old], pairs, compared, foreign };
   const { account, diagnostics } = accountOf(read, options.isIgnored);
   const units = planUnits(compared, clusterOf);
+  // The tool decides whether the folder `crds` of a chart is applied.
+  const charts = compared.flatMap(({ pair, new: input }) => input?.crds === undefined ? [] : pair.new!.units);
+  const isOfComparedChart = (path: string): boolean =>
+    charts.some((unit) => unit.kind === 'chart' && isBelow(unit.folder, path));
   const nothing = readManifests([]);
   return {
     units: diagnostics.length > 0 ? [...units, { old: nothing, new: { ...nothing, diagnostics } }]
@@ -56,7 +61,7 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
     // Units that do not change are not rendered, so their definitions of custom resources are read as they are written.
     definitions: (group) => readManifests(written.files.filter(({ path }) => {
       const content = written.units.reader.textAt(path)!;
-      return content.includes('CustomResourceDefinition') && content.includes(group);
+      return content.includes('CustomResourceDefinition') && content.includes(group) && !isOfComparedChart(path);
     })).manifests.others,
     untouched: untouchedIn(known, pairs, clusterOf),
     account,

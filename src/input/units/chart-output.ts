@@ -14,7 +14,11 @@ import type { HelmJob, Render } from '../render/render';
 import type { NotWritten, Written } from '../render/run-program';
 
 /** `refusal` is the error of a chart that would refuse these values in a cluster, too. */
-export type ChartOutput = (Masked & { readonly reason?: undefined } | NotWritten) & { readonly refusal?: Sentence };
+export type ChartOutput = (Masked & { readonly reason?: undefined } | NotWritten) & {
+  readonly refusal?: Sentence;
+  /** The content of the folders `crds`, if they are `apart`. */
+  readonly crds?: string;
+};
 
 /** @param isApplied whether these are the values of a real release, which the chart's schema has to accept */
 export function chartOutput(
@@ -35,7 +39,7 @@ export function chartOutput(
     const error = schemaError ?? (isRefused ? written.reason : undefined);
     return { ...written, ...error !== undefined && isCertain(error) && { refusal: error } };
   }
-  const output = new TextDecoder().decode(written.output);
+  const { output, crds } = partsOf(written.output, options);
   const hasPacked = [...chart.files.keys()].some(isPacked);
   const mayBeRandom = uses(RANDOM) || hasPacked;
   const repeat = uses(CLOCK) && showsToday(output) ? 'next second' : mayBeRandom ? 'at once' : undefined;
@@ -44,15 +48,26 @@ export function chartOutput(
   const isKept = mayLookUp || !options.isOnlyRendered && hasPacked;
   const masked = again === undefined || again.reason !== undefined
     ? { output, regenerated: [] }
-    : withoutRandom(output, new TextDecoder().decode(again.output), isKept || !isApplied ? undefined : digestOf(job));
+    : withoutRandom(output, partsOf(again.output, options).output, isKept || !isApplied ? undefined : digestOf(job));
   const refusal = schemaError !== undefined && isCertain(schemaError) ? { refusal: schemaError } : {};
-  return { ...postRendered(masked, options, reader), ...refusal };
+  return { ...postRendered(masked, options, reader), ...refusal, crds };
+}
+
+/** The comment with which helm begins a file of the folder `crds`, of the chart or of a dependency. */
+const IN_CRDS = /^---\n# Source: (?:[^/\n]+\/(?:charts\/[^/\n]+\/)*)?crds\/(?!templates\/|charts\/)/;
+
+function partsOf(bytes: Uint8Array, { crds }: ChartOptions): { readonly output: string; readonly crds?: string } {
+  const output = new TextDecoder().decode(bytes);
+  if (crds !== 'apart') return { output };
+  const files = output.split(/^(?=---\n# Source: )/m);
+  const part = (isInCrds: boolean): string => files.filter((file) => IN_CRDS.test(file) === isInCrds).join('');
+  return { output: part(false), crds: part(true) };
 }
 
 const isPacked = (name: string): boolean => name.endsWith('.tgz');
 
 function jobOf(folder: string, options: ChartOptions, chart: WholeChart, reader: Reader): HelmJob {
-  const { values, inline = [], replacesValues, build, set, setString, includesCrds, skipsHooks } = options;
+  const { values, inline = [], replacesValues, build, set, setString, crds, skipsHooks } = options;
   const copy = new Map(chart.copy());
   const named = values.map((file, at) => {
     const name = replacesValues ? posix.join(reader.repository, '.values', `file-${at}.yaml`) : file;
@@ -81,7 +96,7 @@ function jobOf(folder: string, options: ChartOptions, chart: WholeChart, reader:
     setString,
     release,
     namespace,
-    includesCrds,
+    includesCrds: crds !== undefined,
     skipsHooks,
   };
 }

@@ -124,7 +124,7 @@ function optionsOf(entry: JsonObject, each: Kustomization, { textAt }: Reader): 
     ],
     ...text(entry, 'releaseName') !== '' && { release: text(entry, 'releaseName') },
     ...namespace !== undefined && { namespace },
-    includesCrds: flag(entry, 'includeCRDs'),
+    ...flag(entry, 'includeCRDs') && { crds: 'objects' },
     skipsHooks: flag(entry, 'skipHooks'),
     isOnlyRendered: true,
   };

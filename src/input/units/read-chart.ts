@@ -5,11 +5,13 @@ import { CHART_FILE } from './charts';
 import { unitName } from './chosen';
 import { mayHoldSet, SET } from './file-content';
 import { asNote, gapFinding, lacksDependencies, notRendered, switchedOff, withoutValues } from './left-out';
-import { placeInTemplates, placeOfError, placesInTemplates, type Templates } from './origin';
+import { placeInTemplates, placeOfError, placesInTemplates, type Templates, withPlace } from './origin';
 import { readRendered } from './read-rendered';
 import type { Reader } from './reader';
 import type { ChartUnit, UnitResult } from './unit';
-import type { Diagnostic } from '../../manifest/diagnostic';
+import type { Diagnostic, Location } from '../../manifest/diagnostic';
+import type { WrittenObject } from '../../manifest/objects';
+import { isKind } from '../../manifest/registered';
 import { text } from '../../manifest/values';
 
 /**
@@ -71,7 +73,13 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
     ...isSwitchedOff ? [switchedOff(unit, where.file)] : [],
   ];
   const read = { ...result.read, diagnostics, ...hasOwnValues(used) ? { hasChartDefaults: true as const } : {} };
-  return { ...result, ...about, read, regenerated: rendered.regenerated };
+  const crds = isAsked && rendered.crds ? definitionsIn(rendered.crds, where, reader) : [];
+  return { ...result, ...about, read, regenerated: rendered.regenerated, ...crds.length > 0 && { crds } };
+}
+
+function definitionsIn(content: string, where: Location, { parser }: Reader): WrittenObject[] {
+  return parser.manifestsIn(where.file, content).manifests.others
+    .filter((each) => isKind(each, 'CustomResourceDefinition')).map((each) => withPlace(each, () => () => where));
 }
 
 /** Files of a chart that mention kinds and do not make objects of them. */

@@ -1,7 +1,7 @@
 import type { Gap } from './repository-files';
 import type { Applier } from '../../manifest/applier';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
-import type { Json, JsonObject } from '../../manifest/objects';
+import type { Json, JsonObject, WrittenObject } from '../../manifest/objects';
 import type { ReadResult } from '../../manifest/read';
 import type { UnitInput } from '../../prove';
 import type { Source } from '../fetch/source';
@@ -69,7 +69,8 @@ export interface ChartOptions {
   readonly build?: string;
   /** The fields of kustomizations that change the output, one after the other. */
   readonly postRenderers?: readonly JsonObject[];
-  readonly includesCrds?: boolean;
+  /** The definitions in `crds` are `objects` like the others, or `apart` from the release. @default - left out */
+  readonly crds?: 'objects' | 'apart';
   readonly skipsHooks?: boolean;
   readonly skipsSchema?: boolean;
   /** Whether the chart is only rendered, by Argo CD or kustomize: then `lookup` finds nothing. */
@@ -166,6 +167,8 @@ export interface UnitResult {
   /** For a helmfile: its releases, and the files that declare them. */
   readonly targets?: readonly Target[];
   readonly reads?: readonly string[];
+  /** The definitions that are `apart`. */
+  readonly crds?: readonly WrittenObject[];
   /** The name in Chart.yaml. */
   readonly chart?: string;
   /** Keys of Secrets that get another random value whenever the release changes. */

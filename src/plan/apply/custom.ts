@@ -12,18 +12,19 @@ const groupOf = (apiVersion: string): string => apiVersion.split('/')[0];
 const isDefinition = ({ kind, apiVersion }: WrittenObject): boolean =>
   kind === 'CustomResourceDefinition' && apiVersion === 'apiextensions.k8s.io/v1';
 
-const definedGroup = ({ name }: WrittenObject): string => name.slice(name.indexOf('.') + 1);
+export const definedGroup = ({ name }: WrittenObject): string => name.slice(name.indexOf('.') + 1);
 
 /** The schema of a custom resource in its version. Undefined if no definition is among the manifests. */
 export type Schemas = (written: WrittenObject) => JsonObject | undefined;
 
-/** The definitions of an API group in files that belong to no unit of the plan. */
+/** The definitions of an API group. */
 export type Definitions = (group: string) => readonly WrittenObject[];
 
-export function schemasIn(objects: readonly WrittenObject[], elsewhere: Definitions = () => []): Schemas {
+/** The definitions among the objects come first. */
+export function definitionsIn(objects: readonly WrittenObject[], elsewhere: Definitions = () => []): Definitions {
   const found = new Map<string, readonly WrittenObject[]>();
   const definitions = groupedBy(objects.filter(isDefinition), definedGroup);
-  const ofGroup = (group: string): readonly WrittenObject[] => {
+  return (group) => {
     const all = found.get(group) ?? [
       ...definitions.get(group) ?? [],
       ...elsewhere(group).filter((each) => isDefinition(each) && definedGroup(each) === group),
@@ -31,6 +32,9 @@ export function schemasIn(objects: readonly WrittenObject[], elsewhere: Definiti
     found.set(group, all);
     return all;
   };
+}
+
+export function schemasIn(ofGroup: Definitions): Schemas {
   return ({ apiVersion, kind }) => {
     const all = ofGroup(groupOf(apiVersion));
     const defines = ({ raw }: WrittenObject): boolean => text(object(object(raw, 'spec'), 'names'), 'kind') === kind;
