@@ -52,7 +52,7 @@ inventory() {
       WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys');
     SELECT 'routine', routine_schema, routine_name FROM information_schema.routines WHERE routine_schema != 'sys';
     SELECT 'account', user, host, plugin, LEFT(SHA2(authentication_string, 256), 2) FROM mysql.user
-      WHERE user NOT IN ('replicator', 'nobody', 'mysql');
+      WHERE user NOT IN ('replicator', 'nobody', 'mysql', 'mysql.local');
     SHOW GLOBAL VARIABLES WHERE variable_name IN (${COMPARED.map((name) => `'${name}'`).join(', ')})" | LC_ALL=C sort
 }
 

@@ -34,7 +34,10 @@ export async function takeOver(release: Release, isThorough: boolean): Promise<v
   try {
     await Promise.race([trial.run(isThorough), trial.crashLoop()]);
   } catch (error) {
-    throw new Error(`${(error as Error).message}\n${trial.cluster.describe()}`);
+    const message = `${(error as Error).message}\n${trial.cluster.describe()}`;
+    // jest shows a failure only when all takeovers have ended.
+    if (process.env.VERBOSE) trial.note(`failed: ${message}`);
+    throw new Error(message);
   } finally {
     await trial.end();
   }
@@ -146,6 +149,10 @@ class TakeOver implements Adopted {
         return lost.length === 0 ? undefined : `${reader} lacks ${lost.length} of ${written.length} writes: ${lost.slice(0, 20).join(' ')}`;
       });
     }
+  }
+
+  public note(text: string): void {
+    process.stdout.write(`${this.release.name}, after ${((Date.now() - this.begin) / 1000).toFixed(0)} s: ${text}\n`);
   }
 
   /** Puts the stand-ins for all images of some manifests on the nodes. */
@@ -274,9 +281,5 @@ class TakeOver implements Adopted {
       const [output] = await Promise.all([typed, words.startsWith('Resume ') && this.owner.follow?.()]);
       if (process.env.VERBOSE) this.note(`${words}\n${output ?? ''}`);
     }
-  }
-
-  private note(text: string): void {
-    process.stdout.write(`${this.release.name}, after ${((Date.now() - this.begin) / 1000).toFixed(0)} s: ${text}\n`);
   }
 }

@@ -1,4 +1,5 @@
 /** MariaDB, Galera and MySQL. bench/mariadb.suite.ts and bench/mysql.suite.ts run the steps. */
+import { EXPORTER_ACCOUNT, LOCAL_USER } from '../../../src/constructs/engines/mysql/protocol';
 import { EXIT } from '../../../src/manifest/exit-code';
 import { adopted, fieldsOf, find, manifestOf, serverOf } from '../adopted';
 import { rendering } from '../releases';
@@ -23,6 +24,10 @@ test.each([
   expect(fieldsOf(result, 'open')).toEqual([]);
   expect(result.adoption).toMatchObject({ exitCode: 0, judgement: { failures: [], findings: [] } });
   expect(JSON.stringify(result)).not.toMatch(new RegExp(`root-pass\\b|${btoa('root-pass')}`));
+});
+
+test.each([LOCAL_USER, EXPORTER_ACCOUNT.split('@')[0]])('the comparison of accounts leaves out %s, which the new servers create', (user) => {
+  expect(/WHERE user NOT IN \((.*)\)/.exec(adopted(rendering('mariadb-default')).files['mysql.sh'])![1]).toContain(`'${user}'`);
 });
 
 test('my.cnf is read as the server reads it', () => {

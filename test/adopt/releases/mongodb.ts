@@ -23,8 +23,9 @@ const SETTINGS = {
 };
 
 const COMMON_SCRIPTS = {
-  'ready.sh': lines('#!/bin/bash', `exec mongosh --quiet $MONGODB_CLIENT_EXTRA_FLAGS \${MONGODB_CLIENT_EXTRA_FLAGS:+--tlsAllowInvalidHostnames} \\
-  --eval 'const hello = db.hello(); quit(hello.isWritablePrimary || hello.secondary ? 0 : 1)'`),
+  // Each start of mongosh takes seconds of processor time, so it runs only until its first success.
+  'ready.sh': lines('#!/bin/bash', 'if [ -e /tmp/was-ready ]; then : < /dev/tcp/127.0.0.1/27017; exit; fi', `mongosh --quiet $MONGODB_CLIENT_EXTRA_FLAGS \${MONGODB_CLIENT_EXTRA_FLAGS:+--tlsAllowInvalidHostnames} \\
+  --eval 'const hello = db.hello(); quit(hello.isWritablePrimary || hello.secondary ? 0 : 1)' && touch /tmp/was-ready`),
   'generate-certs.sh': lines('#!/bin/bash', 'umask 077', 'cat /certs-0/tls.{crt,key} > /certs/mongodb.pem', 'cat /certs-0/ca.crt > /certs/mongodb-ca-cert'),
 };
 const probe = { exec: { command: ['/bitnami/scripts/ready.sh'] } };
