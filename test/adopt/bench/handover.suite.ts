@@ -1,6 +1,6 @@
 /**
  * Goal: nothing is lost when the old owner lets go. Each takeover goes to its very end, with the upgrade, the uninstall
- * or the prune and a restart of all pods, and then back. They mostly wait, so they run side by side.
+ * or the prune and a restart of all pods, and then back. They often wait, so two run at a time.
  */
 import { mongodbClient } from './mongodb-client';
 import * as mongodb from './mongodb-images';
@@ -21,6 +21,20 @@ const application = [web('library/postgres:17', 'shop-postgresql', 'postgres-pas
 const ownClaim = { ...postgresql, objects: otherChart('shop-data'), application, keepsPods: true };
 
 const RELEASES: readonly Release[] = [
+  {
+    name: 'subchart-mongodb-with-arbiter',
+    imageOf: mongodb.imageOf,
+    objects: rendering('mongodb-replicated'),
+    application: [web('library/mongo:8.0', 'shop-mongodb', 'mongodb-root-password')],
+    client: mongodbClient('shop-mongodb-headless', '&replicaSet=rs0'),
+  },
+  {
+    name: 'subchart-mariadb',
+    imageOf: mysql.imageOf,
+    objects: rendering('mariadb-default'),
+    application: [web('library/mariadb:11.8', 'shop-mariadb', 'mariadb-root-password')],
+    client: mysqlClient({ program: 'mariadb', hosts: ['shop-mariadb'] }),
+  },
   {
     ...postgresql,
     name: 'subchart-with-backups',
@@ -49,20 +63,13 @@ const RELEASES: readonly Release[] = [
   { ...ownClaim, name: 'flux-subchart', owner: fluxHelmRelease },
   { name: 'release-on-a-subpath', imageOf, objects: rendering('postgresql-existing-claim'), client: postgresqlClient(['shop-postgresql']) },
   { ...postgresql, name: 'release-of-another-chart', objects: otherChart(), keepsPods: true },
-  {
-    name: 'subchart-mariadb',
-    imageOf: mysql.imageOf,
-    objects: rendering('mariadb-default'),
-    application: [web('library/mariadb:11.8', 'shop-mariadb', 'mariadb-root-password')],
-    client: mysqlClient({ program: 'mariadb', hosts: ['shop-mariadb'] }),
-  },
-  {
-    name: 'subchart-mongodb-with-arbiter',
-    imageOf: mongodb.imageOf,
-    objects: rendering('mongodb-replicated'),
-    application: [web('library/mongo:8.0', 'shop-mongodb', 'mongodb-root-password')],
-    client: mongodbClient('shop-mongodb-headless', '&replicaSet=rs0'),
-  },
 ];
 
-test.concurrent.each(RELEASES)('$name', (release) => takeOver(release, false));
+const running = new Set<Promise<void>>();
+
+test.concurrent.each(RELEASES)('$name', async (release) => {
+  while (running.size === 2) await Promise.race(running).catch(String);
+  const own: Promise<void> = takeOver(release, false).finally(() => running.delete(own));
+  running.add(own);
+  await own;
+});

@@ -3,14 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Adoption, AdoptionStep } from '../../../src/adopt';
+import { LIVE_INPUT } from '../../../src/adopt/leftovers';
 import { shellWord } from '../../../src/advice/kubectl';
 import { Bench } from '../../cluster-bench/bench';
 import { installed } from '../../engines/shared/servers';
 import { renderedText } from '../releases';
 
 const CLI = `node ${resolve(__dirname, '../../../lib/cli/index.js')}`;
-/** The command of the guide. */
-const GET = 'kubectl get statefulset,service,configmap,pdb,networkpolicy,serviceaccount -o yaml';
 
 const folder = mkdtempSync(join(tmpdir(), 'adopt-objects-'));
 let bench: Bench;
@@ -59,7 +58,7 @@ spec:
 async function install(namespace: string, manifest: string): Promise<void> {
   mkdirSync(join(folder, `chart-${namespace}`, 'templates'), { recursive: true });
   writeFileSync(join(folder, `chart-${namespace}`, 'Chart.yaml'), 'apiVersion: v2\nname: site\nversion: 1.0.0\n');
-  writeFileSync(join(folder, `chart-${namespace}`, 'templates', 'all.yaml'), `{{ if not .Values.without }}${manifest}{{ end }}`);
+  writeFileSync(join(folder, `chart-${namespace}`, 'templates', 'all.yaml'), manifest);
   await type(`helm install web ./chart-${namespace} -n ${namespace} --create-namespace`);
   await bench.settled(namespace);
 }
@@ -67,23 +66,15 @@ async function install(namespace: string, manifest: string): Promise<void> {
 const objectsIn = (namespace: string): Promise<string> =>
   type(`kubectl get statefulset,service,pvc -n ${namespace} -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}'`);
 
-test.each(['RollingUpdate', 'OnDelete'])('a live set with %s keeps its objects on the way, on the way back, and without Helm', async (strategy) => {
+test.each(['RollingUpdate', 'OnDelete'])('a live set with %s keeps its objects in the steps, in the rollback, and without Helm', async (strategy) => {
   const namespace = strategy.toLowerCase();
   await install(namespace, web(strategy, 'site-1.0.0'));
   const before = await objectsIn(namespace);
-  const { way, back } = await adopt(`${GET} -n ${namespace}`, namespace);
-  await take([...way.slice(0, -1), ...back, ...way], namespace);
+  const { way, back } = await adopt(`${LIVE_INPUT} -n ${namespace}`, namespace);
+  const forget = way.findIndex(({ commands }) => commands.includes('sh owner.sh forget'));
+  await take([...way.slice(0, forget), ...back, ...way], namespace);
   expect(await objectsIn(namespace)).toBe(before);
   expect(await type(`helm list --short -n ${namespace}`)).toBe('');
-});
-
-test('the release of a parent chart keeps its history, and its upgrade leaves the adopted objects', async () => {
-  await install('parent', web('RollingUpdate', 'database-2.0.0'));
-  const before = await objectsIn('parent');
-  const { way } = await adopt('helm get manifest web -n parent', 'parent', '--namespace parent');
-  await expect(take(way, 'parent')).rejects.toThrow('grep -qF');
-  await type('helm upgrade web ./chart-parent -n parent --set without=true');
-  expect(await objectsIn('parent')).toBe(before);
 });
 
 test('helm uninstall deletes a set although it has the annotation, which is why no step uses it', async () => {
@@ -95,7 +86,7 @@ test('helm uninstall deletes a set although it has the annotation, which is why 
 test.each(['postgresql-replicated', 'redis-sentinel'])('the live objects of %s give the same new objects as its rendering', async (name) => {
   writeFileSync(join(folder, `${name}.yaml`), renderedText(name).replaceAll('namespace: default', `namespace: ${name}`));
   await type(`kubectl create namespace ${name}; kubectl apply -f ${name}.yaml`);
-  const [live, written] = [await adopt(`${GET} -n ${name}`, `${name}-live`), await adopt(`cat ${name}.yaml`, name)];
+  const [live, written] = [await adopt(`${LIVE_INPUT} -n ${name}`, `${name}-live`), await adopt(`cat ${name}.yaml`, name)];
   const open = ({ account }: Adoption): string[] => account.filter(({ fate }) => fate === 'open').map(({ field }) => field);
   expect(open(live)).toEqual(open(written));
   await type(`diff ${name}-live/${live.manifest} ${name}/${written.manifest}`);

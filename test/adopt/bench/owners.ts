@@ -1,12 +1,10 @@
 /** The tools that deploy a release, and the person who changes its sources when a step says so. */
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { OUT } from './command';
 import { LIVE_INPUT } from '../../../src/adopt/leftovers';
 import type { Cluster } from '../../nodes/cluster';
-import { Machine } from '../../nodes/machine';
-import { startArgoCd } from '../../tools/argo-cd';
+import { ArgoApplication, define } from '../../tools/argo-application';
 import { definitionOf } from '../../tools/tools';
 import { yamlOf } from '../../tools/versions';
 import { ofFlux } from '../releases/surroundings';
@@ -27,7 +25,7 @@ export interface Owner {
   install(): Promise<unknown>;
   /** Takes the database out of the sources, or removes the whole release from them. */
   dropDatabase(): Promise<unknown>;
-  /** Undoes that. `rename` gives the objects the images of the way back. */
+  /** Undoes that. `rename` gives the objects the images of the rollback. */
   restoreDatabase(rename: (text: string) => string): Promise<unknown>;
   /** Runs beside the command that resumes the tool, and returns when the tool has applied its sources. */
   follow?(): Promise<unknown>;
@@ -79,9 +77,6 @@ export const helm: OwnerAt = (place) => ({
   finish: () => finishRelease(place, place.cluster.namespace),
 });
 
-const define = (cluster: Cluster, ...definitions: readonly object[]): Promise<string> =>
-  cluster.type('set -e; kubectl apply --server-side --force-conflicts -f -; until kubectl wait crd --all --for=condition=Established; do sleep 1; done', yamlOf(definitions));
-
 /**
  * Flux's layout with `targetNamespace`: the HelmRelease and Helm's records are in another namespace than the objects.
  * The command `flux` is the real one. helm-controller does not run: this makes its calls of Helm, and sets the status.
@@ -125,56 +120,30 @@ export const fluxHelmRelease: OwnerAt = (place) => {
   };
 };
 
-/** The real controllers of Argo CD, with automated sync, self-healing and pruning. One takeover at a time can have them. */
+/** The real controllers of Argo CD. */
 export const argoCd: OwnerAt = (place) => {
   const { cluster, type, folder } = place;
-  const name = cluster.namespace;
-  const application = `application.argoproj.io ${name} -n argocd`;
-  const logs = mkdtempSync(join(tmpdir(), 'argo-cd-'));
-  let stop: (() => void) | undefined;
-  const commit = (): Promise<string> => type(`cd chart; git init -q -b main 2> /dev/null; git add .
-    git -c user.name=test -c user.email=test@example.invalid commit -q --allow-empty -m change`);
-  const follow = (): Promise<string> => type(`wanted="Synced $(git -C chart rev-parse HEAD) true"
-    until [ "$(kubectl get ${application} -o 'jsonpath={.status.sync.status} {.status.sync.revision} {.spec.syncPolicy.automated.prune}{.operation}')" = "$wanted" ]; do sleep 2; done`);
+  const application = new ArgoApplication(cluster, join(folder, 'chart'));
   return {
     input: LIVE_INPUT,
-    follow,
+    follow: () => application.synced(),
     install: async () => {
       writeChart(place);
-      await commit();
-      const machine = Machine.start();
-      await define(cluster, ...['Application', 'AppProject', 'ApplicationSet'].map((kind) => definitionOf('argoproj.io/v1alpha1', kind, kind === 'ApplicationSet')));
-      const bench = { type: (commands: string, input?: string) => cluster.type(commands, input), kubeconfig: machine.kubeconfig };
-      stop = await startArgoCd(bench, join(logs, 'run'), join(machine.programs, 'in-cluster'));
-      await cluster.type('kubectl apply -f -', yamlOf([{
-        apiVersion: 'argoproj.io/v1alpha1',
-        kind: 'Application',
-        metadata: { name, namespace: 'argocd' },
-        spec: {
-          project: 'default',
-          source: { repoURL: `file://${folder}/chart`, path: '.', targetRevision: 'main' },
-          destination: { server: 'https://kubernetes.default.svc', namespace: name },
-          syncPolicy: { automated: { prune: true, selfHeal: true } },
-        },
-      }]));
-      await follow();
+      await application.start();
+      await application.synced();
     },
     dropDatabase: () => {
       setEnabled(folder, false);
-      return commit();
+      return application.commit();
     },
     restoreDatabase: (rename) => {
       writeChart(place, (objects) => rename(yamlOf(objects)));
-      return commit();
+      return application.commit();
     },
     // A sync with pruning, also if the Application is in sync.
-    finish: () => type(`kubectl patch ${application} --type=merge -p '{"status":{"operationState":null},"operation":{"sync":{"prune":true}}}'
-      kubectl wait ${application} --for=jsonpath={.status.operationState.phase}=Succeeded --timeout=5m
-      kubectl get ${application} -o jsonpath={.status.resources[*].name} | grep -x shop-web`),
-    end: async () => {
-      stop?.();
-      rmSync(logs, { recursive: true, force: true, maxRetries: 3 });
-      await type(`kubectl delete ${application} --ignore-not-found`);
-    },
+    finish: () => type(`kubectl patch ${application.object} --type=merge -p '{"status":{"operationState":null},"operation":{"sync":{"prune":true}}}'
+      kubectl wait ${application.object} --for=jsonpath={.status.operationState.phase}=Succeeded --timeout=5m
+      kubectl get ${application.object} -o jsonpath={.status.resources[*].name} | grep -x shop-web`),
+    end: () => application.end(),
   };
 };

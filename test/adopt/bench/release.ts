@@ -23,13 +23,13 @@ export interface Release {
   /** Secrets that exist before the release, such as certificates for names that end with `domain`. */
   readonly secrets?: (domain: string) => Secrets;
   readonly client: Client;
-  /** Whether the way back returns to the data as they were when the old servers stopped. */
+  /** Whether the rollback returns to the data as they were when the old servers stopped. */
   readonly backLoses?: boolean;
-  /** Whether the way back is also typed after each step between the stop of the old servers and the start of the new. The move of the data has to fail while the old servers run. */
+  /** Whether the rollback is also typed after each step between the stop of the old servers and the start of the new. The move of the data has to fail while the old servers run. */
   readonly givesUp?: boolean;
   /** States of the server at which the checks have to stop, each with scripts of the client that cause and remove it. */
   readonly obstacles?: readonly { readonly cause: string; readonly message: string; readonly remedy: string }[];
-  /** Whether to try the way back from new servers that do not start, too. */
+  /** Whether to try the rollback from new servers that do not start, too. */
   readonly failsOnce?: boolean;
   /** Tries what `adopt` advises for the time after its last step. Servers may crash meanwhile. */
   readonly afterwards?: (database: Adopted) => Promise<void>;

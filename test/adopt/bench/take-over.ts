@@ -22,7 +22,7 @@ const CLIENTS = ['client', 'writer'];
 
 /**
  * Defines a test for each release. It installs the release on real nodes, and types the steps of `adopt` while a client
- * writes: all of them, then the way back, and then each step twice.
+ * writes: all of them, then the rollback, and then each step twice.
  */
 export function testTakeOvers(...releases: readonly Release[]): void {
   test.each(releases)('$name is taken over and given back without a loss', (release) => takeOver(release, true));
@@ -56,7 +56,7 @@ class TakeOver implements Adopted {
   private facts = '';
   private isEnded = false;
   private mayCrash = false;
-  /** The writes that the way back gives up, as `adopt` has said. */
+  /** The writes that the rollback gives up, as `adopt` has said. */
   private givenUp: string[] = [];
 
   constructor(private readonly release: Release) {
@@ -87,7 +87,7 @@ class TakeOver implements Adopted {
     const forth = await this.survives('all steps', () => this.typeAll(way.steps));
     if (release.keepsPods) expect(await this.uids('pod')).toEqual(pods);
     await this.survives('the end of the old owner, and a restart', () => this.finish());
-    const back = await this.survives('the way back', async () => {
+    const back = await this.survives('the rollback', async () => {
       const running = await this.uids('pod');
       await this.typeAll(way.back);
       if (release.keepsPods) expect(await this.uids('pod')).toEqual(running);
@@ -195,11 +195,11 @@ class TakeOver implements Adopted {
     if (givesUp) {
       await expect(this.typeAll([steps[stop + 1]])).rejects.toThrow('condition not met for pods/');
       for (let count = stop + 1; count <= start; count += 1) {
-        await this.survives(`the way back after ${count} steps`, () => this.typeAll([...steps.slice(0, count), ...back]));
+        await this.survives(`the rollback after ${count} steps`, () => this.typeAll([...steps.slice(0, count), ...back]));
       }
     }
     if (!failsOnce) return;
-    await this.survives('the way back from servers that do not start', async () => {
+    await this.survives('the rollback from servers that do not start', async () => {
       this.cluster.load(BROKEN);
       await this.typeAll(steps.slice(0, start));
       await this.type(`sed 's/ image: .*/ image: ${BROKEN}/' ${OUT}/dist/*.yaml | kubectl apply -f -

@@ -57,7 +57,7 @@ export function otherChart(claim?: string): any[] {
   const ports = { postgresql: [5432, 'postgresql'] } as const;
   const server = chart.container('postgresql', 'library/postgres:17', {
     command: ['bash', '-ec', START],
-    securityContext: { runAsUser: 999, privileged: false },
+    securityContext: { runAsUser: 999, privileged: false, seLinuxOptions: {} },
     ports: { postgresql: 5432 },
     env: { PASSWORD: fromSecret(chart.fullName, 'postgres-password') },
     mounts: { '/tmp': 'empty-dir', '/data': 'data' },
