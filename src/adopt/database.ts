@@ -34,6 +34,7 @@ export function database(
   const storage = storageOf(primary, asDatabase.dataPath);
   const claim = storage.spec ?? {};
   noteStorage(primary, storage);
+  noteRequiredAntiAffinity(primary, asDatabase.replicas);
   if (storage.template === undefined && asDatabase.replicas > 1) {
     throw new CannotAdopt(`StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, but in one set either every `
       + 'server has a claim from a template, or none. Adopt the release without its replicas');
@@ -95,6 +96,14 @@ function noteStorage({ account, set }: ChartWorkload, { spec, claims: [claim], i
     account.note(set, `claim ${claim}`, 'open', 'with ReadWriteOncePod, no pod can try the volume before writes stop. '
       + 'Try the steps on a copy of it');
   }
+}
+
+/** The terms of the old sets kept only the pods of each set apart, so a replica may share the primary's node. */
+function noteRequiredAntiAffinity({ account, set, pod, replicas: own }: ChartWorkload, replicas: number): void {
+  const terms = object(object(pod, 'affinity'), 'podAntiAffinity');
+  if (replicas === own || terms.requiredDuringSchedulingIgnoredDuringExecution === undefined) return;
+  account.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'open', `the ${replicas} servers are one set now, so it `
+    + 'keeps all of them apart. With fewer nodes or zones than that, write AntiAffinity.PREFERRED');
 }
 
 /** With another fsGroup, the kubelet would change the group of all files on the claim, also outside of the subPath. */
@@ -190,7 +199,7 @@ export function accountFor(server: ChartWorkload, { primary, dataPath }: Pick<As
   taken(['spec', 'updateStrategy'], spec, primary.spec);
   replaced(['spec', 'podManagementPolicy'], OWN);
   account.mark(set, ['spec', 'persistentVolumeClaimRetentionPolicy'], 'open',
-    'the way back would delete the claims. After the last step, write persistentVolumeClaimRetentionPolicy');
+    'a rollback would delete the claims. After the last step, write persistentVolumeClaimRetentionPolicy');
   for (const field of [...PATCHED, 'tolerations', 'priorityClassName', 'imagePullSecrets']) taken([...POD, field], pod, primary.pod);
   for (const field of ['affinity', 'topologySpreadConstraints', 'serviceAccountName']) ofPrimary([...POD, field]);
   for (const field of ['securityContext', 'terminationGracePeriodSeconds', 'automountServiceAccountToken', 'enableServiceLinks']) {
@@ -200,7 +209,7 @@ export function accountFor(server: ChartWorkload, { primary, dataPath }: Pick<As
     account.mark(set, [...POD, 'securityContext', field], 'open', 'if the new servers need it, add it with a JSON patch');
   }
   accountForContainer(server, primary);
-  server.containers(/^(?:init-chmod-data|volume-permissions)$/, 'replaced', 'the way gives the files to the user of the new servers');
+  server.containers(/^(?:init-chmod-data|volume-permissions)$/, 'replaced', 'a step gives the files to the user of the new servers');
   server.containers(/./, 'open', 'add it with database.workload.addContainer or addInitContainer');
   replaced([...POD, 'volumes'], 'see the mounts of the volumes');
 

@@ -25,7 +25,7 @@ function lastApplier({ release: { owner, sets }, isAlone }: Handover): Applier {
 /** @param replacing the new objects that have the name of an old one, and so may count as the owner's */
 export function judgeEnd(handover: Handover, replacing: readonly JsonObject[], where: ClusterOptions): Answer {
   const { release, release: { owner, namespace }, parts: { others, rest }, marks, marked, isAlone } = handover;
-  if (owner === undefined) return { holds: [], failures: [] };
+  if (owner === undefined) return { holds: [], failures: lostServices(handover, replacing) };
   const applier = lastApplier(handover);
   const removal = isAlone ? removalOf(applier, undefined, (each) => each) : undefined;
   const live = (reference: Reference, raw: JsonObject = {}): JsonObject => {

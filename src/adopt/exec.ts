@@ -17,5 +17,8 @@ export const exec = (server: ChartWorkload, command: string, place: Place = {}):
 export const execFile = (server: ChartWorkload, file: string, place: Place = {}, shell = 'sh'): string =>
   kubectlIn(server, `exec -i ${target(server, place)} -- ${shell} < ${file}`);
 
+/** `test` says nothing when it fails. */
+export const orSay = (command: string, message: string): string => `{ ${command} || ! echo ${shellWord(message)}; }`;
+
 const target = (server: ChartWorkload, { pod = `${server.name}-0`, container = server.containerName }: Place): string =>
   `${shellWord(pod)} -c ${shellWord(container)}`;

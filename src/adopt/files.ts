@@ -19,7 +19,7 @@ import { list, object, text } from '../manifest/values';
 export const yaml = (objects: readonly JsonObject[]): string =>
   objects.map((each) => dump(JSON.parse(JSON.stringify(each)), { lineWidth: -1, noRefs: true })).join('---\n');
 
-/** The old objects. A set whose pods have not restarted must not restart on the way back either. */
+/** The old objects. A set whose pods have not restarted must not restart in a rollback either. */
 export const backObjects = (release: Release, old: readonly WrittenObject[]): JsonObject[] => old.map((each) => {
   const raw = { ...each.raw, metadata: { ...object(each.raw, 'metadata'), namespace: release.namespace } };
   if (!release.sets.includes(each)) return raw;

@@ -66,8 +66,8 @@ function chosenOf(
   if (chosen.length === 0) {
     const server = all.find((each) => each.kind === 'Deployment' && isWanted(each) && serverIn(each) !== undefined);
     if (server !== undefined) {
-      throw new CannotAdopt(`the input has no StatefulSet for the server of Deployment ${server.name}, and no way `
-        + 'from a Deployment has been tried for it. Deploy a StatefulDatabase under another name, and copy the data');
+      throw new CannotAdopt(`the input has no StatefulSet for the server of Deployment ${server.name}, and this `
+        + 'engine has no migration from a Deployment. Deploy a StatefulDatabase under another name, and copy the data');
     }
     throw new CannotAdopt(sets.length === 0
       ? 'the input has no StatefulSet'

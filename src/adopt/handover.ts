@@ -37,9 +37,12 @@ export interface Handover {
   readonly files: readonly string[];
 }
 
-/** @param replaced the new objects that have the name of an old one */
+/**
+ * @param replaced the new objects that have the name of an old one
+ * @param unused the claims of old replicas
+ */
 export function handoverOf(
-  release: Release, parts: Parts, replaced: readonly Reference[], files: readonly string[],
+  release: Release, parts: Parts, replaced: readonly Reference[], unused: readonly string[], files: readonly string[],
 ): Handover {
   const { owner, all, namespace, sets: [set] } = release;
   const isOfAnother = (reference: Reference): boolean => all.some((each) =>
@@ -48,6 +51,9 @@ export function handoverOf(
   // A deleted Namespace takes everything in it along, whatever its marks.
   const namespaces = all.filter(({ kind, name }) => kind === 'Namespace' && name === namespace);
   const isArgo = owner === undefined ? instanceOf(set) !== undefined : owner.tool === 'Argo CD';
+  // A claim has the labels of its set's selector. Once the set is gone, an Argo CD that tracks by them prunes it.
+  const orphans = (isArgo ? unused : [])
+    .map((name) => ({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, isOptional: true }));
   return {
     release,
     parts,
@@ -57,7 +63,7 @@ export function handoverOf(
       ...owner?.tool === 'Flux Kustomization' && KEEP_MARKS.flux,
       ...isArgo && { ...KEEP_MARKS.argo, ...ARGO_IGNORES },
     },
-    marked: distinct([...moved, ...parts.named, ...namespaces]).filter((each) => !isOfAnother(each)),
+    marked: distinct([...moved, ...parts.named, ...namespaces, ...orphans]).filter((each) => !isOfAnother(each)),
     moved,
     files,
   };
@@ -136,10 +142,13 @@ function marking({ release: { owner, sets }, marks, marked, moved }: Handover): 
 
 /** The values that an application needs for a database outside of its chart. */
 function addresses({ release, marked }: Handover): string {
-  const services = release.objects.filter((each) => each.kind === 'Service'
-    && object(each.raw, 'spec').clusterIP !== 'None' && isAmong(each, marked));
-  const hosts = services.flatMap(({ name, raw }) => list(object(raw, 'spec'), 'ports').slice(0, 1)
-    .filter((port) => !String(port.name).includes('metrics')).map(({ port }) => `${name}:${port}`));
+  const hostsOf = (services: readonly WrittenObject[]): string[] =>
+    services.flatMap(({ name, raw }) => list(object(raw, 'spec'), 'ports').slice(0, 1)
+      .filter((port) => !String(port.name).includes('metrics')).map(({ port }) => `${name}:${port}`));
+  const services = release.objects.filter((each) => each.kind === 'Service' && isAmong(each, marked));
+  const balanced = hostsOf(services.filter(({ raw }) => object(raw, 'spec').clusterIP !== 'None'));
+  // A replica set of MongoDB has only headless Services.
+  const hosts = balanced.length > 0 ? balanced : hostsOf(services);
   const secrets = marked.filter(({ kind, isOptional }) => kind === 'Secret' && !isOptional).map(titleOf);
   const all = [...hosts, ...secrets];
   return all.length === 0
@@ -174,7 +183,7 @@ function reduction(handover: Handover, owner: Owner): Step[] {
   const stays = more ? `${title.replace('the', 'The')} also has ${titleOf(more)}, so it stays. ` : '';
   const how = isOfChart(release.sets[0]) ? 'switch off its subchart or its templates' : 'delete its manifests';
   const change = `${stays}Take the database out of it: ${how}.${addresses(handover)}`;
-  const rollback = 'A rollback to an earlier revision would overwrite the new set';
+  const rollback = 'A rollback of Helm to an earlier revision would overwrite the new set';
   const words = {
     'Helm': `${change} Then run \`helm upgrade\`, without --atomic or --rollback-on-failure. ${rollback}, `
       + 'and `helm uninstall` before that upgrade would delete it.',
@@ -202,9 +211,10 @@ export function lettingGo(handover: Handover): Step[] {
   const { release: { owner }, isAlone, files } = handover;
   const written = inProse(files);
   if (owner === undefined) {
-    const words = `Replace the old manifests in your repository by ${written}, in one commit. `
-      + 'Then resume what you paused.';
-    return [...marking(handover), { words }];
+    const change = isAlone || !isOfChart(handover.release.sets[0])
+      ? `Replace the old manifests in your repository by ${written}, in one commit.`
+      : `Switch off the database's subchart or templates, and add ${written}, in one commit.${addresses(handover)}`;
+    return [...marking(handover), { words: `${change} Then resume what you paused.` }];
   }
   return [
     ...marking(handover),
@@ -213,10 +223,10 @@ export function lettingGo(handover: Handover): Step[] {
   ];
 }
 
-/** The first step of the way back. */
+/** The first step of the rollback. */
 export const pauseAgain: Step = { words: 'If you have resumed a tool, or one applies the new manifests, pause it.' };
 
-/** The steps after the old servers run again. @param hasOtherImages whether the way back names other images */
+/** The steps after the old servers run again. @param hasOtherImages whether the rollback names other images */
 export function givingBack({ release, marks, moved, isAlone }: Handover, hasOtherImages: boolean): Step[] {
   const { owner, objects } = release;
   // Secrets and claims keep the marks: they may have had them before.

@@ -35,15 +35,15 @@ function eachImage(set: WrittenObject, visit: (image: string, path: Path, field:
   }
 }
 
-/** For sets that get other images, and need the old ones only for the way back. */
+/** For sets that get other images, and need the old ones only for a rollback. */
 export function noteImagesOfWayBack({ sets, account }: Release): void {
   for (const set of sets) {
     eachImage(set, (image, path, field) => {
       if (isMissingInLegacy(image)) {
-        account.note(set, field, 'open', `the way back needs it, but ${LOST}. ${PUSH}, and name it in back.yaml and `
+        account.note(set, field, 'open', `a rollback needs it, but ${LOST}. ${PUSH}, and name it in back.yaml and `
           + 'images.yaml. Until then, step 1 fails', path);
       } else if (/^(?:latest)?$/.test(tagOf(image)) && !image.includes('@')) {
-        account.note(set, field, 'open', 'the way back would pull whatever latest is by then. Write the imageID from '
+        account.note(set, field, 'open', 'a rollback would pull whatever latest is by then. Write the imageID from '
           + 'the status of the running pod into back.yaml and images.yaml', path);
       }
     });

@@ -105,7 +105,8 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   // The set that follows a Deployment has no old namesake, and Argo CD may track it by its labels.
   const replacing = written.filter((each) => isOld(each) || sets.includes(each));
   const references = replacing.map((each) => referenceTo(each, namespace));
-  const handover = handoverOf(release, parts, references, [manifest, ...kept.length > 0 ? [KEPT] : []]);
+  const committed = [manifest, ...kept.length > 0 ? [KEPT] : []];
+  const handover = handoverOf(release, parts, references, translation.unused, committed);
   const migration: Migration = {
     ...translation,
     namespace,

@@ -5,6 +5,7 @@
  */
 import { CannotAdopt, type Hooks, type EngineSteps } from './adopter';
 import type { SecretKey } from './chart-workload';
+import { orSay } from './exec';
 import { givingBack, type Handover, lettingGo, ownerCheck, pause, pauseAgain, stillPaused } from './handover';
 import { podOf } from './labels';
 import { referenceTo, resourceOf } from './references';
@@ -85,9 +86,6 @@ export function rollbackSteps(migration: Migration): Step[] {
   ];
 }
 
-/** `test` says nothing when it fails. */
-const orSay = (command: string, message: string): string => `{ ${command} || ! echo ${shellWord(message)}; }`;
-
 const names = (sets: readonly JsonObject[]): string => sets.map((set) => shellWord(nameOf(set))).join(' ');
 
 /** A chart may run a single server as a Deployment. */
@@ -101,8 +99,8 @@ function podsOf(set: JsonObject): string[] {
   return Array.from({ length: numberIf(spec, 'replicas') ?? 1 }, (_, index) => `${nameOf(set)}-${first + index}`);
 }
 
-const PULLS = ', and can pull the new images and the images of the way back. If the official image lacks this patch '
-  + 'release, the next one will do: write it into all files of the folder';
+const PULLS = ', and can pull the new and the old images: a rollback needs the old ones. If the official image lacks '
+  + 'this patch release, the next one will do: write it into all files of the folder';
 
 /** The input may be older than the cluster, or rendered with other values. */
 function identity(migration: Migration): Step {

@@ -7,7 +7,7 @@ import { pointer } from './patches';
 import { defaulted } from '../admission/admit';
 import type { Path } from '../manifest/fields';
 import { isObject, type Json, type JsonObject } from '../manifest/objects';
-import { object, same } from '../manifest/values';
+import { object } from '../manifest/values';
 
 /** The patches that give a synthesized set exactly this template. */
 export function spellingPatches(set: JsonObject, template: JsonObject, version: string): Code[] {
@@ -21,7 +21,8 @@ const keyOf = (item: Json): Json | undefined => isObject(item) ? item.mountPath 
 
 /** @param written `got` without its defaults: a patch has to find its path there */
 function differences(written: Json | undefined, got: Json | undefined, wanted: Json | undefined, path: Path): Code[] {
-  if (same(got, wanted)) return [];
+  // An empty object counts, such as the `seLinuxOptions: {}` of Bitnami's charts.
+  if (JSON.stringify(got) === JSON.stringify(wanted)) return [];
   if (wanted === undefined) return [call('JsonPatch.remove', pointer(path))];
   if (isObject(written) && isObject(got) && isObject(wanted)) {
     return [...new Set([...Object.keys(got), ...Object.keys(wanted)])]

@@ -88,7 +88,7 @@ function unchanged(release: Release, synthesize: Synthesize, version: string): T
     for (const field of ['initContainers', 'containers']) {
       list(podOf(set.raw), field).forEach((container, index) => {
         if (bitnamiName(container) !== undefined && text(container, 'image').includes('bitnami')) {
-          account.mark(set, [...POD, field, index, 'image'], 'open', 'the image of Bitnami stays: no way to another image has been tried for this one');
+          account.mark(set, [...POD, field, index, 'image'], 'open', 'the image of Bitnami stays: there is no migration from it to an official image');
         }
         list(container, 'env').forEach((each, at) => {
           if (!isLiteralSecret(text(each, 'name'), text(each, 'value'))) return;

@@ -77,7 +77,7 @@ function adopted(objects: readonly WrittenObject[], options: AdoptOptions): Adop
   }
 }
 
-/** Overwrites nothing: the folder may have the user's changes, or the way back of a takeover that has begun. */
+/** Overwrites nothing: the folder may have the user's changes, or the rollback of a takeover that has begun. */
 function writeFolder(folder: string, files: Adopted['files']): void {
   const all = Object.entries(files).map(([name, text]) => ({ path: join(folder, name), text }));
   try {

@@ -29,16 +29,16 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
     ...paragraph(`${summary(adoption)} Nothing in the cluster was read or changed. Written to ${folder}: ${Object.keys(files).join(', ')}.`, ''),
     ...section('DO NOT TAKE THE STEPS', judgement.failures.flatMap((each) => paragraph(each))),
     ...section('NOT TRIED', notTried === undefined ? [] : paragraph(`These steps have not been run for ${notTried}. Try them on a copy first.`)),
-    ...section('NO TRIED WAY', ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this release. ${ownMeans}`)),
+    ...section('NO MIGRATION IN PLACE', ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this release. ${ownMeans}`)),
     ...section(PROGRAM, program.length > MOST_LINES ? [] : program.map((line) => `  ${visible(line)}`)),
     ...section('Not taken over: decide before the first step', entries(adoption.account.filter(({ fate }) => fate === 'open'))),
     ...section('Taken over', account(adoption, options)),
-    ...section('The way', way.length === 0 ? [] : [
+    ...section('Steps', way.length === 0 ? [] : [
       ...paragraph(`Type the steps in the folder (cd ${shellWord(folder)}). Go on only if a step says that it is done. `
         + `A step that was interrupted can be typed again.${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`),
       ...steps(way, '', palette),
     ]),
-    ...section('The way back', back.length === 0 ? [] : [
+    ...section('Rollback', back.length === 0 ? [] : [
       ...paragraph('From any step, also after the last.'
         + (adoption.backLoses ? ` It loses ${adoption.backLoses}.` : '')),
       ...steps(back, 'B', palette),
@@ -96,6 +96,6 @@ function leftovers({ leftovers: all }: Adoption, hasFile: boolean): string[] {
   const [needed, unneeded] = [lines(true), lines(false)];
   return [
     ...needed.length === 0 ? [] : [`  Keep${hasFile ? ` (${KEPT} has all but the Secrets, for your repository)` : ''}:`, ...needed],
-    ...unneeded.length === 0 ? [] : ['  Delete once you no longer need the way back:', ...unneeded],
+    ...unneeded.length === 0 ? [] : ['  Delete once you no longer need a rollback:', ...unneeded],
   ];
 }

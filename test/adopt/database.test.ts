@@ -142,7 +142,14 @@ test.each([
   expect(adopted(objects).files['main.ts']).toMatch(/^(?![^]*JsonPatch)[^]*AntiAffinity\.preferredBy/);
 });
 
-test('an image that bitnamilegacy lacks keeps its name on the way back, and the first step asks the registry for it', () => {
+test.each([['postgresql-replicated', 1], ['postgresql-default', 0]])('a required anti-affinity of %s is open if it gets more servers', (name, count) => {
+  const objects = changed(name, (all) => podIn(all).affinity.podAntiAffinity = {
+    requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname', labelSelector: setIn(all).spec.selector }],
+  });
+  expect(fieldsOf(adopted(objects), 'open').filter((field) => field === 'affinity.podAntiAffinity')).toHaveLength(count);
+});
+
+test('an image that bitnamilegacy lacks keeps its name in the rollback, and the first step asks the registry for it', () => {
   const old = 'bitnami/postgresql:11.14.0-debian-10-r22';
   const result = adopted(changed('postgresql-default', image(old)));
   expect(podIn(loadAll(result.files['back.yaml'])).containers[0].image).toBe(old);

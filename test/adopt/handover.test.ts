@@ -62,6 +62,20 @@ test('the Application of a database alone is removed, and keeps its Namespace an
   expect(result.adoption.exitCode).toBe(0);
 });
 
+test('Argo CD, which may track by the labels of the selector, keeps the claims of old replicas', () => {
+  const claim = 'persistentvolumeclaim/redis-data-shop-redis-replicas-0';
+  expect(commandsOf(adopted(ofArgoCd(rendering('redis-default')))).join(' ')).toMatch(new RegExp(`get ${claim} .*Prune=false`));
+  expect(commandsOf(adopted(rendering('redis-default'))).join(' ')).not.toContain(claim);
+});
+
+test.each([
+  { name: 'mongodb-replicated', uid: undefined, words: /switch off its subchart.*shop-mongodb-headless:27017/ },
+  { name: 'postgresql-default', uid: 'live', words: /Switch off the database's subchart.*shop-postgresql:5432 and Secret shop-postgresql/ },
+])('the last steps for $name say where the application finds it', ({ name, uid, words }) => {
+  const input = [...rendering(name), application()].map((each) => ({ ...each, metadata: { ...each.metadata, uid } }));
+  expect(adopted(input).adoption.way.map((step) => step.words).join('\n')).toMatch(words);
+});
+
 test('the objects of an application in the same chart stay with the release', () => {
   const objects = otherChart();
   const metadata = { ...find(objects, 'Secret').metadata, name: 'shop-web' };

@@ -75,6 +75,7 @@ const SETS: { readonly [name: string]: object } = {
     containers: [set().spec.template.spec.containers[0], { name: 'metrics', image: 'exporter:1', ports: [{ name: 'web', containerPort: 80 }] }],
   }),
   'values that mean the same as none': set({ securityContext: { privileged: false, seLinuxOptions: {} } }, { securityContext: { fsGroupChangePolicy: 'Always' } }),
+  'an empty object among the fields of a security context': set({ securityContext: { runAsUser: 1001, seLinuxOptions: {} } }),
   'a pod without root whose container keeps its capabilities': set({}, { securityContext: { runAsNonRoot: true, runAsUser: 1000 } }),
   'placement and a selector with expressions': set({}, {
     nodeSelector: { disk: 'ssd' },

@@ -18,7 +18,7 @@ function adopt(input: string | Buffer, ...args: readonly string[]) {
 test('it reads standard input, and writes each file that a step names', () => {
   const { out, exitCode, folder: written } = adopt(RELEASE);
   expect(exitCode).toBe(0);
-  expect(out).toMatch(/WRITES STOP HERE[^]*WRITES RESUME HERE[^]*The way back/);
+  expect(out).toMatch(/WRITES STOP HERE[^]*WRITES RESUME HERE[^]*Rollback/);
   const named = out.match(/(?<= )[\w/-]+(?:\.k8s)?\.(?:sh|yaml|ts)\b(?!\/)/g)!;
   expect(named.length).toBeGreaterThan(10);
   // A step writes the one that is left.

@@ -17,7 +17,7 @@ test('the page quotes the program and the steps of a release that the bench take
   const input = `${renderedText('postgresql-default')}---\n${JSON.stringify(web('shop/web:1', 'shop-postgresql', 'postgres-password'))}`;
   const { out } = runCli(['adopt', '--out', folder()], undefined, { stdin: () => Buffer.from(input) });
   const quotes = blocksOf(page).filter(({ language }) => language === 'typescript' || language === 'text');
-  expect(quotes).toHaveLength(4);
+  expect(quotes).toHaveLength(2);
   for (const { language, text } of quotes) {
     expect(language === 'text' ? out : readFileSync(join(folder(), 'main.ts'), 'utf8')).toContain(text.trim());
   }

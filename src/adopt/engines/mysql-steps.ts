@@ -4,7 +4,7 @@ import { requireSameServer, type User } from './same-server';
 import { shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import type { ChartWorkload } from '../chart-workload';
-import { execFile } from '../exec';
+import { execFile, orSay } from '../exec';
 
 export const SCRIPT = 'mysql.sh';
 
@@ -103,7 +103,8 @@ export const proof = (primary: ChartWorkload, container: string, replicas: reado
     + 'tables, accounts and settings are the recorded ones. The only differences may be changes that your applications have made since.',
   commands: [
     ...replicas.map((pod) => run(primary, 'replica', pod, container)),
-    `test "$(${run(primary, 'position', undefined, container)})" -ge "$(cat position.txt)"`,
+    orSay(`test "$(${run(primary, 'position', undefined, container)})" -ge "$(cat position.txt)"`,
+      'The log is behind the recorded position, so this is an older copy of the data.'),
     `${run(primary, 'inventory', undefined, container)} | diff inventory.txt -`,
   ],
 });

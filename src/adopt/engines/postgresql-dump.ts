@@ -123,7 +123,7 @@ echo "The new server restores the schema, with $(wc -l < /tmp/facts) settings an
 
 /** The old folder is only put aside, for the rollback. The new one gets its name when the rows are counted. */
 export const restoreScript = (folder: string, user: number): string => String.raw`${FAIL}
-new=/volume/${folder} remedy='Take the way back.'
+new=/volume/${folder} remedy='Roll back.'
 [ -s "$new/PG_VERSION" ] && [ ! -d "$DATA" ] && { echo 'The dump is restored already.'; exit 0; }
 [ -e /volume/dump.rows ] || fail "There is no complete dump. $remedy"
 [ ! -e "$new" ] || fail "Both $DATA and $new exist. Nothing was changed."

@@ -128,7 +128,7 @@ if [ -e ${MARK} ] && [ "$ORDINAL" = 0 ]; then
   kill "$!"
   wait
   if [ "$(cat /tmp/keys)" != "$(cat ${MARK})" ]; then
-    echo "The new server loads these keys: $(cat /tmp/keys). The old one had: $(cat ${MARK}). Take the way back." >&2
+    echo "The new server loads these keys: $(cat /tmp/keys). The old one had: $(cat ${MARK}). Roll back." >&2
     exit 1
   fi
   echo "The new server loads as many keys without an expiry time as the old one had: $(xargs < /tmp/keys)"

@@ -208,7 +208,7 @@ function sentinelOf(
     throw new CannotAdopt(`the Sentinels of ${server.name} have no password, and those of the construct need one. Set auth.enabled and auth.sentinel first`);
   }
   if (list(server.spec, 'volumeClaimTemplates').some((each) => object(each, 'metadata').name === 'sentinel-data')) {
-    throw new CannotAdopt(`the Sentinels of ${server.name} keep their state on claims, where it would be outdated on the way back. `
+    throw new CannotAdopt(`the Sentinels of ${server.name} keep their state on claims, where it would be outdated in a rollback. `
       + `Restore a backup to a new database with Engine.${product}`);
   }
   for (const [, setting] of configuration.matchAll(/^\s*((?:sentinel )?[a-z][\w-]*)/gm)) {

@@ -22,8 +22,8 @@ export function exactVersion({ tag, set, name }: ChartWorkload): string {
   const [version] = [tag, label].flatMap((each) => /^\d+\.\d+\.\d+/.exec(each)?.[0] ?? [])
     .filter((each) => known === '' || `${known}.`.startsWith(`${each}.`) || `${each}.`.startsWith(`${known}.`));
   if (version !== undefined) return version;
-  throw new CannotAdopt(`the image of StatefulSet ${name} does not name its exact version. A newer server would upgrade the data, and close `
-    + `the way back. Ask the running server for its version, such as 8.0.41, and write that ${IN_THE_LABEL}`);
+  throw new CannotAdopt(`the image of StatefulSet ${name} does not name its exact version. A newer server would upgrade the data, and prevent `
+    + `a rollback. Ask the running server for its version, such as 8.0.41, and write that ${IN_THE_LABEL}`);
 }
 
 /** @throws CannotAdopt if the engine does not run this version */
