@@ -54,7 +54,9 @@ export class Account {
   /** Adds an entry for something that is not a field, such as a line of a configuration file. */
   public note(object: WrittenObject, field: string, fate: Fate, words = '', path: Path = []): void {
     // Several sets may mount one file.
-    this.notes.set(`${titleOf(object)} ${field} ${fate}`, { object: titleOf(object), field, fate, words, where: object.at(...path) });
+    this.notes.set(`${titleOf(object)} ${field} ${fate}`, {
+      object: titleOf(object), field, fate, words, where: object.at(...path),
+    });
   }
 
   /** Entries for all fields of the objects that have a mark, and the notes. */

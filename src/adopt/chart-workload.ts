@@ -138,14 +138,16 @@ export class ChartWorkload {
 
   /** The same for a volume that only another container of the pod mounts. */
   public fileOfVolume(volume: string, key: string): MountedFile | undefined {
-    const name = text(object(list(this.pod, 'volumes').find((each) => each.name === volume) ?? {}, 'configMap'), 'name');
+    const name = text(object(list(this.pod, 'volumes').find((each) => each.name === volume) ?? {}, 'configMap'),
+      'name');
     return name === '' ? undefined : this.fileOf({ name, key }, key);
   }
 
   /** The files of the ConfigMaps that are mounted in this folder. Empty for one that is not in the input. */
   public filesIn(folder: string): MountedFile[] {
     const { volume } = this.mountAt(`${folder}/any`) ?? { volume: {} };
-    const keys = Object.keys(object(this.find('ConfigMap', text(object(volume, 'configMap'), 'name'))?.raw ?? {}, 'data'));
+    const keys = Object.keys(object(this.find('ConfigMap', text(object(volume, 'configMap'), 'name'))?.raw ?? {},
+      'data'));
     return keys.sort().flatMap((key) => this.file(`${folder}/${key}`) ?? []);
   }
 
@@ -176,14 +178,18 @@ export class ChartWorkload {
     return { path, text: content, note };
   }
 
-  private sourceAt(path: string, kind: 'secret' | 'configMap'): { name: string; key: string; mount: number } | undefined {
+  private sourceAt(
+    path: string, kind: 'secret' | 'configMap',
+  ): { name: string; key: string; mount: number } | undefined {
     const mount = this.mountAt(path);
     if (mount === undefined) return undefined;
     const sources = [mount.volume, ...list(object(mount.volume, 'projected'), 'sources')]
       .filter((each) => each[kind] !== undefined).map((each) => object(each, kind));
     for (const source of sources) {
       const items = list(source, 'items');
-      const key = items.length === 0 ? mount.within : text(items.find((each) => each.path === mount.within) ?? {}, 'key');
+      const key = items.length === 0
+        ? mount.within
+        : text(items.find((each) => each.path === mount.within) ?? {}, 'key');
       if (key !== '') return { name: text(source, 'secretName') || text(source, 'name'), key, mount: mount.index };
     }
     return undefined;

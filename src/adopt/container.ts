@@ -1,6 +1,7 @@
 /** A container and its volumes as properties of cdk8s-plus. What has no property is left to patches.ts. */
 import { call, CHART, type Code, octal, type Props, unlessEmpty, type Value } from './code';
 import { portNumber } from './patches';
+import { anyOf } from './patterns';
 import { member, nonEmpty, resources, seccompProfile, seconds, size } from './properties';
 import type { Json, JsonObject } from '../manifest/objects';
 import { list, numberIf, object, objectIf, text, textIf, texts } from '../manifest/values';
@@ -23,9 +24,11 @@ export function containerProps(container: JsonObject, pod: JsonObject, existing:
       protocol: member('kplus.Protocol', port.protocol),
       hostPort: numberIf(port, 'hostPort'),
     }))),
-    envVariables: unlessEmpty(Object.fromEntries(list(container, 'env').map((each) => [text(each, 'name'), variable(each, existing)]))),
+    envVariables: unlessEmpty(Object.fromEntries(list(container, 'env')
+      .map((each) => [text(each, 'name'), variable(each, existing)]))),
     envFrom: nonEmpty(list(container, 'envFrom').map((each) => each.secretRef === undefined
-      ? call('kplus.Env.fromConfigMap', existing('ConfigMap', text(object(each, 'configMapRef'), 'name')), textIf(each, 'prefix'))
+      ? call('kplus.Env.fromConfigMap', existing('ConfigMap', text(object(each, 'configMapRef'), 'name')),
+        textIf(each, 'prefix'))
       : call('kplus.Env.fromSecret', existing('Secret', text(object(each, 'secretRef'), 'name'))))),
     resources: resources(container),
     securityContext: securityContext(object(container, 'securityContext')),
@@ -40,14 +43,17 @@ export function containerProps(container: JsonObject, pod: JsonObject, existing:
 }
 
 /** The constructs refuse a second port with the same number or name, which Kubernetes accepts. */
-export const distinctPorts = (pod: JsonObject): JsonObject[] => [...list(pod, 'containers'), ...list(pod, 'initContainers')]
+export const distinctPorts = (pod: JsonObject): JsonObject[] => ['containers', 'initContainers']
+  .flatMap((field) => list(pod, field))
   .flatMap((container) => list(container, 'ports'))
   .filter((port, index, all) => all.findIndex((each) =>
     each.containerPort === port.containerPort || port.name !== undefined && each.name === port.name) === index);
 
 const FIELDS = new Map([
-  ['metadata.name', 'POD_NAME'], ['metadata.namespace', 'POD_NAMESPACE'], ['metadata.uid', 'POD_UID'], ['status.podIP', 'POD_IP'],
-  ['status.podIPs', 'POD_IPS'], ['status.hostIP', 'NODE_IP'], ['spec.nodeName', 'NODE_NAME'], ['spec.serviceAccountName', 'SERVICE_ACCOUNT_NAME'],
+  ['metadata.name', 'POD_NAME'], ['metadata.namespace', 'POD_NAMESPACE'], ['metadata.uid', 'POD_UID'],
+  ['status.podIP', 'POD_IP'],
+  ['status.podIPs', 'POD_IPS'], ['status.hostIP', 'NODE_IP'], ['spec.nodeName', 'NODE_NAME'],
+  ['spec.serviceAccountName', 'SERVICE_ACCOUNT_NAME'],
 ]);
 
 /** A source without a property gets an empty value, so that the variable keeps its place for a patch. */
@@ -55,19 +61,30 @@ function variable(written: JsonObject, existing: Existing): Code {
   const from = object(written, 'valueFrom');
   const [secret, configMap] = [objectIf(from, 'secretKeyRef'), objectIf(from, 'configMapKeyRef')];
   const options = unlessEmpty({ optional: (secret ?? configMap)?.optional as Value });
-  if (secret) return call('kplus.EnvValue.fromSecretValue', { secret: existing('Secret', text(secret, 'name')), key: text(secret, 'key') }, options);
-  if (configMap) return call('kplus.EnvValue.fromConfigMap', existing('ConfigMap', text(configMap, 'name')), text(configMap, 'key'), options);
+  if (secret) {
+    return call('kplus.EnvValue.fromSecretValue',
+      { secret: existing('Secret', text(secret, 'name')), key: text(secret, 'key') }, options);
+  }
+  if (configMap) {
+    return call('kplus.EnvValue.fromConfigMap', existing('ConfigMap', text(configMap, 'name')), text(configMap, 'key'),
+      options);
+  }
   const field = member('kplus.EnvFieldPaths', FIELDS.get(text(object(from, 'fieldRef'), 'fieldPath')));
   return field ? call('kplus.EnvValue.fromFieldRef', field) : call('kplus.EnvValue.fromValue', text(written, 'value'));
 }
 
 /** Those of capabilities(7) that charts ask for. cdk8s-plus takes no other spelling, such as `all` or `CAP_CHOWN`. */
-const CAPABILITIES = /^(?:ALL|AUDIT_WRITE|CHOWN|DAC_(?:OVERRIDE|READ_SEARCH)|FOWNER|FSETID|IPC_LOCK|KILL|MKNOD|NET_(?:ADMIN|BIND_SERVICE|RAW)|SET(?:GID|UID|FCAP|PCAP)|SYS_(?:ADMIN|CHROOT|NICE|PTRACE|RESOURCE|TIME))$/;
+const CAPABILITIES = anyOf(
+  /^(?:ALL|AUDIT_WRITE|CHOWN|DAC_(?:OVERRIDE|READ_SEARCH)|FOWNER|FSETID|IPC_LOCK|KILL|MKNOD)$/,
+  /^(?:NET_(?:ADMIN|BIND_SERVICE|RAW)|SET(?:GID|UID|FCAP|PCAP)|SYS_(?:ADMIN|CHROOT|NICE|PTRACE|RESOURCE|TIME))$/,
+);
 
 function securityContext(context: JsonObject): Props | undefined {
   const capabilities = (field: string): Value => {
     const names = texts(object(context, 'capabilities'), field);
-    return names.every((each) => CAPABILITIES.test(each)) ? nonEmpty(names.map((each) => member('kplus.Capability', each))) : undefined;
+    return names.every((each) => CAPABILITIES.test(each))
+      ? nonEmpty(names.map((each) => member('kplus.Capability', each)))
+      : undefined;
   };
   return unlessEmpty({
     user: numberIf(context, 'runAsUser'),
@@ -122,14 +139,23 @@ export function volumeCode(volume: JsonObject, id: string, existing: Existing): 
   });
   const [configMap, secret, claim, hostPath] =
     ['configMap', 'secret', 'persistentVolumeClaim', 'hostPath'].map((kind) => objectIf(volume, kind));
-  if (configMap) return call('kplus.Volume.fromConfigMap', CHART, id, existing('ConfigMap', text(configMap, 'name')), files(configMap));
-  if (secret) return call('kplus.Volume.fromSecret', CHART, id, existing('Secret', text(secret, 'secretName')), files(secret));
+  if (configMap) {
+    return call('kplus.Volume.fromConfigMap', CHART, id, existing('ConfigMap', text(configMap, 'name')),
+      files(configMap));
+  }
+  if (secret) {
+    return call('kplus.Volume.fromSecret', CHART, id, existing('Secret', text(secret, 'secretName')), files(secret));
+  }
   if (claim) {
     const known = call('kplus.PersistentVolumeClaim.fromClaimName', CHART, `${id}-claim`, text(claim, 'claimName'));
-    return call('kplus.Volume.fromPersistentVolumeClaim', CHART, id, known, { name, readOnly: claim.readOnly as Value });
+    return call('kplus.Volume.fromPersistentVolumeClaim', CHART, id, known, {
+      name, readOnly: claim.readOnly as Value,
+    });
   }
   if (hostPath) {
-    return call('kplus.Volume.fromHostPath', CHART, id, name, { path: text(hostPath, 'path'), type: member('kplus.HostPathVolumeType', hostPath.type) });
+    return call('kplus.Volume.fromHostPath', CHART, id, name, {
+      path: text(hostPath, 'path'), type: member('kplus.HostPathVolumeType', hostPath.type),
+    });
   }
   const { medium, sizeLimit } = object(volume, 'emptyDir');
   return call('kplus.Volume.fromEmptyDir', CHART, id, name, unlessEmpty({

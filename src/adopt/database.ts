@@ -36,8 +36,9 @@ export function database(
   noteStorage(primary, storage);
   noteRequiredAntiAffinity(primary, asDatabase.replicas);
   if (storage.template === undefined && asDatabase.replicas > 1) {
-    throw new CannotAdopt(`StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, but in one set either every `
-      + 'server has a claim from a template, or none. Adopt the release without its replicas');
+    throw new CannotAdopt(`StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, `
+      + 'but in one set either every server has a claim from a template, or none. '
+      + 'Adopt the release without its replicas');
   }
   const selector = objectIf(object(spec, 'selector'), 'matchLabels');
   const budget = budgetOf(set.raw, release.objects) ?? budgetOfPods(primary);
@@ -61,7 +62,9 @@ export function database(
     tlsSecretKeys: certificate?.renamed && certificate.keys,
     resources: resources(primary.container),
     updateStrategy: updateStrategy(spec),
-    terminationGracePeriod: number(pod, 'terminationGracePeriodSeconds') > 300 ? seconds(pod.terminationGracePeriodSeconds) : undefined,
+    terminationGracePeriod: number(pod, 'terminationGracePeriodSeconds') > 300
+      ? seconds(pod.terminationGracePeriodSeconds)
+      : undefined,
     disruptionBudget: budget && disruptionBudget(budget.raw),
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.NONE'),
     ...placement(spec, pod, primary.name),
@@ -138,7 +141,8 @@ function inOneSecret(
   if (keys === undefined) return undefined;
   const secrets = [...new Set(Object.values(keys).map(({ secret }) => secret))];
   if (secrets.length > 1) {
-    throw new CannotAdopt(`the servers read from the Secrets ${secrets.join(' and ')}, and the construct from one. Put the keys into one Secret first`);
+    throw new CannotAdopt(`the servers read from the Secrets ${secrets.join(' and ')}, and the construct from one. `
+      + 'Put the keys into one Secret first');
   }
   const all = Object.entries(keys).map(([wanted, { key }]) => [wanted, key]);
   const renamed = unlessEmpty(Object.fromEntries(all.filter(([wanted, key]) => wanted !== key)));
@@ -167,13 +171,20 @@ export function podPatches(server: ChartWorkload): Patch[] {
   return [
     ...PATCHED.map((field) => ({ path: [...POD, field], value: pod[field] })),
     ...terms,
-    { path: [...POD, 'containers', 0, 'env', '-'], value: zone === undefined ? undefined : { name: 'TZ', value: zone } },
-    { path: [...POD, 'topologySpreadConstraints'], value: topologySpread(spec, pod) ? undefined : pod.topologySpreadConstraints },
+    {
+      path: [...POD, 'containers', 0, 'env', '-'], value: zone === undefined ? undefined : { name: 'TZ', value: zone },
+    },
+    {
+      path: [...POD, 'topologySpreadConstraints'],
+      value: topologySpread(spec, pod) ? undefined : pod.topologySpreadConstraints,
+    },
   ].filter(({ value }) => value !== undefined);
 }
 
 /** Marks what `database` has taken over or replaced. The marks of the engine come first, and count. */
-export function accountFor(server: ChartWorkload, { primary, dataPath }: Pick<AsDatabase, 'primary' | 'dataPath'>): void {
+export function accountFor(
+  server: ChartWorkload, { primary, dataPath }: Pick<AsDatabase, 'primary' | 'dataPath'>,
+): void {
   const { set, account, spec, pod } = server;
   const replaced = (path: Path, words: string): void => account.mark(set, path, 'replaced', words);
   const other = `the servers are one set now, and all have the setting of ${primary.name}`;
@@ -185,8 +196,12 @@ export function accountFor(server: ChartWorkload, { primary, dataPath }: Pick<As
   const ofPrimary = (path: Path): void => server === primary ? taken(path) : replaced(path, other);
 
   for (const path of [['apiVersion'], ['kind'], ['metadata', 'namespace'], ['spec', 'replicas']]) taken(path);
-  for (const path of [['metadata', 'name'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName']]) ofPrimary(path);
-  for (const [owner, path] of [[set.raw, ['metadata']], [object(spec, 'template'), ['spec', 'template', 'metadata']]] as const) {
+  for (const path of [['metadata', 'name'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName']]) {
+    ofPrimary(path);
+  }
+  for (const [owner, path] of [
+    [set.raw, ['metadata']], [object(spec, 'template'), ['spec', 'template', 'metadata']],
+  ] as const) {
     for (const field of ['labels', 'annotations']) {
       for (const key of Object.keys(object(object(owner, 'metadata'), field))) {
         if (isOfOwner(key)) replaced([...path, field, key], OWNER_IS_GONE);
@@ -200,16 +215,22 @@ export function accountFor(server: ChartWorkload, { primary, dataPath }: Pick<As
   replaced(['spec', 'podManagementPolicy'], OWN);
   account.mark(set, ['spec', 'persistentVolumeClaimRetentionPolicy'], 'open',
     'a rollback would delete the claims. After the last step, write persistentVolumeClaimRetentionPolicy');
-  for (const field of [...PATCHED, 'tolerations', 'priorityClassName', 'imagePullSecrets']) taken([...POD, field], pod, primary.pod);
+  for (const field of [...PATCHED, 'tolerations', 'priorityClassName', 'imagePullSecrets']) {
+    taken([...POD, field], pod, primary.pod);
+  }
   for (const field of ['affinity', 'topologySpreadConstraints', 'serviceAccountName']) ofPrimary([...POD, field]);
-  for (const field of ['securityContext', 'terminationGracePeriodSeconds', 'automountServiceAccountToken', 'enableServiceLinks']) {
+  for (const field of [
+    'securityContext', 'terminationGracePeriodSeconds', 'automountServiceAccountToken', 'enableServiceLinks',
+  ]) {
     replaced([...POD, field], OWN);
   }
   for (const field of ['sysctls', 'supplementalGroups', 'seLinuxOptions']) {
-    account.mark(set, [...POD, 'securityContext', field], 'open', 'if the new servers need it, add it with a JSON patch');
+    account.mark(set, [...POD, 'securityContext', field], 'open',
+      'if the new servers need it, add it with a JSON patch');
   }
   accountForContainer(server, primary);
-  server.containers(/^(?:init-chmod-data|volume-permissions)$/, 'replaced', 'a step gives the files to the user of the new servers');
+  server.containers(/^(?:init-chmod-data|volume-permissions)$/, 'replaced',
+    'a step gives the files to the user of the new servers');
   server.containers(/./, 'open', 'add it with database.workload.addContainer or addInitContainer');
   replaced([...POD, 'volumes'], 'see the mounts of the volumes');
 
@@ -218,33 +239,49 @@ export function accountFor(server: ChartWorkload, { primary, dataPath }: Pick<As
   server.mounts(/./, 'open', 'if the new servers need it, mount it in a container of database.workload');
   list(spec, 'volumeClaimTemplates').forEach((template, index) => {
     const path = ['spec', 'volumeClaimTemplates', index];
-    if (object(template, 'metadata').name !== mount?.name) return account.mark(set, path, 'open', 'add it with database.workload.addClaim');
+    if (object(template, 'metadata').name !== mount?.name) {
+      return account.mark(set, path, 'open', 'add it with database.workload.addClaim');
+    }
     if (server !== primary) return replaced(path, other);
-    for (const field of [['metadata', 'name'], ['spec', 'resources'], ['spec', 'storageClassName']]) taken([...path, ...field]);
+    for (const field of [['metadata', 'name'], ['spec', 'resources'], ['spec', 'storageClassName']]) {
+      taken([...path, ...field]);
+    }
     replaced([...path, 'metadata', 'labels'], 'existing claims keep them');
     if (same(object(template, 'spec').accessModes, ['ReadWriteOnce'])) taken([...path, 'spec', 'accessModes']);
-    return account.mark(set, path, 'open', 'existing claims keep it. For the claims of new servers, add it with a JSON patch');
+    return account.mark(set, path, 'open',
+      'existing claims keep it. For the claims of new servers, add it with a JSON patch');
   });
 }
 
 function accountForContainer(server: ChartWorkload, primary: ChartWorkload): void {
-  for (const field of ['name', 'image', 'imagePullPolicy', 'securityContext', 'ports', 'startupProbe', 'livenessProbe', 'readinessProbe']) {
+  for (const field of [
+    'name', 'image', 'imagePullPolicy', 'securityContext', 'ports', 'startupProbe', 'livenessProbe', 'readinessProbe',
+  ]) {
     server.mark([field], 'replaced', OWN);
   }
   const [own, first] = [server, primary].map(({ container }) => object(container, 'resources'));
-  if (!same(own, first)) server.mark(['resources'], 'open', `all servers get the resources of ${primary.name}: check that they fit these, too`);
+  if (!same(own, first)) {
+    server.mark(['resources'], 'open',
+      `all servers get the resources of ${primary.name}: check that they fit these, too`);
+  }
   for (const field of ['requests', 'limits']) {
     for (const key of same(own, first) ? Object.keys(object(own, field)) : []) {
-      const isTaken = key === 'cpu' || key === 'memory' || key === 'ephemeral-storage' && /^\d+[GT]i$/.test(text(object(own, field), key));
+      const isTaken = key === 'cpu' || key === 'memory'
+        || key === 'ephemeral-storage' && /^\d+[GT]i$/.test(text(object(own, field), key));
       if (isTaken) server.mark(['resources', field, key], 'taken');
-      else if (key === 'ephemeral-storage' && field === 'requests') server.mark(['resources', field, key], 'replaced', 'cdk8s-plus writes only whole gibibytes');
+      if (!isTaken && key === 'ephemeral-storage' && field === 'requests') {
+        server.mark(['resources', field, key], 'replaced', 'cdk8s-plus writes only whole gibibytes');
+      }
     }
   }
   server.variables(/BITNAMI_DEBUG|OPENSSL_FIPS/, 'replaced', 'only the images of Bitnami read it');
-  server.variables(/.*/, 'open', 'the new servers do not get it. If they need it, use an option of the engine, or add it to their container');
-  server.mark(['envFrom'], 'open', 'its variables were not read. If they configure the server, use options of the engine');
+  server.variables(/.*/, 'open',
+    'the new servers do not get it. If they need it, use an option of the engine, or add it to their container');
+  server.mark(['envFrom'], 'open',
+    'its variables were not read. If they configure the server, use options of the engine');
   list(server.container, 'volumeMounts').forEach((mount, index) => {
-    const isScratch = list(server.pod, 'volumes').some((volume) => volume.name === mount.name && volume.emptyDir !== undefined);
+    const isScratch = list(server.pod, 'volumes')
+      .some((volume) => volume.name === mount.name && volume.emptyDir !== undefined);
     if (isScratch) server.mark(['volumeMounts', index], 'replaced', OWN);
   });
 }

@@ -37,7 +37,9 @@ export function emptyDatabase(
     storage: size(object(object(claim, 'resources'), 'requests').storage ?? '8Gi'),
     storageClassName: textIf(claim, 'storageClassName'),
     // With the labels of the old selector, the old Services would lead to the empty servers.
-    labels: unlessEmpty(without(withoutOwner(podLabelsOf(set.raw)), [...selector, 'app', 'app.kubernetes.io/part-of'])) as Value,
+    labels: unlessEmpty(without(withoutOwner(podLabelsOf(set.raw)), [
+      ...selector, 'app', 'app.kubernetes.io/part-of',
+    ])) as Value,
     resources: resources(primary.container),
     updateStrategy: updateStrategy(spec),
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.PREFERRED'),
@@ -46,12 +48,15 @@ export function emptyDatabase(
     ...result.props,
   };
   // These name the old pods, and their ports.
-  const patches = podPatches(primary).filter(({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$/.test(String(key))));
+  const patches = podPatches(primary)
+    .filter(({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$/.test(String(key))));
   const { nodeAffinity } = object(pod, 'affinity');
   const rest = [
     ...annotations(primary, (key) => !key.startsWith('prometheus.io/')),
     ...tolerations('database.workload', pod),
-    ...patchStatement(call('ApiObject.of', name('database')), [...patches, ...nodeAffinity ? [{ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity }] : []]),
+    ...patchStatement(call('ApiObject.of', name('database')), [
+      ...patches, ...nodeAffinity ? [{ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity }] : [],
+    ]),
   ];
   for (const server of servers) accountForNames(server, id, server === primary, dataPath);
   for (const server of servers) accountFor(server, result);
@@ -59,9 +64,12 @@ export function emptyDatabase(
   for (const service of services) {
     const isOpen = object(service.raw, 'spec').type !== undefined;
     release.account.mark(service, [], isOpen ? 'open' : 'replaced',
-      `it stays with the old servers. Clients of the new ones use the Services of ${id}${isOpen ? ': set their type in clientServices' : ''}`);
+      'it stays with the old servers. Clients of the new ones use the Services of '
+        + `${id}${isOpen ? ': set their type in clientServices' : ''}`);
   }
-  return [{ constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, props) }, ...rest];
+  return [
+    { constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, props) }, ...rest,
+  ];
 }
 
 /** The fields that a database on the same claims would keep. */
@@ -69,14 +77,19 @@ function accountForNames(server: ChartWorkload, id: string, isPrimary: boolean, 
   const { set, account, spec, pod } = server;
   const selector = Object.keys(object(object(spec, 'selector'), 'matchLabels'));
   const own = [
-    ['metadata', 'name'], ['spec', 'selector'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName'], [...POD, 'serviceAccountName'],
+    ['metadata', 'name'], ['spec', 'selector'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName'],
+    [...POD, 'serviceAccountName'],
     ...selector.flatMap((key) => [['metadata', 'labels', key], ['spec', 'template', 'metadata', 'labels', key]]),
   ];
-  for (const path of own) account.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
+  for (const path of own) {
+    account.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
+  }
   const mount = server.mountAt(dataPath);
   if (mount) server.mark(['volumeMounts', mount.index], 'replaced', `${id} has claims of its own`);
-  for (const key of Object.keys(object(object(object(spec, 'template'), 'metadata'), 'annotations')).filter((each) => each.startsWith('prometheus.io/'))) {
-    account.mark(set, ['spec', 'template', 'metadata', 'annotations', key], 'open', `let Prometheus read the Service ${id}-metrics`);
+  for (const key of Object.keys(object(object(object(spec, 'template'), 'metadata'), 'annotations'))
+    .filter((each) => each.startsWith('prometheus.io/'))) {
+    account.mark(set, ['spec', 'template', 'metadata', 'annotations', key], 'open',
+      `let Prometheus read the Service ${id}-metrics`);
   }
   if (!isPrimary) return;
   const others = 'it refers to the old pods. Write it for the new ones';

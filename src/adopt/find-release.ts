@@ -85,8 +85,8 @@ function chosenOf(
 function requireNoOwner({ raw, name }: WrittenObject): void {
   const [owner] = list(object(raw, 'metadata'), 'ownerReferences');
   if (owner === undefined) return;
-  throw new CannotAdopt(`StatefulSet ${name} belongs to ${text(owner, 'kind')} ${text(owner, 'name')}, whose operator would undo each change. `
-    + 'Remove that object first, as its operator describes, or choose another set with --set');
+  throw new CannotAdopt(`StatefulSet ${name} belongs to ${text(owner, 'kind')} ${text(owner, 'name')}, whose operator `
+    + 'would undo each change. Remove that object first, as its operator describes, or choose another set with --set');
 }
 
 function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject {
@@ -112,7 +112,8 @@ const isSet = (each: WrittenObject): boolean => each.apiVersion === 'apps/v1'
 
 function serverIn(set: WrittenObject): { adopter: Adopter; index: number } | undefined {
   return list(podOf(set.raw), 'containers').flatMap((container, index) =>
-    ADOPTERS.filter(({ images }) => images.includes(bitnamiName(container) ?? '')).map((adopter) => ({ adopter, index })))[0];
+    ADOPTERS.filter(({ images }) => images.includes(bitnamiName(container) ?? ''))
+      .map((adopter) => ({ adopter, index })))[0];
 }
 
 /** The sets of one chart of Bitnami are adopted together, and so are the other sets of one owner in a namespace. */

@@ -86,14 +86,22 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   const { namespace } = release;
   const programOf = (statements: readonly Statement[], name = 'chart'): Program => ({ name, namespace, statements });
   const translation = translate(release, (statements) => synthesized(programOf(statements), library), options);
-  if ('ownMeans' in translation) return beside(release, programOf(translation.statements, translation.name), translation.ownMeans, library, options);
+  if ('ownMeans' in translation) {
+    return beside(release, programOf(translation.statements, translation.name), translation.ownMeans, library, options);
+  }
   const [name] = translation.names;
   const program = programOf(translation.statements, name);
   const written = synthesized(program, library);
   const isWritten = (each: WrittenObject): boolean =>
     written.some((other) => other.kind === each.kind && nameOf(other) === each.name);
   // A new object may have the name of an old one that does something else, such as a ConfigMap.
-  const old = [...new Set([...release.objects.filter((each) => each.kind !== 'StatefulSet' && isWritten(each)), ...translation.taken, ...translation.old])];
+  const old = [
+    ...new Set([
+      ...release.objects.filter((each) => each.kind !== 'StatefulSet' && isWritten(each)),
+      ...translation.taken,
+      ...translation.old,
+    ]),
+  ];
   const isOld = (each: JsonObject): boolean =>
     old.some((other) => other.kind === each.kind && other.name === nameOf(each));
   const sets = setsOf(translation, written);
@@ -144,8 +152,11 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
       way: migrationSteps(migration).map(adoptionStep),
       back: rollbackSteps(migration).map(adoptionStep),
       backLoses: migration.steps.backLoses,
-      leftovers: [...leftovers, ...foreignLeftovers(release, parts), ...translation.unused.map((claim) => (
-        { object: titleOf({ kind: 'PersistentVolumeClaim', name: claim }), isNeeded: false, words: 'the copy of an old replica' }))],
+      leftovers: [...leftovers, ...foreignLeftovers(release, parts), ...translation.unused.map((claim) => ({
+        object: titleOf({ kind: 'PersistentVolumeClaim', name: claim }),
+        isNeeded: false,
+        words: 'the copy of an old replica',
+      }))],
       judgement,
       notTried: translation.notTried,
       exitCode: judgement.failures.length > 0 ? EXIT.failed : translation.notTried ? EXIT.inconclusive : EXIT.passed,
@@ -207,7 +218,8 @@ function synthesized(program: Program, library: Library): JsonObject[] {
   try {
     return evaluate(program, library);
   } catch (error) {
-    const reason = (error as Error).message.replace(/^Validation failed with the following errors:/, '').replace(/\s+/g, ' ').trim();
+    const reason = (error as Error).message.replace(/^Validation failed with the following errors:/, '')
+      .replace(/\s+/g, ' ').trim();
     throw new CannotAdopt(`the construct refuses this set, so correct it first: ${reason}`);
   }
 }

@@ -57,7 +57,9 @@ export const judgeAlone = (objects: readonly JsonObject[], manifest: string, whe
   proved(readObjects(objects, manifest), manifest, where);
 
 export const readObjects = (objects: readonly JsonObject[], path: string): ReadResult =>
-  readManifests([{ path, bytes: new TextEncoder().encode(objects.map((each) => JSON.stringify(each)).join('\n---\n')) }]);
+  readManifests([
+    { path, bytes: new TextEncoder().encode(objects.map((each) => JSON.stringify(each)).join('\n---\n')) },
+  ]);
 
 function proved(read: ReadResult, manifest: string, where: ClusterOptions): Judgement {
   const report = prove({ ...read, files: 1 }, where);
@@ -70,15 +72,19 @@ function proved(read: ReadResult, manifest: string, where: ClusterOptions): Judg
     failures: [],
     findings: report.exitCode === 0
       ? []
-      : [...new Set(errors.map(({ rule, message }) => `${rule}: ${message}`)), `For the details: npx cdk8s-stateful prove ${manifest}`],
+      : [
+        ...new Set(errors.map(({ rule, message }) => `${rule}: ${message}`)),
+        `For the details: npx cdk8s-stateful prove ${manifest}`,
+      ],
   };
 }
 
 type Between = (old: readonly JsonObject[], written: readonly JsonObject[]) => Plan;
 export type Answer = Pick<Judgement, 'holds' | 'failures'>;
 
-const refusals = ({ sets, objects }: Plan): string[] => [...sets.map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects]
-  .flatMap(({ kind, name, errors }) => errors.map((error) => `The API server refuses ${kind} ${name}: ${errorText(error)}`));
+const refusals = ({ sets, objects }: Plan): string[] =>
+  [...sets.map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects].flatMap(({ kind, name, errors }) =>
+    errors.map((error) => `The API server refuses ${kind} ${name}: ${errorText(error)}`));
 
 const unsettled = ({ sets }: Plan): string[] => sets.filter(({ end }) => end === 'stuck')
   .map(({ name, notReady }) => `StatefulSet ${name} gets stuck: ${inProse(notReady)} would not be ready.`);
@@ -97,7 +103,8 @@ function rolling({ hasTrial }: Migration, sides: Sides, between: Between): Answe
     ...hasTrial || restarted.length === 0 ? [] : [`${inProse(restarted)} would restart, although the images stay.`],
   ];
   const pods = restarted.length === 0 ? 'no pod restarts' : `${plural(restarted.length, 'pod')} will restart`;
-  const holds = `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no claim is deleted, and ${pods}.`;
+  const holds = `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no claim is deleted, `
+    + `and ${pods}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }
 
@@ -109,7 +116,10 @@ function replacing(migration: Migration, sides: Sides, between: Between): Answer
   const stops = [between(retaining, others(sides.old)), between(sides.new, others(sides.new))];
   const [forth, back] = [between(others(sides.old), sides.new), between(others(sides.new), sides.back)];
   const deleted = stops.flatMap(({ sets }) => sets.flatMap(({ claims }) => claims.deleted));
-  const mounted = [...forth.sets.flatMap(({ claims }) => claims.created), ...JSON.stringify(migration.new).match(/(?<="claimName":")[^"]+/g) ?? []];
+  const mounted = [
+    ...forth.sets.flatMap(({ claims }) => claims.created),
+    ...JSON.stringify(migration.new).match(/(?<="claimName":")[^"]+/g) ?? [],
+  ];
   const failures = [
     ...[forth, back].flatMap(refusals),
     ...unsettled(forth),
@@ -117,7 +127,7 @@ function replacing(migration: Migration, sides: Sides, between: Between): Answer
     ...migration.claims.filter((claim) => !mounted.includes(claim))
       .map((claim) => `No new pod would mount the claim ${claim}.`),
   ];
-  const holds = `plan: deleting the sets deletes no claim, Kubernetes ${forth.kubernetes} accepts the objects of both directions, `
-    + `and the new pods mount ${inProse(migration.claims)}.`;
+  const holds = `plan: deleting the sets deletes no claim, Kubernetes ${forth.kubernetes} accepts the objects of both `
+    + `directions, and the new pods mount ${inProse(migration.claims)}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }

@@ -81,7 +81,10 @@ export function rollbackSteps(migration: Migration): Step[] {
     ...back.proof ? [back.proof] : [],
     ...added.length === 0
       ? []
-      : [{ words: 'Delete the objects that only the new servers needed.', commands: [kubectlIn(migration, `delete ${added.join(' ')} --ignore-not-found`)] }],
+      : [{
+        words: 'Delete the objects that only the new servers needed.',
+        commands: [kubectlIn(migration, `delete ${added.join(' ')} --ignore-not-found`)],
+      }],
     ...givingBack(migration.handover, migration.hasTrial),
   ];
 }
@@ -237,14 +240,18 @@ function replacing(
   const sets =
     [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
   // A replica that has never started has no claim.
-  const claims = [...migration.claims, ...migration.unused].map(shellWord).join(' ') + (migration.unused.length > 0 ? ' --ignore-not-found' : '');
+  const claims = [...migration.claims, ...migration.unused].map(shellWord).join(' ')
+    + (migration.unused.length > 0 ? ' --ignore-not-found' : '');
   const owners = kubectlIn(migration, `get pvc ${claims} -o 'jsonpath={..ownerReferences[*].kind}'`);
   const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
   const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';
   return [
     ...deleting.length === 0 ? [] : [{
       words: 'Keep the claims when their set is deleted. The controller then removes itself as their owner.',
-      commands: [kubectlIn(migration, `patch statefulset ${names(deleting)} -p ${retain}`), `until test -z "$(${owners})"; do sleep 1; done`],
+      commands: [
+        kubectlIn(migration, `patch statefulset ${names(deleting)} -p ${retain}`),
+        `until test -z "$(${owners})"; do sleep 1; done`,
+      ],
     }],
     {
       words: 'Stop the servers, and delete their sets. The claims stay: the step ends at once if one has an owner.',
@@ -266,10 +273,15 @@ function replacing(
     {
       words: 'Start the servers on the same claims. Clients can write as soon as the first is ready.',
       writes: 'resume',
-      commands: [kubectlIn(migration, `apply -f ${file}`), ...direction.afterStart ? [] : to.map((set) => ready(migration, set))],
+      commands: [
+        kubectlIn(migration, `apply -f ${file}`), ...direction.afterStart ? [] : to.map((set) => ready(migration, set)),
+      ],
     },
     ...direction.afterStart
-      ? [...direction.afterStart, { words: 'Wait until all servers are ready.', commands: to.map((set) => ready(migration, set)) }]
+      ? [
+        ...direction.afterStart,
+        { words: 'Wait until all servers are ready.', commands: to.map((set) => ready(migration, set)) },
+      ]
       : [],
   ];
 }

@@ -16,9 +16,10 @@ export function noteLostMetadata(
     for (const field of ['labels', 'annotations']) {
       const [before, after] = [old.raw, successor].map((each) => object(object(each, 'metadata'), field));
       for (const key of Object.keys(withoutOwner(before)).filter((each) => after[each] !== before[each])) {
+        const path = ['metadata', field, key];
         // Clusters ignore it since Kubernetes 1.24.
-        if (key.endsWith('/tolerate-unready-endpoints')) account.mark(old, ['metadata', field, key], 'replaced', 'it has no effect');
-        else account.mark(old, ['metadata', field, key], 'open', 'if a tool reads it, add it to the metadata of that object');
+        if (key.endsWith('/tolerate-unready-endpoints')) account.mark(old, path, 'replaced', 'it has no effect');
+        else account.mark(old, path, 'open', 'if a tool reads it, add it to the metadata of that object');
       }
     }
   }
@@ -30,7 +31,9 @@ export function noteAutoscalers({ objects, sets: old, account }: Release, sets: 
     if (!old.some((each) => each.kind === kind && each.name === name)) continue;
     const target = sets.find((each) => nameOf(each) === name);
     if (target !== undefined && object(target, 'spec').replicas === undefined) continue;
-    const words = target ? 'each apply resets the replicas that it has set. Leave replicas out, or delete the autoscaler' : 'its set will be gone. Delete it, and set replicas';
+    const words = target
+      ? 'each apply resets the replicas that it has set. Leave replicas out, or delete the autoscaler'
+      : 'its set will be gone. Delete it, and set replicas';
     account.note(autoscaler, 'spec.scaleTargetRef', 'open', words, ['spec', 'scaleTargetRef']);
   }
 }
@@ -39,7 +42,8 @@ export function noteAutoscalers({ objects, sets: old, account }: Release, sets: 
 export function noteOtherServices({ sets, account }: Release, others: readonly WrittenObject[]): void {
   for (const service of others.filter(({ kind }) => kind === 'Service')) {
     if (!sets.some((set) => maySelect(object(object(service.raw, 'spec'), 'selector'), set))) continue;
-    const words = 'it selects single pods, and stays as it is. Check that the new pods have these labels, and write its targetPort as a number';
+    const words = 'it selects single pods, and stays as it is. Check that the new pods have these labels, '
+      + 'and write its targetPort as a number';
     account.note(service, 'spec.selector', 'open', words, ['spec', 'selector']);
   }
 }

@@ -64,12 +64,15 @@ export const portNumber = (container: JsonObject, port: Json | undefined): Json 
 function withPortNumbers(container: JsonObject): JsonObject {
   const numbered = (value: Json | undefined): Json | undefined => !isObject(value)
     ? value
-    : Object.fromEntries(Object.entries(value).map(([key, item]) => [key, key === 'port' ? portNumber(container, item) : numbered(item)]));
+    : Object.fromEntries(Object.entries(value)
+      .map(([key, item]) => [key, key === 'port' ? portNumber(container, item) : numbered(item)]));
   return numbered(container) as JsonObject;
 }
 
 /** @param written `wanted` as it is to be written */
-function differences(got: Json | undefined, wanted: Json | undefined, path: Patch['path'], written: Json | undefined): Patch[] {
+function differences(
+  got: Json | undefined, wanted: Json | undefined, path: Patch['path'], written: Json | undefined,
+): Patch[] {
   if (isObject(got) && isObject(wanted)) {
     return [...new Set([...Object.keys(wanted), ...Object.keys(got)])]
       .flatMap((key) =>
@@ -77,7 +80,8 @@ function differences(got: Json | undefined, wanted: Json | undefined, path: Patc
   }
   if (Array.isArray(got) && Array.isArray(wanted) && Array.isArray(written)) {
     // cdk8s-plus sorts the files of a volume.
-    if (path.at(-1) === 'items' && got.length === wanted.length && wanted.every((item) => got.some((each) => same(each, item)))) return [];
+    if (path.at(-1) === 'items' && got.length === wanted.length
+      && wanted.every((item) => got.some((each) => same(each, item)))) return [];
     const places = placesOf(got, wanted, path.at(-1) === 'volumes');
     if (places !== undefined) {
       return wanted.flatMap((item, index) => places[index] < 0
@@ -88,7 +92,8 @@ function differences(got: Json | undefined, wanted: Json | undefined, path: Patc
   return isSame(got, wanted, path) ? [] : [{ path, value: wanted === undefined ? undefined : written }];
 }
 
-const nameOf = (item: Json): Json | undefined => isObject(item) ? item.name ?? object(item, 'metadata').name : undefined;
+const nameOf = (item: Json): Json | undefined =>
+  isObject(item) ? item.name ?? object(item, 'metadata').name : undefined;
 
 /** For each wanted item, its index in `got`, or -1 if it can be appended. Undefined if the list has to be replaced. */
 function placesOf(got: readonly Json[], wanted: readonly Json[], inAnyOrder: boolean): number[] | undefined {

@@ -7,14 +7,19 @@ import { parseQuantity, quantityText } from '../manifest/quantity';
 import { object, text } from '../manifest/values';
 
 const ADDED_METADATA = [
-  'uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields', 'selfLink', 'finalizers', 'ownerReferences',
+  'uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields', 'selfLink', 'finalizers',
+  'ownerReferences',
 ];
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** By the name of the parent and of the field: pkg/apis/{core,apps}/v1/defaults.go, and the zero values of Go. */
 const DEFAULTS: { readonly [parent: string]: { readonly [field: string]: Json } } = (() => {
   const container = {
-    terminationMessagePath: '/dev/termination-log', terminationMessagePolicy: 'File', stdin: false, tty: false, workingDir: '',
+    terminationMessagePath: '/dev/termination-log',
+    terminationMessagePolicy: 'File',
+    stdin: false,
+    tty: false,
+    workingDir: '',
   };
   const probe =
     { initialDelaySeconds: 0, timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
@@ -71,7 +76,9 @@ const DEFAULTS: { readonly [parent: string]: { readonly [field: string]: Json } 
     projected: files,
     downwardAPI: files,
     tolerations: { operator: 'Equal' },
-    securityContext: { fsGroupChangePolicy: 'Always', privileged: false, readOnlyRootFilesystem: false, procMount: 'Default' },
+    securityContext: {
+      fsGroupChangePolicy: 'Always', privileged: false, readOnlyRootFilesystem: false, procMount: 'Default',
+    },
   };
 })();
 
@@ -114,7 +121,9 @@ function withoutImplied(value: JsonObject, name: string): JsonObject {
   if (name === 'volumeClaimTemplates') return without(value, ['status']);
   if (name === 'ports' && value.targetPort === value.port) return without(value, ['targetPort']);
   if (name === 'spec' && value.serviceAccount !== undefined) {
-    return { ...without(value, ['serviceAccount']), serviceAccountName: value.serviceAccountName ?? value.serviceAccount };
+    return {
+      ...without(value, ['serviceAccount']), serviceAccountName: value.serviceAccountName ?? value.serviceAccount,
+    };
   }
   if (value.imagePullPolicy === undefined) return value;
   const image = text(value, 'image');

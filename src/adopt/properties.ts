@@ -82,7 +82,8 @@ export function updateStrategy(spec: JsonObject): Code | undefined {
 }
 
 const TOPOLOGIES = new Map([
-  ['kubernetes.io/hostname', 'HOSTNAME'], ['topology.kubernetes.io/zone', 'ZONE'], ['topology.kubernetes.io/region', 'REGION'],
+  ['kubernetes.io/hostname', 'HOSTNAME'], ['topology.kubernetes.io/zone', 'ZONE'],
+  ['topology.kubernetes.io/region', 'REGION'],
 ]);
 
 const topology = (key: string): Code =>
@@ -134,7 +135,9 @@ export function topologySpread(spec: JsonObject, pod: JsonObject): readonly Prop
   return nonEmpty(constraints.map((each) => ({
     topology: topology(text(each, 'topologyKey')),
     maxSkew: each.maxSkew === 1 ? undefined : numberIf(each, 'maxSkew'),
-    whenUnsatisfiable: each.whenUnsatisfiable === 'DoNotSchedule' ? undefined : member('WhenUnsatisfiable', each.whenUnsatisfiable),
+    whenUnsatisfiable: each.whenUnsatisfiable === 'DoNotSchedule'
+      ? undefined
+      : member('WhenUnsatisfiable', each.whenUnsatisfiable),
     minDomains: numberIf(each, 'minDomains'),
     nodeAffinityPolicy: member('NodeInclusionPolicy', each.nodeAffinityPolicy),
     nodeTaintsPolicy: member('NodeInclusionPolicy', each.nodeTaintsPolicy),
@@ -152,7 +155,9 @@ export const placement = (spec: JsonObject, pod: JsonObject, id: string): Props 
 });
 
 export const tolerations = (workload: string, pod: JsonObject): Statement[] => list(pod, 'tolerations').map((each) => {
-  const options = unlessEmpty({ effect: member('kplus.TaintEffect', each.effect || undefined), evictAfter: seconds(each.tolerationSeconds) });
+  const options = unlessEmpty({
+    effect: member('kplus.TaintEffect', each.effect || undefined), evictAfter: seconds(each.tolerationSeconds),
+  });
   const query = each.operator !== 'Exists'
     ? call('kplus.NodeTaintQuery.is', text(each, 'key'), text(each, 'value'), options)
     : each.key ? call('kplus.NodeTaintQuery.exists', text(each, 'key'), options) : call('kplus.NodeTaintQuery.any');
@@ -161,7 +166,9 @@ export const tolerations = (workload: string, pod: JsonObject): Statement[] => l
 
 export function seccompProfile(context: JsonObject): Props | undefined {
   const profile = objectIf(context, 'seccompProfile');
-  return profile && { type: member('kplus.SeccompProfileType', profile.type), localhostProfile: textIf(profile, 'localhostProfile') };
+  return profile && {
+    type: member('kplus.SeccompProfileType', profile.type), localhostProfile: textIf(profile, 'localhostProfile'),
+  };
 }
 
 export function claimOptions(template: JsonObject): Props {
@@ -170,7 +177,9 @@ export function claimOptions(template: JsonObject): Props {
   return {
     storage: size(object(object(spec, 'resources'), 'requests').storage),
     storageClassName: textIf(spec, 'storageClassName'),
-    accessModes: modes.join() === 'ReadWriteOnce' ? undefined : nonEmpty(modes.map((each) => member('kplus.PersistentVolumeAccessMode', each))),
+    accessModes: modes.join() === 'ReadWriteOnce'
+      ? undefined
+      : nonEmpty(modes.map((each) => member('kplus.PersistentVolumeAccessMode', each))),
     volumeMode: member('kplus.PersistentVolumeMode', spec.volumeMode),
     labels: objectIf(metadata, 'labels') as Value,
     annotations: objectIf(metadata, 'annotations') as Value,

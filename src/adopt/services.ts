@@ -2,6 +2,7 @@
 import type { AsDatabase } from './adopter';
 import type { ChartWorkload } from './chart-workload';
 import { call, type Statement, unlessEmpty, type Value } from './code';
+import { labelsOf } from './labels';
 import { withoutOwner } from './owner';
 import { patchStatement, portNumber } from './patches';
 import { without } from './plain';
@@ -19,7 +20,8 @@ export function governingName(primary: ChartWorkload): string | undefined {
   const isHeadless = ({ raw }: WrittenObject): boolean => object(raw, 'spec').clusterIP === 'None';
   const service = primary.find('Service', named ?? '');
   if (service === undefined || isHeadless(service)) return named;
-  primary.account.mark(primary.set, ['spec', 'serviceName'], 'replaced', 'the servers find each other by a headless Service');
+  primary.account.mark(primary.set, ['spec', 'serviceName'], 'replaced',
+    'the servers find each other by a headless Service');
   return primary.objects.find((each) => selectsPodsOf(each, primary.set.raw) && isHeadless(each))?.name;
 }
 
@@ -31,7 +33,8 @@ export function keptServices(release: Release, servers: readonly ChartWorkload[]
     const ports = portsOf(service, selected[0], asDatabase);
     release.account.mark(service, [], 'taken');
     if (service.name === governingName(asDatabase.primary)) {
-      release.account.mark(service, ['spec', 'ports'], 'replaced', 'the governing Service has the ports of the new servers');
+      release.account.mark(service, ['spec', 'ports'], 'replaced',
+        'the governing Service has the ports of the new servers');
       return [];
     }
     return serviceStatements(service, ports, selected, asDatabase);
@@ -41,7 +44,9 @@ export function keptServices(release: Release, servers: readonly ChartWorkload[]
 
 /** Clusters ignore this annotation since Kubernetes 1.24. */
 const annotationsOf = ({ raw }: WrittenObject): JsonObject =>
-  without(withoutOwner(object(object(raw, 'metadata'), 'annotations')), ['service.alpha.kubernetes.io/tolerate-unready-endpoints']);
+  without(withoutOwner(object(object(raw, 'metadata'), 'annotations')), [
+    'service.alpha.kubernetes.io/tolerate-unready-endpoints',
+  ]);
 
 interface Port {
   readonly written: JsonObject;
@@ -56,7 +61,8 @@ function portsOf(service: WrittenObject, server: ChartWorkload, { ports }: AsDat
     const name = text(declared.find(({ containerPort }) => containerPort === old) ?? {}, 'name');
     const target = Object.hasOwn(ports, name) ? ports[name] : Object.values(ports).find((each) => each === old);
     if (target === undefined) {
-      server.account.mark(service, ['spec', 'ports', index], 'open', 'the new servers do not listen there, unless you add the container that did');
+      server.account.mark(service, ['spec', 'ports', index], 'open',
+        'the new servers do not listen there, unless you add the container that did');
     }
     return { written, name, target: target ?? (typeof old === 'number' ? old : undefined) };
   });
@@ -71,7 +77,7 @@ function serviceStatements(
   const { selector, ports: _ports, type, loadBalancerSourceRanges, ...rest } = object(service.raw, 'spec');
   const isForMetrics = ports.every(({ name }) => name.includes('metrics'));
   const pod = textIf(selector as JsonObject, 'statefulset.kubernetes.io/pod-name');
-  const known = Object.keys(object(object(primary.spec, 'selector'), 'matchLabels'));
+  const known = object(object(primary.spec, 'selector'), 'matchLabels');
   const code = call('database.addService', service.name, {
     like: selected.length === 1 && !isForMetrics && Object.hasOwn(roles, selected[0].name)
       ? roles[selected[0].name]
@@ -85,8 +91,8 @@ function serviceStatements(
     type: member('kplus.ServiceType', type),
     loadBalancerSourceRanges: loadBalancerSourceRanges as Value,
     // Monitors select Services by their labels.
-    labels: unlessEmpty(Object.fromEntries(Object.entries(withoutOwner(object(object(service.raw, 'metadata'), 'labels')))
-      .filter(([key, value]) => !known.includes(key) || object(object(primary.spec, 'selector'), 'matchLabels')[key] !== value))) as Value,
+    labels: unlessEmpty(Object.fromEntries(Object.entries(withoutOwner(labelsOf(service)))
+      .filter(([key, value]) => known[key] !== value))) as Value,
     annotations: unlessEmpty(annotationsOf(service)) as Value,
   });
   const patches = [

@@ -45,13 +45,24 @@ export interface Beside extends Pick<Written, 'statements'> {
 
 /** @throws CannotAdopt */
 export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation | Beside {
-  const { refusals: [refusal] } = admitted({ ...emptyLists(), statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet') }, whereOf(where).kubernetes);
-  if (refusal) throw new CannotAdopt(`no cluster runs StatefulSet ${refusal.object.name} as it is written: ${refusal.diagnostics[0].message}`);
+  const { refusals: [refusal] } = admitted({
+    ...emptyLists(), statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet'),
+  }, whereOf(where).kubernetes);
+  if (refusal) {
+    throw new CannotAdopt(`no cluster runs StatefulSet ${refusal.object.name} as it is written: `
+      + `${refusal.diagnostics[0].message}`);
+  }
   if (release.bitnami === undefined) return unchanged(release, synthesize, whereOf(where).kubernetes.version);
   const { adopter, servers } = release.bitnami;
   noteHooks(release);
   const result = adopter.takeOver(servers);
-  if ('ownMeans' in result) return { name: emptyDatabaseName(result.primary), statements: emptyDatabase(release, servers, result), ownMeans: result.ownMeans };
+  if ('ownMeans' in result) {
+    return {
+      name: emptyDatabaseName(result.primary),
+      statements: emptyDatabase(release, servers, result),
+      ownMeans: result.ownMeans,
+    };
+  }
   const translation = 'sets' in result
     ? rewritten(release, result, synthesize)
     : merged(release, servers, result, synthesize);
@@ -88,7 +99,8 @@ function unchanged(release: Release, synthesize: Synthesize, version: string): T
     for (const field of ['initContainers', 'containers']) {
       list(podOf(set.raw), field).forEach((container, index) => {
         if (bitnamiName(container) !== undefined && text(container, 'image').includes('bitnami')) {
-          account.mark(set, [...POD, field, index, 'image'], 'open', 'the image of Bitnami stays: there is no migration from it to an official image');
+          account.mark(set, [...POD, field, index, 'image'], 'open',
+            'the image of Bitnami stays: there is no migration from it to an official image');
         }
         list(container, 'env').forEach((each, at) => {
           if (!isLiteralSecret(text(each, 'name'), text(each, 'value'))) return;
@@ -180,7 +192,8 @@ function merged(
 ): Translation {
   const { primary, dataPath, credentials = {} } = asDatabase;
   if (primary.replicas === 0 || primary.spec.ordinals !== undefined) {
-    throw new CannotAdopt(`StatefulSet ${primary.name} has no pod ${primary.name}-0, and the steps ask that server. Start it first`);
+    throw new CannotAdopt(`StatefulSet ${primary.name} has no pod ${primary.name}-0, and the steps ask that server. `
+      + 'Start it first');
   }
   const written = database(release, servers, asDatabase, synthesize);
   for (const each of written.taken) markWhole(release.account, each);

@@ -53,7 +53,8 @@ function statement({ constant, code, comment }: Statement, used: Set<string>): s
 
 /** Names from a manifest may have line breaks, which would end the comment. */
 function commentLines(words: string | undefined, indent: string): string {
-  const lines = words?.replace(/[\s\p{Cc}]+/gu, ' ').match(new RegExp(`\\S.{0,${WIDTH - indent.length - 4}}(?= |$)|\\S+`, 'g'));
+  const lines = words?.replace(/[\s\p{Cc}]+/gu, ' ')
+    .match(new RegExp(`\\S.{0,${WIDTH - indent.length - 4}}(?= |$)|\\S+`, 'g'));
   return (lines ?? []).map((line) => `${indent}// ${line}\n`).join('');
 }
 
@@ -94,12 +95,16 @@ function expression({ node }: Code, indent: string, taken: number, used: Set<str
     ? `${expression(node.of, indent, taken, used)}.${node.name}`
     : `${node.kind === 'new' ? 'new ' : ''}${node.path}`;
   const args = node.args.slice(0, node.args.map((each) => each !== undefined).lastIndexOf(true) + 1);
-  const before = callee.includes('\n') ? callee.length - callee.lastIndexOf('\n') - indent.length : taken + callee.length;
+  const before = callee.includes('\n')
+    ? callee.length - callee.lastIndexOf('\n') - indent.length
+    : taken + callee.length;
   // An object or a list at the end stays on the line of the call, as people write it.
   const last = args.at(-1);
   if (typeof last === 'object' && last !== null && !(last instanceof Code)) {
     const first = args.slice(0, -1).map((each) => `${written(each, indent, before, used)}, `).join('');
-    const columns = first.includes('\n') ? first.length - first.lastIndexOf('\n') - indent.length : before + first.length;
+    const columns = first.includes('\n')
+      ? first.length - first.lastIndexOf('\n') - indent.length
+      : before + first.length;
     if (indent.length + columns < WIDTH - 2) return `${callee}(${first}${written(last, indent, columns + 2, used)})`;
   }
   return callee + enclosed('(', args.map((each) => written(each, indent + INDENT, 0, used)), ')', indent, before);
@@ -112,7 +117,8 @@ const escaped = (character: string): string => `\\u{${character.codePointAt(0)!.
 /** A script keeps its lines. */
 function string(text: string): string {
   if (text.trimEnd().includes('\n')) {
-    return `\`${text.replace(/[\\`]|\$(?=\{)/g, '\\$&').replace(HIDDEN, (each) => '\n\t'.includes(each) ? each : escaped(each))}\``;
+    const quoted = text.replace(/[\\`]|\$(?=\{)/g, '\\$&');
+    return `\`${quoted.replace(HIDDEN, (each) => '\n\t'.includes(each) ? each : escaped(each))}\``;
   }
   return `'${text.replace(/[\\']/g, '\\$&').replace(HIDDEN, (each) => each === '\n' ? '\\n' : escaped(each))}'`;
 }

@@ -45,6 +45,7 @@ export function storageIf(server: ChartWorkload, dataPath: string): Storage | un
 export function storageOf(server: ChartWorkload, dataPath: string): Storage {
   const storage = storageIf(server, dataPath);
   if (storage !== undefined) return storage;
-  throw new CannotAdopt(`${dataPath} of StatefulSet ${server.name} is not on a claim, so its data end with its pods, and no step may stop them. `
-    + 'Deploy a StatefulDatabase under another name, and copy the data with the tools of the database');
+  throw new CannotAdopt(`${dataPath} of StatefulSet ${server.name} is not on a claim, so its data end with its pods, `
+    + 'and no step may stop them. Deploy a StatefulDatabase under another name, and copy the data with the tools of '
+    + 'the database');
 }

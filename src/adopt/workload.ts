@@ -1,5 +1,7 @@
 /** Writes any StatefulSet as a StatefulWorkload that synthesizes to the same spec, with its Services and its budget. */
-import { call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty, type Value } from './code';
+import {
+  call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty, type Value,
+} from './code';
 import { containerProps, distinctPorts, type Existing, mountOptions, volumeCode } from './container';
 import { podLabelsOf, podOf } from './labels';
 import { withoutOwner } from './owner';
@@ -24,9 +26,10 @@ export interface Written {
   readonly taken: readonly WrittenObject[];
 }
 
-const KEYWORDS = ('app,kplus,scope,id,arguments,await,break,case,catch,class,const,continue,debugger,default,delete,do,else,enum,eval,'
-  + 'export,extends,false,finally,for,function,if,implements,import,in,instanceof,interface,let,new,null,package,private,protected,'
-  + 'public,return,static,super,switch,this,throw,true,try,typeof,undefined,var,void,while,with,yield').split(',');
+const KEYWORDS = ('app,kplus,scope,id,arguments,await,break,case,catch,class,const,continue,debugger,default,delete,'
+  + 'do,else,enum,eval,export,extends,false,finally,for,function,if,implements,import,in,instanceof,interface,let,new,'
+  + 'null,package,private,protected,public,return,static,super,switch,this,throw,true,try,typeof,undefined,var,void,'
+  + 'while,with,yield').split(',');
 
 export const nameOf = (raw: JsonObject): string => text(object(raw, 'metadata'), 'name');
 
@@ -78,18 +81,24 @@ export const apiObject = (raw: JsonObject): Statement => ({
 
 function blocksDrains(budget: JsonObject | undefined, replicas: number | undefined): boolean {
   const { maxUnavailable, minAvailable } = object(budget ?? {}, 'spec');
-  const count = typeof minAvailable === 'string' ? Math.ceil(Number.parseInt(minAvailable, 10) * (replicas ?? 100) / 100) : Number(minAvailable ?? NaN);
+  const count = typeof minAvailable === 'string'
+    ? Math.ceil(Number.parseInt(minAvailable, 10) * (replicas ?? 100) / 100)
+    : Number(minAvailable ?? NaN);
   return replicas !== 0 && (maxUnavailable === 0 || maxUnavailable === '0%' || count >= (replicas ?? 100));
 }
 
 /** A pod that does not say whether it gets a token leaves that to its service account. */
 function withToken(set: JsonObject, objects: readonly WrittenObject[]): JsonObject {
   const [spec, pod] = [object(set, 'spec'), podOf(set)];
-  const account = objects.find(({ kind, name: own }) => kind === 'ServiceAccount' && own === (pod.serviceAccountName ?? 'default'));
+  const account = objects.find(({ kind, name: own }) =>
+    kind === 'ServiceAccount' && own === (pod.serviceAccountName ?? 'default'));
   if (account === undefined) return set;
   const automountServiceAccountToken =
     pod.automountServiceAccountToken ?? account.raw.automountServiceAccountToken ?? true;
-  return { ...set, spec: { ...spec, template: { ...object(spec, 'template'), spec: { ...pod, automountServiceAccountToken } } } };
+  return {
+    ...set,
+    spec: { ...spec, template: { ...object(spec, 'template'), spec: { ...pod, automountServiceAccountToken } } },
+  };
 }
 
 class Writer {
@@ -115,34 +124,48 @@ class Writer {
     const workload = this.declare(id, 'set', create('StatefulWorkload', CHART, id, this.props(set)));
     const volumes = new Map<string, string>();
     const containers = [...list(pod, 'initContainers'), ...list(pod, 'containers')];
-    const mounted = new Set(containers.flatMap((each) => [...list(each, 'volumeMounts'), ...list(each, 'volumeDevices')].map((mount) => mount.name)));
+    const mounted = new Set(containers.flatMap((each) =>
+      [...list(each, 'volumeMounts'), ...list(each, 'volumeDevices')].map((mount) => mount.name)));
     for (const template of list(spec, 'volumeClaimTemplates').filter((each) => mounted.has(nameOf(each)))) {
-      volumes.set(nameOf(template), this.declare(nameOf(template), 'claim', call(`${workload}.addClaim`, nameOf(template), claimOptions(template))));
+      volumes.set(nameOf(template), this.declare(nameOf(template), 'claim',
+        call(`${workload}.addClaim`, nameOf(template), claimOptions(template))));
     }
-    for (const volume of list(pod, 'volumes').filter((each) => mounted.has(each.name) && !volumes.has(text(each, 'name')))) {
+    const others = list(pod, 'volumes').filter((each) => mounted.has(each.name) && !volumes.has(text(each, 'name')));
+    for (const volume of others) {
       const own = text(volume, 'name');
       volumes.set(own, this.declare(own, 'volume', volumeCode(volume, `${id}-${own}-volume`, this.existing)));
     }
     for (const container of containers) {
       const isInit = list(pod, 'initContainers').includes(container);
       const adder = !isInit ? 'addContainer' : container.restartPolicy === 'Always' ? 'addSidecar' : 'addInitContainer';
-      this.addContainer(call(`${workload}.${adder}`, containerProps(container, pod, this.existing)), container, volumes);
+      this.addContainer(call(`${workload}.${adder}`, containerProps(container, pod, this.existing)), container,
+        volumes);
     }
     this.statements.push(...tolerations(workload, pod));
-    if (containers.some((each) => list(each, 'env').some((variable) => isLiteralSecret(text(variable, 'name'), text(variable, 'value'))))) {
-      this.statements.push({ code: call(`${workload}.accept`, 'hygiene/literal-secret', 'taken over from the old manifest: move it to a Secret') });
+    if (containers.some((each) =>
+      list(each, 'env').some((variable) => isLiteralSecret(text(variable, 'name'), text(variable, 'value'))))) {
+      this.statements.push({
+        code: call(`${workload}.accept`, 'hygiene/literal-secret',
+          'taken over from the old manifest: move it to a Secret'),
+      });
     }
     if (blocksDrains(budgetOf(set, this.objects)?.raw, numberIf(spec, 'replicas'))) {
-      this.statements.push({ code: call(`${workload}.accept`, 'hygiene/disruption-budget', 'taken over from the old manifest: it blocks every drain') });
+      this.statements.push({
+        code: call(`${workload}.accept`, 'hygiene/disruption-budget',
+          'taken over from the old manifest: it blocks every drain'),
+      });
     }
     return workload;
   }
 
   private addContainer(code: Code, container: JsonObject, volumes: ReadonlyMap<string, string>): void {
-    const known = (field: string): JsonObject[] => list(container, field).filter((each) => volumes.has(text(each, 'name')));
+    const known = (field: string): JsonObject[] =>
+      list(container, field).filter((each) => volumes.has(text(each, 'name')));
     const volume = (each: JsonObject): Code => name(volumes.get(text(each, 'name'))!);
     const [mounts, devices] = [known('volumeMounts'), known('volumeDevices')];
-    const owner = mounts.length + devices.length > 1 ? name(this.declare(text(container, 'name'), 'container', code)) : code;
+    const owner = mounts.length + devices.length > 1
+      ? name(this.declare(text(container, 'name'), 'container', code))
+      : code;
     const uses = [
       ...mounts.map((each) => method(owner, 'mount', text(each, 'mountPath'), volume(each), mountOptions(each))),
       ...devices.map((each) => method(volume(each), 'attachTo', owner, text(each, 'devicePath'))),
@@ -173,9 +196,12 @@ class Writer {
       revisionHistoryLimit: numberIf(spec, 'revisionHistoryLimit'),
       ordinalsStart: numberIf(object(spec, 'ordinals'), 'start'),
       persistentVolumeClaimRetentionPolicy: retention && {
-        whenDeleted: member('ClaimRetention', retention.whenDeleted), whenScaled: member('ClaimRetention', retention.whenScaled),
+        whenDeleted: member('ClaimRetention', retention.whenDeleted),
+        whenScaled: member('ClaimRetention', retention.whenScaled),
       },
-      disruptionBudget: budget ? disruptionBudget(budget.raw) : (replicas ?? 2) > 1 ? call('DisruptionBudget.none') : undefined,
+      disruptionBudget: budget
+        ? disruptionBudget(budget.raw)
+        : (replicas ?? 2) > 1 ? call('DisruptionBudget.none') : undefined,
       antiAffinity: antiAffinity(spec, withOwnAntiAffinity(spec, pod, this.namespace)) ?? name('AntiAffinity.NONE'),
       ...placement(spec, pod, id),
       automountServiceAccountToken: pod.automountServiceAccountToken !== false || undefined,
@@ -207,7 +233,10 @@ class Writer {
     const { publishNotReadyAddresses, ports: _ports, ...spec } = object(service?.raw ?? {}, 'spec');
     const selector = object(object(object(set, 'spec'), 'selector'), 'matchLabels');
     const distinct = distinctPorts(podOf(set));
-    const all = { ports: list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')).filter((each) => distinct.includes(each)) };
+    const all = {
+      ports: list(podOf(set), 'containers').flatMap((each) => list(each, 'ports'))
+        .filter((each) => distinct.includes(each)),
+    };
     const declared = all.ports
       .map(({ name: own, containerPort, protocol }) => [own ?? null, containerPort!, containerPort!, protocol ?? null]);
     const served = list(object(service?.raw ?? {}, 'spec'), 'ports')
@@ -219,7 +248,9 @@ class Writer {
       return call('GoverningService.existing', serviceName);
     }
     this.taken.push(service);
-    return call('GoverningService.create', { name: serviceName, publishNotReadyAddresses: publishNotReadyAddresses ? undefined : false });
+    return call('GoverningService.create', {
+      name: serviceName, publishNotReadyAddresses: publishNotReadyAddresses ? undefined : false,
+    });
   }
 
   private readonly existing: Existing = (kind, own) => {
@@ -227,16 +258,23 @@ class Writer {
     const id = `${own}-${kind.toLowerCase()}`;
     const added = this.added.find((each) => `${each.kind} ${nameOf(each)}` === key);
     const code = added
-      ? create(`kplus.${kind}`, CHART, id, { metadata: { name: own, ...metadataProps(added) }, data: added.data as Value })
+      ? create(`kplus.${kind}`, CHART, id, {
+        metadata: { name: own, ...metadataProps(added) }, data: added.data as Value,
+      })
       : call(`kplus.${kind}.from${kind}Name`, CHART, id, own);
-    if (!this.declared.has(key)) this.declared.set(key, name(this.declare(`${own}-${kind}`.replace(/-?(secret|config)-(?:Secret|ConfigMap)$/, '-$1'), '', code)));
+    if (!this.declared.has(key)) {
+      const words = `${own}-${kind}`.replace(/-?(secret|config)-(?:Secret|ConfigMap)$/, '-$1');
+      this.declared.set(key, name(this.declare(words, '', code)));
+    }
     return this.declared.get(key)!;
   };
 
   /** @param suffix tells the constant from another of the same name */
   private declare(words: string, suffix: string, code: Code): string {
     let constant = identifier(words);
-    for (let count = 1; this.constants.has(constant); count += 1) constant = identifier(`${words}-${suffix}${count > 1 ? count : ''}`);
+    for (let count = 1; this.constants.has(constant); count += 1) {
+      constant = identifier(`${words}-${suffix}${count > 1 ? count : ''}`);
+    }
     this.constants.add(constant);
     this.statements.push({ constant, code });
     return constant;

@@ -37,7 +37,9 @@ export function adoptCommand(paths: readonly string[], flags: AdoptFlags, termin
   if (namespace !== undefined && dnsLabel(namespace).length > 0) {
     throw new UsageError(`--namespace ${namespace}: a namespace has lower-case letters, digits and hyphens`);
   }
-  if (paths.length === 0 && terminal.isTyped) throw new UsageError(`there is no input: pipe it in, as in ${ADOPT_PIPE}`);
+  if (paths.length === 0 && terminal.isTyped) {
+    throw new UsageError(`there is no input: pipe it in, as in ${ADOPT_PIPE}`);
+  }
   const release = { name: flags.release, namespace };
   const reading = { ...readingOf(flags, where, terminal), mayLackSets: true, release };
   const { input, paths: read } = parseFiles(filesAt(paths.length === 0 ? ['-'] : paths, terminal, reading), reading);
@@ -45,7 +47,8 @@ export function adoptCommand(paths: readonly string[], flags: AdoptFlags, termin
   const { adoption, files } = adopted(objectsOf(input), { ...where, set, namespace, yaml });
   // The name that `helm template` makes up.
   if (flags.release === undefined && /^release-name(?:-|$)/.test(adoption.name)) {
-    throw new UsageError('the chart is rendered without the name of its release, which is part of the names of its claims: add --release NAME, or give the name to helm template');
+    throw new UsageError('the chart is rendered without the name of its release, which is part of the names of its '
+      + 'claims: add --release NAME, or give the name to helm template');
   }
   const folder = flags.out ?? `adopt-${adoption.name}`;
   writeFolder(folder, files);
@@ -64,7 +67,8 @@ function objectsOf({ manifests, diagnostics, units = [] }: ProveInput): WrittenO
   }
   const withSets = units.filter((each) => each.manifests.statefulSets.length > 0);
   if (withSets.length > 1) {
-    throw new UsageError(`${withSets.length} units have StatefulSets, such as ${withSets[0].unit} and ${withSets[1].unit}: name the one that runs`);
+    throw new UsageError(`${withSets.length} units have StatefulSets, such as ${withSets[0].unit} and `
+      + `${withSets[1].unit}: name the one that runs`);
   }
   return Object.values<readonly WrittenObject[]>(withSets[0]?.manifests ?? manifests).flat();
 }
@@ -82,7 +86,10 @@ function writeFolder(folder: string, files: Adopted['files']): void {
   const all = Object.entries(files).map(([name, text]) => ({ path: join(folder, name), text }));
   try {
     const changed = all.find(({ path, text }) => existsSync(path) && readFileSync(path, 'utf8') !== text);
-    if (changed) throw new UsageError(`${changed.path} exists with other contents, so nothing was written: name another folder with --out`);
+    if (changed) {
+      throw new UsageError(`${changed.path} exists with other contents, so nothing was written: `
+        + 'name another folder with --out');
+    }
     for (const { path } of all) mkdirSync(dirname(path), { recursive: true });
   } catch (error) {
     throw error instanceof UsageError ? error : new UsageError(`${folder} cannot be written: ${reason(error)}`);

@@ -18,14 +18,16 @@ export interface Setting {
 export function supportedVersion(server: ChartWorkload, since: string, otherwise: string): string {
   const version = versionOf(server);
   if (compared(version, parsed(since)) >= 0) return [...version, 0, 0].slice(0, 3).join('.');
-  server.mark(['image'], 'open', `the engine runs ${since} or later, so the new servers have ${otherwise}. Test your clients with it`);
+  server.mark(['image'], 'open',
+    `the engine runs ${since} or later, so the new servers have ${otherwise}. Test your clients with it`);
   return otherwise;
 }
 
 /** The next odd number: an even number of voters survives no more losses than one less. */
 export function voters(server: ChartWorkload): number {
   if (server.replicas % 2 === 1) return server.replicas;
-  server.account.mark(server.set, ['spec', 'replicas'], 'replaced', 'the servers vote, so the new database has an odd number');
+  server.account.mark(server.set, ['spec', 'replicas'], 'replaced',
+    'the servers vote, so the new database has an odd number');
   return server.replicas + 1;
 }
 
@@ -33,7 +35,8 @@ export function voters(server: ChartWorkload): number {
 export function linesOf(server: ChartWorkload, file: MountedFile | undefined): Setting[] {
   if (file === undefined) return [];
   if (file.text === undefined) {
-    server.account.note(server.set, file.path, 'open', 'its ConfigMap is not in the input. Add the settings that you need to `configuration`', server.path);
+    server.account.note(server.set, file.path, 'open',
+      'its ConfigMap is not in the input. Add the settings that you need to `configuration`', server.path);
   }
   return (file.text ?? '').split('\n').filter((line) => /^\s*[^#\s]/.test(line)).map((line, index) => {
     const [, name = `line ${index + 1}`, value] = /^([\w.-]+)\s*[=:]\s*(\S.*?)\s*$/.exec(line) ?? [];
@@ -61,7 +64,7 @@ export function configurationOf(settings: readonly Setting[], own: RegExp): { [n
   return Object.fromEntries(settings.flatMap((setting) => {
     const { name, value, note } = setting;
     if (own.test(name) || value === '') note('replaced', 'the construct has its own');
-    else if (isUnsafe(setting)) note('open', 'its value was not copied. If the new servers need it, add it to `configuration`');
+    else if (isUnsafe(setting)) note('open', 'its value was not copied. If you need it, add it to `configuration`');
     else note('taken');
     return own.test(name) || !value || isUnsafe(setting) ? [] : [[name, value]];
   }));
@@ -86,14 +89,19 @@ export function accountForScripts(server: ChartWorkload, variables: RegExp, cont
   const words = 'only the scripts of the chart and its image needed it';
   server.variables(new RegExp(`${variables.source}|(?:MY_)?POD_\\w+|MY_STS_NAME|K8S_\\w+`), 'replaced', words);
   server.containers(new RegExp(`^(?:${containers.source}|volume-permissions)$`), 'replaced', words);
-  server.mounts(/^\/scripts\/|^\/opt\/bitnami\/.*\/(?:secrets|certs)(?:\/|$)/, 'replaced', 'the construct mounts its own scripts, passwords and certificates');
+  server.mounts(/^\/scripts\/|^\/opt\/bitnami\/.*\/(?:secrets|certs)(?:\/|$)/, 'replaced',
+    'the construct mounts its own scripts, passwords and certificates');
   for (const field of ['command', 'lifecycle']) {
-    if (/\/scripts\/|bitnami/.test(JSON.stringify(server.container[field] ?? ''))) server.mark([field], 'replaced', words);
+    if (/\/scripts\/|bitnami/.test(JSON.stringify(server.container[field] ?? ''))) {
+      server.mark([field], 'replaced', words);
+    }
   }
 }
 
 /** Whether the release has an exporter, as a container or as a port. The construct has its own. */
 export const hasMetrics = (server: ChartWorkload): true | undefined =>
-  server.containers(/^(?:metrics|jmx-exporter)$/, 'replaced', 'the construct has its own exporter, whose metrics may have other names').length > 0
-    || server.objects.some(({ kind, name }) => kind !== 'ConfigMap' && (name.startsWith(server.name) && name.endsWith('-metrics') || /Monitor$/.test(kind) && name === server.name))
+  server.containers(/^(?:metrics|jmx-exporter)$/, 'replaced',
+    'the construct has its own exporter, whose metrics may have other names').length > 0
+    || server.objects.some(({ kind, name }) => kind !== 'ConfigMap'
+      && (name.startsWith(server.name) && name.endsWith('-metrics') || /Monitor$/.test(kind) && name === server.name))
     || undefined;

@@ -5,7 +5,9 @@
  * Source: libetcd.sh in github.com/bitnami/containers.
  */
 import { isYes } from './bitnami';
-import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
+import {
+  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod,
+} from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
@@ -14,12 +16,16 @@ import { list, text } from '../../manifest/values';
 import type { AsWorkload } from '../adopter';
 import type { ChartWorkload } from '../chart-workload';
 import { exec, execFile } from '../exec';
+import { anyOf } from '../patterns';
 import { storageIf } from '../volumes';
 
 const SCRIPT = 'etcd.sh';
 
 /** These have the prefix of etcd's flags, but are for the scripts of the image. */
-export const OF_SCRIPTS = /ETCD_(?:ON_K8S|START_FROM_SNAPSHOT|INIT_SNAPSHOTS?_\w+|DISASTER_RECOVERY|CLUSTER_DOMAIN|ROOT_PASSWORD\w*|DISABLE_\w+|CONFIG_FILE|ACTIVE_ENDPOINTS|SNAPSHOT_HISTORY_LIMIT|SNAPSHOTS_DIR)/;
+export const OF_SCRIPTS = anyOf(
+  /ETCD_(?:ON_K8S|START_FROM_SNAPSHOT|INIT_SNAPSHOTS?_\w+|DISASTER_RECOVERY|CLUSTER_DOMAIN|ROOT_PASSWORD\w*)/,
+  /ETCD_(?:DISABLE_\w+|CONFIG_FILE|ACTIVE_ENDPOINTS|SNAPSHOT_HISTORY_LIMIT|SNAPSHOTS_DIR)/,
+);
 
 export const dataPathOf = (server: ChartWorkload): string => server.peek('ETCD_DATA_DIR') ?? '/bitnami/etcd/data';
 
@@ -30,9 +36,12 @@ const portOf = (server: ChartWorkload): string | undefined =>
 export function obstacleOf(server: ChartWorkload): string | undefined {
   if (storageIf(server, dataPathOf(server)) === undefined) return 'its data are not on a claim';
   if (server.container.lifecycle !== undefined) return 'a hook removes each member from the cluster when its pod stops';
-  if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) return 'the image replaces the data with a snapshot if a majority is away';
+  if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) {
+    return 'the image replaces the data with a snapshot if a majority is away';
+  }
   if (portOf(server) === undefined) return 'its clients use TLS';
-  const hasFile = server.peek('ETCD_CONFIG_FILE') !== undefined || list(server.container, 'env').some((each) => text(each, 'name').startsWith('ETCD_CFG_'));
+  const hasFile = server.peek('ETCD_CONFIG_FILE') !== undefined
+    || list(server.container, 'env').some((each) => text(each, 'name').startsWith('ETCD_CFG_'));
   return hasFile ? 'it has a configuration file' : strategyObstacle(server);
 }
 
@@ -50,7 +59,8 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     command: ['/usr/local/bin/etcd'],
     args: undefined,
     env: [
-      ...list(container, 'env').filter((each) => isKeptVariable(each, dropped) || text(each, 'name').startsWith('MY_POD_')),
+      ...list(container, 'env')
+        .filter((each) => isKeptVariable(each, dropped) || text(each, 'name').startsWith('MY_POD_')),
       // Without data, a member then fails instead of founding a second cluster.
       { name: 'ETCD_INITIAL_CLUSTER_STATE', value: 'existing' },
       ...password ? [{ name: 'ETCDCTL_USER', value: 'root' }, fromSecret('ETCDCTL_PASSWORD', password)] : [],
@@ -61,7 +71,8 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     readinessProbe: { httpGet: { path: '/health', port }, timeoutSeconds: 5 },
   };
   server.variables(/ETCD_ON_K8S/, 'open',
-    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, and run `etcdctl member add`');
+    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, '
+      + 'and run `etcdctl member add`');
   server.variables(dropped, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
@@ -93,22 +104,34 @@ const field = (name: string): string => `$(echo "$fields" | sed -n 's/^"${name}"
 
 /** @param statuses the command for each member */
 const record = (statuses: readonly string[]): Step => ({
-  words: 'Check that all members answer, and have the version, user and folder of the input. Record the id of the cluster, and its revision.',
-  commands: [...statuses.map((each) => `fields=$(${each})`), `echo "${field('ClusterID')}" > cluster.txt`, `echo "${field('Revision')}" > position.txt`],
+  words: 'Check that all members answer, and have the version, user and folder of the input. '
+    + 'Record the id of the cluster, and its revision.',
+  commands: [
+    ...statuses.map((each) => `fields=$(${each})`),
+    `echo "${field('ClusterID')}" > cluster.txt`,
+    `echo "${field('Revision')}" > position.txt`,
+  ],
 });
 
 const proof = (statuses: readonly string[]): Step => ({
   words: 'Check that each member belongs to the same cluster, and has all revisions up to the recorded one.',
   commands: statuses.flatMap((each) => [
-    `fields=$(${each})`, `test "${field('ClusterID')}" = "$(cat cluster.txt)"`, `test "${field('Revision')}" -ge "$(cat position.txt)"`,
+    `fields=$(${each})`, `test "${field('ClusterID')}" = "$(cat cluster.txt)"`,
+    `test "${field('Revision')}" -ge "$(cat position.txt)"`,
   ]),
 });
 
-const script = (server: ChartWorkload, version: string, status: string): string => `# Checks a pod with Bitnami's image, and prints its status.
+const script = (server: ChartWorkload, version: string, status: string): string =>
+  `# Checks a pod with Bitnami's image, and prints its status.
 set -eo pipefail
 if [ -f "$ETCD_ROOT_PASSWORD_FILE" ]; then ETCD_ROOT_PASSWORD=$(cat "$ETCD_ROOT_PASSWORD_FILE"); fi
 if [ -n "$ETCD_ROOT_PASSWORD" ]; then export ETCDCTL_USER=root ETCDCTL_PASSWORD="$ETCD_ROOT_PASSWORD"; fi
+check() {
 ${requireSameServer(version, '$(etcd --version | sed -n \'s/^etcd Version: //p\')', userOf(server))}
-if [ ! -d ${shellWord(dataPathOf(server))}/member/wal ]; then echo 'The data are not in the folder of the input.' >&2; exit 1; fi
+  if [ ! -d ${shellWord(dataPathOf(server))}/member/wal ]; then
+    echo 'The data are not in the folder of the input.' >&2; exit 1
+  fi
+}
+check
 ${status} < /dev/null
 `;

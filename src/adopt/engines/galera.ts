@@ -28,7 +28,8 @@ export const galera: Adopter = {
     requireSince(server, version, '10.11');
     requireSupport(server);
     const settings = settingsOf(server, 'mariadb', version);
-    const certificate = certificateOf(server, ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)));
+    const certificate = certificateOf(server,
+      ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)));
     // The engine gives each setting a value, which this flag refuses.
     const { skip_host_cache: hasNoCache, ...written } = configurationOf(server, settings);
     const configuration = {
@@ -36,9 +37,12 @@ export const galera: Adopter = {
       ...hasNoCache ? { host_cache_size: '0' } : {},
       ...written,
     };
-    server.variables(/MY_POD_NAME|MARIADB_(?:GALERA_\w+|ENABLE_TLS|ENABLE_LDAP)/, 'replaced', 'the servers find each other, and choose the first one, by themselves');
+    server.variables(/MY_POD_NAME|MARIADB_(?:GALERA_\w+|ENABLE_TLS|ENABLE_LDAP)/, 'replaced',
+      'the servers find each other, and choose the first one, by themselves');
     server.mounts(/\/\.bootstrap$/, 'replaced', 'only the scripts of the image used it');
-    if (server.commandLine.join(' ').includes('mariadb-galera/run.sh')) server.mark(['command'], 'replaced', 'the construct has its own');
+    if (server.commandLine.join(' ').includes('mariadb-galera/run.sh')) {
+      server.mark(['command'], 'replaced', 'the construct has its own');
+    }
     const metrics = accountFor(server, 'MARIADB');
     return {
       primary: server,
@@ -54,7 +58,10 @@ export const galera: Adopter = {
         forth: {
           checks: [
             ...checks(server),
-            { words: 'Create the account mysql@localhost, which only the user of the new servers can use.', commands: [run(server, 'administrator')] },
+            {
+              words: 'Create the account mysql@localhost, which only the user of the new servers can use.',
+              commands: [run(server, 'administrator')],
+            },
           ],
           beforeStop: leaveFirst(server),
           move: {
@@ -74,10 +81,14 @@ export const galera: Adopter = {
           },
           proof: proof(server, server.containerName, []),
         },
-        files: { [SCRIPT]: script({ product: 'mariadb', version, user: userOf(server), dataPath: DATA, configuration }) },
+        files: {
+          [SCRIPT]: script({ product: 'mariadb', version, user: userOf(server), dataPath: DATA, configuration }),
+        },
       },
       // Bitnami's image then does not start by itself in a rollback.
-      notTried: server.spec.podManagementPolicy === 'Parallel' ? 'Galera with podManagementPolicy: Parallel' : undefined,
+      notTried: server.spec.podManagementPolicy === 'Parallel'
+        ? 'Galera with podManagementPolicy: Parallel'
+        : undefined,
     };
   },
 };
@@ -88,7 +99,9 @@ function requireSupport(server: ChartWorkload): void {
   if (subPath !== undefined || within !== 'data') {
     throw new CannotAdopt(`StatefulSet ${server.name} has its data in a subPath of its claims. ${instead}`);
   }
-  if (server.peek('MARIADB_ENABLE_LDAP') === 'yes') throw new CannotAdopt(`the users of StatefulSet ${server.name} are in LDAP, which the official image cannot ask`);
+  if (server.peek('MARIADB_ENABLE_LDAP') === 'yes') {
+    throw new CannotAdopt(`the users of StatefulSet ${server.name} are in LDAP, which the official image cannot ask`);
+  }
 }
 
 /**
@@ -107,7 +120,8 @@ function leaveFirst(server: ChartWorkload): string[] {
     : [`replicas=$(${kubectlIn(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];
 }
 
-const moveBack = (server: ChartWorkload): string => `if [ -e /volume/guarded ] && [ -e "$DATA/mysql/wsrep_allowlist.frm" ]; then
+const moveBack = (server: ChartWorkload): string =>
+  `if [ -e /volume/guarded ] && [ -e "$DATA/mysql/wsrep_allowlist.frm" ]; then
   echo 'DELETE FROM mysql.wsrep_allowlist;' | mariadbd --no-defaults --user=mysql "--datadir=$DATA" --bootstrap
 fi
 rm -f /volume/guarded

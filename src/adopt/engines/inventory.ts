@@ -17,7 +17,10 @@ export class Inventory {
   }
 
   public record(): Step {
-    return { words: `Record ${this.contents}.`, commands: [`inventory=$(${this.run('inventory')})`, 'printf \'%s\\n\' "$inventory" > inventory.txt'] };
+    return {
+      words: `Record ${this.contents}.`,
+      commands: [`inventory=$(${this.run('inventory')})`, 'printf \'%s\\n\' "$inventory" > inventory.txt'],
+    };
   }
 
   /** @param first another check, such as of the members */
@@ -25,7 +28,11 @@ export class Inventory {
     return {
       words: `Check that ${first ? `${first.words}, and that ` : ''}${this.contents} are the recorded ones. `
         + 'The only differences may be changes that your applications have made since.',
-      commands: [...first?.commands ?? [], `inventory=$(${this.run('inventory', pod)})`, 'printf \'%s\\n\' "$inventory" | diff inventory.txt -'],
+      commands: [
+        ...first?.commands ?? [],
+        `inventory=$(${this.run('inventory', pod)})`,
+        'printf \'%s\\n\' "$inventory" | diff inventory.txt -',
+      ],
     };
   }
 }

@@ -7,7 +7,9 @@
 import { versionOf } from './bitnami';
 import { linesOf } from './carried-settings';
 import { positionSteps } from './positions';
-import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod } from './rewritten-pod';
+import {
+  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod,
+} from './rewritten-pod';
 import { exactVersion, requireOneVersion, requireSameServer, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
 import type { JsonObject } from '../../manifest/objects';
@@ -22,7 +24,8 @@ const SCRIPT = 'kafka.sh';
 const PREPARATION = /^(?:prepare-config|kafka-init)$/;
 
 /** The variables that the server does not read. With a mounted server.properties, the image ignores KAFKA_CFG_*. */
-const OF_THE_IMAGE = /KAFKA_(?:CFG_\w+|INITIAL_CONTROLLERS\w*|KRAFT_\w+|CLUSTER_ID|(?:CLIENT|INTER_BROKER|CONTROLLER)_\w+)/;
+const OF_THE_IMAGE =
+  /KAFKA_(?:CFG_\w+|INITIAL_CONTROLLERS\w*|KRAFT_\w+|CLUSTER_ID|(?:CLIENT|INTER_BROKER|CONTROLLER)_\w+)/;
 
 const LIBRARY = '. /opt/bitnami/scripts/libkafka.sh';
 
@@ -55,10 +58,12 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   }
   if (compared(versionOf(server), [3, 7]) < 0) return 'the official image begins with 3.7';
   const preparing = [...texts(preparationOf(server)!, 'args'), server.fileOfVolume('scripts', 'kafka-init.sh')?.text];
-  if (preparingValue(server, 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP') || preparing.some((each) => each?.includes('broker.rack'))) {
+  if (preparingValue(server, 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP')
+    || preparing.some((each) => each?.includes('broker.rack'))) {
     return 'it asks for its address or its rack with curl, which the official image lacks';
   }
-  const isOwn = server.commandLine.length > 0 || server.peek('KAFKA_EXTRA_FLAGS') || server.mountAt('/opt/bitnami/kafka/config/kafka_jaas.conf');
+  const isOwn = server.commandLine.length > 0 || server.peek('KAFKA_EXTRA_FLAGS')
+    || server.mountAt('/opt/bitnami/kafka/config/kafka_jaas.conf');
   return isOwn ? 'it has a command, flags or a JAAS file of its own' : strategyObstacle(server);
 }
 
@@ -72,11 +77,14 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
       ...positionSteps(servers, {
         file: SCRIPT,
         script: script(servers[0], version),
-        check: 'Check that all servers have the version, user and folder of the input. A partition with one copy is away while its server restarts.',
+        check: 'Check that all servers have the version, user and folder of the input. '
+          + 'A partition with one copy is away while its server restarts.',
         contents: 'the ids, the settings and the high watermarks of each server',
       }),
       // The chart converts PEM files with it, and only recent images have it.
-      trial: servers.some((server) => preparingValue(server, 'KAFKA_TLS_TYPE') === 'PEM') ? ['openssl', 'version'] : undefined,
+      trial: servers.some((server) => preparingValue(server, 'KAFKA_TLS_TYPE') === 'PEM')
+        ? ['openssl', 'version']
+        : undefined,
     },
     notTried: compared(parsed(version), [4]) < 0 ? 'Kafka before 4.0' : undefined,
   };
@@ -106,17 +114,21 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
   };
   if (isDynamicController(server)) {
     server.account.note(server.set, 'a controller without data', 'open',
-      'it becomes ready without a vote. Move the vote to its new volume with remove-controller and add-controller of kafka-metadata-quorum.sh', server.path);
+      'it becomes ready without a vote. Move the vote to its new volume with remove-controller and add-controller of '
+        + 'kafka-metadata-quorum.sh', server.path);
   }
   server.variables(/KAFKA_CFG_\w+/, 'replaced', 'it had no effect, because the chart mounts server.properties');
   server.variables(OF_THE_IMAGE, 'replaced', 'it was read only for the first start. Ids and users are in the data');
   server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'replaced', 'these scripts ran at the first start');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
-  const [preparation] = server.containers(PREPARATION, 'replaced', 'it runs the same script in the image of the server');
+  const [preparation] = server.containers(PREPARATION, 'replaced',
+    'it runs the same script in the image of the server');
   const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
-  const prepared = { ...preparation, image, securityContext, args: texts(preparation, 'args').map((each) => each.replace(LIBRARY, () => FUNCTIONS)) };
+  const args = texts(preparation, 'args').map((each) => each.replace(LIBRARY, () => FUNCTIONS));
+  const prepared = { ...preparation, image, securityContext, args };
   return withPod(server, {
-    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)).map((each) => each === preparation ? prepared : each),
+    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each))
+      .map((each) => each === preparation ? prepared : each),
     containers: list(pod, 'containers').map((each) => each === container ? own : each),
     volumes: [],
   });
@@ -124,7 +136,8 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
 
 /** Whether the voters are in the metadata, and not in server.properties: KIP-853. */
 const isDynamicController = (server: ChartWorkload): boolean =>
-  settingOf(server, 'process.roles')!.includes('controller') && settingOf(server, 'controller.quorum.voters') === undefined;
+  settingOf(server, 'process.roles')!.includes('controller')
+    && settingOf(server, 'controller.quorum.voters') === undefined;
 
 /** The usual settings of log4j write files into the container, which nobody deletes. */
 function start(server: ChartWorkload, version: string, canFormat: boolean): string {
@@ -135,7 +148,8 @@ function start(server: ChartWorkload, version: string, canFormat: boolean): stri
     : `-Dlog4j.configuration=file:${server.mountAt(file) ? file : '/opt/kafka/config/tools-log4j.properties'}`;
   return [
     ...canFormat
-      ? [`[ -e ${DATA}/meta.properties ] || /opt/kafka/bin/kafka-storage.sh format --cluster-id="$CLUSTER_ID" --config ${PROPERTIES}`
+      ? [`[ -e ${DATA}/meta.properties ] || /opt/kafka/bin/kafka-storage.sh format --cluster-id="$CLUSTER_ID" --config `
+        + `${PROPERTIES}`
         + (isDynamicController(server) ? ' --no-initial-controllers' : '')]
       : [],
     `export KAFKA_LOG4J_OPTS=\${KAFKA_LOG4J_OPTS:-${logging}} EXTRA_ARGS='-name kafkaServer'`,
@@ -144,13 +158,16 @@ function start(server: ChartWorkload, version: string, canFormat: boolean): stri
 }
 
 /** It reads only files, so it needs no login. A server writes its high watermarks every five seconds. */
-const script = (server: ChartWorkload, version: string): string => String.raw`# Runs in a pod of the cluster: bash -s check | positions
+const script = (server: ChartWorkload, version: string): string =>
+  String.raw`# Runs in a pod of the cluster: bash -s check | positions
 set -eo pipefail
 settings() { awk -F = '/^[a-z]/ { last[$1] = $0 } END { for (key in last) print last[key] }' ${PROPERTIES}; }
 
 check() {
-${requireSameServer(version, '$(ls /opt/bitnami/kafka/libs | sed -n \'s/^kafka-clients-//p\')', userOf(server)).replace(/^/gm, '  ')}
-  if [ "$(settings | sed -nE 's/^(metadata\.)?log\.dirs?=//p' | sort -u)" != ${DATA} ]; then echo 'Not all data are in ${DATA}.' >&2; exit 1; fi
+${requireSameServer(version, '$(ls /opt/bitnami/kafka/libs | sed -n \'s/^kafka-clients-//p\')', userOf(server))}
+  if [ "$(settings | sed -nE 's/^(metadata\.)?log\.dirs?=//p' | sort -u)" != ${DATA} ]; then
+    echo 'Not all data are in ${DATA}.' >&2; exit 1
+  fi
 }
 
 positions() {

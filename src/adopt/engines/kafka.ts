@@ -7,10 +7,13 @@ import { DATA, inPlace, obstacleOf } from './kafka-in-place';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
 import type { ChartWorkload } from '../chart-workload';
 import { call, unlessEmpty } from '../code';
+import { anyOf } from '../patterns';
 
 const OWN = new RegExp(`^(?:${[
-  '(?:advertised\\.)?listeners$', 'listener\\.', 'controller\\.(?:listener|quorum)\\.', 'inter\\.broker\\.', 'security\\.inter\\.', 'sasl\\.', 'ssl\\.',
-  'zookeeper\\.', 'process\\.roles$', '(?:node|broker)\\.id$', 'broker\\.rack$', 'logs?\\.dirs?$', 'log\\.message\\.format\\.',
+  '(?:advertised\\.)?listeners$', 'listener\\.', 'controller\\.(?:listener|quorum)\\.', 'inter\\.broker\\.',
+  'security\\.inter\\.', 'sasl\\.', 'ssl\\.',
+  'zookeeper\\.', 'process\\.roles$', '(?:node|broker)\\.id$', 'broker\\.rack$', 'logs?\\.dirs?$',
+  'log\\.message\\.format\\.',
 ].join('|')})`);
 
 export const kafka: Adopter = {
@@ -23,31 +26,44 @@ export const kafka: Adopter = {
 
 function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDatabase {
   const all = servers.map((server) => ({ server, settings: settingsOf(server) }));
-  const valueOf = (settings: readonly Setting[], wanted: string): string => settings.filter(({ name }) => name === wanted).at(-1)?.value ?? '';
-  const brokers = all.filter(({ server, settings }) => server.replicas > 0 && valueOf(settings, 'process.roles') !== 'controller');
+  const valueOf = (settings: readonly Setting[], wanted: string): string =>
+    settings.filter(({ name }) => name === wanted).at(-1)?.value ?? '';
+  const brokers = all.filter(({ server, settings }) =>
+    server.replicas > 0 && valueOf(settings, 'process.roles') !== 'controller');
   // A set of brokers alone comes first, by its name.
   const { server: primary, settings } = brokers[0] ?? all[0];
   const configuration = configurationOf(settings, OWN);
   for (const other of all.filter(({ server }) => server !== primary)) {
     for (const { name, value, note } of other.settings) {
-      if (OWN.test(name) || valueOf(settings, name) === value) note('replaced', 'all servers have the same settings');
-      else note('open', `all servers get the settings of ${primary.name}. If it fits them all, add it to \`configuration\``);
+      if (OWN.test(name) || valueOf(settings, name) === value) {
+        note('replaced', 'all servers have the same settings');
+      } else {
+        note('open',
+          `all servers get the settings of ${primary.name}. If it fits them all, add it to \`configuration\``);
+      }
     }
   }
   const protocols = valueOf(settings, 'listener.security.protocol.map');
   const [, protocol = ''] = /(?:^|,)CLIENT:(\w+)/i.exec(protocols) ?? [];
   for (const server of servers) {
     if (protocol.startsWith('SASL')) {
-      server.variables(/KAFKA_CLIENT_USERS/, 'open', 'declare these users in `databases` of the engine. They log in with SCRAM, and with encryption');
+      server.variables(/KAFKA_CLIENT_USERS/, 'open',
+        'declare these users in `databases` of the engine. They log in with SCRAM, and with encryption');
     }
     accountForScripts(server,
-      /KAFKA_(?:HEAP_OPTS|INITIAL_CONTROLLERS\w*|KRAFT_\w+|ENABLE_KRAFT|(?:CLIENT|INTER_BROKER|CONTROLLER|ZOOKEEPER)_\w+|VOLUME_DIR|LOG_DIR|TLS_\w+|CERTIFICATE_\w+)|ALLOW_PLAINTEXT_LISTENER|JMX_PORT/,
+      anyOf(
+        /KAFKA_(?:HEAP_OPTS|INITIAL_CONTROLLERS\w*|KRAFT_\w+|ENABLE_KRAFT)/,
+        /KAFKA_(?:(?:CLIENT|INTER_BROKER|CONTROLLER|ZOOKEEPER)_\w+|VOLUME_DIR|LOG_DIR|TLS_\w+|CERTIFICATE_\w+)/,
+        /ALLOW_PLAINTEXT_LISTENER|JMX_PORT/,
+      ),
       /prepare-config|kafka-init|auto-discovery/);
   }
   return {
     primary,
     dataPath: DATA,
-    engine: call('Engine.kafka', { version: supportedVersion(primary, '4.0', '4.3.1'), configuration: unlessEmpty(configuration) }),
+    engine: call('Engine.kafka', {
+      version: supportedVersion(primary, '4.0', '4.3.1'), configuration: unlessEmpty(configuration),
+    }),
     replicas: Math.max(1, brokers.reduce((sum, { server }) => sum + server.replicas, 0)),
     props: {
       ...protocol.startsWith('SASL') ? newSecret(primary, 'credentials', 'the key password') : {},
@@ -55,14 +71,17 @@ function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDat
       metrics: servers.map(hasMetrics).find(Boolean),
     },
     ownMeans: `Its claims cannot be taken over, because ${obstacle}. `
-      + 'Deploy the new cluster, and copy topics and offsets with MirrorMaker 2 and its IdentityReplicationPolicy, which keeps the names. '
-      + 'Switch the consumers first, and the producers when the consumers have caught up.',
+      + 'Deploy the new cluster, and copy topics and offsets with MirrorMaker 2 and its IdentityReplicationPolicy, '
+      + 'which keeps the names. Switch the consumers first, and the producers when the consumers have caught up.',
   };
 }
 
 /** In recent charts, an init container completes server.properties. Earlier ones set KAFKA_CFG_*. */
 function settingsOf(server: ChartWorkload): Setting[] {
-  const file = server.fileOfVolume('kafka-configmaps', 'server.properties') ?? server.file('/bitnami/kafka/config/server.properties');
+  const file = server.fileOfVolume('kafka-configmaps', 'server.properties')
+    ?? server.file('/bitnami/kafka/config/server.properties');
   server.mounts(/\/server\.properties$/, 'replaced', 'its settings are in `configuration`');
-  return [...linesOf(server, file), ...variablesOf(server, 'KAFKA_CFG_', (rest) => rest.toLowerCase().replaceAll('_', '.'))];
+  return [
+    ...linesOf(server, file), ...variablesOf(server, 'KAFKA_CFG_', (rest) => rest.toLowerCase().replaceAll('_', '.')),
+  ];
 }

@@ -5,6 +5,7 @@ import { dottedSettings } from './dotted-settings';
 import type { Json } from '../../manifest/objects';
 import { CannotAdopt } from '../adopter';
 import type { MountedFile, SecretKey, ChartWorkload } from '../chart-workload';
+import { anyOf } from '../patterns';
 
 /** The mount path of the data in the new pods. */
 export const DATA = '/data/db';
@@ -49,26 +50,35 @@ const FLAGS: { readonly [name: string]: (value: Json) => string | false } = {
 };
 
 /** Settings of a file that name folders of the image, or that the flags of the new server have. */
-const OWN = /^(?:storage\.dbPath|systemLog\.(?:destination|path|logAppend|logRotate)|processManagement\.(?:fork|pidFilePath)|net\.(?:bindIp(?:All)?|unixDomainSocket\..*)|security\.keyFile)$/;
+const OWN = anyOf(
+  /^(?:storage\.dbPath|systemLog\.(?:destination|path|logAppend|logRotate))$/,
+  /^(?:processManagement\.(?:fork|pidFilePath)|net\.(?:bindIp(?:All)?|unixDomainSocket\..*)|security\.keyFile)$/,
+);
 
 /** @throws CannotAdopt */
 export function optionsOf(server: ChartWorkload): Options {
-  const mounted = server.file('/opt/bitnami/mongodb/conf/mongodb.conf') ?? server.file('/bitnami/mongodb/conf/mongodb.conf');
+  const mounted = server.file('/opt/bitnami/mongodb/conf/mongodb.conf')
+    ?? server.file('/bitnami/mongodb/conf/mongodb.conf');
   const fromVariables = settingsOfVariables(server);
   const settings = mounted ? settingsOfFile(server, mounted) : fromVariables;
   const kept = Object.entries(settings).filter(([name, value]) => !OWN.test(name) && value !== undefined);
   const extra = words(server.take('MONGODB_EXTRA_FLAGS'));
-  const foreign = [...extra, ...kept.map(([name, value]) => `${name}=${value}`)].find((each) => /\/bitnami\//.test(each));
+  const foreign = [...extra, ...kept.map(([name, value]) => `${name}=${value}`)]
+    .find((each) => /\/bitnami\//.test(each));
   if (foreign !== undefined) {
-    throw new CannotAdopt(`the option ${foreign.split('=')[0]} of ${server.name} has a path that only Bitnami's image has. Mount the file `
-      + 'in another folder, or leave the option out');
+    throw new CannotAdopt(`the option ${foreign.split('=')[0]} of ${server.name} has a path that only Bitnami's image `
+      + 'has. Mount the file in another folder, or leave the option out');
   }
-  const flag = (name: string): string | undefined => new RegExp(`--${name}(?:[= ](?!-)(\\S+)|(?= |$))`).exec(extra.join(' '))?.map((each) => each ?? '')[1];
+  const flag = (name: string): string | undefined =>
+    new RegExp(`--${name}(?:[= ](?!-)(\\S+)|(?= |$))`).exec(extra.join(' '))?.map((each) => each ?? '')[1];
   const replicaSet = flag('replSet') ?? settings['replication.replSetName'];
   const key = server.secret('MONGODB_REPLICA_SET_KEY');
-  const needsKey = mounted ? settings['security.keyFile'] !== undefined : replicaSet !== undefined && settings['security.authorization'] === 'enabled';
+  const needsKey = mounted
+    ? settings['security.keyFile'] !== undefined
+    : replicaSet !== undefined && settings['security.authorization'] === 'enabled';
   if (needsKey && key === undefined) {
-    throw new CannotAdopt(`no Secret has the key of the replica set of ${server.name}. Put it into one, and name that in auth.existingSecret`);
+    throw new CannotAdopt(`no Secret has the key of the replica set of ${server.name}. Put it into one, `
+      + 'and name that in auth.existingSecret');
   }
   const port = Number(settings['net.port'] ?? 27017);
   const tls = words(server.take('MONGODB_CLIENT_EXTRA_FLAGS', 'MONGODB_SHELL_EXTRA_FLAGS'));
@@ -90,7 +100,8 @@ export function optionsOf(server: ChartWorkload): Options {
     storage: {
       dbPath: String(settings['storage.dbPath'] ?? DEFAULT_DATA),
       directoryPerDB: settings['storage.directoryPerDB'] === true || flag('directoryperdb') !== undefined,
-      directoryForIndexes: settings['storage.wiredTiger.engineConfig.directoryForIndexes'] === true || flag('wiredTigerDirectoryForIndexes') !== undefined,
+      directoryForIndexes: settings['storage.wiredTiger.engineConfig.directoryForIndexes'] === true
+        || flag('wiredTigerDirectoryForIndexes') !== undefined,
     },
     replicaSet: replicaSet === undefined ? undefined : String(replicaSet),
     hasAuthorization: needsKey || settings['security.authorization'] === 'enabled' || flag('auth') !== undefined,
@@ -102,7 +113,12 @@ const words = (text = ''): string[] => text.split(/\s+/).filter((word) => word !
 
 function settingsOfVariables(server: ChartWorkload): Settings {
   const isSet = (name: string): boolean => isYes(server.take(name));
-  const hasPassword = ['MONGODB_ROOT_PASSWORD', 'MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD', 'MONGODB_PRIMARY_ROOT_PASSWORD', 'MONGODB_PASSWORD']
+  const hasPassword = [
+    'MONGODB_ROOT_PASSWORD',
+    'MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD',
+    'MONGODB_PRIMARY_ROOT_PASSWORD',
+    'MONGODB_PASSWORD',
+  ]
     .some((name) => server.secret(name) !== undefined || Boolean(server.peek(name, `${name}_FILE`)));
   return {
     'net.port': Number(server.take('MONGODB_PORT_NUMBER') ?? 27017),
@@ -119,10 +135,11 @@ function settingsOfVariables(server: ChartWorkload): Settings {
 /** The image does not change a file that is mounted, so the variables above have no effect then. */
 function settingsOfFile(server: ChartWorkload, file: MountedFile): Settings {
   const refuse = (reason: string): never => {
-    throw new CannotAdopt(`${file.path} of ${server.name} ${reason}, and with other settings a server may not read its data. `
-      + 'Add the output of `kubectl get configmap NAME -o yaml` to the input');
+    throw new CannotAdopt(`${file.path} of ${server.name} ${reason}, and with other settings a server may not read its `
+      + 'data. Add the output of `kubectl get configmap NAME -o yaml` to the input');
   };
-  const settings = dottedSettings(file.text ?? refuse('is not in the input'), 'setParameter') ?? refuse('is not a mapping in YAML without aliases');
+  const settings = dottedSettings(file.text ?? refuse('is not in the input'), 'setParameter')
+    ?? refuse('is not a mapping in YAML without aliases');
   for (const name of Object.keys(settings)) {
     if (OWN.test(name)) file.note(name, 'replaced', 'the arguments of the new server have its own');
     else file.note(name, 'taken');

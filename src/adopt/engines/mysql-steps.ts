@@ -10,7 +10,8 @@ export const SCRIPT = 'mysql.sh';
 
 /** Settings that change what applications store or read, and those without which the server refuses its folder. */
 const COMPARED = [
-  'character_set_server', 'collation_server', 'sql_mode', 'time_zone', 'max_allowed_packet', 'explicit_defaults_for_timestamp', 'log_bin',
+  'character_set_server', 'collation_server', 'sql_mode', 'time_zone', 'max_allowed_packet',
+  'explicit_defaults_for_timestamp', 'log_bin',
   'lower_case_table_names', 'innodb_page_size',
 ];
 
@@ -31,17 +32,25 @@ set -eo pipefail
 password() { if [ -f "$(printenv "$1_FILE")" ]; then cat "$(printenv "$1_FILE")"; else printenv "$1"; fi; }
 export MYSQL_PWD="$(password ${prefix}_ROOT_PASSWORD || password ${prefix}_MASTER_ROOT_PASSWORD || password PASSWORD)"
 sql() { ${product} -u root --default-character-set=utf8mb4 -NB "$@" < /dev/null; }
-replication() { sql --column-names -E -e 'SHOW REPLICA STATUS' 2> /dev/null || sql --column-names -E -e 'SHOW SLAVE STATUS'; }
+replication() {
+  sql --column-names -E -e 'SHOW REPLICA STATUS' 2> /dev/null || sql --column-names -E -e 'SHOW SLAVE STATUS'
+}
 
 check() {
   folder=$(sql -e 'SELECT @@datadir')
-  if [ "${'$'}{folder%/}" != ${shellWord(dataPath)} ]; then echo "The data are in $folder, not in ${dataPath}." >&2; exit 1; fi
-${requireSameServer(version, '$(sql -e \'SELECT VERSION()\')', user).replace(/^/gm, '  ')}
-  if [ "$(sql -e 'SELECT @@lower_case_table_names')" != ${shellWord(lowerCase.replace(/^ON$/, '1'))} ]; then
-    echo 'The input lacks the lower_case_table_names of the server. Add it to my.cnf there, and run adopt again.' >&2; exit 1
+  if [ "${'$'}{folder%/}" != ${shellWord(dataPath)} ]; then
+    echo "The data are in $folder, not in ${dataPath}." >&2; exit 1
   fi
-  if [ -n "$(replication)" ]; then echo 'This server is itself a replica, so another one may have newer data.' >&2; exit 1; fi
-  if [ -n "$(sql -e "SELECT 1 FROM information_schema.plugins WHERE plugin_name RLIKE 'key_management|keyring_(file|okv|aws|vault)'")" ]; then
+${requireSameServer(version, '$(sql -e \'SELECT VERSION()\')', user)}
+  if [ "$(sql -e 'SELECT @@lower_case_table_names')" != ${shellWord(lowerCase.replace(/^ON$/, '1'))} ]; then
+    echo 'The input lacks the lower_case_table_names of the server. Add it to my.cnf there, and run adopt again.' >&2
+    exit 1
+  fi
+  if [ -n "$(replication)" ]; then
+    echo 'This server is itself a replica, so another one may have newer data.' >&2; exit 1
+  fi
+  if [ -n "$(sql -e "SELECT 1 FROM information_schema.plugins
+    WHERE plugin_name RLIKE 'key_management|keyring_(file|okv|aws|vault)'")" ]; then
     echo 'The server encrypts its data, and the new servers would not have the keys.' >&2; exit 1
   fi
 }
@@ -72,7 +81,8 @@ replica() {
 
 # The scripts of Engine.mariadb log in as the system user of the official image.
 administrator() {
-  sql -e 'CREATE USER IF NOT EXISTS mysql@localhost IDENTIFIED VIA unix_socket; GRANT ALL ON *.* TO mysql@localhost WITH GRANT OPTION'
+  sql -e 'CREATE USER IF NOT EXISTS mysql@localhost IDENTIFIED VIA unix_socket;
+    GRANT ALL ON *.* TO mysql@localhost WITH GRANT OPTION'
 }
 
 "$1"
@@ -85,7 +95,10 @@ export const run = (server: ChartWorkload, action: string, pod?: string, contain
 
 /** The steps before the servers stop. */
 export const checks = (primary: ChartWorkload): Step[] => [
-  { words: 'Check that root can log in, and that the server has the version, user and folder of the input.', commands: [run(primary, 'check')] },
+  {
+    words: 'Check that root can log in, and that the server has the version, user and folder of the input.',
+    commands: [run(primary, 'check')],
+  },
   {
     words: 'Record the tables, accounts and settings, and the position in the log of InnoDB.',
     commands: [
@@ -99,8 +112,9 @@ export const checks = (primary: ChartWorkload): Step[] => [
 
 /** @param replicas the pods that have to follow the primary */
 export const proof = (primary: ChartWorkload, container: string, replicas: readonly string[]): Step => ({
-  words: `Check that ${replicas.length > 0 ? 'the replicas follow the primary, that ' : ''}the log goes on from the recorded position, and that the `
-    + 'tables, accounts and settings are the recorded ones. The only differences may be changes that your applications have made since.',
+  words: `Check that ${replicas.length > 0 ? 'the replicas follow the primary, that ' : ''}the log goes on from the `
+    + 'recorded position, and that the tables, accounts and settings are the recorded ones. '
+    + 'The only differences may be changes that your applications have made since.',
   commands: [
     ...replicas.map((pod) => run(primary, 'replica', pod, container)),
     orSay(`test "$(${run(primary, 'position', undefined, container)})" -ge "$(cat position.txt)"`,

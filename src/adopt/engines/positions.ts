@@ -48,7 +48,8 @@ export function positionSteps(servers: readonly ChartWorkload[], positions: Posi
     },
   ];
   const proof: Step = {
-    words: `Check that ${contents} are the recorded ones, or later. Only what your applications have deleted since may be missing.`,
+    words: `Check that ${contents} are the recorded ones, or later. Only what your applications have deleted since may `
+      + 'be missing.',
     commands: asked.map(({ run, record }) => `${run('positions')} | awk -v recorded=${record} -f ${COMPARE}`),
   };
   return { forth: { checks, proof }, back: { proof }, files: { [file]: script, [COMPARE]: AT_LEAST } };

@@ -43,11 +43,11 @@ export const IN_EACH = String.raw`in_each() {
 }`;
 
 /** https://www.postgresql.org/docs/current/contrib.html: the official image has these and no others. */
-const CONTRIB = ('adminpack amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn earthdistance file_fdw '
-  + 'fuzzystrmatch hstore insert_username intagg intarray isn lo ltree moddatetime old_snapshot pageinspect pg_buffercache '
-  + 'pg_freespacemap pg_logicalinspect pg_prewarm pg_stat_statements pg_surgery pg_trgm pg_visibility pg_walinspect pgcrypto '
-  + 'pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc tcn tsm_system_rows tsm_system_time unaccent '
-  + 'uuid-ossp xml2').split(' ');
+const CONTRIB = ('adminpack amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn '
+  + 'earthdistance file_fdw fuzzystrmatch hstore insert_username intagg intarray isn lo ltree moddatetime old_snapshot '
+  + 'pageinspect pg_buffercache pg_freespacemap pg_logicalinspect pg_prewarm pg_stat_statements pg_surgery pg_trgm '
+  + 'pg_visibility pg_walinspect pgcrypto pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc tcn '
+  + 'tsm_system_rows tsm_system_time unaccent uuid-ossp xml2').split(' ');
 
 const NO_WAY =
   'These steps cannot take them over: restore a dump to a new StatefulDatabase with an image that has them.';
@@ -60,7 +60,8 @@ const argumentsOf = ({ parameters }: Target): string => shellWord([
 export const checkScript = (old: OldServer, target: Target): string => String.raw`${oldConnection(old)}
 ${IN_EACH}
 none() { [ -z "$1" ] || fail "$2: $(echo $1). $3"; }
-ask -d postgres -c SELECT > /dev/null || fail "The superuser cannot log in with the password of the Secret. The new server sets that password, so correct the Secret first."
+ask -d postgres -c SELECT > /dev/null || fail 'The superuser cannot log in with the password of the Secret.' \
+  'The new server sets that password, so correct the Secret first.'
 [ "$(ask -d postgres -c 'SELECT pg_is_in_recovery()')" = f ] || fail 'This server is a standby.'
 major=$(cat ${shellWord(old.data)}/PG_VERSION)
 [ "$major" = ${old.major} ] ||
@@ -69,13 +70,17 @@ major=$(cat ${shellWord(old.data)}/PG_VERSION)
 none "$(ls ${shellWord(old.data)}/pg_tblspc)" 'There are tablespaces' 'The new pods do not mount them.'
 found=$(in_each -c "SELECT extname FROM pg_extension WHERE extname <> ALL ('{${CONTRIB.join(',')}}')")
 none "$found" 'The official image lacks these extensions' '${NO_WAY}'
-found=$(ask -d postgres -c "SELECT rolname FROM pg_authid WHERE rolcanlogin AND rolpassword LIKE 'md5%' AND rolname <> 'postgres'")
-none "$found" 'These roles have MD5 passwords, which the new server refuses' "In psql: SET password_encryption = 'scram-sha-256'; and then \\password ROLE"
+found=$(ask -d postgres -c "SELECT rolname FROM pg_authid
+  WHERE rolcanlogin AND rolpassword LIKE 'md5%' AND rolname <> 'postgres'")
+none "$found" 'These roles have MD5 passwords, which the new server refuses' \
+  "In psql: SET password_encryption = 'scram-sha-256'; and then \\password ROLE"
 found=$(ask -d postgres -c "SELECT rolname FROM pg_roles WHERE rolname = 'replicator' AND NOT rolreplication")
 none "$found" 'The construct would set the password of your role' 'Rename it.'
-found=$(ask -d postgres -c "SELECT DISTINCT datcollate FROM pg_database WHERE datcollate !~* '^(C|POSIX|(C|en_US)[.]utf-?8)$'")
+found=$(ask -d postgres -c "SELECT DISTINCT datcollate FROM pg_database
+  WHERE datcollate !~* '^(C|POSIX|(C|en_US)[.]utf-?8)$'")
 none "$found" 'The official image lacks these locales' '${NO_WAY}'
-found=$(ask -d postgres -c "SELECT name FROM pg_file_settings WHERE sourcefile LIKE '%.auto.conf' AND setting ~ 'bitnami|pgaudit'")
+found=$(ask -d postgres -c "SELECT name FROM pg_file_settings
+  WHERE sourcefile LIKE '%.auto.conf' AND setting ~ 'bitnami|pgaudit'")
 none "$found" 'ALTER SYSTEM has set these to files of the old image' 'Use ALTER SYSTEM RESET.'
 arguments=${argumentsOf(target)}
 found=$(ask -d postgres -c "SELECT name || '=' || setting FROM pg_file_settings WHERE sourcefile LIKE '%.auto.conf'")
@@ -83,10 +88,13 @@ found=$(echo "$found" | grep -vxF "$arguments" | cut -d = -f 1 |
   grep -xF "$(echo "$arguments" | cut -d = -f 1)") || true
 none "$found" 'ALTER SYSTEM has set these, and the arguments of the new server would override them' \
   'Write the values into parameters in the program, and use ALTER SYSTEM RESET.'${target.isEncrypted ? String.raw`
-found=$(ask -d postgres -c "SELECT DISTINCT usename FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE NOT ssl AND backend_type = 'client backend' AND client_addr <> '127.0.0.1'")
-none "$found" 'These roles are connected without TLS, which the new server refuses' 'Change their sslmode.'` : ''}${target.debian === undefined ? String.raw`
+found=$(ask -d postgres -c "SELECT DISTINCT usename FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)
+  WHERE NOT ssl AND backend_type = 'client backend' AND client_addr <> '127.0.0.1'")
+none "$found" 'These roles are connected without TLS, which the new server refuses' \
+  'Change their sslmode.'` : ''}${target.debian === undefined ? String.raw`
 size=$(du -sk ${shellWord(old.data)} | cut -f 1)
-[ "$(df -Pk ${shellWord(old.data)} | awk 'NR == 2 { print $4 }')" -gt "$((size * 2))" ] || fail "The dump and the new folder need $((size / 512)) MiB of free space. Enlarge the claim."` : String.raw`
+[ "$(df -Pk ${shellWord(old.data)} | awk 'NR == 2 { print $4 }')" -gt "$((size * 2))" ] ||
+  fail "The dump and the new folder need $((size / 512)) MiB of free space. Enlarge the claim."` : String.raw`
 grep -qx 'VERSION_ID="${target.debian}"' /etc/os-release ||
   fail 'The image is not Debian ${target.debian}, so the new one may sort text in another way.'`}
 echo 'The official image can take these data.'
@@ -147,7 +155,8 @@ export const proofScript = (connect: string, volume: string): string => String.r
 stopped() { sed -n "s/^$1: *//p" ${shellWord(volume)}/${MARK}; }
 identifier=$(stopped 'Database system identifier')
 position=$(stopped 'Latest checkpoint location')
-same=$(ask -d postgres -c "SELECT system_identifier::text = '$identifier' AND pg_current_wal_lsn() >= '$position' FROM pg_control_system()")
+same=$(ask -d postgres -c "SELECT system_identifier::text = '$identifier' AND pg_current_wal_lsn() >= '$position'
+  FROM pg_control_system()")
 [ "$same" = t ] || fail 'This is NOT the database that was stopped.'
 echo "This is the database $identifier, and it goes on from $position, where it was stopped."
 `;

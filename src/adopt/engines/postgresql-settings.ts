@@ -3,6 +3,7 @@
  */
 import type { Fate } from '../account';
 import type { MountedFile, ChartWorkload } from '../chart-workload';
+import { anyOf } from '../patterns';
 
 type Parameters = { [name: string]: string };
 
@@ -30,8 +31,17 @@ const VARIABLES: { readonly [variable: string]: readonly [parameter: string, oth
 /** Each variable of the image has both prefixes. */
 export const spellings = (name: string): string[] => [`POSTGRESQL_${name}`, `POSTGRES_${name}`];
 
-const OWN = /^(?:listen_addresses|port|data_directory|(?:hba|ident|external_pid)_file|unix_socket_\w+|ssl|ssl_(?:cert|key)_file|hot_standby|wal_keep_segments)$/;
-const NEEDS_FILES = /^(?:include\w*|(?:archive|restore|archive_cleanup|recovery_end|ssl_passphrase)_command|archive_(?:mode|library)|primary_\w+|ssl_\w+_(?:file|dir)|log_directory|krb_\w+|promote_trigger_file|password_encryption|synchronous_standby_names)$/;
+const NOT_UNDERSTOOD = 'the line was not understood. Add it to the parameters of the engine';
+
+const OWN = anyOf(
+  /^(?:listen_addresses|port|data_directory|(?:hba|ident|external_pid)_file|unix_socket_\w+)$/,
+  /^(?:ssl|ssl_(?:cert|key)_file|hot_standby|wal_keep_segments)$/,
+);
+const NEEDS_FILES = anyOf(
+  /^(?:include\w*|(?:archive|restore|archive_cleanup|recovery_end|ssl_passphrase)_command)$/,
+  /^(?:archive_(?:mode|library)|primary_\w+|ssl_\w+_(?:file|dir)|log_directory|krb_\w+)$/,
+  /^(?:promote_trigger_file|password_encryption|synchronous_standby_names)$/,
+);
 
 /** The libraries of contrib that can be preloaded. */
 const LIBRARIES = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 'pg_stat_statements'];
@@ -42,7 +52,8 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
     const name = written.toLowerCase().replaceAll('-', '_');
     if (OWN.test(name)) return note('replaced', 'the construct has its own');
     if (NEEDS_FILES.test(name) || name.startsWith('pgaudit.') || value.includes('/bitnami/')) {
-      return note('open', 'it depends on files, programs or servers of the old pods. If the new ones have them, add it to the parameters of the engine');
+      return note('open', 'it depends on files, programs or servers of the old pods. If the new ones have them, '
+        + 'add it to the parameters of the engine');
     }
     if (!name.endsWith('_preload_libraries')) {
       // Parameters become arguments of the container, in which Kubernetes replaces `$(NAME)`.
@@ -54,15 +65,25 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
       .map((isKnown) => libraries.filter((each) => LIBRARIES.includes(each) === isKnown));
     if (known.length > 0) parameters[name] = known.join(',');
     // The chart always loads pgaudit, which logs nothing without pgaudit.log.
-    if (missing.every((each) => each === 'pgaudit')) return note(missing.length === 0 ? 'taken' : 'replaced', missing.length === 0 ? '' : 'the official image has no pgaudit');
-    return note('open', `the official image lacks ${missing.join(', ')}. Give the construct an image that has it, and add the parameter`);
+    if (missing.every((each) => each === 'pgaudit')) {
+      return note(missing.length === 0 ? 'taken' : 'replaced',
+        missing.length === 0 ? '' : 'the official image has no pgaudit');
+    }
+    return note('open',
+      `the official image lacks ${missing.join(', ')}. Give the construct an image that has it, and add the parameter`);
   };
   const read = (file: MountedFile): void => {
     for (const line of (file.text ?? '').split(/\r?\n/).filter((each) => /^\s*[^\s#]/.test(each))) {
-      const [, name, inQuotes, bare] = /^\s*([\w.]+)\s*=?\s*(?:'((?:[^'\\]|''|\\.)*)'|([^\s#']*))\s*(?:#.*)?$/.exec(line) ?? [];
-      if (name === undefined) file.note(/[\w.]+/.exec(line)?.[0] ?? 'a line', 'open', 'the line was not understood. Add it to the parameters of the engine');
-      else if (name === 'include_dir' && (inQuotes ?? bare) === 'conf.d') file.note(name, 'taken');
-      else set(name, inQuotes?.replace(/''|\\(.)/g, (_, escaped?: string) => escaped ?? '\'') ?? bare, (fate, words) => file.note(name, fate, words));
+      const [, name, inQuotes, bare] =
+        /^\s*([\w.]+)\s*=?\s*(?:'((?:[^'\\]|''|\\.)*)'|([^\s#']*))\s*(?:#.*)?$/.exec(line) ?? [];
+      if (name === undefined) {
+        file.note(/[\w.]+/.exec(line)?.[0] ?? 'a line', 'open', NOT_UNDERSTOOD);
+      } else if (name === 'include_dir' && (inQuotes ?? bare) === 'conf.d') {
+        file.note(name, 'taken');
+      } else {
+        set(name, inQuotes?.replace(/''|\\(.)/g, (_, escaped?: string) => escaped ?? '\'') ?? bare,
+          (fate, words) => file.note(name, fate, words));
+      }
     }
   };
 
@@ -80,7 +101,8 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
   const more = server.filesIn(`${volume}/conf/conf.d`).filter(({ path }) => path.endsWith('.conf'));
   more.forEach(read);
   for (const file of files.filter((each) => each !== main)) {
-    file.note('all lines', 'open', 'the construct lets every role log in from everywhere, with its password. Restrict that with `clients`');
+    file.note('all lines', 'open',
+      'the construct lets every role log in from everywhere, with its password. Restrict that with `clients`');
   }
   for (const [folder, found] of [[`${volume}/conf`, files], [`${volume}/conf/conf.d`, more]] as const) {
     const mount = server.mountAt(`${folder}/any`);

@@ -37,11 +37,13 @@ const USER = 999;
 export const postgresql: Adopter = {
   images: ['postgresql'],
   takeOver(servers): AsDatabase {
-    const primaries = servers.filter((each) => !/^(?:slave|replica)$/.test(each.take(...spellings('REPLICATION_MODE')) ?? ''));
+    const primaries = servers.filter((each) =>
+      !/^(?:slave|replica)$/.test(each.take(...spellings('REPLICATION_MODE')) ?? ''));
     const [primary] = primaries;
     if (primaries.length !== 1 || primary.replicas > 1) {
-      throw new CannotAdopt(`${servers[0].name} has ${primaries.length === 0 ? 'no primary in the input' : 'several primaries'}, and a StatefulDatabase has one. `
-        + 'Give the command the whole release of the primary');
+      throw new CannotAdopt(`${servers[0].name} has `
+        + `${primaries.length === 0 ? 'no primary in the input' : 'several primaries'}, and a StatefulDatabase has `
+        + 'one. Give the command the whole release of the primary');
     }
     const all = servers.map(read);
     const { old, password, replication, certificate, parameters, hasMetrics } = all[servers.indexOf(primary)];
@@ -53,7 +55,8 @@ export const postgresql: Adopter = {
       major >= OLDEST && minor !== undefined && Object.hasOwn(DEBIAN, release) ? Number(release) : undefined;
     const target = major >= OLDEST ? major : UPGRADED;
     if (target !== major) {
-      primary.mark(['image'], 'open', `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. Test your applications and parameters with it`);
+      primary.mark(['image'], 'open', `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. `
+        + 'Test your applications and parameters with it');
     }
     const synchronous = Number(primary.take(...spellings('NUM_SYNCHRONOUS_REPLICAS')) ?? 0);
     const isEncrypted = certificate !== undefined;
@@ -65,7 +68,8 @@ export const postgresql: Adopter = {
       engine: call('Engine.postgresql', {
         version: debian === undefined
           ? `${target}-trixie`
-          : commented('Another release of Debian sorts text differently, and breaks the indexes.', `${major}.${minor}-${DEBIAN[debian]}`),
+          : commented('Another release of Debian sorts text differently, and breaks the indexes.',
+            `${major}.${minor}-${DEBIAN[debian]}`),
         parameters: {
           jit: commented('As before: the old image has no compiler for queries.', 'off'),
           ...storageOf(primary, old.data).spec === undefined && OLD_LOG_SIZES,
@@ -74,9 +78,13 @@ export const postgresql: Adopter = {
         },
       }),
       replicas,
-      credentials: { 'password': password, 'replication-password': replication ?? { secret: password.secret, key: 'replication-password' } },
+      credentials: {
+        'password': password,
+        'replication-password': replication ?? { secret: password.secret, key: 'replication-password' },
+      },
       generated: replication ? [] : ['replication-password'],
-      certificate: certificate && { ...certificate, ...names.length > 0 && { 'ca.crt': { ...certificate['tls.crt'], key: 'ca.crt' } } },
+      certificate: certificate
+        && { ...certificate, ...names.length > 0 && { 'ca.crt': { ...certificate['tls.crt'], key: 'ca.crt' } } },
       props: { metrics: hasMetrics || undefined },
       roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
       ports: { 'tcp-postgresql': 5432, 'postgresql': 5432, ...hasMetrics && { 'http-metrics': 9187, 'metrics': 9187 } },
@@ -102,7 +110,8 @@ interface Settings {
 function read(server: ChartWorkload): Settings {
   const variables = (names: string): RegExp => new RegExp(`POSTGRES(?:QL)?_(?:${names})`);
   if (isYes(server.take('POSTGRESQL_ENABLE_LDAP'))) {
-    throw new CannotAdopt(`the clients of ${server.name} log in through LDAP, and the construct knows only passwords. Give their roles passwords first`);
+    throw new CannotAdopt(`the clients of ${server.name} log in through LDAP, and the construct knows only passwords. `
+      + 'Give their roles passwords first');
   }
   const volume = server.take('POSTGRESQL_VOLUME_DIR') ?? '/bitnami/postgresql';
   const data = server.take('POSTGRESQL_DATA_DIR', 'PGDATA') ?? `${volume}/data`;
@@ -110,19 +119,23 @@ function read(server: ChartWorkload): Settings {
   const passwords = spellings(user === 'postgres' ? 'PASSWORD' : 'POSTGRES_PASSWORD');
   const password = server.secret(...passwords);
   if (password === undefined && server.peek(...spellings('MASTER_HOST')) === undefined) {
-    throw new CannotAdopt(`the superuser postgres of ${server.name} has no password in a Secret. The construct needs one, and so does the check `
-      + 'of the data: set one, and name it in auth.existingSecret or auth.postgresPassword');
+    throw new CannotAdopt(`the superuser postgres of ${server.name} has no password in a Secret. The construct needs `
+      + 'one, and so does the check of the data: set one, and name it in auth.existingSecret or auth.postgresPassword');
   }
   const inData = 'the data have the role, its password and its database';
   server.secret(...spellings('PASSWORD'));
   server.variables(variables('USER(?:NAME)?|DATABASE|DB|PASSWORD(?:_FILE)?'), 'replaced', inData);
   server.variables(variables('INITDB_ARGS|INITSCRIPTS_\\w+'), 'replaced', 'it is only for a new database');
   server.mounts(/^\/docker-entrypoint-(?:pre)?initdb\.d/, 'replaced', 'it is only for a new database');
-  server.variables(variables('REPLICATION_USER|CLUSTER_APP_NAME|POSTGRES_PASSWORD(?:_FILE)?|MASTER_(?:HOST|PORT_NUMBER)'), 'replaced', 'the construct sets up the replication');
+  const ofReplication = 'REPLICATION_USER|CLUSTER_APP_NAME|POSTGRES_PASSWORD(?:_FILE)?|MASTER_(?:HOST|PORT_NUMBER)';
+  server.variables(variables(ofReplication), 'replaced', 'the construct sets up the replication');
   server.variables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
-  server.variables(/POSTGRESQL_PGAUDIT_\w+/, 'open', 'the official image has no pgaudit, so the audit log ends. Give the construct an image that has it, and add its parameters');
+  server.variables(/POSTGRESQL_PGAUDIT_\w+/, 'open', 'the official image has no pgaudit, so the audit log ends. '
+    + 'Give the construct an image that has it, and add its parameters');
   return {
-    old: { volume, data, passwords, port: server.take(...spellings('PORT_NUMBER')) ?? '5432', major: versionOf(server)[0] },
+    old: {
+      volume, data, passwords, port: server.take(...spellings('PORT_NUMBER')) ?? '5432', major: versionOf(server)[0],
+    },
     password: password!,
     replication: server.secret(...spellings('REPLICATION_PASSWORD')),
     certificate: isYes(server.take('POSTGRESQL_ENABLE_TLS')) ? certificateOf(server) : undefined,
@@ -134,14 +147,17 @@ function read(server: ChartWorkload): Settings {
 /** An init container of the chart copies the Secret to the folder that the variables name. */
 function certificateOf(server: ChartWorkload): Settings['certificate'] {
   if (server.peek('POSTGRESQL_TLS_CA_FILE') !== undefined) {
-    throw new CannotAdopt(`the clients of ${server.name} log in with certificates (tls.certCAFilename), and the construct knows only passwords. `
-      + 'Give their roles passwords, and remove that value first');
+    throw new CannotAdopt(`the clients of ${server.name} log in with certificates (tls.certCAFilename), `
+      + 'and the construct knows only passwords. Give their roles passwords, and remove that value first');
   }
   const source = list(server.pod, 'volumes').find(({ name }) => name === 'raw-certificates') ?? {};
   const [certificate, key] = ['CERT', 'KEY'].map((name): SecretKey => {
     const path = server.take(`POSTGRESQL_TLS_${name}_FILE`) ?? '';
-    const found = server.secretAt(path) ?? { secret: text(object(source, 'secret'), 'secretName'), key: path.replace(/.*\//, '') };
-    if (found.secret === '' || found.key === '') throw new CannotAdopt(`the certificate of ${server.name} is not in a Secret. Put it into one first`);
+    const found = server.secretAt(path)
+      ?? { secret: text(object(source, 'secret'), 'secretName'), key: path.replace(/.*\//, '') };
+    if (found.secret === '' || found.key === '') {
+      throw new CannotAdopt(`the certificate of ${server.name} is not in a Secret. Put it into one first`);
+    }
     return found;
   });
   server.containers(/^copy-certs$/, 'replaced', 'the servers read the Secret');
@@ -149,10 +165,14 @@ function certificateOf(server: ChartWorkload): Settings['certificate'] {
   return { 'tls.crt': certificate, 'tls.key': key };
 }
 
-function noteOtherParameters(servers: readonly ChartWorkload[], all: readonly Settings['parameters'][], taken: Settings['parameters']): void {
+function noteOtherParameters(
+  servers: readonly ChartWorkload[], all: readonly Settings['parameters'][], taken: Settings['parameters'],
+): void {
   servers.forEach((server, index) => {
     for (const [name, value] of Object.entries(all[index])) {
-      if (taken[name] !== value) server.account.note(server.set, `parameter ${name}`, 'open', 'all servers get the parameters of the primary');
+      if (taken[name] !== value) {
+        server.account.note(server.set, `parameter ${name}`, 'open', 'all servers get the parameters of the primary');
+      }
     }
   });
 }
@@ -163,9 +183,12 @@ function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): S
   const get = (field: string): string => kubectlIn(primary, `get secret ${shellWord(secret)} -o`
     + ` ${shellWord(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`);
   return {
-    words: `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that name. `
-      + 'Those that the chart generates lack it, so issue a new one.',
-    commands: [`${get('ca.crt')} | grep -q .`, `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${shellWord(host)} | grep 'does match'`],
+    words: `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that `
+      + 'name. Those that the chart generates lack it, so issue a new one.',
+    commands: [
+      `${get('ca.crt')} | grep -q .`,
+      `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${shellWord(host)} | grep 'does match'`,
+    ],
   };
 }
 

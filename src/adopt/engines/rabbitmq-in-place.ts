@@ -5,7 +5,9 @@
  */
 import { isYes } from './bitnami';
 import { Inventory } from './inventory';
-import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from './rewritten-pod';
+import {
+  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod,
+} from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { shellWord } from '../../advice/kubectl';
 import { compared, parsed } from '../../images/versions';
@@ -13,20 +15,29 @@ import type { JsonObject } from '../../manifest/objects';
 import { list, numberIf, text } from '../../manifest/values';
 import type { AsWorkload } from '../adopter';
 import type { ChartWorkload } from '../chart-workload';
+import { anyOf } from '../patterns';
 import { storageIf } from '../volumes';
 
 const SCRIPT = 'rabbitmq.sh';
 const CONFIGURATION = '/bitnami/rabbitmq/conf';
 
 /** The variables that the server does not read, or gets under another name. */
-const OF_THE_IMAGE = /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|MNESIA_DIR|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES|LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS|CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/;
+const OF_THE_IMAGE = anyOf(
+  /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|MNESIA_DIR|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES)/,
+  /RABBITMQ_(?:LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS)/,
+  /RABBITMQ_(?:CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/,
+);
 
-/** Waits while a queue would lose its majority without this node: https://www.rabbitmq.com/docs/upgrade#maintaining-quorum */
+/**
+ * Waits while a queue would lose its majority without this node:
+ * https://www.rabbitmq.com/docs/upgrade#maintaining-quorum
+ */
 const AWAIT_QUORUM = 'timeout 100 rabbitmq-upgrade --timeout 90 await_online_quorum_plus_one || true';
 
 /** The folder with the data of all node names, which is the mount path of the claim. */
 export const dataPathOf = (server: ChartWorkload): string | undefined =>
-  ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia'].find((path) => storageIf(server, path) !== undefined);
+  ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia']
+    .find((path) => storageIf(server, path) !== undefined);
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function obstacleOf(server: ChartWorkload): string | undefined {
@@ -34,8 +45,11 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   if (dataPathOf(server) === undefined) return 'its data are not on a claim';
   if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
-  const isKnown = server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) && server.peek('RABBITMQ_NODE_NAME') && server.secret('RABBITMQ_ERL_COOKIE');
-  return isKnown ? strategyObstacle(server) : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
+  const isKnown = server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) && server.peek('RABBITMQ_NODE_NAME')
+    && server.secret('RABBITMQ_ERL_COOKIE');
+  return isKnown
+    ? strategyObstacle(server)
+    : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
 }
 
 export function inPlace(server: ChartWorkload): AsWorkload {
@@ -45,7 +59,8 @@ export function inPlace(server: ChartWorkload): AsWorkload {
   const onEach = (action: string): string[] => server.pods.map((pod) => inventory.run(action, pod));
   const members = { words: 'each node has started', commands: onEach('member') };
   const check = {
-    words: 'Check that each node has the version, user and folder of the input. As at any restart, it will lose transient messages and queues.',
+    words: 'Check that each node has the version, user and folder of the input. As at any restart, '
+      + 'it will lose transient messages and queues.',
     commands: onEach('check'),
   };
   const proof = inventory.proof(server.target, members);
@@ -65,7 +80,11 @@ export function inPlace(server: ChartWorkload): AsWorkload {
 function rewritten(server: ChartWorkload, version: string, dataPath: string): JsonObject {
   const { container, pod } = server;
   const password = server.secret('RABBITMQ_PASSWORD');
-  const plugins = new Set(['rabbitmq_management_agent', 'rabbitmq_prometheus', ...(server.take('RABBITMQ_PLUGINS') ?? 'rabbitmq_management').split(/[\s,;]+/)]);
+  const plugins = new Set([
+    'rabbitmq_management_agent',
+    'rabbitmq_prometheus',
+    ...(server.take('RABBITMQ_PLUGINS') ?? 'rabbitmq_management').split(/[\s,;]+/),
+  ]);
   const node = server.take('RABBITMQ_NODE_NAME')!;
   const values = {
     HOME: '/tmp',
@@ -80,7 +99,8 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     RABBITMQ_ENABLED_PLUGINS_FILE: '/tmp/enabled_plugins',
   };
   const isScratch = (mount: JsonObject): boolean => text(mount, 'mountPath').startsWith('/opt/bitnami/')
-    && (/\/secrets\/?$/.test(text(mount, 'mountPath')) || list(pod, 'volumes').some(({ name, emptyDir }) => name === mount.name && emptyDir !== undefined));
+    && (/\/secrets\/?$/.test(text(mount, 'mountPath'))
+      || list(pod, 'volumes').some(({ name, emptyDir }) => name === mount.name && emptyDir !== undefined));
   const ports = list(container, 'ports');
   const amqp = ports.find(({ name }) => name === 'amqp') ?? ports.find(({ name }) => String(name).startsWith('amqp'));
   const own = {
@@ -91,7 +111,8 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     command: ['bash', '-ec', '(umask 077; printenv COOKIE > ~/.erlang.cookie); exec rabbitmq-server'],
     args: undefined,
     env: [
-      ...list(container, 'env').filter((each) => isKeptVariable(each, OF_THE_IMAGE) || text(each, 'name').startsWith('MY_POD_')),
+      ...list(container, 'env')
+        .filter((each) => isKeptVariable(each, OF_THE_IMAGE) || text(each, 'name').startsWith('MY_POD_')),
       ...Object.entries(values).map(([name, value]) => ({ name, value })),
       fromSecret('COOKIE', server.secret('RABBITMQ_ERL_COOKIE')!),
       // Otherwise a node that starts without data would have the password `guest`.
@@ -103,8 +124,10 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     livenessProbe: undefined,
     readinessProbe: { tcpSocket: { port: numberIf(amqp ?? {}, 'containerPort') ?? 5672 } },
   };
-  for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE'].filter((each) => isYes(server.peek(each)))) {
-    server.variables(new RegExp(name), 'open', 'the new servers do not do this at each start. Use rabbitmqctl when you need it');
+  for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE']
+    .filter((each) => isYes(server.peek(each)))) {
+    server.variables(new RegExp(name), 'open',
+      'the new servers do not do this at each start. Use rabbitmqctl when you need it');
   }
   server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
@@ -113,7 +136,8 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
   list(container, 'volumeMounts').forEach((each, index) => {
     if (isScratch(each)) server.mark(['volumeMounts', index], 'replaced', 'only the image used it');
   });
-  const dropped = server.containers(/^(?:prepare-plugins-dir|volume-permissions)$/, 'replaced', 'only the image needed it');
+  const dropped = server.containers(/^(?:prepare-plugins-dir|volume-permissions)$/, 'replaced',
+    'only the image needed it');
   return withPod(server, {
     initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
     containers: list(pod, 'containers').map((each) => each === container ? own : each),
@@ -121,15 +145,17 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
   });
 }
 
-const script = (server: ChartWorkload, version: string, dataPath: string): string => `# Runs in a pod of the cluster: bash -s check | inventory | member
+const script = (server: ChartWorkload, version: string, dataPath: string): string =>
+  `# Runs in a pod of the cluster: bash -s check | inventory | member
 set -eo pipefail
 ask() { rabbitmqctl --silent "$@" < /dev/null; }
 
 check() {
-${requireSameServer(version, '$(ask eval \'rabbit_misc:version().\' | tr -d \'"\')', userOf(server)).replace(/^/gm, '  ')}
+${requireSameServer(version, '$(ask eval \'rabbit_misc:version().\' | tr -d \'"\')', userOf(server))}
   node=$(ask eval 'atom_to_list(node()).' | tr -d '"')
   folder=$(ask eval 'mnesia:system_info(directory).' | tr -d '"')
-  if [ "$(realpath "$folder")" != "$(realpath ${shellWord(dataPath)})/$node" ] || [ ! -e ${shellWord(dataPath)}/"$node-feature_flags" ]; then
+  if [ "$(realpath "$folder")" != "$(realpath ${shellWord(dataPath)})/$node" ] ||
+    [ ! -e ${shellWord(dataPath)}/"$node-feature_flags" ]; then
     echo "The data of $node are in $folder, not in ${dataPath}, or its feature flags are not there." >&2; exit 1
   fi
 }

@@ -42,14 +42,16 @@ ask() { pod=$1; shift; at "$pod" ${shellWord(port)} 6379 "$@"; }
 must() { answer=$(ask "$@"); [ "$answer" = OK ] || fail "$*: $answer"; }
 field() { ask "$1" info "$2" | sed -n "s/^$3://p"; }`;
 
-export const checkScript = (server: ChartWorkload, old: OldServers, hasModules: boolean): string => String.raw`${library(server, old)}
+export const checkScript = (server: ChartWorkload, old: OldServers, hasModules: boolean): string =>
+  String.raw`${library(server, old)}
 pod=${shellWord(server.pods[0])}
 [ "$(ask "$pod" ping)" = PONG ] || fail "$pod does not accept the password of the Secret."
 running=$(field "$pod" server ${old.prefix.toLowerCase()}_version)
 case $running in ${old.version} | ${old.version}.*) ;; *)
   fail "The server has version $running, not ${old.version}. Write that ${IN_THE_LABEL}, and run adopt again."
 esac
-[ "$(field "$pod" persistence aof_enabled)" = ${old.isAppendOnly ? 1 : 0} ] || fail 'appendonly is not as in the input, so the new server would load another file.'
+[ "$(field "$pod" persistence aof_enabled)" = ${old.isAppendOnly ? 1 : 0} ] ||
+  fail 'appendonly is not as in the input, so the new server would load another file.'
 if ask "$pod" info persistence | grep -q '_status:err'; then fail "$pod cannot write its data to the volume."; fi
 ${hasModules ? '' : String.raw`if ask "$pod" info modules | grep -vE 'name=(vectorset|lua),' | grep '^module:'; then
   fail 'The new servers would not load these modules.'
@@ -73,7 +75,9 @@ for pod in ${server.pods.map(shellWord).join(' ')}; do
     + ' \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'')})
   case $state in True) ready="$ready $pod" ;; False) waiting=$pod ;; esac
 done
-if [ -z "$ready" ] && [ -n "$waiting" ] && [ "$#" = 0 ]; then fail "$waiting is not ready, so its latest writes cannot be saved. Wait for it."; fi
+if [ -z "$ready" ] && [ -n "$waiting" ] && [ "$#" = 0 ]; then
+  fail "$waiting is not ready, so its latest writes cannot be saved. Wait for it."
+fi
 if [ -z "$ready" ]; then echo 'No server is ready, so the files stay as they are.'; exit 0; fi
 case "$ready " in " $first "*) ;; *) fail "$first is not ready, and it will be the primary. Wait for it." ;; esac
 primary=$(for each in $ready; do if [ "$(field "$each" replication role)" = master ]; then echo "$each"; fi; done)
@@ -102,11 +106,14 @@ echo "Writes have stopped at offset $offset."
 /**
  * The hooks of the chart wait 20 seconds for a failover that no longer comes. A pod that terminates is not restarted.
  */
-export const hurryScript = (server: ChartWorkload, old: OldServers, sentinelPort: string): string => String.raw`${library(server, old)}
+export const hurryScript = (server: ChartWorkload, old: OldServers, sentinelPort: string): string =>
+  String.raw`${library(server, old)}
 for each in ${server.pods.map(shellWord).join(' ')}; do
   until state=$(${kubectlIn(server, 'get pod "$each" --ignore-not-found -o \'jsonpath=at'
     + ' {.metadata.deletionTimestamp}\'')}) && [ "$state" != 'at ' ]; do sleep 1; done
-  if [ -n "$state" ]; then { at "$each" ${shellWord(sentinelPort)} 26379 shutdown; ask "$each" shutdown; } > /dev/null 2>&1 & fi
+  if [ -n "$state" ]; then
+    { at "$each" ${shellWord(sentinelPort)} 26379 shutdown; ask "$each" shutdown; } > /dev/null 2>&1 &
+  fi
 done
 wait
 `;
@@ -118,10 +125,12 @@ const OWN_FILES = 'rm -f primary empty server.conf sentinel.conf';
  * @param configuration lines that decide which files the server loads, and how
  * @param primary the host name of the first server
  */
-export const moveScript = (configuration: readonly string[], primary: string, user: number): string => String.raw`cd /volume
+export const moveScript = (configuration: readonly string[], primary: string, user: number): string =>
+  String.raw`cd /volume
 if [ -e ${MARK} ] && [ "$ORDINAL" = 0 ]; then
   ask() { "$(command -v valkey-cli || command -v redis-cli)" -s /tmp/socket --raw "$@"; }
-  printf '%s\n' ${configuration.map(shellWord).join(' ')} 'dir /volume' 'port 0' 'unixsocket /tmp/socket' 'loglevel warning' > /tmp/server.conf
+  printf '%s\n' ${configuration.map(shellWord).join(' ')} \
+    'dir /volume' 'port 0' 'unixsocket /tmp/socket' 'loglevel warning' > /tmp/server.conf
   "$(command -v valkey-server || command -v redis-server)" /tmp/server.conf --save '' &
   until [ "$(ask ping 2> /dev/null)" = PONG ]; do kill -0 "$!"; sleep 0.2; done
   ask info keyspace | ${COUNT} > /tmp/keys

@@ -26,23 +26,28 @@ export const valkey: Adopter = { images: ['valkey'], takeOver: (servers) => take
 
 function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]): AsDatabase | AsEmptyDatabase {
   const prefix = product.toUpperCase();
-  const primaries = servers.filter((each) => !/^(?:slave|replica)$/.test(each.take(`${prefix}_REPLICATION_MODE`) ?? ''));
+  const primaries = servers.filter((each) =>
+    !/^(?:slave|replica)$/.test(each.take(`${prefix}_REPLICATION_MODE`) ?? ''));
   const [primary] = primaries;
   const [watcher] = primary?.containers(/^sentinel$/, 'replaced', 'the construct has its own') ?? [];
-  if (primaries.length !== 1 || primary.replicas > 1 && watcher === undefined || primary.peek(`${prefix}_EXTERNAL_MASTER_HOST`)) {
-    throw new CannotAdopt(`${servers[0].name} has ${primaries.length === 0 ? 'no primary in the input' : 'several primaries, or one outside of the release'}, `
+  if (primaries.length !== 1 || primary.replicas > 1 && watcher === undefined
+    || primary.peek(`${prefix}_EXTERNAL_MASTER_HOST`)) {
+    throw new CannotAdopt(`${servers[0].name} has `
+      + `${primaries.length === 0 ? 'no primary in the input' : 'several primaries, or one outside of the release'}, `
       + 'and a StatefulDatabase has one. Give the command the whole release of the primary');
   }
   const version = releaseOf(primary);
   if (version[0] * 100 + version[1] < 602) {
-    throw new CannotAdopt(`${primary.name} runs Redis ${version.join('.')}, which cannot pause its writes. Upgrade it to 6.2 or later first: bitnamilegacy has the images`);
+    throw new CannotAdopt(`${primary.name} runs Redis ${version.join('.')}, which cannot pause its writes. `
+      + 'Upgrade it to 6.2 or later first: bitnamilegacy has the images');
   }
   if (primary.containers(/^kubectl-shared$/, 'open').length > 0) {
-    throw new CannotAdopt(`${primary.name} has a Service that follows the primary of Sentinel (sentinel.masterService), and the construct has none. `
-      + 'Let its clients ask Sentinel first');
+    throw new CannotAdopt(`${primary.name} has a Service that follows the primary of Sentinel `
+      + '(sentinel.masterService), and the construct has none. Let its clients ask Sentinel first');
   }
   if (watcher && primary.replicas % 2 === 0) {
-    throw new CannotAdopt(`${primary.name} has ${primary.replicas} Sentinels, and the construct needs an odd number for their votes. Add a replica first`);
+    throw new CannotAdopt(`${primary.name} has ${primary.replicas} Sentinels, and the construct needs an odd number `
+      + 'for their votes. Add a replica first');
   }
   const all = servers.map((each) => read(each, product, version[0]));
   const { settings, password, certificate, hasMetrics, port, data } = all[servers.indexOf(primary)];
@@ -68,7 +73,9 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
       configuration: {
         maxmemory: commented('No limit, as before. Without this line, it is three quarters of the memory limit.', '0'),
         ...settings.single,
-        appendonly: old.isAppendOnly ? undefined : commented('With yes, the server would start empty. Change it with CONFIG SET first.', 'no'),
+        appendonly: old.isAppendOnly
+          ? undefined
+          : commented('With yes, the server would start empty. Change it with CONFIG SET first.', 'no'),
       },
       configurationLines: settings.lines.length > 0 ? settings.lines : undefined,
     }),
@@ -88,7 +95,9 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
     credentials: password && { password },
     certificate,
     props: { metrics: hasMetrics || undefined },
-    roles: sentinel ? {} : Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
+    roles: sentinel
+      ? {}
+      : Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
     ports: { [product]: 6379, ...sentinel && { [`${product}-sentinel`]: 26379 }, ...hasMetrics && { metrics: 9121 } },
     steps: {
       forth: {
@@ -99,7 +108,8 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
         beforeStop: ['sh stop-writes.sh'],
         whileStopping: sentinel && ['sh shut-down.sh'],
         move: {
-          words: 'Prove that the new server loads as many keys as the old one had, and give the files to the user of the official image.',
+          words: 'Prove that the new server loads as many keys as the old one had, and give the files to the user of '
+            + 'the official image.',
           script: moveScript(loading, host, USER),
           owner: `${USER}:${USER}`,
         },
@@ -154,33 +164,42 @@ function read(server: ChartWorkload, product: string, major: number): Read {
   const prefix = product.toUpperCase();
   const password = server.secret(`${prefix}_PASSWORD`);
   if (password === undefined && server.peek(`${prefix}_PASSWORD`, `${prefix}_PASSWORD_FILE`)) {
-    throw new CannotAdopt(`the password of ${server.name} is not in a Secret. Move it to one first: auth.existingSecret`);
+    throw new CannotAdopt(`the password of ${server.name} is not in a Secret. Move it to one first: `
+      + 'auth.existingSecret');
   }
   server.variables(/ALLOW_EMPTY_PASSWORD/, 'taken');
-  server.variables(new RegExp(`POD_NAME|${prefix}_(?:(?:MASTER|PRIMARY)_(?:HOST|PORT_NUMBER|PASSWORD(?:_FILE)?)|SENTINEL_(?:PORT|TLS_\\w+))`),
+  const ofReplication = '(?:MASTER|PRIMARY)_(?:HOST|PORT_NUMBER|PASSWORD(?:_FILE)?)|SENTINEL_(?:PORT|TLS_\\w+)';
+  server.variables(new RegExp(`POD_NAME|${prefix}_(?:${ofReplication})`),
     'replaced', 'the construct sets up the replication');
-  if (JSON.stringify(server.container.lifecycle ?? {}).includes('/prestop-')) server.mark(['lifecycle', 'preStop'], 'replaced', 'the construct has its own');
+  if (JSON.stringify(server.container.lifecycle ?? {}).includes('/prestop-')) {
+    server.mark(['lifecycle', 'preStop'], 'replaced', 'the construct has its own');
+  }
   const settings = settingsOf(server, product, product === 'redis' && major >= 8);
   return {
     settings,
     password,
     certificate: isYes(server.take(`${prefix}_TLS_ENABLED`)) ? certificateOf(server, prefix) : undefined,
-    hasMetrics: takeExporter(server, /^REDIS_(?:ALIAS|USER|ADDR|PASSWORD(?:_FILE)?|EXPORTER_(?:WEB_LISTEN_ADDRESS|TLS_\w+))$|^VALKEY_/),
+    hasMetrics: takeExporter(server,
+      /^REDIS_(?:ALIAS|USER|ADDR|PASSWORD(?:_FILE)?|EXPORTER_(?:WEB_LISTEN_ADDRESS|TLS_\w+))$|^VALKEY_/),
     port: server.take(`${prefix}_TLS_PORT`, `${prefix}_PORT`) ?? '6379',
     data: server.take(`${prefix}_DATA_DIR`)
-      ?? text(list(server.container, 'volumeMounts').find(({ name }) => name === `${product}-data`) ?? { mountPath: '/data' }, 'mountPath'),
+      ?? text(list(server.container, 'volumeMounts').find(({ name }) => name === `${product}-data`)
+        ?? { mountPath: '/data' }, 'mountPath'),
   };
 }
 
 function certificateOf(server: ChartWorkload, prefix: string): AsDatabase['certificate'] {
   const clients = new RegExp(`${prefix}_TLS_AUTH_CLIENTS`);
   if (isYes(server.peek(clients.source))) {
-    server.variables(clients, 'open', 'the new servers do not ask clients for a certificate. Restrict access with `clients`');
+    server.variables(clients, 'open',
+      'the new servers do not ask clients for a certificate. Restrict access with `clients`');
   }
   server.variables(clients, 'taken');
   return Object.fromEntries([['tls.crt', 'CERT'], ['tls.key', 'KEY'], ['ca.crt', 'CA']].map(([file, name]) => {
     const found = server.secretAt(server.take(`${prefix}_TLS_${name}_FILE`) ?? '');
-    if (found === undefined) throw new CannotAdopt(`${server.name} has no ${file} in a Secret, and the construct needs one. Add it first`);
+    if (found === undefined) {
+      throw new CannotAdopt(`${server.name} has no ${file} in a Secret, and the construct needs one. Add it first`);
+    }
     return [file, found];
   }));
 }
@@ -190,7 +209,9 @@ function noteOthers(server: ChartWorkload, own: Settings, taken: Settings): void
     ...Object.keys(own.single).filter((name) => own.single[name] !== taken.single[name]),
     ...own.lines.filter((line) => !taken.lines.includes(line)).map((line) => line.split(' ')[0]),
   ];
-  for (const name of new Set(names)) server.account.note(server.set, `setting ${name}`, 'open', 'all servers get the settings of the primary');
+  for (const name of new Set(names)) {
+    server.account.note(server.set, `setting ${name}`, 'open', 'all servers get the settings of the primary');
+  }
 }
 
 function sentinelOf(
@@ -203,18 +224,25 @@ function sentinelOf(
   };
   const configuration = fileOf('config', 'sentinel.conf');
   const name = /^\s*sentinel monitor (\S+)/m.exec(configuration)?.[1];
-  if (name === undefined) throw new CannotAdopt(`the input lacks sentinel.conf of ${server.name}. Give the command the ConfigMaps of the release, too`);
+  if (name === undefined) {
+    throw new CannotAdopt(`the input lacks sentinel.conf of ${server.name}. Give the command the ConfigMaps of the `
+      + 'release, too');
+  }
   if (!hasPassword || !fileOf('start-scripts', 'start-sentinel.sh').includes('requirepass')) {
-    throw new CannotAdopt(`the Sentinels of ${server.name} have no password, and those of the construct need one. Set auth.enabled and auth.sentinel first`);
+    throw new CannotAdopt(`the Sentinels of ${server.name} have no password, and those of the construct need one. `
+      + 'Set auth.enabled and auth.sentinel first');
   }
   if (list(server.spec, 'volumeClaimTemplates').some((each) => object(each, 'metadata').name === 'sentinel-data')) {
-    throw new CannotAdopt(`the Sentinels of ${server.name} keep their state on claims, where it would be outdated in a rollback. `
-      + `Restore a backup to a new database with Engine.${product}`);
+    throw new CannotAdopt(`the Sentinels of ${server.name} keep their state on claims, where it would be outdated in a `
+      + `rollback. Restore a backup to a new database with Engine.${product}`);
   }
   for (const [, setting] of configuration.matchAll(/^\s*((?:sentinel )?[a-z][\w-]*)/gm)) {
-    const isOwn = /^(?:dir|port|sentinel (?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs))$/.test(setting);
+    const isOwn = /^(?:dir|port|sentinel (?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs))$/
+      .test(setting);
     server.account.note(server.set, `sentinel.conf: ${setting}`, isOwn ? 'replaced' : 'open',
-      isOwn ? 'the construct has its own' : 'the construct has no option for it. Do without it, or use SENTINEL SET after each start');
+      isOwn
+        ? 'the construct has its own'
+        : 'the construct has no option for it. Do without it, or use SENTINEL SET after each start');
   }
   const service = `${text(server.spec, 'serviceName')}.`;
   const headless = /HEADLESS_SERVICE="([\w.-]+)"/.exec(script)?.[1] ?? '';

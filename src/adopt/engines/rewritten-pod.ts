@@ -35,7 +35,9 @@ export const startsTogether = ({ spec }: ChartWorkload): boolean => spec.podMana
 
 /** The obstacle for servers that may wait for each other after a stop of all. */
 export const strategyObstacle = (server: ChartWorkload): string | undefined =>
-  server.replicas > 1 && !isReplacedWhileRunning(server) ? 'its update strategy is not a plain RollingUpdate' : undefined;
+  server.replicas > 1 && !isReplacedWhileRunning(server)
+    ? 'its update strategy is not a plain RollingUpdate'
+    : undefined;
 
 interface Changes {
   readonly initContainers: JsonObject[];
@@ -49,11 +51,14 @@ export function withPod(server: ChartWorkload, { initContainers, containers, vol
   const { set, spec, pod, account } = server;
   const all = [...initContainers, ...containers];
   requireReferences(server, containers.find(({ name }) => name === server.containerName)!);
-  for (const field of ['image', 'command', 'args', 'securityContext', 'startupProbe', 'livenessProbe', 'readinessProbe']) {
+  for (const field of [
+    'image', 'command', 'args', 'securityContext', 'startupProbe', 'livenessProbe', 'readinessProbe',
+  ]) {
     server.mark([field], 'replaced', 'the official image needs another');
   }
   server.variables(OF_ALL_CHARTS, 'replaced', 'only the scripts of the image read it');
-  server.mark(['envFrom'], 'open', 'the container keeps it, but the new server does not read the variables of Bitnami\'s image');
+  server.mark(['envFrom'], 'open',
+    'the container keeps it, but the new server does not read the variables of Bitnami\'s image');
   for (const field of ['initContainers', 'containers']) {
     list(pod, field).forEach((container, index) => {
       if (!all.includes(container) || bitnamiName(container) === undefined) return;
@@ -79,22 +84,31 @@ export function withPod(server: ChartWorkload, { initContainers, containers, vol
   if (!same(placed, pod)) account.mark(set, [...POD, 'affinity'], 'taken');
   const used = [...list(pod, 'volumes'), ...volumes].filter(({ name }) => mounted.has(name));
   const changed = { ...placed, initContainers, containers, volumes: used };
-  return withoutEmpty({ ...set.raw, kind: 'StatefulSet', spec: { ...specOfSet(server), template: { metadata: { ...metadata, labels, annotations }, spec: changed } } });
+  return withoutEmpty({
+    ...set.raw,
+    kind: 'StatefulSet',
+    spec: { ...specOfSet(server), template: { metadata: { ...metadata, labels, annotations }, spec: changed } },
+  });
 }
 
 /** Kubernetes leaves `$(NAME)` as it is if the variable is gone. In a path, the server would begin an empty folder. */
 function requireReferences(server: ChartWorkload, written: JsonObject): void {
   const namesIn = (container: JsonObject): string[] => list(container, 'env').map((each) => text(each, 'name'));
   const values = JSON.stringify([written.env, written.args]);
-  const lost = namesIn(server.container).find((name) => !namesIn(written).includes(name) && values.includes(`$(${name})`));
+  const lost = namesIn(server.container)
+    .find((name) => !namesIn(written).includes(name) && values.includes(`$(${name})`));
   if (lost === undefined) return;
-  throw new CannotAdopt(`a setting of ${server.name} refers to $(${lost}), which the new servers lack. Write it without that variable first`);
+  throw new CannotAdopt(`a setting of ${server.name} refers to $(${lost}), which the new servers lack. `
+    + 'Write it without that variable first');
 }
 
 /** A Deployment with one server becomes a set that mounts the same claim. */
 function specOfSet({ set, spec, account, name, replicas }: ChartWorkload): JsonObject {
   if (set.kind === 'StatefulSet') return spec;
-  if (replicas !== 1) throw new CannotAdopt(`Deployment ${name} has ${replicas} replicas, and its claim is for one server. Scale it to 1 first`);
+  if (replicas !== 1) {
+    throw new CannotAdopt(`Deployment ${name} has ${replicas} replicas, and its claim is for one server. `
+      + 'Scale it to 1 first');
+  }
   const own = ['strategy', 'progressDeadlineSeconds'];
   for (const path of [['kind'], ...own.map((field) => ['spec', field])]) {
     account.mark(set, path, 'replaced', 'a StatefulSet never runs two servers on one claim');
@@ -104,4 +118,6 @@ function specOfSet({ set, spec, account, name, replicas }: ChartWorkload): JsonO
 
 /** Leaves out undefined fields, empty lists and empty annotations, as the objects of the input do. */
 const withoutEmpty = (raw: JsonObject): JsonObject => JSON.parse(JSON.stringify(raw, (key, value) =>
-  Array.isArray(value) && value.length === 0 || key === 'annotations' && Object.keys(value ?? {}).length === 0 ? undefined : value));
+  Array.isArray(value) && value.length === 0 || key === 'annotations' && Object.keys(value ?? {}).length === 0
+    ? undefined
+    : value));

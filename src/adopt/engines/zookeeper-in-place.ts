@@ -21,13 +21,16 @@ const SCRIPT = 'zookeeper.sh';
 
 /** The settings of zoo.cfg by their variables. */
 const SETTINGS = new Map([
-  ['TICK_TIME', 'tickTime'], ['INIT_LIMIT', 'initLimit'], ['SYNC_LIMIT', 'syncLimit'], ['PRE_ALLOC_SIZE', 'preAllocSize'], ['SNAPCOUNT', 'snapCount'],
+  ['TICK_TIME', 'tickTime'], ['INIT_LIMIT', 'initLimit'], ['SYNC_LIMIT', 'syncLimit'],
+  ['PRE_ALLOC_SIZE', 'preAllocSize'], ['SNAPCOUNT', 'snapCount'],
   ['MAX_CNXNS', 'maxCnxns'], ['MAX_CLIENT_CNXNS', 'maxClientCnxns'], ['MAX_SESSION_TIMEOUT', 'maxSessionTimeout'],
-  ['AUTOPURGE_INTERVAL', 'autopurge.purgeInterval'], ['AUTOPURGE_RETAIN_COUNT', 'autopurge.snapRetainCount'], ['DATA_LOG_DIR', 'dataLogDir'],
+  ['AUTOPURGE_INTERVAL', 'autopurge.purgeInterval'], ['AUTOPURGE_RETAIN_COUNT', 'autopurge.snapRetainCount'],
+  ['DATA_LOG_DIR', 'dataLogDir'],
   ['4LW_COMMANDS_WHITELIST', '4lw.commands.whitelist'], ['ADMIN_SERVER_PORT_NUMBER', 'admin.serverPort'],
 ]);
 
-export const settingOf = (rest: string): string | undefined => SETTINGS.get(rest) ?? /^CFG_(.+)/.exec(rest)?.[1].replaceAll('_', '.');
+export const settingOf = (rest: string): string | undefined =>
+  SETTINGS.get(rest) ?? /^CFG_(.+)/.exec(rest)?.[1].replaceAll('_', '.');
 
 /** A server without data then waits for a leader, instead of electing one that is behind: FileTxnSnapLog.java */
 const NO_EMPTY_VOTE = '-Dzookeeper.db.autocreate=false';
@@ -47,8 +50,11 @@ exec zkServer.sh start-foreground`;
 export function obstacleOf(server: ChartWorkload): string | undefined {
   const isOn = (...names: string[]): boolean => names.some((name) => isYes(server.peek(`ZOO_${name}`)));
   if (storageIf(server, DATA) === undefined) return 'its data are not on a claim';
-  if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) return 'the image writes its files for SASL or TLS';
-  const isOwn = server.file('/opt/bitnami/zookeeper/conf/zoo.cfg') || isOn('RECONFIG_ENABLED') || server.peek('ZOO_PEER_TYPE') || server.container.envFrom
+  if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) {
+    return 'the image writes its files for SASL or TLS';
+  }
+  const isOwn = server.file('/opt/bitnami/zookeeper/conf/zoo.cfg') || isOn('RECONFIG_ENABLED')
+    || server.peek('ZOO_PEER_TYPE') || server.container.envFrom
     || variablesOf(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
   return isOwn ? 'not all of its settings are variables in the input' : strategyObstacle(server);
 }
@@ -62,7 +68,12 @@ export function inPlace(server: ChartWorkload): AsWorkload {
   const members = membersOf(server);
   const isEnsemble = members.length > 1;
   const ownFlags = ['-Dzookeeper.electionPortBindRetry=0', ...isEnsemble ? [NO_EMPTY_VOTE] : []].join(' ');
-  const configuration = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `${server.name}-settings` }, data: { 'zoo.cfg': fileOf(server, port, members) } };
+  const configuration = {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: `${server.name}-settings` },
+    data: { 'zoo.cfg': fileOf(server, port, members) },
+  };
   const ofImage = /^\/(?:opt\/bitnami|scripts)\//;
   const tcpSocket = { port };
   const own = {
@@ -72,7 +83,8 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     command: isEnsemble ? ['bash', '-ec', START_MEMBER] : ['zkServer.sh', 'start-foreground'],
     args: undefined,
     env: [
-      ...list(container, 'env').filter((each) => isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/)),
+      ...list(container, 'env')
+        .filter((each) => isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/)),
       { name: 'JVMFLAGS', value: `-Xms${heap}m -Xmx${heap}m ${ownFlags} ${flags}`.trim() },
       { name: 'ZOO_LOG_DIR', value: '/tmp' },
     ],
@@ -82,11 +94,15 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     ],
     startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
     livenessProbe: { tcpSocket, failureThreshold: 6 },
-    readinessProbe: { exec: { command: ['bash', '-c', `exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; grep -q ^Mode <&3`] }, timeoutSeconds: 5 },
+    readinessProbe: {
+      exec: { command: ['bash', '-c', `exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; grep -q ^Mode <&3`] },
+      timeoutSeconds: 5,
+    },
   };
   server.mark(['command'], isEnsemble ? 'open' : 'replaced', `the container starts the server itself${isEnsemble
     ? `. A new server needs its line in zoo.cfg. A new ensemble starts only without ${NO_EMPTY_VOTE}` : ''}`);
-  server.variables(/POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/, 'replaced', 'only the scripts of the image read it');
+  server.variables(/POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/, 'replaced',
+    'only the scripts of the image read it');
   server.variables(/ZOO_\w+/, 'open', 'only the image of Bitnami reads it. If you need it, add its setting to zoo.cfg');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image and the chart used it');
   const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
@@ -126,7 +142,8 @@ function fileOf(server: ChartWorkload, port: number, members: readonly string[][
       'metricsProvider.httpPort': server.take('ZOO_PROMETHEUS_METRICS_PORT_NUMBER') ?? 7000,
     },
     ...Object.fromEntries(settings.filter(({ value }) => value).map(({ name, value }) => [name, value])),
-    ...members.length > 1 && Object.fromEntries(members.map(([address, id], index) => [`server.${id ?? index + 1}`, `${address};${port}`])),
+    ...members.length > 1
+      && Object.fromEntries(members.map(([address, id], index) => [`server.${id ?? index + 1}`, `${address};${port}`])),
   };
   return Object.entries(lines).map(([name, value]) => `${name}=${value}\n`).join('');
 }
@@ -134,8 +151,13 @@ function fileOf(server: ChartWorkload, port: number, members: readonly string[][
 function steps(server: ChartWorkload): Pick<AsWorkload['steps'], 'forth' | 'back'> {
   const run = (action: string, pod?: string): string => execFile(server, SCRIPT, { pod }, `bash -s ${action}`);
   const check: Step = {
-    words: 'Check that all servers have a leader, and the version, user and folder of the input. Record the id of the last transaction.',
-    commands: [...server.pods.map((pod) => run('check', pod)), `position=$(${run('position')})`, 'echo "$position" > position.txt'],
+    words: 'Check that all servers have a leader, and the version, user and folder of the input. '
+      + 'Record the id of the last transaction.',
+    commands: [
+      ...server.pods.map((pod) => run('check', pod)),
+      `position=$(${run('position')})`,
+      'echo "$position" > position.txt',
+    ],
   };
   const proof: Step = {
     words: 'Check that each server has a leader, and all transactions up to the recorded one.',
@@ -144,14 +166,17 @@ function steps(server: ChartWorkload): Pick<AsWorkload['steps'], 'forth' | 'back
   return { forth: { checks: [check], proof }, back: { proof } };
 }
 
-const script = (server: ChartWorkload, version: string, port: number): string => String.raw`# Runs in a pod of the ensemble: bash -s check | position
+const script = (server: ChartWorkload, version: string, port: number): string =>
+  String.raw`# Runs in a pod of the ensemble: bash -s check | position
 set -eo pipefail
 field() { exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; sed -n "s/^$1: //p" <&3 | grep .; }
 
 check() {
   field Mode
-${requireSameServer(version, '$(field \'Zookeeper version\')', userOf(server)).replace(/^/gm, '  ')}
-  if ! grep -qx 'dataDir=${DATA}' /opt/bitnami/zookeeper/conf/zoo.cfg; then echo 'The data are not in ${DATA}.' >&2; exit 1; fi
+${requireSameServer(version, '$(field \'Zookeeper version\')', userOf(server))}
+  if ! grep -qx 'dataDir=${DATA}' /opt/bitnami/zookeeper/conf/zoo.cfg; then
+    echo 'The data are not in ${DATA}.' >&2; exit 1
+  fi
 }
 
 position() {

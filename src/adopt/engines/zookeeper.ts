@@ -1,12 +1,18 @@
 /** Bitnami's chart zookeeper: github.com/bitnami/charts, zookeeper/templates. */
 import { isYes } from './bitnami';
-import { accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, supportedVersion, variablesOf, voters } from './carried-settings';
+import {
+  accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, supportedVersion, variablesOf, voters,
+} from './carried-settings';
 import { DATA, inPlace, obstacleOf, settingOf } from './zookeeper-in-place';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
 import type { ChartWorkload } from '../chart-workload';
 import { call, unlessEmpty } from '../code';
+import { anyOf } from '../patterns';
 
-const OWN = /^(?:data(?:Log)?Dir$|(?:secure)?[cC]lientPort|server\.|ssl|serverCnxnFactory$|admin\.|4lw\.|metricsProvider\.|quorumListenOnAllIPs$)/;
+const OWN = anyOf(
+  /^(?:data(?:Log)?Dir$|(?:secure)?[cC]lientPort|server\.|ssl|serverCnxnFactory$)/,
+  /^(?:admin\.|4lw\.|metricsProvider\.|quorumListenOnAllIPs$)/,
+);
 
 export const zookeeper: Adopter = {
   images: ['zookeeper'],
@@ -30,15 +36,22 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
   const hasTls = isYes(server.peek('ZOO_TLS_CLIENT_ENABLE'));
   const hasPort = isYes(server.peek('ZOO_ENABLE_PROMETHEUS_METRICS'));
   accountForScripts(server,
-    /ALLOW_ANONYMOUS_LOGIN|ZOO_(?:DATA_LOG_DIR|\w*PORT_NUMBER|4LW_\w+|LISTEN_ALLIPS_ENABLED|SERVERS|ENABLE_\w+|HEAP_SIZE|LOG_LEVEL|TLS_\w+)/, /init-certs/);
+    anyOf(
+      /ALLOW_ANONYMOUS_LOGIN|ZOO_(?:DATA_LOG_DIR|\w*PORT_NUMBER|4LW_\w+|LISTEN_ALLIPS_ENABLED|SERVERS)/,
+      /ZOO_(?:ENABLE_\w+|HEAP_SIZE|LOG_LEVEL|TLS_\w+)/,
+    ),
+    /init-certs/);
   return {
     primary: server,
     dataPath: DATA,
-    engine: call('Engine.zookeeper', { version: supportedVersion(server, '3.8', '3.9'), configuration: unlessEmpty(configuration) }),
+    engine: call('Engine.zookeeper', {
+      version: supportedVersion(server, '3.8', '3.9'), configuration: unlessEmpty(configuration),
+    }),
     replicas: voters(server),
     props: { ...hasTls ? newCertificate(server) : {}, metrics: hasMetrics(server) ?? (hasPort || undefined) },
     ownMeans: `Its claims cannot be taken over, because ${obstacle}. `
-      + 'ZooKeeper does not copy between ensembles. Either let the applications create their nodes anew, or stop both ensembles, and copy '
-      + 'the snapshots and transaction logs in /bitnami/zookeeper/data/version-2 to the volumes of each new server.',
+      + 'ZooKeeper does not copy between ensembles. Either let the applications create their nodes anew, or stop both '
+      + 'ensembles, and copy the snapshots and transaction logs in /bitnami/zookeeper/data/version-2 to the volumes of '
+      + 'each new server.',
   };
 }
