@@ -55,12 +55,12 @@ ${requireSameServer(version, '$(sql -e \'SELECT VERSION()\')', user)}
   fi
 }
 
-# Without the accounts that the construct may add.
+# Without the accounts that the construct may add. It writes the hash of root's password in lower case.
 inventory() {
   sql -e "SELECT 'table', table_schema, table_name, table_type, engine, table_collation FROM information_schema.tables
       WHERE table_schema NOT IN ('information_schema', 'performance_schema', 'mysql', 'sys');
     SELECT 'routine', routine_schema, routine_name FROM information_schema.routines WHERE routine_schema != 'sys';
-    SELECT 'account', user, host, plugin, LEFT(SHA2(authentication_string, 256), 2) FROM mysql.user
+    SELECT 'account', user, host, plugin, LEFT(SHA2(UPPER(authentication_string), 256), 2) FROM mysql.user
       WHERE user NOT IN ('replicator', 'nobody', 'mysql', 'mysql.local');
     SHOW GLOBAL VARIABLES WHERE variable_name IN (${COMPARED.map((name) => `'${name}'`).join(', ')})" | LC_ALL=C sort
 }

@@ -21,7 +21,7 @@ export function mysqlClient({ program, image = program === 'mysql' ? 'mysql:9.7'
   const options = `--connect-timeout=2 --default-character-set=utf8mb4${certificates ? ` --ssl-ca=/certificates/ca.crt ${verify}` : ''}`;
   const sql = (user: string, statements: string, host = hosts[0], password = `${user}-pass`): string =>
     `MYSQL_PWD=${password} timeout 10 ${program} ${options} -h ${host} -u ${user} -NB -e "${statements}"`;
-  const accounts = "SELECT user, host, plugin, HEX(authentication_string) FROM mysql.user WHERE host != 'localhost' AND user != 'replicator' ORDER BY 1, 2";
+  const accounts = "SELECT user, host, plugin, HEX(UPPER(authentication_string)) FROM mysql.user WHERE host != 'localhost' AND user != 'replicator' ORDER BY 1, 2";
   // It is in the data folder of one server.
   const persisted = program === 'mysql' && hosts.length === 1 ? '; SET PERSIST max_connections = 222' : '';
   return {
