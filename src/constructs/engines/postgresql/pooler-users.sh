@@ -1,6 +1,6 @@
 #!/bin/sh
-# Keeps the auth_file of PgBouncer, which reads it again when it changes. It asks the API server, because a mounted
-# Secret lags by a minute or more, and the pooler has to know a login before the first application uses it.
+# Keeps the auth_file of PgBouncer, which pooler.sh reloads. It asks the API server, because a mounted Secret lags by a
+# minute or more, and the pooler has to know a login before the first application uses it.
 #
 # Variables: CONFIG_MAP (binaryData has the user of each key), SECRET (has the password of each key).
 # Values: token_folder, users_file.

@@ -1,11 +1,13 @@
 #!/bin/sh
-# Runs PgBouncer, and makes it read a renewed certificate.
+# Runs PgBouncer, and makes it read new logins and a renewed certificate. It reads both only on SIGHUP.
 #
 # Values: settings_file, users_file, certificate_file.
 
 set -eu
 trap 'exit 143' TERM INT
 until [ -e "$users_file" ]; do sleep 1 & wait "$!"; done
+files() { cksum "$users_file" "$certificate_file" 2> /dev/null || true; }
+loaded=$(files)
 pgbouncer "$settings_file" &
 server=$!
 
@@ -13,13 +15,11 @@ server=$!
 # wait for clients that never disconnect. https://www.pgbouncer.org/usage.html#signals
 trap 'sleep 5; kill -INT "$server"; wait "$server"; exit 0' TERM INT
 
-certificate() { cksum "$certificate_file" 2> /dev/null || true; }
-loaded=$(certificate)
 while kill -0 "$server" 2> /dev/null; do
-  if [ "$(certificate)" != "$loaded" ]; then
-    loaded=$(certificate)
+  sleep 1 & wait "$!"
+  if [ "$(files)" != "$loaded" ]; then
+    loaded=$(files)
     kill -HUP "$server"
   fi
-  sleep 2 & wait "$!"
 done
 wait "$server"
