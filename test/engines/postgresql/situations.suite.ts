@@ -175,8 +175,8 @@ test('with an archive, a new database can start from any moment of an old one', 
 
   await database.deploy({ archive }, { ...ALONE, name: 'again' });
   const recover = (name: string, time: string) => cluster.exec('again-0', 'postgresql', ['sh', '/etc/postgresql-configuration/recover.sh', name, time]);
-  expect(await recover('orders', '2001-01-01')).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no copy of orders from before 2001-01-01') });
-  expect(await recover('orders', moment)).toMatchObject({ stdout: expect.stringContaining(`goes on to ${moment}`), stderr: '' });
+  expect(await recover('orders', '2001-01-01')).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no base backup of orders from before 2001-01-01') });
+  expect(await recover('orders', moment)).toMatchObject({ stdout: expect.stringContaining(`recovers to ${moment}`), stderr: '' });
   await cluster.until('the recovery has finished', async () => (await database.execute(0, 'SELECT pg_is_in_recovery()', 'shop', 'again')).stdout === 'f\n');
   expect(await database.execute(0, 'SELECT * FROM t ORDER BY id', 'shop', 'again')).toMatchObject({ status: 0, stdout: '1\n2\n' });
   expect(await recover('orders', moment)).toMatchObject({ status: 1, stderr: expect.stringContaining('has data') });
@@ -199,7 +199,7 @@ test.each([['without a moment', []], ['to a moment after the last commit', ['now
 
   await database.deploy({ archive }, { ...ALONE, name: 'again' });
   const { stdout } = await cluster.exec('again-0', 'postgresql', ['sh', '/etc/postgresql-configuration/recover.sh', 'orders', ...moment]);
-  expect(stdout).toMatch(/goes on to the end of the archive, whose last transaction ended at \d{4}-/);
+  expect(stdout).toMatch(/recovers to the end of the archive, whose last transaction ended at \d{4}-/);
   await cluster.until('the recovery has finished', async () => (await database.execute(0, 'SELECT pg_is_in_recovery()', 'shop', 'again')).stdout === 'f\n');
   expect(await database.execute(0, 'SELECT * FROM t ORDER BY id', 'shop', 'again')).toEqual({ status: 0, stdout: '1\n2\n', stderr: '' });
 });

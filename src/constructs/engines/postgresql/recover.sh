@@ -21,7 +21,7 @@ base=$(for each in "$(dirname "$ARCHIVE")/$1"/*/base-*; do echo "$(basename "$ea
   if [ -d "$path" ] && [ "$(printf '%s\n' "$name" "base-$until" | LC_ALL=C sort | head -n 1)" = "$name" ]; then echo "$path"; fi
 done | tail -n 1)
 if [ -z "$base" ]; then
-  echo "There is no copy of $1 from before ${2:-now}." >&2
+  echo "There is no base backup of $1 from before ${2:-now}." >&2
   exit 1
 fi
 
@@ -42,5 +42,6 @@ chmod -R go-rwx "$PGDATA.taken"
 touch "$PGDATA.taken/recovery.signal"
 printf '%s\n' "$(dirname "$base")" "$target_time" > "$PGDATA.moment"
 mv "$PGDATA.taken" "$PGDATA.copy"
-echo "$POD_NAME starts with it now, and goes on to $target."
-if [ ! -e "$PGDATA.closed" ]; then pg_ctl stop -D "$PGDATA" -m fast > /dev/null; fi
+echo "$POD_NAME now restarts, and recovers to $target."
+# Do not wait: the container ends with the server, which would kill this script, and kubectl would report exit code 137.
+if [ ! -e "$PGDATA.closed" ]; then pg_ctl stop -D "$PGDATA" -m fast --no-wait > /dev/null; fi
