@@ -211,7 +211,7 @@ export class StatefulDatabase extends Construct {
   }
 
   /**
-   * Accepts a finding of the prover. It stays in every report, with the reason, but does not fail the run.
+   * Accepts a finding of `prove`. It stays in every report, with the reason, but does not fail the run.
    *
    * @param rule the id of the rule, such as `order/update`
    * @param reason why the finding is acceptable here, at least 10 characters on one line

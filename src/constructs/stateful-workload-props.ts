@@ -203,7 +203,7 @@ export interface StatefulWorkloadProps extends kplus.AbstractPodProps {
   readonly disruptionBudget?: DisruptionBudget;
 
   /**
-   * The pods that a replica needs in order to become ready. It is information for the prover and changes nothing in the
+   * The pods that a replica needs in order to become ready. It is information for `prove` and changes nothing in the
    * cluster.
    *
    * @default - derived from the images and their probes

@@ -290,7 +290,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   /**
-   * Accepts a finding of the prover, or an error that would end the synthesis. It stays in every report, with the
+   * Accepts a finding of `prove`, or an error that would end the synthesis. It stays in every report, with the
    * reason, but does not fail the run.
    *
    * @param rule the id of the rule, such as `order/update`

@@ -254,7 +254,7 @@ export class Engine {
 
   /**
    * Any other server that runs in one container with one claim. Take care with `readinessModel`: it decides whether the
-   * servers start together or one by one, and the prover uses it to check that they can start.
+   * servers start together or one by one, and `prove` uses it to check that they can start.
    *
    * ```ts
    * Engine.custom({

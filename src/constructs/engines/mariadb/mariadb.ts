@@ -171,7 +171,7 @@ export class Mariadb extends SharedEngine {
       // The system user `mysql`, which needs no password within the pod.
       wsrep_sst_auth: 'mysql:',
       ...providerOptions(request),
-      // The Service spreads connections over all servers, so a read has to wait for the writes that were answered.
+      // The Service spreads connections over all servers, so a read has to wait for acknowledged writes.
       wsrep_sync_wait: '1',
       binlog_format: 'ROW',
       innodb_autoinc_lock_mode: '2',

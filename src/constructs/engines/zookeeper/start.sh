@@ -50,7 +50,7 @@ if [ -n "$others" ] && has_data; then
   trap 'exit 143' TERM
   await_own_name "$(printf '%s\n' "$@" | sed -n "s/^server.$ZOO_MY_ID=\([^:]*\).*/\1/p")"
 fi
-# A founder that never got data has answered no write, so its vote is safe.
+# A founder that never got data has acknowledged no write, so its vote is safe.
 founder=$data/version-2/founder
 if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
 is_founder=yes
