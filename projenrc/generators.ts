@@ -79,8 +79,8 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
   {
     name: 'record',
     files: () => {
-      const { ENGINES_PAGE, enginesPage, startedCode } = load<typeof import('./record-tables')>('./record-tables');
-      return { [ENGINES_PAGE]: enginesPage(), 'src/images/started.ts': startedCode() };
+      const { recordPages, startedCode } = load<typeof import('./record-tables')>('./record-tables');
+      return { ...recordPages(), 'src/images/started.ts': startedCode() };
     },
   },
   { name: 'manual', files: () => load<typeof import('./manual')>('./manual').manualPages() },

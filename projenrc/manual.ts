@@ -31,15 +31,18 @@ function commandsTable(): string {
   return table(['command', 'what it does'], rows);
 }
 
-/** Commands that declare an option with the same help share a row. */
-function optionsTable(): string {
+/** One table for the options that several commands share, and one for those of each command alone. */
+function optionsTables(): string {
   const all = commands().flatMap((command) =>
     command.options.map(({ flags, description }) => ({ flags, description, name: command.name() })));
   const rows = all.map(({ flags, description }) => {
     const names = all.filter((each) => each.flags === flags && each.description === description).map(({ name }) => name);
     return [code(flags), names.join(', '), description];
   });
-  return table(['option', 'commands', 'meaning'], [...new Map(rows.map((row) => [row.join(), row])).values()]);
+  const shared = [...new Map(rows.filter(([, names]) => names.includes(',')).map((row) => [row.join(), row])).values()];
+  const own = [...new Set(all.map(({ name }) => name))].map((name) => table([`option of ${code(name)}`, 'meaning'],
+    rows.filter(([, names]) => names === name).map(([flags, , description]) => [flags, description])));
+  return [table(['option', 'commands', 'meaning'], shared), ...own.filter((text) => text.includes('`--'))].join('\n\n');
 }
 
 function settingsTable(): string {
@@ -67,7 +70,7 @@ function rulesTable(): string {
 
 const TABLES: Readonly<Record<string, () => string>> = {
   commands: commandsTable,
-  options: optionsTable,
+  options: optionsTables,
   settings: settingsTable,
   scenarios: scenariosTable,
   rules: rulesTable,

@@ -1,11 +1,13 @@
 import { existsSync, readdirSync } from 'fs';
 import { join } from 'path';
 import { read, ROOT } from './files';
+import type { Files } from './generators';
 import { appliesTo, DISASTERS } from '../test/disasters/suite';
 import type { Target } from '../test/disasters/target';
 import { recordedRuns, type Run } from '../test/nodes/record';
 
-export const ENGINES_PAGE = 'docs/reference/engines.md';
+/** The whole record, and its summary in the manual. */
+const PAGES = ['test/engines/README.md', 'docs/reference/engines.md'];
 
 const NOT_RUN = 'not run';
 const RESTARTS = ['rolling restart', 'update from an earlier release', 'kill -9 of the leader', 'kill -9 of all'];
@@ -41,7 +43,13 @@ function tablesOf(runs: readonly Run[]): { readonly [name: string]: string } {
   const disasters = table(['disaster', ...tried.map(({ server }) => server)], tried.length === 0 ? [] : DISASTERS.map(disaster =>
     [disaster.name, ...tried.map(target => appliesTo(target, disaster) ? cellOf(of('disasters', target.server, disaster.name)) : '')]));
   const illegal = (some: readonly Run[], key: 'swaps' | 'reads'): number => some.filter(run => run[key] === 'Illegal').length;
+  // The runs of `anomalies` are meant to lose writes.
+  const judged = runs.filter(run => run.table !== 'anomalies');
   return {
+    summary: table(['server', 'runs that passed', 'writes acknowledged', 'lost'], distinct(judged.map(({ server }) => server)).sort().map((server) => {
+      const own = judged.filter(run => run.server === server);
+      return [server, `${own.filter(({ error }) => error === undefined).length} of ${own.length}`, sum(own, 'answered'), sum(own, 'lost')];
+    })),
     restarts: table(['server', ...RESTARTS, 'other events', 'writes acknowledged', 'lost'], servers('restarts').map((server) => {
       const own = of('restarts', server);
       const others = cellOf(own.filter(({ event }) => !RESTARTS.includes(event)).map(run => ({ ...run, pause: undefined })));
@@ -76,10 +84,13 @@ function conditionsOf(runs: readonly Run[]): string {
     + `${loads[0]} to ${loads.at(-1)}, and ${loads[Math.floor(loads.length / 2)]} in the median.`;
 }
 
-/** The page, with the text between each `<!-- record: NAME -->` and the next `<!-- end -->` made from the record. */
-export function enginesPage(): string {
+/** The pages, with the text between each `<!-- record: NAME -->` and the next `<!-- end -->` made from the record. */
+export function recordPages(): Files {
   const tables = tablesOf(recordedRuns());
-  return read(ENGINES_PAGE).replace(/(<!-- record: (\w+) -->)[^]*?(<!-- end -->)/g, (_, start, name, end) => `${start}\n${tables[name]}\n${end}`);
+  return Object.fromEntries(PAGES.map(path => [
+    path,
+    read(path).replace(/(<!-- record: (\w+) -->)[^]*?(<!-- end -->)/g, (_, start, name, end) => `${start}\n${tables[name]}\n${end}`),
+  ]));
 }
 
 /** src/images/started.ts */

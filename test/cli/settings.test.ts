@@ -8,6 +8,7 @@ import { settingsIn } from '../../src/cli/settings/fields';
 import { MistakesError } from '../../src/prove';
 import type { Cell, RefutedByReading } from '../../src/prove/report';
 import { judgedCell } from '../../src/prove/verdict/accept';
+import { snippet } from '../docs/manual';
 import { SET, changed } from '../plan/manifests';
 
 const ROOT = join(__dirname, '../..');
@@ -151,8 +152,7 @@ describe('the schema for editors', () => {
   });
 
   test('accepts the example of the docs, which the reader takes too', () => {
-    const page = readFileSync(join(ROOT, 'docs/reference/command-line.md'), 'utf8');
-    const [, example] = /```yaml cdk8s-stateful\.yaml\n([^]*?)```/.exec(page)!;
+    const example = snippet('reference/command-line', 'cdk8s-stateful.yaml');
     expect(mistakes(example)).toEqual([]);
     validate(load(example));
     expect(validate.errors).toBeNull();

@@ -12,7 +12,7 @@ export interface Scene {
 }
 
 export interface Disaster {
-  /** Its row in docs/reference/engines.md. */
+  /** Its row in test/engines/README.md. */
   readonly name: string;
   readonly cause: (scene: Scene) => Promise<void>;
   /** Whether it needs a new database, as it is now, with the first of `target.versions`, or from the last release. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { blocksOf } from './page';
+import { snippets } from './manual';
 import { LIVE_INPUT } from '../../src/adopt/leftovers';
 import { renderedText } from '../adopt/releases';
 import { web } from '../adopt/releases/surroundings';
@@ -16,9 +16,9 @@ test('the page has the command that prints all live objects that adopt reads', (
 test('the page quotes the program and the steps of a release that the bench takes over', () => {
   const input = `${renderedText('postgresql-default')}---\n${JSON.stringify(web('shop/web:1', 'shop-postgresql', 'postgres-password'))}`;
   const { out } = runCli(['adopt', '--out', folder()], undefined, { stdin: () => Buffer.from(input) });
-  const quotes = blocksOf(page).filter(({ language }) => language === 'typescript' || language === 'text');
+  const quotes = [...snippets('how-to/adopt-a-set', 'typescript'), ...snippets('how-to/adopt-a-set', 'text')];
   expect(quotes).toHaveLength(2);
-  for (const { language, text } of quotes) {
-    expect(language === 'text' ? out : readFileSync(join(folder(), 'main.ts'), 'utf8')).toContain(text.trim());
+  for (const { kind, text } of quotes) {
+    expect(kind === 'text' ? out : readFileSync(join(folder(), 'main.ts'), 'utf8')).toContain(text.trim());
   }
 });

@@ -1,12 +1,9 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
-import { blocksOf } from './page';
+import { snippet, textOf } from './manual';
 import { readClusterProfile } from '../../src/environment/profile';
 
 /** Goal: the page on cluster profiles has a valid example, and every field. */
-const reference = readFileSync(join(__dirname, '../../docs/reference/cluster-profile.md'), 'utf8');
-
-const profile = blocksOf(reference).find(({ name }) => name === 'profile')!.text;
+const reference = textOf('reference/cluster-profile');
+const profile = snippet('reference/cluster-profile', 'profile');
 
 test('the profile in the reference is valid', () => {
   expect(readClusterProfile({ path: 'cluster.yaml', bytes: new TextEncoder().encode(profile) })).toHaveProperty('profile');

@@ -1,32 +1,42 @@
-import { readFileSync, symlinkSync, writeFileSync } from 'fs';
+/** Goal: our commands print what the pages show. commands.suite.ts has the slow ones, and those of other programs. */
+import { execSync } from 'child_process';
+import { cpSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { blocksOf, commandsOf, shows } from './page';
+import { ROOT, snippet, snippets } from './manual';
+import { shows } from './page';
+import { sampleRepository, wordsOf } from './repository';
 import { CORE } from '../../src/cli/core';
+import { loginsIn } from '../../src/input/fetch/credentials';
 import { runCli, temporaryFolder } from '../cli/fake';
 
-/**
- * Goal: our commands on these pages run beside the examples of a clone, and print what the page shows. The suites
- * `tla`, `spin` and `smt` run the other checkers.
- */
-const ROOT = join(__dirname, '../..');
 const folder = temporaryFolder();
 const before = process.cwd();
 afterEach(() => process.chdir(before));
 
-test.each([
-  ['how-to/check-a-proof.md', '## Keep a certificate', 5],
-  ['how-to/prove-a-repository.md', '### Several machines', 3],
-  ['reference/cluster-profile.md', '# Describe your cluster', 1],
-])('%s, from "%s" on', (path, heading, count) => {
-  const [, text] = readFileSync(join(ROOT, 'docs', path), 'utf8').split(heading);
+test('the small cluster of the page refutes an example', () => {
   process.chdir(folder());
   symlinkSync(join(ROOT, 'examples'), 'examples');
-  for (const block of blocksOf(text).filter(({ name }) => name.endsWith('.yaml'))) writeFileSync(block.name, block.text);
-  const commands = commandsOf(text).filter(({ command }) => command.startsWith('npx cdk8s-stateful '));
-  for (const { command, output } of commands) {
-    const { out, error, exitCode } = runCli(command.split(' ').slice(2), CORE);
-    expect({ command, error, isJudged: exitCode < 2 }).toEqual({ command, error: '', isJudged: true });
-    if (output !== '' && !shows(output, out)) expect(out).toBe(output);
+  writeFileSync('cluster.yaml', snippet('reference/cluster-profile', 'cluster.yaml'));
+  for (const { text, output } of snippets('reference/cluster-profile', 'console')) {
+    const { out } = runCli(wordsOf(text).slice(2), CORE);
+    if (!shows(output, out)) expect(out).toBe(output);
   }
-  expect(commands).toHaveLength(count);
+});
+
+test('each `plan` and `explain` in a sentence succeeds, with the settings that allow downloads', () => {
+  process.chdir(sampleRepository(folder()));
+  writeFileSync('cdk8s-stateful.yaml', snippet('reference/tools', 'cdk8s-stateful.yaml'));
+  writeFileSync('cluster.yaml', snippet('reference/cluster-profile', 'profile'));
+  for (const { text } of [...snippets('', 'inline', 'plan '), ...snippets('', 'inline', 'explain ')]) {
+    // Only for the commands that name them: the others would find the set twice.
+    if (text.includes('live.yaml')) cpSync('apps/db.yaml', 'live.yaml');
+    if (text.includes(' dist')) cpSync('apps', 'dist', { recursive: true });
+    expect({ text, ...runCli(wordsOf(text), CORE) }).toMatchObject({ text, error: '', exitCode: 0 });
+    for (const path of ['live.yaml', 'dist']) rmSync(path, { recursive: true, force: true });
+  }
+});
+
+test('the variable for logins has one for each host', () => {
+  const value = execSync(`${snippet('reference/tools', 'export ')}printenv CDK8S_STATEFUL_CREDENTIALS`, { encoding: 'utf8' });
+  expect(loginsIn(value)).toHaveLength(2);
 });

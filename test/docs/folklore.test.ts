@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { wholePage } from './manual';
 import { blocksOf, commandsOf, shows } from './page';
 import { CORE } from '../../src/cli/core';
 import { runCli } from '../cli/fake';
@@ -11,7 +12,7 @@ import { runCli } from '../cli/fake';
  */
 const ROOT = join(__dirname, '../..');
 const PAGE = join(ROOT, 'docs/explanation/folklore.md');
-const page = readFileSync(PAGE, 'utf8');
+const page = wholePage('explanation/folklore');
 
 function printed(command: string): string {
   const folder = process.cwd();

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { snippets } from './manual';
 import { blocksOf, changed, commandsOf, excerpt, manifestsOf, shows } from './page';
 import { CORE } from '../../src/cli/core';
 import type { Severity } from '../../src/manifest/diagnostic';
@@ -85,6 +86,14 @@ const alsoReportedAs = (page: string): string[] => [...page.matchAll(/also repor
 test('every rule has a page, and every page a rule', () => {
   const names = GUARANTEES.map(({ id }) => `${id.replace('/', '-')}.md`);
   expect(readdirSync(FOLDER).sort()).toEqual([...names, 'README.md'].sort());
+});
+
+test('each block of these pages is a manifest that the tests below prove, or one that a command reads', () => {
+  const commands = snippets('reference/guarantees/', 'console');
+  const unread = [...snippets('reference/guarantees/', 'yaml'), ...snippets('reference/guarantees/', 'diff')]
+    .filter(({ name }) => !['broken', 'fixed', 'near-miss', 'sound'].includes(name))
+    .filter(({ page, name }) => !commands.some((each) => each.page === page && each.text.includes(`${name}.yaml`)));
+  expect(unread).toEqual([]);
 });
 
 describe.each(broken)('$id', ({ id, page }) => {

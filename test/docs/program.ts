@@ -1,4 +1,7 @@
+import * as cdk8s from 'cdk8s';
 import * as ts from 'typescript';
+import * as library from '../../src';
+import * as kplus from '../../src/constructs/kplus';
 
 const SOURCES: { readonly [name: string]: string } = { 'cdk8s-stateful': '../../src', 'cdk8s-stateful/jest': '../../src/jest' };
 
@@ -13,4 +16,12 @@ export function runProgram(program: string, given: object = {}): void {
   expect(diagnostics!.map(({ messageText }) => messageText)).toEqual([]);
   const modules = (name: string) => jest.requireActual(SOURCES[name] ?? name);
   new Function('require', 'exports', 'given', `with (given) {\n${outputText}\n}`)(modules, {}, given);
+}
+
+/** The objects of a program without imports. It gets the names that the pages take for granted. */
+export function synthesized(program: string, namespace = 'shop'): any[] {
+  const chart = new cdk8s.Chart(new cdk8s.App(), 'shop', { namespace });
+  const backups = kplus.PersistentVolumeClaim.fromClaimName(chart, 'claim', 'backups');
+  runProgram(program, { ...cdk8s, ...kplus, ...library, chart, backups });
+  return chart.toJson();
 }

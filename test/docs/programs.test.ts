@@ -1,73 +1,67 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
-import { tmpdir } from 'os';
+/** Goal: each TypeScript block of the README and the docs runs, and the API server accepts what it synthesizes. */
+import { mkdirSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import * as cdk8s from 'cdk8s';
-import { blocksOf } from './page';
-import { runProgram } from './program';
-import * as library from '../../src';
-import * as kplus from '../../src/constructs/kplus';
+import { snippet, snippets } from './manual';
+import { changed } from './page';
+import { runProgram, synthesized } from './program';
+import { temporaryFolder } from '../cli/fake';
 import { refusals } from '../constructs/support';
+import { planOf } from '../plan/manifests';
 
-/** Goal: each TypeScript block of the README and the docs runs, and the API server accepts what it synthesizes. */
-const ROOT = join(__dirname, '../..');
-const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+/** An indented block is a quote, which adopt.test.ts compares with the program of `adopt`. */
+const BLOCKS = snippets('', 'typescript').filter(({ text }) => !text.startsWith(' '));
 
-/** These have tests of their own, which run their programs. */
-const ELSEWHERE = ['docs/tutorials/first-database.md', 'docs/how-to/write-a-workload.md', 'docs/how-to/review-a-change.md'];
-const TESTS = 'docs/how-to/prove-in-tests.md';
+/** A block continues the one before, unless it names an engine. */
+const PROGRAMS = BLOCKS.reduce<{ page: string; text: string }[]>((programs, { page, text }) => {
+  const last = programs.at(-1);
+  return last?.page === page && !text.includes('engine: ')
+    ? [...programs.slice(0, -1), { page, text: `${last.text}${text}` }]
+    : [...programs, { page, text }];
+}, []);
+const isTest = ({ text }: { text: string }): boolean => /^test\(/m.test(text);
 
-const blocksIn = (page: string): string[] => blocksOf(read(page)).filter(({ language }) => language === 'typescript').map(({ text }) => text);
-
-/** A block that creates a database begins a program. Other blocks continue the one before. */
-const programsOf = (page: string): string[] => blocksIn(page).reduce<string[]>((programs, text) =>
-  text.includes('new StatefulDatabase(') ? [...programs, text] : [...programs.slice(0, -1), `${programs.at(-1) ?? ''}${text}`], []);
-
-const PROGRAMS = ['README.md', ...readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }).map((path) => `docs/${path}`)]
-  .filter((page) => page.endsWith('.md') && ![...ELSEWHERE, TESTS].includes(page))
-  .flatMap((page) => programsOf(page).map((text, index) => ({ page, number: index + 1, text })));
-
+const folder = temporaryFolder();
 const before = process.cwd();
-beforeEach(() => process.chdir(mkdtempSync(join(tmpdir(), 'program-'))));
-afterEach(() => {
-  const folder = process.cwd();
-  process.chdir(before);
-  rmSync(folder, { recursive: true });
-});
+beforeEach(() => process.chdir(folder()));
+afterEach(() => process.chdir(before));
 
-/** The objects that a program writes. One without imports gets the names that the pages take for granted. */
-function synthesized(text: string): any[] {
-  if (text.startsWith('import ')) {
-    runProgram(text);
-    return readdirSync('dist').flatMap((file) => cdk8s.Yaml.load(join('dist', file)));
-  }
-  const chart = new cdk8s.Chart(new cdk8s.App(), 'shop', { namespace: 'shop' });
-  const [backups, logs] = ['backups', 'logs'].map((name) => kplus.PersistentVolumeClaim.fromClaimName(chart, `claim-${name}`, name));
-  runProgram(text, { ...cdk8s, ...kplus, ...library, chart, backups, logs });
-  return chart.toJson();
+function objectsOf(text: string): any[] {
+  if (!text.startsWith('import ')) return synthesized(text);
+  // workload.test.ts has that proof.
+  runProgram(text.replace('Proof.inSynth(app);', ''));
+  return readdirSync('dist').flatMap((file) => cdk8s.Yaml.load(join('dist', file)));
 }
 
-test.each(PROGRAMS)('program $number of $page', ({ text }) => {
-  const objects = synthesized(text);
+test.each(PROGRAMS.filter((each) => !isTest(each)))('program %# of $page', ({ page, text }) => {
+  const objects = objectsOf(text);
   expect(objects.map(({ kind }) => kind)).toContain('StatefulSet');
   expect(refusals('1.34', objects)).toEqual([]);
+  if (page.startsWith('reference/engines/') && !text.includes('failover')) {
+    // Only the clients can reach the servers.
+    expect(objects.find(({ kind }) => kind === 'NetworkPolicy').spec.ingress.filter(({ from }: any) => !from)).toEqual([]);
+  }
 });
 
-/** Runs the tests of a page at once. Their snapshots are returned instead of stored. */
-function runTests(text: string, given: object): { names: string[]; snapshots: unknown[] } {
+test.each([
+  ['a larger volume', snippet('how-to/grow-claims', '-  storage'), /20Gi/],
+  ['the next major version', snippet('reference/engines/postgresql', '-  engine'), /postgres:18/],
+])('`plan` accepts the edit for %s', (_, diff, written) => {
+  const { text } = PROGRAMS.find(({ page }) => page === 'reference/engines/postgresql')!;
+  const [old, next] = [text, changed(text, diff)].map((program) => cdk8s.Yaml.stringify(...synthesized(program)));
+  expect(next).toMatch(written);
+  expect(planOf(old, next).exitCode).toBe(0);
+});
+
+test.each(PROGRAMS.filter(isTest))('the tests of $page pass', ({ text }) => {
   const [names, snapshots]: [string[], unknown[]] = [[], []];
-  runProgram(text, {
-    ...given,
+  mkdirSync('dist');
+  // Runs the tests at once, and keeps their snapshots here.
+  runProgram(text.replace(/^test\(/m, 'release(chart);\n$&'), {
+    release: (chart: cdk8s.Chart) => writeFileSync('dist/released.k8s.yaml', cdk8s.Yaml.stringify(...chart.toJson())),
     test: (name: string, body: () => void) => (names.push(name), body()),
     expect: Object.assign((value: unknown) => ({ ...expect(value), toMatchSnapshot: () => snapshots.push(value) }), expect),
   });
-  return { names, snapshots };
-}
-
-test(`the tests of ${TESTS} pass`, () => {
-  const [text] = blocksIn(TESTS);
-  mkdirSync('dist');
-  const release = (chart: cdk8s.Chart) => writeFileSync('dist/released.k8s.yaml', cdk8s.Yaml.stringify(...chart.toJson()));
-  const { names, snapshots } = runTests(text.replace(/^test\(/m, 'release(chart);\n$&'), { release });
   expect(names).toHaveLength(5);
   expect(snapshots).toEqual([expect.any(Array), expect.stringContaining('orders-2')]);
 });

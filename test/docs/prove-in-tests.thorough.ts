@@ -1,13 +1,11 @@
-import { readFileSync } from 'fs';
 import { join } from 'path';
 import ts from 'typescript';
-import { blocksOf } from './page';
+import { snippet } from './manual';
 
 const ROOT = join(__dirname, '../..');
 
 test('the example of tests compiles with the options that its page names', () => {
-  const blocks = blocksOf(readFileSync(join(ROOT, 'docs/how-to/prove-in-tests.md'), 'utf8'));
-  const { compilerOptions } = JSON.parse(blocks.find(({ name }) => name === 'tsconfig.json')!.text);
+  const { compilerOptions } = JSON.parse(snippet('how-to/prove-in-tests', 'tsconfig.json'));
   const { options } = ts.convertCompilerOptionsFromJson({
     ...compilerOptions,
     strict: true,
@@ -19,7 +17,7 @@ test('the example of tests compiles with the options that its page names', () =>
   const file = join(ROOT, 'test', 'example.ts');
   const host = ts.createCompilerHost(options);
   const { readFile } = host;
-  host.readFile = (name) => name === file ? blocks.find(({ language }) => language === 'typescript')!.text : readFile(name);
+  host.readFile = (name) => name === file ? snippet('how-to/prove-in-tests', 'import ') : readFile(name);
   const program = ts.createProgram([file], { ...options, pathsBasePath: ROOT }, host);
   const errors = program.getSemanticDiagnostics(program.getSourceFile(file));
   expect(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))).toEqual([]);

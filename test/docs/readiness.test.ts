@@ -1,12 +1,11 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
+import { snippets, textOf } from './manual';
 import { ENGINES } from '../../src/images';
 import { isImageOf } from '../../src/images/reference';
 import { READINESS_MODELS, readinessOf } from '../../src/subject/readiness';
 import { admittedBy } from '../prove/manifests';
 
 /** Goal: the table has the model that the prover infers from each probe. Method: put each probe into a manifest. */
-const page = readFileSync(join(__dirname, '../../docs/reference/readiness.md'), 'utf8');
+const page = textOf('reference/readiness');
 
 const cellsOf = (line: string): string[] => line.replace(/\\\|/g, '\0').split('|').slice(1, -1).map((cell) => cell.replace(/\0/g, '|').trim());
 const codes = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, code]) => code);
@@ -38,6 +37,10 @@ const cases = rows.flatMap(([image, ...cells]) => codes(image.split(',').slice(0
   codes(cell).map((code) => ({ name, code, model: codes(columns[column])[0] })))));
 
 test.each(cases)('$name with $code is $model', ({ name, code, model }) => expect(inferred(name, code)).toBe(model));
+
+test('each command of the page is one of these probes', () => {
+  expect(cases.map(({ code }) => code)).toEqual(expect.arrayContaining(snippets('reference/readiness', 'inline').map(({ text }) => text)));
+});
 
 test('the page has all models and all engines', () => {
   expect(models.slice(2).map(([name]) => codes(name)[0])).toEqual(READINESS_MODELS);

@@ -1,12 +1,13 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
+import { wholePage } from './manual';
 import { blocksOf, changed, commandsOf, shows } from './page';
 import { runProgram } from './program';
 import { CORE } from '../../src/cli/core';
 import { runCli } from '../cli/fake';
 
-const PAGE = readFileSync(join(__dirname, '../../docs/tutorials/first-database.md'), 'utf8');
+const PAGE = wholePage('tutorials/first-database');
 
 /** The titles of the sections, in order. */
 export const SECTIONS = [...PAGE.matchAll(/^## (.*)/gm)].map(([, title]) => title);

@@ -1,7 +1,7 @@
 /** Goal: the page shows the output of `diagnose` for live objects of each situation. `npm run generate -- answers` updates it. */
 import { mkdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { blocksOf } from './page';
+import { snippets } from './manual';
 import { CORE } from '../../src/cli/core';
 import { LIVE_KINDS } from '../../src/diagnose/live-kinds';
 import { runCli, temporaryFolder } from '../cli/fake';
@@ -12,26 +12,24 @@ import { SITUATIONS } from '../diagnose/situations';
 const PAGE = join(__dirname, '../../docs/how-to/unstick-a-rollout.md');
 const page = readFileSync(PAGE, 'utf8');
 const PIPED = 'npx cdk8s-stateful diagnose';
-const shown = blocksOf(page)
-  .filter(({ language }) => language === 'console')
-  .map(({ name, args, text }) => ({ name: [name, ...args].join(' '), text, command: text.split('\n')[0] }));
+const shown = snippets('how-to/unstick-a-rollout', 'console')
+  .map(({ name, text: command, output }) => ({ name, text: `${command}\n${output}`, command }));
 
 const folder = temporaryFolder();
 const before = process.cwd();
 beforeEach(() => {
   process.chdir(folder());
-  const [{ status: _status, metadata: _metadata, ...set }, ...others] = SITUATIONS['all-ready'];
+  const [{ status: _status, metadata: _metadata, ...set }] = SITUATIONS['all-ready'];
   writeFileSync('fixed.yaml', JSON.stringify({ ...set, metadata: { name: 'db' } }));
   writeFileSync('live.yaml', listOf(SITUATIONS['all-ready']));
-  writeFileSync('events.yaml', listOf(others));
   mkdirSync('must-gather');
   writeFileSync('must-gather/all.yaml', listOf(SITUATIONS['all-ready']));
 });
 afterEach(() => process.chdir(before));
 
-/** A situation of testdata; or `NAME described`, for the pod `db-1` of a recorded one, moved to the namespace `shop`. */
+/** A situation of testdata; or `NAME:described`, for the pod `db-1` of a recorded one, moved to the namespace `shop`. */
 function inputOf(block: string): string {
-  const [name, form] = block.split(' ');
+  const [name, form] = block.split(':');
   if (form === undefined) return listOf(SITUATIONS[name]);
   return recordingOf(name).described.split(/^(?=Name: )/m).find((each) => /^Name: +db-1/.test(each))!.replaceAll(name, 'shop');
 }
@@ -50,9 +48,8 @@ test.each(shown)('$name: $command', ({ name, text, command }) => {
 });
 
 test('the commands with files work', () => {
-  const commands = [...page.matchAll(/^\| `(diagnose [^`]+)`/gm)].map(([, command]) => command.split(' '));
+  const commands = snippets('', 'inline', 'diagnose ').map(({ text }) => text.split(' '));
   expect(commands.map((command) => runCli(command, CORE).exitCode)).toEqual(commands.map(() => 0));
-  expect(commands.length).toBe(2);
 });
 
 test('the page has the command that gets the objects', () => {

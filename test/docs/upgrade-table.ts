@@ -1,5 +1,4 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
+import { textOf } from './manual';
 import { prove } from '../../src/prove';
 import type { RunOptions } from '../../src/prove';
 import { EXPLORER, type Explorer } from '../../src/prove/question/explorer';
@@ -7,7 +6,7 @@ import { shapeText } from '../../src/prove/question/shape';
 import type { Outcome } from '../../src/prove/search';
 import { read, web } from '../prove/manifests';
 
-/** A row of the table in docs/reference/command-line.md: an answer that changes with a minor version of Kubernetes. */
+/** A row of the table in docs/reference/guarantees/README.md: an answer that changes with a minor version of Kubernetes. */
 export interface Row {
   readonly minor: number;
   readonly spec: string;
@@ -17,7 +16,7 @@ export interface Row {
   readonly then: string;
 }
 
-const page = readFileSync(join(__dirname, '..', '..', 'docs', 'reference', 'command-line.md'), 'utf8');
+const page = textOf('reference/guarantees/README');
 const code = (cell: string): string[] => [...cell.matchAll(/`([^`]+)`/g)].map(([, text]) => text);
 
 export const ROWS: readonly Row[] = [...page.matchAll(/^\| 1\.(\d+) \| (.+?) \| `(.+?)` \| `(.+?)` \| (.+?) \| (.+?) \| .+ \|$/gm)]

@@ -9,7 +9,7 @@ import { text } from '../../src/report/text';
 import { refusals } from '../constructs/support';
 
 const page = readFileSync(join(__dirname, '..', '..', 'docs', 'how-to', 'write-a-workload.md'), 'utf8');
-const [program] = blocksOf(page).filter(({ language }) => language === 'typescript').map((block) => block.text);
+const program = blocksOf(page).find(({ language }) => language === 'typescript')!.text.replace('app.synth();', '');
 
 /** Runs the program of the page against the sources. */
 function appOf(source: string): App {

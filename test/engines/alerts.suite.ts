@@ -1,14 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
 import { installed } from './shared/servers';
-import { blocksOf } from '../docs/page';
+import { snippet } from '../docs/manual';
 
 /** Tests the alerts of docs/how-to/run-a-database.md with the rule tester of Prometheus. */
-const PAGE = readFileSync(join(__dirname, '../../docs/how-to/run-a-database.md'), 'utf8');
-const { spec: RULES } = load(blocksOf(PAGE).find(({ name }) => name === 'alerts')!.text) as any;
+const { spec: RULES } = load(snippet('how-to/run-a-database', 'alerts')) as any;
 
 /** The time of the check, in minutes since 1970. Each series is constant until then. */
 const NOW = 27 * 60;

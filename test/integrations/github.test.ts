@@ -4,6 +4,7 @@ import type { AddressInfo } from 'net';
 import { join } from 'path';
 import { load } from 'js-yaml';
 import { ROOT, scratchRepository } from './scratch';
+import { snippet } from '../docs/manual';
 import { SET, changed } from '../plan/manifests';
 
 const { folder, repository, program, git, runScript, mergeAfterOthers, remove } = scratchRepository();
@@ -65,7 +66,8 @@ test('a pull request gets one comment, which later runs update', async () => {
   git('switch', '-qc', 'update');
   writeFileSync(join(repository, 'apps/db.yaml'), changed(SET, '10Gi', '20Gi'));
   git('commit', '-qam', 'Grow the volumes');
-  const refused = await runStep();
+  const { jobs } = load(snippet('how-to/review-a-change', '.github/workflows/stateful.yml')) as any;
+  const refused = await runStep(jobs.check.steps.at(-1).with);
   expect(refused.status).toBe(1);
   expect(refused.log).toMatch(/^::error file=apps\/db\.yaml,line=\d+,col=\d+,title=db%3A plan\/rejected::/m);
   expect(refused.summary).toMatch(/\*\*REJECTED\*\*[^]*What these StatefulSets guarantee/);

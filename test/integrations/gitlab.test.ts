@@ -3,6 +3,7 @@ import { cpSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { load } from 'js-yaml';
 import { ROOT, scratchRepository } from './scratch';
+import { snippet } from '../docs/manual';
 import { SET, changed } from '../plan/manifests';
 
 const { folder, repository, program, git, runScript, mergeAfterOthers, remove } = scratchRepository();
@@ -53,7 +54,9 @@ test('something that is not judged is a notice, unless the job is strict', async
   expect((await runJob({ ...variables, STATEFUL_STRICT: 'true' })).status).toBe(3);
 });
 
-test('STATEFUL_FETCH lets plan fetch', async () => {
-  const { log } = await runJob({ STATEFUL_COMMAND: 'echo', STATEFUL_FETCH: 'true', CI_MERGE_REQUEST_TARGET_BRANCH_SHA: 'main' });
+test('the job of the guide lets plan fetch', async () => {
+  const { 'include': { remote }, 'stateful-sets': { variables } } = load(snippet('how-to/review-a-change', '.gitlab-ci.yml')) as any;
+  expect(remote).toMatch(/\/integrations\/gitlab\.yml$/);
+  const { log } = await runJob({ ...variables, STATEFUL_COMMAND: 'echo', CI_MERGE_REQUEST_TARGET_BRANCH_SHA: 'main' });
   expect(log).toMatch(/^plan main \. --fetch --output .*\nprove \. --output /m);
 });

@@ -21,7 +21,7 @@ export interface Measurement {
 }
 
 export interface Event {
-  /** The table of docs/reference/engines.md. */
+  /** The table of test/engines/README.md. */
   readonly table: 'disasters' | 'failover' | 'restarts' | 'anomalies';
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;

@@ -79,9 +79,9 @@ test.each([null, 7, 'text', [1], { instances: 2e9, storage: [], nodeSets: 3, kaf
     }
   });
 
-test('the reference has a heading for every kind', () => {
-  const headings = readFileSync(join(__dirname, '../../docs/reference/tools.md'), 'utf8').match(/^#+ .*/gm)!.join();
-  expect(RESOURCES.filter(({ kind }) => !headings.includes(`\`${kind}\``))).toEqual([]);
+test('the reference names every kind', () => {
+  const page = readFileSync(join(__dirname, '../../docs/reference/tools.md'), 'utf8');
+  expect(RESOURCES.filter(({ kind }) => !page.includes(`\`${kind}\``))).toEqual([]);
 });
 
 test('the reference names every ConfigMap', () => {

@@ -2,10 +2,11 @@ import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } fr
 import { join } from 'path';
 import { loadAll } from 'js-yaml';
 import { compileDependentLibrary } from './dependent-library';
-import { pack, peers, project, ROOT, type PeerVersions } from './packed';
+import { emptyFolder, pack, peers, project, ROOT, type PeerVersions } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED, TYPESCRIPT } from './programs';
 import { run, succeed } from './shell';
 import { renderedText } from '../adopt/releases';
+import { snippet } from '../docs/manual';
 
 // Installs the packed package as users do, with different peer versions, module systems and compiler settings.
 const tarball = pack();
@@ -163,13 +164,18 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
 
   test('`cdk8s synth` runs the validation plugin', () => {
     writeFileSync(join(folder, 'main.cjs'), COMMON_JS);
-    const plugin = join('node_modules/cdk8s-stateful/lib/plugin');
-    const properties = { failOn: 'error', scenarios: ['bootstrap'] };
-    const validations = [{ package: `./${plugin}`, version: '0.0.0', class: 'StatefulValidation', properties }];
-    writeFileSync(join(folder, 'cdk8s.yaml'), JSON.stringify({ app: 'node main.cjs', validations }));
+    writeFileSync(join(folder, 'cdk8s.yaml'), snippet('how-to/prove-a-repository', 'cdk8s.yaml', { 'main.js': 'main.cjs' }));
+    writeFileSync(join(folder, 'cluster.yaml'), 'nodes: [{name: a, count: 4}]');
     const cli = join(ROOT, 'node_modules/.bin/cdk8s');
     expect(succeed(cli, ['synth'], folder)).toMatch(/Status +│ success[^]*Stateful sets │ 1 /);
   });
+});
+
+test('the packed file can be installed globally', () => {
+  const [folder, prefix] = [emptyFolder(), emptyFolder()];
+  succeed('bash', ['-c', snippet('how-to/install', 'npm pack')], ROOT, { npm_config_pack_destination: folder });
+  succeed('bash', ['-c', snippet('how-to/install', 'npm install --global')], folder, { npm_config_prefix: prefix });
+  expect(succeed(join(prefix, 'bin/cdk8s-stateful'), ['explain', 'storage/kept'], folder)).toContain('# storage/kept');
 });
 
 describe('the tarball', () => {

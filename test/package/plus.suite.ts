@@ -3,6 +3,7 @@ import { join } from 'path';
 import { pack, peers, project, testConstructs } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED, TYPESCRIPT } from './programs';
 import { succeed } from './shell';
+import { snippet } from '../docs/manual';
 
 /**
  * Checks the statements of docs/how-to/install.md about releases of cdk8s-plus that are not a peer dependency. npm installs them under the
@@ -18,7 +19,8 @@ test('the tests of the constructs pass with the highest peers', () => testConstr
 describe.each(['29', '30', '31', '32', '33', '34'])('cdk8s-plus-%s instead of cdk8s-plus-28', (release) => {
   // The version numbers of releases 30 and 34 are below the range of the peer dependency, so npm would refuse them
   // without --legacy-peer-deps.
-  const folder = project(['--legacy-peer-deps', tarball, ...others, `cdk8s-plus-28@npm:cdk8s-plus-${release}`, 'typescript@5.9', '@types/node@20']);
+  const [, , alias] = snippet('how-to/install', 'npm install cdk8s-plus-28', { 33: release }).split(' ');
+  const folder = project(['--legacy-peer-deps', tarball, ...others, alias, 'typescript@5.9', '@types/node@20']);
 
   test('is the installed release', () => {
     const { name } = JSON.parse(readFileSync(join(folder, 'node_modules/cdk8s-plus-28/package.json'), 'utf8'));

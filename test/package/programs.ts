@@ -2,18 +2,10 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { ROOT } from './packed';
 import { succeed } from './shell';
-
-/** Returns the only code block of a document that is in this language and contains all these words. */
-export function block(document: string, language: string, ...words: string[]): string {
-  const text = readFileSync(join(ROOT, document), 'utf8');
-  const blocks = [...text.matchAll(new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``, 'g'))].map(([, code]) => code);
-  const found = blocks.filter((code) => words.every((word) => code.includes(word)));
-  if (found.length !== 1) throw new Error(`${document} has ${found.length} blocks of ${language} with ${words.join(', ')}, not 1`);
-  return found[0];
-}
+import { snippet } from '../docs/manual';
 
 /** The program in the README for new users. It synthesizes into dist/. */
-export const TYPESCRIPT = block('README.md', 'typescript', 'new StatefulDatabase(', 'app.synth()');
+export const TYPESCRIPT = snippet('README', 'import ');
 
 /** The same program as a CommonJS module. */
 export const COMMON_JS = TYPESCRIPT.replace(/^import (\{.*\}) from ('.*');$/gm, 'const $1 = require($2);');

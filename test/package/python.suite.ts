@@ -1,18 +1,18 @@
-import { readdirSync, readFileSync, writeFileSync } from 'fs';
+import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { build, QUIET } from './languages';
 import { emptyFolder } from './packed';
-import { block, expectedManifest, SYNTHESIZED, TRANSLATED } from './programs';
+import { expectedManifest, SYNTHESIZED, TRANSLATED } from './programs';
 import { run, succeed } from './shell';
+import { snippet } from '../docs/manual';
 
-const PROGRAM = block('docs/how-to/install.md', 'python', 'StatefulDatabase(');
+const PROGRAM = snippet('how-to/install', 'from cdk8s');
 const expected = expectedManifest(TRANSLATED);
 const wheels = build('python');
-const wheel = join(wheels, readdirSync(wheels).find((file) => file.endsWith('.whl'))!);
 const folder = emptyFolder();
 const inside = (program: string): string => join(folder, 'environment/bin', program);
 succeed('python3', ['-m', 'venv', 'environment'], folder);
-succeed(inside('pip'), ['install', '--quiet', '--disable-pip-version-check', wheel], folder);
+succeed('bash', ['-c', inside(snippet('how-to/install', 'pip install', { 'CLONE/dist/python': wheels }))], folder);
 
 test('the Python program in the documentation synthesizes the same manifest as the TypeScript program', () => {
   writeFileSync(join(folder, 'main.py'), PROGRAM);

@@ -1,6 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { blocksOf } from '../../docs/page';
 import type { Cluster } from '../../nodes/cluster';
 
 /** The database after the last step of `adopt`, while its client still writes. */
@@ -16,11 +13,6 @@ export interface Adopted {
   /** Waits for new writes, and until each reader returns all acknowledged ones. */
   hasAllWrites(): Promise<void>;
 }
-
-const PAGE = readFileSync(join(__dirname, '../../../docs/reference/bitnami-charts.md'), 'utf8');
-
-/** The text of a named block in the section "After the last step". */
-export const documented = (name: string): string => blocksOf(PAGE).find((block) => block.name === name)!.text;
 
 /** Returns when each pod has a new claim, which is empty. */
 export async function loseVolumes(database: Adopted, template: string, ...pods: readonly string[]): Promise<void> {

@@ -1,8 +1,9 @@
-import { Adopted, documented, loseVolumes } from './afterwards';
+import { Adopted, loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami, programsOf } from './bitnami-image';
 import { OUT } from './command';
 import { Client } from './release';
 import { testTakeOvers } from './take-over';
+import { snippet } from '../../docs/manual';
 import { elasticsearchImage } from '../../engines/elasticsearch/images';
 import { authority } from '../../engines/shared/authority';
 import { repeatWrites } from '../../engines/shared/trial';
@@ -71,7 +72,7 @@ async function afterwards(database: Adopted): Promise<void> {
 
   await database.type(`kubectl scale statefulset --all --replicas=0; kubectl delete pvc --all; kubectl apply -f ${OUT}/dist`);
   await database.typeUntilDone("kubectl logs shop-elasticsearch-master-0 | grep 'has not previously joined a bootstrapped cluster'");
-  await database.type(`sed '/node.roles: .master/a\\    ${documented('elasticsearch-founders').trim()}' ${OUT}/dist/*.yaml | kubectl apply -f -
+  await database.type(`sed '/node.roles: .master/a\\    ${snippet('reference/bitnami-charts', 'elasticsearch-founders').trim()}' ${OUT}/dist/*.yaml | kubectl apply -f -
     kubectl delete pod shop-elasticsearch-master-0`);
   await database.rolledOut();
   expect(await database.ask(client(true).facts)).toContain('shop-elasticsearch-data-1');

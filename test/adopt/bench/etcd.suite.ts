@@ -1,6 +1,7 @@
-import { documented, loseVolumes } from './afterwards';
+import { loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { testTakeOvers } from './take-over';
+import { snippet } from '../../docs/manual';
 import { etcdImage } from '../../engines/etcd/images';
 import { repeatWrites } from '../../engines/shared/trial';
 import { Image } from '../../nodes/image';
@@ -27,7 +28,7 @@ testTakeOvers({
   afterwards: async (database) => {
     await loseVolumes(database, 'data', 'shop-etcd-1');
     await database.typeUntilDone("kubectl logs shop-etcd-1 | grep -E 'panic|fatal'");
-    await database.type(documented('etcd-member'));
+    await database.type(snippet('reference/bitnami-charts', 'etcd-member'));
     await database.rolledOut();
     await database.hasAllWrites();
     expect(await database.ask(`${etcdctl('root')} member list | grep -c ', started,'`)).toBe('3');

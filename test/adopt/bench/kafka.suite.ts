@@ -1,7 +1,8 @@
-import { documented, loseVolumes } from './afterwards';
+import { loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami, programsOf } from './bitnami-image';
 import { Client } from './release';
 import { testTakeOvers } from './take-over';
+import { snippet } from '../../docs/manual';
 import { kafkaImage } from '../../engines/kafka/images';
 import { authority } from '../../engines/shared/authority';
 import { Image } from '../../nodes/image';
@@ -58,7 +59,7 @@ testTakeOvers({
   afterwards: async (database) => {
     await loseVolumes(database, 'data', 'shop-kafka-controller-1');
     await database.rolledOut();
-    await database.type(documented('kafka-controller'));
+    await database.type(snippet('reference/bitnami-charts', 'kafka-controller'));
     // The other two are a majority only if the emptied one has a vote.
     await database.cluster.powerOff('shop-kafka-controller-0');
     await database.ask(client(2, false).prepare.replace('written', 'later'));

@@ -1,8 +1,9 @@
-import { Adopted, documented, loseVolumes } from './afterwards';
+import { Adopted, loseVolumes } from './afterwards';
 import { mongodbClient as client } from './mongodb-client';
 import { imageOf } from './mongodb-images';
 import { withMetric } from './release';
 import { testTakeOvers } from './take-over';
+import { snippet } from '../../docs/manual';
 import { authority } from '../../engines/shared/authority';
 
 const REPLICA_SET = ['shop-mongodb-headless', '&replicaSet=rs0'] as const;
@@ -12,7 +13,7 @@ async function afterwards(database: Adopted): Promise<void> {
   await database.rolledOut();
   await database.type('kubectl scale statefulset shop-mongodb --replicas=3');
   await database.typeUntilDone('kubectl exec shop-mongodb-2 -- bash -c ": < /dev/tcp/127.0.0.1/27017"');
-  await database.type(documented('mongodb-member'));
+  await database.type(snippet('reference/bitnami-charts', 'mongodb-member'));
   await database.rolledOut();
   await database.hasAllWrites();
   expect(await database.ask(client(...REPLICA_SET).facts)).toContain('shop-mongodb-2');

@@ -2,6 +2,7 @@ import { Adopted, loseVolumes } from './afterwards';
 import { bitnamiImage, file, isBitnami, programsOf } from './bitnami-image';
 import { OUT } from './command';
 import { testTakeOvers } from './take-over';
+import { snippet } from '../../docs/manual';
 import { zookeeperImage } from '../../engines/zookeeper/images';
 import { Image } from '../../nodes/image';
 import { pause } from '../../nodes/processes';
@@ -39,7 +40,7 @@ async function afterwards(database: Adopted): Promise<void> {
 
   const line = 'server.4=shop-zookeeper-3.shop-zookeeper-headless.default.svc.cluster.local:2888:3888;2181';
   await database.type(`${applyWith(`s/replicas: 3/replicas: 4/; /server.3=/{p; s/server.*/${line}/}`)}
-    kubectl rollout restart statefulset shop-zookeeper`);
+    ${snippet('reference/bitnami-charts', 'kubectl rollout')}`);
   await database.rolledOut();
   await database.hasAllWrites();
   await database.ask(`${shell('shop-zookeeper-3.shop-zookeeper-headless')} ls / 2>&1 | grep 'kept, written'`);

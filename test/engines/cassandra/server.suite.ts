@@ -1,6 +1,7 @@
 import { Size } from 'cdk8s';
 import { cassandraImage } from './images';
 import { ApplicationDatabase, CassandraOptions, Engine, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { synthesized } from '../shared/synthesized';
@@ -78,7 +79,7 @@ afterAll(() => trial.end());
 testCommonFailures(() => trial);
 
 test('an update from 4.1 loses no acknowledged writes, and ends with the steps in the documentation', () => trial.updatesFrom(synthesize(3, { version: '4.1' }), async updated => {
-  for (const ordinal of [0, 1, 2]) await updated.ask(ordinal, 'nodetool upgradesstables');
+  for (const ordinal of [0, 1, 2]) await updated.ask(ordinal, snippet('reference/engines/cassandra', 'nodetool upgradesstables'));
 }));
 
 test('every server has metrics', async () => {
@@ -182,14 +183,14 @@ test('one server can be extended to three with the steps in the documentation', 
   await other.ask(0, cql(`CREATE KEYSPACE old ${copies(1)} CREATE TABLE old.t (a int PRIMARY KEY); INSERT INTO old.t (a) VALUES (7);`));
   await other.deploy();
   await other.ask(0, cql(['system_auth', 'old'].map(name => `ALTER KEYSPACE ${name} ${copies(3)}`).join('\n')));
-  for (const ordinal of [0, 1, 2]) await other.ask(ordinal, 'nodetool repair --full');
+  for (const ordinal of [0, 1, 2]) await other.ask(ordinal, snippet('reference/engines/cassandra', 'nodetool repair'));
   // cqlsh asks one server, which answers from its own copy if it has one.
   for (const ordinal of [0, 1, 2]) expect(await other.ask(ordinal, cql('SELECT a FROM old.t;'))).toContain('(1 rows)');
 }));
 
 /** Removes servers. Each one first moves its data to the others. */
 async function removeServers(ordinals: readonly number[], left: number): Promise<void> {
-  for (const ordinal of ordinals) await trial.ask(ordinal, 'nodetool decommission');
+  for (const ordinal of ordinals) await trial.ask(ordinal, snippet('reference/engines/cassandra', 'nodetool decommission'));
   await trial.deploy(left);
   for (const ordinal of ordinals) trial.cluster.loseClaim(`data-orders-${ordinal}`);
 }
@@ -197,7 +198,7 @@ async function removeServers(ordinals: readonly number[], left: number): Promise
 test('servers can be added, and removed with the steps in the documentation', async () => {
   await trial.survives('3 to 5 servers', async () => {
     await trial.deploy(5);
-    for (const ordinal of [0, 1, 2]) await trial.ask(ordinal, 'nodetool cleanup');
+    for (const ordinal of [0, 1, 2]) await trial.ask(ordinal, snippet('reference/engines/cassandra', 'nodetool cleanup'));
   }, 5);
   await trial.survives('5 to 3 servers', () => removeServers([4, 3], 3));
 });
@@ -211,8 +212,9 @@ test('a server that lost its volume joins again with the steps in the documentat
   await trial.survives('a lost volume', async () => {
     await trial.cluster.delete('orders-0', 0);
     trial.cluster.loseClaim('data-orders-0');
-    await trial.ask(1, 'nodetool removenode "$(nodetool status | grep ^DN | grep -oE "[0-9a-f-]{36}")"');
+    const ID = await trial.ask(1, `${snippet('reference/engines/cassandra', 'nodetool status')} | grep ^DN | grep -oE "[0-9a-f-]{36}"`);
+    await trial.ask(1, snippet('reference/engines/cassandra', 'nodetool removenode', { ID }));
     await trial.cluster.settled('orders');
-    await trial.ask(0, 'nodetool repair --full');
+    await trial.ask(0, snippet('reference/engines/cassandra', 'nodetool repair'));
   });
 });

@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import { cassandraImage } from './images';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
+import { snippet } from '../../docs/manual';
 
 export const CASSANDRA: Target = {
   name: 'cassandra',
@@ -17,7 +18,7 @@ export const CASSANDRA: Target = {
   linearizable: 'all',
   afterFullVolumes: async database => {
     await database.settled();
-    for (const pod of PODS) await database.ask(pod, 'nodetool repair --full && nodetool clearsnapshot --all');
+    for (const pod of PODS) await database.ask(pod, `nodetool repair --full && ${snippet('how-to/recover-a-database', 'nodetool clearsnapshot')}`);
   },
   afterLostVolume: async (database, pod) => {
     const others = PODS.filter(each => each !== pod);

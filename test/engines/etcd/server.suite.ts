@@ -1,5 +1,6 @@
 import { etcdImage } from './images';
 import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { synthesized } from '../shared/synthesized';
 import { repeatWrites, Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
@@ -37,8 +38,8 @@ const numberOf = (ordinal: number): Promise<string> => trial.ask(0, `etcdctl mem
 test('servers can be added with the steps in the documentation, without a restart of the others', async () => {
   await trial.survives('3 to 5 servers', async () => {
     trial.apply(synthesize(5, { isFormed: true }));
-    for (const ordinal of [3, 4]) await trial.ask(0, `etcdctl member add locks-${ordinal} --learner --peer-urls=${urlOf(ordinal)}`);
-    for (const ordinal of [3, 4]) await trial.ask(0, `etcdctl member promote ${await numberOf(ordinal)}`);
+    for (const ordinal of [3, 4]) await trial.ask(0, snippet('reference/engines/etcd', 'etcdctl member add', { 'locks-3': `locks-${ordinal}` }));
+    for (const ordinal of [3, 4]) await trial.ask(0, snippet('reference/engines/etcd', 'etcdctl member promote', { ID: await numberOf(ordinal) }));
     await trial.cluster.settled('locks');
     expect([0, 1, 2].map(ordinal => trial.cluster.pod(`locks-${ordinal}`).restarts)).toEqual([0, 0, 0]);
   }, 5);
@@ -46,7 +47,7 @@ test('servers can be added with the steps in the documentation, without a restar
 
 test('servers can be removed with the steps in the documentation, together with their claims', async () => {
   await trial.survives('5 to 3 servers', async () => {
-    for (const ordinal of [4, 3]) await trial.ask(0, `etcdctl member remove ${await numberOf(ordinal)}`);
+    for (const ordinal of [4, 3]) await trial.ask(0, snippet('reference/engines/etcd', 'etcdctl member remove', { ID: await numberOf(ordinal) }));
     await trial.deploy(3, synthesize(3, { isFormed: true }));
     for (const ordinal of [4, 3]) trial.cluster.loseClaim(`data-locks-${ordinal}`);
   });
@@ -75,7 +76,7 @@ test('users for applications can be created with the steps in the documentation,
     etcdctl user grant-role shop shop
     etcdctl user add root:4321
     etcdctl user grant-role root root
-    etcdctl auth enable`);
+    ${snippet('reference/engines/etcd', 'etcdctl auth')}`);
   const answer = async (command: string) => Object.values(await closed.cluster.exec('locks-1', 'etcd', ['sh', '-c', `etcdctl ${command}`])).join(' ');
   expect(await answer('--user=shop:1234 put shop/orders 1')).toContain('OK');
   for (const command of ['--user=shop:1234 put stock/orders 1', '--user=shop:1234 user add more:1']) expect(await answer(command)).toContain('permission denied');
@@ -87,9 +88,9 @@ test('users for applications can be created with the steps in the documentation,
 test('a cluster that has reached its quota takes writes again after the steps in the documentation', () =>
   withNewTrial(SUBJECT, synthesize(3, { configuration: { 'quota-backend-bytes': '16000000' } }), async full => {
     expect(await full.ask(0, 'while head -c 500000 /dev/zero | tr "\\0" x | etcdctl put large 2>&1; do :; done')).toContain('database space exceeded');
-    const revision = /^"Revision" : (\d+)/m.exec(await full.ask(0, 'etcdctl endpoint status --write-out=fields'))![1];
-    await full.ask(0, `etcdctl compact --physical ${revision}`);
-    await full.ask(0, 'etcdctl defrag --cluster --command-timeout=5m');
-    await full.ask(0, 'etcdctl alarm disarm');
+    const revision = /^"Revision" : (\d+)/m.exec(await full.ask(0, snippet('reference/engines/etcd', 'etcdctl endpoint')))![1];
+    await full.ask(0, snippet('reference/engines/etcd', 'etcdctl compact', { REVISION: revision }));
+    await full.ask(0, snippet('reference/engines/etcd', 'etcdctl defrag'));
+    await full.ask(0, snippet('reference/engines/etcd', 'etcdctl alarm'));
     expect(await full.ask(1, 'etcdctl put small 1')).toBe('OK');
   }));

@@ -1,6 +1,7 @@
 import { Size } from 'cdk8s';
 import { kafkaImage } from './images';
 import { ApplicationDatabase, Engine, KafkaOptions, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { recordingArguments } from '../shared/arguments';
 import { authority, withRenewal } from '../shared/authority';
 import { metrics } from '../shared/exporter';
@@ -22,6 +23,9 @@ const NAMES = 'DNS:*.events-headless, DNS:events-client';
 const [CERTIFICATE, RENEWED] = withRenewal(NAMES);
 
 const tool = (name: string): string => `/opt/kafka/bin/kafka-${name}.sh --bootstrap-server events-client:9092`;
+
+/** Gives a command of the page its path and its server. */
+const onServer = (command: string): string => `/opt/kafka/bin/${command.replace('SERVER', 'events-client:9092')}`;
 
 const SUBJECT: Subject = {
   server: 'Kafka 4.3.1',
@@ -48,7 +52,7 @@ testCommonFailures(() => trial);
 test('an update from 4.0 loses no acknowledged writes, and ends with the steps in the documentation', () => trial.updatesFrom(synthesize(3, { version: '4.0.0' }), async updated => {
   const release = async () => /metadata\.version.*FinalizedVersionLevel: (\d\.\d)/.exec(await updated.ask(0, `${tool('features')} describe`))![1];
   expect(await release()).toBe('4.0');
-  await updated.ask(0, `${tool('features')} upgrade --release-version 4.3`);
+  await updated.ask(0, onServer(snippet('reference/engines/kafka', 'kafka-features.sh')));
   expect(await release()).toBe('4.3');
 }));
 
@@ -73,7 +77,7 @@ test('servers can be added, and removed with the steps in the documentation', as
   });
   await trial.survives('5 to 3 servers', async () => {
     await trial.deploy(3);
-    for (const ordinal of [4, 3]) await trial.ask(0, `/opt/kafka/bin/kafka-cluster.sh unregister --bootstrap-server events-client:9092 --id ${ordinal}`);
+    for (const ordinal of [4, 3]) await trial.ask(0, onServer(snippet('reference/engines/kafka', 'kafka-cluster.sh', { 4: ordinal })));
   });
 });
 

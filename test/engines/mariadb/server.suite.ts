@@ -1,6 +1,7 @@
 import { Size } from 'cdk8s';
 import { mariadbImage } from './images';
 import { Engine, MariadbOptions, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { checkApplicationAccess, checkBackupAndRestore, checkExporterAccess, DATABASES, PASSWORD } from '../mysql/checks';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
@@ -39,7 +40,7 @@ afterAll(() => trial.end());
 testCommonFailures(() => trial);
 
 test('an update from 10.11 loses no acknowledged writes, and ends with the steps in the documentation', () => trial.updatesFrom(synthesize(3, { version: '10.11' }), async updated => {
-  for (const ordinal of [0, 1, 2]) expect(await updated.ask(ordinal, 'mariadb-upgrade --user=mysql')).toMatch(/OK$/);
+  for (const ordinal of [0, 1, 2]) expect(await updated.ask(ordinal, snippet('reference/engines/mariadb', 'mariadb-upgrade'))).toMatch(/OK$/);
 }));
 
 test('servers can be added and removed', async () => {
@@ -74,7 +75,7 @@ test('a backup is restored to a new database, but only once', () => checkBackupA
 
 test('a backup can be made and restored with the steps in the documentation', async () => {
   await trial.ask(2, 'mariadb -e "CREATE DATABASE old; CREATE TABLE old.t (a int PRIMARY KEY); INSERT INTO old.t VALUES (7); CREATE USER reader"');
-  await trial.ask(2, 'mariadb-dump --single-transaction --routines --databases old > /tmp/old.sql; mariadb-dump --system=users --insert-ignore > /tmp/users.sql');
+  await trial.ask(2, `${snippet('reference/engines/mariadb', 'mariadb-dump', { NAME: 'old' })} > /tmp/old.sql; mariadb-dump --system=users --insert-ignore > /tmp/users.sql`);
   await trial.ask(2, 'mariadb -e "DROP DATABASE old; DROP USER reader"; mariadb < /tmp/old.sql; mariadb < /tmp/users.sql');
   expect(await trial.ask(1, 'mariadb -NBe "SELECT a, user FROM old.t, mysql.user WHERE user = \'reader\'"')).toBe('7\treader');
 });

@@ -2,6 +2,7 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mongodbImage } from './images';
 import { Engine, MongodbOptions, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
@@ -197,7 +198,7 @@ test('the data of the Bitnami chart can be moved with the steps in the documenta
   const made = `db.getSiblingDB("admin").createUser({ user: "root", pwd: "old", roles: ["root"] }); db.getSiblingDB("admin").auth("root", "old");
     const sales = db.getSiblingDB("sales"); sales.createUser({ user: "clerk", pwd: "secret", roles: [{ role: "readWrite", db: "sales" }] }); sales.list.insertOne({ _id: 7 })`;
   await cluster.until('there is an old server', async () => (await cluster.exec('old', 'mongodb', ['mongosh', '--quiet', '--eval', made])).status === 0);
-  const dump = 'mongodump --host=old-mongodb --username=root --password=old --gzip --archive=/backups/old.archive.gz';
+  const dump = snippet('reference/engines/mongodb', 'mongodump', { 'OLD': 'old', '...': 'old' });
   expect(await cluster.run('dump', { metadata: {}, spec: { volumes, containers: container(dump) } })).toMatchObject({ status: 0 });
   await cluster.delete('old', 0);
 

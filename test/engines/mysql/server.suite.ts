@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import { checkApplicationAccess, checkBackupAndRestore, checkExporterAccess, DATABASES, PASSWORD } from './checks';
 import { mysqlImage } from './images';
 import { Engine, MysqlOptions, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, synthesized } from '../shared/synthesized';
@@ -104,7 +105,7 @@ test('a backup is restored to a new database, but only once', () => checkBackupA
 
 test('a backup can be made and restored with the steps in the documentation', async () => {
   await trial.ask(2, `${login('CREATE DATABASE old; CREATE TABLE old.t (a int PRIMARY KEY); INSERT INTO old.t VALUES (7)')}`);
-  await trial.ask(2, 'mysqldump --single-transaction --set-gtid-purged=OFF --routines --databases old > /tmp/old.sql');
+  await trial.ask(2, `${snippet('reference/engines/mysql', 'mysqldump', { NAME: 'old' })} > /tmp/old.sql`);
   await trial.ask(2, `${login('DROP DATABASE old')}`);
   await trial.ask(2, 'MYSQL_PWD="$(printf %s "$PASSWORD")" mysql -h shop-read-write -u root < /tmp/old.sql');
   await trial.cluster.until('another server has it', async () => await trial.ask(1, 'mysql -NBe "SELECT a FROM old.t"') === '7');

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Size } from 'cdk8s';
 import { natsImage } from './images';
 import { Engine, NatsOptions, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
@@ -92,12 +93,12 @@ test('a server that lost its volume gets its data from the others', async () => 
 });
 
 test('streams can be backed up and restored with the steps in the documentation', () => withNewTrial(SUBJECT, synthesize(3), async other => {
-  const nats = (command: string) => other.ask(0, `HOME=/tmp NATS_URL=bus-client NATS_USER=application NATS_PASSWORD="$PASSWORD" /opt/natscli/nats ${command}`);
+  const nats = (command: string) => other.ask(0, `HOME=/tmp NATS_URL=bus-client NATS_USER=application NATS_PASSWORD="$PASSWORD" /opt/natscli/${command}`);
   await SUBJECT.prepare!(other);
   await other.ask(0, request('application', 'written.1', 'kept'));
-  await nats('account backup /tmp/saved --force');
-  await nats('stream rm WRITTEN --force');
-  await nats('account restore /tmp/saved');
+  await nats(`${snippet('reference/engines/nats', 'nats account backup')} /tmp/saved --force`);
+  await nats('nats stream rm WRITTEN --force');
+  await nats(`${snippet('reference/engines/nats', 'nats account restore')} /tmp/saved`);
   expect(await SUBJECT.read(other, 1)).toEqual(['1']);
 }));
 
@@ -173,7 +174,7 @@ test.each([['without certificates', undefined], ['with certificates', 'certifica
     };
     const [shared, shop] = ['NATS_USER=application NATS_PASSWORD="$PASSWORD"', 'NATS_USER="$DATABASE_1_USER" NATS_PASSWORD="$DATABASE_1_PASSWORD"'];
     expect(await cluster.run('bus-backup')).toMatchObject({ status: 0 });
-    await nats('bus', shop, 'stream add ORDERS --subjects=orders --replicas=3 --defaults');
+    await nats('bus', shop, `${snippet('reference/engines/nats', 'nats stream add', { 'nats ': '' })} --subjects=orders --defaults`);
     await nats('bus', shop, 'consumer add ORDERS clerk --pull --defaults');
     await nats('bus', shop, 'publish --jetstream orders first');
     await nats('bus', shop, 'stream add CACHE --subjects=cache --storage=memory --defaults');

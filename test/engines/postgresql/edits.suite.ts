@@ -2,6 +2,7 @@
 import { Size, Yaml } from 'cdk8s';
 import { Database } from './cluster';
 import { detailsOf } from '../../cluster-bench/trial';
+import { snippet } from '../../docs/manual';
 import { planOf } from '../../plan/manifests';
 import { authority } from '../shared/authority';
 
@@ -48,6 +49,7 @@ test.concurrent('one merge upgrades to the next release, and one command goes ba
   await orders.answers(0, "SELECT last_analyze IS NOT NULL FROM pg_stat_user_tables WHERE relname = 'before'", 't', 'shop');
 
   const [advice] = detailsOf(planFrom(orders.objects(UPGRADE, TWO), orders.objects({}, TWO))).filter(({ label }) => label === 'first');
+  expect(advice.commands).toContain(snippet('reference/engines/postgresql', 'kubectl exec orders-0').trim());
   await orders.cluster.type(advice.commands!.join('\n'));
   await haveRelease(orders, 17);
   merge(orders, orders.objects({}, TWO));
@@ -63,7 +65,7 @@ test.concurrent('after a failed check the old release goes on, and the next try 
   await cluster.settled('orders');
   await haveRelease(orders, 17);
   expect(await awaitUpgrade(orders)).toMatchObject({ status: 1, stderr: expect.stringContaining('kubectl logs orders-0 -c upgrade') });
-  expect(await cluster.type('kubectl logs orders-0 -c upgrade')).toContain('public.odd.name');
+  expect(await cluster.type(snippet('reference/engines/postgresql', 'kubectl logs'))).toContain('public.odd.name');
 
   await orders.client('DROP TABLE odd');
   await cluster.type('kubectl delete pod orders-0');

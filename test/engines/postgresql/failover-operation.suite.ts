@@ -3,6 +3,7 @@ import { Cron, Testing } from 'cdk8s';
 import { Database, FAILOVER, startCluster } from './failover';
 import * as kplus from '../../../src/constructs/kplus';
 import { detailsOf } from '../../cluster-bench/trial';
+import { snippet } from '../../docs/manual';
 import { Cluster } from '../../nodes/cluster';
 import { pause } from '../../nodes/processes';
 import { planOf } from '../../plan/manifests';
@@ -67,7 +68,7 @@ test('with certificates and metrics, an update changes parameters and adds a dat
   for (const member of shop.members) expect(await shop.ask(member, sql, 'news')).toBe('150|8MB|on');
   const primary = await shop.primary();
   expect((await shop.exec(primary, ['sh', '-c', metrics(9187)])).stdout).toContain('\npg_up 1\n');
-  expect(await shop.exec(primary, ['patronictl', 'switchover', '--force'])).toMatchObject({ stdout: expect.stringContaining('Successfully') });
+  expect(await shop.exec(primary, snippet('reference/engines/postgresql', 'patronictl switchover').split(' '))).toMatchObject({ stdout: expect.stringContaining('Successfully') });
 });
 
 test('after a failover, a backup is restored, and the archive is replayed through both timelines', async () => {
@@ -135,13 +136,14 @@ test('a primary that was alone is replaced only by hand', async () => {
   await shop.powerOn(standby);
   await shop.until('the standby refuses to take over', () => shop.pod(standby).log('postgresql').includes('not the healthiest node'));
   expect(await shop.ask(standby, 'SELECT pg_is_in_recovery()')).toBe('t');
-  expect(await shop.exec(standby, ['patronictl', 'failover', '--force', '--candidate', standby])).toMatchObject({ status: 0 });
+  expect(await shop.exec(standby, snippet('reference/engines/postgresql', 'patronictl failover', { 'orders-1': standby }).split(' '))).toMatchObject({ status: 0 });
   expect(await shop.replaced(primary)).toBe(standby);
   await shop.powerOn(primary);
   await shop.settled();
-  expect(await shop.exec(standby, ['patronictl', 'reinit', 'alone', primary, '--force'])).toMatchObject({ stdout: expect.stringContaining('Success') });
+  const reinit = snippet('reference/engines/postgresql', 'patronictl reinit', { 'orders-2': primary, 'orders': 'alone' }).split(' ');
+  expect(await shop.exec(standby, reinit)).toMatchObject({ stdout: expect.stringContaining('Success') });
   await shop.until('it is copied anew', () => shop.pod(primary).log('postgresql').includes('replica has been created'));
-  expect((await shop.exec(primary, ['patronictl', 'list'])).stdout).toMatch(new RegExp(`${standby} .*Leader`));
+  expect((await shop.exec(primary, snippet('reference/engines/postgresql', 'patronictl list').split(' '))).stdout).toMatch(new RegExp(`${standby} .*Leader`));
 });
 
 test('a database whose claims were all deleted begins anew with the command in its log', async () => {

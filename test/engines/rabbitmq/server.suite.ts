@@ -2,6 +2,7 @@ import { statfsSync } from 'node:fs';
 import { Size } from 'cdk8s';
 import { rabbitmqImage } from './images';
 import { Engine, RabbitmqOptions, StatefulDatabaseProps } from '../../../src';
+import { snippet } from '../../docs/manual';
 import { pause } from '../../nodes/processes';
 import { authority, withRenewal } from '../shared/authority';
 import { renew, shownAt } from '../shared/renewal';
@@ -60,7 +61,7 @@ testCommonFailures(() => trial);
 
 test('updates from 4.0 to 4.2 and to 4.3 lose no acknowledged writes, and end with the steps in the documentation', () => trial.updatesFrom(
   synthesize(3, { version: '4.0' }),
-  async updated => { await updated.ask(0, 'rabbitmqctl enable_feature_flag all'); },
+  async updated => { await updated.ask(0, snippet('reference/engines/rabbitmq', 'rabbitmqctl enable')); },
   synthesize(3, { version: '4.2' }),
 ));
 
@@ -84,7 +85,7 @@ test('an application can use only its own virtual host', async () => {
   expect(await connect()).toContain('ACCESS_REFUSED');
 });
 
-const forget = (ordinal: number): string => `rabbitmqctl forget_cluster_node rabbit@work-${ordinal}.work-headless`;
+const forget = (ordinal: number): string => snippet('reference/engines/rabbitmq', 'rabbitmqctl forget', { 'work-1': `work-${ordinal}` });
 
 test('servers can be added, and removed with the steps in the documentation', async () => {
   await trial.survives('3 to 5 servers', () => trial.deploy(5), 5);
@@ -224,8 +225,7 @@ test.each(['4.0', '4.3'])('with %s, servers encrypt their own traffic after a st
     await expectWhole();
     expect(logOf(other, 'work-0')).toContain('kubectl scale statefulset/work --replicas=0');
 
-    await other.deploy(0, sealed(0));
-    await other.deploy(3, sealed(3));
+    await cluster.type(`set -e\n${snippet('reference/engines/rabbitmq', 'kubectl scale')}`);
     await expectWhole();
     for (const pod of PODS) expect(await shownAt(cluster, pod, 25672)).toBe(certificate['tls.crt']);
 

@@ -1,0 +1,62 @@
+/**
+ * Goal: the manual is short, and a test runs each of its code blocks and commands. Method: read what the tests take
+ * from the pages through manual.ts. suites.test.ts checks that each file of tests is part of a suite.
+ */
+import { execFileSync } from 'child_process';
+import { isCalled, isRulePage, pageNames, ROOT, type Snippet, snippetsOf, textOf } from './manual';
+import { SUITES } from '../../projenrc/suites';
+
+/** The commands that nothing runs: the page, the beginning of the command, and the reason. */
+const NOT_RUN = [
+  ['README', 'npm run -s conformance -- live', 'it takes hours; `npm test` replays recordings of it'],
+  ['reference/engines/clickhouse', 'kubectl exec', 'no suite has a server of ClickHouse'],
+  ['reference/engines/kafka', 'kafka-configs.sh', 'no suite removes a user'],
+  ['reference/engines/nats', 'nats server cluster peer-remove', 'the suite sends the request of this command itself'],
+  ['reference/engines/postgresql', 'docker build', 'the suites build a stand-in from the RUN line of that Dockerfile'],
+];
+
+const ALL = pageNames().flatMap(snippetsOf);
+
+const LITERAL = /'([^']*)'|"([^"]*)"/g;
+const CALL = `\\b(snippets?|wholePage)\\((${LITERAL.source})(, (${LITERAL.source})){0,2}`;
+
+/** The snippets that a call in a test takes. */
+function takenBy(call: string): Snippet[] {
+  const [page, second, third = ''] = [...call.matchAll(LITERAL)].map(([, single, double]) => single ?? double);
+  if (call.startsWith('wholePage')) return ALL.filter((each) => each.page === page && each.kind !== 'inline');
+  if (call.startsWith('snippet(')) return ALL.filter((each) => each.page === page && isCalled(each, second));
+  return ALL.filter((each) => each.page.startsWith(page) && each.kind === second && each.text.startsWith(third));
+}
+
+const CALLS = execFileSync('git', ['grep', '--untracked', '-ohE', CALL, '--', 'test/*.ts'], { cwd: ROOT, encoding: 'utf8' })
+  .trim().split('\n');
+
+/** `.ci/run` begins with the first two, and each suite is a command too. */
+const OF_SUITES = ['npm ci', 'npm run compile', ...SUITES.flatMap(({ name, commands = [] }) => [`npm run suite -- ${name}`, ...commands])];
+
+const withoutComment = ({ kind, text }: Snippet): string => kind === 'console' ? text.replace(/ +#.*/, '') : text;
+const RUN = new Set([...CALLS.flatMap(takenBy).map(withoutComment), ...OF_SUITES]);
+const isRun = (each: Snippet): boolean =>
+  RUN.has(withoutComment(each)) || withoutComment(each).split(' && ').every((part) => RUN.has(part));
+
+test('a test runs each code block and command, apart from those that NOT_RUN lists', () => {
+  const left = ALL.filter((each) => !isRun(each)).map(({ page, text }) => `${page}: ${text}`);
+  expect(left).toEqual(NOT_RUN.map(([page, start]) => expect.stringContaining(`${page}: ${start}`)));
+});
+
+test('each test finds its snippet, also those of the suites', () => {
+  expect(CALLS.filter((call) => {
+    const texts = new Set(takenBy(call).map(({ text }) => text));
+    return call.startsWith('snippet(') ? texts.size !== 1 : texts.size === 0;
+  })).toEqual([]);
+});
+
+test('no block is indented, which would hide it from these tests', () => {
+  expect(pageNames().filter((page) => /^ +```/m.test(textOf(page)))).toEqual([]);
+});
+
+test('the manual has at most 40 pages and 36,000 words, as `wc -w` counts them, apart from the pages of rules', () => {
+  const pages = pageNames().filter((page) => page !== 'README' && !isRulePage(page));
+  expect(pages.length).toBeLessThanOrEqual(40);
+  expect(pages.flatMap((page) => textOf(page).match(/\S+/g)!).length).toBeLessThanOrEqual(36_000);
+});

@@ -1,0 +1,56 @@
+/** Goal: the commands of the README print what it shows. */
+import { execSync } from 'child_process';
+import { mkdirSync, symlinkSync, writeFileSync } from 'fs';
+import { join, resolve } from 'path';
+import { buildSync } from 'esbuild';
+import { ROOT, snippet, snippets, textOf } from './manual';
+import { shows } from './page';
+import { initGit } from './repository';
+import { CORE } from '../../src/cli/core';
+import { runCli, temporaryFolder } from '../cli/fake';
+
+const README = textOf('README').replace(/\s+/g, ' ');
+const [PLAN, PROVE, ...OTHERS] = snippets('README', 'console', 'npx cdk8s-stateful ');
+const folder = temporaryFolder();
+const before = process.cwd();
+afterEach(() => process.chdir(before));
+
+function expectShown({ text, output }: typeof PLAN): string {
+  const { out } = runCli(text.split(' ').slice(2), CORE);
+  if (!shows(output, out)) expect(out).toBe(output);
+  return out;
+}
+
+/** A project as `cdk8s init typescript-app` makes it, with the packages of this one. */
+function initProject(): void {
+  writeFileSync('cdk8s.yaml', 'language: typescript\napp: npx ts-node main.ts\nimports:\n  - k8s\n');
+  writeFileSync('.gitignore', '*.d.ts\n*.js\n!jest.config.js\nnode_modules\ndist/\n');
+  // Types are checked in test/package, with the compiled package.
+  const compilerOptions = { module: 'commonjs', target: 'es2022' };
+  writeFileSync('tsconfig.json', JSON.stringify({ compilerOptions, 'ts-node': { transpileOnly: true } }));
+  mkdirSync('node_modules');
+  const peers = ['cdk8s', 'cdk8s-plus-28', 'constructs'];
+  for (const name of [...peers, '.bin', 'ts-node', 'typescript']) {
+    symlinkSync(join(ROOT, 'node_modules', name), join('node_modules', name));
+  }
+  const outfile = resolve('node_modules/cdk8s-stateful/index.js');
+  buildSync({ entryPoints: [join(ROOT, 'src/index.ts')], outfile, bundle: true, platform: 'node', external: peers });
+}
+
+test('`plan main` stops the pull request, in a project without dist/', () => {
+  const program = snippet('README', 'import ');
+  const [, old, written] = /changes `(.+?)` to `(.+?)`/.exec(README)!;
+  process.chdir(folder());
+  initGit('.');
+  initProject();
+  writeFileSync('main.ts', program);
+  execSync('git add . && git commit -q -m "Run a database"');
+  writeFileSync('main.ts', program.replace(old, written));
+  expectShown(PLAN);
+});
+
+test('`prove` prints the finding of the picture: after a change of its words, run `npm run generate -- pictures`', () => {
+  process.chdir(ROOT);
+  expect(expectShown(PROVE)).toContain(`! ${/alt="A report: ([^.]+)\./.exec(README)![1]}\n`);
+  expect(OTHERS).toEqual([]);
+});
