@@ -182,7 +182,7 @@ function reduction(handover: Handover, owner: Owner): Step[] {
   const more = [...rest].sort((a, b) => Number(b.apiVersion === 'apps/v1') - Number(a.apiVersion === 'apps/v1'))[0];
   const stays = more ? `${title.replace('the', 'The')} also has ${titleOf(more)}, so it stays. ` : '';
   const how = isOfChart(release.sets[0]) ? 'switch off its subchart or its templates' : 'delete its manifests';
-  const change = `${stays}Take the database out of it: ${how}.${addresses(handover)}`;
+  const change = `${stays}Take the database out of ${more ? 'it' : title}: ${how}.${addresses(handover)}`;
   const rollback = 'A rollback of Helm to an earlier revision would overwrite the new set';
   const words = {
     'Helm': `${change} Then run \`helm upgrade\`, without --atomic or --rollback-on-failure. ${rollback}, `

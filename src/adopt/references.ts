@@ -53,8 +53,11 @@ export function namedBy(raw: JsonObject, namespace: string): Reference[] {
   return [
     ...configReferences(pod).flatMap(({ kind, name, isOptional }) => core(kind, name, isOptional)),
     ...list(pod, 'imagePullSecrets').flatMap(({ name }) => core('Secret', name, true)),
-    ...list(pod, 'volumes')
-      .flatMap((each) => core('PersistentVolumeClaim', object(each, 'persistentVolumeClaim').claimName)),
+    ...list(pod, 'volumes').flatMap((each) => [
+      ...core('PersistentVolumeClaim', object(each, 'persistentVolumeClaim').claimName),
+      ...core('Secret', object(object(each, 'csi'), 'nodePublishSecretRef').name),
+      ...core('Secret', object(each, 'azureFile').secretName),
+    ]),
     ...account === 'default' ? [] : core('ServiceAccount', account),
     ...role.kind === 'Role'
       ? [{ apiVersion: text(raw, 'apiVersion'), kind: 'Role', name: text(role, 'name'), namespace }]

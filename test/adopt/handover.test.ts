@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
-import { adopted, find, manifestOf } from './adopted';
+import { adopted, find, manifestOf, podIn } from './adopted';
 import { rendering } from './releases';
 import { backups, ofArgoCd, ofFlux, ofHelm, otherChart, web } from './releases/surroundings';
 import type { Adopted } from '../../src/adopt';
@@ -83,6 +83,16 @@ test('the objects of an application in the same chart stay with the release', ()
   const service = { apiVersion: 'v1', kind: 'Service', metadata: own, spec: { selector: { app: 'web' }, ports: [{ port: 80 }] } };
   const result = adopted([...objects, service, { apiVersion: 'v1', kind: 'ConfigMap', metadata: own }]);
   expect(JSON.stringify([commandsOf(result), result.files['kept.yaml']])).not.toMatch(/shop-web|owner\.sh forget/);
+});
+
+test.each([
+  { csi: { driver: 'files.example.com', nodePublishSecretRef: { name: 'share' } } },
+  { azureFile: { secretName: 'share', shareName: 'files' } },
+])('the Secret of the volume %j is marked', (source) => {
+  const objects = otherChart();
+  podIn(objects).volumes.push({ name: 'files', ...source });
+  podIn(objects).containers[0].volumeMounts.push({ name: 'files', mountPath: '/files' });
+  expect(markedBy(adopted(objects))).toContain('secret/share');
 });
 
 test('the sets of two releases are not adopted together', () => {
