@@ -8,6 +8,7 @@ import { annotationsOf, labelsOf, podOf } from './labels';
 import { FILES, selectorOf } from './migration';
 import { movePods, runScript } from './move';
 import { withoutOwner } from './owner';
+import { without } from './plain';
 import type { Release } from './release';
 import type { Translation } from './translation';
 import { imagesPod, networkTrial, trialPod } from './trial';
@@ -31,6 +32,7 @@ export const backObjects = (release: Release, old: readonly WrittenObject[]): Js
 
 /** The annotations that controllers put on a claim. */
 const OF_BINDING = /^(?:pv|volume(?:\.beta)?)\.kubernetes\.io\/(?!storage-class$)/;
+const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
 
 /**
  * The objects for the new owner, without the marks of the old one. A claim gets the marks by which no tool deletes it.
@@ -47,7 +49,10 @@ export const keptObjects = (needed: readonly WrittenObject[]): JsonObject[] =>
       labels: unlessEmpty(withoutOwner(labelsOf(each))),
       annotations: unlessEmpty({ ...Object.fromEntries(own), ...marks }),
     };
-    const raw = { ...each.raw, metadata };
+    // The name of a provisioned volume would keep the claim Pending in any other cluster.
+    const binding = BOUND_BY_CONTROLLER in annotationsOf(each)
+      && { spec: without(object(each.raw, 'spec'), ['volumeName']) };
+    const raw = { ...each.raw, metadata, ...binding };
     // Another image would restart the pods of other workloads.
     return each.kind === 'CronJob' ? withPullableImages(raw) : raw;
   });

@@ -6,6 +6,7 @@ import { titleOf } from './account';
 import { annotationsOf, instanceOf, labelsOf } from './labels';
 import type { Parts } from './leftovers';
 import { isOfChart, isSameOwner, markedOwnerOf, type Owner, OWNER_MARKS, ownerTitle } from './owner';
+import { LAST_APPLIED } from './plain';
 import { distinct, isAmong, isSameObject, type Reference, resourceOf } from './references';
 import type { Release } from './release';
 import { kubectlIn, shellWord } from '../advice/kubectl';
@@ -224,18 +225,30 @@ export function lettingGo(handover: Handover): Step[] {
 }
 
 /** The first step of the rollback. */
-export const pauseAgain: Step = { words: 'If you have resumed a tool, or one applies the new manifests, pause it.' };
+export const pauseAgain: Step = {
+  words: 'If you have resumed the old tool, pause it. If a tool applies the new manifests, pause it, switch off its '
+    + 'pruning, and take them out of it.',
+};
+
+/** kept.yaml has fields that the cluster gave a live claim. A client-side apply without them would remove them. */
+function forgettingClaims({ parts }: Handover): Step[] {
+  const claims = parts.others.filter(({ kind }) => kind === 'PersistentVolumeClaim');
+  return claims.length === 0 ? [] : [{
+    words: 'Remove the record of the last apply from the claims, or the old manifests may fail at an immutable field.',
+    commands: changing('annotate', claims, [`${LAST_APPLIED}-`]),
+  }];
+}
 
 /** The steps after the old servers run again. @param hasOtherImages whether the rollback names other images */
-export function givingBack({ release, marks, moved, isAlone }: Handover, hasOtherImages: boolean): Step[] {
-  const { owner, objects } = release;
+export function givingBack(handover: Handover, hasOtherImages: boolean): Step[] {
+  const { release, release: { owner, objects }, marks, moved, isAlone } = handover;
   // Secrets and claims keep the marks: they may have had them before.
   const unmarked = objects.filter((each) => isAmong(each, moved)
     && !['Secret', 'PersistentVolumeClaim', 'Namespace'].includes(each.kind)
     && Object.keys(marks).every((key) => !(key in annotationsOf(each))));
   const commands = changing('annotate', unmarked, Object.keys(marks).map((key) => `${key}-`));
   const unmarking = commands.length === 0 ? [] : [{ words: 'Remove the marks, if they were set.', commands }];
-  if (owner === undefined) return unmarking;
+  if (owner === undefined) return [...forgettingClaims(handover), ...unmarking];
   const images = hasOtherImages ? ', and name the images of back.yaml there' : '';
   if (owner.tool === 'Helm') {
     const values = isAlone ? ` If Helm has forgotten the release, add --install and -f ${OLD_VALUES}.` : '';
@@ -248,6 +261,7 @@ export function givingBack({ release, marks, moved, isAlone }: Handover, hasOthe
     : ' Leave out install.remediation: after a failed install it would uninstall the objects that Helm has taken back.';
   const reverting = `Revert your commits to ${ownerTitle(owner)}${images}, all in one commit.${remediation}`;
   return [
+    ...owner.tool === 'Argo CD' ? forgettingClaims(handover) : [],
     { words: `${reverting} Wait until the cluster has it.` },
     { words: `Resume ${ownerTitle(owner)}.`, commands: resume(owner, release) },
     ...unmarking,

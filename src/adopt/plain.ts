@@ -10,7 +10,7 @@ const ADDED_METADATA = [
   'uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields', 'selfLink', 'finalizers',
   'ownerReferences',
 ];
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** By the name of the parent and of the field: pkg/apis/{core,apps}/v1/defaults.go, and the zero values of Go. */
 const DEFAULTS: { readonly [parent: string]: { readonly [field: string]: Json } } = (() => {

@@ -95,6 +95,17 @@ test.each([
   expect(markedBy(adopted(objects))).toContain('secret/share');
 });
 
+test('a live claim is kept without its volume, and a rollback lets Argo CD apply it without its default class', () => {
+  const objects = otherChart('shop-data');
+  const claim = find(objects, 'PersistentVolumeClaim');
+  claim.metadata.annotations = { 'pv.kubernetes.io/bound-by-controller': 'yes' };
+  Object.assign(claim.spec, { volumeName: 'pvc-1', storageClassName: 'standard' });
+  const { files, adoption: { back } } = adopted(ofArgoCd(objects));
+  expect(find(loadAll(files['kept.yaml']), 'PersistentVolumeClaim').spec).toEqual({ ...claim.spec, volumeName: undefined });
+  expect(back.flatMap(({ commands }) => commands).join(' '))
+    .toMatch(/annotate persistentvolumeclaim\/shop-data kubectl.kubernetes.io\/last-applied-configuration- .*owner.sh resume/);
+});
+
 test('the sets of two releases are not adopted together', () => {
   const other = JSON.parse(JSON.stringify(otherChart()).replaceAll('shop', 'blog'));
   expect(() => adopted([...otherChart(), ...other])).toThrow('the input has 2 releases');
