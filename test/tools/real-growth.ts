@@ -20,6 +20,7 @@ export async function growClaims(tools: Tools): Promise<void> {
   const merge = async (props: Partial<StatefulDatabaseProps>): Promise<void> => {
     const commit = await tools.commit(NAME, database(props));
     await tools.bench.apply(yamlOf([app]));
+    await tools.type(`kubectl annotate --overwrite application ${app.metadata.name} -n argocd argocd.argoproj.io/refresh=normal`);
     await tools.until(app, (live) => live?.status?.sync?.revision === commit && live.status.sync.status === 'Synced' && live.status.health.status === 'Healthy');
   };
   const get = (kind: string, field: string): Promise<string> => tools.type(`kubectl -n ${NAME} get ${kind} -o jsonpath='{.items[*].${field}}'`);
