@@ -1,4 +1,4 @@
-/** A hash of the parts of a pod that decide whether its programs start. The constructs write it, and `prove` compares. */
+/** A hash of the parts of a pod that decide whether its programs start. Constructs write it, and `prove` compares. */
 import { revisionHash } from './revision-name';
 import { isObject, type Json, type JsonObject } from '../manifest/objects';
 import { list, object, text } from '../manifest/values';
@@ -21,5 +21,6 @@ export function startDigest(pod: JsonObject, fileOf: (configMap: string, key: st
 function sorted(value: Json | undefined): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (!isObject(value)) return value;
-  return Object.keys(value).filter((name) => value[name] !== undefined).sort().map((name) => [name, sorted(value[name])]);
+  const names = Object.keys(value).filter((name) => value[name] !== undefined);
+  return names.sort().map((name) => [name, sorted(value[name])]);
 }

@@ -9,7 +9,7 @@ import { waitOf } from './tools/order';
 import { violationsOf } from '../admission/pod-security';
 import { minorOf } from '../admission/profile';
 import type { Step } from '../advice/step';
-import { APPLIED_LIVE_ANNOTATION } from '../manifest/annotations';
+import { APPLIED_LIVE_ANNOTATION, ENGINE_ANNOTATION } from '../manifest/annotations';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { list, object, text } from '../manifest/values';
 import { valuesOf } from '../subject/names/configs';
@@ -114,7 +114,7 @@ export function changedConfiguration(readers: Readers, { results }: Surroundings
       const read = references.filter(({ kind, name }) => kind === old!.kind && name === old!.name);
       const keys = changedKeys(old!, written!).filter((key) => isKeyRead(key, read));
       const isStale = read.some((each) => each.as === 'variables' && keys.some((key) => isKeyRead(key, [each])));
-      const isLive = !isStale && keys.every((key) => live.includes(old!.name) || live.includes(`${old!.name}/${key}`));
+      const isLive = keys.every((key) => !isStale && live.includes(old!.name) || live.includes(`${old!.name}/${key}`));
       return keys.length === 0 ? [] : [{ what: `${listed(keys)} of ${old!.kind} ${old!.name}`, isStale, isLive }];
     });
   if (changed.length === 0) return undefined;
@@ -135,6 +135,7 @@ export function changedConfiguration(readers: Readers, { results }: Surroundings
       detail('config', `${listed(changed.map(({ what }) => what))}: ${effect}`),
       ...(rolls || isReloaded || isLive || restart.length === 0 ? [] : [recipe('to apply', restart)]),
     ],
+    ...isLive && ENGINE_ANNOTATION in annotations && { internal: { isKnown: true } },
   };
 }
 

@@ -102,6 +102,8 @@ export interface Consequence {
   /** The reason for which the user accepts it, and the place in the settings file if it comes from there. */
   readonly accepted?: string;
   readonly acceptedAt?: Location;
+  /** For texts only. `isKnown`: the scripts of a StatefulDatabase apply the changed files, and keep the data. */
+  readonly internal?: { readonly isKnown: true };
 }
 
 export const failsRun = ({ fails, accepted }: Consequence): boolean => fails && accepted === undefined;

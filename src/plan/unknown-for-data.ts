@@ -49,7 +49,7 @@ export function unknownForData(
   consequences: readonly Consequence[] = [],
 ): Pick<SetPlan, 'unknownForData'> {
   if (old === undefined || !isWorkload(old)) return {};
-  const isConfigured = consequences.some(({ rule }) => rule === 'configuration');
+  const isConfigured = consequences.some(({ rule, internal }) => rule === 'configuration' && !internal?.isKnown);
   if (!isConfigured && (asked === undefined || asked === before)) return {};
   const [from, to] = [before ?? old.raw, asked ?? old.raw].map((each) => sideOf(old.kind, each));
   if (from.writers.length === 0) return {};

@@ -1,9 +1,10 @@
-/** Goal: `prove` says that a server has been started only of a database as the construct writes it. */
+/** Goal: `prove` and `plan` speak for a database as the construct writes it, and not for one that is patched. */
 import { ApiObject, Chart, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { prove } from '../../src/prove';
 import { assurances } from '../../src/report/assurances';
+import { planOf } from '../plan/manifests';
 import { read } from '../prove/manifests';
 
 const STARTED = 'PostgreSQL 17.12 has started from this construct';
@@ -42,4 +43,14 @@ test('beside a started database, the set whose start is not known is named', () 
   const text = said(`${manifests({})}---\n${manifests({ image: 'example.com/postgres:17' }, undefined, 'other')}`);
   expect(text).toContain(STARTED);
   expect(text).toContain('Whether the programs in other start is not known');
+});
+
+test.each(['ghcr.io/immich-app/postgres:17', 'postgis/postgis:17-3.5'])('the data are on the claim, also with the image %s', (image) => {
+  expect(said(manifests({ image }))).toContain('Each pod gets its own volume back.');
+});
+
+test('plan knows the effect of the files that the servers apply, and not that of a setting', () => {
+  const unknown = (written: string) => planOf(manifests({}, database => database.addDatabase('shop')), written).sets[0].unknownForData;
+  expect(unknown(manifests({ replicas: 2 }, database => ['shop', 'stock'].map(name => database.addDatabase(name))))).toBeUndefined();
+  expect(unknown(manifests({ engine: Engine.postgresql({ version: '17', parameters: { fsync: 'off' } }) }))).toContain('command');
 });

@@ -3,10 +3,11 @@ import { field, podOf } from './pods';
 import { type FoundFolder, dataFoldersOf, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import type { DataFolder } from '../../images/engine';
 import type { Settings } from '../../images/settings';
+import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
 import { nearby } from '../../manifest/nearby';
 import type { Container, JsonObject, ManifestObject, Manifests, PersistentVolumeClaim } from '../../manifest/objects';
 import { asJson } from '../../manifest/objects';
-import { objectIf } from '../../manifest/values';
+import { object, objectIf } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { OWN } from '../../subject/names/environment';
 import { settingsOf } from '../../subject/settings';
@@ -74,9 +75,17 @@ export const settingsIn = ({ manifest: set }: Subject, manifests: Manifests, con
 /** The data folders of a container, as far as the manifests show them. */
 export const foldersOf = (subject: Subject, manifests: Manifests, container: Container): FoundFolder[] =>
   imageFactsOf(container) === undefined
-    ? []
+    ? ownFolders(subject, container)
     : dataFoldersOf(container, settingsIn(subject, manifests, container))
       .map((folder) => ({ ...folder, path: folder.path.replaceAll(OWN, String(subject.start)) }));
+
+/** The scripts of this library keep the data of PostgreSQL in PGDATA, whatever the image. */
+function ownFolders({ manifest: { raw } }: Subject, { env = [] }: Container): FoundFolder[] {
+  const has = (of: JsonObject, name: string): boolean => name in object(object(of, 'metadata'), 'annotations');
+  const isOwn = has(raw, ENGINE_ANNOTATION) && has(object(object(raw, 'spec'), 'template'), SCRIPTS_ANNOTATION);
+  const path = env.find(({ name }) => name === 'PGDATA')?.value;
+  return isOwn && path !== undefined ? [{ path, isAssumed: false }] : [];
+}
 
 /** Why the data in a folder are lost with the pod. Undefined if a lasting volume holds them. */
 export function whyLost(subject: Subject, container: Container, { path, volume }: DataFolder): string | undefined {
