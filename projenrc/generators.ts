@@ -80,7 +80,8 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
     name: 'record',
     files: () => {
       const { recordPages, startedCode } = load<typeof import('./record-tables')>('./record-tables');
-      return { ...recordPages(), 'src/images/started.ts': startedCode() };
+      const { PAGE, answersOn, editsPage } = load<typeof import('../test/edits/page')>('../test/edits/page');
+      return { ...recordPages(), [PAGE]: editsPage(answersOn), 'src/images/started.ts': startedCode() };
     },
   },
   { name: 'manual', files: () => load<typeof import('./manual')>('./manual').manualPages() },

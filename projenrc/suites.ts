@@ -192,6 +192,15 @@ export const SUITES: readonly Suite[] = [
     jobs: 8,
   },
   {
+    name: 'edits',
+    checks: '[the table of edits](../docs/reference/edits.md) under a writing client, and the usual edits under Argo CD',
+    when: 'nightly',
+    minutes: 70,
+    needs: ['nodes', 'go', 'argocd', 'redis'],
+    files: ['edits/*.suite.ts'],
+    jobs: 3,
+  },
+  {
     name: 'kind',
     checks: 'each engine starts, rolls and restarts in its official image, on kind. **It has never run**',
     when: 'nightly',

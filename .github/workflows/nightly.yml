@@ -229,6 +229,33 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run engines --shard=${{ matrix.shard }}/8
+  edits:
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: 85
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    strategy:
+      fail-fast: false
+      matrix:
+        shard:
+          - 1
+          - 2
+          - 3
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run edits --shard=${{ matrix.shard }}/3
   kind:
     runs-on: ubuntu-24.04
     timeout-minutes: 315

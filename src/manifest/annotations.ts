@@ -53,3 +53,12 @@ export const FIXED_OPTIONS_ANNOTATION = 'cdk8s-stateful/fixed-options';
 
 /** Present while servers without data found a new cluster: the option of the engine with which they join instead. */
 export const FOUNDING_ANNOTATION = 'cdk8s-stateful/founds-without';
+
+/** Present if new servers do not join by themselves: the steps for each, one per line, with POD for its name. */
+export const JOINING_ANNOTATION = 'cdk8s-stateful/joining';
+
+/**
+ * How many members a lower `replicas` can take away without a step by hand. `any`: they hand over and leave as they
+ * stop. `minority`: the others remove them afterwards, for which they need a majority.
+ */
+export const LEAVING_ANNOTATION = 'cdk8s-stateful/leaving';

@@ -1,7 +1,7 @@
 /** The facts that a `StatefulDatabase` states in the annotations of its set. */
 import { releasedAnnotations } from './released-databases';
 import { versionOf } from '../images/reference';
-import { ENGINE_ANNOTATION, UPGRADE_ANNOTATION } from '../manifest/annotations';
+import { ENGINE_ANNOTATION, LEAVING_ANNOTATION, UPGRADE_ANNOTATION } from '../manifest/annotations';
 import type { JsonObject } from '../manifest/objects';
 import { object, textIf } from '../manifest/values';
 import type { Subject } from '../subject';
@@ -12,6 +12,12 @@ export type Edit = UpdatedSet | UnchangedSet;
 const annotationsOf = ({ manifest: { raw } }: Subject): JsonObject => object(object(raw, 'metadata'), 'annotations');
 
 export const ownEngineOf = (set: Subject): string | undefined => textIf(annotationsOf(set), ENGINE_ANNOTATION);
+
+/** Whether the members beyond a lower number of replicas leave their cluster without a step by hand. */
+export function shrinksTo(set: Subject, from: number, to: number): boolean {
+  const leaving = textIf(annotationsOf(set), LEAVING_ANNOTATION);
+  return to > 0 && to < from && (leaving === 'any' || leaving === 'minority' && 2 * to > from);
+}
 
 /** Whether the pods of a set upgrade the data that a server of this image has written. */
 export const upgradesDataOf = (set: Subject, image: string): boolean =>

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import * as ts from 'typescript';
-import { outcomesIn, PAGE } from './page';
+import { answersOf, answersOn, namesOf } from './page';
 import { OPTIONS, PROPERTIES } from './rows';
 import { sampled } from '../breadth';
 import { ENGINES } from '../engines';
@@ -27,13 +27,9 @@ test.each(ENGINES)('each option of $name has a row', ({ name }) => {
   expect(Object.keys(rows).sort()).toEqual(membersOf(type));
 });
 
-const LINES = readFileSync(join(ROOT, PAGE), 'utf8').split('\n').map((line) => line.slice(2, -2).split(' | '));
 const postgresqlFirst = [...ENGINES].sort((a, b) => Number(b.name === 'postgresql') - Number(a.name === 'postgresql'));
 
 test.each(sampled(1, postgresqlFirst))('the page has the answers for $name', (engine) => {
-  const onPage = (name: string): string | undefined => LINES
-    .find(([property, engines]) => property === `\`${name}\`` && engines.split(', ').some((each) => [engine.title, 'others', 'all'].includes(each)))
-    ?.slice(2).join(' | ');
-  const names = [...Object.keys(PROPERTIES), ...Object.keys(OPTIONS[engine.name]![1])];
-  expect(names.map((name) => [name, onPage(name)])).toEqual(names.map((name) => [name, outcomesIn(engine, name, !(name in PROPERTIES))]));
+  const names = namesOf(engine);
+  expect(names.map((name) => [name, answersOn(engine, name)])).toEqual(names.map((name) => [name, answersOf(engine, name)]));
 }, 120_000);

@@ -27,7 +27,7 @@ function manifests({ engine: descriptor, name, row, isOption }: Edited, value: u
   }
 }
 
-function outcome(old: string | undefined, written: string | undefined): string {
+export function outcome(old: string | undefined, written: string | undefined): string {
   if (old === undefined || written === undefined) return '-';
   if (old === written) return 'nothing';
   const { sets, objects } = planOf(old, written);

@@ -21,11 +21,13 @@ export interface Measurement {
 }
 
 export interface Event {
-  /** The table of test/engines/README.md. */
-  readonly table: 'disasters' | 'failover' | 'restarts' | 'anomalies';
+  /** The table of test/engines/README.md, or docs/reference/edits.md. */
+  readonly table: 'disasters' | 'failover' | 'restarts' | 'anomalies' | 'edits';
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;
   readonly event: string;
+  /** The cells of the table of edits that it made, such as `labels added`. */
+  readonly cells?: readonly string[];
 }
 
 /** One line of the record. */

@@ -166,9 +166,10 @@ test('passwords from another Secret are stopped until they are copied', () => {
     .toContain('BREAKS db first: copy these keys of Secrets, and then accept the change: passwords/password to other/password, passwords/replication-password to other/replication-password');
 });
 
-test('etcd grows only with isFormed', () => {
+test('etcd grows only with isFormed, and with steps by hand', () => {
   const etcd = (replicas: number, isFormed: boolean) => database({ engine: Engine.etcd({ version: '3.6.7', isFormed }), replicas, credentialsSecretName: undefined });
-  expect([false, true].map((isFormed) => passes(etcd(3, false), etcd(5, isFormed)))).toEqual([false, true]);
+  expect([false, true].map((isFormed) => JSON.stringify(planOf(etcd(3, false), etcd(5, isFormed)).sets[0].consequences[0])))
+    .toEqual([expect.stringContaining('add isFormed: true'), expect.stringContaining('etcdctl member add')]);
 });
 
 test('the name of the primary of Valkey stays, however it is written', () => {

@@ -3,7 +3,8 @@ import { type Engine, engineOf } from '../../images';
 import { commandLine } from '../../images/container';
 import { lastListed } from '../../prove/rules/members';
 import type { Subject } from '../../subject';
-import type { Detail } from '../report';
+import { shrinksTo } from '../own-database';
+import type { Consequence, Detail } from '../report';
 
 /** The number of voters, if some of them are removed. With `majority-of-first-3`, db-3 and later pods do not vote. */
 const votersIfRemoved = ({ quorum }: Subject, { replicas }: Subject): number | undefined =>
@@ -24,10 +25,24 @@ export function engineIn(set: Subject): Engine | undefined {
   return undefined;
 }
 
+const IN_TWO_MERGES: Consequence = {
+  rule: 'quorum',
+  headline: 'QUORUM',
+  fails: true,
+  details: [
+    detail('members', 'the servers that leave hand over to those that stay, which this change replaces too'),
+    detail('instead', 'merge the rest first, and lower replicas when all servers are ready with it'),
+  ],
+};
+
 /** A scale-down removes members that their cluster still counts on, or that hold data of their own. */
 export const members = ruleForRun(EXISTING, (change) => {
   const { name, old, new: wanted, run } = change;
   if (wanted.replicas === 0 || wanted.replicas >= old.replicas) return undefined;
+  if (shrinksTo(wanted, old.replicas, wanted.replicas)) {
+    const restarts = run.deleted.some((ordinal) => ordinal < wanted.start + wanted.replicas);
+    return restarts || !shrinksTo(old, old.replicas, wanted.replicas) ? IN_TWO_MERGES : undefined;
+  }
   if ((lastListed(old) ?? Infinity) < wanted.start + wanted.replicas) return undefined;
   const voters = votersIfRemoved(old, wanted);
   const first = firstStep(old, voters);

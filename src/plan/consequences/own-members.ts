@@ -1,8 +1,9 @@
 /** Edits of a StatefulDatabase after which new servers do not join the running ones. */
 import { detail, ruleFor } from './rule';
-import { FIXED_OPTIONS_ANNOTATION, FOUNDING_ANNOTATION } from '../../manifest/annotations';
+import { FIXED_OPTIONS_ANNOTATION, FOUNDING_ANNOTATION, JOINING_ANNOTATION } from '../../manifest/annotations';
 import { type Edit, stated } from '../own-database';
 import type { Consequence } from '../report';
+import { ordinalsOf } from '../run';
 
 function otherFixedOptions(change: Edit): Consequence | undefined {
   const [before, after] = stated(change, FIXED_OPTIONS_ANNOTATION);
@@ -34,4 +35,21 @@ function secondFounding(change: Edit): Consequence | undefined {
   };
 }
 
-export const ownMembers = ruleFor(['updated'], (change) => otherFixedOptions(change) ?? secondFounding(change));
+function joiningByHand(change: Edit): Consequence | undefined {
+  const [, steps] = stated(change, JOINING_ANNOTATION);
+  const { name, old, new: wanted } = change;
+  if (steps.length === 0 || old.replicas === 0 || wanted.replicas <= old.replicas) return undefined;
+  const pods = ordinalsOf(wanted).slice(old.replicas).map((ordinal) => `${name}-${ordinal}`);
+  return {
+    rule: 'stuck',
+    headline: 'STUCK',
+    fails: true,
+    details: [
+      detail('stuck', 'new servers wait until they are members'),
+      detail('instead', 'merge', ...steps.flatMap((step) => pods.map((pod) => step.replaceAll('POD', pod)))),
+    ],
+  };
+}
+
+export const ownMembers = ruleFor(['updated'], (change) =>
+  otherFixedOptions(change) ?? secondFounding(change) ?? joiningByHand(change));

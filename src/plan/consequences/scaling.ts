@@ -1,5 +1,6 @@
 /** Pods that are added or removed because the number of replicas or the first ordinal changes. */
 import { EXISTING, claimNames, detail, detailIf, listed, podNames, ruleForRun, stay } from './rule';
+import { shrinksTo } from '../own-database';
 import type { Detail } from '../report';
 import { ordinalsOf } from '../run';
 import type { UpdatedSet } from '../set-change';
@@ -15,6 +16,8 @@ export const scaling = ruleForRun(EXISTING, (change) => {
     added.filter((ordinal) => !run.claimsCreated.includes(ordinal)),
   );
   const left = claimNames(change, run.claimsLeft);
+  const leave = shrinksTo(wanted, old.replicas, wanted.replicas);
+  const forClaims = leave && wanted.quorum !== undefined ? '; delete before scaling up again' : '';
   return {
     rule: 'scaling',
     headline: 'SCALES',
@@ -22,8 +25,9 @@ export const scaling = ruleForRun(EXISTING, (change) => {
     details: [
       ...detailIf(added.length > 0, 'starts', podNames(name, added)),
       ...detailIf(removed.length > 0, 'stops', podNames(name, removed)),
+      ...detailIf(leave, 'members', 'they hand over and leave by themselves, if all servers are ready at the merge'),
       ...detailIf(reused.length > 0, 'data', `the pods start with what is on ${listed(reused)} from before`),
-      ...detailIf(left.length > 0, 'claims', stay(left)),
+      ...detailIf(left.length > 0, 'claims', stay(left) + forClaims),
       ...removedReplicas(change),
     ],
   };

@@ -45,7 +45,7 @@ test('servers can be added with the steps in the documentation, without a restar
   }, 5);
 });
 
-test('servers can be removed with the steps in the documentation, together with their claims', async () => {
+test('servers can be removed by hand, with the steps in the documentation, together with their claims', async () => {
   await trial.survives('5 to 3 servers', async () => {
     for (const ordinal of [4, 3]) await trial.ask(0, snippet('reference/engines/etcd', 'etcdctl member remove', { ID: await numberOf(ordinal) }));
     await trial.deploy(3, synthesize(3, { isFormed: true }));

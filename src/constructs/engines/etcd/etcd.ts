@@ -1,4 +1,7 @@
 import { Duration } from 'cdk8s';
+import {
+  APPLIED_LIVE_ANNOTATION, FOUNDING_ANNOTATION, JOINING_ANNOTATION, LEAVING_ANNOTATION,
+} from '../../../manifest/annotations';
 import { ClientService } from '../../client-service';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
@@ -9,6 +12,7 @@ import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { certificates } from '../shared/certificates';
 import { configMap } from '../shared/configuration';
+import { SMALL } from '../shared/exporter';
 import { goMemory } from '../shared/memory';
 import { clientPorts, memberPorts } from '../shared/official-image';
 import { requireRelease } from '../shared/release';
@@ -17,7 +21,6 @@ import { addServer, CERTIFICATES, members } from '../shared/server';
 import { copyShell, SHELL } from '../shared/shell';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { values } from '../shared/values';
-import { FOUNDING_ANNOTATION } from '../../../manifest/annotations';
 
 const DATA = '/var/lib/etcd';
 const CLIENT_PORT = clientPorts('etcd').client;
@@ -55,8 +58,8 @@ export interface EtcdOptions {
   readonly configuration?: { [name: string]: string };
 
   /**
-   * The name of an existing Secret whose key `password` is that of the user `root`. Backups and new servers need it
-   * once you have run `etcdctl auth enable`.
+   * The name of an existing Secret whose key `password` is that of the user `root`. Backups, and servers that join or
+   * leave, need it once you have run `etcdctl auth enable`.
    *
    * @default - they do not log in
    */
@@ -130,6 +133,7 @@ export class Etcd extends DatabaseEngine {
       state: isFormed ? 'existing' : 'new',
     });
     if (!isFormed) workload.metadata.addAnnotation(FOUNDING_ANNOTATION, 'isFormed');
+    else workload.metadata.addAnnotation(JOINING_ANNOTATION, joiningSteps(workload, request));
     const hasOwnFounding = this.hasOwnFounding(workload, request);
     // Without a token, clusters of one name in two namespaces have the same id, and accept each other's servers.
     const token = configuration[TOKEN] ?? `${workload.name}.$(POD_NAMESPACE)`;
@@ -161,7 +165,9 @@ export class Etcd extends DatabaseEngine {
     });
     if (hasOwnFounding) return;
     const variables = { ...namespace, ...values({ FOUNDING_NAME: token }), MEMBERS: initial, STATE: state };
-    this.addInitContainers(workload, request, server.mounts.find(({ path }) => path === DATA)!, variables);
+    const data = server.mounts.find(({ path }) => path === DATA)!;
+    this.addInitContainers(workload, request, data, variables);
+    this.addMemberRemoval(workload, request, data.volume, founding);
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
@@ -228,6 +234,44 @@ export class Etcd extends DatabaseEngine {
     add('join', join, { ...clientCertificate(request), ...this.login(workload) });
   }
 
+  /** Adds the container that removes the members beyond `replicas`. */
+  private addMemberRemoval(
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    data: kplus.Volume,
+    founding: kplus.ConfigMap,
+  ): void {
+    const text = script('etcd/remove-members.sh', {
+      shell_folder: SHELL,
+      data_folder: '/data',
+      members_file: '/configuration/members',
+      client_port: CLIENT_PORT,
+      metrics_port: METRICS_PORT,
+    });
+    const list = kplus.Volume.fromConfigMap(workload, 'ConfigurationVolume', founding, { name: 'configuration' });
+    workload.addContainer({
+      name: 'members',
+      image: request.image,
+      command: [`${SHELL}/sh`, '-c', text, 'members'],
+      envVariables: {
+        POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
+        ...values({ SCHEME: schemeOf(request), SERVICE: workload.serviceName }),
+        ...clientCertificate(request),
+        ...this.login(workload),
+      },
+      volumeMounts: [
+        { path: '/data', volume: data },
+        { path: '/configuration', volume: list, readOnly: true },
+        copyShell(workload, this.options.shellImage).mount,
+        ...certificates(workload, request, CERTIFICATES),
+      ],
+      resources: SMALL,
+      securityContext: UNPRIVILEGED,
+    });
+    workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
+    workload.metadata.addAnnotation(APPLIED_LIVE_ANNOTATION, `${founding.name}/members`);
+  }
+
   /** The variables with which etcdctl logs in. */
   private login(workload: StatefulWorkload): Variables {
     const { rootSecretName } = this.options;
@@ -266,6 +310,10 @@ const clientCertificate = ({ tls }: DatabaseRequest): Variables => tls === undef
 const initialCluster = (workload: StatefulWorkload, request: DatabaseRequest): string =>
   members(workload, request, (host, ordinal) =>
     `${workload.name}-${ordinal}=${schemeOf(request)}://${host}:${PEER_PORT}`).join();
+
+const joiningSteps = ({ serviceName }: StatefulWorkload, request: DatabaseRequest): string =>
+  `etcdctl member add POD --learner --peer-urls=${schemeOf(request)}://POD.${serviceName}:${PEER_PORT}\n`
+  + 'when POD runs, etcdctl member promote with its id';
 
 const argumentsOf = (options: { [name: string]: string }): string[] =>
   Object.entries(options).map(([name, value]) => `--${name}=${value}`);

@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
@@ -134,7 +135,10 @@ export class Mariadb extends SharedEngine {
       // A new server answers only after it has copied another one. If it is killed earlier, the copy begins again.
       ...probes('mariadb-admin ping', script('mariadb/ready.sh'), Duration.days(7)),
     });
-    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password']), { readOnly: true });
+    const live = [`${workload.name}-configuration/replicas`];
+    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], live), { readOnly: true });
+    // A server that shuts down leaves the cluster, whose majority shrinks with it.
+    workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
   }
 
   /** @internal */

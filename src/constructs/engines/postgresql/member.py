@@ -1,6 +1,7 @@
 # `member.py prepare` decides whether Patroni may start on this volume, and writes its configuration.
 # `member.py update PID` gives the running Patroni the password in the variable replication_password, and the sizes.
 # `member.py unlabel` takes the label of the primary off the other pods.
+# `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
 #
 # Patroni itself never creates a database: which member does is a race, also if others have data. The annotations are
 # those of patroni/dcs/kubernetes.py.
@@ -152,9 +153,21 @@ def unlabel():
         if pod['metadata']['labels'].get(label) == 'primary' and stored('leader', 'leader') == POD:
             api(f"pods/{pod['metadata']['name']}", {'metadata': {'labels': {label: None}}})
 
+# Only the synchronous standby can take over. If a scale-down deletes it with the primary, Patroni picks another.
+def await_successor():
+    deadline = time.monotonic() + 60
+    while stored('leader', 'leader') == POD and time.monotonic() < deadline:
+        # The controller deletes the pods within a moment of each other.
+        time.sleep(1)
+        staying = {pod['metadata']['name'] for pod in other_pods() if 'deletionTimestamp' not in pod['metadata']}
+        if not staying or staying & set((stored('sync', 'sync_standby') or '').split(',')):
+            return
+
 os.umask(0o077)
 if sys.argv[1] == 'unlabel':
     unlabel()
+elif sys.argv[1] == 'leave':
+    await_successor()
 elif sys.argv[1] == 'update':
     update(int(sys.argv[2]))
 else:

@@ -3,6 +3,7 @@ import { PEER_TIMEOUT, slotSize } from './parameters';
 import { CERTIFICATES, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE } from './paths';
 import { allowPatroni } from './patroni-rights';
 import { ContainerParts, Postgresql } from './postgresql';
+import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { ClientService } from '../../client-service';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
@@ -68,6 +69,7 @@ export class Patroni extends Postgresql {
     requireParameters(workload, Object.keys(this.options.parameters ?? {}));
     allowPatroni(workload, request.replicas);
     workload.podMetadata.addLabel(SCOPE_LABEL, workload.name);
+    workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
     const settings = JSON.stringify(this.settings(workload, request));
     const containers = [
       workload.addInitContainer({
@@ -83,6 +85,7 @@ export class Patroni extends Postgresql {
         command: ['sh', `${PINNED}/patroni.sh`],
         envVariables: { ...environment, ...values({ PATRONICTL_CONFIG_FILE: SETTINGS, ...CONNECTION_DEFAULTS }) },
         ports: [{ number: PORT, name: 'postgresql' }, { number: API_PORT, name: 'patroni' }],
+        lifecycle: { preStop: kplus.Handler.fromCommand(['python3', `${PINNED}/member.py`, 'leave']) },
         ...probes(request),
       }),
     ];

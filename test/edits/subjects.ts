@@ -1,0 +1,65 @@
+/** The databases whose edits run on real nodes, and how their members are counted and led. */
+import { EditedDatabase, Subject } from './edited-database';
+import { etcd } from '../engines/etcd/descriptor';
+import { ETCD } from '../engines/etcd/target';
+import { mariadb } from '../engines/mariadb/descriptor';
+import { MARIADB } from '../engines/mariadb/target';
+import { postgresql } from '../engines/postgresql/descriptor';
+import { POSTGRESQL } from '../engines/postgresql/target';
+import { valkey } from '../engines/valkey/descriptor';
+import { VALKEY } from '../engines/valkey/target';
+
+export interface Scaling {
+  /** The numbers of servers, one merge after another. */
+  readonly sizes: readonly number[];
+  /** A command for a server that prints the number of members. */
+  readonly members: string;
+  /** Gives the roles to the last servers, which is the worst case for a scale-down. */
+  readonly lead?: (database: EditedDatabase, last: number) => Promise<unknown>;
+}
+
+const psql = (sql: string): string => `psql -XAt -h /var/run/postgresql -U postgres -c "${sql}"`;
+
+/** The synchronous standby becomes the last but one: Patroni replaces it when it stops. */
+async function leadPatroni(database: EditedDatabase, last: number): Promise<void> {
+  const roles = 'patronictl list --format tsv';
+  await database.ask(0, `${roles} | grep 'shop-${last}.*Leader' || { patronictl failover --force --candidate shop-${last}; false; }`);
+  if ((await database.ask(0, `${roles} | grep 'Sync Standby'`)).includes('shop-0')) await database.cluster.delete('shop-0', undefined, 12);
+  await database.cluster.settled('shop');
+  await database.ask(0, `${roles} | grep 'shop-${last - 1}.*Sync Standby'`);
+}
+
+export const SUBJECTS: readonly (Subject & { readonly name: string; readonly scaling?: Scaling })[] = [
+  {
+    name: 'postgresql',
+    descriptor: postgresql,
+    target: POSTGRESQL,
+    scaling: { sizes: [3, 5, 3], members: psql('SELECT count(*) + 1 FROM pg_stat_replication') },
+  },
+  {
+    name: 'patroni',
+    descriptor: postgresql,
+    target: POSTGRESQL,
+    mode: 'failover',
+    scaling: { sizes: [3, 1, 3], members: 'patronictl list --format tsv | grep -cE "running|streaming"', lead: leadPatroni },
+  },
+  {
+    name: 'mariadb',
+    descriptor: mariadb,
+    target: MARIADB,
+    scaling: { sizes: [5, 3, 1], members: 'mariadb -NBe "SHOW STATUS LIKE \'wsrep_cluster_size\'" | cut -f 2' },
+  },
+  {
+    name: 'etcd',
+    descriptor: etcd,
+    target: ETCD,
+    scaling: {
+      // It takes more servers only by hand.
+      sizes: [5, 3],
+      members: 'etcdctl member list | wc -l',
+      lead: (database, last) => database.ask(0, `etcdctl --endpoints="$(etcdctl member list | cut -d ' ' -f 5 | tr -d , | paste -sd ,)" \\
+        move-leader "$(etcdctl member list | grep ', shop-${last},' | cut -d , -f 1)"`),
+    },
+  },
+  { name: 'valkey', descriptor: valkey, target: VALKEY },
+];
