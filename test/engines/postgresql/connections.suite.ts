@@ -107,8 +107,8 @@ test('the password is rotated without a failed write, and without a new pod of t
 
 test('a pooler that stops lets a running transaction end', async () => {
   const [[api], [pooler]] = [podsOf('api-'), podsOf('orders-pooler-')];
-  const answer = query(api, "SELECT 'done' FROM pg_sleep(12)");
-  await cluster.until('the query runs', async () => await query(api, "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'") === '1\n');
+  const answer = query(api, "SELECT 'done' FROM pg_advisory_xact_lock(1), pg_sleep(12)");
+  await cluster.until('the query runs', async () => await query(api, "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'") === '1\n');
   await cluster.delete(pooler.name);
   expect(await answer).toBe('done\n');
 });
