@@ -3,6 +3,7 @@
 /** The servers that have run from the manifests of a StatefulDatabase on real nodes, in stand-ins for their images. */
 export const STARTED: readonly string[] = [
   'MariaDB 11.8',
+  'MongoDB 8.0.23',
   'PostgreSQL 17.12',
   'etcd 3.7.1',
 ];

@@ -13,7 +13,7 @@ export const PAGE = 'docs/reference/edits.md';
 export const COLUMNS = ['added', 'changed', 'removed'] as const;
 
 /** The rows for an update of this library from a release. */
-export const LIBRARY_ROWS = new Map(['1.0.0', '1.1.0'].map(release => [`cdk8s-stateful@${release}`, release]));
+const LIBRARY_ROWS = new Map(['1.0.0', '1.1.0'].map(release => [`cdk8s-stateful@${release}`, release]));
 
 const INTRODUCTION = `# What happens if I change this
 

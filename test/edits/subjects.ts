@@ -4,6 +4,10 @@ import { etcd } from '../engines/etcd/descriptor';
 import { ETCD } from '../engines/etcd/target';
 import { mariadb } from '../engines/mariadb/descriptor';
 import { MARIADB } from '../engines/mariadb/target';
+import { mongodb } from '../engines/mongodb/descriptor';
+import { MONGODB } from '../engines/mongodb/target';
+import { mysql } from '../engines/mysql/descriptor';
+import { MYSQL } from '../engines/mysql/target';
 import { postgresql } from '../engines/postgresql/descriptor';
 import { POSTGRESQL } from '../engines/postgresql/target';
 import { valkey } from '../engines/valkey/descriptor';
@@ -18,6 +22,7 @@ export interface Scaling {
   readonly lead?: (database: EditedDatabase, last: number) => Promise<unknown>;
 }
 
+const mongosh = (script: string): string => `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" -u root -p "$PASSWORD" --eval '${script}'`;
 const psql = (sql: string): string => `psql -XAt -h /var/run/postgresql -U postgres -c "${sql}"`;
 
 /** The synchronous standby becomes the last but one: Patroni replaces it when it stops. */
@@ -43,11 +48,24 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     mode: 'failover',
     scaling: { sizes: [3, 1, 3], members: 'patronictl list --format tsv | grep -cE "running|streaming"', lead: leadPatroni },
   },
+  { name: 'mysql', descriptor: mysql, target: MYSQL },
   {
     name: 'mariadb',
     descriptor: mariadb,
     target: MARIADB,
-    scaling: { sizes: [5, 3, 1], members: 'mariadb -NBe "SHOW STATUS LIKE \'wsrep_cluster_size\'" | cut -f 2' },
+    scaling: { sizes: [3, 5, 3, 1], members: 'mariadb -NBe "SHOW STATUS LIKE \'wsrep_cluster_size\'" | cut -f 2' },
+  },
+  {
+    name: 'mongodb',
+    descriptor: mongodb,
+    target: MONGODB,
+    scaling: {
+      // The new servers then have the volumes of removed members.
+      sizes: [5, 3, 5],
+      members: mongosh('print(rs.conf().members.length)'),
+      lead: (database, last) => database.ask(last, `mongosh --quiet -u root -p "$PASSWORD" --eval '
+        if (!db.hello().isWritablePrimary) db.adminCommand({ replSetStepUp: 1 })'`),
+    },
   },
   {
     name: 'etcd',

@@ -58,7 +58,7 @@ function step(ordinal: number, situation: Situation): { readonly calls: unknown[
   const context: any = createContext({
     require: modules({ '/accounts/admin/password': PASSWORD }),
     process: { env: { DATABASE: 'db', DOMAIN: 'db-headless.shop.svc', HOST: host(ordinal).split(':')[0], KEY: 'c2VjcmV0', REPLICAS: '3', OPTIONS: '' } },
-    db: { hello: () => isMember ? { setName: 'db' } : { isreplicaset: true }, createUser: (user: unknown) => { calls.push(user); answer(createUser); } },
+    db: { hello: () => isMember ? { setName: 'db', isWritablePrimary: ordinal === 0 } : { isreplicaset: true }, createUser: (user: unknown) => { calls.push(user); answer(createUser); } },
     connect: (uri: string) => {
       expect(uri).toContain(`mongodb://${[0, 1, 2].map(host)}/admin?replicaSet=db&serverSelectionTimeoutMS=5000`);
       answer(refuses ?? (members ? undefined : 'no primary'));
@@ -90,6 +90,8 @@ test.each<[string, number, Situation, unknown[], number]>([
   ['the replica set exists: the primary creates the user root', 0, { isMember: true }, [ROOT], 0],
   ['the replica set exists: the others wait for the user root', 1, { isMember: true, createUser: 'NotWritablePrimary' }, [ROOT], 1],
   ['a restart: nothing is left to do', 0, { isMember: true, createUser: 'Unauthorized' }, [ROOT], 0],
+  ['a restart of a secondary: it is still a member', 1, { isMember: true, createUser: 'Unauthorized', members: [0, 1, 2] }, [ROOT], 0],
+  ['a removed member returns with its volume: it joins again', 2, { isMember: true, createUser: 'Unauthorized', members: [0, 1] }, [ROOT, `add ${host(2)}`], 0],
   ['the server refuses the password: the log has the reason', 0, { isMember: true, password: 'secret\n', createUser: 'Location50692' },
     ['The password of root has a control character, such as the end of a line, which MongoDB takes in no password. Change the Secret.', { ...ROOT, pwd: 'secret\n' }], 1],
   ['a new server: it joins the replica set', 2, { members: [0, 1] }, [`add ${host(2)}`], 1],

@@ -74,7 +74,7 @@ test('servers can be added with the steps in the documentation, without a restar
   }, 5);
 });
 
-test('servers can be removed with the steps in the documentation', async () => {
+test('servers can be removed by hand, with the steps in the documentation', async () => {
   await trial.survives('5 to 3 servers', async () => {
     for (const ordinal of [4, 3]) await trial.ask(0, mongosh(`if (db.hello().primary === "${host(ordinal)}") rs.stepDown(); rs.remove("${host(ordinal)}")`));
     await trial.deploy();

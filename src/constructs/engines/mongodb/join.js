@@ -18,21 +18,26 @@ if (hasControl(rootPassword)) {
     + 'password. Change the Secret.');
 }
 
-if (db.hello().isreplicaset) {
+// Returns false if there is no primary.
+function join() {
   let primary;
   try {
     const options = 'replicaSet=' + DATABASE + '&serverSelectionTimeoutMS=5000' + OPTIONS;
     primary = connectAsAdministrator('mongodb://' + hosts + '/admin?' + options);
   } catch (error) {
-    if (error.codeName === 'AuthenticationFailed') {
-      print('This server cannot join: the others have another keyfile.');
-      quit(1);
-    }
+    if (error.codeName !== 'AuthenticationFailed') return false;
+    print('This server cannot join: the others have another keyfile.');
+    quit(1);
   }
-  if (primary) {
-    db = primary;
-    if (!rs.conf().members.some(({ host }) => host === me)) rs.add(me);
-  } else if (me === hosts[0]) {
+  // A set that was founded by hand may know this server by another name.
+  const names = [me, db.hello().me];
+  db = primary;
+  if (!rs.conf().members.some(({ host }) => names.includes(host))) rs.add(me);
+  return true;
+}
+
+if (db.hello().isreplicaset) {
+  if (!join() && me === hosts[0]) {
     // With the default of ten seconds, the loss of the primary pauses writes for twelve.
     const settings = { electionTimeoutMillis: 5000 };
     rs.initiate({ _id: DATABASE, members: hosts.map((host, _id) => ({ _id, host })), settings });
@@ -46,4 +51,5 @@ try {
   // There is a user already. Any other answer means that another server is the primary, or that there is none yet.
   if (error.codeName !== 'Unauthorized') quit(1);
 }
-quit(0);
+// The volume of a removed member still has the configuration in which it was one.
+quit(db.hello().isWritablePrimary || join() ? 0 : 1);

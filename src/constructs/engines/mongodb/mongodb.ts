@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { Access } from '../../accounts/access';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
@@ -142,6 +143,7 @@ export class Mongodb extends SharedEngine {
           replicas_file: REPLICAS_FILE, data_folder: IMAGE.dataPath, empty_port: EMPTY_PORT,
         }),
         'join.js': script('mongodb/join.js'),
+        'remove-members.js': script('mongodb/remove-members.js'),
         'accounts.js': script('mongodb/accounts.js'),
         'certificates.js': script('mongodb/certificates.js'),
         'exporter.js': script('mongodb/exporter.js'),
@@ -159,7 +161,9 @@ export class Mongodb extends SharedEngine {
     });
     const settings = workload.addConfigurationFiles('settings', { 'mongod.conf': this.settings(request) });
     server.mount(SETTINGS, settings, { readOnly: true });
-    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password']), { readOnly: true });
+    const live = [`${workload.name}-configuration/replicas`];
+    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], live), { readOnly: true });
+    workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
   }
 
   /** @internal */

@@ -1,9 +1,9 @@
 #!/bin/bash
 # Starts a server. In the background, it runs join.js until nothing is left to do, then exporter.js, and then
-# accounts.js for each change.
+# accounts.js for each change. As the primary, it removes the members that a lower `replicas` has stopped.
 #
-# Variables: HOST (the DNS name of this server), POD_IP, KEY, CERTIFICATES (empty without encryption), EXPORTER_PASSWORD
-# with metrics. Arguments: those of mongod. Values: replicas_file, data_folder, empty_port.
+# Variables: HOST (the DNS name of this server), POD_NAME, POD_IP, KEY, CERTIFICATES (empty without encryption),
+# EXPORTER_PASSWORD with metrics. Arguments: those of mongod. Values: replicas_file, data_folder, empty_port.
 
 set -eu
 umask 077
@@ -12,6 +12,7 @@ umask 077
 #include ../shared/write-keystore.sh
 #include ../shared/accounts.sh
 #include ../shared/supervise.sh
+#include ../shared/is-open.sh
 #include hello.sh
 here=$(dirname "$0")
 REPLICAS=$(cat "$replicas_file")
@@ -39,7 +40,6 @@ done
 
 # A member votes as soon as it has the configuration of the set, before it has copied any data.
 if [ "$REPLICAS" -gt 1 ] && [ ! -e "$data_folder/WiredTiger" ]; then
-  #include ../shared/is-open.sh
   have_leader() {
     for host; do
       is_open "$host" 27017 || continue
@@ -60,6 +60,20 @@ fi
 # Each new primary applies the accounts: the one before may have missed a change.
 role() { hello 2> /dev/null | grep -ao 'isWritablePrimary .'; }
 apply() { answer=$(role) && { [ "$answer" != 'isWritablePrimary 1' ] || shell --nodb "$here/accounts.js"; }; }
+
+# A pod that stops cannot tell a scale-down from a restart, so the primary removes it afterwards. With `replicas: 0`,
+# the primary itself is beyond the number, and all members stay.
+remove_former_members() {
+  replicas=$(cat "$replicas_file") former=
+  words=$(hello 2> /dev/null | grep -aoE "isWritablePrimary 1|$DATABASE-[0-9]+\.$DOMAIN")
+  if [ "${POD_NAME##*-}" -ge "$replicas" ] || ! grep -q isWritablePrimary <<< "$words"; then return; fi
+  for host in $(grep -F . <<< "$words"); do
+    pod=${host%%.*}
+    if [ "${pod##*-}" -ge "$replicas" ] && ! is_open "$host" 27017; then former="$former $host"; fi
+  done
+  [ -z "$former" ] || FORMER=$former shell --nodb "$here/remove-members.js"
+}
+while sleep 10; do remove_former_members || true; done &
 {
   until (: < /dev/tcp/127.0.0.1/27017) 2> /dev/null; do sleep 1; done
   until shell "$LOCAL" "$here/join.js"; do sleep 5; done
