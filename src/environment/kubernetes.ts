@@ -1,7 +1,7 @@
 import { RequestError } from '../base/request';
 import type { Gates } from '../kubernetes/gates';
 import { KNOWN_GATES, defaultGates, gateProblem } from '../kubernetes/gates';
-import { KNOWN_VERSIONS, NEWEST_VERSION, releaseIn, versionText } from '../kubernetes/version';
+import { KNOWN_VERSIONS, releaseIn, versionText } from '../kubernetes/version';
 
 /** The default version, which src/cluster/statefulset.ts models. */
 export const KUBERNETES = '1.34';
@@ -27,7 +27,7 @@ export function versionRemark(named: string | undefined): VersionRemark | undefi
   const { known, takenFor } = releaseIn(named ?? KUBERNETES)!;
   const version = versionText(known);
   if (named === undefined) {
-    const text = `checked for Kubernetes ${version}; for another version, write --kubernetes ${NEWEST_VERSION}`;
+    const text = `checked for Kubernetes ${version}; if your cluster has another version, name it with --kubernetes`;
     return { severity: 'note', text };
   }
   switch (takenFor) {

@@ -39,16 +39,16 @@ test('the reports of two shards are merged', () => {
   const shards = snippets('how-to/prove-a-repository', 'console', 'npx cdk8s-stateful prove examples');
   for (const { text } of shards) expect(type(text, folder()).status).toBeLessThan(2);
   expect(type(snippet('how-to/prove-a-repository', 'npx cdk8s-stateful merge'), folder()).status).toBeLessThan(2);
-  expect(JSON.parse(readFileSync(join(folder(), 'report.json'), 'utf8')).sets).toHaveLength(2);
+  const count = (name: string): number => JSON.parse(readFileSync(join(folder(), `${name}.json`), 'utf8')).sets.length;
+  expect(count('report')).toBe(count('shard-1') + count('shard-2'));
 });
 
-test.each([
+test.each([...new Set([
   ...snippets('', 'inline', 'prove ').map(({ text }) => `npx cdk8s-stateful ${text}`),
   snippet('how-to/prove-a-repository', 'npx cdk8s-stateful prove .'),
-])('%s gives a verdict', (command) => {
+])])('%s passes', (command) => {
   const { status, stdout } = type(command, sampleRepository(folder()));
-  expect(stdout).toMatch(new RegExp(`Exit ${status}`));
-  expect(status).toBeLessThan(2);
+  expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/^PASSED: db|the same in all 5/) });
 });
 
 test('pre-commit runs the hook of the last commit', () => {
@@ -56,12 +56,12 @@ test('pre-commit runs the hook of the last commit', () => {
   const source = { 'https://github.com/cdk8s-stateful/cdk8s-stateful': ROOT, 'main': type('git rev-parse HEAD', ROOT).stdout.trim() };
   writeFileSync(join(repository, '.pre-commit-config.yaml'), snippet('how-to/review-a-change', '.pre-commit-config.yaml', source));
   expect(type('python3 -m venv ../python && ../python/bin/pip install --quiet pre-commit', repository)).toMatchObject({ status: 0 });
-  expect(type('PRE_COMMIT_HOME=../hooks ../python/bin/pre-commit run --all-files --verbose', repository).stdout).toMatch(/^db: /m);
+  expect(type('PRE_COMMIT_HOME=../hooks ../python/bin/pre-commit run --all-files --verbose', repository).stdout).toMatch(/^PASSED: db/m);
 });
 
 // The bench of `adopt` takes its input from a cluster, and types the steps.
 test.each([
-  snippet('how-to/adopt-a-set', 'helm get manifest shop |'),
+  snippet('how-to/adopt-a-set', 'helm get manifest shop |').trim(),
   snippet('how-to/adopt-a-set', 'helm get manifest shop -n'),
   snippet('how-to/adopt-a-set', 'kubectl get'),
   snippet('how-to/adopt-a-set', 'npx cdk8s-stateful adopt'),
@@ -77,7 +77,7 @@ test.each([
   for (const [path, text] of Object.entries(files)) writeFileSync(join(folder(), path), text);
   process.chdir(folder());
   try {
-    const args = command.trim().split('npx cdk8s-stateful ')[1].split(' ');
+    const args = command.split('npx cdk8s-stateful ')[1].split(' ');
     expect(runCli(args, CORE, { stdin: () => Buffer.from(release) }))
       .toMatchObject({ error: '', exitCode: 0, out: expect.stringContaining('WRITES STOP HERE') });
   } finally {

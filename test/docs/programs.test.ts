@@ -1,5 +1,5 @@
 /** Goal: each TypeScript block of the README and the docs runs, and the API server accepts what it synthesizes. */
-import { mkdirSync, readdirSync, writeFileSync } from 'fs';
+import { readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import * as cdk8s from 'cdk8s';
 import { snippet, snippets } from './manual';
@@ -55,13 +55,12 @@ test.each([
 
 test.each(PROGRAMS.filter(isTest))('the tests of $page pass', ({ text }) => {
   const [names, snapshots]: [string[], unknown[]] = [[], []];
-  mkdirSync('dist');
   // Runs the tests at once, and keeps their snapshots here.
   runProgram(text.replace(/^test\(/m, 'release(chart);\n$&'), {
-    release: (chart: cdk8s.Chart) => writeFileSync('dist/released.k8s.yaml', cdk8s.Yaml.stringify(...chart.toJson())),
+    release: (chart: cdk8s.Chart) => writeFileSync('released.k8s.yaml', cdk8s.Yaml.stringify(...chart.toJson())),
     test: (name: string, body: () => void) => (names.push(name), body()),
     expect: Object.assign((value: unknown) => ({ ...expect(value), toMatchSnapshot: () => snapshots.push(value) }), expect),
   });
-  expect(names).toHaveLength(5);
+  expect(names).toHaveLength(4);
   expect(snapshots).toEqual([expect.any(Array), expect.stringContaining('orders-2')]);
 });

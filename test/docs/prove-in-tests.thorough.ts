@@ -1,6 +1,6 @@
 import { join } from 'path';
 import ts from 'typescript';
-import { snippet } from './manual';
+import { snippet, snippets } from './manual';
 
 const ROOT = join(__dirname, '../..');
 
@@ -17,7 +17,7 @@ test('the example of tests compiles with the options that its page names', () =>
   const file = join(ROOT, 'test', 'example.ts');
   const host = ts.createCompilerHost(options);
   const { readFile } = host;
-  host.readFile = (name) => name === file ? snippet('how-to/prove-in-tests', 'import ') : readFile(name);
+  host.readFile = (name) => name === file ? snippets('how-to/prove-in-tests', 'typescript').map(({ text }) => text).join('') : readFile(name);
   const program = ts.createProgram([file], { ...options, pathsBasePath: ROOT }, host);
   const errors = program.getSemanticDiagnostics(program.getSourceFile(file));
   expect(errors.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, '\n'))).toEqual([]);

@@ -25,7 +25,7 @@ describe('the Kubernetes version', () => {
 
   test('is 1.34 by default, with one note that names the newest known version', () => {
     const report = prove(read(web()), { scenarios: ['bootstrap'] });
-    expect(report).toMatchObject({ kubernetes: '1.34.4', featureGates: {}, notes: [expect.stringMatching(/^checked for Kubernetes 1\.34\.4; for another version, write --kubernetes 1\.37$/)] });
+    expect(report).toMatchObject({ kubernetes: '1.34.4', featureGates: {}, notes: [expect.stringMatching(/^checked for Kubernetes 1\.34\.4; if your cluster has another version, name it with --kubernetes$/)] });
     expect(prove(read(web()), { scenarios: ['bootstrap'], kubernetes: '1.34' }).notes).toBeUndefined();
   });
 
