@@ -3,6 +3,7 @@ import { readFileSync } from 'fs';
 import { extname, join } from 'path';
 import { isMainThread } from 'worker_threads';
 import { needsRestart, restartWithinLimit } from './address-space';
+import { collectLater, optimizeLater } from './engine-flags';
 import { processStreams } from './terminal';
 import { proveInWorker } from './threads/main-thread';
 import { loadCompiled } from '../cache/compiled-code';
@@ -21,6 +22,10 @@ if (rest.length === 0 && (command === '--version' || command === '-V')) {
   // Only `prove` runs long enough to need other threads. Each begins here.
   proveInWorker(__filename, processStreams());
 } else {
+  if (command === 'plan') {
+    optimizeLater();
+    collectLater();
+  }
   runProgram();
 }
 

@@ -249,8 +249,9 @@ function readRegular(path: string, limit: number, instead = ''): Uint8Array {
   const descriptor = open(path);
   try {
     if (isSubstitution(path)) return readToEnd(descriptor, path, limit);
-    if (!fstatSync(descriptor).isFile()) throw new UsageError(`${path} is not a regular file${instead}`);
-    const bytes = Buffer.alloc(Math.min(fstatSync(descriptor).size, limit) + 1);
+    const status = fstatSync(descriptor);
+    if (!status.isFile()) throw new UsageError(`${path} is not a regular file${instead}`);
+    const bytes = Buffer.alloc(Math.min(status.size, limit) + 1);
     let length = 0;
     for (let part = -1; part !== 0 && length < bytes.length; length += part) {
       part = readSync(descriptor, bytes, length, bytes.length - length, null);

@@ -1,10 +1,11 @@
 import { rmSync, writeSync } from 'fs';
-import { getHeapStatistics, setFlagsFromString } from 'v8';
+import { getHeapStatistics } from 'v8';
 import { Worker } from 'worker_threads';
 import type { HelpRequest, HelperData, ProofThreadData, Unfinished } from './data';
 import { breakQueue } from './queue-state';
 import { abandon } from './reservations';
 import { EXIT } from '../../manifest/exit-code';
+import { optimizeLater } from '../engine-flags';
 import { now } from '../machine';
 import type { Streams } from '../terminal';
 
@@ -68,15 +69,6 @@ export function proveInWorker(program: string, streams: Streams): void {
     process.exitCode ??= exitCode;
     for (const helper of helpers) void helper.terminate();
   });
-}
-
-/**
- * Most step functions run only until their steps are learned, so optimizing them takes longer than it saves: a quarter
- * of the processor time of an ordinary proof. Only for the V8 of Node.js 20, as later ones have other flags and tiers.
- */
-function optimizeLater(): void {
-  if (!process.versions.v8.startsWith('11.')) return;
-  setFlagsFromString('--interrupt-budget=600000 --max-inlined-bytecode-size-cumulative=300');
 }
 
 function outOfMemory(): string {

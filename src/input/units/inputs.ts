@@ -29,11 +29,13 @@ export function inputsIn(reader: Reader, layout: Layout): (unit: Unit) => readon
     ...chartEntries(each, reader)
       .flatMap((entry) => [...entryValues(entry, each), ...ofChart(entryFolder(entry, each))]),
   ]);
+  // Several units have the same kustomization: the one that is pointed at, and those that are guessed before.
+  const ofRoot = perObject((root: Kustomization): string[] =>
+    reachOf(root, reader.kustomizationAt).kustomizations.flatMap(ofKustomization));
   const ownOf = (unit: Unit): readonly string[] => {
     switch (unit.kind) {
       case 'plain': return unit.files.filter((path) => reader.named.includes(path) || layout.holdsObject(path));
-      case 'kustomization':
-        return reachOf(rootOf(unit, reader), reader.kustomizationAt).kustomizations.flatMap(ofKustomization);
+      case 'kustomization': return ofRoot(rootOf(unit, reader));
       case 'chart': return [...ofChart(unit.folder), ...unit.values];
       case 'helmfile': {
         const { files, charts } = mentionedIn(unit.file, reader);

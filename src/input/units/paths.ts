@@ -3,8 +3,12 @@ import { posix, sep } from 'path';
 /** A path with `/` between folders, as all paths of units have it. */
 export const withSlashes = (path: string): string => sep === '/' ? path : path.replaceAll(sep, '/');
 
+/** A relative path without empty names, `.` or `..`. Most are such, and `posix.join` takes long to see that. */
+const NORMAL = /^[^./][^/]*(?:\/[^./][^/]*)*$/;
+
 /** `posix.join` without the slash that a folder may end in. An absolute path stays one. */
 export function joined(folder: string, reference: string): string {
+  if (NORMAL.test(reference) && NORMAL.test(folder)) return `${folder}/${reference}`;
   const path = posix.isAbsolute(reference) ? posix.normalize(reference) : posix.join(folder, reference);
   return path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path;
 }
