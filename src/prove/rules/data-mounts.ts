@@ -121,7 +121,9 @@ export function mountsFor(
   { name: claim, mountPath = '/data' }: { readonly name: string; readonly mountPath?: string },
 ): string {
   const wantsEmpty = imageFactsOf(container)?.wantsEmpty;
-  const [{ path, volume = path, toMove }] = folders;
+  const [{ path, volume: declared = path, toMove }] = folders;
+  // A setting may have moved the data out of the volume that the image declares.
+  const volume = isIn(path, declared) ? declared : path;
   // The data of an image without a usable default folder go to the mount path of the claim.
   const target = toMove === undefined ? volume : mountPath;
   const isBelow = target !== path || toMove !== undefined;

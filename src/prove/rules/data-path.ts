@@ -1,7 +1,10 @@
-import { foldersOf, isClaim, mountsFor, whyLost } from './data-mounts';
-import { POD, found, podOf } from './pods';
+import { foldersOf, isClaim, mountOf, mountsFor, volumeOf, whyLost } from './data-mounts';
+import { POD, type Path, field, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
+import type { FoundFolder } from '../../images/data-folders';
+import { type Container, asJson } from '../../manifest/objects';
+import type { Subject } from '../../subject';
 
 const id = 'hygiene/data-path';
 
@@ -16,9 +19,9 @@ export const dataPath: StaticRule = {
       const reason = whyLost(subject, container, folder);
       return reason === undefined ? [] : [{ ...folder, reason }];
     });
-    if (lost.length === 0) return [];
-    const [{ path, holds, reason, isAssumed }] = lost;
     const at = [...POD, 'containers', index, 'volumeMounts'];
+    if (lost.length === 0) return readOnly(subject, container, folders, at);
+    const [{ path, holds, reason, isAssumed }] = lost;
     const mounted = claims.map(({ mountPath }) => mountPath).join(', ');
     if (isAssumed) {
       return [found(id, subject, at, {
@@ -39,3 +42,18 @@ export const dataPath: StaticRule = {
     })];
   }),
 };
+
+/** The claim is in the right place, and the server cannot write to it. */
+function readOnly(subject: Subject, container: Container, folders: readonly FoundFolder[], at: Path) {
+  const [mount] = folders.filter(({ isAssumed }) => !isAssumed)
+    .flatMap(({ path }) => mountOf(container.volumeMounts ?? [], path) ?? [])
+    .filter((each) => isClaim(subject, each.name) && (asJson(each).readOnly === true ||
+      field(volumeOf(subject, each.name) ?? {}, 'persistentVolumeClaim', 'readOnly') === true));
+  return mount === undefined ? [] : [found(id, subject, at, {
+    severity: 'warning',
+    message: `${container.image} in StatefulSet ${subject.name} cannot write its data: ` +
+      `the claim at ${mount.mountPath} is read-only`,
+    reason: 'most servers end with "Read-only file system"',
+    advice: `remove readOnly from the volume ${mount.name} and its mount`,
+  })];
+}

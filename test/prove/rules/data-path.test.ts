@@ -1,5 +1,5 @@
-import { env, one, other, saidBy, withFile } from './server';
-import { changed, findings } from './sound';
+import { env, one, other, saidBy, server, withFile } from './server';
+import { changed, diagnosticsOf, findings } from './sound';
 
 const rule = 'hygiene/data-path';
 const mounted = (image: string, mountPath: string, ...more: [string, string][]) => findings(changed(
@@ -138,4 +138,19 @@ describe(`${rule}: what moves a folder`, () => {
     expect(on(node('cri-o'))).toEqual([]);
     expect(on(other('route.openshift.io/v1 Route', 'web'))).toEqual([]);
   });
+});
+
+test.each([
+  ['redis:7.2.4', 'args: [--dir, /srv/data]'],
+  ['neo4j:5.20.0', env({ NEO4J_server_directories_data: '/srv/data' })],
+])('the advice for %s names the folder that a setting has chosen, and it helps', (image, container) => {
+  const said = (mounts?: string) => diagnosticsOf(server(image, { container, mounts })).filter((each) => each.rule === rule);
+  expect(said()[0].advice).toContain('{name: data, mountPath: /srv/data}');
+  expect(said('{name: data, mountPath: /srv/data}')).toEqual([]);
+});
+
+test('a read-only claim in the right place is reported, unless a script may only read it', () => {
+  const mounts = '{name: data, mountPath: /data, readOnly: true}';
+  expect(saidBy(rule)('neo4j:5.20.0', { mounts })).toEqual(one('warning', 'the claim at /data is read-only'));
+  expect(saidBy(rule)('neo4j:5.20.0', { mounts, container: 'command: [sh, -c, "tar c /data"]' })).toEqual([]);
 });
