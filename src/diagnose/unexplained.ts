@@ -10,7 +10,7 @@ import { createdAt, isTerminating, metadataOf, nameOf, seconds, specOf, statusOf
 import type { LiveObjects } from './live-objects';
 import type { PastedLine } from './messages';
 import type { Diagnosed } from './missing';
-import { claimNamesIn, hasEnded, nodeNameOf, podPhase } from './pod';
+import { claimNamesIn, hasEnded, liveContainers, nodeNameOf, podPhase } from './pod';
 import type { Evidence, Unread, WorkloadDiagnosis } from './report';
 import { TROUBLED } from './report';
 import { isTrouble } from './trouble';
@@ -123,7 +123,7 @@ function statuses(live: LiveObjects, diagnosed: readonly Diagnosed[], isTroubled
   const problemOf = (source: WrittenObject): Problem | undefined => {
     const { kind, name, raw } = source;
     if ([...ROLLING_KINDS, 'ReplicaSet', 'Job', 'Event'].includes(kind) || isTroubled(source)) return undefined;
-    if (kind === 'Pod') return moving.has(raw) ? refusalOf(raw) : undefined;
+    if (kind === 'Pod') return moving.has(raw) ? refusalOf(raw) : restartsOf(live, raw);
     if ((hasTrouble && AROUND_PODS.includes(kind)) || (kind === 'Node' && !mayBeUsed(name))) return undefined;
     return kind === 'PersistentVolumeClaim' ? claimProblem(live, source) : statusProblem(raw);
   };
@@ -140,6 +140,18 @@ function refusalOf(pod: JsonObject): Problem | undefined {
   const [reason, message] = [text(statusOf(pod), 'reason'), text(statusOf(pod), 'message')];
   const isRefused = podPhase(pod) === 'Failed' && !/^(?:|Evicted|Terminated|(?:Node)?Shutdown)$/.test(reason);
   return isRefused ? { reason, message } : undefined;
+}
+
+/** Fewer restarts add up with the reboots of a node. */
+const MANY_RESTARTS = 5;
+
+/** A container that keeps crashing is ready for a while in between. */
+function restartsOf({ now, applied }: LiveObjects, pod: JsonObject): Problem | undefined {
+  const { restarts } = liveContainers(pod).find((each) => each.isReady && !each.isInit &&
+    each.restarts >= MANY_RESTARTS && now - seconds(each.ended ?? {}, 'finishedAt') < PATIENCE) ?? {};
+  return restarts === undefined || applied.length > 0
+    ? undefined
+    : { reason: 'Restarted', message: `it is ready, but has just restarted, and ${restarts} times in all` };
 }
 
 function claimProblem(live: LiveObjects, claim: WrittenObject): Problem | undefined {

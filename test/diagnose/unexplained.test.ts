@@ -78,6 +78,7 @@ test.each([
   ['a set that cannot create a pod that exists', '9s Warning FailedCreate statefulset/db create Pod db-0 in StatefulSet db failed error: try again', 'FailedCreate'],
   ['a claim without a volume', 'other Pending fast 2h', 'PersistentVolumeClaim other Pending'],
   ['a claim that is being deleted', 'other Terminating pv-1 1Gi RWO fast 2h', 'PersistentVolumeClaim other Terminating'],
+  ['a pod that is ready between its crashes', 'db-2 1/1 Running 412 (2m ago) 3d', 'has just restarted, and 412 times'],
   ['a node that is not ready', 'worker-1 NotReady <none> 9d v1.34.1', 'Node worker-1 Ready=Unknown'],
   ['a table of another kind', 'NAME  REVISION  STATUS\nshop  4  pending-upgrade', 'pending-upgrade'],
   ['the description of another kind', 'Name: orders\nKind: Database\nStatus:\n  Phase: Degraded', 'Phase: Degraded'],
@@ -124,4 +125,14 @@ test('a lost node says nothing about a set that asks for no pods', () => {
   const lost = { ...node(0), status: { conditions: [{ type: 'Ready', status: 'Unknown', message: 'Kubelet stopped posting node status.' }] } };
   const [stopped] = cluster([], { claims: [], nodes: [] }).map((set) => ({ ...set, spec: { ...set.spec as object, replicas: 0 } }));
   expect(flat(diagnosisOf([stopped, claim(0), lost]))).toMatch(/^HELD db is scaled to 0/);
+});
+
+test.each(['412 (2d ago)', '2 (1m ago)', '412'])('a ready pod with the restarts %s is fine', (restarts) => {
+  expect(diagnosisOfText(`${PODS}db-2 1/1 Running ${restarts} 3d`).exitCode).toBe(0);
+});
+
+test.each(['Error', 'ContainerStatusUnknown'])('a pod in %s after one restart is not said to run', (status) => {
+  const text = flat(diagnosisOfText(`${PODS}db-2 0/1 ${status} 1 3h`));
+  expect(text).toContain(`Pod db-2 ${status}`);
+  expect(text).not.toContain('runs and');
 });

@@ -87,7 +87,9 @@ function isCrashing(context: ExistingPod, { reason, ended, restarts, isReady, is
     context,
     seconds(conditionOf(context.pod, 'Ready') ?? {}, 'lastTransitionTime') || Infinity,
   );
-  const isRepeated = restarts >= (ended.reason === 'OOMKilled' || isLongUnready ? 1 : 2);
+  // A table does not show since when a pod is not ready.
+  const isOnceEnough = ended.reason === 'OOMKilled' || isLongUnready || (isOver && context.workload.isSketch);
+  const isRepeated = restarts >= (isOnceEnough ? 1 : 2);
   return isRepeated && (isOver || !isLate(context, seconds(ended, 'finishedAt'), 2 * PATIENCE));
 }
 

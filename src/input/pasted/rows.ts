@@ -38,7 +38,8 @@ const FAILED =
   /^(?:Evicted|OutOf\w+|Sysctl\w+|\w+A(?:dmission|ffinity)Error|NodeAffinity|(?:Node)?Shutdown|Terminated)$/;
 
 /** The reverse of printers/internalversion/printers.go:printPod. */
-function podStatus({ status = '', ready, all, restarts }: Cells, since: string): JsonObject {
+function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells, now: number): JsonObject {
+  const timeOf = (ago: string): string => timeText(now - secondsOf(ago));
   const isReady = status === 'Running' && ready === all;
   const conditions = [{ type: 'Ready', status: isReady ? 'True' : 'False' }];
   if (['Pending', 'SchedulingGated'].includes(status)) return { phase: 'Pending' };
@@ -49,11 +50,12 @@ function podStatus({ status = '', ready, all, restarts }: Cells, since: string):
   const isOver = ENDED.includes(reason);
   const state =
     reason === 'Running' || /^\d/.test(reason)
-      ? { running: { startedAt: since } }
+      ? { running: { startedAt: timeOf(age!) } }
       : isOver
         ? { terminated: { reason } }
         : { waiting: { reason } };
-  const containers = [{ name: '', ready: isReady, restartCount, state }];
+  const lastState = isReady && restarted !== undefined ? { terminated: { finishedAt: timeOf(restarted) } } : undefined;
+  const containers = [{ name: '', ready: isReady, restartCount, state, ...(lastState && { lastState }) }];
   if (reason !== status) return { phase: 'Pending', conditions, initContainerStatuses: containers };
   const hasRun = isOver || ['Running', 'CrashLoopBackOff'].includes(reason);
   const phase =
@@ -64,14 +66,14 @@ function podStatus({ status = '', ready, all, restarts }: Cells, since: string):
 const pod: Row = [
   row(
     `${IN}(?:pod/)?(?<name>${NAME}) (?<ready>\\d+)/(?<all>\\d+) (?<status>[A-Z][\\w:/]+) (?<restarts>\\d+)` +
-      `(?: \\(\\S+ ago\\))? (?<age>${AGE})(?: \\S+ (?<node>${NAME}))?`,
+      `(?: \\((?:(?<restarted>${AGE})|\\S+) ago\\))? (?<age>${AGE})(?: \\S+ (?<node>${NAME}))?`,
   ),
   (cells, around) => ({
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: metadataOf(cells, around),
     spec: { nodeName: cells.node },
-    status: podStatus(cells, timeText(around.now - secondsOf(cells.age!))),
+    status: podStatus(cells, around.now),
   }),
 ];
 
