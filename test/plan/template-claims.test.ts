@@ -1,15 +1,17 @@
 /** A claim that the controller has created from a template, and that the new manifests have as an object. */
-import { SET, changed, planOf } from './manifests';
+import { SET, changed, planOf, read } from './manifests';
+import type { Applier } from '../../src/manifest/applier';
+import { plan } from '../../src/plan';
 
 const claim = (spec: string, name = 'data-db-0', metadata = ''): string =>
   `\n---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}${metadata}}, spec: {${spec}}}`;
 const sized = (size: string, mode = 'ReadWriteOnce'): string => `accessModes: [${mode}], resources: {requests: {storage: ${size}}}`;
 
 function answerTo(added: string, old = SET) {
-  const plan = planOf(old, old + added);
-  const { outcome, consequences = [] } = plan.objects.find(({ kind }) => kind === 'PersistentVolumeClaim')!;
+  const { objects, accepted, exitCode } = planOf(old, old + added);
+  const { outcome, consequences = [] } = objects.find(({ kind }) => kind === 'PersistentVolumeClaim')!;
   const rows = consequences.flatMap(({ headline, details }) => details.map(({ label, lines }) => `${headline} ${label}: ${lines.join('; ')}`));
-  return { outcome, rows: rows.join('\n'), accepted: plan.accepted, exitCode: plan.exitCode };
+  return { outcome, rows: rows.join('\n'), accepted, exitCode };
 }
 
 const FAST = changed(SET, 'accessModes:', 'storageClassName: fast, accessModes:');
@@ -45,4 +47,15 @@ test.each(['data-db-3', 'data-db-00', 'other-db-0'])('%s is a new claim', (name)
 test('a tool that forces a refused update deletes the data', () => {
   const forced = claim(sized('1Gi'), 'data-db-0', ', annotations: {kustomize.toolkit.fluxcd.io/force: enabled}');
   expect(answerTo(forced).rows).toContain('DATA LOSS data: data-db-0 is deleted with its data');
+});
+
+test.each<[Applier['tool'], Applier['object'], number]>([
+  ['Helm', { name: 'db' }, 1],
+  ['Helm', { name: 'db', takeOwnership: true }, 0],
+  ['Flux HelmRelease', { spec: {} }, 0],
+  ['Flux HelmRelease', { spec: { upgrade: { disableTakeOwnership: true } } }, 1],
+  ['Argo CD', {}, 0],
+])('%s with %j has the exit code %d', (tool, object, exitCode) => {
+  const [old, written] = [SET, SET + claim(sized('20Gi'))].map((text) => ({ ...read(text), applier: { tool, object, where: { file: 'tool.yaml', line: 1, column: 1 } } }));
+  expect(plan(old, written).exitCode).toBe(exitCode);
 });

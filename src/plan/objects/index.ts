@@ -2,6 +2,7 @@
 import { removedApplier, removedContainer } from './contents';
 import type { ObjectChange } from './context';
 import { emptied, lostClaims, missingClaims } from './data';
+import { foreignClaim } from './foreign-claim';
 import { grownClaim } from './grown-claim';
 import { cronJob, newJob } from './jobs';
 import { configuration, noPodStarts } from './needs';
@@ -35,7 +36,7 @@ const RULES: readonly Rule[] = [
   replacedClaim, lostClaims, removedContainer, emptied, servers, lostPods, lostBackends, missingClaims, stuck,
   noPodStarts, releasedVolume, unbound, removed, removedApplier, removedClaim, keptClaim, rollout, inPlace, scaling,
   configuration, autoscaler, budget, removedResource, keptResource, changedResource, createdResource, cronJob, newJob,
-  pinnedVolume, grownClaim,
+  pinnedVolume, foreignClaim, grownClaim,
 ];
 
 type Effects = Pick<ObjectPlan, 'where' | 'changes' | 'consequences' | 'restarts' | 'data'>;
