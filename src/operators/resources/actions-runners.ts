@@ -10,6 +10,12 @@ export const ACTIONS_RUNNERS: readonly Resource[] = [{
   kind: 'AutoscalingRunnerSet',
   fields: [
     {
+      paths: ['metadata.annotations.actions.github.com/values-hash'],
+      effect: 'none',
+      says: '',
+      source: 'charts/gha-runner-scale-set/templates/autoscalingrunnerset.yaml: a hash of the values of the chart',
+    },
+    {
       paths: ['spec.template'],
       effect: 'restarts',
       says: 'its listener; running jobs end on the old runners, and new jobs get new ones',
