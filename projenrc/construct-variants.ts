@@ -1,11 +1,12 @@
 /**
  * The variants that the constructs synthesize by their typed properties, with one to five servers: each engine in each
  * of its modes, and a workload, with each choice of one property that the model reads; and each readiness model.
+ * Other numbers and most combinations are left out: each choice adds up to half a minute to the generator.
  */
 import { Chart, Duration, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import {
-  AntiAffinity, ClaimRetention, type DatabaseEngine, DisruptionBudget, Engine, GoverningService, ReadinessModel,
+  AntiAffinity, Claim, ClaimRetention, type DatabaseEngine, DisruptionBudget, Engine, GoverningService, ReadinessModel,
   StatefulDatabase, type StatefulDatabaseProps, StatefulWorkload, type StatefulWorkloadProps,
   UnhealthyPodEvictionPolicy, UpdateStrategy, Zones,
 } from '../src';
@@ -32,11 +33,14 @@ const CHOICES: Choices = {
   ...POLICIES,
   'OnDelete': { updateStrategy: UpdateStrategy.onDelete() },
   'RollingUpdate': { updateStrategy: UpdateStrategy.rollingUpdate() },
+  'partition 1': { updateStrategy: UpdateStrategy.rollingUpdate({ partition: 1 }) },
   'whenDeleted': { persistentVolumeClaimRetentionPolicy: { whenDeleted: DELETE } },
   'whenScaled': { persistentVolumeClaimRetentionPolicy: { whenScaled: DELETE } },
   'whenDeleted and whenScaled': { persistentVolumeClaimRetentionPolicy: { whenDeleted: DELETE, whenScaled: DELETE } },
   'no budget': { disruptionBudget: DisruptionBudget.none() },
   'a budget': { disruptionBudget: DisruptionBudget.maxUnavailable(kplus.PercentOrAbsolute.absolute(1)) },
+  'one available': { disruptionBudget: DisruptionBudget.minAvailable(kplus.PercentOrAbsolute.absolute(1)) },
+  'two available': { disruptionBudget: DisruptionBudget.minAvailable(kplus.PercentOrAbsolute.absolute(2)) },
   'unhealthy pods evicted': {
     disruptionBudget: DisruptionBudget.maxUnavailable(kplus.PercentOrAbsolute.absolute(1), {
       unhealthyPodEvictionPolicy: UnhealthyPodEvictionPolicy.ALWAYS_ALLOW,
@@ -45,6 +49,9 @@ const CHOICES: Choices = {
   'required anti-affinity': { antiAffinity: AntiAffinity.REQUIRED },
   'preferred anti-affinity': { antiAffinity: AntiAffinity.PREFERRED },
   'no anti-affinity': { antiAffinity: AntiAffinity.NONE },
+  'anti-affinity by zone': { antiAffinity: AntiAffinity.requiredBy(kplus.Topology.ZONE) },
+  'for a cluster of one node': { antiAffinity: AntiAffinity.NONE, disruptionBudget: DisruptionBudget.none() },
+  'spread over nodes': { topologySpreadConstraints: [{ topology: kplus.Topology.HOSTNAME }] },
   'spread over zones': { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE }] },
   'only ready addresses': { service: GoverningService.create({ publishNotReadyAddresses: false }) },
 };
@@ -129,7 +136,12 @@ const each = (
     { title: `${construct}, ${choice}, ${replicas}`, objects: () => make(props, replicas) }
   )));
 
-const DATABASE_CHOICES: Choices = { ...CHOICES, zones: { zones: Zones.fromPodLabel() } };
+const DATABASE_CHOICES: Choices = {
+  ...CHOICES,
+  'zones': { zones: Zones.fromPodLabel() },
+  'no claim': { claim: Claim.none() },
+  'an existing claim': { claim: Claim.existing('data') },
+};
 const WORKLOAD_CHOICES: Choices = { ...CHOICES, minReady: { minReady: Duration.seconds(10) } };
 const BOTH = [true, false];
 

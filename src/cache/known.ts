@@ -24,8 +24,12 @@ export const digestOf = (key: string): string => sha256(key).slice(0, DIGEST_LEN
 /** One line for each text, compressed: the digests of all keys that have it, a space, and the text, which is JSON. */
 export function packed(results: Results): string {
   const digests = new Map<string, string>();
-  for (const [digest, text] of results) digests.set(text, (digests.get(text) ?? '') + digest);
-  const lines = [...digests].map(([text, all]) => `${all} ${text}`);
+  // Sorted, so that the order in which sets are proved does not change the package.
+  for (const digest of [...results.keys()].sort()) {
+    const text = results.get(digest)!;
+    digests.set(text, (digests.get(text) ?? '') + digest);
+  }
+  const lines = [...digests.keys()].sort().map((text) => `${digests.get(text)} ${text}`);
   return brotliCompressSync(lines.join('\n')).toString('base64');
 }
 
