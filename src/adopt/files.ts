@@ -2,7 +2,6 @@
 import { dump } from 'js-yaml';
 import type { Move } from './adopter';
 import { unlessEmpty } from './code';
-import { KEEP_MARKS } from '../manifest/keep-marks';
 import { withPullableImages } from './images';
 import { annotationsOf, labelsOf, podOf } from './labels';
 import { FILES, selectorOf } from './migration';
@@ -13,6 +12,7 @@ import type { Release } from './release';
 import type { Translation } from './translation';
 import { imagesPod, networkTrial, trialPod } from './trial';
 import { nameOf } from './workload';
+import { KEEP_MARKS } from '../manifest/keep-marks';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { list, object, text } from '../manifest/values';
 

@@ -6,6 +6,7 @@ import { LogicalDatabaseOptions, PasswordOptions } from './accounts-options';
 import { BoundSecret, Credentials } from './credentials';
 import { DatabaseRole } from './database-role';
 import { Declarations, DeclaredDatabase } from './declarations';
+import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 import { DatabaseConnections } from '../connections/database-connections';
 import { DatabaseRequest } from '../engines/database-request';
 import {
@@ -15,7 +16,6 @@ import * as kplus from '../kplus';
 import { refuse } from '../refuse';
 import { StatefulDatabaseProps } from '../stateful-database-props';
 import { StatefulWorkload } from '../stateful-workload';
-import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 
 /** The passwords, databases and roles of a StatefulDatabase. */
 export class Accounts extends Construct implements Declarations {

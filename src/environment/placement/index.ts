@@ -16,9 +16,9 @@ import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD, type Placement } from '../.
 import { profileOf } from '../../cluster/profile';
 import { isSince, versionIn } from '../../kubernetes/version';
 import type { JsonObject, ManifestObject, StatefulSet } from '../../manifest/objects';
-import { claimsFrom } from '../../manifest/template-claims';
 import { asJson } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
+import { claimsFrom } from '../../manifest/template-claims';
 import { fieldOf, list, object, objectIf, text } from '../../manifest/values';
 import type { Kubernetes } from '../kubernetes';
 import { ZONE } from '../profile';

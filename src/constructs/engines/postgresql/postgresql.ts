@@ -8,6 +8,7 @@ import {
 } from './parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
 import { PostgresqlUpgrade } from './upgrade-options';
+import { LOCAL_SUPERUSER_ANNOTATION } from '../../../manifest/annotations';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
@@ -29,7 +30,6 @@ import { script } from '../shared/script';
 import { SharedEngine } from '../shared/shared-engine';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { literal, values } from '../shared/values';
-import { LOCAL_SUPERUSER_ANNOTATION } from '../../../manifest/annotations';
 
 const METRICS_PORT = 9187;
 

@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { FIXED_OPTIONS_ANNOTATION } from '../../../manifest/annotations';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../stateful-workload';
@@ -12,7 +13,6 @@ import { script } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { literal, values } from '../shared/values';
-import { FIXED_OPTIONS_ANNOTATION } from '../../../manifest/annotations';
 
 export const { client: PORT, sentinel: SENTINEL_PORT } = clientPorts('valkey/valkey');
 export const IMAGE = officialImage('valkey/valkey');
