@@ -138,8 +138,8 @@ describe('without a comparison the plan is inconclusive, and says why and what h
     expect(finding()).toMatch(/^dist\/app\.k8s\.yaml is not compared, because git ignores such files.* write a cdk8s\.yaml/);
   });
 
-  test('an app that writes nothing', () => {
-    write({ 'main.js': '' });
+  test('an app that writes nothing, beside a package with manifests', () => {
+    write({ 'main.js': '', 'node_modules/library/example.k8s.yaml': SET });
     expect(finding()).toContain('node main.js fails in the present files: it writes no manifests into dist');
   });
 

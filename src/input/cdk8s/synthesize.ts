@@ -1,11 +1,12 @@
-import { existsSync, readdirSync, rmSync } from 'fs';
-import { join, posix } from 'path';
+import { existsSync, rmSync } from 'fs';
+import { join } from 'path';
 import { type App, hasManifests, PACKAGE } from './apps';
 import { compilationsFor } from './compile';
 import { upwardsFrom } from './locked';
 import { runCommand } from './run-command';
 import type { Sentence } from '../../manifest/diagnostic';
-import { isBelow, withSlashes } from '../units/paths';
+import { diskFrom, filesOn } from '../disk';
+import { isBelow } from '../units/paths';
 
 /** Only installed packages are used: npx and uv would fetch missing ones. */
 const ENVIRONMENT: NodeJS.ProcessEnv = { npm_config_yes: 'false', UV_NO_SYNC: '1', GIT_OPTIONAL_LOCKS: '0' };
@@ -50,8 +51,8 @@ export function synthesize(app: App, tree: string): Failure | undefined {
     const reason = runCommand(command, { tree, folder, env });
     if (reason !== undefined) return { folder, command, reason };
   }
-  const written = readdirSync(join(tree, app.folder), { recursive: true, encoding: 'utf8' });
-  const names = written.map((name) => posix.join(app.folder, withSlashes(name)));
+  const { filesBelow } = filesOn(diskFrom(tree), '.');
+  const names = [app.output, app.folder].flatMap(filesBelow);
   return hasManifests(app, names) ? undefined : { ...app, reason: `it writes no manifests into ${app.output}` };
 }
 
