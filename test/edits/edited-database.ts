@@ -1,7 +1,10 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import { outcome } from './outcome';
 import { StatefulDatabase, StatefulDatabaseProps } from '../../src';
-import { Client, CLIENT, ClientConfig, clientImage, Recording } from '../disasters/client';
+import { Client, CLIENT, clientImage, Recording } from '../disasters/client';
 import { secretsOf } from '../disasters/database';
 import { checkSet, isAnsweredWrite, longestPause, WORKERS_OF_SERVICE } from '../disasters/history';
 import { SET, Target } from '../disasters/target';
@@ -9,12 +12,15 @@ import { Descriptor, engineOf } from '../engines/shared/descriptor';
 import { ask } from '../engines/shared/drill';
 import { Cluster } from '../nodes/cluster';
 import { recorded } from '../nodes/record';
+import { ArgoApplication } from '../tools/argo-application';
 
 export interface Subject {
   readonly descriptor: Descriptor;
   readonly target: Target;
   /** A mode of the descriptor. */
   readonly mode?: string;
+  /** The part that all of its programs have. */
+  readonly base?: Program;
 }
 
 /** The properties and options that differ from those of the first merge. */
@@ -41,6 +47,7 @@ export class EditedDatabase {
   private objects: any[] = [];
   private client!: Client;
   private recording!: Recording;
+  private argoCd?: { readonly application: ArgoApplication; readonly folder: string };
 
   constructor(private readonly subject: Subject) {
     const { target } = subject;
@@ -52,32 +59,34 @@ export class EditedDatabase {
   }
 
   public synthesize({ props, options }: Program = {}): any[] {
-    const { descriptor, target, mode } = this.subject;
+    const { descriptor, target, mode, base } = this.subject;
     const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
     const databases = target.isApplication && [{ name: 'orders', credentialsSecretName: 'application' }];
-    const engine = engineOf(descriptor, { ...databases && { databases }, ...mode && descriptor.modes![mode].options, ...options });
+    const engine = engineOf(descriptor, { ...databases && { databases }, ...mode && descriptor.modes![mode].options, ...base?.options, ...options });
     const credentialsSecretName = target.secretKeys.length > 0 ? 'credentials' : undefined;
-    new StatefulDatabase(chart, SET, { engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName, ...target.props, ...props });
+    new StatefulDatabase(chart, SET, { engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName, ...target.props, ...base?.props, ...props });
     return Testing.synth(chart);
   }
 
   /** Deploys the first manifests, and starts the client. */
-  public async start(objects: any[], login: Partial<ClientConfig> = {}): Promise<void> {
+  public async start(objects: any[]): Promise<void> {
     const { cluster, subject: { target } } = this;
     await this.merge(objects);
-    const password = secretsOf(target, '')[target.isApplication && !login.user ? 'application' : 'credentials'].password;
-    const config = { engine: target.name, set: this.set, host: `${this.set}-${target.service}`, port: target.port, user: target.user, password, history: 1, ...login };
+    const password = secretsOf(target, '')[target.isApplication ? 'application' : 'credentials'].password;
+    const config = { engine: target.name, set: this.set, host: `${this.set}-${target.service}`, port: target.port, user: target.user, password, history: 1 };
     this.client = new Client(cluster, config);
     await this.client.ask('prepare');
     this.recording = new Recording(cluster, { ...config, hosts: Array(WORKERS_OF_SERVICE).fill(config.host), pause: 200 });
     await this.recording.moreWrites(5);
   }
 
-  /** Applies and prunes, and waits for the rollout. */
-  public async merge(objects: any[]): Promise<void> {
-    const old = this.objects;
-    this.objects = objects;
-    await this.deliver(objects, old.map(idOf).filter(id => !objects.some(each => idOf(each) === id)));
+  /** From now on, each merge is a commit that the real Argo CD applies, with self-healing and pruning. */
+  public async handToArgoCd(): Promise<void> {
+    const folder = mkdtempSync(join(tmpdir(), 'repository-'));
+    this.argoCd = { application: new ArgoApplication(this.cluster, folder), folder };
+    writeFileSync(join(folder, 'objects.yaml'), Yaml.stringify(...this.objects));
+    await this.argoCd.application.start();
+    await this.argoCd.application.synced();
     await this.cluster.settled(this.set);
   }
 
@@ -116,13 +125,29 @@ export class EditedDatabase {
     return ask(this.cluster, `${this.set}-${ordinal}`, command, 2);
   }
 
-  public end(): Promise<void> {
-    return this.cluster.end();
+  public async end(): Promise<void> {
+    await this.argoCd?.application.end();
+    if (this.argoCd) rmSync(this.argoCd.folder, { recursive: true, force: true });
+    await this.cluster.end();
   }
 
-  protected async deliver(objects: any[], pruned: readonly string[]): Promise<void> {
-    this.cluster.apply(objects);
-    if (pruned.length > 0) this.cluster.kubectl(['delete', '--ignore-not-found', '--wait=false', ...pruned]);
+  /** Applies and prunes, and waits for the rollout. */
+  private async merge(objects: any[]): Promise<void> {
+    const { cluster, argoCd } = this;
+    const pruned = this.objects.map(idOf).filter(id => !objects.some(each => idOf(each) === id));
+    this.objects = objects;
+    if (argoCd) {
+      const pods = objects.flatMap(({ spec }) => spec?.template?.spec ?? []);
+      cluster.load(...pods.flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers]).map(({ image }) => image));
+      writeFileSync(join(argoCd.folder, 'objects.yaml'), Yaml.stringify(...objects));
+      await argoCd.application.commit();
+      await argoCd.application.synced();
+      await argoCd.application.healthy();
+    } else {
+      cluster.apply(objects);
+      if (pruned.length > 0) cluster.kubectl(['delete', '--ignore-not-found', '--wait=false', ...pruned]);
+    }
+    await cluster.settled(this.set);
   }
 
   private get pods(): string[] {
@@ -145,7 +170,7 @@ export class EditedDatabase {
   }
 }
 
-export async function withDatabase<Database extends EditedDatabase>(database: Database, check: (database: Database) => Promise<void>): Promise<void> {
+export async function withDatabase(database: EditedDatabase, check: (database: EditedDatabase) => Promise<void>): Promise<void> {
   try {
     await check(database);
   } finally {

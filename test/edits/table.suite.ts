@@ -1,0 +1,45 @@
+/** Goal: the cells of docs/reference/edits.md are what happens on real nodes. The tests of an engine share a database. */
+import { Size } from 'cdk8s';
+import { EditedDatabase, Subject } from './edited-database';
+import { mergesOf, refusedOf } from './merges';
+import { SUBJECTS } from './subjects';
+
+/** 18.6 cannot upgrade the data of 17.12: see engines/postgresql/images.ts. */
+const upgradable = (subject: Subject): Subject =>
+  ({ ...subject, target: { ...subject.target, server: 'PostgreSQL 17.10' }, base: { options: { version: '17.10-trixie' }, props: { replicas: 2 } } });
+
+describe.each(SUBJECTS)('$name', (listed) => {
+  const subject = listed.name === 'postgresql' ? upgradable(listed) : listed;
+  let database: EditedDatabase;
+
+  beforeAll(async () => {
+    database = new EditedDatabase(subject);
+    await database.cluster.type('for name in high higher; do kubectl get priorityclass $name || kubectl create priorityclass $name; done');
+    await database.start(database.synthesize());
+  });
+  afterAll(() => database.end());
+
+  const refused = subject.mode ? [] : refusedOf(subject);
+  if (refused.length > 0) test('refused', () => database.refuse(new Map(refused.map(([cell, program]) => [cell, database.synthesize(program)]))));
+
+  test.each(mergesOf(subject))('$event', ({ program, ...edit }) => database.edit(database.synthesize(program), edit));
+
+  if (listed.name !== 'postgresql') return;
+  const props = { storage: Size.gibibytes(2), initialStorage: Size.gibibytes(1) };
+
+  test('under Argo CD, one commit asks for larger volumes', async () => {
+    const { cluster } = database;
+    // The claims are then accepted, but the disks of these nodes keep their size.
+    await cluster.type('kubectl patch $(kubectl get storageclass -o name) -p \'{"allowVolumeExpansion": true}\'');
+    await database.handToArgoCd();
+    await database.edit(database.synthesize({ props }), { event: 'Argo CD: larger volumes', answer: 'live', cells: ['initialStorage added'] });
+    expect(await cluster.type('kubectl get pvc data-shop-0 data-shop-1 -o jsonpath={..requests.storage}')).toBe('2Gi 2Gi');
+  });
+
+  test('under Argo CD, one commit upgrades to the next release', async () => {
+    const upgraded = database.synthesize({ options: { version: '18', upgradeFrom: { version: '17' } }, props });
+    await database.edit(upgraded, { event: 'Argo CD: 17 to 18', answer: 'rolls', cells: ['upgradeFrom added'] });
+    const version = 'psql -XAt -h /var/run/postgresql -U postgres -c "SHOW server_version"';
+    for (const ordinal of [0, 1]) expect(await database.ask(ordinal, version)).toMatch(/^18\./);
+  });
+});
