@@ -10,8 +10,6 @@ import { SUITES } from '../../projenrc/suites';
 const NOT_RUN = [
   ['README', 'npm run -s conformance -- live', 'it takes hours; `npm test` replays recordings of it'],
   ['reference/engines/clickhouse', 'kubectl exec', 'no suite has a server of ClickHouse'],
-  ['reference/engines/kafka', 'kafka-configs.sh', 'no suite removes a user'],
-  ['reference/engines/nats', 'nats server cluster peer-remove', 'the suite sends the request of this command itself'],
   ['reference/engines/postgresql', 'docker build', 'the suites build a stand-in from the RUN line of that Dockerfile'],
 ];
 

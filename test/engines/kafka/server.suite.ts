@@ -105,7 +105,8 @@ const CLIENT = String.raw`printf %s "$1" > /tmp/ca.crt
 
 test('an application can use only topics with its prefix, and only with its password', () => {
   const closed = synthesize(3, { databases: DATABASES }, { tlsSecretName: 'certificate', credentialsSecretName: 'events' }, 'shop');
-  return withNewTrial(SUBJECT, closed, async ({ cluster }) => {
+  return withNewTrial(SUBJECT, closed, async other => {
+    const { cluster } = other;
     const run = async (script: string, variables = '') =>
       (await cluster.exec('application', 'application', ['sh', '-c', `${variables}\n${CLIENT}\n${script}`, 'sh', CERTIFICATE['ca.crt']], 120)).stdout;
     const create = (topic: string, variables?: string) => run(`tool topics --command-config /tmp/client --create --if-not-exists --topic ${topic}`, variables);
@@ -120,6 +121,9 @@ test('an application can use only topics with its prefix, and only with its pass
     await cluster.delete('events-0');
     await cluster.settled('events');
     await cluster.until('the application has its new password', async () => (await create('shop.returns', 'KAFKA_SASL_PASSWORD=changed')).includes('Created topic shop.returns'));
+
+    await other.ask(0, `${onServer(snippet('reference/engines/kafka', 'kafka-configs.sh', { shop: 'clerk' }))} --command-config /tmp/admin.properties`);
+    await cluster.until('the removed user is refused', async () => (await create('shop.late', 'KAFKA_SASL_PASSWORD=changed')).includes('SaslAuthenticationException'));
   });
 });
 

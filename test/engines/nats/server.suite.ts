@@ -79,7 +79,8 @@ test('servers can be added, and removed with the steps in the documentation', as
   await trial.survives('5 to 3 servers', async () => {
     await trial.deploy(3);
     for (const ordinal of [4, 3]) {
-      await trial.ask(0, `${request('system', "'$JS.API.SERVER.REMOVE'", { peer: `bus-${ordinal}` })} | grep '"success":true'`);
+      const remove = snippet('reference/engines/nats', 'nats server cluster peer-remove', { 4: ordinal });
+      await trial.ask(0, `HOME=/tmp NATS_URL=bus-client NATS_USER=system NATS_PASSWORD="$SYSTEM_PASSWORD" /opt/natscli/${remove}`);
     }
   });
 });
