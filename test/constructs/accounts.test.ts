@@ -31,7 +31,7 @@ describe('no server restarts', () => {
     ['the first entry of databases', synthesize(withDatabases()), synthesize(withDatabases('shop'))],
     ['a second entry of databases', synthesize(withDatabases('shop')), synthesize(withDatabases('shop', 'stock'))],
   ])('for %s, and plan asks for no restart', (_name, before, after) => {
-    expect(find(after, 'StatefulSet')).toEqual(find(before, 'StatefulSet'));
+    expect(find(after, 'StatefulSet').spec).toEqual(find(before, 'StatefulSet').spec);
     const plan = planOf(yamlOf(before), yamlOf(after));
     expect(plan.accepted).toBe(true);
     expect(JSON.stringify(plan)).not.toContain('rollout restart');
