@@ -2,6 +2,7 @@ import { neverStarts } from '.';
 import { type Acceptance, type Judgement, acceptedBy, judged, judgedCell } from './accept';
 import { type Answer, renderCell } from './decision';
 import type { Kinds } from './kinds';
+import { startedServerOf } from './started';
 import { type Check, isHygiene, staticCells } from './static-cells';
 import type { Refusal } from '../../admission/admitted';
 import { patchNote } from '../../environment/patch-note';
@@ -21,7 +22,6 @@ import { type Accepted, type AcceptedFinding, type Cell, type SetReport, STATIC,
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
 import { serversOf } from '../rules/servers';
-import { startedServerOf } from '../rules/started';
 
 /** The report of one set, with its evidence. */
 export interface ProvedSet {
