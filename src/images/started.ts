@@ -7,5 +7,6 @@ export const STARTED: readonly string[] = [
   'NATS 2.14.2',
   'PostgreSQL 17.10',
   'PostgreSQL 17.12',
+  'Valkey 9.1.2',
   'etcd 3.7.1',
 ];
