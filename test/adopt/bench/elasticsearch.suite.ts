@@ -18,7 +18,7 @@ cp ${HOME}/config/log4j2.properties .
 grep -v 'logs/\|gc.log' ${HOME}/config/jvm.options > jvm.options
 {
   printf '%s\n' 'path.data: /bitnami/elasticsearch/data' 'path.logs: /opt/bitnami/elasticsearch/logs' "cluster.name: $ELASTICSEARCH_CLUSTER_NAME" \
-    'xpack.ml.enabled: false' "xpack.security.enabled: ${'$'}{ELASTICSEARCH_ENABLE_SECURITY:-false}"
+    'network.bind_host: 0.0.0.0' 'xpack.ml.enabled: false' "xpack.security.enabled: ${'$'}{ELASTICSEARCH_ENABLE_SECURITY:-false}"
   if [ -z "$ELASTICSEARCH_CLUSTER_HOSTS" ]; then echo 'discovery.type: single-node'; else
     printf '%s\n' "network.publish_host: $ELASTICSEARCH_ADVERTISED_HOSTNAME" "discovery.seed_hosts: [$ELASTICSEARCH_CLUSTER_HOSTS]" \
       "cluster.initial_master_nodes: [$ELASTICSEARCH_CLUSTER_MASTER_HOSTS]"

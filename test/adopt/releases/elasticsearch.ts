@@ -92,5 +92,6 @@ const release = (values: Values): object[] => [
 export const ELASTICSEARCH = {
   'elasticsearch': release({ version: '9.1.2', masters: 2, dataNodes: 4, settings: 'action.auto_create_index: false', setsSysctl: true }),
   'elasticsearch-single': release({ version: '9.1.0', masters: 1, dataNodes: 0, settings: 'action:\n  destructive_requires_name: false' }),
-  'elasticsearch-tls': release({ version: '9.1.0', masters: 1, dataNodes: 2, isSecure: true }),
+  // The nodes of the bench have the default vm.max_map_count.
+  'elasticsearch-tls': release({ version: '9.1.0', masters: 1, dataNodes: 2, isSecure: true, settings: 'node.store.allow_mmap: false' }),
 };
