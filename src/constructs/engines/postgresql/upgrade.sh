@@ -61,7 +61,7 @@ arrange() {
 
 control_value() { LC_ALL=C pg_controldata -D "$OLD_PGDATA" | sed -n "s/^$1: *//p"; }
 
-# Builds the new data in `kept/work`. pg_upgrade copies the files, so the old server can still start if it fails.
+# Builds the new data in `kept/building`. pg_upgrade copies the files, so the old server can still start if it fails.
 run_pg_upgrade() {
   free=$(df -Pk "$VOLUME" | awk 'NR == 2 { print $4 }')
   needed=$(($(du -sk "$OLD_PGDATA" | cut -f 1) * 11 / 10 + 65536))
@@ -87,20 +87,20 @@ run_pg_upgrade() {
     initial="$initial --no-data-checksums"
   fi
   PATH=${server%/*}:$path_of_image
-  initdb -D "$kept/work" -U postgres --auth-host=reject --auth-local=peer $initial > /dev/null
-  cp "$OLD_PGDATA/postgresql.auto.conf" "$kept/work"
+  initdb -D "$kept/building" -U postgres --auth-host=reject --auth-local=peer $initial > /dev/null
+  cp "$OLD_PGDATA/postgresql.auto.conf" "$kept/building"
   cd "$kept" || exit
   pg_upgrade --old-bindir="$old_programs/bin" --new-bindir="${server%/*}" --username=postgres --socketdir="$memory" \
-    --old-datadir="$OLD_PGDATA" --new-datadir="$kept/work" --old-options="$options" --new-options="$options"
+    --old-datadir="$OLD_PGDATA" --new-datadir="$kept/building" --old-options="$options" --new-options="$options"
   # This script would delete the folder that the new data are about to take.
   rm -f delete_old_cluster.sh
   # The new release may lack a setting that the manifest has.
-  (PGDATA=$kept/work && "$@" -C port > /dev/null)
+  (PGDATA=$kept/building && "$@" -C port > /dev/null)
 }
 
 upgrade_primary() {
   if [ "$(release_in "$PGDATA")" != "$OLD_RELEASE" ]; then return; fi
-  rm -rf "$kept/work"
+  rm -rf "$kept/building"
   mkdir -p "$kept"
   if [ -e "$kept/back" ]; then
     echo "This database went back from an upgrade. To try again, delete $kept/back, and then this pod."
@@ -115,12 +115,12 @@ upgrade_primary() {
   trap stop TERM INT
   run_pg_upgrade "$@" > "$kept/log" 2>&1 & child=$!
   if wait "$child"; then
-    mv "$kept/work" "$VOLUME/upgraded"
+    mv "$kept/building" "$VOLUME/upgraded"
   else
     # pg_upgrade names files with the objects that it refuses, and with the errors of its programs.
-    find "$kept/work/pg_upgrade_output.d" -name '*.txt' -exec cat {} + \
+    find "$kept/building/pg_upgrade_output.d" -name '*.txt' -exec cat {} + \
       -o -name '*.log' -exec grep -h -i -A 3 -e 'error:' -e 'fatal:' {} + >> "$kept/log" 2> /dev/null || true
-    rm -rf "$kept/work"
+    rm -rf "$kept/building"
   fi
   cat "$kept/log"
 }
