@@ -1,9 +1,9 @@
 /** The facts that a `StatefulDatabase` states in the annotations of its set. */
 import { releasedAnnotations } from './released-databases';
 import { versionOf } from '../images/reference';
-import { ENGINE_ANNOTATION, LEAVING_ANNOTATION, UPGRADE_ANNOTATION } from '../manifest/annotations';
+import { CERTIFICATES_VOLUME, ENGINE_ANNOTATION, LEAVING_ANNOTATION, UPGRADE_ANNOTATION } from '../manifest/annotations';
 import type { JsonObject } from '../manifest/objects';
-import { object, textIf } from '../manifest/values';
+import { list, object, textIf } from '../manifest/values';
 import type { Subject } from '../subject';
 import type { UnchangedSet, UpdatedSet } from './set-change';
 
@@ -12,6 +12,14 @@ export type Edit = UpdatedSet | UnchangedSet;
 const annotationsOf = ({ manifest: { raw } }: Subject): JsonObject => object(object(raw, 'metadata'), 'annotations');
 
 export const ownEngineOf = (set: Subject): string | undefined => textIf(annotationsOf(set), ENGINE_ANNOTATION);
+
+export const hasCertificate = ({ manifest: { raw } }: Subject): boolean =>
+  list(object(object(object(raw, 'spec'), 'template'), 'spec'), 'volumes')
+    .some(({ name }) => name === CERTIFICATES_VOLUME);
+
+/** Whether `tlsSecretName` is added or removed. */
+export const switchesCertificates = ({ old, new: wanted }: Edit): boolean =>
+  ownEngineOf(wanted) !== undefined && hasCertificate(old) !== hasCertificate(wanted);
 
 /** Whether the members beyond a lower number of replicas leave their cluster without a step by hand. */
 export function shrinksTo(set: Subject, from: number, to: number): boolean {

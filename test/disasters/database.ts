@@ -19,7 +19,7 @@ const STORAGE = Size.gibibytes(1);
 const LAG = 60;
 
 /** The namespaces of a database and of its namesake. One authority serves both, as a ClusterIssuer of cert-manager does. */
-function newSite() {
+export function newSite() {
   const namespaces = [newNamespaceName(), newNamespaceName()];
   const names = ['localhost', ...['client', 'read-write', 'read-only', 'management'].map(service => `${SET}-${service}`),
     ...['', ...namespaces.map(each => `.${each}.svc`)].map(domain => `*.${SET}-headless${domain}`)].map(name => `DNS:${name}`).join();

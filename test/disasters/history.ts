@@ -9,7 +9,7 @@ export interface Call {
   readonly value: number;
   /** What a read or a swap has read, or the term in which an add was answered. */
   readonly found: number;
-  /** Microseconds since the history began. */
+  /** Microseconds since 1970. */
   readonly begin: number;
   readonly end: number;
   readonly outcome: 'answered' | 'refused' | 'unknown';

@@ -4,14 +4,18 @@ import { join } from 'node:path';
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import { outcome } from './outcome';
 import { StatefulDatabase, StatefulDatabaseProps } from '../../src';
-import { Client, CLIENT, clientImage, Recording } from '../disasters/client';
-import { secretsOf } from '../disasters/database';
-import { checkSet, isAnsweredWrite, longestPause, WORKERS_OF_SERVICE } from '../disasters/history';
+import { CERTIFICATES_VOLUME } from '../../src/manifest/annotations';
+import { Client, CLIENT, ClientConfig, clientImage, Recording } from '../disasters/client';
+import { newSite, secretsOf } from '../disasters/database';
+import { Call, checkSet, isAnsweredWrite, longestPause, WORKERS_OF_SERVICE } from '../disasters/history';
 import { SET, Target } from '../disasters/target';
 import { Descriptor, engineOf } from '../engines/shared/descriptor';
 import { ask } from '../engines/shared/drill';
 import { Cluster } from '../nodes/cluster';
+import { Pod } from '../nodes/pod';
+import { pause } from '../nodes/processes';
 import { recorded } from '../nodes/record';
+import { planOf } from '../plan/manifests';
 import { ArgoApplication } from '../tools/argo-application';
 
 export interface Subject {
@@ -38,6 +42,9 @@ export interface Edit {
   readonly then?: () => Promise<void>;
 }
 
+/** Seconds after which a new pod that is not ready counts as stuck. */
+const STUCK = 30;
+
 const setIn = (objects: readonly any[]): any => objects.find(({ kind }) => kind === 'StatefulSet');
 const idOf = ({ kind, metadata }: any): string => `${kind}/${metadata.name}`;
 
@@ -45,13 +52,17 @@ const idOf = ({ kind, metadata }: any): string => `${kind}/${metadata.name}`;
 export class EditedDatabase {
   public readonly cluster: Cluster;
   private objects: any[] = [];
+  private readonly site = newSite();
+  /** An application restarts, with a new history, when it has to begin or stop encrypting. */
+  private readonly recordings: Recording[] = [];
   private client!: Client;
-  private recording!: Recording;
   private argoCd?: { readonly application: ArgoApplication; readonly folder: string };
 
   constructor(private readonly subject: Subject) {
     const { target } = subject;
-    this.cluster = new Cluster({ imageOf: name => name === CLIENT ? clientImage() : target.imageOf(name), secrets: secretsOf(target, '') });
+    const { namespaces: [namespace], certificate } = this.site;
+    const imageOf = (name: string) => name === CLIENT ? clientImage() : target.imageOf(name);
+    this.cluster = new Cluster({ imageOf, namespace, secrets: { ...secretsOf(target, ''), certificate } });
   }
 
   public get set(): string {
@@ -64,19 +75,18 @@ export class EditedDatabase {
     const databases = target.isApplication && [{ name: 'orders', credentialsSecretName: 'application' }];
     const engine = engineOf(descriptor, { ...databases && { databases }, ...mode && descriptor.modes![mode].options, ...base?.options, ...options });
     const credentialsSecretName = target.secretKeys.length > 0 ? 'credentials' : undefined;
-    new StatefulDatabase(chart, SET, { engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName, ...target.props, ...base?.props, ...props });
+    new StatefulDatabase(chart, SET, {
+      name: SET, engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName, ...target.props, ...base?.props, ...props,
+    });
     return Testing.synth(chart);
   }
 
   /** Deploys the first manifests, and starts the client. */
   public async start(objects: any[]): Promise<void> {
-    const { cluster, subject: { target } } = this;
     await this.merge(objects);
-    const password = secretsOf(target, '')[target.isApplication ? 'application' : 'credentials'].password;
-    const config = { engine: target.name, set: this.set, host: `${this.set}-${target.service}`, port: target.port, user: target.user, password, history: 1 };
-    this.client = new Client(cluster, config);
+    this.client = new Client(this.cluster, this.clientConfig);
     await this.client.ask('prepare');
-    this.recording = new Recording(cluster, { ...config, hosts: Array(WORKERS_OF_SERVICE).fill(config.host), pause: 200 });
+    this.record();
     await this.recording.moreWrites(5);
   }
 
@@ -90,7 +100,10 @@ export class EditedDatabase {
     await this.cluster.settled(this.set);
   }
 
-  /** Holds `plan` to the answer, and the answer to the restarts. Each server then has to have all acknowledged writes. */
+  /**
+   * Holds `plan` to the answer, and the answer to the restarts. If it stops the merge, its steps are typed. Each server
+   * then has to have all acknowledged writes.
+   */
   public async edit(objects: any[], { event, answer, cells, then }: Edit): Promise<void> {
     const { target: { server }, mode } = this.subject;
     await recorded({ table: 'edits', server, event: mode ? `${mode}: ${event}` : event, cells }, () => this.cluster, async (measured) => {
@@ -99,13 +112,20 @@ export class EditedDatabase {
       const runs = () => staying.map(name => this.cluster.pod(name)).map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`);
       const before = runs();
       await this.recording.moreWrites(2);
-      const first = Math.max(0, this.recording.calls.length - 5);
-      await this.merge(objects);
-      expect(runs().map(run => !before.includes(run))).toEqual(staying.map(() => answer === 'rolls'));
+      const [earlier, since, wasEncrypted] = [this.recording, this.recording.calls.at(-5)!.end, this.isEncrypted];
+      const steps = answer.startsWith('`') ? this.stepsFor(objects) : undefined;
+      const last = this.cluster.pod(staying.at(-1)!);
+      await this.apply(objects);
+      if (this.isEncrypted !== wasEncrypted) this.record();
+      if (steps) await this.typeWhenStuck(last, steps);
+      await this.settled();
+      expect(runs().map(run => !before.includes(run))).toEqual(staying.map(() => answer !== 'live'));
       await then?.();
       await this.recording.moreWrites(10);
-      const calls = this.recording.calls.slice(first);
-      measured({ pause: Math.round(longestPause(calls) * 10) / 10, answered: calls.filter(isAnsweredWrite).length });
+      if (this.recording !== earlier) await earlier.end();
+      const calls = this.calls.filter(({ end }) => end >= since);
+      const answered = calls.filter(isAnsweredWrite).length;
+      measured({ pause: Math.round(longestPause(calls) * 10) / 10, answered, ...steps && { isByHand: true } });
       await this.hasAllWrites(lost => measured({ lost }));
     });
   }
@@ -131,8 +151,13 @@ export class EditedDatabase {
     await this.cluster.end();
   }
 
-  /** Applies and prunes, and waits for the rollout. */
   private async merge(objects: any[]): Promise<void> {
+    await this.apply(objects);
+    await this.settled();
+  }
+
+  /** Applies and prunes. */
+  private async apply(objects: any[]): Promise<void> {
     const { cluster, argoCd } = this;
     const pruned = this.objects.map(idOf).filter(id => !objects.some(each => idOf(each) === id));
     this.objects = objects;
@@ -142,12 +167,56 @@ export class EditedDatabase {
       writeFileSync(join(argoCd.folder, 'objects.yaml'), Yaml.stringify(...objects));
       await argoCd.application.commit();
       await argoCd.application.synced();
-      await argoCd.application.healthy();
     } else {
       cluster.apply(objects);
       if (pruned.length > 0) cluster.kubectl(['delete', '--ignore-not-found', '--wait=false', ...pruned]);
     }
-    await cluster.settled(this.set);
+  }
+
+  private async settled(): Promise<void> {
+    await this.argoCd?.application.healthy();
+    await this.cluster.settled(this.set);
+  }
+
+  /** The commands that `plan` prints when it stops the merge. */
+  private stepsFor(objects: any[]): string {
+    const [{ consequences }] = planOf(Yaml.stringify(...this.objects), Yaml.stringify(...objects)).sets;
+    return consequences.filter(({ fails }) => fails).flatMap(({ details }) => details)
+      .flatMap(({ commands = [] }) => commands).join('\n');
+  }
+
+  /** `plan` was right to stop the merge if the first new pod does not become ready. */
+  private async typeWhenStuck(old: Pod, steps: string): Promise<void> {
+    const { cluster } = this;
+    await cluster.until(`${old.name} is replaced`, () => (cluster.pods.get(old.name) ?? old) !== old);
+    await pause(STUCK);
+    expect(cluster.pod(old.name).ready).toBe(false);
+    await cluster.type(`set -e\n${steps}`);
+  }
+
+  private get isEncrypted(): boolean {
+    return setIn(this.objects).spec.template.spec.volumes.some(({ name }: any) => name === CERTIFICATES_VOLUME);
+  }
+
+  private get clientConfig(): ClientConfig {
+    const { set, subject: { target: { name, service, port, user, isApplication } } } = this;
+    const { password } = secretsOf(this.subject.target, '')[isApplication ? 'application' : 'credentials'];
+    const certificate = this.isEncrypted ? this.site.certificate : undefined;
+    return { engine: name, set, host: `${set}-${service}`, port, user, password, certificate, history: 1 };
+  }
+
+  /** Starts an application with the present settings. With padding, it only adds elements. */
+  private record(): void {
+    const config = { ...this.clientConfig, history: this.recordings.length + 1, pause: 200, padding: 1 };
+    this.recordings.push(new Recording(this.cluster, { ...config, hosts: Array(WORKERS_OF_SERVICE).fill(config.host) }));
+  }
+
+  private get recording(): Recording {
+    return this.recordings.at(-1)!;
+  }
+
+  private get calls(): Call[] {
+    return this.recordings.flatMap(({ calls }) => calls).sort((a, b) => a.end - b.end);
   }
 
   private get pods(): string[] {
@@ -159,10 +228,11 @@ export class EditedDatabase {
   }
 
   private async hasAllWrites(count: (lost: number) => void): Promise<void> {
-    const calls = [...this.recording.calls];
+    const { calls, clientConfig: { certificate } } = this;
     for (const pod of this.pods) {
+      const host = `${pod}.${this.set}-headless`;
       await this.cluster.until(`${pod} has all acknowledged writes`, async () => {
-        const { lost } = checkSet(calls, await this.client.ask<number[]>('elements', { host: `${pod}.${this.set}-headless` }));
+        const { lost } = checkSet(calls, await this.client.ask<number[]>('elements', { host, certificate }));
         count(lost.length);
         return lost.length === 0;
       });

@@ -18,11 +18,15 @@ export interface Scaling {
   readonly sizes: readonly number[];
   /** A command for a server that prints the number of members. */
   readonly members: string;
+  /** Whether those that stay remove the others, and so have to tell a restart from a scale-down. */
+  readonly removesMembers?: true;
   /** Gives the roles to the last servers, which is the worst case for a scale-down. */
   readonly lead?: (database: EditedDatabase, last: number) => Promise<unknown>;
 }
 
 const mongosh = (script: string): string => `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" -u root -p "$PASSWORD" --eval '${script}'`;
+const valkeyShell = (script: string): string => `sh -c '. /pinned-scripts/library.sh; ${script}'`;
+const MEMBERS = 'performance_schema.replication_group_members';
 const psql = (sql: string): string => `psql -XAt -h /var/run/postgresql -U postgres -c "${sql}"`;
 
 /** The synchronous standby becomes the last but one: Patroni replaces it when it stops. */
@@ -48,7 +52,17 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     mode: 'failover',
     scaling: { sizes: [3, 1, 3], members: 'patronictl list --format tsv | grep -cE "running|streaming"', lead: leadPatroni },
   },
-  { name: 'mysql', descriptor: mysql, target: MYSQL },
+  {
+    name: 'mysql',
+    descriptor: mysql,
+    target: MYSQL,
+    scaling: {
+      sizes: [3, 1, 3],
+      members: `mysql -NBe 'SELECT COUNT(*) FROM ${MEMBERS}'`,
+      lead: (database, last) => database.ask(0, `mysql -e "SELECT MEMBER_ID INTO @last FROM ${MEMBERS}
+        WHERE MEMBER_HOST LIKE 'shop-${last}.%'; SELECT group_replication_set_as_primary(@last)"`),
+    },
+  },
   {
     name: 'mariadb',
     descriptor: mariadb,
@@ -62,6 +76,7 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     scaling: {
       // The new servers then have the volumes of removed members.
       sizes: [5, 3, 5],
+      removesMembers: true,
       members: mongosh('print(rs.conf().members.length)'),
       lead: (database, last) => database.ask(last, `mongosh --quiet -u root -p "$PASSWORD" --eval '
         if (!db.hello().isWritablePrimary) db.adminCommand({ replSetStepUp: 1 })'`),
@@ -74,10 +89,25 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     scaling: {
       // It takes more servers only by hand.
       sizes: [5, 3],
+      removesMembers: true,
       members: 'etcdctl member list | wc -l',
       lead: (database, last) => database.ask(0, `etcdctl --endpoints="$(etcdctl member list | cut -d ' ' -f 5 | tr -d , | paste -sd ,)" \\
         move-leader "$(etcdctl member list | grep ', shop-${last},' | cut -d , -f 1)"`),
     },
   },
-  { name: 'valkey', descriptor: valkey, target: VALKEY },
+  {
+    name: 'valkey',
+    descriptor: valkey,
+    target: VALKEY,
+    scaling: {
+      sizes: [3, 5, 3],
+      // The quorum has to follow, too.
+      members: `${valkeyShell('sentinel master')} | awk '
+        last == "num-other-sentinels" { count = $0 + 1 } last == "quorum" { quorum = $0 } { last = $0 }
+        END { if (quorum == int(count / 2) + 1) print count }'`,
+      lead: (database, last) => database.ask(last, valkeyShell(`
+        send_command 127.0.0.1 6379 role | grep -qx master && exit
+        send_command 127.0.0.1 6379 config set replica-priority 1; sleep 11; sentinel failover; sleep 5; false`)),
+    },
+  },
 ];

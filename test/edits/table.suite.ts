@@ -8,7 +8,8 @@ import { SUBJECTS } from './subjects';
 const upgradable = (subject: Subject): Subject =>
   ({ ...subject, target: { ...subject.target, server: 'PostgreSQL 17.10' }, base: { options: { version: '17.10-trixie' }, props: { replicas: 2 } } });
 
-describe.each(SUBJECTS)('$name', (listed) => {
+// etcd has no row that the others lack, apart from `replicas`.
+describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) => {
   const subject = listed.name === 'postgresql' ? upgradable(listed) : listed;
   let database: EditedDatabase;
 
@@ -23,6 +24,12 @@ describe.each(SUBJECTS)('$name', (listed) => {
   if (refused.length > 0) test('refused', () => database.refuse(new Map(refused.map(([cell, program]) => [cell, database.synthesize(program)]))));
 
   test.each(mergesOf(subject))('$event', ({ program, ...edit }) => database.edit(database.synthesize(program), edit));
+
+  test.each([['added', 'certificate'], ['removed', undefined]])('certificates are %s', (column, tlsSecretName) => {
+    const answer = listed.name === 'postgresql' ? 'rolls' : '`certificates`';
+    const event = `tlsSecretName ${column}`;
+    return database.edit(database.synthesize({ props: { tlsSecretName } }), { event, answer, cells: subject.mode ? [] : [event] });
+  });
 
   if (listed.name !== 'postgresql') return;
   const props = { storage: Size.gibibytes(2), initialStorage: Size.gibibytes(1) };

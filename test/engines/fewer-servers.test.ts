@@ -16,7 +16,7 @@ const stops = (old: string, written: string): string[] => setPlanOf(old, written
   .flatMap(({ details }) => details.filter(({ label }) => /^(first|instead)$/.test(label)).flatMap(({ lines }) => lines));
 
 test.each([
-  ['postgresql', 3, 1], ['mariadb', 3, 1], ['mongodb', 5, 3], ['etcd', 5, 3],
+  ['postgresql', 3, 1], ['mariadb', 3, 1], ['mysql', 3, 1], ['valkey', 5, 3], ['mongodb', 5, 3], ['etcd', 5, 3],
 ])('%s goes from %d to %d in one merge, without a restart', (name, from, to) => {
   const { consequences } = setPlanOf(manifests(name, from), manifests(name, to));
   expect(consequences.filter(({ fails }) => fails)).toEqual([]);

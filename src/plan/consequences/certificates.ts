@@ -1,22 +1,30 @@
 /** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections, or none. */
 import { lastingSettings } from './lasting-settings';
-import { detail, listed, podOf, ruleFor } from './rule';
+import { detail, listed, ruleFor } from './rule';
 import { kubectl } from '../../advice/kubectl';
-import { CERTIFICATES_VOLUME } from '../../manifest/annotations';
-import { list } from '../../manifest/values';
-import type { Subject } from '../../subject';
-import { ownEngineOf } from '../own-database';
+import { ROLLING_CERTIFICATES_ANNOTATION } from '../../manifest/annotations';
+import { hasCertificate, stated, switchesCertificates } from '../own-database';
 import { recipe } from '../recipes/steps';
+import type { Consequence } from '../report';
 import { ordinalsOf } from '../run';
 
-const hasCertificate = ({ manifest: { raw } }: Subject): boolean =>
-  list(podOf(raw), 'volumes').some(({ name }) => name === CERTIFICATES_VOLUME);
+const UNTIL_THE_PRIMARY: Consequence = {
+  rule: 'certificates',
+  headline: 'CHANGES',
+  fails: false,
+  details: [
+    detail('members', 'the primary gets its certificate last: until then, standbys that have one fall behind'),
+    detail('clients', 'those that demand encryption connect from then on, and those without it no longer do'),
+  ],
+};
 
 export const certificates = ruleFor(['updated'], (change) => {
   const { name, old, new: wanted } = change;
-  if (ownEngineOf(wanted) === undefined || hasCertificate(old) === hasCertificate(wanted)) return undefined;
-  // The settings of some engines show the same, and have a way of their own.
+  if (!switchesCertificates(change)) return undefined;
+  // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
   if (Math.min(old.replicas, wanted.replicas) < 2 || lastingSettings(change)?.fails) return undefined;
+  const [, rolls] = stated(change, ROLLING_CERTIFICATES_ANNOTATION);
+  if (rolls.length > 0) return hasCertificate(wanted) ? UNTIL_THE_PRIMARY : undefined;
   const pods = ordinalsOf(old).map((ordinal) => `${name}-${ordinal}`);
   return {
     rule: 'certificates',

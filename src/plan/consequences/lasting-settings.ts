@@ -9,6 +9,7 @@ import { asJson } from '../../manifest/objects';
 import { isRandomValue } from '../../manifest/random-value';
 import type { Subject } from '../../subject';
 import { pairedContainers } from '../containers';
+import { switchesCertificates } from '../own-database';
 import type { Detail } from '../report';
 
 /** The set without the variables that its servers read for an empty volume only. */
@@ -50,7 +51,9 @@ function changedNames(setting: LastingSetting, from: Settings, to: Settings): st
 export const lastingSettings = ruleFor(['updated', 'unchanged'], (change) => {
   const { old, new: wanted } = change;
   const changed = pairedContainers(change).flatMap(({ before, after, from, to }): Changed[] => {
-    const known = engineOf(after)?.lastingSettings ?? [];
+    // The scripts of a StatefulDatabase know no steps between plain and encrypted: see certificates.ts.
+    const known = (engineOf(after)?.lastingSettings ?? [])
+      .filter(({ steps }) => !steps?.includes('preferTLS') || !switchesCertificates(change));
     if (known.length === 0 || engineOf(before) !== engineOf(after) || !keepsData(old, before)) return [];
     const [old_, new_] = [from(), to()];
     return known.flatMap((setting) => changedNames(setting, old_, new_)

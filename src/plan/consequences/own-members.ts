@@ -5,6 +5,8 @@ import { type Edit, stated } from '../own-database';
 import type { Consequence } from '../report';
 import { ordinalsOf } from '../run';
 
+const addsServers = ({ old, new: wanted }: Edit): boolean => old.replicas > 0 && wanted.replicas > old.replicas;
+
 function otherFixedOptions(change: Edit): Consequence | undefined {
   const [before, after] = stated(change, FIXED_OPTIONS_ANNOTATION);
   const optionOf = (line: string): string => line.split('=')[0];
@@ -23,8 +25,7 @@ function otherFixedOptions(change: Edit): Consequence | undefined {
 
 function secondFounding(change: Edit): Consequence | undefined {
   const [, [option]] = stated(change, FOUNDING_ANNOTATION);
-  const { old, new: wanted } = change;
-  return option === undefined || old.replicas === 0 || wanted.replicas <= old.replicas ? undefined : {
+  return option === undefined || !addsServers(change) ? undefined : {
     rule: 'stuck',
     headline: 'STUCK',
     fails: true,
@@ -38,7 +39,7 @@ function secondFounding(change: Edit): Consequence | undefined {
 function joiningByHand(change: Edit): Consequence | undefined {
   const [, steps] = stated(change, JOINING_ANNOTATION);
   const { name, old, new: wanted } = change;
-  if (steps.length === 0 || old.replicas === 0 || wanted.replicas <= old.replicas) return undefined;
+  if (steps.length === 0 || !addsServers(change)) return undefined;
   const pods = ordinalsOf(wanted).slice(old.replicas).map((ordinal) => `${name}-${ordinal}`);
   return {
     rule: 'stuck',

@@ -13,7 +13,7 @@ import (
 // timeout is how long a worker waits for an answer.
 const timeout = 5 * time.Second
 
-// Call is one entry of a history. Times are microseconds since the history began.
+// Call is one entry of a history. Times are microseconds since 1970, so that histories can be joined.
 type Call struct {
 	Worker int `json:"worker"`
 	// Kind is add, read or swap.
@@ -39,6 +39,11 @@ type recorder struct {
 	start  time.Time
 	values atomic.Int64
 	output sync.Mutex
+}
+
+// now follows the monotonic clock.
+func (r *recorder) now() int64 {
+	return r.start.UnixMicro() + time.Since(r.start).Microseconds()
 }
 
 func record(ctx context.Context, config Config) {
@@ -89,7 +94,7 @@ func (r *recorder) call(store Store, config Config, random *rand.Rand) Call {
 	padding := make([]byte, config.Padding)
 	cryptorand.Read(padding)
 	kind := call.Kind
-	call.Begin = time.Since(r.start).Microseconds()
+	call.Begin = r.now()
 	found, err := within(func(ctx context.Context) (int, error) {
 		switch kind {
 		case "read":
@@ -102,7 +107,7 @@ func (r *recorder) call(store Store, config Config, random *rand.Rand) Call {
 		}
 		return 0, store.Add(ctx, value, padding)
 	})
-	call.End = time.Since(r.start).Microseconds()
+	call.End = r.now()
 	switch {
 	case err == nil:
 		call.Outcome, call.Found = "answered", found

@@ -4,6 +4,7 @@ import {
   addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, literalSettings, mysqlAccounts, probes, restoreScript,
   temporaryTables,
 } from './protocol';
+import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
@@ -185,7 +186,10 @@ export class Mysql extends SharedEngine {
       ...probes('mysqladmin ping', script('mysql/ready.sh')),
       lifecycle: { preStop: kplus.Handler.fromCommand(['sh', '-c', script('mysql/leave.sh')]) },
     });
-    server.mount(ACCOUNTS, accountsVolume(workload, request, KEYS), { readOnly: true });
+    const live = [`${workload.name}-configuration/replicas`];
+    server.mount(ACCOUNTS, accountsVolume(workload, request, KEYS, live), { readOnly: true });
+    // A server that shuts down leaves the group, whose majority shrinks with it.
+    workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
     const files = server.mounts.find(({ path }) => path === SCRIPTS)!;
     workload.addContainer({
       name: 'proxy',

@@ -8,7 +8,7 @@ import {
 } from './parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
 import { PostgresqlUpgrade } from './upgrade-options';
-import { LOCAL_SUPERUSER_ANNOTATION } from '../../../manifest/annotations';
+import { LOCAL_SUPERUSER_ANNOTATION, ROLLING_CERTIFICATES_ANNOTATION } from '../../../manifest/annotations';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
@@ -338,6 +338,8 @@ export class Postgresql extends SharedEngine {
     const hosts = `${workload.podHost(0)},${workload.name}-read-write`;
     const following = { primary_conninfo: `${primaryConnection(hosts, request)} application_name=$(POD_NAME)` };
     const args = this.commandOfServer(workload, request, following);
+    // See ready.sh. A standby without a certificate uses encryption if the primary has it.
+    workload.metadata.addAnnotation(ROLLING_CERTIFICATES_ANNOTATION, 'true');
     return [
       workload.addInitContainer({
         ...common,

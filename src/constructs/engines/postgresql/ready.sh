@@ -52,6 +52,11 @@ if ! echo "$responses" | grep -qx primary; then
   fi
   exit 0
 fi
+# A rollout that adds certificates reaches the primary last. Until then this standby waits: it never falls back to a
+# connection without encryption.
+case $PRIMARY_CONNECTION in
+  *sslmode=*) if ! is_accepting -t 2 -h "$PRIMARY_HOST" -d sslmode=require; then exit 0; fi ;;
+esac
 
 position=$(sql -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
 timeline=$(sql -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')

@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { FIXED_OPTIONS_ANNOTATION } from '../../../manifest/annotations';
+import { FIXED_OPTIONS_ANNOTATION, LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../stateful-workload';
@@ -37,6 +37,7 @@ export function addMember(workload: StatefulWorkload, request: DatabaseRequest, 
   const { hasSentinel, primaryName, domain = '' } = server;
   const fixed = `domain=${domain}\nprimaryName=${primaryName || workload.name}`;
   workload.metadata.addAnnotation(FIXED_OPTIONS_ANNOTATION, fixed);
+  if (hasSentinel) workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
   const envVariables = {
     POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
     ...values({
@@ -60,7 +61,7 @@ export function addMember(workload: StatefulWorkload, request: DatabaseRequest, 
       lifecycle: hasSentinel ? leave('server') : undefined,
     },
     ...hasSentinel ? [{ ...sentinelContainer(), envVariables }] : [],
-  ]);
+  ], [`${workload.name}-configuration/replicas`]);
   const scripts = {
     'library.sh': script('valkey/library.sh', { replicas_file: REPLICAS_FILE }),
     'start.sh': script(hasSentinel ? 'valkey/start.sh' : 'valkey/start-fixed.sh', { lines_file: LINES_FILE }),
@@ -96,14 +97,15 @@ export function addStandalone(workload: StatefulWorkload, request: DatabaseReque
   if (lines) container.mount(SCRIPTS, workload.addConfigurationFiles('settings', lines), { readOnly: true });
 }
 
+/** @param live see `accountsVolume` */
 function addContainers(
-  workload: StatefulWorkload, request: DatabaseRequest, all: readonly kplus.ContainerOpts[],
+  workload: StatefulWorkload, request: DatabaseRequest, all: readonly kplus.ContainerOpts[], live: string[] = [],
 ): kplus.Container[] {
   const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
   return all.map((options) => {
     const container = workload.addContainer({ ...options, image: request.image, securityContext: UNPRIVILEGED });
     container.mount(DATA, data);
-    container.mount(ACCOUNTS, accountsVolume(workload, request, ['password']), { readOnly: true });
+    container.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], live), { readOnly: true });
     mountCertificates(container, workload, request, CERTIFICATES);
     return container;
   });

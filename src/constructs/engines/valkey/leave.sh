@@ -4,7 +4,6 @@
 
 . "$(dirname "$0")/library.sh"
 replication() { send_command 127.0.0.1 6379 info replication | sed -n "s/^$1://p"; }
-sentinel() { send_command 127.0.0.1 26379 sentinel "$1" "$primary_name"; }
 
 # The Sentinel carries out the failover, so it stays until the server has stopped.
 if [ "$1" = sentinel ]; then

@@ -17,9 +17,12 @@ replicas=$(cat "$replicas_file")
 # A new server listens at this port while it waits, so that ordinal 0 can see that all servers are new.
 waiting_port=26380
 
+# sentinel COMMAND ARGUMENT... asks the Sentinel of this pod about the primary.
+sentinel() { verb=$1; shift; send_command 127.0.0.1 26379 sentinel "$verb" "$primary_name" "$@"; }
+
 other_hosts() {
   ordinal=0
-  while [ "$ordinal" -lt "$replicas" ]; do
+  while [ "$ordinal" -lt "$(cat "$replicas_file")" ]; do
     if [ "$DATABASE-$ordinal" != "$POD_NAME" ]; then echo "$DATABASE-$ordinal.$SERVICE"; fi
     ordinal=$((ordinal + 1))
   done

@@ -14,6 +14,25 @@ apply_accounts() {
   [ "$(send_command 127.0.0.1 26379 sentinel flushconfig)" = OK ]
 }
 
+# Sentinel never forgets a peer, and a failover needs a majority of all that it knows. So it is reset once those that
+# were scaled away are down, and finds the others again through the primary, which therefore has to be up:
+# https://valkey.io/topics/sentinel/#adding-or-removing-sentinels
+follow_replicas() {
+  followed=$replicas
+  while sleep 5; do
+    wanted=$(cat "$replicas_file")
+    if [ "$wanted" = "$followed" ]; then continue; fi
+    verdict=$({ sentinel master; sentinel sentinels; } | awk -v replicas="$wanted" '
+      previous == "ip" { ordinal = $0; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); is_gone = ordinal + 0 >= replicas }
+      previous == "flags" && $0 == "master" && !is_gone { has_primary = 1 }
+      previous == "flags" && is_gone { gone++; if ($0 !~ /s_down/) is_leaving = 1 }
+      { previous = $0 }
+      END { print !has_primary || is_leaving ? "wait" : gone ? "reset" : "keep" }')
+    if [ "$verdict" = wait ] || [ "$(sentinel set quorum $((wanted / 2 + 1)))" != OK ]; then continue; fi
+    if [ "$verdict" = keep ] || [ "$(sentinel reset)" = 1 ]; then followed=$wanted; fi
+  done
+}
+
 until [ -s "$DATA/primary" ]; do pause; done
 file="$DATA/sentinel.conf"
 touch "$file"
@@ -42,6 +61,7 @@ fi
   ' "$file"
 } | save "$file"
 watch_accounts true apply_accounts &
+follow_replicas &
 if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
 # Sentinel has no command that loads a certificate. It starts again within the container, which takes a moment only.

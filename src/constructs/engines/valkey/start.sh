@@ -61,10 +61,17 @@ allow_election() {
   configure replica-priority 100
 }
 
-# The last server of a scale-down has no replicas to wait for. The kubelet updates the file within a minute or two.
-watch_scale_down() {
-  until [ "$(cat "$replicas_file")" = 1 ]; do sleep 5; done
-  configure min-replicas-to-write 0
+# A single server has no replicas to wait for. The kubelet updates the file within a minute or two.
+has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
+follow_replicas() {
+  while sleep 5; do
+    case $required,$(cat "$replicas_file") in
+      1,1) required=0 ;;
+      0,1 | 1,*) continue ;;
+      *) if has_replica; then required=1; else continue; fi ;;
+    esac
+    configure min-replicas-to-write "$required"
+  done
 }
 
 waiting=
@@ -126,5 +133,6 @@ case " $* " in
 esac
 # A primary without replicas may have been replaced, so it refuses writes.
 required=0
-if [ "$replicas" -gt 1 ]; then required=1; watch_scale_down & fi
+if [ "$replicas" -gt 1 ]; then required=1; fi
+case " $* " in *' --min-replicas-to-write '*) ;; *) follow_replicas & ;; esac
 run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"

@@ -5,4 +5,4 @@
 send_command 127.0.0.1 6379 config set replica-priority 100 > /dev/null
 # Sentinel polls the priority of a replica without a primary every second.
 sleep 2
-send_command 127.0.0.1 26379 sentinel failover "$primary_name"
+sentinel failover
