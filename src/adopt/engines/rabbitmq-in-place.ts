@@ -6,7 +6,7 @@
 import { isYes } from './bitnami';
 import { Inventory } from './inventory';
 import {
-  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod,
+  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod,
 } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { shellWord } from '../../advice/kubectl';
@@ -77,6 +77,19 @@ export function inPlace(server: ChartWorkload): AsWorkload {
   };
 }
 
+/**
+ * After a stop of all nodes, each waits for the others, and OrderedReady starts these only when it is ready:
+ * https://www.rabbitmq.com/docs/clustering#restarting-readiness-probes
+ * So a node that has not booted counts as ready for as long as the last pod does not exist.
+ */
+function readiness(server: ChartWorkload, port: number): JsonObject {
+  if (server.replicas < 2 || startsTogether(server)) return { tcpSocket: { port } };
+  const last = server.pods.at(-1)!;
+  const host = shellWord(`${last}.${text(server.spec, 'serviceName')}`);
+  const isFirst = `[ "$HOSTNAME" != ${shellWord(last)} ] && ! getent hosts ${host}`;
+  return { exec: { command: ['bash', '-c', `: <> /dev/tcp/127.0.0.1/${port} || { ${isFirst}; }`] }, timeoutSeconds: 5 };
+}
+
 function rewritten(server: ChartWorkload, version: string, dataPath: string): JsonObject {
   const { container, pod } = server;
   const password = server.secret('RABBITMQ_PASSWORD');
@@ -122,7 +135,7 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     lifecycle: server.replicas > 1 ? { preStop: { exec: { command: ['sh', '-c', AWAIT_QUORUM] } } } : undefined,
     startupProbe: undefined,
     livenessProbe: undefined,
-    readinessProbe: { tcpSocket: { port: numberIf(amqp ?? {}, 'containerPort') ?? 5672 } },
+    readinessProbe: readiness(server, numberIf(amqp ?? {}, 'containerPort') ?? 5672),
   };
   for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE']
     .filter((each) => isYes(server.peek(each)))) {
