@@ -83,7 +83,8 @@ test.each<[string, Use]>([
     use(workload, chart);
   };
   const own = { enableServiceLinks: false, securityContext: { fsGroupChangePolicy: 'OnRootMismatch', runAsNonRoot: true } };
-  expect(templateOf(withWorkload(used))).toEqual({ ...templateOf(withPlus(used)), ...own });
+  // Later releases write this default, which would restart the servers.
+  expect(templateOf(withWorkload(used))).toEqual({ ...templateOf(withPlus(used)), ...own, shareProcessNamespace: undefined });
 });
 
 test.each<[string, string, Use]>([
