@@ -32,6 +32,17 @@ describe.each([
   });
 });
 
+test.each([
+  ['shop-rabbitmq-0', false, true], ['shop-rabbitmq-0', true, false], ['shop-rabbitmq-2', false, false],
+])('%s has not booted, and the last pod of RabbitMQ resolves: %s. Ready: %s', (HOSTNAME, resolves, isReady) => {
+  const objects = rendering('rabbitmq-cluster');
+  // Nothing listens at this port.
+  serverOf(objects).ports.find(({ name }: any) => name === 'amqp').containerPort = 1;
+  const script = serverOf(manifestOf(adopted(objects))).readinessProbe.exec.command[2];
+  const getent = `getent() { [ "$2" = shop-rabbitmq-2.shop-rabbitmq-headless ] && ${resolves}; }`;
+  expect(spawnSync('bash', ['-c', `HOSTNAME=${HOSTNAME}; ${getent}; ${script}`]).status === 0).toBe(isReady);
+});
+
 test('zoo.cfg has the members under their old ids', () => {
   const objects = rendering('zookeeper');
   serverOf(objects).env.find(({ name }: any) => name === 'ZOO_SERVERS').value = 'a:2888:3888::7 b:2888:3888::8';
