@@ -162,6 +162,7 @@ export class EditedDatabase {
     const pruned = this.objects.map(idOf).filter(id => !objects.some(each => idOf(each) === id));
     this.objects = objects;
     if (argoCd) {
+      cluster.ensureNodes(setIn(objects).spec.replicas);
       const pods = objects.flatMap(({ spec }) => spec?.template?.spec ?? []);
       cluster.load(...pods.flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers]).map(({ image }) => image));
       writeFileSync(join(argoCd.folder, 'objects.yaml'), Yaml.stringify(...objects));

@@ -17,17 +17,18 @@ apply_accounts() {
 # Sentinel never forgets a peer, and a failover needs a majority of all that it knows. So it is reset once those that
 # were scaled away are down, and finds the others again through the primary, which therefore has to be up:
 # https://valkey.io/topics/sentinel/#adding-or-removing-sentinels
+# The quorum rises only when the new ones are there. The line of the primary counts for this Sentinel itself.
 follow_replicas() {
   followed=$replicas
   while sleep 5; do
     wanted=$(cat "$replicas_file")
     if [ "$wanted" = "$followed" ]; then continue; fi
     verdict=$({ sentinel master; sentinel sentinels; } | awk -v replicas="$wanted" '
-      previous == "ip" { ordinal = $0; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); is_gone = ordinal + 0 >= replicas }
+      previous == "ip" { pod = $0; sub(/\..*/, "", pod); sub(/.*-/, "", pod); is_gone = pod + 0 >= replicas; known++ }
       previous == "flags" && $0 == "master" && !is_gone { has_primary = 1 }
       previous == "flags" && is_gone { gone++; if ($0 !~ /s_down/) is_leaving = 1 }
       { previous = $0 }
-      END { print !has_primary || is_leaving ? "wait" : gone ? "reset" : "keep" }')
+      END { print !has_primary || is_leaving || !gone && known < replicas ? "wait" : gone ? "reset" : "keep" }')
     if [ "$verdict" = wait ] || [ "$(sentinel set quorum $((wanted / 2 + 1)))" != OK ]; then continue; fi
     if [ "$verdict" = keep ] || [ "$(sentinel reset)" = 1 ]; then followed=$wanted; fi
   done
