@@ -285,6 +285,9 @@ data:
       fi
       exit 0
     fi
+    case $PRIMARY_CONNECTION in
+      *sslmode=*) if ! is_accepting -t 2 -h "$PRIMARY_HOST" -d sslmode=require; then exit 0; fi ;;
+    esac
 
     position=$(sql -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
     timeline=$(sql -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')
@@ -431,7 +434,8 @@ metadata:
     cdk8s-stateful/engine: postgresql
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
-    cdk8s-stateful/start: 585f7c9877
+    cdk8s-stateful/rolling-certificates: "true"
+    cdk8s-stateful/start: fd66d945f
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -447,7 +451,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 9363fa8393cec042e72cbbf960cc1a99420c9d83b95b8bdb0b328f5b0c702c4f
+        cdk8s-stateful/scripts: 490b292852aead136503c9846e06882c178498c7b6f2680ec6259317d8a64e7b
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql

@@ -33,7 +33,6 @@ data:
     # From cdk8s-stateful, src/constructs/engines/valkey/leave.sh
     . "$(dirname "$0")/library.sh"
     replication() { send_command 127.0.0.1 6379 info replication | sed -n "s/^$1://p"; }
-    sentinel() { send_command 127.0.0.1 26379 sentinel "$1" "$primary_name"; }
 
     if [ "$1" = sentinel ]; then
       while [ "$(replication role)" = master ]; do sleep 1; done
@@ -186,9 +185,11 @@ data:
     replicas=$(cat "$replicas_file")
     waiting_port=26380
 
+    sentinel() { verb=$1; shift; send_command 127.0.0.1 26379 sentinel "$verb" "$primary_name" "$@"; }
+
     other_hosts() {
       ordinal=0
-      while [ "$ordinal" -lt "$replicas" ]; do
+      while [ "$ordinal" -lt "$(cat "$replicas_file")" ]; do
         if [ "$DATABASE-$ordinal" != "$POD_NAME" ]; then echo "$DATABASE-$ordinal.$SERVICE"; fi
         ordinal=$((ordinal + 1))
       done
@@ -222,6 +223,22 @@ data:
       [ "$(send_command 127.0.0.1 26379 sentinel flushconfig)" = OK ]
     }
 
+    follow_replicas() {
+      followed=$replicas
+      while sleep 5; do
+        wanted=$(cat "$replicas_file")
+        if [ "$wanted" = "$followed" ]; then continue; fi
+        verdict=$({ sentinel master; sentinel sentinels; } | awk -v replicas="$wanted" '
+          previous == "ip" { pod = $0; sub(/\..*/, "", pod); sub(/.*-/, "", pod); is_gone = pod + 0 >= replicas; known++ }
+          previous == "flags" && $0 == "master" && !is_gone { has_primary = 1 }
+          previous == "flags" && is_gone { gone++; if ($0 !~ /s_down/) is_leaving = 1 }
+          { previous = $0 }
+          END { print !has_primary || is_leaving || !gone && known < replicas ? "wait" : gone ? "reset" : "keep" }')
+        if [ "$verdict" = wait ] || [ "$(sentinel set quorum $((wanted / 2 + 1)))" != OK ]; then continue; fi
+        if [ "$verdict" = keep ] || [ "$(sentinel reset)" = 1 ]; then followed=$wanted; fi
+      done
+    }
+
     until [ -s "$DATA/primary" ]; do pause; done
     file="$DATA/sentinel.conf"
     touch "$file"
@@ -248,6 +265,7 @@ data:
       ' "$file"
     } | save "$file"
     watch_accounts true apply_accounts &
+    follow_replicas &
     if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
     reload_certificates() { touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; }
@@ -377,9 +395,16 @@ data:
       configure replica-priority 100
     }
 
-    watch_scale_down() {
-      until [ "$(cat "$replicas_file")" = 1 ]; do sleep 5; done
-      configure min-replicas-to-write 0
+    has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
+    follow_replicas() {
+      while sleep 5; do
+        case $required,$(cat "$replicas_file") in
+          1,1) required=0 ;;
+          0,1 | 1,*) continue ;;
+          *) if has_replica; then required=1; else continue; fi ;;
+        esac
+        configure min-replicas-to-write "$required"
+      done
     }
 
     waiting=
@@ -436,29 +461,31 @@ data:
       *) priority='replica-priority 0'; allow_election & ;;
     esac
     required=0
-    if [ "$replicas" -gt 1 ]; then required=1; watch_scale_down & fi
+    if [ "$replicas" -gt 1 ]; then required=1; fi
+    case " $* " in *' --min-replicas-to-write '*) ;; *) follow_replicas & ;; esac
     run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/take-over.sh
     . "$(dirname "$0")/library.sh"
     send_command 127.0.0.1 6379 config set replica-priority 100 > /dev/null
     sleep 2
-    send_command 127.0.0.1 26379 sentinel failover "$primary_name"
+    sentinel failover
 immutable: false
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    cdk8s-stateful/applied-live: sessions-accounts
+    cdk8s-stateful/applied-live: sessions-accounts,sessions-configuration/replicas
     cdk8s-stateful/credentials: sessions-password
     cdk8s-stateful/engine: valkey
     cdk8s-stateful/fixed-options: |-
       domain=
       primaryName=sessions
+    cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 78c587b87d
+    cdk8s-stateful/start: 67d94f4b4b
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -474,7 +501,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 496de5b4a4924d05acc4a0233d20ecf48e90bd26e15bedd392125be02be187b9
+        cdk8s-stateful/scripts: 253bfc4236e799ff085d13bea3a6245467ab64860321c557960ad0928222b2a1
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
