@@ -5,8 +5,8 @@ import { toolImage } from '../shared/tool-images';
 
 /** https://github.com/docker-library/mongo */
 const image = (release: 'mongodb-8.0' | 'mongodb-7.0'): Image => ({
-  // The shell from npm needs Node.
-  packages: ['nodejs', 'procps'],
+  // The shell from npm needs Node. ca-certificates brings openssl, which the readiness probe uses with certificates.
+  packages: ['ca-certificates', 'nodejs', 'procps'],
   folders: { '/opt/mongodb': `${installed(release)}/programs`, '/opt/clients': installed('mongodb-clients') },
   users: { mongodb: 999 },
   environment: { HOME: '/data/db' },
