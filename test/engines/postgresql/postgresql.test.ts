@@ -87,7 +87,18 @@ test('a database synthesizes these objects', () => {
     {
       apiVersion: 'apps/v1',
       kind: 'StatefulSet',
-      metadata: { name: 'db', labels, annotations: { 'cdk8s-stateful/engine': 'postgresql', 'cdk8s-stateful/credentials': 'db-credentials', 'cdk8s-stateful/start': expect.any(String), 'cdk8s-stateful/readiness': 'ordinal-0', 'cdk8s-stateful/applied-live': expect.stringContaining('db-accounts') } },
+      metadata: {
+        name: 'db',
+        labels,
+        annotations: {
+          'cdk8s-stateful/engine': 'postgresql',
+          'cdk8s-stateful/credentials': 'db-credentials',
+          'cdk8s-stateful/start': expect.any(String),
+          'cdk8s-stateful/readiness': 'ordinal-0',
+          'cdk8s-stateful/rolling-certificates': 'true',
+          'cdk8s-stateful/applied-live': expect.stringContaining('db-accounts'),
+        },
+      },
       spec: {
         replicas: 3,
         serviceName: 'db-headless',
