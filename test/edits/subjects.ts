@@ -38,6 +38,16 @@ async function leadPatroni(database: EditedDatabase, last: number): Promise<void
   await database.ask(0, `${roles} | grep 'shop-${last - 1}.*Sync Standby'`);
 }
 
+/** The primary hands over as it stops. `SENTINEL FAILOVER` alone would lose the writes that it still accepts. */
+async function leadValkey(database: EditedDatabase, last: number): Promise<void> {
+  // Sentinel asks for the priority every ten seconds, and prefers the lowest.
+  await database.ask(last, valkeyShell('send_command 127.0.0.1 6379 config set replica-priority 1; sleep 11'));
+  const host = await database.ask(0, valkeyShell('sentinel get-master-addr-by-name'));
+  await database.cluster.delete(host.split('.')[0]);
+  await database.cluster.settled('shop');
+  await database.ask(last, valkeyShell('send_command 127.0.0.1 6379 role | grep -x master'));
+}
+
 export const SUBJECTS: readonly (Subject & { readonly name: string; readonly scaling?: Scaling })[] = [
   {
     name: 'postgresql',
@@ -105,9 +115,7 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
       members: `${valkeyShell('sentinel master')} | awk '
         last == "num-other-sentinels" { count = $0 + 1 } last == "quorum" { quorum = $0 } { last = $0 }
         END { if (quorum == int(count / 2) + 1) print count }'`,
-      lead: (database, last) => database.ask(last, valkeyShell(`
-        send_command 127.0.0.1 6379 role | grep -qx master && exit
-        send_command 127.0.0.1 6379 config set replica-priority 1; sleep 11; sentinel failover; sleep 5; false`)),
+      lead: leadValkey,
     },
   },
 ];
