@@ -1,7 +1,9 @@
 /** The facts that a `StatefulDatabase` states in the annotations of its set. */
 import { releasedAnnotations } from './released-databases';
 import { versionOf } from '../images/reference';
-import { CERTIFICATES_VOLUME, ENGINE_ANNOTATION, LEAVING_ANNOTATION, UPGRADE_ANNOTATION } from '../manifest/annotations';
+import {
+  CERTIFICATES_VOLUME, ENGINE_ANNOTATION, LEAVING_ANNOTATION, UPGRADE_ANNOTATION,
+} from '../manifest/annotations';
 import type { JsonObject } from '../manifest/objects';
 import { list, object, textIf } from '../manifest/values';
 import type { Subject } from '../subject';

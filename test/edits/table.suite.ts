@@ -8,7 +8,7 @@ import { SUBJECTS } from './subjects';
 const upgradable = (subject: Subject): Subject =>
   ({ ...subject, target: { ...subject.target, server: 'PostgreSQL 17.10' }, base: { options: { version: '17.10-trixie' }, props: { replicas: 2 } } });
 
-// etcd has no row that the others lack, apart from `replicas`.
+// etcd is a subject for replicas.suite.ts only.
 describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) => {
   const subject = listed.name === 'postgresql' ? upgradable(listed) : listed;
   let database: EditedDatabase;

@@ -61,8 +61,8 @@ allow_election() {
   configure replica-priority 100
 }
 
-# A single server has no replicas to wait for. The kubelet updates the file within a minute or two.
 has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
+# A single server has no replicas to wait for. The kubelet updates the file within a minute or two.
 follow_replicas() {
   while sleep 5; do
     case $required,$(cat "$replicas_file") in
