@@ -23,6 +23,8 @@ export interface Subject {
   readonly target: Target;
   /** A mode of the descriptor. */
   readonly mode?: string;
+  /** Whether a server is ready although it reaches no other one, so that no rollout stops. */
+  readonly isReadyAlone?: true;
   /** The part that all of its programs have. */
   readonly base?: Program;
 }
@@ -117,7 +119,8 @@ export class EditedDatabase {
       const last = this.cluster.pod(staying.at(-1)!);
       await this.apply(objects);
       if (this.isEncrypted !== wasEncrypted) this.record();
-      if (steps) await this.typeWhenStuck(last, steps);
+      if (steps && !this.subject.isReadyAlone) await this.getsStuck(last);
+      if (steps) await this.cluster.type(`set -e\n${steps}`);
       await this.settled();
       expect(runs().map(run => !before.includes(run))).toEqual(staying.map(() => answer !== 'live'));
       await then?.();
@@ -187,12 +190,11 @@ export class EditedDatabase {
   }
 
   /** `plan` was right to stop the merge if the first new pod does not become ready. */
-  private async typeWhenStuck(old: Pod, steps: string): Promise<void> {
+  private async getsStuck(old: Pod): Promise<void> {
     const { cluster } = this;
     await cluster.until(`${old.name} is replaced`, () => (cluster.pods.get(old.name) ?? old) !== old);
     await pause(STUCK);
     expect(cluster.pod(old.name).ready).toBe(false);
-    await cluster.type(`set -e\n${steps}`);
   }
 
   private get isEncrypted(): boolean {

@@ -83,6 +83,7 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     name: 'mongodb',
     descriptor: mongodb,
     target: MONGODB,
+    isReadyAlone: true,
     scaling: {
       // The new servers then have the volumes of removed members.
       sizes: [5, 3, 5],

@@ -31,7 +31,7 @@ export const certificates = ruleFor(['updated'], (change) => {
     headline: 'BREAKS',
     fails: true,
     details: [
-      detail('members', 'servers with a certificate and servers without one refuse each other, so the rollout stops'),
+      detail('members', 'servers with and without a certificate refuse each other: the rollout stops, or splits them'),
       recipe('instead', [{ words: 'merge, and wait until it is applied' }, {
         words: `delete ${listed(pods)} at once (the database stops until the new pods are ready)`,
         commands: [kubectl(wanted, `delete pod ${pods.join(' ')}`)],
