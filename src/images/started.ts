@@ -4,6 +4,7 @@
 export const STARTED: readonly string[] = [
   'MariaDB 11.8',
   'MongoDB 8.0.23',
+  'MySQL 9.7.4',
   'NATS 2.14.2',
   'PostgreSQL 17.10',
   'PostgreSQL 17.12',

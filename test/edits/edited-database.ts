@@ -114,7 +114,7 @@ export class EditedDatabase {
       const runs = () => staying.map(name => this.cluster.pod(name)).map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`);
       const before = runs();
       await this.recording.moreWrites(2);
-      const [earlier, since, wasEncrypted] = [this.recording, this.recording.calls.at(-5)!.end, this.isEncrypted];
+      const [earlier, since, wasEncrypted] = [this.recording, this.recording.calls.slice(-5)[0].end, this.isEncrypted];
       const steps = answer.startsWith('`') ? this.stepsFor(objects) : undefined;
       const last = this.cluster.pod(staying.at(-1)!);
       await this.apply(objects);
