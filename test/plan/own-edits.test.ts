@@ -72,11 +72,29 @@ describe('a larger storage', () => {
 
 describe('a certificate', () => {
   const withTls = ENGINES.filter((each) => !each.needsTls && engineOf(each).supportsTls);
+  const FAILOVER = { failover: { image: 'example.com/patroni:17' } };
+
+  /** The rows for adding it, and for removing it. */
+  function switches(props: Props): string[][] {
+    const [plain, encrypted] = [database(props), database({ ...props, tlsSecretName: 'certificate' })];
+    return [rowsOf(plain, encrypted), rowsOf(encrypted, plain)];
+  }
 
   test.each(withTls)('for a running $name stops the plan, in both directions', (descriptor) => {
-    const props = { engine: engineOf(descriptor), ...secretsOf(descriptor) };
-    const [plain, encrypted] = [database(props), database({ ...props, tlsSecretName: 'certificate' })];
-    for (const rows of [rowsOf(plain, encrypted), rowsOf(encrypted, plain)]) expect(rows[0]).toMatch(/^BREAKS db members: /);
+    const engine = engineOf(descriptor, descriptor.name === 'postgresql' ? FAILOVER : {});
+    for (const rows of switches({ engine, ...secretsOf(descriptor) })) expect(rows[0]).toMatch(/^BREAKS db members: /);
+  });
+
+  test('rolls for PostgreSQL without failover, and the plan says when clients can encrypt', () => {
+    const [added, removed] = switches({}).map((rows) => rows.filter((row) => !row.startsWith('ROLLS')));
+    expect(added).toEqual([expect.stringMatching(/^CHANGES db members: /), expect.stringMatching(/^CHANGES db clients: /)]);
+    expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([]);
+  });
+
+  test('sends MongoDB to a restart of all pods, and not through allowTLS as for a chart', () => {
+    for (const rows of switches({ engine: Engine.mongodb({ version: '8.0' }) })) {
+      expect(rows.filter((row) => row.includes(' instead: '))).toEqual([expect.stringContaining('at once')]);
+    }
   });
 
   test('only restarts a single server, or one that has another', () => {
