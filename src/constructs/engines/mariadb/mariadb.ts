@@ -135,8 +135,7 @@ export class Mariadb extends SharedEngine {
       // A new server answers only after it has copied another one. If it is killed earlier, the copy begins again.
       ...probes('mariadb-admin ping', script('mariadb/ready.sh'), Duration.days(7)),
     });
-    const live = [`${workload.name}-configuration/replicas`];
-    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], live), { readOnly: true });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], ['replicas']), { readOnly: true });
     // A server that shuts down leaves the cluster, whose majority shrinks with it.
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
   }

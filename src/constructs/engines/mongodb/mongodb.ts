@@ -161,8 +161,7 @@ export class Mongodb extends SharedEngine {
     });
     const settings = workload.addConfigurationFiles('settings', { 'mongod.conf': this.settings(request) });
     server.mount(SETTINGS, settings, { readOnly: true });
-    const live = [`${workload.name}-configuration/replicas`];
-    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], live), { readOnly: true });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], ['replicas']), { readOnly: true });
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
   }
 

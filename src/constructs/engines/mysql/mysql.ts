@@ -186,8 +186,7 @@ export class Mysql extends SharedEngine {
       ...probes('mysqladmin ping', script('mysql/ready.sh')),
       lifecycle: { preStop: kplus.Handler.fromCommand(['sh', '-c', script('mysql/leave.sh')]) },
     });
-    const live = [`${workload.name}-configuration/replicas`];
-    server.mount(ACCOUNTS, accountsVolume(workload, request, KEYS, live), { readOnly: true });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, KEYS, ['replicas']), { readOnly: true });
     // A server that shuts down leaves the group, whose majority shrinks with it.
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
     const files = server.mounts.find(({ path }) => path === SCRIPTS)!;

@@ -237,8 +237,7 @@ export class Postgresql extends SharedEngine {
     const passwords = kplus.Volume.fromEmptyDir(workload, 'Passwords', 'replication', memory);
     // The default of container runtimes is 64 MiB, which is too little for parallel queries.
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
-    const live = ['pg_hba.conf', 'replicas', 'sizes.conf'].map((key) => `${workload.name}-configuration/${key}`);
-    const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, live);
+    const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, ['pg_hba.conf', 'replicas', 'sizes.conf']);
     for (const container of containers) {
       container.mount(directories.mount, data);
       container.mount(CONFIGURATION, files, { readOnly: true });

@@ -3,12 +3,14 @@ import { requireFiles } from '../../configuration-files';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../stateful-workload';
 
+export const configurationName = ({ name }: StatefulWorkload): string => `${name}-configuration`;
+
 /** A ConfigMap with files of an engine. In the pod template, a change of these files would restart every server. */
 export function configMap(workload: StatefulWorkload, files: { [name: string]: string }): kplus.ConfigMap {
   requireFiles(workload, 'configuration', files);
   const created = new kplus.ConfigMap(workload, 'Configuration', {
     metadata: {
-      name: `${workload.name}-configuration`,
+      name: configurationName(workload),
       namespace: workload.metadata.namespace,
       labels: workload.matchLabels,
     },

@@ -61,7 +61,7 @@ export function addMember(workload: StatefulWorkload, request: DatabaseRequest, 
       lifecycle: hasSentinel ? leave('server') : undefined,
     },
     ...hasSentinel ? [{ ...sentinelContainer(), envVariables }] : [],
-  ], [`${workload.name}-configuration/replicas`]);
+  ], ['replicas']);
   const scripts = {
     'library.sh': script('valkey/library.sh', { replicas_file: REPLICAS_FILE }),
     'start.sh': script(hasSentinel ? 'valkey/start.sh' : 'valkey/start-fixed.sh', { lines_file: LINES_FILE }),
