@@ -223,7 +223,7 @@ data:
       [ "$(send_command 127.0.0.1 26379 sentinel flushconfig)" = OK ]
     }
 
-    follow_replicas() {
+    adjust_quorum() {
       followed=$replicas
       while sleep 5; do
         wanted=$(cat "$replicas_file")
@@ -265,7 +265,7 @@ data:
       ' "$file"
     } | save "$file"
     watch_accounts true apply_accounts &
-    follow_replicas &
+    adjust_quorum &
     if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
     reload_certificates() { touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; }
@@ -396,7 +396,7 @@ data:
     }
 
     has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
-    follow_replicas() {
+    adjust_required_replicas() {
       while sleep 5; do
         case $required,$(cat "$replicas_file") in
           1,1) required=0 ;;
@@ -462,7 +462,7 @@ data:
     esac
     required=0
     if [ "$replicas" -gt 1 ]; then required=1; fi
-    case " $* " in *' --min-replicas-to-write '*) ;; *) follow_replicas & ;; esac
+    case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
     run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/take-over.sh
@@ -485,7 +485,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 67d94f4b4b
+    cdk8s-stateful/start: 649d6f5698
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -501,7 +501,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 253bfc4236e799ff085d13bea3a6245467ab64860321c557960ad0928222b2a1
+        cdk8s-stateful/scripts: 2a02558caa12822e5fd64023ff518378deff79016a3cc67d223fac882e03e240
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

@@ -18,7 +18,7 @@ apply_accounts() {
 # were scaled away are down, and finds the others again through the primary, which therefore has to be up:
 # https://valkey.io/topics/sentinel/#adding-or-removing-sentinels
 # The quorum rises only when the new ones are there. The line of the primary counts for this Sentinel itself.
-follow_replicas() {
+adjust_quorum() {
   followed=$replicas
   while sleep 5; do
     wanted=$(cat "$replicas_file")
@@ -62,7 +62,7 @@ fi
   ' "$file"
 } | save "$file"
 watch_accounts true apply_accounts &
-follow_replicas &
+adjust_quorum &
 if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
 
 # Sentinel has no command that loads a certificate. It starts again within the container, which takes a moment only.

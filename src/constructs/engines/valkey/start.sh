@@ -63,7 +63,7 @@ allow_election() {
 
 has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
 # A single server has no replicas to wait for. The kubelet updates the file within a minute or two.
-follow_replicas() {
+adjust_required_replicas() {
   while sleep 5; do
     case $required,$(cat "$replicas_file") in
       1,1) required=0 ;;
@@ -134,5 +134,5 @@ esac
 # A primary without replicas may have been replaced, so it refuses writes.
 required=0
 if [ "$replicas" -gt 1 ]; then required=1; fi
-case " $* " in *' --min-replicas-to-write '*) ;; *) follow_replicas & ;; esac
+case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
 run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
