@@ -228,6 +228,8 @@ export interface LastingSetting extends Fact {
   readonly compares?: RegExp;
   /** Values on the way from one to another. Neighbours work together. */
   readonly steps?: readonly string[];
+  /** Whether it turns TLS on and off. A restart of all members at once can replace its steps. */
+  readonly switchesEncryption?: true;
   /** Matches settings with which different values work together. */
   readonly unless?: RegExp;
 }

@@ -5,7 +5,8 @@ import {
   CERTIFICATES_VOLUME, ENGINE_ANNOTATION, LEAVING_ANNOTATION, UPGRADE_ANNOTATION,
 } from '../manifest/annotations';
 import type { JsonObject } from '../manifest/objects';
-import { list, object, textIf } from '../manifest/values';
+import { object, textIf } from '../manifest/values';
+import { podOf } from '../prove/rules/pods';
 import type { Subject } from '../subject';
 import type { UnchangedSet, UpdatedSet } from './set-change';
 
@@ -15,9 +16,8 @@ const annotationsOf = ({ manifest: { raw } }: Subject): JsonObject => object(obj
 
 export const ownEngineOf = (set: Subject): string | undefined => textIf(annotationsOf(set), ENGINE_ANNOTATION);
 
-export const hasCertificate = ({ manifest: { raw } }: Subject): boolean =>
-  list(object(object(object(raw, 'spec'), 'template'), 'spec'), 'volumes')
-    .some(({ name }) => name === CERTIFICATES_VOLUME);
+export const hasCertificate = (set: Subject): boolean =>
+  (podOf(set).volumes ?? []).some(({ name }) => name === CERTIFICATES_VOLUME);
 
 /** Whether `tlsSecretName` is added or removed. */
 export const switchesCertificates = ({ old, new: wanted }: Edit): boolean =>

@@ -89,6 +89,7 @@ export const MONGODB: Engine = {
       ifChanged: 'splits',
       unset: 'disabled',
       steps: ['disabled', 'allowTLS', 'preferTLS', 'requireTLS'],
+      switchesEncryption: true,
       instead: 'go through allowTLS and preferTLS, each with a rollout of its own',
       source: 'mongodb.com, "Upgrade a Cluster to Use TLS/SSL"',
     },

@@ -53,7 +53,7 @@ export const lastingSettings = ruleFor(['updated', 'unchanged'], (change) => {
   const changed = pairedContainers(change).flatMap(({ before, after, from, to }): Changed[] => {
     // The scripts of a StatefulDatabase know no steps between plain and encrypted: see certificates.ts.
     const known = (engineOf(after)?.lastingSettings ?? [])
-      .filter(({ steps }) => !steps?.includes('preferTLS') || !switchesCertificates(change));
+      .filter(({ switchesEncryption }) => !switchesEncryption || !switchesCertificates(change));
     if (known.length === 0 || engineOf(before) !== engineOf(after) || !keepsData(old, before)) return [];
     const [old_, new_] = [from(), to()];
     return known.flatMap((setting) => changedNames(setting, old_, new_)
