@@ -8,8 +8,7 @@ import { toolImage } from '../shared/tool-images';
  * Debian's MySQL, arranged like https://github.com/docker-library/mysql. That image is a slim Oracle Linux, whose `sh`
  * is bash.
  */
-const MYSQL: Image = {
-  system: installed('sid'),
+const LAYOUT: Image = {
   users: { mysql: 999 },
   build: `install -d -m 1777 -o mysql -g mysql /run/mysqld /var/lib/mysql
     install -d -m 750 -o mysql -g mysql /var/lib/mysql-files
@@ -22,8 +21,7 @@ const MYSQL: Image = {
 
 /** An earlier release, from conda-forge. */
 const earlier = (release: 'mysql-5.7' | 'mysql-8.0' | 'mysql-8.4'): Image => ({
-  ...MYSQL,
-  system: undefined,
+  ...LAYOUT,
   folders: { '/opt/mysql': join(installed(release), 'programs') },
   environment: { PATH: '/opt/mysql/bin:/usr/bin:/bin' },
 });
@@ -41,13 +39,13 @@ function mysql57(): Image {
 }
 
 /** https://github.com/docker-library/haproxy */
-const HAPROXY: Image = { system: MYSQL.system, users: { haproxy: 99 }, user: 99, stopSignal: 'SIGUSR1' };
+const HAPROXY: Image = { users: { haproxy: 99 }, user: 99, stopSignal: 'SIGUSR1' };
 
 /** The stand-in for an image that the manifests name. */
 export function mysqlImage(name: string): Image {
-  if (name.startsWith('haproxy')) return HAPROXY;
+  if (name.startsWith('haproxy')) return { ...HAPROXY, system: installed('sid') };
   if (name.startsWith('prom/')) return exporter('mysqld_exporter');
   if (name === 'mysql:5.7') return mysql57();
   if (name === 'mysql:8.0') return earlier('mysql-8.0');
-  return toolImage(name) ?? (name === 'mysql:8.4' ? earlier('mysql-8.4') : MYSQL);
+  return toolImage(name) ?? (name === 'mysql:8.4' ? earlier('mysql-8.4') : { ...LAYOUT, system: installed('sid') });
 }
