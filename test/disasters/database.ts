@@ -42,6 +42,13 @@ export const secretsOf = ({ name, secretKeys }: Target, owner: string): Secrets 
   application: { password: `${owner}${name}7Kq-application` },
 });
 
+/** How an application reaches the Service for writes. It encrypts if it has a certificate. */
+export function clientConfigOf(target: Target, secrets: Secrets, certificate?: ClientConfig['certificate']): ClientConfig {
+  const { name, service, port, tlsPort = port, user, isApplication } = target;
+  const { password } = secrets[isApplication ? 'application' : 'credentials'];
+  return { engine: name, set: SET, host: `${SET}-${service}`, port: certificate ? tlsPort : port, certificate, ...user !== undefined && { user, password } };
+}
+
 /** A synthesized database of three servers, on disks that lose what was not synced, behind its NetworkPolicy. */
 export class Database {
   public readonly cluster: Cluster;
@@ -73,14 +80,7 @@ export class Database {
       losesUnsynced: true,
     });
     this.cluster.enforcesPolicies = true;
-    this.config = {
-      engine: target.name,
-      set: SET,
-      host: `${SET}-${target.service}`,
-      port: isEncrypted ? target.tlsPort ?? target.port : target.port,
-      ...target.user === undefined ? {} : { user: target.user, password: secrets[target.isApplication ? 'application' : 'credentials'].password },
-      ...isEncrypted ? { certificate } : {},
-    };
+    this.config = clientConfigOf(target, secrets, isEncrypted ? certificate : undefined);
     this.client = new Client(this.cluster, this.config);
   }
 

@@ -6,7 +6,7 @@ import { outcome } from './outcome';
 import { StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import { CERTIFICATES_VOLUME } from '../../src/manifest/annotations';
 import { Client, CLIENT, ClientConfig, clientImage, Recording } from '../disasters/client';
-import { newSite, secretsOf } from '../disasters/database';
+import { clientConfigOf, newSite, secretsOf } from '../disasters/database';
 import { Call, checkSet, isAnsweredWrite, longestPause, WORKERS_OF_SERVICE } from '../disasters/history';
 import { SET, Target } from '../disasters/target';
 import { Descriptor, engineOf } from '../engines/shared/descriptor';
@@ -67,10 +67,6 @@ export class EditedDatabase {
     this.cluster = new Cluster({ imageOf, namespace, secrets: { ...secretsOf(target, ''), certificate } });
   }
 
-  public get set(): string {
-    return setIn(this.objects).metadata.name;
-  }
-
   public synthesize({ props, options }: Program = {}): any[] {
     const { descriptor, target, mode, base } = this.subject;
     const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
@@ -99,7 +95,7 @@ export class EditedDatabase {
     writeFileSync(join(folder, 'objects.yaml'), Yaml.stringify(...this.objects));
     await this.argoCd.application.start();
     await this.argoCd.application.synced();
-    await this.cluster.settled(this.set);
+    await this.cluster.settled(SET);
   }
 
   /**
@@ -145,7 +141,7 @@ export class EditedDatabase {
 
   /** Runs a command in the container of a server until it succeeds, and returns its output. */
   public ask(ordinal: number, command: string): Promise<string> {
-    return ask(this.cluster, `${this.set}-${ordinal}`, command, 2);
+    return ask(this.cluster, `${SET}-${ordinal}`, command, 2);
   }
 
   public async end(): Promise<void> {
@@ -179,7 +175,7 @@ export class EditedDatabase {
 
   private async settled(): Promise<void> {
     await this.argoCd?.application.healthy();
-    await this.cluster.settled(this.set);
+    await this.cluster.settled(SET);
   }
 
   /** The commands that `plan` prints when it stops the merge. */
@@ -202,10 +198,8 @@ export class EditedDatabase {
   }
 
   private get clientConfig(): ClientConfig {
-    const { set, subject: { target: { name, service, port, user, isApplication } } } = this;
-    const { password } = secretsOf(this.subject.target, '')[isApplication ? 'application' : 'credentials'];
-    const certificate = this.isEncrypted ? this.site.certificate : undefined;
-    return { engine: name, set, host: `${set}-${service}`, port, user, password, certificate, history: 1 };
+    const { target } = this.subject;
+    return { ...clientConfigOf(target, secretsOf(target, ''), this.isEncrypted ? this.site.certificate : undefined), history: 1 };
   }
 
   /** Starts an application with the present settings. With padding, it only adds elements. */
@@ -223,7 +217,7 @@ export class EditedDatabase {
   }
 
   private get pods(): string[] {
-    return Array.from({ length: setIn(this.objects).spec.replicas }, (_, ordinal) => `${this.set}-${ordinal}`);
+    return Array.from({ length: setIn(this.objects).spec.replicas }, (_, ordinal) => `${SET}-${ordinal}`);
   }
 
   private answerTo(objects: any[]): string {
@@ -233,7 +227,7 @@ export class EditedDatabase {
   private async hasAllWrites(count: (lost: number) => void): Promise<void> {
     const { calls, clientConfig: { certificate } } = this;
     for (const pod of this.pods) {
-      const host = `${pod}.${this.set}-headless`;
+      const host = `${pod}.${SET}-headless`;
       await this.cluster.until(`${pod} has all acknowledged writes`, async () => {
         const { lost } = checkSet(calls, await this.client.ask<number[]>('elements', { host, certificate }));
         count(lost.length);
