@@ -78,10 +78,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 4.1 loses no acknowledged writes, and ends with the steps in the documentation', () => trial.updatesFrom(synthesize(3, { version: '4.1' }), async updated => {
-  for (const ordinal of [0, 1, 2]) await updated.ask(ordinal, snippet('reference/engines/cassandra', 'nodetool upgradesstables'));
-}));
-
 test('every server has metrics', async () => {
   // The agent looks for new metrics once a minute.
   for (const ordinal of [0, 1, 2]) {

@@ -16,6 +16,9 @@ export const CASSANDRA: Target = {
   user: 'cassandra',
   secretKeys: ['password'],
   linearizable: 'all',
+  afterUpgrade: async database => {
+    for (const pod of PODS) await database.ask(pod, snippet('reference/engines/cassandra', 'nodetool upgradesstables'));
+  },
   afterFullVolumes: async database => {
     await database.settled();
     for (const pod of PODS) await database.ask(pod, `nodetool repair --full && ${snippet('how-to/recover-a-database', 'nodetool clearsnapshot')}`);

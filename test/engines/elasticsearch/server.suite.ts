@@ -6,7 +6,6 @@ testSearchEngine({
   name: 'Elasticsearch',
   engine: Engine.elasticsearch,
   version: '9.1.0',
-  earlier: '8.19.0',
   imageOf: elasticsearchImage,
   user: 'elastic',
   variable: 'ELASTIC_PASSWORD',

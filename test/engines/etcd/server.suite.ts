@@ -28,8 +28,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 3.6 loses no acknowledged writes', () => trial.updatesFrom(synthesize(3, { version: '3.6.0' })));
-
 const urlOf = (ordinal: number): string => `http://locks-${ordinal}.locks-headless:2380`;
 
 /** The id of a member in the cluster. */

@@ -49,13 +49,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 4.0 loses no acknowledged writes, and ends with the steps in the documentation', () => trial.updatesFrom(synthesize(3, { version: '4.0.0' }), async updated => {
-  const release = async () => /metadata\.version.*FinalizedVersionLevel: (\d\.\d)/.exec(await updated.ask(0, `${tool('features')} describe`))![1];
-  expect(await release()).toBe('4.0');
-  await updated.ask(0, onServer(snippet('reference/engines/kafka', 'kafka-features.sh')));
-  expect(await release()).toBe('4.3');
-}));
-
 test('every server has metrics, also while command-line tools run in its pod', async () => {
   // The agent looks for new metrics once a minute.
   const metric = async (ordinal: number, name: string) =>

@@ -39,10 +39,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 10.11 loses no acknowledged writes, and ends with the steps in the documentation', () => trial.updatesFrom(synthesize(3, { version: '10.11' }), async updated => {
-  for (const ordinal of [0, 1, 2]) expect(await updated.ask(ordinal, snippet('reference/engines/mariadb', 'mariadb-upgrade'))).toMatch(/OK$/);
-}));
-
 test('servers can be added and removed', async () => {
   await trial.survives('3 to 5 servers', () => trial.deploy(5), 5);
   await trial.survives('5 to 3 servers', () => trial.deploy(3));

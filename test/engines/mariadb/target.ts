@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import { mariadbImage } from './images';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
+import { snippet } from '../../docs/manual';
 
 export const MARIADB: Target = {
   name: 'mariadb',
@@ -17,6 +18,6 @@ export const MARIADB: Target = {
   linearizable: 'swaps',
   guardsWithoutTls: true,
   afterUpgrade: async database => {
-    for (const pod of PODS) await database.ask(pod, 'mariadb-upgrade --user=mysql');
+    for (const pod of PODS) expect(await database.ask(pod, snippet('reference/engines/mariadb', 'mariadb-upgrade'))).toMatch(/OK$/);
   },
 };

@@ -60,10 +60,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 7.0 loses no acknowledged writes, and ends with the steps in the documentation', () => trial.updatesFrom(synthesize(3, { version: '7.0' }), async updated => {
-  await updated.ask(0, mongosh('db.adminCommand({ setFeatureCompatibilityVersion: "8.0", confirm: true })'));
-}));
-
 const host = (ordinal: number): string => `shop-${ordinal}.shop-headless.${trial.cluster.namespace}.svc:27017`;
 
 test('servers can be added with the steps in the documentation, without a restart of the others', async () => {

@@ -47,8 +47,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 8.4 loses no acknowledged writes', () => trial.updatesFrom(synthesize(3, { version: '8.4' })));
-
 test('servers can be added and removed', async () => {
   await trial.survives('3 to 5 servers', () => trial.deploy(5), 5);
   await trial.survives('5 to 3 servers', () => trial.deploy(3));

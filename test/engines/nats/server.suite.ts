@@ -50,8 +50,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 2.11 loses no acknowledged writes', () => trial.updatesFrom(synthesize(3, { version: '2.11.0' })));
-
 test('an application has its own account, and cannot see streams of others', async () => {
   const ask = async (subject: string, body: object | string = '', ...changes: string[]): Promise<string> => {
     const command = ['env', ...changes, 'sh', '-c', `address=\${NATS_URL#nats://}

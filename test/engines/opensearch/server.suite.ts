@@ -6,7 +6,6 @@ const answerTo = testSearchEngine({
   name: 'OpenSearch',
   engine: Engine.opensearch,
   version: '3.4.0',
-  earlier: '2.19.1',
   imageOf: opensearchImage,
   user: 'admin',
   variable: 'OPENSEARCH_INITIAL_ADMIN_PASSWORD',

@@ -15,5 +15,5 @@ export const POSTGRESQL: Target = {
   linearizable: 'all',
   hasStandbys: true,
   guardsWithoutTls: true,
-  without: { 'each upgrade step': 'another release needs a backup and a restore, which the suite `postgresql` runs' },
+  without: { 'each upgrade step': 'another release needs `upgradeFrom`, which the suite `edits` runs' },
 };

@@ -59,12 +59,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('updates from 4.0 to 4.2 and to 4.3 lose no acknowledged writes, and end with the steps in the documentation', () => trial.updatesFrom(
-  synthesize(3, { version: '4.0' }),
-  async updated => { await updated.ask(0, snippet('reference/engines/rabbitmq', 'rabbitmqctl enable')); },
-  synthesize(3, { version: '4.2' }),
-));
-
 test('an application can use only its own virtual host', async () => {
   const connect = async (...changes: string[]): Promise<string> => {
     const command = ['env', ...changes, 'python3', '/programs/amqp.py', 'declare', 'kept'];

@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import { rabbitmqImage } from './images';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
+import { snippet } from '../../docs/manual';
 
 export const RABBITMQ: Target = {
   name: 'rabbitmq',
@@ -17,5 +18,5 @@ export const RABBITMQ: Target = {
   secretKeys: ['password', 'erlang-cookie'],
   isQueue: true,
   guardsWithoutTls: true,
-  afterUpgrade: database => database.ask(PODS[0], 'rabbitmqctl enable_feature_flag all'),
+  afterUpgrade: database => database.ask(PODS[0], snippet('reference/engines/rabbitmq', 'rabbitmqctl enable')),
 };

@@ -16,8 +16,6 @@ export interface Product {
   readonly name: string;
   readonly engine: (options: SearchOptions) => DatabaseEngine;
   readonly version: string;
-  /** The earlier release in the test of updates. */
-  readonly earlier: string;
   readonly imageOf: (name: string) => Image;
   /** Name of the administrator. */
   readonly user: string;
@@ -104,8 +102,6 @@ export function testSearchEngine(product: Product): (login: string) => Promise<s
   afterAll(() => trial.end());
 
   testCommonFailures(() => trial);
-
-  test(`an update from ${product.earlier} loses no acknowledged writes`, () => trial.updatesFrom(synthesize(product, 3, { version: product.earlier })));
 
   const formed = (replicas: number): any[] => synthesize(product, replicas, { isFormed: true });
 

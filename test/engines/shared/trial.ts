@@ -83,7 +83,7 @@ export class Trial {
 
   /** The container of the server. The pod may have others. */
   private get container(): any {
-    return serverOf(this.subject.synthesize(3));
+    return this.subject.synthesize(3).find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0];
   }
 
   public async bootstrap(): Promise<void> {
@@ -92,9 +92,9 @@ export class Trial {
   }
 
   /** Starts a client that writes until the end. It uses the image of the servers. */
-  private async write({ image } = this.container): Promise<void> {
+  private async write(): Promise<void> {
     await this.subject.prepare?.(this);
-    const containers = [{ name: 'writer', image, command: ['sh', '-c', this.subject.writer], env: this.subject.environment ?? [] }];
+    const containers = [{ name: 'writer', image: this.container.image, command: ['sh', '-c', this.subject.writer], env: this.subject.environment ?? [] }];
     this.cluster.apply([{ kind: 'Pod', metadata: { name: 'writer' }, spec: { containers } }]);
     await this.writer.moreWrites();
   }
@@ -121,24 +121,6 @@ export class Trial {
         return lost.length === 0;
       }).catch(error => { throw new Error(`lost: ${lost.join(' ')}\n${error.message}`); });
     }
-  }
-
-  /**
-   * Updates another cluster from an earlier release to the current one while a client writes.
-   *
-   * @param finish steps that the documentation requires after each update
-   * @param between manifests of releases that have to be deployed on the way
-   */
-  public async updatesFrom(earlier: any[], finish?: (other: Trial) => Promise<void>, ...between: any[][]): Promise<void> {
-    await withNewTrial(this.subject, earlier, async other => {
-      await other.write(serverOf(earlier));
-      await other.survives('update from an earlier release', async () => {
-        for (const objects of [...between, this.subject.synthesize(3)]) {
-          await other.deploy(3, objects);
-          await finish?.(other);
-        }
-      });
-    });
   }
 
   /**
@@ -172,10 +154,6 @@ export class Trial {
   public end(): Promise<void> {
     return this.cluster.end();
   }
-}
-
-function serverOf(objects: any[]): any {
-  return objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0];
 }
 
 /** Runs a check with a new cluster, such as one with certificates. */

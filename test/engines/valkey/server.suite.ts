@@ -93,8 +93,6 @@ afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
 
-test('an update from 8.1 loses no acknowledged writes', () => trial.updatesFrom(synthesize(3, { version: '8.1' })));
-
 test('replicas have the data of the primary, and refuse writes', async () => {
   expect(await put('set key value')).toBe('OK\n2');
   for (const ordinal of [0, 1, 2]) expect(await ask(`sessions-${ordinal}`, 'get key')).toBe('value');

@@ -50,8 +50,6 @@ test('the liveness probe of a sound server never fails, also on a busy node', as
   expect(runs.map(({ status, stdout }) => ({ status, stdout }))).toEqual(PODS.map(() => ({ status: 0, stdout: '' })));
 });
 
-test('an update from 3.8 loses no acknowledged writes', () => trial.updatesFrom(synthesize(3, { version: '3.8' })));
-
 test('no acknowledged writes are lost if all servers, and the volumes of one, are lost at once', async () => {
   await trial.survives('a loss of all and of the volumes of one', async () => {
     await Promise.all([0, 1, 2].map(async ordinal => {
