@@ -2,12 +2,14 @@
 
 /** The servers that have run from the manifests of a StatefulDatabase on real nodes, in stand-ins for their images. */
 export const STARTED: readonly string[] = [
+  'Kafka 4.3.1',
   'MariaDB 11.8',
   'MongoDB 8.0.23',
   'MySQL 9.7.4',
   'NATS 2.14.2',
   'PostgreSQL 17.10',
   'PostgreSQL 17.12',
+  'RabbitMQ 4.3.6',
   'Valkey 9.1.2',
   'etcd 3.7.1',
 ];
