@@ -10,7 +10,7 @@ import { recordedRuns, type Run } from '../test/nodes/record';
 const PAGES = ['test/engines/README.md', 'docs/reference/engines.md'];
 
 const NOT_RUN = 'not run';
-const RESTARTS = ['rolling restart', 'update from an earlier release', 'kill -9 of the leader', 'kill -9 of all'];
+const RESTARTS = ['rolling restart', 'kill -9 of the leader', 'kill -9 of all'];
 
 const table = (head: readonly string[], rows: readonly (readonly (string | number)[])[]): string =>
   rows.length === 0 ? 'None has run on real nodes.'
