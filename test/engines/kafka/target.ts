@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { kafkaImage } from './images';
 import { PODS } from '../../disasters/database';
-import { Target } from '../../disasters/target';
+import { SET, Target } from '../../disasters/target';
 import { snippet } from '../../docs/manual';
 
 export const KAFKA: Target = {
@@ -18,7 +18,7 @@ export const KAFKA: Target = {
   secretKeys: ['password'],
   isQueue: true,
   afterUpgrade: async database => {
-    const SERVER = `shop-client:9092${database.props.isEncrypted ? ' --command-config /tmp/admin.properties' : ''}`;
+    const SERVER = `${SET}-client:9092${database.props.isEncrypted ? ' --command-config /tmp/admin.properties' : ''}`;
     const ask = (command: string) => database.ask(PODS[0], `/opt/kafka/bin/${command}`);
     const release = async () => /metadata\.version.*FinalizedVersionLevel: (\d\.\d)/.exec(await ask(`kafka-features.sh --bootstrap-server ${SERVER} describe`))![1];
     expect(await release()).toBe('4.0');
