@@ -137,6 +137,8 @@ data:
       LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^\(max_[a-z_]*\) setting: */\1 /p' | sed 's/prepared_xacts/prepared_transactions/; s/per_xact/per_transaction/'
     }
 
+    finish_copy() { sync -f "$1"; mv "$1" "$PGDATA.copy"; }
+
     use_copy() {
       if [ ! -d "$PGDATA.copy" ]; then return; fi
       rm -rf "$PGDATA"
@@ -144,9 +146,12 @@ data:
       rm -f "$PGDATA.closed"
     }
 
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
     include_sizes() {
       line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
-      grep -qxF "$line" "$PGDATA/postgresql.conf" || printf '\n%s\n' "$line" >> "$PGDATA/postgresql.conf"
+      if grep -qxF "$line" "$PGDATA/postgresql.conf"; then return; fi
+      settings=$(cat "$PGDATA/postgresql.conf")
+      printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
     }
   passfile.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
@@ -319,7 +324,7 @@ data:
       pg_basebackup -d "$PRIMARY_CONNECTION" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast & child=$!
       if wait "$child"; then
         touch "$PGDATA.new/standby.signal"
-        mv "$PGDATA.new" "$PGDATA.copy"
+        finish_copy "$PGDATA.new"
         rm -f "$PGDATA.outdated"
       fi
       child=
@@ -420,7 +425,7 @@ data:
     pg_basebackup -d "$PRIMARY_CONNECTION host=$best.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream --checkpoint=fast --progress
     rm -f "$PGDATA.taken/standby.signal"
     touch "$PGDATA.taken/recovery.signal"
-    mv "$PGDATA.taken" "$PGDATA.copy"
+    finish_copy "$PGDATA.taken"
     echo "$POD_NAME starts with it now, as the primary."
 immutable: false
 ---
@@ -435,7 +440,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: fd66d945f
+    cdk8s-stateful/start: 65ff8bf859
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -451,7 +456,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 490b292852aead136503c9846e06882c178498c7b6f2680ec6259317d8a64e7b
+        cdk8s-stateful/scripts: 0e4560bc979ac6e60d7b34d039597bbf9b14fda078ed4fbb7bcc379287eb426d
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql

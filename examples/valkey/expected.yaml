@@ -77,6 +77,7 @@ data:
     replicas_file='/scripts/replicas'
     set -eu
     umask 077
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
     supervise() {
       "$@" &
       supervised=$!
@@ -193,13 +194,6 @@ data:
         if [ "$DATABASE-$ordinal" != "$POD_NAME" ]; then echo "$DATABASE-$ordinal.$SERVICE"; fi
         ordinal=$((ordinal + 1))
       done
-    }
-
-    save() {
-      cat > "$1.new"
-      sync "$1.new"
-      mv "$1.new" "$1"
-      sync "$DATA"
     }
 
     trap 'exit 143' TERM INT
@@ -485,7 +479,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 649d6f5698
+    cdk8s-stateful/start: 778ff4c9cd
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -501,7 +495,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 2a02558caa12822e5fd64023ff518378deff79016a3cc67d223fac882e03e240
+        cdk8s-stateful/scripts: b5061264869e1a62af6cb427c7e896d0e7a6f48196890f8b014dc26a2c482a13
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

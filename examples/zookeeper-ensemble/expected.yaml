@@ -123,6 +123,7 @@ data:
       done
       echo "$1 does not resolve to the address of this pod. The server starts, but the others may not reach it." >&2
     }
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
     supervise() {
       "$@" &
       supervised=$!
@@ -153,7 +154,7 @@ data:
       echo "This server is one of $(cat "$known"), and was started as one of $#. An ensemble does not grow by starting more servers: go back to $(cat "$known") replicas, or make a new ensemble of $# and copy the data." >&2
       exit 1
     fi
-    echo $# > "$known"
+    grep -qsx $# "$known" || echo $# | save "$known"
 
     data=$ZOO_DATA_DIR log=${ZOO_DATA_LOG_DIR:-/datalog}
     for setting in ${ZOO_CFG_EXTRA:-}; do
@@ -225,7 +226,7 @@ metadata:
     cdk8s-stateful/engine: zookeeper
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: self
-    cdk8s-stateful/start: 78c66c6559
+    cdk8s-stateful/start: 8694c9bfcb
   labels:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/name: zookeeper
@@ -241,7 +242,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 57e4c1ba9633ab951121b511b13d50ce2e6744be5b75c49d192a7f3dfa6a431a
+        cdk8s-stateful/scripts: 4cfe117952fd79b90742f69a8dbb40f7209c5cbf216718f3437a9ad990b79b7f
       labels:
         app.kubernetes.io/instance: coordination
         app.kubernetes.io/name: zookeeper

@@ -9,6 +9,7 @@
 # Values: shell_folder, data_folder, members_file, client_port, metrics_port.
 
 #include busybox.sh
+#include ../shared/save.sh
 # PID 1 ignores SIGTERM unless it has a handler.
 trap 'exit 0' TERM
 cd "$data_folder" || exit
@@ -28,7 +29,7 @@ while true; do
   if is_wanted "$POD_NAME"; then
     before=$(cat listed 2> /dev/null) pending=
     for name in $before; do is_wanted "$name" || remove "$name" || pending="$pending $name"; done
-    if [ "$wanted$pending" != "$before" ]; then echo "$wanted$pending" > listed.new && mv listed.new listed; fi
+    if [ "$wanted$pending" != "$before" ]; then echo "$wanted$pending" | save ./listed; fi
   fi
   sleep 5 &
   wait $!

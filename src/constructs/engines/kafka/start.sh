@@ -9,6 +9,7 @@ set -eu
 umask 077
 #include ../shared/empty-voter.sh
 #include ../shared/supervise.sh
+#include ../shared/save.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
 ordinal="${POD_NAME##*-}"
@@ -23,7 +24,7 @@ if [ -s "$known" ] && [ "$(cat "$known")" != "$CONTROLLERS" ]; then
   echo "This cluster has $(cat "$known") controllers, and was started with $CONTROLLERS. Their number stays: go back to the number of replicas that it had, or make a new cluster and copy the data with MirrorMaker." >&2
   exit 1
 fi
-echo "$CONTROLLERS" > "$known"
+[ -s "$known" ] || echo "$CONTROLLERS" | save "$known"
 
 if [ "$ordinal" -lt "$CONTROLLERS" ]; then
   printf '%s\n' process.roles=broker,controller listeners=CLIENT://:9092,CONTROLLER://:9093

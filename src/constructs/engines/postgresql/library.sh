@@ -54,6 +54,9 @@ required_settings() {
   LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^\(max_[a-z_]*\) setting: */\1 /p' | sed 's/prepared_xacts/prepared_transactions/; s/per_xact/per_transaction/'
 }
 
+# finish_copy FOLDER offers it to `use_copy`, once all its files are on the disk.
+finish_copy() { sync -f "$1"; mv "$1" "$PGDATA.copy"; }
+
 # Replaces PGDATA by a finished copy, if there is one.
 use_copy() {
   if [ ! -d "$PGDATA.copy" ]; then return; fi

@@ -41,7 +41,7 @@ cp -R "$base" "$PGDATA.taken"
 chmod -R go-rwx "$PGDATA.taken"
 touch "$PGDATA.taken/recovery.signal"
 printf '%s\n' "$(dirname "$base")" "$target_time" > "$PGDATA.moment"
-mv "$PGDATA.taken" "$PGDATA.copy"
+finish_copy "$PGDATA.taken"
 echo "$POD_NAME now restarts, and recovers to $target."
 # Do not wait: the container ends with the server, which would kill this script, and kubectl would report exit code 137.
 if [ ! -e "$PGDATA.closed" ]; then pg_ctl stop -D "$PGDATA" -m fast --no-wait > /dev/null; fi

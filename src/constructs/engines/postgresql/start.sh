@@ -12,7 +12,7 @@ if [ -e "$memory/behind" ]; then
   pg_basebackup -d "$PRIMARY_CONNECTION" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast & child=$!
   if wait "$child"; then
     touch "$PGDATA.new/standby.signal"
-    mv "$PGDATA.new" "$PGDATA.copy"
+    finish_copy "$PGDATA.new"
     rm -f "$PGDATA.outdated"
   fi
   child=

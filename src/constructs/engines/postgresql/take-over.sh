@@ -20,5 +20,5 @@ rm -rf "$PGDATA.taken"
 pg_basebackup -d "$PRIMARY_CONNECTION host=$best.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream --checkpoint=fast --progress
 rm -f "$PGDATA.taken/standby.signal"
 touch "$PGDATA.taken/recovery.signal"
-mv "$PGDATA.taken" "$PGDATA.copy"
+finish_copy "$PGDATA.taken"
 echo "$POD_NAME starts with it now, as the primary."

@@ -4,6 +4,7 @@
 
 set -eu
 umask 077
+#include ../shared/save.sh
 #include ../shared/supervise.sh
 #include ../shared/watch-certificates.sh
 #include users.sh

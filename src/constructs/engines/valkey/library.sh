@@ -28,14 +28,6 @@ other_hosts() {
   done
 }
 
-# Replaces a file with standard input. After a power cut it has the old text or the new one.
-save() {
-  cat > "$1.new"
-  sync "$1.new"
-  mv "$1.new" "$1"
-  sync "$DATA"
-}
-
 # PID 1 ignores SIGTERM unless it has a handler, and a shell runs the handler only during `wait`.
 trap 'exit 143' TERM INT
 pause() { sleep 1 & wait "$!"; }

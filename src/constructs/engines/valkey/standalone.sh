@@ -7,5 +7,5 @@
 #include server.sh
 apply_accounts() { apply_users 6379; }
 # With this file, the server can later start as the primary of replicas.
-[ -s "$DATA/primary" ] || echo "$PRIMARY" > "$DATA/primary"
+[ -s "$DATA/primary" ] || echo "$PRIMARY" | save "$DATA/primary"
 run_server '' "$@"

@@ -9,6 +9,7 @@ set -eu
 umask 077
 #include ../shared/empty-voter.sh
 #include ../shared/own-name.sh
+#include ../shared/save.sh
 #include ../shared/supervise.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
@@ -22,7 +23,7 @@ if [ -s "$known" ] && [ "$(cat "$known")" -lt $# ]; then
   echo "This server is one of $(cat "$known"), and was started as one of $#. An ensemble does not grow by starting more servers: go back to $(cat "$known") replicas, or make a new ensemble of $# and copy the data." >&2
   exit 1
 fi
-echo $# > "$known"
+grep -qsx $# "$known" || echo $# | save "$known"
 
 data=$ZOO_DATA_DIR log=${ZOO_DATA_LOG_DIR:-/datalog}
 for setting in ${ZOO_CFG_EXTRA:-}; do
