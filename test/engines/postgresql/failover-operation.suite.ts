@@ -136,9 +136,11 @@ test('a primary that was alone is replaced only by hand', async () => {
   await shop.powerOn(standby);
   await shop.until('the standby refuses to take over', () => shop.pod(standby).log('postgresql').includes('not the healthiest node'));
   expect(await shop.ask(standby, 'SELECT pg_is_in_recovery()')).toBe('t');
+  // Its replacement has to stay pending, as it does while the node of its volume is off.
+  await cluster.type(`kubectl cordon -l kubernetes.io/hostname; kubectl delete pod ${primary} --force`);
   expect(await shop.exec(standby, snippet('reference/engines/postgresql', 'patronictl failover', { 'orders-1': standby }).split(' '))).toMatchObject({ status: 0 });
   expect(await shop.replaced(primary)).toBe(standby);
-  await shop.powerOn(primary);
+  await cluster.type('kubectl uncordon -l kubernetes.io/hostname');
   await shop.settled();
   const reinit = snippet('reference/engines/postgresql', 'patronictl reinit', { 'orders-2': primary, 'orders': 'alone' }).split(' ');
   expect(await shop.exec(standby, reinit)).toMatchObject({ stdout: expect.stringContaining('Success') });
