@@ -15,7 +15,8 @@ const synthesize = (replicas: number, options: Partial<KafkaOptions> = {}, props
   engine: Engine.kafka({ version: '4.3.1', ...options }),
   replicas,
   metrics: true,
-  resources: { memory: { limit: Size.mebibytes(512) } },
+  // With 512 MiB, a tool in the pod has the server killed.
+  resources: { memory: { limit: Size.mebibytes(768) } },
   ...props,
 }, application);
 
