@@ -86,8 +86,8 @@ npm install --prefix . --silent --no-audit --no-fund --ignore-scripts mongosh@2.
 /** See search/open-files.ts. */
 const OPEN_FILES = `#define _GNU_SOURCE
 #include <sys/resource.h>
-int getrlimit(__rlimit_resource_t resource, struct rlimit *limit) {
-  int result = prlimit(0, resource, 0, limit);
+int getrlimit64(__rlimit_resource_t resource, struct rlimit64 *limit) {
+  int result = prlimit64(0, resource, 0, limit);
   if (resource == RLIMIT_NOFILE) limit->rlim_cur = limit->rlim_max = 65535;
   return result;
 }`;
