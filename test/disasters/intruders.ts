@@ -40,7 +40,7 @@ async function isStrangerServed(database: Database, wait: () => Promise<void>): 
       hostnames: [hostOf(pod), `${SET}-headless`, `${SET}-${target.service}`].flatMap(host => ['', `.${cluster.namespace}.svc`, `.${cluster.namespace}.svc.cluster.local`]
         .map(domain => host + domain)),
     }));
-    const pod = { kind: 'Pod', metadata: { name, labels: metadata.labels }, spec: { ...spec, hostAliases, nodeName: undefined } };
+    const pod = { kind: 'Pod', metadata: { name, labels: metadata.labels }, spec: { ...spec, hostAliases, nodeName: undefined, affinity: undefined } };
     const needed = database.synthesize().filter(({ kind }) => ['ConfigMap', 'Service', 'ServiceAccount'].includes(kind));
     other.apply(inNamespace(cluster.namespace, [...needed, pod]));
     await other.until('the stranger has started', () => other.pod(name).statuses.some(({ containerID }) => containerID));

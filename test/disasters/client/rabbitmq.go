@@ -103,7 +103,7 @@ func (r rabbitmq) Take(context.Context) (int, error) {
 
 func (r rabbitmq) Leader(ctx context.Context) (string, error) {
 	management := r.config
-	management.Port = 15672
+	management.Host, management.Port = r.config.Set+"-management", 15672
 	var queue struct{ Leader string }
 	if err := newAPI(management).request(ctx, "GET", "api/queues/%2f/"+name, nil, &queue); err != nil {
 		return "", err

@@ -187,7 +187,7 @@ test('the data of the Bitnami chart can be moved with the steps in the documenta
   const volumes = [{ name: 'backups', persistentVolumeClaim: { claimName: 'backups' } }];
   const container = (command: string) => [{ name: 'mongodb', image: 'mongo:8.0', command: ['sh', '-c', command], volumeMounts: [{ name: 'backups', mountPath: '/backups' }] }];
   cluster.apply([
-    { kind: 'Service', metadata: { name: 'old-mongodb' }, spec: { selector: { name: 'old' } } },
+    { kind: 'Service', metadata: { name: 'old-mongodb' }, spec: { selector: { name: 'old' }, ports: [{ port: 27017 }] } },
     { kind: 'Pod', metadata: { name: 'old', labels: { name: 'old' } }, spec: { volumes, containers: container('mkdir /tmp/data; exec /opt/mongodb/bin/mongod --auth --bind_ip_all --dbpath=/tmp/data') } },
   ]);
   // Creates the users that its image creates: https://github.com/bitnami/containers/blob/main/bitnami/mongodb
