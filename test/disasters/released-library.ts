@@ -4,15 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type * as present from '../../src';
 
-/** Release 1.1.0. */
-const COMMIT = 'eabe30e4';
+const COMMITS = { '1.0.0': '2aa383c', '1.1.0': 'eabe30e4' };
 const ROOT = join(__dirname, '../..');
 
-/** The constructs of the last release, from the history of this repository. A shallow clone lacks them. */
-export function releasedLibrary(): typeof present {
+/** The constructs of a release, from the history of this repository. A shallow clone lacks them. */
+export function releasedLibrary(release: keyof typeof COMMITS): typeof present {
   const folder = mkdtempSync(join(tmpdir(), 'released-'));
   try {
-    const code = execFileSync('bash', ['-c', `set -eo pipefail; git archive ${COMMIT} src | tar -x -C "$0"
+    const code = execFileSync('bash', ['-c', `set -eo pipefail; git archive ${COMMITS[release]} src | tar -x -C "$0"
       node_modules/.bin/esbuild "$0/src/index.ts" --bundle --platform=node --packages=external \\
         --tsconfig-raw='{"compilerOptions":{"useDefineForClassFields":false}}'`, folder],
     { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 });

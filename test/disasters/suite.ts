@@ -47,7 +47,7 @@ export function testDisasters(target: Target): void {
     if (startsWith) await end();
     if (running) return running;
     const version = startsWith === 'earliest' ? target.versions[0] : undefined;
-    const library = startsWith === 'released' ? releasedLibrary() : undefined;
+    const library = startsWith === 'released' ? releasedLibrary('1.1.0') : undefined;
     const database = running = new Database(target, { isEncrypted: IS_ENCRYPTED, version, library });
     await startWatched(database);
     return database;

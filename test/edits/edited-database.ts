@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import { outcome } from './outcome';
-import { StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import * as present from '../../src';
 import { CERTIFICATES_VOLUME } from '../../src/manifest/annotations';
 import { Client, CLIENT, ClientConfig, clientImage, Recording } from '../disasters/client';
 import { clientConfigOf, newSite, secretsOf } from '../disasters/database';
@@ -31,7 +31,7 @@ export interface Subject {
 
 /** The properties and options that differ from those of the first merge. */
 export interface Program {
-  readonly props?: Partial<StatefulDatabaseProps>;
+  readonly props?: Partial<present.StatefulDatabaseProps>;
   readonly options?: object;
 }
 
@@ -67,11 +67,12 @@ export class EditedDatabase {
     this.cluster = new Cluster({ imageOf, namespace, secrets: { ...secretsOf(target, ''), certificate } });
   }
 
-  public synthesize({ props, options }: Program = {}): any[] {
+  public synthesize({ props, options }: Program = {}, { Engine, StatefulDatabase } = present): any[] {
     const { descriptor, target, mode, base } = this.subject;
     const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
     const databases = target.isApplication && [{ name: 'orders', credentialsSecretName: 'application' }];
-    const engine = engineOf(descriptor, { ...databases && { databases }, ...mode && descriptor.modes![mode].options, ...base?.options, ...options });
+    const all = { ...databases && { databases }, ...mode && descriptor.modes![mode].options, ...base?.options, ...options };
+    const engine = engineOf(descriptor, all, Engine);
     const credentialsSecretName = target.secretKeys.length > 0 ? 'credentials' : undefined;
     new StatefulDatabase(chart, SET, {
       name: SET, engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName, ...target.props, ...base?.props, ...props,

@@ -69,7 +69,8 @@ interface Applications {
   readonly longest?: number;
 }
 
-export const engineOf = ({ name, version }: Descriptor, options: object = {}): DatabaseEngine => Engine[name]({ version, ...options });
+export const engineOf = ({ name, version }: Descriptor, options: object = {}, engines = Engine): DatabaseEngine =>
+  engines[name]({ version, ...options });
 
 /** The Secrets without which the engine has no passwords. */
 export const secretsOf = ({ needsSecret = true, needsTls }: Descriptor, name = 'passwords'): Partial<StatefulDatabaseProps> =>
