@@ -2,7 +2,7 @@
 import { CannotAdopt, type AsDatabase } from './adopter';
 import { POD, type SecretKey, type ChartWorkload } from './chart-workload';
 import { call, CHART, create, name, type Props, type Statement, unlessEmpty, type Value } from './code';
-import { podLabelsOf, podOf } from './labels';
+import { podLabelsOf } from './labels';
 import { isOfOldPod } from './notes';
 import { isOfOwner, OWNER_IS_GONE, withoutOwner } from './owner';
 import { type Patch, patchStatement } from './patches';
@@ -18,7 +18,7 @@ import { budgetOf, type Synthesize, type Written } from './workload';
 import type { Path } from '../manifest/fields';
 import type { JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';
 import { selects } from '../manifest/selector';
-import { list, number, object, objectIf, same, text, textIf } from '../manifest/values';
+import { list, number, object, objectIf, podOf, same, text, textIf } from '../manifest/values';
 
 const OWN = 'the construct has its own';
 

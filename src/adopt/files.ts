@@ -3,7 +3,7 @@ import { dump } from 'js-yaml';
 import type { Move } from './adopter';
 import { unlessEmpty } from './code';
 import { withPullableImages } from './images';
-import { annotationsOf, labelsOf, podOf } from './labels';
+import { annotationsOf, labelsOf } from './labels';
 import { FILES, selectorOf } from './migration';
 import { movePods, runScript } from './move';
 import { withoutOwner } from './owner';
@@ -14,7 +14,7 @@ import { imagesPod, networkTrial, trialPod } from './trial';
 import { nameOf } from './workload';
 import { KEEP_MARKS } from '../manifest/keep-marks';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
-import { list, object, text } from '../manifest/values';
+import { list, object, podOf, text } from '../manifest/values';
 
 /** The compatible schema quotes `on` and `no`, which Kubernetes reads as booleans. */
 export const yaml = (objects: readonly JsonObject[]): string =>

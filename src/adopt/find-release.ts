@@ -3,14 +3,14 @@ import { Account } from './account';
 import { type Adopter, CannotAdopt } from './adopter';
 import { ChartWorkload } from './chart-workload';
 import { ADOPTERS } from './engines';
-import { bitnamiName, instanceOf, labelsOf, nameLabelOf, podOf } from './labels';
+import { bitnamiName, instanceOf, labelsOf, nameLabelOf } from './labels';
 import { isOfOwner, type Owner, ownerOf } from './owner';
 import { plain } from './plain';
 import type { Release } from './release';
 import { inProse } from '../base/format';
 import { groupedBy } from '../manifest/grouped';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
-import { list, object, text } from '../manifest/values';
+import { list, object, podOf, text } from '../manifest/values';
 
 export interface Choice {
   /** A StatefulSet, as name or namespace/name. @default - the only release */

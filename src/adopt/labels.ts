@@ -5,7 +5,6 @@ import { list, object, text, textIf } from '../manifest/values';
 
 export const labelsOf = ({ raw }: WrittenObject): JsonObject => object(object(raw, 'metadata'), 'labels');
 export const annotationsOf = ({ raw }: WrittenObject): JsonObject => object(object(raw, 'metadata'), 'annotations');
-export const podOf = (set: JsonObject): JsonObject => object(object(object(set, 'spec'), 'template'), 'spec');
 export const podLabelsOf = (set: JsonObject): { [key: string]: string } =>
   object(object(object(object(set, 'spec'), 'template'), 'metadata'), 'labels') as { [key: string]: string };
 

@@ -1,13 +1,13 @@
 /** Divides the objects that the program does not have: those of the database, and the rest of the release. */
 import { titleOf } from './account';
-import { annotationsOf, chartOf, instanceOf, labelsOf, maySelect, nameLabelOf, podLabelsOf, podOf } from './labels';
+import { annotationsOf, chartOf, instanceOf, labelsOf, maySelect, nameLabelOf, podLabelsOf } from './labels';
 import { isSameOwner, markedOwnerOf } from './owner';
 import { distinct, isAmong, namedBy, type Reference } from './references';
 import type { Release } from './release';
 import { nameOf } from './workload';
 import type { JsonObject, LabelSelector, WrittenObject } from '../manifest/objects';
 import { selects } from '../manifest/selector';
-import { list, object, objectIf } from '../manifest/values';
+import { list, object, objectIf, podOf } from '../manifest/values';
 import { secretOf } from '../plan/needs';
 
 export interface Leftover {

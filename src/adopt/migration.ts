@@ -7,14 +7,13 @@ import { CannotAdopt, type Hooks, type EngineSteps } from './adopter';
 import type { SecretKey } from './chart-workload';
 import { orSay } from './exec';
 import { givingBack, type Handover, lettingGo, ownerCheck, pause, pauseAgain, stillPaused } from './handover';
-import { podOf } from './labels';
 import { referenceTo, resourceOf } from './references';
 import { nameOf } from './workload';
 import { kubectlIn, shellWord } from '../advice/kubectl';
 import type { Step } from '../advice/step';
 import { inProse } from '../base/format';
 import type { JsonObject } from '../manifest/objects';
-import { list, number, numberIf, object, text } from '../manifest/values';
+import { list, number, numberIf, object, podOf, text } from '../manifest/values';
 
 /** The files of the migration. */
 export const FILES = {

@@ -1,11 +1,11 @@
 /** Entries of the account that show only when the new objects are compared with the rest of the release. */
 import { POD } from './chart-workload';
-import { maySelect, podOf } from './labels';
+import { maySelect } from './labels';
 import { withoutOwner } from './owner';
 import type { Release } from './release';
 import { nameOf } from './workload';
 import type { Json, JsonObject, WrittenObject } from '../manifest/objects';
-import { list, object, text } from '../manifest/values';
+import { list, object, podOf, text } from '../manifest/values';
 
 /** The constructs write their own metadata on a governing Service and a budget. */
 export function noteLostMetadata(

@@ -1,12 +1,12 @@
 /** The NetworkPolicies that the new pods need. */
 import type { Statement } from './code';
-import { podLabelsOf, podOf } from './labels';
+import { podLabelsOf } from './labels';
 import { isOfOwner, withoutOwner } from './owner';
 import type { Release } from './release';
 import { apiObject, nameOf, type Written } from './workload';
 import { isObject, type Json, type JsonObject, type LabelSelector } from '../manifest/objects';
 import { selects } from '../manifest/selector';
-import { list, number, numberIf, object, texts } from '../manifest/values';
+import { list, number, numberIf, object, podOf, texts } from '../manifest/values';
 
 /**
  * Some charts select their pods by the labels of Helm. The new pods lack these labels, so they would be open to

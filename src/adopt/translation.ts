@@ -6,7 +6,7 @@ import { call, method, name as named } from './code';
 import { database } from './database';
 import { emptyDatabase, emptyDatabaseName } from './empty-database';
 import { noteImagesOfWayBack, noteWithdrawnImages, withPullableImages } from './images';
-import { bitnamiName, podOf } from './labels';
+import { bitnamiName } from './labels';
 import { noteEmptyDirs, noteHooks } from './notes';
 import { isOfOwner, OWNER_IS_GONE } from './owner';
 import { keptPolicies, memberPolicy } from './policies';
@@ -18,7 +18,7 @@ import { admitted } from '../admission/admitted';
 import { type ClusterOptions, whereOf } from '../environment/options';
 import type { Path } from '../manifest/fields';
 import { emptyLists, isObject, type Json, type WrittenObject } from '../manifest/objects';
-import { list, object, same, text } from '../manifest/values';
+import { list, object, podOf, same, text } from '../manifest/values';
 import { isLiteralSecret } from '../prove/rules/literal-secret';
 
 export interface Translation extends Written {

@@ -2,14 +2,14 @@
 import type { EngineSteps } from './adopter';
 import type { ChartWorkload } from './chart-workload';
 import { containersOf } from './images';
-import { podLabelsOf, podOf } from './labels';
+import { podLabelsOf } from './labels';
 import { helperPod, onVolume, ROOT } from './move';
 import { memberPorts, MEMBERS_SUFFIX } from './policies';
 import type { Storage } from './volumes';
 import { nameOf } from './workload';
 import { isMissingInLegacy } from '../images/registries';
 import type { JsonObject } from '../manifest/objects';
-import { list, number, object, text } from '../manifest/values';
+import { list, number, object, podOf, text } from '../manifest/values';
 
 /** Within the restricted Pod Security Standard. */
 const NOBODY = {

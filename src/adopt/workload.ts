@@ -3,7 +3,7 @@ import {
   call, CHART, type Code, create, method, name, type Props, type Statement, unlessEmpty, type Value,
 } from './code';
 import { containerProps, distinctPorts, type Existing, mountOptions, volumeCode } from './container';
-import { podLabelsOf, podOf } from './labels';
+import { podLabelsOf } from './labels';
 import { withoutOwner } from './owner';
 import { patchesBetween, patchStatement, portNumber } from './patches';
 import {
@@ -14,7 +14,7 @@ import type { Release } from './release';
 import { identifier } from './typescript';
 import type { JsonObject, WrittenObject } from '../manifest/objects';
 import { serviceSelects } from '../manifest/selector';
-import { list, numberIf, object, objectIf, same, text, textIf } from '../manifest/values';
+import { list, numberIf, object, objectIf, podOf, same, text, textIf } from '../manifest/values';
 import { isLiteralSecret } from '../prove/rules/literal-secret';
 
 /** Synthesizes the statements. @throws the errors of the constructs */

@@ -42,6 +42,9 @@ export function object(of: JsonObject, name: string): JsonObject {
   return objectIf(of, name) ?? NOTHING;
 }
 
+/** The pod spec in a workload's template. */
+export const podOf = (workload: JsonObject = NOTHING): JsonObject => object(object(object(workload, 'spec'), 'template'), 'spec');
+
 export function list(of: JsonObject, name: string): readonly JsonObject[] {
   const value = of[name];
   return Array.isArray(value) ? value.map((item) => (isObject(item) ? item : NOTHING)) : [];

@@ -1,12 +1,13 @@
 /** Settings that the server ignores or refuses once it has data, and those that all members must share. */
 import { keepsData } from './engine-upgrade';
-import { detail, listed, podOf, ruleFor } from './rule';
+import { detail, listed, ruleFor } from './rule';
 import { engineOf } from '../../images';
 import type { LastingSetting } from '../../images/engine';
 import type { Settings } from '../../images/settings';
 import type { JsonObject } from '../../manifest/objects';
 import { asJson } from '../../manifest/objects';
 import { isRandomValue } from '../../manifest/random-value';
+import { podOf } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { pairedContainers } from '../containers';
 import { switchesCertificates } from '../own-database';

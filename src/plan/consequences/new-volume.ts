@@ -1,8 +1,8 @@
 /** Pods that lose sight of their data, because an empty volume is mounted in the place of their claim. */
-import { containerObjects, detail, listed, podOf, ruleFor, stay } from './rule';
+import { containerObjects, detail, listed, ruleFor, stay } from './rule';
 import type { JsonObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
-import { list, object, text } from '../../manifest/values';
+import { list, object, podOf, text } from '../../manifest/values';
 import type { Consequence } from '../report';
 import { ordinalsOf } from '../run';
 import type { SetChange } from '../set-change';

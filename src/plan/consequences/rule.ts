@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../manifest/objects';
-import { list, object } from '../../manifest/values';
+import { list, podOf } from '../../manifest/values';
 import type { Consequence, Detail } from '../report';
 import type { Run } from '../run';
 import type { CreatedSet, SetChange } from '../set-change';
@@ -34,10 +34,6 @@ export const detail = (label: string, ...lines: readonly string[]): Detail => ({
 
 export const detailIf = (isSo: boolean, label: string, ...lines: readonly string[]): Detail[] =>
   isSo ? [detail(label, ...lines)] : [];
-
-/** The pod spec in a set's template. */
-export const podOf = (set: JsonObject | undefined): JsonObject =>
-  object(object(object(set ?? {}, 'spec'), 'template'), 'spec');
 
 export const containerObjects = (set: JsonObject | undefined): readonly JsonObject[] =>
   list(podOf(set), 'containers');

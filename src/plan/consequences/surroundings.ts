@@ -1,12 +1,12 @@
 /** Changes of objects that the pods depend on: configuration, Services and budgets. */
-import { type Rule, detail, detailIf, listed, podOf, ruleFor, ruleForRun } from './rule';
+import { type Rule, detail, detailIf, listed, ruleFor, ruleForRun } from './rule';
 import { groupedBy } from '../../manifest/grouped';
 import type { LabelSelector, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { isKind } from '../../manifest/registered';
 import { selects, serviceSelector, serviceSelects } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';
-import { object, text } from '../../manifest/values';
+import { object, podOf, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { POD_NAME_LABEL } from '../../subject/surroundings';
 import type { Applied } from '../apply';
