@@ -9,7 +9,8 @@ import { SUITES } from '../../projenrc/suites';
 /** The commands that nothing runs: the page, the beginning of the command, and the reason. */
 const NOT_RUN = [
   ['README', 'npm run -s conformance -- live', 'it takes hours; `npm test` replays recordings of it'],
-  ['reference/engines/clickhouse', 'kubectl exec', 'no suite has a server of ClickHouse'],
+  ...['SYSTEM DROP', 'SYSTEM RESTORE', 'kubectl exec', 'SYSTEM DROP']
+    .map((start) => ['reference/engines/clickhouse', start, 'no suite has a server of ClickHouse']),
   ['reference/engines/postgresql', 'docker build', 'the suites build a stand-in from the RUN line of that Dockerfile'],
 ];
 

@@ -9,7 +9,7 @@ import { blocksOf, commandsOf } from './page';
 export interface Snippet {
   /** The path below `docs`, without `.md`; or `README`. */
   readonly page: string;
-  /** The language of a block, `console` for each of its commands, or `inline` for a shell command in a sentence. */
+  /** The language of a block, `console` for each of its commands, or `inline` for a command in a sentence. */
   readonly kind: string;
   /** The word after the language, if any. */
   readonly name: string;
@@ -27,8 +27,8 @@ export const pathOf = (page: string): string => join(ROOT, page === 'README' ? '
 export const textOf = (page: string): string => readFileSync(pathOf(page), 'utf8');
 export const isRulePage = (page: string): boolean => page.startsWith('reference/guarantees/');
 
-/** Begins as a shell command does, with a program in lower case and an argument. So an unknown program counts too. */
-const COMMAND = /^[a-z][\w.-]* (?![=>^])/;
+/** Begins as a shell command, a call in mongosh or a statement does. So an unknown program counts too. */
+const COMMAND = /^([a-z][\w.-]* (?![=>^])|(db|rs)\.\w+\(|[A-Z]{4,} [A-Z\d])/;
 
 /** Phrases that only look like commands. */
 const NO_COMMANDS = [
@@ -37,7 +37,9 @@ const NO_COMMANDS = [
   'inconsistent with current leader', 'ambiguous selector', 'server auth', 'client auth',
   // Names of commands and options, which lack the arguments to run.
   'npx cdk8s-stateful', 'ulimit -v', 'delete -f', 'apply --prune', 'helm upgrade', 'helm upgrade --take-ownership',
-  'helm uninstall',
+  'helm uninstall', 'ALTER ROLE', 'ALTER SYSTEM', 'SENTINEL FAILOVER',
+  // Privileges.
+  'CREATE TEMPORARY TABLES', 'LOCK TABLES', 'SHOW VIEW',
 ];
 
 function inlineCommandsOf(page: string): string[] {

@@ -72,7 +72,10 @@ test('servers can be added with the steps in the documentation, without a restar
 
 test('servers can be removed by hand, with the steps in the documentation', async () => {
   await trial.survives('5 to 3 servers', async () => {
-    for (const ordinal of [4, 3]) await trial.ask(0, mongosh(`if (db.hello().primary === "${host(ordinal)}") rs.stepDown(); rs.remove("${host(ordinal)}")`));
+    for (const ordinal of [4, 3]) {
+      const remove = snippet('reference/engines/mongodb', 'rs.remove', { 'shop-2': `shop-${ordinal}`, 'NAMESPACE': trial.cluster.namespace, "'": '"' });
+      await trial.ask(0, mongosh(`if (db.hello().primary === "${host(ordinal)}") ${snippet('reference/engines/mongodb', 'rs.stepDown')}; ${remove}`));
+    }
     await trial.deploy();
     for (const ordinal of [4, 3]) trial.cluster.loseClaim(`data-shop-${ordinal}`);
   });

@@ -1,8 +1,9 @@
 import { mongodbImage } from './images';
 import { PODS } from '../../disasters/database';
 import { Target } from '../../disasters/target';
+import { snippet } from '../../docs/manual';
 
-const FINISH = 'db.adminCommand({ setFeatureCompatibilityVersion: "8.0", confirm: true })';
+const FINISH = snippet('reference/engines/mongodb', 'db.adminCommand({ setFeature', { "'": '"' });
 
 export const MONGODB: Target = {
   name: 'mongodb',

@@ -2,6 +2,7 @@ import { Size } from 'cdk8s';
 import { checkApplicationAccess, checkBackupAndRestore, checkExporterAccess, DATABASES, PASSWORD } from './checks';
 import { mysqlImage } from './images';
 import { Engine, MysqlOptions, StatefulDatabaseProps } from '../../../src';
+import { PodManagementPolicy } from '../../../src/constructs/kplus';
 import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
@@ -157,6 +158,16 @@ test('only the ports of the manifest are open to other pods', () => withNewTrial
   const sockets = await other.ask(0, 'cat /proc/net/tcp /proc/net/tcp6');
   const open = [...sockets.matchAll(/^ *\d+: 0+:(\w+) \S+ 0A /gm)].map(([, port]) => parseInt(port, 16));
   expect([...new Set(open)].sort()).toEqual([3306, 3307]);
+}));
+
+test('a group of one server becomes asynchronous with the steps in the documentation', () => withNewTrial(SUBJECT, synthesize(1), async other => {
+  await other.ask(0, login('CREATE DATABASE shop; CREATE TABLE shop.kept (a int PRIMARY KEY); INSERT INTO shop.kept VALUES (7)'));
+  await other.deploy(1, synthesize(1, { asynchronous: true }, { podManagementPolicy: PodManagementPolicy.PARALLEL }));
+  await other.ask(0, login(snippet('reference/engines/mysql', 'UNINSTALL')));
+  await other.cluster.delete('shop-0');
+  await other.cluster.settled('shop');
+  expect(await other.ask(0, login('INSERT IGNORE INTO shop.kept VALUES (8); SELECT a FROM shop.kept'))).toBe('7\n8');
+  expect(other.cluster.pod('shop-0').log('mysql')).not.toContain('[ERROR]');
 }));
 
 test('the exporter sees no data', () => withNewTrial(SUBJECT, synthesize(1, {}, { metrics: true }), other => checkExporterAccess(other, 'mysql', 'mysql_perf_schema_replication_group_member_info')));
