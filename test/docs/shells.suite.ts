@@ -39,11 +39,11 @@ test.concurrent.each([
 
 test.each([
   [
-    'PostgreSQL', Engine.postgresql({ version: '17' }), postgresqlImage, 'psql -h /var/run/postgresql -U postgres', /^REINDEX\n.*ALTER DATABASE$/s,
+    'PostgreSQL', Engine.postgresql({ version: '17' }), postgresqlImage, 'psql -h /var/run/postgresql -U postgres', /^REINDEX\n.*ALTER DATABASE\n$/s,
     [snippet('reference/engines/postgresql', 'REINDEX'), ';', snippet('reference/engines/postgresql', 'ALTER DATABASE', { '...': 'postgres' })],
   ],
   [
-    'Valkey', Engine.valkey({ version: '9.1' }), valkeyImage, 'valkey-cli --no-auth-warning -a secret', /^OK\n[12]\n1\n[12]$/,
+    'Valkey', Engine.valkey({ version: '9.1' }), valkeyImage, 'valkey-cli --no-auth-warning -a secret', /^OK\n[12]\n1\n[12]\n$/,
     ['SET a b', snippet('reference/engines/valkey', 'WAIT '), snippet('reference/engines/valkey', 'WAITAOF')],
   ],
 ])('statements of %s', async (_, engine, imageOf, shell, answers, lines) => {
