@@ -64,7 +64,7 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
     dataPath: DATA,
     steps: positionSteps(servers, {
       file: SCRIPT,
-      script: script(servers[0], version),
+      script: script(servers[0], version, servers.flatMap(({ pods }) => pods).length),
       check: 'Check that all nodes have the version, user and folder of the input, and that each shard has a primary.',
       contents: 'the ids of the cluster, its nodes and its indexes, and the sequence number of each shard',
       asksOne: true,
@@ -143,7 +143,7 @@ const ready = (server: ChartWorkload): string => [
 
 const RUNNING_VERSION = '$(ask \'_nodes/_local/_none?filter_path=nodes.*.version\' | cut -d \'"\' -f 8)';
 
-const script = (server: ChartWorkload, version: string): string =>
+const script = (server: ChartWorkload, version: string, nodes: number): string =>
   String.raw`# Runs in a pod of the cluster: bash -s check | positions
 set -eo pipefail
 if [ -e "$ELASTICSEARCH_PASSWORD_FILE" ]; then ELASTICSEARCH_PASSWORD=$(cat "$ELASTICSEARCH_PASSWORD_FILE"); fi
@@ -159,6 +159,8 @@ ${requireSameServer(version, RUNNING_VERSION, userOf(server))}
 }
 
 positions() {
+  # A node can need a minute to find a master that has restarted. If one stays away, the comparison names it.
+  ask '_cluster/health?wait_for_nodes=ge(${nodes})&timeout=3m' > /dev/null || true
   has_primaries
   echo "cluster/$(ask '_cluster/state/version?filter_path=cluster_uuid' | cut -d '"' -f 4) 0"
   ask '_cat/nodes?h=name,node.role,id&full_id=true' | while read -r name roles id; do
