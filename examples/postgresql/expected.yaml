@@ -145,14 +145,6 @@ data:
       mv "$PGDATA.copy" "$PGDATA"
       rm -f "$PGDATA.closed"
     }
-
-    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
-    include_sizes() {
-      line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
-      if grep -qxF "$line" "$PGDATA/postgresql.conf"; then return; fi
-      settings=$(cat "$PGDATA/postgresql.conf")
-      printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
-    }
   passfile.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
     set -eu
@@ -199,7 +191,11 @@ data:
       echo "There is a database in $PGDATA."
       chmod 700 "$PGDATA"
       if [ "$#" = 0 ]; then exit 0; fi
-      include_sizes
+      save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+      line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
+      if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
+        settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
+      fi
       if [ "$POD_NAME" = "$PRIMARY" ]; then
         if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
         exit 0
@@ -331,7 +327,11 @@ data:
       rm -rf "$PGDATA.new" "$memory/behind"
     fi
     use_copy
-    include_sizes
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
+    if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
+      settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
+    fi
 
     rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
 
@@ -440,7 +440,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 65ff8bf859
+    cdk8s-stateful/start: 58656c484c
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -456,7 +456,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 0e4560bc979ac6e60d7b34d039597bbf9b14fda078ed4fbb7bcc379287eb426d
+        cdk8s-stateful/scripts: 00e32d21d90f19d221ef993142ce174274eff7da43f968ebdc6d646f767d1427
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql

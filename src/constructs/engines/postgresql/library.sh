@@ -64,5 +64,3 @@ use_copy() {
   mv "$PGDATA.copy" "$PGDATA"
   rm -f "$PGDATA.closed"
 }
-
-#include include-sizes.sh

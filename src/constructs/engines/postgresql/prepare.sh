@@ -35,7 +35,7 @@ if [ -s "$PGDATA/PG_VERSION" ]; then
   chmod 700 "$PGDATA"
   # The pod template of release 0.0.0 runs this script without the command of the server.
   if [ "$#" = 0 ]; then exit 0; fi
-  include_sizes
+  #include include-sizes.sh
   if [ "$POD_NAME" = "$PRIMARY" ]; then
     if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
     exit 0

@@ -18,7 +18,6 @@ fi
 # fsGroup makes the folder group-writable, which PostgreSQL refuses.
 chmod 700 "$PGDATA"
 #include include-sizes.sh
-include_sizes
 # A killed server leaves its lock files, and another process of this container may have the number that is in them.
 rm -f "$PGDATA/postmaster.pid" /var/run/postgresql/.s.PGSQL.*.lock
 { until pg_isready -q -U postgres; do sleep 0.2; done; exec sh "${0%/*}/accounts.sh" watch; } &

@@ -19,7 +19,7 @@ if [ -e "$memory/behind" ]; then
   rm -rf "$PGDATA.new" "$memory/behind"
 fi
 use_copy
-include_sizes
+#include include-sizes.sh
 
 # A killed server leaves its lock files, and another process of this container may have the number that is in them.
 rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
