@@ -17,15 +17,15 @@ function withWorkload(use: Use): any[] {
 /**
  * The same with cdk8s-plus. Its label with the address of the construct is replaced with the labels of `withWorkload`.
  */
-function withPlus(use: Use): any[] {
+function withPlus(use: Use, Kind: typeof kplus.StatefulSet | typeof kplus.Deployment = kplus.StatefulSet): any[] {
   const chart = new Chart(Testing.app(), 'test', { namespace: 'shop' });
-  const set = new kplus.StatefulSet(chart, 'db', { service: new kplus.Service(chart, 'service', { clusterIP: 'None', ports: [{ port: 1 }] }) });
+  const set = new Kind(chart, 'db', { service: new kplus.Service(chart, 'service', { clusterIP: 'None', ports: [{ port: 1 }] }) });
   use(set, chart);
   const address = set.podMetadata.getLabel(kplus.Pod.ADDRESS_LABEL)!;
   return JSON.parse(JSON.stringify(Testing.synth(chart)).replaceAll(`"${kplus.Pod.ADDRESS_LABEL}":"${address}"`, '"app":"db"'));
 }
 
-const templateOf = (manifests: any[]) => manifests.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
+const templateOf = (manifests: any[]) => manifests.find(({ spec }) => spec?.template).spec.template.spec;
 /** Specs of the objects of a kind. Names are left out because those of cdk8s-plus depend on the construct's path. */
 const specsOf = (manifests: any[], kind: string) =>
   manifests.filter(object => object.kind === kind).map(({ spec, roleRef, subjects }) => ({ spec, roleRef, subjects }));
@@ -83,8 +83,8 @@ test.each<[string, Use]>([
     use(workload, chart);
   };
   const own = { enableServiceLinks: false, securityContext: { fsGroupChangePolicy: 'OnRootMismatch', runAsNonRoot: true } };
-  // Later releases write this default, which would restart the servers.
-  expect(templateOf(withWorkload(used))).toEqual({ ...templateOf(withPlus(used)), ...own, shareProcessNamespace: undefined });
+  // Later releases lose the volumes of a StatefulSet (cdk8s#2760), and write this default, which would restart the servers.
+  expect(templateOf(withWorkload(used))).toEqual({ ...templateOf(withPlus(used, kplus.Deployment)), ...own, shareProcessNamespace: undefined });
 });
 
 test.each<[string, string, Use]>([

@@ -38,7 +38,7 @@ describe.each(['29', '30', '31', '32', '33', '34'])('cdk8s-plus-%s instead of cd
     writeFileSync(join(folder, 'main.cjs'), COMMON_JS);
     succeed(process.execPath, ['main.cjs'], folder);
     const documents = readFileSync(join(folder, SYNTHESIZED), 'utf8').split(/^(?=---$)/m);
-    const withoutDefault = (text: string) => text.replace(/^ +shareProcessNamespace: false\n/m, '');
+    const withoutDefault = (text: string) => text.replace(/^ +(shareProcessNamespace: false|revisionHistoryLimit: 10)\n/gm, '');
     expect(documents.map((each) => /^kind: StatefulSet$/m.test(each) ? each : withoutDefault(each)).join('')).toBe(expected);
   });
 
