@@ -26,7 +26,7 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
   test.each(mergesOf(subject))('$event', ({ program, ...edit }) => database.edit(database.synthesize(program), edit));
 
   test.each([['added', 'certificate'], ['removed', undefined]])('certificates are %s', (column, tlsSecretName) => {
-    const answer = listed.name === 'postgresql' ? 'rolls' : '`certificates`';
+    const answer = listed.name === 'postgresql' || listed.name === 'patroni' && column === 'removed' ? 'rolls' : '`certificates`';
     const event = `tlsSecretName ${column}`;
     return database.edit(database.synthesize({ props: { tlsSecretName } }), { event, answer, cells: subject.mode ? [] : [event] });
   });

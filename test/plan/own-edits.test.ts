@@ -80,9 +80,14 @@ describe('a certificate', () => {
     return [rowsOf(plain, encrypted), rowsOf(encrypted, plain)];
   }
 
-  test.each(withTls)('for a running $name stops the plan, in both directions', (descriptor) => {
-    const engine = engineOf(descriptor, descriptor.name === 'postgresql' ? FAILOVER : {});
-    for (const rows of switches({ engine, ...secretsOf(descriptor) })) expect(rows[0]).toMatch(/^BREAKS db members: /);
+  test.each(withTls.filter(({ name }) => name !== 'postgresql'))('for a running $name stops the plan, in both directions', (descriptor) => {
+    for (const rows of switches({ engine: engineOf(descriptor), ...secretsOf(descriptor) })) expect(rows[0]).toMatch(/^BREAKS db members: /);
+  });
+
+  test('stops the plan for PostgreSQL with failover only if it is added', () => {
+    const [added, removed] = switches({ engine: Engine.postgresql({ version: '17', ...FAILOVER }) });
+    expect(added[0]).toMatch(/^BREAKS db members: /);
+    expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([expect.stringMatching(/^ROLLS/)]);
   });
 
   test('rolls for PostgreSQL without failover, and the plan says when clients can encrypt', () => {

@@ -23,8 +23,9 @@ export const certificates = ruleFor(['updated'], (change) => {
   if (!switchesCertificates(change)) return undefined;
   // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
   if (Math.min(old.replicas, wanted.replicas) < 2 || lastingSettings(change)?.fails) return undefined;
-  const [, rolls] = stated(change, ROLLING_CERTIFICATES_ANNOTATION);
-  if (rolls.length > 0) return hasCertificate(wanted) ? UNTIL_THE_PRIMARY : undefined;
+  const [, [rolls]] = stated(change, ROLLING_CERTIFICATES_ANNOTATION);
+  if (rolls !== undefined && !hasCertificate(wanted)) return undefined;
+  if (rolls === 'true') return UNTIL_THE_PRIMARY;
   const pods = ordinalsOf(old).map((ordinal) => `${name}-${ordinal}`);
   return {
     rule: 'certificates',

@@ -3,7 +3,7 @@ import { PEER_TIMEOUT, slotSize } from './parameters';
 import { CERTIFICATES, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE } from './paths';
 import { allowPatroni } from './patroni-rights';
 import { ContainerParts, Postgresql } from './postgresql';
-import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
+import { LEAVING_ANNOTATION, ROLLING_CERTIFICATES_ANNOTATION } from '../../../manifest/annotations';
 import { ClientService } from '../../client-service';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
@@ -70,6 +70,8 @@ export class Patroni extends Postgresql {
     allowPatroni(workload, request.replicas);
     workload.podMetadata.addLabel(SCOPE_LABEL, workload.name);
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
+    // A member without a certificate follows a primary that has one, but not the other way round.
+    workload.metadata.addAnnotation(ROLLING_CERTIFICATES_ANNOTATION, 'removal');
     const settings = JSON.stringify(this.settings(workload, request));
     const containers = [
       workload.addInitContainer({
