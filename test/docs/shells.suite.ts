@@ -39,7 +39,7 @@ test.concurrent.each([
 
 test.each([
   [
-    'PostgreSQL', Engine.postgresql({ version: '17' }), postgresqlImage, 'psql -h /var/run/postgresql -U postgres', /^REINDEX\n.*ALTER DATABASE\n$/s,
+    'PostgreSQL', Engine.postgresql({ version: '17' }), postgresqlImage, 'psql -h /var/run/postgresql -U postgres', /^REINDEX$.*^ALTER DATABASE$/ms,
     [snippet('reference/engines/postgresql', 'REINDEX'), ';', snippet('reference/engines/postgresql', 'ALTER DATABASE', { '...': 'postgres' })],
   ],
   [
