@@ -33,7 +33,7 @@ export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
 /** The volume with the certificate of a `StatefulDatabase`, in every release. */
 export const CERTIFICATES_VOLUME = 'certificates';
 
-/** `true` if a rollout that adds or removes that volume ends by itself, and `removal` if only one that removes it does. */
+/** `true` if a rollout that adds or removes that volume ends by itself; `removal` if that holds only for removing. */
 export const ROLLING_CERTIFICATES_ANNOTATION = 'cdk8s-stateful/rolling-certificates';
 
 /** The major release whose data the pods upgrade in place, before their servers start. */
