@@ -5,7 +5,7 @@ import { versionOf } from '../../images/reference';
 import { STARTED } from '../../images/started';
 import { ENGINE_ANNOTATION, START_ANNOTATION } from '../../manifest/annotations';
 import type { Manifests } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
+import { object, podOf, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { configNamed, valuesOf } from '../../subject/names/configs';
 
@@ -14,7 +14,7 @@ export function startedServerOf({ namespace, manifest }: Subject, manifests: Man
   const annotations = object(object(manifest.raw, 'metadata'), 'annotations');
   const [container] = manifest.object.spec.template.spec.containers;
   if (annotations[START_ANNOTATION] === undefined || imageFactsOf(container) === undefined) return undefined;
-  const pod = object(object(object(manifest.raw, 'spec'), 'template'), 'spec');
+  const pod = podOf(manifest.raw);
   const digest = startDigest(pod, (name, key) => {
     const map = configNamed(manifests, namespace, 'ConfigMap', name);
     return map && valuesOf(map).get(key);
