@@ -47,20 +47,20 @@ export interface Edit {
 /** Seconds after which a new pod that is not ready counts as stuck. */
 const STUCK = 30;
 
-const setIn = (objects: readonly any[]): any => objects.find(({ kind }) => kind === 'StatefulSet');
+export const setIn = (objects: readonly any[]): any => objects.find(({ kind }) => kind === 'StatefulSet');
 const idOf = ({ kind, metadata }: any): string => `${kind}/${metadata.name}`;
 
 /** A database on the real nodes, whose program changes while a client writes. */
 export class EditedDatabase {
   public readonly cluster: Cluster;
+  public readonly site = newSite();
   private objects: any[] = [];
-  private readonly site = newSite();
   /** An application restarts, with a new history, when it has to begin or stop encrypting. */
   private readonly recordings: Recording[] = [];
   private client!: Client;
   private argoCd?: { readonly application: ArgoApplication; readonly folder: string };
 
-  constructor(private readonly subject: Subject) {
+  constructor(public readonly subject: Subject) {
     const { target } = subject;
     const { namespaces: [namespace], certificate } = this.site;
     const imageOf = (name: string) => name === CLIENT ? clientImage() : target.imageOf(name);
@@ -89,6 +89,12 @@ export class EditedDatabase {
     await this.recording.moreWrites(5);
   }
 
+  /** Merges without asking `plan`. */
+  public async merge(objects: any[]): Promise<void> {
+    await this.apply(objects);
+    await this.settled();
+  }
+
   /** From now on, each merge is a commit that the real Argo CD applies, with self-healing and pruning. */
   public async handToArgoCd(): Promise<void> {
     const folder = mkdtempSync(join(tmpdir(), 'repository-'));
@@ -104,19 +110,19 @@ export class EditedDatabase {
    * then has to have all acknowledged writes.
    */
   public async edit(objects: any[], { event, answer, cells, then }: Edit): Promise<void> {
-    const { target: { server }, mode } = this.subject;
-    await recorded({ table: 'edits', server, event: mode ? `${mode}: ${event}` : event, cells }, () => this.cluster, async (measured) => {
+    await this.recorded({ event, cells }, async (measured) => {
       expect(this.answerTo(objects)).toBe(answer);
       const staying = this.pods.slice(0, setIn(objects).spec.replicas);
       const runs = () => staying.map(name => this.cluster.pod(name)).map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`);
       const before = runs();
       await this.recording.moreWrites(2);
       const [earlier, since, wasEncrypted] = [this.recording, this.recording.calls.slice(-5)[0].end, this.isEncrypted];
-      const steps = answer.startsWith('`') ? this.stepsFor(objects) : undefined;
+      const steps = this.stepsFor(objects);
       const last = this.cluster.pod(staying.at(-1)!);
       await this.apply(objects);
       if (this.isEncrypted !== wasEncrypted) this.record();
-      if (steps && !this.subject.isReadyAlone) await this.getsStuck(last);
+      if (answer === 'next restart') await this.settled().then(() => expect(runs()).toEqual(before));
+      else if (steps && !this.subject.isReadyAlone) await this.getsStuck(last);
       if (steps) await this.cluster.type(`set -e\n${steps}`);
       await this.settled();
       expect(runs().map(run => !before.includes(run))).toEqual(staying.map(() => answer !== 'live'));
@@ -130,14 +136,30 @@ export class EditedDatabase {
     });
   }
 
-  /** Holds `plan` and the API server to the refusal of each of these manifests, by their cells. */
-  public async refuse(edits: ReadonlyMap<string, any[]>): Promise<void> {
-    await recorded({ table: 'edits', server: this.subject.target.server, event: 'refused edits', cells: [...edits.keys()] }, () => this.cluster, async () => {
-      for (const [cell, objects] of edits) {
-        const said = await this.cluster.type('kubectl apply --dry-run=server -f - || true', Yaml.stringify(setIn(objects)));
-        expect([cell, this.answerTo(objects), said]).toEqual([cell, '`rejected`', expect.stringContaining('is invalid')]);
-      }
+  /**
+   * Holds `plan` to stopping a merge, and the cluster to the harm that `plan` names. After a revert, each server has to
+   * have all acknowledged writes.
+   *
+   * @param harm by default, the first new pod does not become ready
+   */
+  public async harms(objects: any[], { event, answer, cells }: Edit, harm?: () => Promise<unknown>): Promise<void> {
+    await this.recorded({ event, cells }, async (measured) => {
+      expect(this.answerTo(objects)).toBe(answer);
+      const [old, last] = [this.objects, this.cluster.pod(this.pods.at(-1)!)];
+      await this.apply(objects);
+      await (harm ? harm() : this.getsStuck(last));
+      await this.apply(old);
+      // With OrderedReady, the controller waits for a pod that is not ready, although its template is gone.
+      if (!harm) await this.cluster.type(`kubectl delete pod ${last.name}`);
+      await this.settled();
+      await this.recording.moreWrites(10);
+      await this.hasAllWrites(lost => measured({ lost }));
     });
+  }
+
+  /** Waits until the application gets no answers. */
+  public async writesStop(): Promise<void> {
+    await this.cluster.until('writes stop', async () => !await this.recording.hasMoreWrites(1, STUCK));
   }
 
   /** Runs a command in the container of a server until it succeeds, and returns its output. */
@@ -151,9 +173,9 @@ export class EditedDatabase {
     await this.cluster.end();
   }
 
-  private async merge(objects: any[]): Promise<void> {
-    await this.apply(objects);
-    await this.settled();
+  private recorded({ event, cells }: Omit<Edit, 'answer'>, run: Parameters<typeof recorded>[2]): Promise<void> {
+    const { target: { server }, mode } = this.subject;
+    return recorded({ table: 'edits', server, event: mode ? `${mode}: ${event}` : event, cells }, () => this.cluster, run);
   }
 
   /** Applies and prunes. */
@@ -179,10 +201,10 @@ export class EditedDatabase {
     await this.cluster.settled(SET);
   }
 
-  /** The commands that `plan` prints when it stops the merge. */
+  /** The commands that `plan` prints when it stops the merge, or when servers need a restart. */
   private stepsFor(objects: any[]): string {
-    const [{ consequences }] = planOf(Yaml.stringify(...this.objects), Yaml.stringify(...objects)).sets;
-    return consequences.filter(({ fails }) => fails).flatMap(({ details }) => details)
+    const [{ consequences = [] } = {}] = planOf(Yaml.stringify(...this.objects), Yaml.stringify(...objects)).sets;
+    return consequences.flatMap(({ fails, details }) => details.filter(({ label }) => fails || label === 'to apply'))
       .flatMap(({ commands = [] }) => commands).join('\n');
   }
 

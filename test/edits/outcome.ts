@@ -1,11 +1,11 @@
 /** The answer of synthesis and `plan` to one edit, in the words of the page. */
 import { Chart, Size, Testing } from 'cdk8s';
-import type { Row } from './rows';
+import { OPTIONS, PROPERTIES, Row } from './rows';
 import { StatefulDatabase } from '../../src';
 import { Descriptor, engineOf, secretsOf } from '../engines/shared/descriptor';
 import { planOf } from '../plan/manifests';
 
-export interface Edited {
+interface Edited {
   readonly engine: Descriptor;
   readonly name: string;
   readonly row: Row;
@@ -38,9 +38,11 @@ export function outcome(old: string | undefined, written: string | undefined): s
   return all.some(({ details }) => details.some(({ label }) => label === 'to apply')) ? 'next restart' : 'live';
 }
 
-/** The outcomes when the property is added, changed and removed. */
-export function outcomesOf(edited: Edited): string[] {
+/** The old and the new manifests when the property is added, changed and removed. */
+export function versionsOf(engine: Descriptor, name: string): [string | undefined, string | undefined][] {
+  const isOption = !(name in PROPERTIES);
+  const edited = { engine, name, isOption, row: isOption ? OPTIONS[engine.name]![1][name] : PROPERTIES[name as 'name'] };
   const { values, isRequired } = edited.row;
   const [without, first, second] = [isRequired ? undefined : manifests(edited, undefined), ...values.map((value) => manifests(edited, value))];
-  return [outcome(without, first), outcome(first, second), outcome(first, without)];
+  return [[without, first], [first, second], [first, without]];
 }

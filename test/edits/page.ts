@@ -1,7 +1,7 @@
 /** docs/reference/edits.md */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { outcome, outcomesOf } from './outcome';
+import { outcome, versionsOf } from './outcome';
 import { OPTIONS, PROPERTIES } from './rows';
 import { groupedBy } from '../../src/manifest/grouped';
 import { ENGINES } from '../engines';
@@ -45,9 +45,7 @@ export function answersOf(engine: Descriptor, name: string): string[] {
     const [sample] = samplesOf(engine, release);
     return ['-', sample ? outcome(readFileSync(sample.file, 'utf8'), sample.synthesize()) : '-', '-'];
   }
-  const isOption = !(name in PROPERTIES);
-  const rows: { readonly [name: string]: any } = isOption ? OPTIONS[engine.name]![1] : PROPERTIES;
-  return outcomesOf({ engine, name, row: rows[name], isOption });
+  return versionsOf(engine, name).map(([old, written]) => outcome(old, written));
 }
 
 /** The same, as the page has them. */

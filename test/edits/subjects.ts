@@ -1,5 +1,5 @@
 /** The databases whose edits run on real nodes, and how their members are counted and led. */
-import { EditedDatabase, Subject } from './edited-database';
+import { EditedDatabase, Program, Subject } from './edited-database';
 import { etcd } from '../engines/etcd/descriptor';
 import { ETCD } from '../engines/etcd/target';
 import { mariadb } from '../engines/mariadb/descriptor';
@@ -120,3 +120,6 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     },
   },
 ];
+
+/** A subject, with a part that all of its programs have. */
+export const subjectOf = (name: string, base?: Program): Subject => ({ ...SUBJECTS.find(each => each.name === name)!, base });

@@ -1,7 +1,7 @@
 /** Goal: the cells of docs/reference/edits.md are what happens on real nodes. The tests of an engine share a database. */
 import { Size } from 'cdk8s';
 import { EditedDatabase, Subject } from './edited-database';
-import { mergesOf, refusedOf } from './merges';
+import { plainMergesOf } from './merges';
 import { SUBJECTS } from './subjects';
 
 /** 18.6 cannot upgrade the data of 17.12: see engines/postgresql/images.ts. */
@@ -20,10 +20,7 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
   });
   afterAll(() => database.end());
 
-  const refused = subject.mode ? [] : refusedOf(subject);
-  if (refused.length > 0) test('refused', () => database.refuse(new Map(refused.map(([cell, program]) => [cell, database.synthesize(program)]))));
-
-  test.each(mergesOf(subject))('$event', ({ program, ...edit }) => database.edit(database.synthesize(program), edit));
+  test.each(plainMergesOf(subject))('$event', ({ program, ...edit }) => database.edit(database.synthesize(program), edit));
 
   test.each([['added', 'certificate'], ['removed', undefined]])('certificates are %s', (column, tlsSecretName) => {
     const answer = listed.name === 'postgresql' || listed.name === 'patroni' && column === 'removed' ? 'rolls' : '`certificates`';
@@ -48,5 +45,12 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
     await database.edit(upgraded, { event: 'Argo CD: 17 to 18', answer: 'rolls', cells: ['upgradeFrom added'] });
     const version = 'psql -XAt -h /var/run/postgresql -U postgres -c "SHOW server_version"';
     for (const ordinal of [0, 1]) expect(await database.ask(ordinal, version)).toMatch(/^18\./);
+  });
+
+  test('under Argo CD, upgradeFrom and initialStorage are removed, and the claims stay', async () => {
+    const options = { version: '18' };
+    await database.edit(database.synthesize({ options, props }), { event: 'Argo CD: upgradeFrom removed', answer: 'rolls', cells: ['upgradeFrom removed'] });
+    await database.edit(database.synthesize({ options }), { event: 'Argo CD: initialStorage removed', answer: 'live', cells: ['initialStorage removed'] });
+    expect(await database.cluster.type('kubectl get pvc data-shop-0 data-shop-1 -o jsonpath={..requests.storage}{..deletionTimestamp}')).toBe('2Gi 2Gi');
   });
 });

@@ -17,7 +17,7 @@ export const withJava = (): Pick<Image, 'system' | 'packages'> =>
 /** The stand-in for the image of BusyBox, curl or rclone. Undefined for other images. */
 export function toolImage(name: string): Image | undefined {
   if (name.startsWith('busybox:')) return BUSYBOX;
-  if (name.startsWith('curlimages/')) return { ...BUSYBOX, packages: ['busybox', 'curl'], users: { curl_user: 100 }, user: 100, without: ['bash'] };
+  if (name.includes('/curl:')) return { ...BUSYBOX, packages: ['busybox', 'curl'], users: { curl_user: 100 }, user: 100, without: ['bash'] };
   if (!name.startsWith('rclone/rclone')) return undefined;
   const folders = { '/opt/rclone': join(installed('rclone'), 'programs') };
   return { ...BUSYBOX, folders, environment: { PATH: `/opt/rclone/bin:${BUSYBOX.environment.PATH}` }, entrypoint: ['rclone'], without: ['bash'] };

@@ -1,0 +1,88 @@
+/** Goal: an edit that `plan` stops does the harm that it names, a revert loses nothing, and the remedy works. */
+import { EditedDatabase, Program, setIn } from './edited-database';
+import { change, mergeRows, testEdits } from './merges';
+import { subjectOf } from './subjects';
+import { Credentials } from '../../src';
+import { secretsOf } from '../disasters/database';
+
+const POSTGRESQL = subjectOf('postgresql', { props: { replicas: 2 } });
+const ACCOUNTS = '`accounts`';
+
+const harms = (database: EditedDatabase, program: Program, answer: string, cell: string, harm?: () => Promise<unknown>): Promise<void> =>
+  database.harms(database.synthesize(program), { event: `${cell}, and reverted`, answer, cells: [cell] }, harm);
+
+const countElements = (name: string): string =>
+  `psql -XAt -h /var/run/postgresql -U postgres -d ${name} -c "SELECT count(*) FROM pg_tables WHERE tablename = 'elements'"`;
+
+testEdits('PostgreSQL gets other Secrets', POSTGRESQL, async (database) => {
+  const { cluster, subject: { target } } = database;
+  const { credentials } = secretsOf(target, '');
+  const other = { props: { credentialsSecretName: 'other' } };
+  cluster.setSecret('other', secretsOf(target, 'other').credentials);
+  await harms(database, other, ACCOUNTS, 'credentialsSecretName changed');
+
+  cluster.setSecret('credentials', { ...credentials, a: credentials.password, b: credentials.password });
+  await mergeRows(database, 'credentialsSecretKeys');
+  for (const name of ['other', 'shop-credentials']) cluster.setSecret(name, credentials);
+  await change(database, other, ACCOUNTS, 'credentialsSecretName changed');
+  await change(database, { props: { credentialsSecretName: undefined, credentials: Credentials.generated() } }, ACCOUNTS, 'credentials changed');
+});
+
+testEdits('PostgreSQL gets another user', POSTGRESQL, async (database) => {
+  const as = (user: number): Program => ({ props: { securityContext: { user, group: user, fsGroup: user } } });
+  await harms(database, as(2000), '`file-owner`', 'securityContext added');
+
+  const objects = database.synthesize(as(2000));
+  const { initContainers, containers: [{ image, volumeMounts }] } = setIn(objects).spec.template.spec;
+  const command = ['chown', '-R', '2000', '/var/lib/postgresql/data/pgdata'];
+  initContainers.unshift({ name: 'owner', image, command, volumeMounts, securityContext: { runAsUser: 0, runAsNonRoot: false } });
+  await database.edit(objects, { event: 'securityContext added, with chown', answer: 'rolls' });
+
+  await harms(database, as(3000), '`file-owner`', 'securityContext changed');
+  await harms(database, {}, '`file-owner`', 'securityContext removed');
+});
+
+testEdits('PostgreSQL gets other names and logins', POSTGRESQL, async (database) => {
+  const { cluster } = database;
+  await harms(database, { props: { name: 'other' } }, '`renamed`', 'name changed', async () => {
+    await cluster.settled('other');
+    expect(await cluster.type(`kubectl exec other-0 -c postgresql -- ${countElements('orders')}`)).toBe('0\n');
+  });
+  await harms(database, { options: { databases: [{ name: 'store', credentialsSecretName: 'application' }] } }, ACCOUNTS, 'databases changed', async () => {
+    expect([await database.ask(0, countElements('store')), await database.ask(0, countElements('orders'))]).toEqual(['0', '1']);
+  });
+
+  const login = `PGPASSWORD=${secretsOf(POSTGRESQL.target, '').credentials.password} psql -Xw -h shop-read-write -U postgres -c SELECT 2>&1`;
+  const isAdmitted = async () => void await database.ask(1, login);
+  const isRefused = () => database.ask(1, `${login} | grep pg_hba.conf`);
+  const undeclared = (superuserAccess?: boolean): Program => ({ options: { databases: [], superuserAccess } });
+  await change(database, undeclared(), 'live', 'databases removed').then(isAdmitted);
+  await harms(database, {}, ACCOUNTS, 'databases added', isRefused).then(isAdmitted);
+  await harms(database, undeclared(false), ACCOUNTS, 'superuserAccess added', isRefused);
+  for (const [value, column] of [[true, 'changed'], [undefined, 'removed']] as const) {
+    await database.merge(database.synthesize(undeclared(false))).then(isRefused);
+    await change(database, undeclared(value), 'live', `superuserAccess ${column}`).then(isAdmitted);
+  }
+  const declared = database.synthesize({ options: { superuserAccess: true } });
+  await database.edit(declared, { event: 'databases added, with superuserAccess', answer: 'live', then: isAdmitted });
+});
+
+testEdits('Valkey gets other databases', subjectOf('valkey'), async (database) => {
+  const named = (name: string): Program => ({ options: { databases: [{ name, credentialsSecretName: 'application' }] } });
+  const { password } = secretsOf(database.subject.target, '').application;
+  const as = (user: string, command: string) => `REDISCLI_AUTH=${password} valkey-cli --raw -e --user ${user} ${command} 2>&1`;
+  await change(database, named('shop'), 'live', 'databases added');
+  await database.ask(0, as('shop', 'set shop:key 1'));
+  await harms(database, named('store'), ACCOUNTS, 'databases changed', async () => {
+    expect(await database.ask(0, as('store', 'exists store:key'))).toBe('0');
+    await database.ask(0, `${as('store', 'get shop:key')} | grep NOPERM`);
+  });
+  expect(await database.ask(0, as('shop', 'get shop:key'))).toBe('1');
+  await change(database, {}, 'live', 'databases removed');
+});
+
+testEdits('Valkey gets another name for its primary', subjectOf('valkey'), database =>
+  harms(database, { options: { primaryName: 'a' } }, '`engine-setting`', 'primaryName added', () => database.writesStop()));
+
+testEdits('Valkey gets another domain', subjectOf('valkey'), database =>
+  harms(database, { options: { domain: `${database.cluster.namespace}.svc` } }, '`engine-setting`', 'domain added'));
