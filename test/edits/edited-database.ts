@@ -157,11 +157,6 @@ export class EditedDatabase {
     });
   }
 
-  /** Waits until the application gets no answers. */
-  public async writesStop(): Promise<void> {
-    await this.cluster.until('writes stop', async () => !await this.recording.hasMoreWrites(1, STUCK));
-  }
-
   /** Runs a command in the container of a server until it succeeds, and returns its output. */
   public ask(ordinal: number, command: string): Promise<string> {
     return ask(this.cluster, `${SET}-${ordinal}`, command, 2);

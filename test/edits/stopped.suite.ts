@@ -1,7 +1,7 @@
 /** Goal: an edit that `plan` stops does the harm that it names, a revert loses nothing, and the remedy works. */
 import { EditedDatabase, Program, setIn } from './edited-database';
 import { change, mergeRows, testEdits } from './merges';
-import { subjectOf } from './subjects';
+import { subjectOf, valkeyShell } from './subjects';
 import { Credentials } from '../../src';
 import { secretsOf } from '../disasters/database';
 
@@ -82,7 +82,8 @@ testEdits('Valkey gets other databases', subjectOf('valkey'), async (database) =
 });
 
 testEdits('Valkey gets another name for its primary', subjectOf('valkey'), database =>
-  harms(database, { options: { primaryName: 'a' } }, '`engine-setting`', 'primaryName added', () => database.writesStop()));
+  harms(database, { options: { primaryName: 'a' } }, '`engine-setting`', 'primaryName added'));
 
 testEdits('Valkey gets another domain', subjectOf('valkey'), database =>
-  harms(database, { options: { domain: `${database.cluster.namespace}.svc` } }, '`engine-setting`', 'domain added'));
+  harms(database, { options: { domain: `${database.cluster.namespace}.svc` } }, '`engine-setting`', 'domain added', () =>
+    database.ask(0, `[ "$(${valkeyShell('sentinel replicas')} | grep -c '^shop-2.*:6379$')" = 2 ]`)));

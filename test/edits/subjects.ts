@@ -25,7 +25,7 @@ export interface Scaling {
 }
 
 const mongosh = (script: string): string => `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" -u root -p "$PASSWORD" --eval '${script}'`;
-const valkeyShell = (script: string): string => `sh -c '. /pinned-scripts/library.sh; ${script}'`;
+export const valkeyShell = (script: string): string => `sh -c '. /pinned-scripts/library.sh; ${script}'`;
 const MEMBERS = 'performance_schema.replication_group_members';
 const psql = (sql: string): string => `psql -XAt -h /var/run/postgresql -U postgres -c "${sql}"`;
 

@@ -17,7 +17,7 @@ function otherFixedOptions(change: Edit): Consequence | undefined {
     headline: 'BREAKS',
     fails: true,
     details: [
-      detail('members', `${options}: old and new members do not agree on the names, and clients find no server`),
+      detail('members', `${options}: old and new members do not agree on the names, so new ones fail or count twice`),
       detail('instead', `keep ${options}, or restore a backup into a new database`),
     ],
   };
