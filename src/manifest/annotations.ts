@@ -48,6 +48,9 @@ export const DATABASES_ANNOTATION = 'cdk8s-stateful/databases';
 /** The Secret from which variables give the servers their own passwords. */
 export const CREDENTIALS_ANNOTATION = 'cdk8s-stateful/credentials';
 
+/** Whether the servers ask for a password, if that is a choice. Servers with and without one do not replicate. */
+export const AUTHENTICATION_ANNOTATION = 'cdk8s-stateful/authentication';
+
 /** The name of the superuser, if it cannot log in over the network. */
 export const LOCAL_SUPERUSER_ANNOTATION = 'cdk8s-stateful/local-superuser';
 

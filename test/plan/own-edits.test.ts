@@ -200,6 +200,15 @@ test('the name of the primary of Valkey stays, however it is written', () => {
   expect(['other', 'db'].map((name) => passes(valkey(), valkey(name)))).toEqual([false, true]);
 });
 
+test('Valkey gets or loses its password only if all servers restart at once', () => {
+  const valkey = (authentication: boolean, replicas: number) =>
+    database({ engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }), replicas, credentialsSecretName: authentication ? 'passwords' : undefined });
+  for (const from of [true, false]) {
+    expect(rowsOf(valkey(from, 2), valkey(!from, 2))).toContainEqual(expect.stringMatching(/^BREAKS db instead: .*delete db-0.* db-1 at once/));
+    expect(passes(valkey(from, 1), valkey(!from, 1))).toBe(true);
+  }
+});
+
 test('the Secret of a side-car is not taken for the passwords of the servers', () => {
   const withAgent = (name: string) => {
     const chart = Testing.chart();
@@ -222,6 +231,14 @@ describe('an edit in the same merge as the update from release 1.1.0', () => {
     ['valkey', Engine.valkey({ version: '9.1', domain: 'shop.svc' }), /members: domain: /],
   ])('is stopped for %s (%#)', (name, engine, row) => {
     expect(rowsOf(released(name), edited(released(name), engine)).filter((each) => each.startsWith('BREAKS'))).toContainEqual(expect.stringMatching(row));
+  });
+
+  test('is stopped for a Valkey that loses its password, and not for one that keeps it', () => {
+    const old = readFileSync(`${__dirname}/../engines/valkey/testdata/released-1.1.0-without-sentinel.yaml`, 'utf8');
+    const isStopped = (authentication: boolean) => rowsOf(old, database({
+      name: 'cache', engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }), credentialsSecretName: authentication ? 'credentials' : undefined,
+    })).some((row) => row.includes('with and without a password'));
+    expect([isStopped(false), isStopped(true)]).toEqual([true, false]);
   });
 
   test('is stopped for another name of a database', () => {

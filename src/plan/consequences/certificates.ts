@@ -1,12 +1,10 @@
 /** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections, or none. */
 import { lastingSettings } from './lasting-settings';
-import { detail, listed, ruleFor } from './rule';
-import { kubectl } from '../../advice/kubectl';
+import { allAtOnce } from './own-members';
+import { detail, ruleFor } from './rule';
 import { ROLLING_CERTIFICATES_ANNOTATION } from '../../manifest/annotations';
 import { hasCertificate, stated, switchesCertificates } from '../own-database';
-import { recipe } from '../recipes/steps';
 import type { Consequence } from '../report';
-import { ordinalsOf } from '../run';
 
 const UNTIL_THE_PRIMARY: Consequence = {
   rule: 'certificates',
@@ -19,24 +17,20 @@ const UNTIL_THE_PRIMARY: Consequence = {
 };
 
 export const certificates = ruleFor(['updated'], (change) => {
-  const { name, old, new: wanted } = change;
+  const { old, new: wanted } = change;
   if (!switchesCertificates(change)) return undefined;
   // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
   if (Math.min(old.replicas, wanted.replicas) < 2 || lastingSettings(change)?.fails) return undefined;
   const [, [rolls]] = stated(change, ROLLING_CERTIFICATES_ANNOTATION);
   if (rolls !== undefined && !hasCertificate(wanted)) return undefined;
   if (rolls === 'true') return UNTIL_THE_PRIMARY;
-  const pods = ordinalsOf(old).map((ordinal) => `${name}-${ordinal}`);
   return {
     rule: 'certificates',
     headline: 'BREAKS',
     fails: true,
     details: [
       detail('members', 'servers with and without a certificate refuse each other: the rollout stops, or splits them'),
-      recipe('instead', [{ words: 'merge, and wait until it is applied' }, {
-        words: `delete ${listed(pods)} at once (the database stops until the new pods are ready)`,
-        commands: [kubectl(wanted, `delete pod ${pods.join(' ')}`)],
-      }]),
+      allAtOnce(change),
     ],
   };
 });

@@ -1,11 +1,38 @@
 /** Edits of a StatefulDatabase after which new servers do not join the running ones. */
-import { detail, ruleFor } from './rule';
-import { FIXED_OPTIONS_ANNOTATION, FOUNDING_ANNOTATION, JOINING_ANNOTATION } from '../../manifest/annotations';
+import { detail, listed, ruleFor } from './rule';
+import { kubectl } from '../../advice/kubectl';
+import {
+  AUTHENTICATION_ANNOTATION, FIXED_OPTIONS_ANNOTATION, FOUNDING_ANNOTATION, JOINING_ANNOTATION,
+} from '../../manifest/annotations';
 import { type Edit, stated } from '../own-database';
-import type { Consequence } from '../report';
+import { recipe } from '../recipes/steps';
+import type { Consequence, Detail } from '../report';
 import { ordinalsOf } from '../run';
 
 const addsServers = ({ old, new: wanted }: Edit): boolean => old.replicas > 0 && wanted.replicas > old.replicas;
+
+/** The steps for an edit after which old and new servers cannot run side by side. */
+export function allAtOnce({ name, old, new: wanted }: Edit): Detail {
+  const pods = ordinalsOf(old).map((ordinal) => `${name}-${ordinal}`);
+  return recipe('instead', [{ words: 'merge, and wait until it is applied' }, {
+    words: `delete ${listed(pods)} at once (the database stops until the new pods are ready)`,
+    commands: [kubectl(wanted, `delete pod ${pods.join(' ')}`)],
+  }]);
+}
+
+function switchedPassword(change: Edit): Consequence | undefined {
+  const [[before], [after]] = stated(change, AUTHENTICATION_ANNOTATION);
+  const isSwitched = before !== undefined && after !== undefined && before !== after;
+  return !isSwitched || Math.min(change.old.replicas, change.new.replicas) < 2 ? undefined : {
+    rule: 'accounts',
+    headline: 'BREAKS',
+    fails: true,
+    details: [
+      detail('members', 'servers with and without a password refuse each other: the rollout stops'),
+      allAtOnce(change),
+    ],
+  };
+}
 
 function otherFixedOptions(change: Edit): Consequence | undefined {
   const [before, after] = stated(change, FIXED_OPTIONS_ANNOTATION);
@@ -53,4 +80,4 @@ function joiningByHand(change: Edit): Consequence | undefined {
 }
 
 export const ownMembers = ruleFor(['updated'], (change) =>
-  otherFixedOptions(change) ?? secondFounding(change) ?? joiningByHand(change));
+  otherFixedOptions(change) ?? switchedPassword(change) ?? secondFounding(change) ?? joiningByHand(change));

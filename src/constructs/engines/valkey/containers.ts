@@ -1,5 +1,5 @@
 import { Duration } from 'cdk8s';
-import { FIXED_OPTIONS_ANNOTATION, LEAVING_ANNOTATION } from '../../../manifest/annotations';
+import { AUTHENTICATION_ANNOTATION, FIXED_OPTIONS_ANNOTATION, LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../stateful-workload';
@@ -26,6 +26,7 @@ interface Server {
   readonly name: string;
   readonly args: string[];
   readonly password: kplus.EnvValue;
+  readonly authentication?: boolean;
   readonly hasSentinel: boolean;
   readonly configurationLines?: readonly string[];
   readonly primaryName?: string;
@@ -34,10 +35,11 @@ interface Server {
 
 /** Adds a server that can have replicas. No variable depends on their number, so that scaling restarts no server. */
 export function addMember(workload: StatefulWorkload, request: DatabaseRequest, server: Server): void {
-  const { hasSentinel, primaryName, domain = '' } = server;
+  const { authentication = true, hasSentinel, primaryName, domain = '' } = server;
   const fixed = `domain=${domain}\nprimaryName=${primaryName || workload.name}`;
   workload.metadata.addAnnotation(FIXED_OPTIONS_ANNOTATION, fixed);
   if (hasSentinel) workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
+  else workload.metadata.addAnnotation(AUTHENTICATION_ANNOTATION, String(authentication));
   const envVariables = {
     POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
     ...values({
