@@ -28,18 +28,17 @@ testEdits('PostgreSQL gets other Secrets', POSTGRESQL, async (database) => {
   await change(database, { props: { credentialsSecretName: undefined, credentials: Credentials.generated() } }, ACCOUNTS, 'credentials changed');
 });
 
-testEdits('PostgreSQL gets another user', POSTGRESQL, async (database) => {
-  const as = (user: number): Program => ({ props: { securityContext: { user, group: user, fsGroup: user } } });
-  await harms(database, as(2000), '`file-owner`', 'securityContext added');
+const OTHER = 'example.com/postgres:17-trixie';
+const imageOf = (name: string) => ({ ...POSTGRESQL.target.imageOf(name), ...name === OTHER && { users: { postgres: 2000 } } });
 
-  const objects = database.synthesize(as(2000));
-  const { initContainers, containers: [{ image, volumeMounts }] } = setIn(objects).spec.template.spec;
+testEdits('PostgreSQL gets an image with another user', { ...POSTGRESQL, target: { ...POSTGRESQL.target, imageOf } }, async (database) => {
+  const objects = database.synthesize({ props: { image: OTHER, securityContext: { user: 2000, group: 2000, fsGroup: 2000 } } });
+  await database.harms(objects, { event: 'another user, and reverted', answer: '`file-owner`' });
+
+  const { initContainers, containers: [{ volumeMounts }] } = setIn(objects).spec.template.spec;
   const command = ['chown', '-R', '2000', '/var/lib/postgresql/data/pgdata'];
-  initContainers.unshift({ name: 'owner', image, command, volumeMounts, securityContext: { runAsUser: 0, runAsNonRoot: false } });
-  await database.edit(objects, { event: 'securityContext added, with chown', answer: 'rolls' });
-
-  await harms(database, as(3000), '`file-owner`', 'securityContext changed');
-  await harms(database, {}, '`file-owner`', 'securityContext removed');
+  initContainers.unshift({ name: 'owner', image: OTHER, command, volumeMounts, securityContext: { runAsUser: 0, runAsNonRoot: false } });
+  await database.edit(objects, { event: 'another user, with chown', answer: 'rolls' });
 });
 
 testEdits('PostgreSQL gets other names and logins', POSTGRESQL, async (database) => {

@@ -511,14 +511,19 @@ export function requireVersion(workload: StatefulWorkload, version: string): num
 
 const isAlpine = (image: string): boolean => image.includes('alpine');
 
-/** The system user depends on the version of the engine. If `image` overrides the image, it may not match. */
+/** The scripts log in by peer authentication, so they have to run as the user that the image calls `postgres`. */
 function requireUser(workload: StatefulWorkload, image: string): void {
-  if (!isAlpine(image) || workload.securityContext.user !== DEBIAN_USER) return;
+  const own = isAlpine(image) ? ALPINE_USER : DEBIAN_USER;
+  const { user = own } = workload.securityContext;
+  const isOfDebian = user === DEBIAN_USER;
+  if (user === own || !isOfDebian && !image.startsWith('postgres:')) return;
   refuse(
     workload,
-    `the servers run as user ${DEBIAN_USER}, and the image is '${image}'`,
-    `PostgreSQL does not start as a user that its image does not know, and on Alpine its user is ${ALPINE_USER}`,
-    "Write the version of the engine with 'alpine', such as '17-alpine'",
+    `the servers run as user ${user}, and the image is '${image}'`,
+    `PostgreSQL does not start as another user than postgres, which is ${own} there`,
+    isOfDebian
+      ? "Write the version of the engine with 'alpine', such as '17-alpine'"
+      : `Leave securityContext out, or write an image in which postgres is user ${user}`,
   );
 }
 
