@@ -209,6 +209,14 @@ test('Valkey gets or loses its password only if all servers restart at once', ()
   }
 });
 
+test.each([
+  ['an image of another maker', { image: 'example.com/postgres:17-trixie' }, {}],
+  ['failover', { engine: Engine.postgresql({ version: '17', failover: { image: 'example.com/patroni:17' } }) }, undefined],
+])('another user is stopped for PostgreSQL with %s', (_, props, old) => {
+  expect(rowsOf(database(old ?? props), database({ ...props, securityContext: { user: 26, fsGroup: 26 } })))
+    .toContainEqual(expect.stringMatching(/^BREAKS db instead: write runAsUser: 999, or run chown -R 26 \/var\/lib\/postgresql\/data/));
+});
+
 test('the Secret of a side-car is not taken for the passwords of the servers', () => {
   const withAgent = (name: string) => {
     const chart = Testing.chart();

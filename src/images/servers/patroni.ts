@@ -31,5 +31,6 @@ export const PATRONI: Engine = {
   clientPorts,
   oneWriter: true,
   keepsData: true,
+  checksOwner: true,
   shutdown,
 };

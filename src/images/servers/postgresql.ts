@@ -56,6 +56,7 @@ export const POSTGRESQL: Engine = {
   clientPorts: { client: 5432 },
   replicates: /replicat|basebackup|primary_conninfo|standby|repmgr|patroni|stolon|pgpool|pgautofailover|citus/i,
   keepsData: true,
+  checksOwner: true,
   oneWriter: true,
   failsInRecovery: /^exec [^]*\b(?:pg_isready|psql)\b/,
   shutdown: {

@@ -14,14 +14,21 @@ export const fileOwner = ruleFor(['updated'], (change): Consequence | undefined 
   const { old, new: wanted, surroundings: { before, after } } = change;
   // OpenShift chooses the user and the group of a pod.
   if (old.cluster.isOpenShift) return undefined;
-  const olds = storesOf(old, before).filter(({ fate }) => fate === 'kept');
+  const olds = storesOf(old, before).filter(isKept);
   const [details = refusedMode(change)] = storesOf(wanted, after).flatMap((store) => {
     const previous = olds.find(({ engine }) => engine === store.engine);
-    const found = previous && store.fate === 'kept' ? otherUser(change, previous, store) : undefined;
+    const found = previous && isKept(store) ? otherUser(change, previous, store) : undefined;
     return found === undefined ? [] : [found];
   });
   return details && { rule: 'file-owner', headline: 'BREAKS', fails: true, details };
 });
+
+const needsOwner = ({ facts, engine }: Store): boolean =>
+  facts ? facts.privateFolder !== undefined : engine.checksOwner === true;
+
+/** The folders of an image of another maker are not known, so its lasting volume counts. */
+const isKept = (store: Store): boolean =>
+  store.fate === 'kept' || store.fate === 'not known' && !store.facts && store.holders.length > 0 && needsOwner(store);
 
 /** An entry point that starts as root gives the files to the user of the image. With a script, nobody knows. */
 const ownerOf = (set: Subject, { container, facts, start }: Store): number | undefined =>
@@ -31,8 +38,8 @@ function otherUser({ old, new: wanted }: UpdatedSet, from: Store, to: Store): De
   const [owner, user] = [ownerOf(old, from), nonRootUserOf(wanted, to.container)];
   if (owner === undefined || user === undefined || owner === user || mayChangeOwner(wanted, to)) return undefined;
   // With an fsGroup, the kubelet makes the files writable for the new user.
-  if (fsGroupOf(wanted) !== undefined && to.facts?.privateFolder === undefined) return undefined;
-  const [{ path }] = to.folders;
+  if (fsGroupOf(wanted) !== undefined && !needsOwner(to)) return undefined;
+  const path = to.folders.at(0)?.path ?? to.holders[0].mountPath;
   return [
     detail('data', `${to.engine.name} does not start: user ${user} does not own the files in ${path},`
       + ` which user ${owner} wrote`),
