@@ -43,10 +43,6 @@ testEdits('PostgreSQL with failover', subjectOf('patroni', { props: { ...TWO, ..
 });
 
 // Each server has its own rules for the owner of its files.
-testEdits('MySQL', subjectOf('mysql'), database => mergeRows(database, 'securityContext', 'proxyImage'));
-
-testEdits('MariaDB', subjectOf('mariadb'), database => mergeRows(database, 'securityContext'));
-
 testEdits('MongoDB', subjectOf('mongodb'), database => mergeRows(database, 'securityContext'));
 
 testEdits('Valkey with certificates', subjectOf('valkey', { props: ENCRYPTED }), async (database) => {

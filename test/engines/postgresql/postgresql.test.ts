@@ -331,12 +331,6 @@ test('an Alpine image is refused if neither the version nor the user matches it'
   expect(podOf(database({ version: '17' }, { image, securityContext: { user: 70 } })).securityContext.runAsUser).toBe(70);
 });
 
-test('another user than postgres needs another image', () => {
-  const props = { securityContext: { user: 2000 } };
-  expect(() => database({ version: '17' }, props)).toThrow('Leave securityContext out, or write an image in which postgres is user 2000');
-  expect(podOf(database({ version: '17' }, { ...props, image: 'example.com/postgres:17' })).securityContext.runAsUser).toBe(2000);
-});
-
 test.each([['200Mi', '32MB'], ['5Gi', '512MB'], ['100Gi', undefined]])('the maximum size of the write-ahead log fits a claim of %s', (size, expected) => {
   const storage = size.endsWith('Gi') ? Size.gibibytes(Number.parseInt(size, 10)) : Size.mebibytes(Number.parseInt(size, 10));
   const { data } = database({ version: '17' }, { storage }).find(({ kind }) => kind === 'ConfigMap');

@@ -24,6 +24,7 @@ import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
+import { requireSocketUser } from '../shared/socket-user';
 import { values } from '../shared/values';
 
 const IMAGE = officialImage('mariadb');
@@ -111,6 +112,7 @@ export class Mariadb extends SharedEngine {
       example: '11.8',
     });
     refuseUbi(workload, request);
+    requireSocketUser(workload, request.image, 'mariadb', 'mysql');
     const server = addServer(workload, request, {
       name: 'mariadb',
       command: ['bash', `${PINNED}/start.sh`],

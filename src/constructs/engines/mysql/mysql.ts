@@ -27,6 +27,7 @@ import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
+import { requireSocketUser } from '../shared/socket-user';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { values } from '../shared/values';
 
@@ -159,6 +160,7 @@ export class Mysql extends SharedEngine {
       why: 'a tag that names no release moves to the next one, whose data the one before does not read',
       example: '9.7',
     });
+    requireSocketUser(workload, request.image, 'mysql', 'mysql');
     requireGroupSize(workload, request);
     const credentials = credentialsOf(workload, request);
     const server = addServer(workload, request, {

@@ -28,6 +28,7 @@ import { PINNED, pinScripts } from '../shared/pinned-scripts';
 import { requireTag } from '../shared/release';
 import { script } from '../shared/script';
 import { SharedEngine } from '../shared/shared-engine';
+import { requireSocketUser } from '../shared/socket-user';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { literal, values } from '../shared/values';
 
@@ -195,6 +196,7 @@ export class Postgresql extends SharedEngine {
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
     const directories = dataDirectories(requireVersion(workload, this.options.version));
     requireUser(workload, request.image);
+    requireSocketUser(workload, request.image, 'postgres', 'postgres');
     const credentials = credentialsOf(workload, request);
     requireSenders(workload, request.replicas, this.options.parameters?.max_wal_senders ?? MAX_WAL_SENDERS);
     const environment = {
@@ -511,19 +513,14 @@ export function requireVersion(workload: StatefulWorkload, version: string): num
 
 const isAlpine = (image: string): boolean => image.includes('alpine');
 
-/** The scripts log in by peer authentication, so they have to run as the user that the image calls `postgres`. */
+/** The system user depends on the version of the engine. If `image` overrides the image, it may not match. */
 function requireUser(workload: StatefulWorkload, image: string): void {
-  const own = isAlpine(image) ? ALPINE_USER : DEBIAN_USER;
-  const { user = own } = workload.securityContext;
-  const isOfDebian = user === DEBIAN_USER;
-  if (user === own || !isOfDebian && !image.startsWith('postgres:')) return;
+  if (!isAlpine(image) || workload.securityContext.user !== DEBIAN_USER) return;
   refuse(
     workload,
-    `the servers run as user ${user}, and the image is '${image}'`,
-    `PostgreSQL does not start as another user than postgres, which is ${own} there`,
-    isOfDebian
-      ? "Write the version of the engine with 'alpine', such as '17-alpine'"
-      : `Leave securityContext out, or write an image in which postgres is user ${user}`,
+    `the servers run as user ${DEBIAN_USER}, and the image is '${image}'`,
+    `PostgreSQL does not start as a user that its image does not know, and on Alpine its user is ${ALPINE_USER}`,
+    "Write the version of the engine with 'alpine', such as '17-alpine'",
   );
 }
 

@@ -1,0 +1,23 @@
+import { officialImage } from './official-image';
+import { refuse } from '../../refuse';
+import { StatefulWorkload } from '../../stateful-workload';
+
+/**
+ * For an engine whose scripts log in through the socket, where the server asks the system for the name of their user.
+ * Of another image than the official one, the users are not known.
+ *
+ * @param official the name of the official image, such as `mariadb`
+ * @param name the user in that image
+ */
+export function requireSocketUser(workload: StatefulWorkload, image: string, official: string, name: string): void {
+  if (!image.startsWith(`${official}:`)) return;
+  const own = officialImage(image.includes('alpine') ? `${official}:alpine` : official).securityContext.user;
+  const { user = own } = workload.securityContext;
+  if (user === own) return;
+  refuse(
+    workload,
+    `the servers run as user ${user}, and the image is '${image}'`,
+    `they never become ready, because their probes log in as ${name}, which is user ${own} there`,
+    `Leave securityContext out, or write an image in which ${name} is user ${user}`,
+  );
+}

@@ -1,0 +1,24 @@
+/** Goal: servers whose probes log in as a user of the system are not synthesized with one that their image lacks. */
+import { ENGINES } from '.';
+import { engineOf, secretsOf } from './shared/descriptor';
+import { synthesized } from './shared/synthesized';
+
+describe.each(ENGINES.filter(({ name }) => ['postgresql', 'mysql', 'mariadb'].includes(name)))('$name', (descriptor) => {
+  const userOf = (props: object, options?: object) => synthesized({ name: 'db', engine: engineOf(descriptor, options), ...secretsOf(descriptor), replicas: 3, ...props })
+    .find(({ kind }) => kind === 'StatefulSet').spec.template.spec.securityContext.runAsUser;
+  const securityContext = { user: 2000 };
+
+  test('another user is refused in the official image', () => {
+    expect(() => userOf({ securityContext })).toThrow(/Leave securityContext out, or write an image in which \w+ is user 2000/);
+  });
+
+  test('the user of the image, and any user in another image, are accepted', () => {
+    expect([userOf({ securityContext: { user: 999 } }), userOf({ securityContext, image: 'example.com/db:1' })]).toEqual([999, 2000]);
+  });
+
+  if (descriptor.name === 'postgresql') return;
+
+  test('asynchronous servers log in with a password, and take any user', () => {
+    expect(userOf({ securityContext }, { asynchronous: true })).toBe(2000);
+  });
+});
