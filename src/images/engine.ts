@@ -86,8 +86,11 @@ interface Data {
    * elsewhere: only the author of the manifest knows whether those have data to keep.
    */
   readonly keepsData?: true;
-  /** In any image, the server refuses a data folder of another user (PostgreSQL's miscinit.c: checkDataDir). */
-  readonly checksOwner?: true;
+  /**
+   * In any image, the server does not start on the files of another user, even if it may write to them. PostgreSQL
+   * checks its folder (miscinit.c: checkDataDir), and Galera opens its cache with O_NOATIME (gu_fdesc.cpp).
+   */
+  readonly needsOwner?: Condition;
   /** Settings by which the author of the manifest shows that such a program has data to keep. */
   readonly keepsDataIf?: Fact & Condition;
   /** Matches members of such a database that hold no data, such as nodes that only route requests. */

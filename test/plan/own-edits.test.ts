@@ -217,6 +217,12 @@ test.each([
     .toContainEqual(expect.stringMatching(/^BREAKS db instead: write runAsUser: 999, or run chown -R 26 \/var\/lib\/postgresql\/data/));
 });
 
+test('another user is stopped for MariaDB with Galera, and not without', () => {
+  const mariadb = (asynchronous: boolean, user: number) =>
+    database({ engine: Engine.mariadb({ version: '11.8', asynchronous }), image: 'example.com/mariadb:11.8', securityContext: { user, fsGroup: user } });
+  expect([false, true].map((asynchronous) => passes(mariadb(asynchronous, 999), mariadb(asynchronous, 2000)))).toEqual([false, true]);
+});
+
 test('the Secret of a side-car is not taken for the passwords of the servers', () => {
   const withAgent = (name: string) => {
     const chart = Testing.chart();

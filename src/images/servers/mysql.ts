@@ -140,6 +140,7 @@ export const MYSQL: Engine = {
 
 export const MARIADB: Engine = {
   name: 'mariadb',
+  needsOwner: { if: /wsrep[_-](?:provider|cluster[_-]address)/ },
   imageNames: ['mariadb'],
   ...SINGLE_PRIMARY,
   failsInRecovery: /^tcp |^exec [^]*(?:\b(?:mysqladmin|mysql|mariadb-admin|mariadb)\s|\bhealthcheck\.sh\b)/,
@@ -176,6 +177,7 @@ export const MARIADB: Engine = {
 
 export const GALERA: Engine = {
   name: 'galera',
+  needsOwner: ALWAYS,
   imageNames: ['mysql-galera', 'percona-xtradb-cluster'],
   ...INNODB,
   quorum: ALWAYS,

@@ -1,6 +1,7 @@
 import { POSTGRESQL } from './postgresql';
 import { READY_PEERS } from '../../cluster/problem';
 import type { Engine } from '../engine';
+import { ALWAYS } from '../fact';
 
 const { clientPorts, shutdown } = POSTGRESQL;
 
@@ -31,6 +32,6 @@ export const PATRONI: Engine = {
   clientPorts,
   oneWriter: true,
   keepsData: true,
-  checksOwner: true,
+  needsOwner: ALWAYS,
   shutdown,
 };

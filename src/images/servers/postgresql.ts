@@ -1,5 +1,6 @@
 import { bitnami, passwordOfBitnami } from './bitnami';
 import type { Engine } from '../engine';
+import { ALWAYS } from '../fact';
 import type { ImageFacts } from '../image';
 
 const MOVED_BY = ['-D', 'data_directory', 'PGDATA'];
@@ -56,7 +57,7 @@ export const POSTGRESQL: Engine = {
   clientPorts: { client: 5432 },
   replicates: /replicat|basebackup|primary_conninfo|standby|repmgr|patroni|stolon|pgpool|pgautofailover|citus/i,
   keepsData: true,
-  checksOwner: true,
+  needsOwner: ALWAYS,
   oneWriter: true,
   failsInRecovery: /^exec [^]*\b(?:pg_isready|psql)\b/,
   shutdown: {

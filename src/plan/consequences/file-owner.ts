@@ -1,6 +1,7 @@
 /** A known server that gets another user than the one who wrote its files. */
 import { detail, ruleFor } from './rule';
 import { userOf } from '../../images/data-folders';
+import { holds } from '../../images/fact';
 import { asJson } from '../../manifest/objects';
 import { type Store, storesOf } from '../../prove/rules/data-fate';
 import { fsGroupOf, nonRootUserOf } from '../../prove/rules/data-mounts';
@@ -23,12 +24,12 @@ export const fileOwner = ruleFor(['updated'], (change): Consequence | undefined 
   return details && { rule: 'file-owner', headline: 'BREAKS', fails: true, details };
 });
 
-const needsOwner = ({ facts, engine }: Store): boolean =>
-  facts ? facts.privateFolder !== undefined : engine.checksOwner === true;
+const needsOwner = ({ engine, settings }: Store): boolean =>
+  engine.needsOwner !== undefined && holds(engine.needsOwner, settings.everything);
 
-/** The folders of an image of another maker are not known, so its lasting volume counts. */
+/** If the folders of such a server are not known, as in an image of another maker, its lasting volume counts. */
 const isKept = (store: Store): boolean =>
-  store.fate === 'kept' || store.fate === 'not known' && !store.facts && store.holders.length > 0 && needsOwner(store);
+  store.fate === 'kept' || store.fate === 'not known' && store.holders.length > 0 && needsOwner(store);
 
 /** An entry point that starts as root gives the files to the user of the image. With a script, nobody knows. */
 const ownerOf = (set: Subject, { container, facts, start }: Store): number | undefined =>
