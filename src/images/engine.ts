@@ -88,7 +88,8 @@ interface Data {
   readonly keepsData?: true;
   /**
    * In any image, the server does not start on the files of another user, even if it may write to them. PostgreSQL
-   * checks its folder (miscinit.c: checkDataDir), and Galera opens its cache with O_NOATIME (gu_fdesc.cpp).
+   * checks its folder (miscinit.c: checkDataDir), and Galera and WiredTiger open files with O_NOATIME (gu_fdesc.cpp,
+   * os_fs.c).
    */
   readonly needsOwner?: Condition;
   /** Settings by which the author of the manifest shows that such a program has data to keep. */

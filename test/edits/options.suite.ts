@@ -42,9 +42,6 @@ testEdits('PostgreSQL with failover', subjectOf('patroni', { props: { ...TWO, ..
   await change(database, { props, options: { failover: { image: 'b/patroni:17' } } }, 'rolls', 'failover changed');
 });
 
-// Each server has its own rules for the owner of its files.
-testEdits('MongoDB', subjectOf('mongodb'), database => mergeRows(database, 'securityContext'));
-
 testEdits('Valkey with certificates', subjectOf('valkey', { props: ENCRYPTED }), async (database) => {
   await mergeRows(database, 'securityContext');
   await mergeRows(database, 'configurationLines');

@@ -1,9 +1,10 @@
 /** Goal: an edit that `plan` stops does the harm that it names, a revert loses nothing, and the remedy works. */
-import { EditedDatabase, Program, setIn } from './edited-database';
+import { EditedDatabase, Program, setIn, Subject } from './edited-database';
 import { change, mergeRows, testEdits } from './merges';
 import { subjectOf, valkeyShell } from './subjects';
 import { Credentials } from '../../src';
 import { secretsOf } from '../disasters/database';
+import { engineOf } from '../engines/shared/descriptor';
 
 const POSTGRESQL = subjectOf('postgresql', { props: { replicas: 2 } });
 const ACCOUNTS = '`accounts`';
@@ -28,18 +29,28 @@ testEdits('PostgreSQL gets other Secrets', POSTGRESQL, async (database) => {
   await change(database, { props: { credentialsSecretName: undefined, credentials: Credentials.generated() } }, ACCOUNTS, 'credentials changed');
 });
 
-const OTHER = 'example.com/postgres:17-trixie';
-const imageOf = (name: string) => ({ ...POSTGRESQL.target.imageOf(name), ...name === OTHER && { users: { postgres: 2000 } } });
+/** @param user if the probes log in as this user, which then needs an image of its own */
+function testOtherUser(title: string, subject: Subject, folder: string, user?: string): void {
+  const { descriptor, target } = subject;
+  const own = engineOf(descriptor).image;
+  const image = user ? `example.com/${own}` : own;
+  const imageOf = (name: string) => user && name === image ? { ...target.imageOf(own), users: { [user]: 2000 } } : target.imageOf(name);
 
-testEdits('PostgreSQL gets an image with another user', { ...POSTGRESQL, target: { ...POSTGRESQL.target, imageOf } }, async (database) => {
-  const objects = database.synthesize({ props: { image: OTHER, securityContext: { user: 2000, group: 2000, fsGroup: 2000 } } });
-  await database.harms(objects, { event: 'another user, and reverted', answer: '`file-owner`' });
+  testEdits(`${title} gets another user`, { ...subject, target: { ...target, imageOf } }, async (database) => {
+    const objects = database.synthesize({ props: { image, securityContext: { user: 2000, group: 2000, fsGroup: 2000 } } });
+    await database.harms(objects, { event: 'another user, and reverted', answer: '`file-owner`', cells: user ? [] : ['securityContext added'] });
 
-  const { initContainers, containers: [{ volumeMounts }] } = setIn(objects).spec.template.spec;
-  const command = ['chown', '-R', '2000', '/var/lib/postgresql/data/pgdata'];
-  initContainers.unshift({ name: 'owner', image: OTHER, command, volumeMounts, securityContext: { runAsUser: 0, runAsNonRoot: false } });
-  await database.edit(objects, { event: 'another user, with chown', answer: 'rolls' });
-});
+    const { spec } = setIn(objects).spec.template;
+    const [{ volumeMounts }] = spec.containers;
+    const chown = { name: 'owner', image, command: ['chown', '-R', '2000', folder], volumeMounts, securityContext: { runAsUser: 0, runAsNonRoot: false } };
+    spec.initContainers = [chown, ...spec.initContainers ?? []];
+    await database.edit(objects, { event: 'another user, with chown', answer: 'rolls' });
+  });
+}
+
+testOtherUser('PostgreSQL', POSTGRESQL, '/var/lib/postgresql/data', 'postgres');
+testOtherUser('MariaDB', subjectOf('mariadb'), '/var/lib/mysql', 'mysql');
+testOtherUser('MongoDB', subjectOf('mongodb'), '/data/db');
 
 testEdits('PostgreSQL gets other names and logins', POSTGRESQL, async (database) => {
   const { cluster } = database;

@@ -66,6 +66,7 @@ test.each<[string, string, Edit[], boolean]>([
   ['another user with an fsGroup', MYSQL, [as('runAsUser: 1000, fsGroup: 1000')], false],
   ['another user after chown', MYSQL, [as('runAsUser: 1000'), CHOWN], false],
   ['another user of PostgreSQL, which has to own its folder', POSTGRES, [as('runAsUser: 1000, fsGroup: 1000')], true],
+  ['another user of MongoDB, which has to own its files', server('mongo:8.0.4', '/data/db'), [as('runAsUser: 1000, fsGroup: 1000')], true],
   ['an fsGroup without the entry point', edited(POSTGRES, [inContainer('command: [postgres]')]), [as('fsGroup: 999')], true],
 ])('file-owner: %s', (_, old, edits, breaks) => {
   expect(setPlanOf(old, edited(old, edits)).consequences.some(({ rule }) => rule === 'file-owner')).toBe(breaks);

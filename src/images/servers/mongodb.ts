@@ -1,5 +1,6 @@
 import { bitnami } from './bitnami';
 import type { Engine } from '../engine';
+import { ALWAYS } from '../fact';
 import type { DataFolder, VersionFacts } from '../image';
 
 const MOVED_BY = ['--dbpath', 'storage.dbPath'];
@@ -29,6 +30,7 @@ const MONGOD: Pick<VersionFacts, 'configuredBy' | 'writes'> = {
 
 export const MONGODB: Engine = {
   name: 'mongodb',
+  needsOwner: ALWAYS,
   imageNames: ['mongo', 'mongodb', 'mongodb-community-server', 'percona-server-mongodb'],
   programs: ['mongod'],
   quorum: { if: /--replSet\b|^MONGODB_REPLICA_SET_NAME=./m },
