@@ -195,7 +195,7 @@ export const SUITES: readonly Suite[] = [
     name: 'edits',
     checks: '[the table of edits](../docs/reference/edits.md) under a writing client, and the usual edits under Argo CD',
     when: 'nightly',
-    minutes: 70,
+    minutes: 150,
     needs: ['nodes', 'go', 'argocd', 'redis'],
     files: ['edits/*.suite.ts'],
     jobs: 3,

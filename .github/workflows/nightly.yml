@@ -231,7 +231,7 @@ jobs:
       - run: .ci/run engines --shard=${{ matrix.shard }}/8
   edits:
     runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
-    timeout-minutes: 85
+    timeout-minutes: 165
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

@@ -63,7 +63,7 @@ function linesOf(name: string, runs: readonly Run[], source: typeof answersOf): 
     const titles = own.length <= ENGINES.length / 2 ? own.map(({ title }) => title).join(', ') : groups.length > 1 ? 'others' : 'all';
     const hasRun = (column: string) => runs.some(({ server, cells, error }) =>
       error === undefined && cells?.includes(`${name} ${column}`) && own.some(({ title }) => server.startsWith(title)));
-    return line(titles, ...answers.split(',').map((answer, index) => hasRun(COLUMNS[index]) ? `**${answer}**` : answer));
+    return line(titles, ...answers.split(',').map((answer, index) => answer !== '-' && hasRun(COLUMNS[index]) ? `**${answer}**` : answer));
   });
 }
 
