@@ -4,13 +4,17 @@
 . "$(dirname "$0")/library.sh"
 #include member.sh
 
-# Prints EPOCH PRIMARY FLAGS from the Sentinel of each other server, highest epoch first.
+# Prints EPOCH PRIMARY FLAGS from the Sentinel of each other server and of each argument, highest epoch first. The flag
+# `silent` is added if the primary has not answered that Sentinel in the last two seconds.
 sentinel_views() {
-  for each in $(other_hosts); do
+  for each in "$@" $(other_hosts); do
     send_command "$each" 26379 sentinel master "$primary_name" | awk '
       NR % 2 { name = $0; next }
       { values[name] = $0 }
-      END { print values["config-epoch"], values["ip"], values["flags"] }'
+      END {
+        is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
+        print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
+      }'
   done | grep " $DATABASE-[0-9]*\.$SERVICE " | sort -rn
 }
 newest_primary() { head -n 1 | cut -d ' ' -f 2; }
@@ -28,17 +32,17 @@ log_once() {
 }
 
 # For a former primary: resumes as the primary, or follows its successor. A failover may be under way before other
-# Sentinels see it, so they have to report a healthy primary three times in a row.
+# Sentinels see it, so a majority has to reach this server three times in a row. A Sentinel that still calls the address
+# of the last pod reports no fault for five seconds, and then replaces the primary.
 rejoin() {
   healthy_rounds=0
   until [ "$healthy_rounds" = 3 ]; do
     pause
-    known=$(sentinel_views)
+    known=$(sentinel_views 127.0.0.1)
     primary=$(echo "$known" | newest_primary)
     if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
     healthy_rounds=$((healthy_rounds + 1))
-    # This server counts towards the majority, too.
-    if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -lt "$((replicas / 2))" ]; then healthy_rounds=0; fi
+    if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
   done
   if [ "$primary" = "$me" ]; then set -- no one; else set -- "$primary" 6379; fi
   until [ "$(send_command 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
