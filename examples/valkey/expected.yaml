@@ -340,11 +340,14 @@ data:
     }
 
     sentinel_views() {
-      for each in $(other_hosts); do
+      for each in "$@" $(other_hosts); do
         send_command "$each" 26379 sentinel master "$primary_name" | awk '
           NR % 2 { name = $0; next }
           { values[name] = $0 }
-          END { print values["config-epoch"], values["ip"], values["flags"] }'
+          END {
+            is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
+            print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
+          }'
       done | grep " $DATABASE-[0-9]*\.$SERVICE " | sort -rn
     }
     newest_primary() { head -n 1 | cut -d ' ' -f 2; }
@@ -365,11 +368,11 @@ data:
       healthy_rounds=0
       until [ "$healthy_rounds" = 3 ]; do
         pause
-        known=$(sentinel_views)
+        known=$(sentinel_views 127.0.0.1)
         primary=$(echo "$known" | newest_primary)
         if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
         healthy_rounds=$((healthy_rounds + 1))
-        if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -lt "$((replicas / 2))" ]; then healthy_rounds=0; fi
+        if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
       done
       if [ "$primary" = "$me" ]; then set -- no one; else set -- "$primary" 6379; fi
       until [ "$(send_command 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
@@ -479,7 +482,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 778ff4c9cd
+    cdk8s-stateful/start: 7858d4dbf8
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -495,7 +498,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: b5061264869e1a62af6cb427c7e896d0e7a6f48196890f8b014dc26a2c482a13
+        cdk8s-stateful/scripts: f0396c8b2fe3b630bb90dc006cd97a23119568881be94ca052326e19e658b633
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
