@@ -43,22 +43,28 @@ if [ "$replicas" = 1 ] && [ "${primary:-$me}" != "$me" ]; then
   until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
   if [ "$role" = role:master ]; then primary=$me; fi
 fi
+primary=${primary:-$(cat "$DATA/primary")}
 {
   listen_settings 26379
   printf '%s\n' 'dir /tmp' "sentinel sentinel-pass $(quote "$password")" 'sentinel resolve-hostnames yes' \
     'sentinel announce-hostnames yes' "sentinel announce-ip $me"
   setting() { printf 'sentinel %s %s %s\n' "$1" "$primary_name" "$2"; }
-  setting monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))"
+  setting monitor "$primary 6379 $((replicas / 2 + 1))"
   setting auth-pass "$(quote "$password")"
   setting down-after-milliseconds 5000
   setting failover-timeout 30000
   setting parallel-syncs "$replicas"
   acl_rules | sed 's/^/user /'
   saved_users "$file"
+  # While names do not resolve, Sentinel saves the primary in place of each replica, and then refuses its own file
+  # (sentinel.c: rewriteConfigSentinelOption). All other servers are replicas.
+  if grep -q '^sentinel known-replica ' "$file"; then
+    for each in "$me" $(other_hosts); do [ "$each" = "$primary" ] || setting known-replica "$each 6379"; done
+  fi
   # Keep the state of Sentinel, except for servers that were scaled away.
   awk -v replicas="$replicas" '
     /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
-    /^sentinel known-(replica|sentinel) / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
+    /^sentinel known-sentinel / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
   ' "$file"
 } | save "$file"
 watch_accounts true apply_accounts &
