@@ -241,21 +241,25 @@ data:
       until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
       if [ "$role" = role:master ]; then primary=$me; fi
     fi
+    primary=${primary:-$(cat "$DATA/primary")}
     {
       listen_settings 26379
       printf '%s\n' 'dir /tmp' "sentinel sentinel-pass $(quote "$password")" 'sentinel resolve-hostnames yes' \
         'sentinel announce-hostnames yes' "sentinel announce-ip $me"
       setting() { printf 'sentinel %s %s %s\n' "$1" "$primary_name" "$2"; }
-      setting monitor "${primary:-$(cat "$DATA/primary")} 6379 $((replicas / 2 + 1))"
+      setting monitor "$primary 6379 $((replicas / 2 + 1))"
       setting auth-pass "$(quote "$password")"
       setting down-after-milliseconds 5000
       setting failover-timeout 30000
       setting parallel-syncs "$replicas"
       acl_rules | sed 's/^/user /'
       saved_users "$file"
+      if grep -q '^sentinel known-replica ' "$file"; then
+        for each in "$me" $(other_hosts); do [ "$each" = "$primary" ] || setting known-replica "$each 6379"; done
+      fi
       awk -v replicas="$replicas" '
         /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
-        /^sentinel known-(replica|sentinel) / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
+        /^sentinel known-sentinel / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
       ' "$file"
     } | save "$file"
     watch_accounts true apply_accounts &
@@ -482,7 +486,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 7858d4dbf8
+    cdk8s-stateful/start: 5f65d8898
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -498,7 +502,7 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: f0396c8b2fe3b630bb90dc006cd97a23119568881be94ca052326e19e658b633
+        cdk8s-stateful/scripts: cfb7005b70d8976d6daa173e9ecd9253c61e9361aa6705e9d0b3820c8174d0f3
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

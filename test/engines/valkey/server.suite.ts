@@ -316,6 +316,24 @@ describe('with DNS that caches old addresses', () => {
     await trial.cluster.settled('sessions');
   });
 
+  test('a primary whose pod is replaced at once does not reopen beside its successor', async () => {
+    const former = await primary();
+    await trial.survives('a primary that is replaced at once', async () => {
+      await trial.cluster.delete(former, 0);
+      await trial.cluster.settled('sessions');
+    });
+    expect(trial.cluster.pod(former).log('valkey').includes('PRIMARY MODE enabled')).toBe(await primary() === former);
+  });
+
+  test('a Sentinel starts although it has saved the primary in place of each replica', async () => {
+    const pod = trial.cluster.pod('sessions-0');
+    const damage = `s/^\\(sentinel known-replica sessions\\) [^ ]*/\\1 ${await primary()}.sessions-headless/`;
+    pod.container('sentinel').signalAll('SIGSTOP');
+    await trial.ask(0, `sed -i '${damage}' /data/sentinel.conf && grep known-replica /data/sentinel.conf | uniq -d | grep .`);
+    await trial.kill(pod.name, 'sentinel');
+    expect((await ask(pod.name, '-p 26379 sentinel replicas sessions')).match(/^sessions-\d.*:6379$/gm)).toHaveLength(2);
+  });
+
   test('from three servers to one, a primary that leaves hands over to the one that stays', async () => {
     while (await primary() === 'sessions-0') {
       await trial.cluster.delete('sessions-0');
