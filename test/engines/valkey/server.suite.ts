@@ -281,7 +281,7 @@ describe('with DNS that caches old addresses', () => {
   beforeAll(async () => {
     await trial.end();
     const resources = { cpu: { limit: kplus.Cpu.millis(250) } };
-    trial = new Trial({ ...SUBJECT, synthesize: replicas => synthesize(replicas, { databases: [] }, { resources }) });
+    trial = new Trial({ ...SUBJECT, synthesize: replicas => synthesize(replicas, {}, { resources }) });
     await trial.bootstrap();
   });
 
