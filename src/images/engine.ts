@@ -86,16 +86,16 @@ interface Data {
    * elsewhere: only the author of the manifest knows whether those have data to keep.
    */
   readonly keepsData?: true;
+  /** Settings by which the author of the manifest shows that such a program has data to keep. */
+  readonly keepsDataIf?: Fact & Condition;
+  /** Matches members of such a database that hold no data, such as nodes that only route requests. */
+  readonly withoutData?: RegExp;
   /**
    * In any image, the server does not start on the files of another user, even if it may write to them. PostgreSQL
    * checks its folder (miscinit.c: checkDataDir), and Galera and WiredTiger open files with O_NOATIME (gu_fdesc.cpp,
    * os_fs.c).
    */
   readonly needsOwner?: Condition;
-  /** Settings by which the author of the manifest shows that such a program has data to keep. */
-  readonly keepsDataIf?: Fact & Condition;
-  /** Matches members of such a database that hold no data, such as nodes that only route requests. */
-  readonly withoutData?: RegExp;
   readonly upgrades?: UpgradeRule;
   /** Indexes are in the order of the image's C library. `unless` matches settings that choose another order. */
   readonly sortsByCLibrary?: Fact & { readonly why: string; readonly mend: string; readonly unless: RegExp };

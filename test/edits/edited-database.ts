@@ -121,8 +121,12 @@ export class EditedDatabase {
       const last = this.cluster.pod(staying.at(-1)!);
       await this.apply(objects);
       if (this.isEncrypted !== wasEncrypted) this.record();
-      if (answer === 'next restart') await this.settled().then(() => expect(runs()).toEqual(before));
-      else if (steps && !this.subject.isReadyAlone) await this.getsStuck(last);
+      if (answer === 'next restart') {
+        await this.settled();
+        expect(runs()).toEqual(before);
+      } else if (steps && !this.subject.isReadyAlone) {
+        await this.getsStuck(last);
+      }
       if (steps) await this.cluster.type(`set -e\n${steps}`);
       await this.settled();
       expect(runs().map(run => !before.includes(run))).toEqual(staying.map(() => answer !== 'live'));

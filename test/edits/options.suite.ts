@@ -15,7 +15,7 @@ function useRenewed(database: EditedDatabase): Promise<void> {
 
 const watched = subjectOf('postgresql', { props: { ...TWO, ...ENCRYPTED, metrics: true }, options: { version: '17.10-trixie' } });
 
-testEdits('PostgreSQL with certificates and metrics', watched, async (database) => {
+testEdits('PostgreSQL with certificates and metrics', { ...watched, target: { ...watched.target, server: 'PostgreSQL 17.10' } }, async (database) => {
   const { cluster, site } = database;
   const files = ['', 'a-', 'b-'].flatMap(prefix => Object.entries(site.certificate).map(([file, text]) => [prefix + file, text]));
   cluster.setSecret('certificate', Object.fromEntries(files));
