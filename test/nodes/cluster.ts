@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { rmSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Claims, claimsOf } from './claims';
@@ -244,7 +244,9 @@ export class Cluster {
     const { bavail, blocks, bsize } = statfsSync(this.claim(name));
     // No server looks into this folder.
     const file = join(this.claim(name), 'lost+found', 'ballast');
-    execFileSync('fallocate', ['--length', String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize), file]);
+    const { status, stderr } = spawnSync('fallocate', ['--length', String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize), file]);
+    // A server may have taken the rest in the meantime. The file then has all that was left.
+    if (status !== 0 && statfsSync(this.claim(name)).bavail > free * blocks) throw new Error(`cannot fill ${name}: ${stderr}`);
     return () => rmSync(file);
   }
 
