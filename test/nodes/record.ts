@@ -65,7 +65,9 @@ export async function recorded(
   try {
     await run((more) => { facts = { ...facts, ...more }; });
   } catch (error) {
-    facts.error = String(error).split('\n').find(line => /\w/.test(line.replace('Error:', '')))?.replace(/\u001b\[\d+m/g, '').slice(0, 200) ?? 'failed';
+    const first = String(error).split('\n').find(line => /\w/.test(line.replace('Error:', ''))) ?? 'failed';
+    // Without colours, and without the folders of this machine.
+    facts.error = first.replace(/\u001b\[\d+m|(?<= )\/\S*\//g, '').slice(0, 200);
     throw error;
   } finally {
     const line: Run = {
