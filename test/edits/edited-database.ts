@@ -117,7 +117,7 @@ export class EditedDatabase {
       const before = runs();
       await this.recording.moreWrites(2);
       const [earlier, since, wasEncrypted] = [this.recording, this.recording.calls.slice(-5)[0].end, this.isEncrypted];
-      const steps = this.stepsFor(objects);
+      const steps = answer === 'live' || answer === 'rolls' ? undefined : this.stepsFor(objects);
       const last = this.cluster.pod(staying.at(-1)!);
       await this.apply(objects);
       if (this.isEncrypted !== wasEncrypted) this.record();

@@ -1,7 +1,7 @@
 /** The merges that make the cells of the table. Cells with the same answer share one. */
 import { Edit, EditedDatabase, Program, Subject, withDatabase } from './edited-database';
 import { answersOn, COLUMNS } from './page';
-import { OPTIONS, PROPERTIES, Row } from './rows';
+import { OPTIONS, PROPERTIES, Row, rowOf } from './rows';
 import { engineOf } from '../engines/shared/descriptor';
 
 /** Other suites have these rows. */
@@ -12,7 +12,7 @@ interface Entry { readonly name: string; readonly row: Row; readonly answers: re
 export interface Merge extends Edit { readonly program: Program }
 
 const entryOf = ({ descriptor }: Subject, name: string): Entry =>
-  ({ name, row: { ...PROPERTIES, ...OPTIONS[descriptor.name]![1] }[name as 'name'], answers: answersOn(descriptor, name) });
+  ({ name, row: rowOf(descriptor, name), answers: answersOn(descriptor, name) });
 
 /** With the first or the second value of each row. */
 function programOf({ descriptor, base }: Subject, entries: readonly Entry[], index: 0 | 1): Program {

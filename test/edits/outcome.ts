@@ -1,6 +1,6 @@
 /** The answer of synthesis and `plan` to one edit, in the words of the page. */
 import { Chart, Size, Testing } from 'cdk8s';
-import { OPTIONS, PROPERTIES, Row } from './rows';
+import { PROPERTIES, Row, rowOf } from './rows';
 import { StatefulDatabase } from '../../src';
 import { Descriptor, engineOf, secretsOf } from '../engines/shared/descriptor';
 import { planOf } from '../plan/manifests';
@@ -40,8 +40,7 @@ export function outcome(old: string | undefined, written: string | undefined): s
 
 /** The old and the new manifests when the property is added, changed and removed. */
 export function versionsOf(engine: Descriptor, name: string): [string | undefined, string | undefined][] {
-  const isOption = !(name in PROPERTIES);
-  const edited = { engine, name, isOption, row: isOption ? OPTIONS[engine.name]![1][name] : PROPERTIES[name as 'name'] };
+  const edited = { engine, name, isOption: !(name in PROPERTIES), row: rowOf(engine, name) };
   const { values, isRequired } = edited.row;
   const [without, first, second] = [isRequired ? undefined : manifests(edited, undefined), ...values.map((value) => manifests(edited, value))];
   return [[without, first], [first, second], [first, without]];

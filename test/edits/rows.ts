@@ -128,3 +128,6 @@ export const OPTIONS: { readonly [Name in Descriptor['name']]?: readonly [type: 
   elasticsearch: ['SearchOptions', { version: version('9.2.2', '9.2.3'), ...search }],
   opensearch: ['SearchOptions', { version: version('3.3.0', '3.4.0'), ...search }],
 };
+
+/** The row of a property, or of an option of the engine. */
+export const rowOf = (engine: Descriptor, name: string): Row => PROPERTIES[name as keyof typeof PROPERTIES] ?? OPTIONS[engine.name]![1][name];

@@ -1,7 +1,7 @@
 /** Goal: an edit that `plan` stops does the harm that it names, a revert loses nothing, and the remedy works. */
 import { EditedDatabase, Program, setIn, Subject } from './edited-database';
 import { change, mergeRows, testEdits } from './merges';
-import { subjectOf, valkeyShell } from './subjects';
+import { psql, subjectOf, valkeyShell } from './subjects';
 import { Credentials } from '../../src';
 import { secretsOf } from '../disasters/database';
 import { engineOf } from '../engines/shared/descriptor';
@@ -12,8 +12,7 @@ const ACCOUNTS = '`accounts`';
 const harms = (database: EditedDatabase, program: Program, answer: string, cell: string, harm?: () => Promise<unknown>): Promise<void> =>
   database.harms(database.synthesize(program), { event: `${cell}, and reverted`, answer, cells: [cell] }, harm);
 
-const countElements = (name: string): string =>
-  `psql -XAt -h /var/run/postgresql -U postgres -d ${name} -c "SELECT count(*) FROM pg_tables WHERE tablename = 'elements'"`;
+const countElements = (name: string): string => psql("SELECT count(*) FROM pg_tables WHERE tablename = 'elements'", name);
 
 testEdits('PostgreSQL gets other Secrets', POSTGRESQL, async (database) => {
   const { cluster, subject: { target } } = database;

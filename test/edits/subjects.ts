@@ -27,7 +27,7 @@ export interface Scaling {
 const mongosh = (script: string): string => `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" -u root -p "$PASSWORD" --eval '${script}'`;
 export const valkeyShell = (script: string): string => `sh -c '. /pinned-scripts/library.sh; ${script}'`;
 const MEMBERS = 'performance_schema.replication_group_members';
-const psql = (sql: string): string => `psql -XAt -h /var/run/postgresql -U postgres -c "${sql}"`;
+export const psql = (sql: string, database = 'postgres'): string => `psql -XAt -h /var/run/postgresql -U postgres -d ${database} -c "${sql}"`;
 
 /** The synchronous standby becomes the last but one: Patroni replaces it when it stops. */
 async function leadPatroni(database: EditedDatabase, last: number): Promise<void> {

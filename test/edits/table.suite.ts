@@ -2,7 +2,7 @@
 import { Size } from 'cdk8s';
 import { EditedDatabase, Subject } from './edited-database';
 import { plainMergesOf } from './merges';
-import { SUBJECTS } from './subjects';
+import { psql, SUBJECTS } from './subjects';
 
 /** 18.6 cannot upgrade the data of 17.12: see engines/postgresql/images.ts. */
 const upgradable = (subject: Subject): Subject =>
@@ -43,7 +43,7 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
   test('under Argo CD, one commit upgrades to the next release', async () => {
     const upgraded = database.synthesize({ options: { version: '18', upgradeFrom: { version: '17' } }, props });
     await database.edit(upgraded, { event: 'Argo CD: 17 to 18', answer: 'rolls', cells: ['upgradeFrom added'] });
-    const version = 'psql -XAt -h /var/run/postgresql -U postgres -c "SHOW server_version"';
+    const version = psql('SHOW server_version');
     for (const ordinal of [0, 1]) expect(await database.ask(ordinal, version)).toMatch(/^18\./);
   });
 
