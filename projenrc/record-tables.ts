@@ -2,6 +2,7 @@ import { existsSync, readdirSync } from 'fs';
 import { join } from 'path';
 import { read, ROOT } from './files';
 import type { Files } from './generators';
+import { digestOf } from '../test/disasters/manifests';
 import { appliesTo, DISASTERS } from '../test/disasters/suite';
 import type { Target } from '../test/disasters/target';
 import { recordedRuns, type Run } from '../test/nodes/record';
@@ -19,13 +20,18 @@ const table = (head: readonly string[], rows: readonly (readonly (string | numbe
 const distinct = (values: readonly string[]): string[] => [...new Set(values)];
 const sum = (runs: readonly Run[], key: 'calls' | 'answered' | 'lost'): number => runs.reduce((total, run) => total + (run[key] ?? 0), 0);
 
-/** How many runs passed, and the pause in the latest of them. */
-export function cellOf(runs: readonly Run[]): string {
+/**
+ * How many runs passed, and the pause in the latest of them.
+ *
+ * @param digest of the present manifests
+ */
+export function cellOf(runs: readonly Run[], digest?: string): string {
   if (runs.length === 0) return NOT_RUN;
   const passed = runs.filter(({ error }) => error === undefined);
   const count = `${passed.length} of ${runs.length}`;
   const { pause, isByHand } = passed.at(-1) ?? {};
-  const facts = [...pause === undefined ? [] : [`${pause.toFixed(0)} s`], ...isByHand ? ['by hand'] : []];
+  const isOutdated = digest !== undefined && passed.length > 0 && !passed.some(({ manifests }) => manifests === digest);
+  const facts = [pause !== undefined && `${pause.toFixed(0)} s`, isByHand && 'by hand', isOutdated && 'outdated'].filter(Boolean);
   return [passed.length < runs.length ? `**${count}**` : count, ...facts].join(', ');
 }
 
@@ -40,8 +46,9 @@ function tablesOf(runs: readonly Run[]): { readonly [name: string]: string } {
   const events = (name: Run['table']): string[] => distinct(of(name).map(({ event }) => event));
   const servers = (name: Run['table']): string[] => distinct(of(name).map(({ server }) => server)).sort();
   const [tried, untried] = [true, false].map(hasRun => targets().filter(({ server }) => of('disasters', server).length > 0 === hasRun));
+  const digests = tried.map(target => digestOf(target));
   const disasters = table(['disaster', ...tried.map(({ server }) => server)], tried.length === 0 ? [] : DISASTERS.map(disaster =>
-    [disaster.name, ...tried.map(target => appliesTo(target, disaster) ? cellOf(of('disasters', target.server, disaster.name)) : '')]));
+    [disaster.name, ...tried.map((target, at) => appliesTo(target, disaster) ? cellOf(of('disasters', target.server, disaster.name), digests[at]) : '')]));
   const illegal = (some: readonly Run[], key: 'swaps' | 'reads'): number => some.filter(run => run[key] === 'Illegal').length;
   // The runs of `anomalies` are meant to lose writes.
   const judged = runs.filter(run => run.table !== 'anomalies');

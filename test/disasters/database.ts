@@ -1,9 +1,8 @@
-import { Chart, Size, Testing } from 'cdk8s';
-import { Client, CLIENT, CLIENT_LABELS, ClientConfig, clientImage, Recording } from './client';
+import { Client, CLIENT, ClientConfig, clientImage, Recording } from './client';
 import { Call, checkRegisters, checkSet, Judgement, WORKERS_OF_SERVICE } from './history';
+import { manifestsOf } from './manifests';
 import { SET, Target } from './target';
 import * as present from '../../src';
-import * as kplus from '../../src/constructs/kplus';
 import { withRenewal } from '../engines/shared/authority';
 import { ask } from '../engines/shared/drill';
 import { claimsOf } from '../nodes/claims';
@@ -14,7 +13,6 @@ import { pause } from '../nodes/processes';
 export const PODS = [0, 1, 2].map(ordinal => `${SET}-${ordinal}`);
 export const hostOf = (pod: string): string => `${pod}.${SET}-headless`;
 
-const STORAGE = Size.gibibytes(1);
 /** Seconds that a server may lag behind, before a write that it lacks counts as lost. */
 const LAG = 60;
 
@@ -85,19 +83,8 @@ export class Database {
   }
 
   public synthesize(): any[] {
-    const { target, version, isFormed, library: { Engine, StatefulDatabase } } = this;
-    const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
-    new StatefulDatabase(chart, SET, {
-      name: SET,
-      engine: target.engine({ Engine, version, isFormed }),
-      replicas: PODS.length,
-      storage: STORAGE,
-      clients: [kplus.Pods.select(chart, 'applications', { labels: CLIENT_LABELS })],
-      credentialsSecretName: target.secretKeys.length > 0 ? 'credentials' : undefined,
-      tlsSecretName: this.props.isEncrypted ? 'certificate' : undefined,
-      ...target.props,
-    });
-    const objects = Testing.synth(chart);
+    const { version, isFormed, library, props: { isEncrypted } } = this;
+    const objects = manifestsOf(this.target, this.cluster.namespace, { library, version, isFormed, isEncrypted });
     const { metadata } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template;
     metadata.annotations = { ...metadata.annotations, restarts: String(this.restarts) };
     return objects;

@@ -5,6 +5,7 @@ import { FAULTS, FIRST_MINUTE } from './faults';
 import { FULL, HALF_FULL } from './full-volumes';
 import { measurementOf, ofReplacedPrimaries } from './history';
 import { NAMESAKE, STRANGER } from './intruders';
+import { digestOf } from './manifests';
 import { CRASHING_CONSUMER, DELETION, QUIET, RENEWAL, RESTART, UPDATE, UPGRADE } from './operations';
 import { PASSWORDS, startWatched } from './passwords';
 import { releasedLibrary } from './released-library';
@@ -56,7 +57,8 @@ export function testDisasters(target: Target): void {
   async function survives(disaster: Disaster): Promise<void> {
     let calls = (): readonly object[] => [];
     try {
-      await recorded({ table: 'disasters', server: target.server, event: disaster.name }, () => running?.cluster, async (measured) => {
+      const manifests = digestOf(target, IS_ENCRYPTED);
+      await recorded({ table: 'disasters', server: target.server, event: disaster.name, manifests }, () => running?.cluster, async (measured) => {
         const database = await databaseFor(disaster);
         const recording = await database.record({ seed: Math.floor(random() * 2 ** 31), ...disaster.workers });
         calls = () => recording.calls;

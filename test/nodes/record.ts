@@ -26,6 +26,8 @@ export interface Event {
   /** The engine with the version that runs: 'etcd 3.7.1'. */
   readonly server: string;
   readonly event: string;
+  /** Of a disaster: `digestOf` in test/disasters/manifests.ts. */
+  readonly manifests?: string;
   /** The cells of the table of edits that it made, such as `labels added`. */
   readonly cells?: readonly string[];
 }
