@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Api, ApiObject, Change } from './api';
-import { ControlPlane } from './control-plane';
+import { ControlPlane, startControlPlane } from './control-plane';
 import { soundCondition } from './pod-faults';
 import { Script, ScriptedNodes } from './scripted-nodes';
 import { Volumes } from './volumes';
@@ -121,11 +121,10 @@ export class Bench {
   }
 
   private async start(script: Script, gates: Gates): Promise<void> {
-    this.controlPlane = await ControlPlane.start(this.programs, this.folder, gates);
+    this.controlPlane = await startControlPlane(this.programs, this.folder, gates);
     this.ends.push(() => this.controlPlane.end());
-    const { api } = this;
-    const [cert, key] = ['apiserver.crt', 'apiserver.key'].map((name) => readFileSync(join(this.folder, name)));
-    this.nodes = new ScriptedNodes(api, { cert, key }, script);
+    const { api, certificate } = this.controlPlane;
+    this.nodes = new ScriptedNodes(api, certificate, script);
     this.ends.push(() => this.nodes.end());
     await this.nodes.start();
     const volumes = new Volumes(api);
