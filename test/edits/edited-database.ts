@@ -258,11 +258,3 @@ export class EditedDatabase {
     }
   }
 }
-
-export async function withDatabase(database: EditedDatabase, check: (database: EditedDatabase) => Promise<void>): Promise<void> {
-  try {
-    await check(database);
-  } finally {
-    await database.end();
-  }
-}

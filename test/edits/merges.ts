@@ -1,8 +1,9 @@
 /** The merges that make the cells of the table. Cells with the same answer share one. */
-import { Edit, EditedDatabase, Program, Subject, withDatabase } from './edited-database';
+import { Edit, EditedDatabase, Program, Subject } from './edited-database';
 import { answersOn, COLUMNS } from './page';
 import { OPTIONS, PROPERTIES, Row, rowOf } from './rows';
 import { engineOf } from '../engines/shared/descriptor';
+import { endedAfter } from '../engines/shared/drill';
 
 /** Other suites have these rows. */
 const LEFT_OUT = /^(replicas|databases|upgradeFrom|restore|isFormed|\w+Image)$/;
@@ -57,7 +58,7 @@ export const change = (database: EditedDatabase, program: Program, answer: strin
 
 /** Defines a test with a new database, to which a client writes. */
 export function testEdits(title: string, subject: Subject, edit: (database: EditedDatabase) => Promise<void>): void {
-  test(title, () => withDatabase(new EditedDatabase(subject), async (database) => {
+  test(title, () => endedAfter(new EditedDatabase(subject), async (database) => {
     await database.start(database.synthesize());
     await edit(database);
   }));

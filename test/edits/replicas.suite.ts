@@ -1,11 +1,12 @@
 /** Goal: one commit under Argo CD adds or removes servers. Those that leave hand over and are no members afterwards; one that restarts stays. */
-import { EditedDatabase, withDatabase } from './edited-database';
+import { EditedDatabase } from './edited-database';
 import { SUBJECTS } from './subjects';
+import { endedAfter } from '../engines/shared/drill';
 
 /** The cells of the table, which has three servers and five. */
 const CELLS: { readonly [change: string]: string[] } = { '3 to 5': ['replicas added'], '5 to 3': ['replicas removed'] };
 
-test.each(SUBJECTS.filter(({ scaling }) => scaling))('$name', subject => withDatabase(new EditedDatabase(subject), async (database) => {
+test.each(SUBJECTS.filter(({ scaling }) => scaling))('$name', subject => endedAfter(new EditedDatabase(subject), async (database) => {
   const { sizes, members, removesMembers, lead } = subject.scaling!;
   const { cluster } = database;
   const withServers = (replicas: number) => database.synthesize({ props: { replicas } });

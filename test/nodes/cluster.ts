@@ -266,6 +266,7 @@ export class Cluster {
 
   public async end(): Promise<void> {
     clearInterval(this.timer);
+    this.fault ??= new Error('the test has ended');
     for (const pod of this.held.keys()) this.setFinalizers(pod, []);
     this.own.end();
     if (!this.own.isLocal) return;

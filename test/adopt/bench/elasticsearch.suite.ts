@@ -6,7 +6,7 @@ import { testTakeOvers } from './take-over';
 import { snippet } from '../../docs/manual';
 import { elasticsearchImage } from '../../engines/elasticsearch/images';
 import { authority } from '../../engines/shared/authority';
-import { repeatWrites } from '../../engines/shared/trial';
+import { repeatWrites } from '../../engines/shared/writer';
 import { Image } from '../../nodes/image';
 
 const HOME = '/usr/share/elasticsearch';

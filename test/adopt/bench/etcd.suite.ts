@@ -3,7 +3,7 @@ import { bitnamiImage, file, isBitnami } from './bitnami-image';
 import { testTakeOvers } from './take-over';
 import { snippet } from '../../docs/manual';
 import { etcdImage } from '../../engines/etcd/images';
-import { repeatWrites } from '../../engines/shared/trial';
+import { repeatWrites } from '../../engines/shared/writer';
 import { Image } from '../../nodes/image';
 
 /** As in libetcd.sh, the first member creates the user root, and etcd reads the variables of the chart itself. */

@@ -1,5 +1,5 @@
 import { Client } from './release';
-import { repeatWrites } from '../../engines/shared/trial';
+import { repeatWrites } from '../../engines/shared/writer';
 
 /** Settings that Bitnami's configuration changes, and that applications notice. */
 const SETTINGS = ['character_set_server', 'collation_server', 'max_allowed_packet', 'explicit_defaults_for_timestamp', 'sql_mode', 'max_connections',

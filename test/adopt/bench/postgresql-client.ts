@@ -1,5 +1,5 @@
 import { Client } from './release';
-import { repeatWrites } from '../../engines/shared/trial';
+import { repeatWrites } from '../../engines/shared/writer';
 
 const SETTINGS = [
   'max_connections', 'work_mem', 'client_min_messages', 'server_encoding', 'wal_level', 'default_text_search_config', 'TimeZone', 'random_page_cost',

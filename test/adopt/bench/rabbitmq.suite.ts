@@ -1,7 +1,7 @@
 import { bitnamiImage, isBitnami, programsOf } from './bitnami-image';
 import { testTakeOvers } from './take-over';
 import { rabbitmqImage } from '../../engines/rabbitmq/images';
-import { repeatWrites } from '../../engines/shared/trial';
+import { repeatWrites } from '../../engines/shared/writer';
 import { Image } from '../../nodes/image';
 
 const HOME = '/opt/bitnami/rabbitmq/.rabbitmq';

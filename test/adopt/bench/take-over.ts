@@ -9,6 +9,7 @@ import { Release } from './release';
 import type { AdoptionStep } from '../../../src/adopt';
 import { shellWord } from '../../../src/advice/kubectl';
 import { installed } from '../../engines/shared/servers';
+import { Reader, Writer } from '../../engines/shared/writer';
 import { Cluster } from '../../nodes/cluster';
 import { newNamespaceName } from '../../nodes/namespace';
 import { pause } from '../../nodes/processes';
@@ -53,6 +54,7 @@ class TakeOver implements Adopted {
   private readonly begin = Date.now();
   private readonly objects: readonly any[];
   private readonly owner: Owner;
+  private readonly writer: Writer;
   private facts = '';
   private isEnded = false;
   private mayCrash = false;
@@ -67,6 +69,7 @@ class TakeOver implements Adopted {
       secrets: secrets?.(`${namespace}.svc.cluster.local`),
       imageOf: (image) => image === BROKEN ? { users: {} } : imageOf(image),
     });
+    this.writer = new Writer(this.cluster);
     // With the limits of the charts, a server of the bench takes minutes to start.
     const database = JSON.parse(JSON.stringify(objects, (key, value) => key === 'cpu' ? undefined : value));
     this.objects = [...database, ...application];
@@ -83,7 +86,7 @@ class TakeOver implements Adopted {
     this.load(files.map((name) => readFileSync(join(this.folder, OUT, name), 'utf8')).join('\n'));
     await this.giveUp(way);
 
-    const [before, pods] = [this.written().length, await this.uids('pod')];
+    const [before, pods] = [this.writer.answered.length, await this.uids('pod')];
     const forth = await this.survives('all steps', () => this.typeAll(way.steps));
     if (release.keepsPods) expect(await this.uids('pod')).toEqual(pods);
     await this.survives('the end of the old owner, and a restart', () => this.finish());
@@ -91,7 +94,7 @@ class TakeOver implements Adopted {
       const running = await this.uids('pod');
       await this.typeAll(way.back);
       if (release.keepsPods) expect(await this.uids('pod')).toEqual(running);
-      if (release.backLoses) this.givenUp = this.written().slice(before);
+      if (release.backLoses) this.givenUp = this.writer.answered.slice(before);
     });
     if (!release.keepsPods) expect(this.images().filter((image) => !isBitnami(image))).toEqual([]);
     if (isThorough) {
@@ -99,7 +102,7 @@ class TakeOver implements Adopted {
       await this.survives('the end of the old owner, and a restart', () => this.finish());
     }
     expect(await this.uids('pvc,secret')).toEqual(expect.arrayContaining(lasting));
-    process.stdout.write(`| ${release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.written().length} | 0 |\n`);
+    process.stdout.write(`| ${release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.writer.answered.length} | 0 |\n`);
     this.mayCrash = true;
     await release.afterwards?.(this);
   }
@@ -126,8 +129,9 @@ class TakeOver implements Adopted {
     return this.cluster.type(`set -e; cd ${this.folder}; PATH=${this.programs}:$PATH\n${own}`);
   }
 
-  public typeUntilDone(commands: string): Promise<void> {
-    return this.until(() => this.type(commands).then(() => undefined, String));
+  public async typeUntilDone(commands: string): Promise<void> {
+    const result = (status: number) => (output: unknown) => ({ status, stdout: String(output), stderr: '' });
+    await this.cluster.untilSucceeds(commands, () => this.type(commands).then(result(0), result(1)), 1);
   }
 
   public async ask(script: string): Promise<string> {
@@ -139,16 +143,8 @@ class TakeOver implements Adopted {
   }
 
   public async hasAllWrites(): Promise<void> {
-    const before = this.written().length;
-    await this.until(async () => this.written().length > before + 1 ? undefined : 'nothing is written');
-    const written = this.written();
-    for (const reader of this.release.client.readers) {
-      await this.until(async () => {
-        const found = new Set((await this.ask(reader)).split('\n'));
-        const lost = written.filter((number) => !found.has(number) && !this.givenUp.includes(number));
-        return lost.length === 0 ? undefined : `${reader} lacks ${lost.length} of ${written.length} writes: ${lost.slice(0, 20).join(' ')}`;
-      });
-    }
+    await this.writer.moreWrites();
+    await this.writer.isReadBy(this.readers);
   }
 
   public note(text: string): void {
@@ -221,37 +217,15 @@ class TakeOver implements Adopted {
 
   /** Checks the data after an event, and returns the longest time in seconds without an acknowledged write. */
   private async survives(event: string, cause: () => Promise<unknown>): Promise<number> {
-    const watch = { last: Date.now(), length: 0, longest: 0 };
-    const timer = setInterval(() => {
-      const { length } = this.written();
-      watch.longest = Math.max(watch.longest, Date.now() - watch.last);
-      if (length !== watch.length) Object.assign(watch, { last: Date.now(), length });
-    }, 100);
-    try {
-      await cause();
-      await this.rolledOut();
-      await this.hasAllWrites();
-    } finally {
-      clearInterval(timer);
-    }
+    const longest = await this.writer.pauseDuring(() => cause().then(() => this.rolledOut()));
+    await this.writer.isReadBy(this.readers);
     expect(await this.ask(this.release.client.facts)).toBe(this.facts);
-    this.note(`${event}: no write lost, the longest wait was ${(watch.longest / 1000).toFixed(1)} s`);
-    return watch.longest / 1000;
+    this.note(`${event}: no write lost, the longest wait was ${longest.toFixed(1)} s`);
+    return longest;
   }
 
-  private written(): string[] {
-    return this.cluster.pod('writer').log('writer').match(/^\d+$/gm) ?? [];
-  }
-
-  /** @param obstacle returns the reason to wait, if there is one */
-  private async until(obstacle: () => Promise<string | undefined>): Promise<void> {
-    let reason: string | undefined;
-    await this.cluster.until('the bench can go on', async () => {
-      if (reason !== undefined) await pause(1);
-      if (this.isEnded) throw new Error('the test has ended');
-      reason = await obstacle();
-      return reason === undefined;
-    }).catch((error) => { throw new Error(`${reason}\n${error.message}`); });
+  private get readers(): Reader[] {
+    return this.release.client.readers.map((reader) => async () => [...(await this.ask(reader)).split('\n'), ...this.givenUp]);
   }
 
   private async uids(resources: string): Promise<string[]> {

@@ -3,7 +3,8 @@ import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
 import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { synthesized } from '../shared/synthesized';
-import { repeatWrites, Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
+import { Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
+import { repeatWrites } from '../shared/writer';
 
 const synthesize = (replicas: number, options: Partial<EtcdOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
   name: 'locks', engine: Engine.etcd({ version: '3.7.1', ...options }), replicas, ...props,

@@ -6,7 +6,8 @@ import { checkApplicationAccess, checkBackupAndRestore, checkExporterAccess, DAT
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, synthesized } from '../shared/synthesized';
-import { repeatWrites, Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
+import { Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
+import { repeatWrites } from '../shared/writer';
 
 const synthesize = (replicas: number, options: Partial<MariadbOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
   name: 'shop',

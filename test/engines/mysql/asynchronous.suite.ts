@@ -5,7 +5,8 @@ import { Engine, StatefulDatabaseProps } from '../../../src';
 import { mariadbImage } from '../mariadb/images';
 import { authority } from '../shared/authority';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
-import { repeatWrites, Trial } from '../shared/trial';
+import { Trial } from '../shared/trial';
+import { repeatWrites } from '../shared/writer';
 
 const LOGIN = 'MYSQL_PWD="$(printf %s "$PASSWORD")"';
 

@@ -7,7 +7,8 @@ import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, synthesized } from '../shared/synthesized';
-import { repeatWrites, Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
+import { Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
+import { repeatWrites } from '../shared/writer';
 
 const synthesize = (replicas: number, options: Partial<MysqlOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
   name: 'shop',

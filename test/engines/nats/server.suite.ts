@@ -7,7 +7,8 @@ import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
-import { repeatWrites, Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
+import { Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
+import { repeatWrites } from '../shared/writer';
 
 const PASSWORDS = { 'password': 'a "pass\\word"', 'system-password': '1234' };
 

@@ -1,30 +1,20 @@
 import { Cron, Size, Testing } from 'cdk8s';
 import { postgresqlImage } from './images';
+import { ask, CREDENTIALS, execute, PSQL } from './sql';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { Result } from '../../nodes/processes';
-import { recorded } from '../../nodes/record';
-import { Writer } from '../shared/writer';
+import { repeatWrites, Writer } from '../shared/writer';
 
-/** Passwords with quotes, and with the newline at the end of the file that they came from. */
-const SECRETS = {
-  credentials: { 'password': "super user's\n", 'replication-password': "it's a\\b:c\n" },
-  shop: { password: "shop's \"word\"\n" },
-};
+const SECRETS = { credentials: CREDENTIALS, shop: { password: "shop's \"word\"\n" } };
 
 const DATABASES = [{ name: 'shop', credentialsSecretName: 'shop' }];
 
-/** Writes one row after another, repeats each until it is acknowledged, and then prints its number. */
-const WRITER = `number=0
-until psql -qc 'CREATE TABLE IF NOT EXISTS written (number int)'; do sleep 0.2; done
-while true; do
-  number=$((number + 1))
-  until psql -qc "INSERT INTO written VALUES ($number)" 2> /dev/null; do sleep 0.1; done
-  echo "$number"
-  sleep 0.1
-done`;
+/** It goes on after the rows of an earlier writer, which would hide lost ones. */
+const WRITER = `until last=$(psql -Atqc 'CREATE TABLE IF NOT EXISTS written (number int)' -c 'SELECT coalesce(max(number), 0) FROM written'); do sleep 0.2; done
+${repeatWrites('psql -qc "INSERT INTO written VALUES ($number)" 2> /dev/null', 0.1, '$last')}`;
 
 type Options = Partial<PostgresqlOptions>;
 type Props = Partial<StatefulDatabaseProps>;
@@ -71,20 +61,7 @@ export class Database {
   }
 
   /** Runs an application that writes during an event, and checks that the primary then has each acknowledged row. */
-  public survives(event: string, during: () => Promise<void>): Promise<void> {
-    return recorded({ table: 'restarts', server: `PostgreSQL ${this.release}`, event }, () => this.cluster, async (measured) => {
-      const { answered, pause } = await this.writes(during);
-      const lost = await this.lost(answered);
-      measured({ pause, answered: answered.length, lost });
-      expect(lost).toBe(0);
-    });
-  }
-
-  /**
-   * Runs an application that writes during an event. Returns the acknowledged rows and the longest time in seconds
-   * without an acknowledgement.
-   */
-  public async writes(during: () => Promise<void>): Promise<{ readonly answered: number[]; readonly pause: number }> {
+  public async survives(event: string, during: () => Promise<void>): Promise<void> {
     const chart = Testing.chart();
     const database = new StatefulDatabase(chart, 'orders', {
       engine: Engine.postgresql({ version: this.release, databases: DATABASES }), replicas: 3, storage: Size.gibibytes(1), credentialsSecretName: 'credentials',
@@ -93,33 +70,23 @@ export class Database {
     this.cluster.apply(Testing.synth(chart).filter(({ kind }) => kind === 'Pod'));
     const writer = new Writer(this.cluster);
     await writer.moreWrites();
-    const pause = await writer.pauseDuring(during);
-    const answered = writer.answered.map(Number);
+    const read = async () => (await this.ask(0, 'SELECT number FROM written', 'shop')).split('\n');
+    await writer.survives(`PostgreSQL ${this.release.split('-')[0]}`, event, during, [read]);
     await this.cluster.delete('writer', 0);
-    return { answered, pause };
   }
 
-  /** The number of acknowledged rows that are missing. */
-  public async lost(answered: readonly number[]): Promise<number> {
-    const found = new Set((await this.ask(0, 'SELECT number FROM written', 'shop')).split('\n').map(Number));
-    return answered.filter(number => !found.has(number)).length;
+  public ask(ordinal: number, sql: string, database?: string): Promise<string> {
+    return ask(this.cluster, `orders-${ordinal}`, sql, database);
   }
 
-  /** Runs SQL as the superuser in the pod of an ordinal, and returns the output. Throws on errors. */
-  public async ask(ordinal: number, sql: string, database?: string): Promise<string> {
-    const { status, stdout, stderr } = await this.execute(ordinal, sql, database);
-    if (status !== 0) throw new Error(`${sql}: ${stderr}`);
-    return stdout.trim();
-  }
-
-  public execute(ordinal: number, sql: string, database = 'postgres', name = 'orders'): Promise<Result> {
-    return this.cluster.exec(`${name}-${ordinal}`, 'postgresql', ['psql', '-XAtqw', '-h', '/var/run/postgresql', '-v', 'ON_ERROR_STOP=1', '-d', database, '-c', sql]);
+  public execute(ordinal: number, sql: string, database?: string, name = 'orders'): Promise<Result> {
+    return execute(this.cluster, `${name}-${ordinal}`, sql, database);
   }
 
   /** Runs SQL as an application, with its environment and optional changes of it. */
   public client(sql: string, changes: { readonly [variable: string]: string } = {}): Promise<Result> {
     const variables = Object.entries(changes).map(([name, value]) => `${name}=${value}`);
-    return this.cluster.exec('client', 'client', ['env', ...variables, 'psql', '-XAtqw', '-v', 'ON_ERROR_STOP=1', '-c', sql]);
+    return this.cluster.exec('client', 'client', ['env', ...variables, ...PSQL, '-c', sql]);
   }
 
   /** Waits until a server returns the expected answer. */

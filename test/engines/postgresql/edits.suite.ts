@@ -5,22 +5,16 @@ import { detailsOf } from '../../cluster-bench/trial';
 import { snippet } from '../../docs/manual';
 import { planOf } from '../../plan/manifests';
 import { authority } from '../shared/authority';
+import { endedAfter } from '../shared/drill';
 
 const UPGRADE = { version: '18', upgradeFrom: { version: '17' } };
 const TWO = { replicas: 2, storage: Size.gibibytes(1) };
 const RELEASE = "SELECT current_setting('server_version_num')::int / 10000";
 
-function withDatabase(check: (orders: Database) => Promise<void>): () => Promise<void> {
-  return async () => {
-    const orders = new Database('17.10-trixie');
-    try {
-      await orders.deploy({}, TWO);
-      await check(orders);
-    } finally {
-      await orders.cluster.end();
-    }
-  };
-}
+const withDatabase = (check: (orders: Database) => Promise<void>) => async (): Promise<void> => {
+  const orders = new Database('17.10-trixie');
+  await endedAfter(orders.cluster, () => orders.deploy({}, TWO).then(() => check(orders)));
+};
 
 const withoutClient = (objects: any[]): any[] => objects.filter(({ kind }) => kind !== 'Pod');
 const planFrom = (old: any[], written: any[]) => planOf(Yaml.stringify(...withoutClient(old)), Yaml.stringify(...withoutClient(written)));
@@ -39,12 +33,11 @@ const merge = ({ cluster }: Database, objects: any[]): void => cluster.apply(wit
 test.concurrent('one merge upgrades to the next release, and one command goes back', withDatabase(async (orders) => {
   await orders.client('CREATE TABLE before AS SELECT generate_series(1, 1000) AS number');
   expect(planFrom(orders.objects({}, TWO), orders.objects(UPGRADE, TWO)).sets[0].consequences.filter(({ fails }) => fails)).toEqual([]);
-  const { answered } = await orders.writes(async () => {
+  await orders.survives('an upgrade to 18', async () => {
     merge(orders, orders.objects(UPGRADE, TWO));
     await haveRelease(orders, 18);
   });
   expect(await awaitUpgrade(orders)).toMatchObject({ status: 0 });
-  expect(await orders.lost(answered)).toBe(0);
   await orders.answers(1, 'SELECT count(*) FROM before', '1000', 'shop');
   await orders.answers(0, "SELECT last_analyze IS NOT NULL FROM pg_stat_user_tables WHERE relname = 'before'", 't', 'shop');
 
@@ -80,12 +73,11 @@ test.concurrent('the steps of `plan` add a certificate', withDatabase(async (ord
   const encrypted = { ...TWO, tlsSecretName: 'certificate' };
   orders.cluster.setSecret('certificate', authority('DNS:*.orders-headless,DNS:orders-0.orders-headless,DNS:orders-read-write'));
   const steps = detailsOf(planFrom(orders.objects({}, TWO), orders.objects({}, encrypted))).flatMap(({ commands }) => commands ?? []);
-  const { answered } = await orders.writes(async () => {
+  await orders.survives('a certificate is added', async () => {
     merge(orders, orders.objects({}, encrypted));
     await orders.cluster.type(steps.join('\n'));
     await orders.cluster.settled('orders');
   });
   await orders.streams(1);
   expect(await orders.ask(0, 'SELECT ssl FROM pg_stat_ssl JOIN pg_stat_replication USING (pid)')).toBe('t');
-  expect(await orders.lost(answered)).toBe(0);
 }));

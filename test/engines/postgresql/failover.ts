@@ -1,5 +1,6 @@
 import { Chart, Size, Testing, Yaml } from 'cdk8s';
 import { postgresqlImage } from './images';
+import { ask, CREDENTIALS, execute } from './sql';
 import { POSTGRESQL } from './target';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { Client, CLIENT, clientImage, Recording } from '../../disasters/client';
@@ -11,11 +12,7 @@ import { recorded } from '../../nodes/record';
 
 export const FAILOVER = { failover: { image: 'example.com/patroni:17' } };
 
-/** Passwords with quotes, and with the newline at the end of the file that they came from. */
-const SECRETS = {
-  credentials: { 'password': "super user's\n", 'replication-password': "it's a\\b:c\n" },
-  shop: { password: "shop's \"word\"" },
-};
+const SECRETS = { credentials: CREDENTIALS, shop: { password: "shop's \"word\"" } };
 
 export function startCluster(): Cluster {
   const cluster = new Cluster({ imageOf: name => name === CLIENT ? clientImage() : postgresqlImage(name), secrets: SECRETS });
@@ -138,15 +135,12 @@ export class Database {
     await this.until('the nodes are back', () => pods.every(({ pod, restarts }) => pod.hasEnded || pod.restarts > restarts));
   }
 
-  /** Runs SQL as the superuser. */
-  public async execute(member: string, sql: string, database = 'postgres'): Promise<Result> {
-    return this.exec(member, ['psql', '-XAtqw', '-h', '/var/run/postgresql', '-v', 'ON_ERROR_STOP=1', '-d', database, '-c', sql]);
+  public execute(member: string, sql: string, database?: string): Promise<Result> {
+    return execute(this.cluster, member, sql, database);
   }
 
-  public async ask(member: string, sql: string, database?: string): Promise<string> {
-    const { status, stdout, stderr } = await this.execute(member, sql, database);
-    if (status !== 0) throw new Error(`${sql}: ${stderr}`);
-    return stdout.trim();
+  public ask(member: string, sql: string, database?: string): Promise<string> {
+    return ask(this.cluster, member, sql, database);
   }
 
   public async exec(member: string, command: readonly string[]): Promise<Result> {

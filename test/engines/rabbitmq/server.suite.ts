@@ -8,7 +8,8 @@ import { authority, withRenewal } from '../shared/authority';
 import { renew, shownAt } from '../shared/renewal';
 import { runRestore, storeBackup, toStore } from '../shared/stored-backup';
 import { synthesized } from '../shared/synthesized';
-import { repeatWrites, Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
+import { Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
+import { repeatWrites } from '../shared/writer';
 
 const DATABASES = [
   { name: 'my/shop', user: 'shop', credentialsSecretName: 'application' },

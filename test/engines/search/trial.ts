@@ -6,7 +6,8 @@ import { Image } from '../../nodes/image';
 import { pause } from '../../nodes/processes';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
-import { repeatWrites, Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
+import { Subject, testCommonFailures, Trial, withNewTrial } from '../shared/trial';
+import { repeatWrites } from '../shared/writer';
 
 /** Method, path and body of an HTTP request, as in the documentation of the engine. */
 type Request = readonly ['GET' | 'POST' | 'PUT' | 'DELETE', string, object?];

@@ -2,15 +2,17 @@ import { readdirSync } from 'node:fs';
 import { ObjectStore } from '../../../src';
 import { Cluster, ClusterProps } from '../../nodes/cluster';
 
-/** Runs a check with a cluster in which nothing is deployed yet. */
-export async function withCluster(props: ClusterProps, check: (cluster: Cluster) => Promise<void>): Promise<void> {
-  const cluster = new Cluster(props);
+/** Runs a check, and then ends what it has used. */
+export async function endedAfter<T extends { end(): Promise<void> }>(used: T, check: (used: T) => Promise<void>): Promise<void> {
   try {
-    await check(cluster);
+    await check(used);
   } finally {
-    await cluster.end();
+    await used.end();
   }
 }
+
+/** Runs a check with a cluster in which nothing is deployed yet. */
+export const withCluster = (props: ClusterProps, check: (cluster: Cluster) => Promise<void>): Promise<void> => endedAfter(new Cluster(props), check);
 
 /** Like `kubectl apply` followed by `kubectl rollout status`. */
 export async function deploy(cluster: Cluster, objects: any[]): Promise<void> {

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { Yaml } from 'cdk8s';
-import { Writer } from './writer';
+import { endedAfter } from './drill';
+import { Reader, Writer } from './writer';
 import { Cluster, Secrets } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { newNamespaceName } from '../../nodes/namespace';
-import { recorded } from '../../nodes/record';
 
 /** A database under test, and how clients use it. */
 export interface Subject {
@@ -20,10 +20,7 @@ export interface Subject {
   readonly synthesize: (replicas: number) => any[];
   /** Prepares the database for the writer, such as by creating a table. */
   readonly prepare?: (trial: Trial) => Promise<void>;
-  /**
-   * Shell script of a client. It writes one number after another, repeats each until it is acknowledged, and then
-   * prints it.
-   */
+  /** The shell script of the `Writer`. */
   readonly writer: string;
   readonly environment?: readonly object[];
   /** The written numbers that a server returns. */
@@ -33,17 +30,6 @@ export interface Subject {
   /** The pod to kill in the test of a lost leader. */
   readonly leader: (trial: Trial) => Promise<string>;
 }
-
-/**
- * A shell script for `writer`: repeats a command until it has written `$number`, then pauses and takes the next number.
- */
-export const repeatWrites = (command: string, seconds = 0.05): string => `number=0
-while true; do
-  number=$((number + 1))
-  until ${command}; do sleep 0.1; done
-  echo "$number"
-  sleep ${seconds}
-done`;
 
 /** A cluster with one database. Tests cause failures and changes while a client writes. */
 export class Trial {
@@ -100,27 +86,17 @@ export class Trial {
   }
 
   /** Causes an event while the client writes, and then checks that every server has all acknowledged writes. */
-  public async survives(event: string, cause: () => Promise<void>, replicas = 3): Promise<void> {
-    await recorded({ table: 'restarts', server: this.subject.server, event }, () => this.cluster, async (measured) => {
-      const before = this.writer.answered.length;
-      measured({ pause: await this.writer.pauseDuring(cause), answered: this.writer.answered.length - before });
-      await this.hasAllWrites(replicas, lost => measured({ lost }));
-    });
+  public survives(event: string, cause: () => Promise<void>, replicas = 3): Promise<void> {
+    return this.writer.survives(this.subject.server, event, cause, this.readers(replicas));
   }
 
   /** Waits until each server has all writes that are acknowledged by now. */
-  public async hasAllWrites(replicas = 3, count: (lost: number) => void = () => undefined): Promise<void> {
-    const { answered } = this.writer;
-    let lost = answered;
-    for (let ordinal = 0; ordinal < (this.subject.asksLeader ? 1 : replicas); ordinal++) {
-      // A replica may lag behind for a while.
-      await this.cluster.until(`${ordinal} has all acknowledged writes`, async () => {
-        const found = new Set(await this.subject.read(this, ordinal));
-        lost = answered.filter(number => !found.has(number));
-        count(lost.length);
-        return lost.length === 0;
-      }).catch(error => { throw new Error(`lost: ${lost.join(' ')}\n${error.message}`); });
-    }
+  public hasAllWrites(): Promise<void> {
+    return this.writer.isReadBy(this.readers(3));
+  }
+
+  private readers(replicas: number): Reader[] {
+    return Array.from({ length: this.subject.asksLeader ? 1 : replicas }, (_, ordinal) => () => this.subject.read(this, ordinal));
   }
 
   /**
@@ -165,14 +141,7 @@ export function withNewTrial(subject: Subject, objects: any[], check: (trial: Tr
 }
 
 /** Runs a check with a cluster in which nothing is deployed yet. */
-export async function withEmptyCluster(subject: Subject, check: (trial: Trial) => Promise<void>): Promise<void> {
-  const other = new Trial(subject);
-  try {
-    await check(other);
-  } finally {
-    await other.cluster.end();
-  }
-}
+export const withEmptyCluster = (subject: Subject, check: (trial: Trial) => Promise<void>): Promise<void> => endedAfter(new Trial(subject), check);
 
 /** Defines the tests that every engine has to pass. */
 export function testCommonFailures(trial: () => Trial): void {
