@@ -71,7 +71,8 @@ export class Database {
     const writer = new Writer(this.cluster);
     await writer.moreWrites();
     const read = async () => (await this.ask(0, 'SELECT number FROM written', 'shop')).split('\n');
-    await writer.survives(`PostgreSQL ${this.release.split('-')[0]}`, event, during, [read]);
+    const [version] = (await this.ask(0, 'SHOW server_version')).split(' ');
+    await writer.survives(`PostgreSQL ${version}`, event, during, [read]);
     await this.cluster.delete('writer', 0);
   }
 
