@@ -52,3 +52,5 @@ const fixed = subjectOf('valkey', { props: TWO, options: { sentinel: false } });
 
 // The client asks no Sentinel if it is given the name of a server.
 testEdits('Valkey without Sentinel', { ...fixed, target: { ...fixed.target, service: '0.shop-headless' } }, database => mergeRows(database, 'authentication'));
+
+testEdits('MySQL with another proxy', subjectOf('mysql'), database => mergeRows(database, 'proxyImage'));
