@@ -16,6 +16,7 @@ export interface ClientConfig {
   readonly password?: string;
   readonly database?: string;
   readonly certificate?: { readonly [file: string]: string };
+  readonly serverName?: string;
   readonly history?: number;
   readonly hosts?: readonly string[];
   readonly seed?: number;

@@ -3,7 +3,7 @@ import { Call, checkRegisters, checkSet, Judgement, WORKERS_OF_SERVICE } from '.
 import { manifestsOf } from './manifests';
 import { SET, Target } from './target';
 import * as present from '../../src';
-import { withRenewal } from '../engines/shared/authority';
+import { issue } from '../engines/shared/authority';
 import { ask } from '../engines/shared/drill';
 import { claimsOf } from '../nodes/claims';
 import { Cluster, Secrets } from '../nodes/cluster';
@@ -16,13 +16,17 @@ export const hostOf = (pod: string): string => `${pod}.${SET}-headless`;
 /** Seconds that a server may lag behind, before a write that it lacks counts as lost. */
 const LAG = 60;
 
+/** A name that only the certificate of one namespace has. */
+const fullNameIn = (namespace: string): string => `${SET}-client.${namespace}.svc`;
+
 /** The namespaces of a database and of its namesake. One authority serves both, as a ClusterIssuer of cert-manager does. */
 export function newSite() {
   const namespaces = [newNamespaceName(), newNamespaceName()];
   const names = ['localhost', ...['client', 'read-write', 'read-only', 'management'].map(service => `${SET}-${service}`),
     ...['', ...namespaces.map(each => `.${each}.svc`)].map(domain => `*.${SET}-headless${domain}`)].map(name => `DNS:${name}`).join();
-  const [certificate, renewed] = withRenewal(names);
-  return { namespaces, names, certificate, renewed };
+  const [own, other] = namespaces.map(each => `${names},DNS:${fullNameIn(each)}`);
+  const [certificate, renewed, ofNamesake] = issue(own, own, other);
+  return { namespaces, names, certificate, renewed, ofNamesake };
 }
 
 export interface DatabaseProps {
@@ -65,7 +69,7 @@ export class Database {
   constructor(public readonly target: Target, public readonly props: DatabaseProps) {
     const { isEncrypted, beside } = props;
     this.site = beside?.site ?? newSite();
-    const { namespaces, certificate } = this.site;
+    const [namespace, certificate] = beside ? [this.site.namespaces[1], this.site.ofNamesake] : [this.site.namespaces[0], this.site.certificate];
     this.version = props.version ?? target.versions.at(-1)!;
     this.library = props.library ?? present;
     // Two databases never add the same element.
@@ -74,11 +78,13 @@ export class Database {
     this.cluster = new Cluster({
       imageOf: name => name === CLIENT ? clientImage() : target.imageOf(name),
       secrets: { ...secrets, certificate },
-      namespace: namespaces[beside ? 1 : 0],
+      namespace,
       losesUnsynced: true,
     });
     this.cluster.enforcesPolicies = true;
-    this.config = clientConfigOf(target, secrets, isEncrypted ? certificate : undefined);
+    // Without a password, only the name in the certificate tells a client that an old address leads to another set.
+    const serverName = target.secretKeys.length === 0 ? fullNameIn(namespace) : undefined;
+    this.config = { ...clientConfigOf(target, secrets, isEncrypted ? certificate : undefined), serverName };
     this.client = new Client(this.cluster, this.config);
   }
 

@@ -34,6 +34,8 @@ type Config struct {
 	Database string
 	// Certificate has the files of a Secret of cert-manager. Without it, connections are not encrypted.
 	Certificate map[string]string
+	// ServerName has to be in the certificate of the server. The default is `localhost`.
+	ServerName string
 	// History numbers the histories of a cluster. Each has its own registers and values.
 	History int
 	// Hosts has the host of each worker.

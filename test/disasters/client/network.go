@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -73,7 +74,7 @@ func (config Config) encryption() *tls.Config {
 	}
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM([]byte(config.Certificate["ca.crt"]))
-	result := &tls.Config{RootCAs: roots, ServerName: "localhost", VerifyConnection: func(state tls.ConnectionState) error {
+	result := &tls.Config{RootCAs: roots, ServerName: cmp.Or(config.ServerName, "localhost"), VerifyConnection: func(state tls.ConnectionState) error {
 		serial := fmt.Sprintf("%X", state.PeerCertificates[0].SerialNumber.Bytes())
 		served.CompareAndSwap(nil, &serial)
 		return nil
