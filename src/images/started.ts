@@ -12,5 +12,6 @@ export const STARTED: readonly string[] = [
   'PostgreSQL 17.12',
   'RabbitMQ 4.3.6',
   'Valkey 9.1.2',
+  'ZooKeeper 3.9.3',
   'etcd 3.7.1',
 ];
