@@ -3,6 +3,7 @@
 /** The servers that have run from the manifests of a StatefulDatabase on real nodes, in stand-ins for their images. */
 export const STARTED: readonly string[] = [
   'Cassandra 5.0.8',
+  'Elasticsearch 9.1.0',
   'Kafka 4.3.1',
   'MariaDB 11.8',
   'MongoDB 8.0.23',
