@@ -83,13 +83,16 @@ go get ${MONGODB_TOOLS}/mongodump/main@v0.0.0-20250715155915-887641268977 ${MONG
 for tool in mongodump mongorestore; do go build -o $tool ${MONGODB_TOOLS}/$tool/main; done
 npm install --prefix . --silent --no-audit --no-fund --ignore-scripts mongosh@2.12.0`;
 
-/** See search/open-files.ts. */
+/** See search/open-files.ts. Java 21 calls getrlimit, and Java 25 getrlimit64. */
 const OPEN_FILES = `#define _GNU_SOURCE
 #include <sys/resource.h>
 int getrlimit64(__rlimit_resource_t resource, struct rlimit64 *limit) {
   int result = prlimit64(0, resource, 0, limit);
   if (resource == RLIMIT_NOFILE) limit->rlim_cur = limit->rlim_max = 65535;
   return result;
+}
+int getrlimit(__rlimit_resource_t resource, struct rlimit *limit) {
+  return getrlimit64(resource, (struct rlimit64 *) limit);
 }`;
 
 /** A file in each folder with the steps that installed it. */
