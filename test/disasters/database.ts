@@ -16,6 +16,9 @@ export const hostOf = (pod: string): string => `${pod}.${SET}-headless`;
 /** Seconds that a server may lag behind, before a write that it lacks counts as lost. */
 const LAG = 60;
 
+/** Seconds in which servers have to recover by themselves, where their page has steps for a person. */
+const PATIENCE = 120;
+
 /** A name that only the certificate of one namespace has. */
 const fullNameIn = (namespace: string): string => `${SET}-client.${namespace}.svc`;
 
@@ -149,6 +152,14 @@ export class Database {
     const recording = new Recording(this.cluster, { ...this.config, history, hosts, seed: history, pause: 200, ...change });
     await recording.moreWrites(10);
     return recording;
+  }
+
+  /** Whether all servers become ready and answer writes, before a person would step in. */
+  public async recovers(recording: Recording): Promise<boolean> {
+    for (const end = Date.now() + PATIENCE * 1000; Date.now() < end; await pause(1)) {
+      if (this.cluster.areReady(...PODS) && await recording.hasMoreWrites(3, 5)) return true;
+    }
+    return false;
   }
 
   /** Ends a history. Its elements have to be there from now on. */

@@ -31,7 +31,14 @@ export const FAULTS: readonly Disaster[] = [
   },
   {
     name: 'two of three lose power',
-    cause: async scene => cutPower(scene, ...(await scene.database.roles()).slice(0, 2)),
+    cause: async scene => {
+      const { database, recording, byHand } = scene;
+      const [leader, follower, survivor] = await database.roles();
+      await cutPower(scene, leader, follower);
+      if (!database.target.survivorMayHang || await database.recovers(recording)) return;
+      byHand();
+      await database.cluster.delete(survivor);
+    },
   },
   {
     name: 'the leader loses power while another is drained',

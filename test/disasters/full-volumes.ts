@@ -1,9 +1,5 @@
 import { Database, PODS } from './database';
 import { Disaster } from './disaster';
-import { pause } from '../nodes/processes';
-
-/** Seconds in which servers have to recover by themselves after their volumes have grown. */
-const PATIENCE = 120;
 
 /** Fills each volume until this share of it is free. Returns a function that frees the space. */
 function fill(database: Database, free: number): () => void {
@@ -31,9 +27,7 @@ export const FULL: Disaster = {
     await wait(10, 20);
     await database.stop(flood);
     grow();
-    const isWell = async () => cluster.areReady(...PODS) && await recording.hasMoreWrites(3, 5);
-    let hasRecovered = false;
-    for (const end = Date.now() + PATIENCE * 1000; !hasRecovered && Date.now() < end; await pause(1)) hasRecovered = await isWell();
+    const hasRecovered = await database.recovers(recording);
     const { afterFullVolumes } = database.target;
     if (!hasRecovered || afterFullVolumes) byHand();
     if (!hasRecovered) await Promise.all(PODS.map(pod => cluster.delete(pod)));

@@ -63,6 +63,8 @@ export interface Target {
   readonly afterUpgrade?: (database: Running) => Promise<unknown>;
   readonly afterFullVolumes?: (database: Running) => Promise<unknown>;
   readonly afterLostVolume?: (database: Running, pod: string) => Promise<unknown>;
+  /** Whether a server that has outlived the majority may have to be deleted. */
+  readonly survivorMayHang?: true;
 
   /** Why a disaster is left out, by its name. */
   readonly without?: { readonly [disaster: string]: string };

@@ -14,4 +14,6 @@ export const OPENSEARCH: Target = {
   user: 'admin',
   secretKeys: ['password'],
   linearizable: 'swaps',
+  // https://github.com/opensearch-project/OpenSearch/issues/19150
+  survivorMayHang: true,
 };
