@@ -57,9 +57,11 @@ export const change = (database: EditedDatabase, program: Program, answer: strin
   database.edit(database.synthesize(program), { event: cell, answer, cells: [cell] });
 
 /** Defines a test with a new database, to which a client writes. */
-export function testEdits(title: string, subject: Subject, edit: (database: EditedDatabase) => Promise<void>): void {
+export function testEdits(
+  title: string, subject: Subject, edit: (database: EditedDatabase) => Promise<void>, first?: (namespace: string) => Program,
+): void {
   test(title, () => endedAfter(new EditedDatabase(subject), async (database) => {
-    await database.start(database.synthesize());
+    await database.start(database.synthesize(first?.(database.cluster.namespace)));
     await edit(database);
   }));
 }

@@ -28,6 +28,8 @@ testEdits('PostgreSQL gets other Secrets', POSTGRESQL, async (database) => {
   await change(database, { props: { credentialsSecretName: undefined, credentials: Credentials.generated() } }, ACCOUNTS, 'credentials changed');
 });
 
+const contextOf = (user: number) => ({ user, group: user, fsGroup: user });
+
 /** @param user if the probes log in as this user, which then needs an image of its own */
 function testOtherUser(title: string, subject: Subject, folder: string, user?: string): void {
   const { descriptor, target } = subject;
@@ -36,8 +38,8 @@ function testOtherUser(title: string, subject: Subject, folder: string, user?: s
   const imageOf = (name: string) => user && name === image ? { ...target.imageOf(own), users: { [user]: 2000 } } : target.imageOf(name);
 
   testEdits(`${title} gets another user`, { ...subject, target: { ...target, imageOf } }, async (database) => {
-    const objects = database.synthesize({ props: { image, securityContext: { user: 2000, group: 2000, fsGroup: 2000 } } });
-    await database.harms(objects, { event: 'another user, and reverted', answer: '`file-owner`', cells: user ? [] : ['securityContext added'] });
+    const objects = database.synthesize({ props: { image, securityContext: contextOf(2000) } });
+    await database.harms(objects, { event: 'another user, and reverted', answer: '`file-owner`' });
 
     const { spec } = setIn(objects).spec.template;
     const [{ volumeMounts }] = spec.containers;
@@ -90,9 +92,18 @@ testEdits('Valkey gets other databases', subjectOf('valkey'), async (database) =
   await change(database, {}, 'live', 'databases removed');
 });
 
-testEdits('Valkey gets another name for its primary', subjectOf('valkey'), database =>
-  harms(database, { options: { primaryName: 'a' } }, '`engine-setting`', 'primaryName added'));
+/** Each cell has a new database: Sentinels still know a server under both names after a revert. */
+function testCells(name: string, property: string, answer: string, programOf: (index: number, namespace: string) => Program,
+  harm?: (database: EditedDatabase) => Promise<unknown>): void {
+  for (const [column, from, to] of [['added', undefined, 0], ['changed', 0, 1], ['removed', 0, undefined]] as const) {
+    const program = (index: number | undefined) => (namespace: string) => index === undefined ? {} : programOf(index, namespace);
+    const cell = `${property} ${column}`;
+    testEdits(`${name}: ${cell}`, subjectOf(name), database =>
+      harms(database, program(to)(database.cluster.namespace), answer, cell, harm && (() => harm(database))), program(from));
+  }
+}
 
-testEdits('Valkey gets another domain', subjectOf('valkey'), database =>
-  harms(database, { options: { domain: `${database.cluster.namespace}.svc` } }, '`engine-setting`', 'domain added', () =>
-    database.ask(0, `[ "$(${valkeyShell('sentinel replicas')} | grep -c '^shop-2.*:6379$')" = 2 ]`)));
+testCells('mongodb', 'securityContext', '`file-owner`', index => ({ props: { securityContext: contextOf([2000, 3000][index]) } }));
+testCells('valkey', 'primaryName', '`engine-setting`', index => ({ options: { primaryName: 'ab'[index] } }));
+testCells('valkey', 'domain', '`engine-setting`', (index, namespace) => ({ options: { domain: `${namespace}.${['svc', 'svc.cluster.local'][index]}` } }),
+  database => database.ask(0, `[ "$(${valkeyShell('sentinel replicas')} | grep -c '^shop-2.*:6379$')" = 2 ]`));
