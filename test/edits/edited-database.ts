@@ -32,7 +32,7 @@ export interface Subject {
 /** The properties and options that differ from those of the first merge. */
 export interface Program {
   readonly props?: Partial<present.StatefulDatabaseProps>;
-  readonly options?: object;
+  readonly options?: { readonly [name: string]: any };
 }
 
 export interface Edit {
@@ -58,6 +58,7 @@ export class EditedDatabase {
   /** An application restarts, with a new history, when it has to begin or stop encrypting. */
   private readonly recordings: Recording[] = [];
   private client!: Client;
+  private primaryName?: string;
   private argoCd?: { readonly application: ArgoApplication; readonly folder: string };
 
   constructor(public readonly subject: Subject) {
@@ -80,8 +81,9 @@ export class EditedDatabase {
     return Testing.synth(chart);
   }
 
-  /** Deploys the first manifests, and starts the client. */
-  public async start(objects: any[]): Promise<void> {
+  /** Deploys the first manifests, and starts the client, which has to know the `primaryName` of Valkey. */
+  public async start(objects: any[], primaryName?: string): Promise<void> {
+    this.primaryName = primaryName;
     await this.merge(objects);
     this.client = new Client(this.cluster, this.clientConfig);
     await this.client.ask('prepare');
@@ -221,7 +223,8 @@ export class EditedDatabase {
 
   private get clientConfig(): ClientConfig {
     const { target } = this.subject;
-    return { ...clientConfigOf(target, secretsOf(target, ''), this.isEncrypted ? this.site.certificate : undefined), history: 1 };
+    const certificate = this.isEncrypted ? this.site.certificate : undefined;
+    return { ...clientConfigOf(target, secretsOf(target, ''), certificate), database: this.primaryName, history: 1 };
   }
 
   /** Starts an application with the present settings. With padding, it only adds elements. */

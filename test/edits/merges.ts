@@ -61,7 +61,8 @@ export function testEdits(
   title: string, subject: Subject, edit: (database: EditedDatabase) => Promise<void>, first?: (namespace: string) => Program,
 ): void {
   test(title, () => endedAfter(new EditedDatabase(subject), async (database) => {
-    await database.start(database.synthesize(first?.(database.cluster.namespace)));
+    const program = first?.(database.cluster.namespace);
+    await database.start(database.synthesize(program), program?.options?.primaryName);
     await edit(database);
   }));
 }

@@ -30,7 +30,7 @@ type Config struct {
 	Port     int
 	User     string
 	Password string
-	// Database is that of PostgreSQL, if it is not `orders`.
+	// Database is that of PostgreSQL, if it is not `orders`, or the name of Valkey's primary, if it is not Set.
 	Database string
 	// Certificate has the files of a Secret of cert-manager. Without it, connections are not encrypted.
 	Certificate map[string]string

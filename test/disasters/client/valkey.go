@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,7 +29,7 @@ func openValkey(ctx context.Context, config Config) (Store, error) {
 	if !config.isServer() {
 		sentinel := redis.NewSentinelClient(valkeyOptions(config))
 		defer sentinel.Close()
-		primary, err := sentinel.GetMasterAddrByName(ctx, config.Set).Result()
+		primary, err := sentinel.GetMasterAddrByName(ctx, cmp.Or(config.Database, config.Set)).Result()
 		if err != nil {
 			return nil, err
 		}

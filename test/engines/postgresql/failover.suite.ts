@@ -21,6 +21,12 @@ beforeAll(async () => {
   await orders.deploy();
   await orders.startWriters();
 });
+// An event that fails must not leave its fault to the next.
+afterEach(() => cluster.pods.forEach((pod) => {
+  if (!orders.members.includes(pod.name) || !pod.spec.nodeName) return;
+  pod.setFrozen(false);
+  pod.mend();
+}));
 afterAll(() => cluster?.end());
 
 const others = (member: string): string[] => orders.members.filter((each) => each !== member);
