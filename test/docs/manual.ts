@@ -34,7 +34,7 @@ const COMMAND = /^([a-z][\w.-]* (?![=>^])|(db|rs)\.\w+\(|[A-Z]{4,} [A-Z\d])/;
 const NO_COMMANDS = [
   // Words of reports, logs and certificates.
   'not decided here', 'not checked', 'no input', 'also in', 'if bad', 'may wait', 'database space exceeded', 'would lead',
-  'inconsistent with current leader', 'ambiguous selector', 'server auth', 'client auth',
+  'inconsistent with current leader', 'ambiguous selector', 'server auth', 'client auth', 'shard is not in primary mode',
   // Names of commands and options, which lack the arguments to run.
   'npx cdk8s-stateful', 'ulimit -v', 'delete -f', 'apply --prune', 'helm upgrade', 'helm upgrade --take-ownership',
   'helm uninstall', 'ALTER ROLE', 'ALTER SYSTEM', 'SENTINEL FAILOVER',
