@@ -51,7 +51,7 @@ export class Database {
   public async settled(): Promise<void> {
     await this.cluster.settled(this.name);
     const { length } = this.members;
-    const hasPatroni = this.pod(this.members[0]).spec.containers[0].command[0] === 'patroni';
+    const hasPatroni = this.pod(this.members[0]).spec.containers[0].ports.some(({ name }: any) => name === 'patroni');
     if (length === 1 || !hasPatroni) return;
     await this.until('a standby is synchronous', async () => {
       const sync = await this.cluster.type(`kubectl get configmap ${this.name}-sync --ignore-not-found -o jsonpath='{.metadata.annotations.sync_standby}'`);
