@@ -10,6 +10,8 @@ const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** The only file of a layer in the archive. It has the path of the layer's folder on a node. */
 export const PLACEHOLDER = '.layer';
+/** The name of the image in each archive. No pod asks for it, so none starts before the layers are mounted. */
+export const UNMOUNTED = 'localhost/unmounted:1';
 
 /** The name under which containerd keeps an image: https://github.com/distribution/reference/blob/main/normalize.go */
 export function fullName(name: string): string {
@@ -22,7 +24,7 @@ export function fullName(name: string): string {
  * An OCI archive whose layers are placeholders. Nodes mount the folders of the real layers over them, so that no node
  * unpacks a copy of Debian. https://github.com/opencontainers/image-spec/blob/main/image-layout.md
  */
-export function archiveOf(name: string, image: Image, folders: readonly string[]): Buffer {
+export function archiveOf(image: Image, folders: readonly string[]): Buffer {
   const work = mkdtempSync(join(tmpdir(), 'image-'));
   const tar = (...files: string[]): Buffer => execFileSync('tar', ['--create', '--mtime=@0', ...files], { cwd: work });
   const blob = (type: string, content: string | Buffer) => {
@@ -49,7 +51,7 @@ export function archiveOf(name: string, image: Image, folders: readonly string[]
       },
     }));
     const manifest = blob('manifest.v1+json', JSON.stringify({ schemaVersion: 2, mediaType: `${OCI}manifest.v1+json`, config, layers }));
-    const manifests = [{ ...manifest, annotations: { 'io.containerd.image.name': fullName(name) } }];
+    const manifests = [{ ...manifest, annotations: { 'io.containerd.image.name': UNMOUNTED } }];
     writeFileSync(join(work, 'index.json'), JSON.stringify({ schemaVersion: 2, manifests }));
     writeFileSync(join(work, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));
     return tar('blobs', 'index.json', 'oci-layout');

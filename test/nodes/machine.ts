@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { archiveOf, PLACEHOLDER } from './archive';
+import { archiveOf, fullName, PLACEHOLDER, UNMOUNTED } from './archive';
 import { Image } from './image';
 import { layersOf, systemWith } from './layers';
 import { CACHE, installed } from '../engines/shared/servers';
@@ -12,11 +12,13 @@ const NODE_PACKAGES = [
 ];
 const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 /** The mounts are read-only, because containerd deletes the files of a snapshot that no image has any more. */
-const IMPORT = `exec 9> /run/import.lock; flock 9
+const importAs = (name: string): string => `exec 9> /run/import.lock; flock 9
 ctr --namespace k8s.io images import -
 for file in ${SNAPSHOTS}/*/fs/${PLACEHOLDER}; do
   [ ! -e "$file" ] || mount --bind -o ro "$(cat "$file")" "\${file%/*}"
-done`;
+done
+ctr --namespace k8s.io images tag --force ${UNMOUNTED} '${fullName(name)}'
+ctr --namespace k8s.io images remove ${UNMOUNTED}`;
 
 const ELSEWHERE = 'On another machine, set KUBECONFIG to a cluster with three nodes, such as one of kind. It runs the official images,'
   + ' and the tests that need no power cut, cut network or files of a volume.';
@@ -77,15 +79,15 @@ export class Machine {
       for (const name of added) this.onHub(['kubectl', 'wait', `--for=${condition}`, '--timeout=5m', `node/${name}`]);
     }
     const pause = { users: {}, user: 65535, entrypoint: ['/usr/bin/catatonit', '-P'] };
-    for (const name of added) this.onNode(name, IMPORT, archiveOf('localhost/pause:1', pause, layers.map(onNode)));
+    for (const name of added) this.onNode(name, importAs('localhost/pause:1'), archiveOf(pause, layers.map(onNode)));
   }
 
   /** Puts a stand-in on all nodes under the name of the image that it stands for. */
   public load(name: string, image: Image): void {
     const key = JSON.stringify([image, this.nodes]);
     if (this.loaded.get(name) === key) return;
-    const archive = archiveOf(name, image, layersOf(image).map(onNode));
-    for (const node of this.nodes) this.onNode(node, IMPORT, archive);
+    const archive = archiveOf(image, layersOf(image).map(onNode));
+    for (const node of this.nodes) this.onNode(node, importAs(name), archive);
     this.loaded.set(name, key);
   }
 
