@@ -122,7 +122,7 @@ function containersOf(plan: Plan, image: string): kplus.ContainerProps[] {
     image: task.image ?? image,
     command: task.command,
     envVariables: { ...values(plan.variables ?? {}), ...task.environment },
-    volumeMounts: [...backups, ...(task.mounts ?? [])],
+    volumeMounts: [...backups, ...(task.mounts ?? []).map((mount) => withOneVolumePerClaim(mount, plan.backups))],
   });
   const preparations = ({ prepare }: DatabaseTask): DatabaseTask[] =>
     prepare ? [...preparations(prepare), prepare] : [];
@@ -132,6 +132,13 @@ function containersOf(plan: Plan, image: string): kplus.ContainerProps[] {
     { ...containerOf(plan.task), resources: plan.resources ?? TASK_RESOURCES },
     ...transfer(plan.upload),
   ];
+}
+
+/** The kubelet never starts a pod with one claim in two volumes: github.com/kubernetes/kubernetes/issues/132921 */
+function withOneVolumePerClaim(mount: kplus.VolumeMount, backups?: kplus.VolumeMount): kplus.VolumeMount {
+  const claimOf = ({ volume }: kplus.VolumeMount): string | undefined =>
+    volume._toKube().persistentVolumeClaim?.claimName;
+  return backups && claimOf(mount) === claimOf(backups) ? { ...mount, volume: backups.volume } : mount;
 }
 
 function requireFile(where: Construct, file: string): void {

@@ -350,3 +350,12 @@ test('a standalone server has at most 300 lines, and the claims and Services of 
   expect(() => database({ version: '17', standalone: true })).toThrow('PostgreSQL is standalone, and has 3 replicas');
   expect(() => database({ version: '17', standalone: true, failover: { image: 'patroni' } }, { replicas: 1 })).toThrow('and has failover');
 });
+
+test.each([['backups', ['backups'], 'backups'], ['log', ['backups', 'log'], 'archive']])(
+  'with the archive in the claim %s, the pod of the backup has each claim once', (name, claims, volume) => {
+    const [claim, archive] = ['backups', name].map((each) => kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', each));
+    const objects = database({ version: '17', archive }, { backup: { schedule: Cron.daily(), claim } });
+    const { volumes, containers } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec;
+    expect(volumes.flatMap(({ persistentVolumeClaim }: any) => persistentVolumeClaim?.claimName ?? [])).toEqual(claims);
+    expect(containers[0].volumeMounts).toEqual([{ mountPath: '/backups', name: 'backups' }, { mountPath: '/archive', name: volume }]);
+  });
