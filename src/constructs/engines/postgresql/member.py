@@ -9,7 +9,7 @@
 # Variables: those of prepare.sh, and for `prepare` SETTINGS (Patroni's configuration as JSON).
 # Values: REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT.
 
-import hashlib, json, os, shutil, signal, ssl, subprocess, sys, time, urllib.request
+import hashlib, json, os, shutil, signal, socket, ssl, subprocess, sys, time, urllib.request
 from pathlib import Path
 
 ACCOUNT = Path('/var/run/secrets/kubernetes.io/serviceaccount')
@@ -23,9 +23,11 @@ NAMESPACE = (ACCOUNT / 'namespace').read_text()
 settings = json.loads(os.environ.get('SETTINGS') or WRITTEN.read_text())
 SCOPE = settings['scope']
 
+def bracketed(address):
+    return f'[{address}]' if ':' in address else address
+
 def api(path, patch=None):
-    host = os.environ['KUBERNETES_SERVICE_HOST']
-    host = f'[{host}]' if ':' in host else host
+    host = bracketed(os.environ['KUBERNETES_SERVICE_HOST'])
     request = urllib.request.Request(
         f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}/api/v1/namespaces/{NAMESPACE}/{path}",
         data=patch and json.dumps(patch).encode(), method='PATCH' if patch else 'GET',
@@ -104,12 +106,12 @@ def share_settings():
 def write_settings():
     if not (DATA / 'PG_VERSION').exists():
         del settings['bootstrap']
-    host = f"{POD}.{os.environ['SERVICE']}"
     server, rest = settings['postgresql'], settings['restapi']
     settings['name'] = POD
     settings['kubernetes']['namespace'] = NAMESPACE
-    for part in server, rest:
-        part['connect_address'] = part['listen'].replace('*', host)
+    server['connect_address'] = server['listen'].replace('*', f"{POD}.{os.environ['SERVICE']}")
+    # The pod's address, from /etc/hosts. By name, no switchover finds a new pod while DNS has cached the old address.
+    rest['connect_address'] = rest['listen'].replace('*', bracketed(socket.getaddrinfo(POD, None)[0][4][0]))
     server['data_dir'] = str(DATA)
     set_password(os.environ['REPLICATION_PASSWORD'].rstrip('\n'))
     save()

@@ -129,7 +129,7 @@ export class Patroni extends Postgresql {
       kubernetes: { labels: {}, scope_label: SCOPE_LABEL, role_label: ROLE_LABEL },
       restapi: { listen: `*:${API_PORT}`, ...request.tls ? { certfile, keyfile } : {} },
       // With a certfile, `insecure` still checks the authority, and only leaves out the host name (patroni/request.py).
-      // OpenSSL never matches a wildcard with one label after it, which is what the certificate has.
+      // Members reach each other's API by address, which the certificate does not have.
       ...request.tls ? { ctl: { cacert, certfile, keyfile, insecure: true } } : {},
       watchdog: { mode: 'off' },
       // Without slots, as without failover: the slot of a lost standby would fill the volume of the primary.
