@@ -48,7 +48,8 @@ test('a rolling update to failover stops at the first standby, and the command i
     const advice = (): string | undefined => /kubectl .*/.exec(cluster.pods.get('rolled-2')?.log('prepare') ?? '')?.[0];
     await shop.until('the standby waits', () => advice() !== undefined);
     await pause(20);
-    await shop.isWritten();
+    // The Service already selects Patroni's label, so clients cannot write. But the old primary is the only one.
+    expect(await shop.ask('rolled-0', 'SELECT pg_is_in_recovery()')).toBe('f');
     expect(shop.pod('rolled-2').hasStarted('postgresql')).toBe(false);
     await cluster.type(advice()!);
   });
