@@ -18,7 +18,7 @@ test('with a synchronous standby, writes wait for the standby, even while anothe
   start('15');
   await database.deploy({ parameters: { synchronous_standby_names: 'ANY 1 (*)' } }, { replicas: 2 });
   expect((await database.client('CREATE TABLE t (id int)')).status).toBe(0);
-  database.cluster.pod('orders-1').container('postgresql').signal('SIGSTOP');
+  database.cluster.pod('orders-1').container('postgresql').signalAll('SIGSTOP');
   await database.ask(0, 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication');
   const copy = ['sh', '-c', 'exec pg_basebackup -d "$PRIMARY_CONNECTION" -D /tmp/copy --wal-method=stream --checkpoint=fast --max-rate=1M'];
   const copying = database.cluster.exec('orders-0', 'postgresql', copy);
@@ -26,7 +26,7 @@ test('with a synchronous standby, writes wait for the standby, even while anothe
   await database.ask(0, "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = 'orders-1'");
   // The write is not acknowledged: `timeout` ends it with status 124.
   expect((await database.cluster.exec('client', 'client', ['timeout', '5', 'psql', '-c', 'INSERT INTO t VALUES (1)'])).status).toBe(124);
-  database.cluster.pod('orders-1').container('postgresql').signal('SIGCONT');
+  database.cluster.pod('orders-1').container('postgresql').signalAll('SIGCONT');
   await database.ask(0, "SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = 'pg_basebackup'");
   await copying;
 });
@@ -53,7 +53,7 @@ test('a standby that waits for the primary ends on SIGTERM', async () => {
   await database.deploy({}, { replicas: 2 });
   const { cluster } = database;
   // The stopped primary accepts connections, but does not answer.
-  cluster.pod('orders-0').container('postgresql').signal('SIGSTOP');
+  cluster.pod('orders-0').container('postgresql').signalAll('SIGSTOP');
   await cluster.delete('orders-1');
   cluster.loseClaim('data-orders-1');
   await cluster.until('the standby waits', () => cluster.pods.get('orders-1')?.log('prepare').includes('Waiting for') ?? false);
