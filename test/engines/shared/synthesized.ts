@@ -16,7 +16,8 @@ export function synthesized(props: Props, application?: string): any[] {
     // Clients write to /tmp.
     const securityContext = { readOnlyRootFilesystem: false };
     const containers = [{ name: 'application', image, command: ['sleep', 'infinity'], envVariables: database.clientEnvironment(application), securityContext }];
-    new kplus.Pod(chart, 'application', { metadata: { name: 'application' }, containers });
+    // Most images of servers name no user, and cdk8s-plus forbids root.
+    new kplus.Pod(chart, 'application', { metadata: { name: 'application' }, securityContext: props.engine.securityContext, containers });
   }
   return Testing.synth(chart);
 }

@@ -173,7 +173,7 @@ test('without a majority, a user can promote another server with the command in 
     const old = await primary();
     const [kept, ...lost] = [0, 1, 2, 3, 4].map(ordinal => `sessions-${ordinal}`).filter(pod => pod !== old);
     const recreated = Promise.all(lost.map(pod => trial.cluster.delete(pod, 0, 120)));
-    await trial.cluster.until('they are gone', () => lost.every(pod => trial.cluster.pod(pod).stopping));
+    await trial.cluster.until('they are gone', () => lost.every(pod => trial.cluster.pods.get(pod)?.stopping ?? true));
     await trial.cluster.delete(old, 0);
     const command = (): RegExpExecArray | null => /exec POD -c sentinel -- (sh \S+)/.exec(trial.cluster.pods.get(old)?.log('valkey') ?? '');
     await trial.cluster.until('the log names a command', () => command() !== null);
