@@ -13,7 +13,8 @@ const SECRETS = { credentials: CREDENTIALS, shop: { password: "shop's \"word\"\n
 const DATABASES = [{ name: 'shop', credentialsSecretName: 'shop' }];
 
 /** It goes on after the rows of an earlier writer, which would hide lost ones. */
-const WRITER = `until last=$(psql -Atqc 'CREATE TABLE IF NOT EXISTS written (number int)' -c 'SELECT coalesce(max(number), 0) FROM written'); do sleep 0.2; done
+const WRITER = `export PGCONNECT_TIMEOUT=5
+until last=$(psql -Atqc 'CREATE TABLE IF NOT EXISTS written (number int)' -c 'SELECT coalesce(max(number), 0) FROM written'); do sleep 0.2; done
 ${repeatWrites('psql -qc "INSERT INTO written VALUES ($number)" 2> /dev/null', 0.1, '$last')}`;
 
 type Options = Partial<PostgresqlOptions>;
