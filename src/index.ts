@@ -14,6 +14,7 @@ export * from './constructs/client-service';
 export * from './constructs/connections/any-release';
 export * from './constructs/connections/options';
 export { Peer } from './constructs/connections/peer';
+export { Defaults } from './constructs/defaults';
 export * from './constructs/disruption-budget';
 export type { ApplicationDatabase } from './constructs/engines/shared/application-databases';
 export { DatabaseEngine } from './constructs/engines/database-engine';

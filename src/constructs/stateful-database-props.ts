@@ -6,6 +6,7 @@ import { BackupOptions, RestoreOptions } from './backup';
 import { Claim } from './claim';
 import { PersistentVolumeClaimRetentionPolicy } from './claim-retention';
 import { ClientServiceOptions } from './client-service';
+import { Defaults } from './defaults';
 import { DisruptionBudget } from './disruption-budget';
 import { DatabaseEngine } from './engines/database-engine';
 import { GoverningService } from './governing-service';
@@ -30,6 +31,14 @@ export interface StatefulDatabaseProps {
 
   /** The storage of each server. Claims never shrink. To grow them, write the old size in `initialStorage`. */
   readonly storage: Size;
+
+  /**
+   * The version of the defaults. Write the latest one for a new database. For one that runs, a change restarts the
+   * servers one by one, and `plan` lists what else it does.
+   *
+   * @default Defaults.V1_2
+   */
+  readonly defaults?: Defaults;
 
   /**
    * The `storage` with which the database was created. The claim template keeps this size, because the API server

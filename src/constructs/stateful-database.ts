@@ -8,6 +8,7 @@ import { DatabaseConnections } from './connections/database-connections';
 import { PoolerOptions } from './connections/options';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
 import { createTasks } from './database-tasks';
+import { Defaults, hasDefaults } from './defaults';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import { RELOAD_ANNOTATION, renameCertificates } from './engines/shared/certificates';
@@ -23,7 +24,7 @@ import { StatefulWorkload } from './stateful-workload';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
 import { Zones } from './zones';
 import { dns1035Label, dnsSubdomain } from '../admission/names';
-import { ENGINE_ANNOTATION, QUORUM_ANNOTATION } from '../manifest/annotations';
+import { DEFAULTS_ANNOTATION, ENGINE_ANNOTATION, QUORUM_ANNOTATION } from '../manifest/annotations';
 
 /** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
 const OVER_ZONES: TopologySpreadConstraint[] = [
@@ -71,6 +72,7 @@ export class StatefulDatabase extends Construct {
     this.workload._dataClaimName = props.claimName;
     this.node.defaultChild = this.workload;
     this.workload.metadata.addAnnotation(ENGINE_ANNOTATION, engine.applicationName);
+    if (hasDefaults(props, Defaults.V1_3)) this.workload.metadata.addAnnotation(DEFAULTS_ANNOTATION, props.defaults!);
     if (engine._isBuiltIn && props.image === undefined) markStart(this.workload);
     if (engine.needsMajority) this.workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
 
@@ -81,6 +83,7 @@ export class StatefulDatabase extends Construct {
       storage: props.initialStorage ?? props.storage,
       storageClassName: props.storageClassName,
       image: props.image ?? engine.image,
+      defaults: props.defaults,
       resources: props.resources,
       credentials: this._accounts.secretForEngine(),
       generatedCredentials: this._accounts.credentials?.isGenerated,

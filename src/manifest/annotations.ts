@@ -30,6 +30,9 @@ export const MIGRATED_VARIABLE = 'MIGRATED_';
 /** The engine of a `StatefulDatabase`, such as `postgresql`. Advice for such a set names its properties. */
 export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
 
+/** The `defaults` of a `StatefulDatabase`, such as `1.3`. Absent for those of 1.2 and earlier. */
+export const DEFAULTS_ANNOTATION = 'cdk8s-stateful/defaults';
+
 /** The volume with the certificate of a `StatefulDatabase`, in every release. */
 export const CERTIFICATES_VOLUME = 'certificates';
 

@@ -1,4 +1,5 @@
 import { Size } from 'cdk8s';
+import { Defaults } from '../defaults';
 import * as kplus from '../kplus';
 import { Zones } from '../zones';
 
@@ -19,6 +20,13 @@ export interface DatabaseRequest {
 
   /** The image of the servers. */
   readonly image: string;
+
+  /**
+   * The version of the defaults that the user has chosen.
+   *
+   * @default Defaults.V1_2
+   */
+  readonly defaults?: Defaults;
 
   /**
    * Requests and limits of each server.

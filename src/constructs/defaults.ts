@@ -1,0 +1,26 @@
+/**
+ * A version of the defaults of a StatefulDatabase. A program keeps its version when the library is updated, and gets
+ * better defaults only when it names a later one. `plan` says what that changes.
+ *
+ * @see docs/reference/stateful-database.md
+ */
+export enum Defaults {
+  /** The defaults of all releases up to 1.2. */
+  V1_2 = '1.2',
+
+  /**
+   * Servers request CPU and memory. The other pods of the database follow the servers' nodes, pull secrets, user and
+   * kinds of limits. All pods ask Istio and Linkerd for native sidecars.
+   */
+  V1_3 = '1.3',
+}
+
+/**
+ * Whether a database has the defaults of this version or of a later one.
+ *
+ * @internal
+ */
+export function hasDefaults({ defaults = Defaults.V1_2 }: { readonly defaults?: Defaults }, since: Defaults): boolean {
+  const versions = Object.values(Defaults);
+  return versions.indexOf(defaults) >= versions.indexOf(since);
+}
