@@ -15,6 +15,7 @@ const conda = (spec: string, program: string): Need => ({ programs: [program], c
 export const NEEDS = {
   actionlint: conda('actionlint=1.7.12', 'actionlint'),
   argocd: conda('argocd-cli=3.4.3', 'argocd'),
+  busybox: debian('busybox'),
   chromium: debian('chromium'),
   cvc5: debian('cvc5'),
   docker: { programs: ['docker'] },

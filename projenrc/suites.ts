@@ -103,6 +103,14 @@ export const SUITES: readonly Suite[] = [
     files: ['input/units.suite.ts', 'manifest/public.suite.ts', 'prove/rollout-status.suite.ts'],
   },
   {
+    name: 'scripts',
+    checks: "the scripts of pods after Flux's substitution, and in each shell",
+    when: 'commit',
+    minutes: 2,
+    needs: ['busybox', 'flux'],
+    files: ['platforms/substitution.suite.ts'],
+  },
+  {
     name: 'tools',
     checks: '[what Argo CD, Flux and Helm delete and keep](../docs/reference/tools.md), and their pause and resume, on a real control plane',
     when: 'nightly',

@@ -86,6 +86,22 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run input
+  scripts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 21
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run scripts
   start:
     runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 57

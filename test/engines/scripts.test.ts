@@ -1,7 +1,7 @@
 /** Goal: each script is valid as it is synthesized, has no comments, and reaches the servers by a rollout. */
 import { ENGINES } from '.';
 import { checkJavaScript, checkPython, checkShell } from './shared/checkers';
-import { Script, scriptsIn } from './shared/scripts';
+import { joinLines, Script, scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
 import { scriptCode, sourceOf } from '../../projenrc/scripts';
 import { PINNED } from '../../src/constructs/engines/shared/pinned-scripts';
@@ -19,7 +19,7 @@ const shellOf = ({ origin, shell }: Script) => origin === undefined ? shell : /^
 function forShellcheck(each: Script): string {
   const usesLibrary = each.text.includes('library.sh'); // Its own first line has that, too.
   const names = usesLibrary ? each.siblings['library.sh'].match(/^\w+(?==)/gm)! : [];
-  return `#!/bin/${shellOf(each)}\n${names.map(name => `export ${name}\n`).join('')}${each.text.replace(/^\. .*\/library\.sh"$/m, '')}`;
+  return `#!/bin/${shellOf(each)}\n${names.map(name => `export ${name}\n`).join('')}${joinLines(each.text).replace(/^\. .*\/library\.sh"$/m, '')}`;
 }
 
 test('script-code.ts has the present scripts; if not, run `npm run generate -- scripts`', () => {
@@ -62,6 +62,10 @@ test('a script has no comment but its first line', () => {
 // third_party/forked/golang/expansion/expand.go
 test('scripts in commands have no $$ and no $(NAME), which Kubernetes would replace', () => {
   expect(SCRIPTS.filter(({ text, siblings }) => Object.keys(siblings).length === 0 && /\$\$|\$\([A-Z_]+\)/.test(text)).map(({ name }) => name)).toEqual([]);
+});
+
+test('no manifest has ${ or $$, which Flux would replace', () => {
+  expect(VARIANTS.flatMap(({ objects }) => JSON.stringify(objects).match(/\$[{$].{0,30}/g) ?? [])).toEqual([]);
 });
 
 test('values are quoted', () => {

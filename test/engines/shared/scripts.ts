@@ -13,6 +13,9 @@ export interface Script {
 
 const ORIGIN = /^(?:#|\/\/|--) From cdk8s-stateful, src\/constructs\/engines\/(\S+)\n/;
 
+/** Undoes `hideFromFlux`, as a shell does. ShellCheck does not. */
+export const joinLines = (text: string): string => text.replaceAll('$\\\n', '$');
+
 const scriptOf = (text: string, shell?: string, siblings = {}): Script => ({ text, origin: ORIGIN.exec(text)?.[1], shell, siblings });
 
 /** The commands of containers, probes and hooks. */

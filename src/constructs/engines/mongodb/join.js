@@ -10,7 +10,7 @@
 
 #include administrator.js
 const { DATABASE, DOMAIN, HOST, OPTIONS, REPLICAS } = process.env;
-const hosts = Array.from({ length: Number(REPLICAS) }, (_, ordinal) => `${DATABASE}-${ordinal}.${DOMAIN}:27017`);
+const hosts = Array.from({ length: Number(REPLICAS) }, (_, ordinal) => DATABASE + '-' + ordinal + '.' + DOMAIN + ':27017');
 const me = HOST + ':27017';
 
 if (hasControl(rootPassword)) {

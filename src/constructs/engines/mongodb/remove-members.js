@@ -6,5 +6,5 @@ const DOWN = 8;
 for (const { name, state } of rs.status().members) {
   if (state !== DOWN || !process.env.FORMER.split(' ').some(host => name === host + ':27017')) continue;
   rs.remove(name);
-  print(`${name} is beyond the number of replicas, and is no longer a member.`);
+  print(name + ' is beyond the number of replicas, and is no longer a member.');
 }

@@ -7,7 +7,7 @@ CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid 
 FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
 
 -- A new owner gets the objects of the former one, in one transaction.
-DO $$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
+DO $do$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
   SELECT pg_roles.* INTO former FROM pg_roles JOIN pg_database ON datdba = pg_roles.oid
   WHERE datname = current_database();
   SELECT owner INTO new FROM owner WHERE oid <> former.oid;
@@ -36,7 +36,7 @@ DO $$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
   IF pg_has_role(new, former.oid, 'MEMBER') THEN EXECUTE format('REVOKE %I FROM %I', former.rolname, new); END IF;
   EXECUTE format('GRANT %I TO %I', new, former.rolname);
   EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
-END $$;
+END $do$;
 
 -- An extension is created in the first schema of the path.
 SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'

@@ -11,13 +11,13 @@ SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %
 FROM logins WHERE login <> role \gexec
 
 -- The server reads the files itself, so no statement of a client has a password. The context of an error would.
-DO $$ DECLARE each record; BEGIN
+DO $do$ DECLARE each record; BEGIN
   FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
   WHERE password IS NOT NULL LOOP BEGIN
     EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', each.login, convert_from(each.password, 'UTF8'));
   EXCEPTION WHEN others THEN RAISE WARNING 'cannot set the password of %: SQLSTATE %', each.login, SQLSTATE;
   END; END LOOP;
-END $$;
+END $do$;
 
 SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname)
 FROM lines JOIN pg_roles ON rolname = f[2] WHERE f[1] = 'revoked' AND rolcanlogin \gexec

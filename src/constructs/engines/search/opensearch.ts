@@ -1,9 +1,9 @@
 import { LOGIN_ACTION, MONITOR_ACTIONS } from './databases';
 import { CERTIFICATES, SearchProduct } from './search';
 
-/** Only `admin`. The image has more users, with public passwords. */
+/** Only `admin`. The image has more users, with public passwords. The escaped dollar is hidden from Flux. */
 const USERS = `_meta: { type: internalusers, config_version: 2 }
-admin: { hash: "\${envbc.OPENSEARCH_INITIAL_ADMIN_PASSWORD}", backend_roles: [admin] }
+admin: { hash: "\\u0024{envbc.OPENSEARCH_INITIAL_ADMIN_PASSWORD}", backend_roles: [admin] }
 `;
 
 const certificates = (layer: string): { [name: string]: string } => ({

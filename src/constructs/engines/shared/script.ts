@@ -15,7 +15,20 @@ export function script(path: ScriptPath, values: ScriptValues = {}): string {
   const origin = `${comment} From cdk8s-stateful, src/constructs/engines/${path}`;
   const assignments = Object.entries(values).map(([name, value]) =>
     path.endsWith('.sh') ? `${name}=${shellWord(String(value))}` : `${name} = ${JSON.stringify(value)}`);
-  return [origin, ...assignments, SCRIPT_CODE[path], ''].join('\n');
+  const code = path.endsWith('.sh') ? hideFromFlux(SCRIPT_CODE[path]) : SCRIPT_CODE[path];
+  return [origin, ...assignments, code, ''].join('\n');
+}
+
+/**
+ * Splits each `${` and `$$` of a shell script with a line continuation, which the shell removes before it reads words
+ * (POSIX, Shell Command Language, 2.2.1). Flux replaces both in every object of a Kustomization that has variables. Its
+ * escape `$${` would break the script under all other tools, and its annotation `substitute: disabled` would also keep
+ * the user's variables, such as one in the namespace.
+ *
+ * @see https://fluxcd.io/flux/components/kustomize/kustomizations/#post-build-variable-substitution
+ */
+export function hideFromFlux(code: string): string {
+  return code.replace(/\$(?=[{$])/g, '$&\\\n');
 }
 
 const shellWord = (text: string): string => (/^\d+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
