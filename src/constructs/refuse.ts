@@ -12,3 +12,18 @@ export function refuse(where: IConstruct, wrong: string, why: string, instead: s
 export function explain(wrong: string, why: string, instead: string): string {
   return `${wrong}: ${why}. ${instead}.`;
 }
+
+const warnings = new WeakMap<IConstruct, Set<string>>();
+
+/**
+ * Prints the same message as a warning, once for each construct. It is for input that can work, for example with a
+ * patch or a substitution after synthesis, which a construct cannot see.
+ */
+export function warn(where: IConstruct, wrong: string, why: string, instead: string): void {
+  const message = `${where.node.path}: ${explain(wrong, why, instead)}`;
+  const printed = warnings.get(where) ?? new Set<string>();
+  if (printed.has(message)) return;
+  printed.add(message);
+  warnings.set(where, printed);
+  process.emitWarning(message);
+}
