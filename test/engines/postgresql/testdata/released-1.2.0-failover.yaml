@@ -1,0 +1,1027 @@
+# Synthesized by release 1.2.0. Never rewrite this file.
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-headless
+spec:
+  clusterIP: None
+  ports:
+    - name: postgresql
+      port: 5432
+    - name: patroni
+      port: 8008
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+rules:
+  - apiGroups:
+      - ""
+    resources:
+      - pods
+    verbs:
+      - list
+      - watch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-0
+      - orders-1
+      - orders-2
+    resources:
+      - pods
+    verbs:
+      - patch
+  - apiGroups:
+      - ""
+    resources:
+      - configmaps
+    verbs:
+      - list
+      - watch
+      - create
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-config
+      - orders-leader
+      - orders-sync
+      - orders-failover
+    resources:
+      - configmaps
+    verbs:
+      - get
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: orders
+subjects:
+  - kind: ServiceAccount
+    name: orders
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+automountServiceAccountToken: false
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-configuration
+data:
+  accounts.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/accounts.sh
+    files='/etc/postgresql-configuration/*.conf /etc/postgresql-certificates/tls.crt'
+    set -u
+    on_change=${2:-true}
+    tab=$(printf '\t')
+    declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+    password_of() { cat "/accounts/$1" 2> /dev/null; }
+    watch_accounts() {
+      applied=
+      while true; do
+        present=$({ set +e; "$1"; cat /accounts/* /accounts/admin/*; } 2> /dev/null | cksum) || true
+        if [ "$present" = "$applied" ] || "$2"; then applied=$present; else applied=; sleep 10; fi
+        sleep 5
+      done
+    }
+    export PGHOST="${ACCOUNTS_SOCKET:-/var/run/postgresql}" PGUSER=postgres PGDATABASE=postgres PGAPPNAME=accounts
+    PATH=$(dirname "$(command -v postgres)"):$PATH
+    export PGOPTIONS="-c synchronous_commit=local -c log_statement=none -c log_min_duration_statement=-1 -c role=none
+      -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off -c search_path=pg_catalog
+      -c client_min_messages=warning -c lock_timeout=2s -c statement_timeout=0" PGCLIENTENCODING=UTF8
+    sql() { psql -X -A -t -q -w "$@"; }
+
+    state() {
+      cat $files
+      sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
+        shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
+    }
+
+    apply_on_server() {
+      sql -c 'SELECT pg_reload_conf() FROM pg_hba_file_rules HAVING count(error) = 0' > /dev/null 2>&1
+      case $(state 2> /dev/null) in *'|restoring'*) return ;; *'false|'*) ;; *) return ;; esac
+      sql <<'SQL'
+    \set password `printf '%s\n' "$superuser_password"`
+    \set replication `printf '%s\n' "$replication_password"`
+    SELECT 'CREATE ROLE ' || n || ' LOGIN' FROM unnest(ARRAY['replicator', 'exporter']) n WHERE to_regrole(n) IS NULL \gexec
+    ALTER ROLE postgres PASSWORD :'password';
+    ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
+    GRANT pg_monitor TO replicator, exporter;
+    SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject') OR EXISTS (
+      SELECT FROM pg_roles WHERE rolname = 'backup' AND 'lo_compat_privileges=on' = ANY (rolconfig)) AS backup \gset
+    \if :backup
+    SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec
+    ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
+    ALTER ROLE backup SET default_transaction_read_only = on; ALTER ROLE backup SET lo_compat_privileges = on;
+    GRANT pg_read_all_data TO backup; GRANT SELECT ON pg_authid TO backup;
+    SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
+    \endif
+    SQL
+      if [ ! -e /accounts/roles.sql ]; then return; fi
+      sql -f /accounts/roles.sql
+      declared database | while IFS=$tab read -r name _; do PGDATABASE=$name sql -f /accounts/grants.sql; done
+    }
+
+    apply() {
+      if [ ! -e /accounts/admin/password ] && [ -z "${POSTGRES_PASSWORD:-}" ]; then return 0; fi
+      superuser_password=$({ password_of admin/password || printenv POSTGRES_PASSWORD; } | tr -d '\r')
+      replication_password=$(password_of admin/replication-password || printenv REPLICATION_PASSWORD)
+      export superuser_password replication_password
+      errors=$({ $on_change; apply_on_server; } 2>&1)
+      if [ -n "$errors" ]; then printf 'Not all accounts are as declared. Trying again:\n%s\n' "$errors" >&2; return 1; fi
+    }
+
+    if [ "$1" = once ]; then apply || true; else watch_accounts state apply; fi
+  alive.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/alive.sh
+    . "$(dirname "$0")/library.sh"
+    if [ -e "$memory/behind" ]; then exit 0; fi
+    answer=0
+    port=5432
+    if [ -e "$PGDATA.closed" ]; then port=$closed_port; fi
+    is_accepting -t 0 -h 127.0.0.1 -p "$port" || answer=$?
+    [ "$answer" -le 1 ]
+  library.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/library.sh
+    replicas_file='/etc/postgresql-configuration/replicas'
+    set -eu
+    umask 077
+    here=${0%/*}
+    memory=${PASSFILE%/*}
+    server=$(command -v postgres)
+    PATH=${server%/*}:$PATH
+    socket=/var/run/postgresql
+    closed_port=5433
+
+    child=
+    stop() {
+      trap - TERM INT
+      if [ -n "$child" ]; then kill -INT "$child" 2> /dev/null || true; kill -TERM "$child" 2> /dev/null || true; wait "$child" || true; fi
+      exit 143
+    }
+    run_interruptible() { "$@" & child=$!; wait "$child"; child=; }
+
+    is_accepting() { pg_isready -q -U replicator "$@"; }
+
+    sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
+
+    system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
+
+    identify_system() { sql -F ' ' -d "$PRIMARY_CONNECTION host=$1 port=$2 replication=true connect_timeout=2" -c IDENTIFY_SYSTEM 2> /dev/null; }
+
+    list_standbys() {
+      ordinal=1
+      while [ "$ordinal" -lt "$(cat "$replicas_file")" ]; do
+        pod="$(printf %s "$PRIMARY" | sed 's/0$//')$ordinal"
+        if answer=$(identify_system "$pod.$SERVICE" 5432); then echo "$(echo "$answer" | cut -d ' ' -f 1-3) $pod"; fi
+        ordinal=$((ordinal + 1))
+      done
+    }
+
+    required_settings() {
+      LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^\(max_[a-z_]*\) setting: */\1 /p' | sed 's/prepared_xacts/prepared_transactions/; s/per_xact/per_transaction/'
+    }
+
+    finish_copy() { sync -f "$1"; mv "$1" "$PGDATA.copy"; }
+
+    use_copy() {
+      if [ ! -d "$PGDATA.copy" ]; then return; fi
+      rm -rf "$PGDATA"
+      mv "$PGDATA.copy" "$PGDATA"
+      rm -f "$PGDATA.closed"
+    }
+  member.py: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/member.py
+    REPLICAS_FILE = "/etc/postgresql-configuration/replicas"
+    SIZES_FILE = "/etc/postgresql-configuration/sizes.conf"
+    PEER_TIMEOUT = "tcp_user_timeout=5000"
+    import hashlib, json, os, shutil, signal, socket, ssl, subprocess, sys, time, urllib.request
+    from pathlib import Path
+
+    ACCOUNT = Path('/var/run/secrets/kubernetes.io/serviceaccount')
+    HERE = Path(__file__).parent
+    POD, FIRST = os.environ['POD_NAME'], os.environ['PRIMARY']
+    DATA = Path(os.environ['PGDATA'])
+    CLOSED = Path(f'{DATA}.closed')
+    WRITTEN = Path(os.environ['PASSFILE']).with_name('patroni.json')
+    NAMESPACE = (ACCOUNT / 'namespace').read_text()
+
+    settings = json.loads(os.environ.get('SETTINGS') or WRITTEN.read_text())
+    SCOPE = settings['scope']
+
+    def bracketed(address):
+        return f'[{address}]' if ':' in address else address
+
+    def api(path, patch=None):
+        host = bracketed(os.environ['KUBERNETES_SERVICE_HOST'])
+        request = urllib.request.Request(
+            f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}/api/v1/namespaces/{NAMESPACE}/{path}",
+            data=patch and json.dumps(patch).encode(), method='PATCH' if patch else 'GET',
+            headers={'Authorization': 'Bearer ' + (ACCOUNT / 'token').read_text(), 'Content-Type': 'application/merge-patch+json'})
+        context = ssl.create_default_context(cafile=ACCOUNT / 'ca.crt')
+        with urllib.request.urlopen(request, timeout=10, context=context) as answer:
+            return json.load(answer)
+
+    def listed(kind):
+        return api(f"{kind}?labelSelector={settings['kubernetes']['scope_label']}%3D{SCOPE}")['items']
+
+    def other_pods():
+        return [pod for pod in listed('pods') if pod['metadata']['name'] != POD]
+
+    def annotation(item, key):
+        return item['metadata'].get('annotations', {}).get(key)
+
+    def stored(suffix, key):
+        return next((annotation(each, key) for each in listed('configmaps') if each['metadata']['name'] == f'{SCOPE}-{suffix}'), None)
+
+    def wait_until(condition, message):
+        if not condition():
+            print(message, flush=True)
+            while not condition():
+                time.sleep(2)
+
+    def role_of(pod):
+        return json.loads(annotation(pod, 'status') or '{}').get('role')
+
+    def has_primary():
+        return any(role_of(pod) == 'primary' for pod in other_pods())
+
+    def is_new():
+        if stored('config', 'initialize') is not None:
+            return False
+        roles = [role_of(pod) for pod in other_pods() if pod['spec'].get('nodeName')]
+        return set(roles) == {'uninitialized'} or (not roles and Path(REPLICAS_FILE).read_text() == '1')
+
+    def prepare_data():
+        if CLOSED.exists():
+            shutil.rmtree(DATA, ignore_errors=True)
+            CLOSED.unlink()
+        if (DATA / 'PG_VERSION').exists():
+            DATA.chmod(0o700)
+            if (DATA / 'patroni.dynamic.json').exists():
+                return
+            if POD != FIRST:
+                wait_until(has_primary, (
+                    f'This server was a standby of {FIRST}, and waits until that one runs Patroni: now it would become a second primary. '
+                    f'If {FIRST} still runs without Patroni, stop it, which stops the database for a minute: kubectl delete pod {FIRST}'))
+            elif (DATA / 'recovery.signal').exists() or Path(f'{DATA}.copy').exists():
+                sys.exit('This server has not finished its recovery. Remove failover until it is the primary again.')
+        elif POD == FIRST:
+            wait_until(lambda: has_primary() or is_new(), (
+                'This server has no data. It waits for a primary to copy, or until the other servers say that they have no data either. '
+                f"If all volumes were deleted on purpose: kubectl delete configmap,pod -l {settings['kubernetes']['scope_label']}={SCOPE}"))
+            if is_new():
+                subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
+                CLOSED.unlink(missing_ok=True)
+
+    def store_config(config):
+        api(f'configmaps/{SCOPE}-config', {'metadata': {'annotations': {'config': json.dumps(config)}}})
+
+    def share_settings():
+        wanted = settings['bootstrap']['dcs']
+        wanted['postgresql']['parameters'].update(set_sizes())
+        present = json.loads(stored('config', 'config') or 'null')
+        if present is not None and present != {**present, **wanted}:
+            store_config({**present, **wanted})
+
+    def write_settings():
+        if not (DATA / 'PG_VERSION').exists():
+            del settings['bootstrap']
+        server, rest = settings['postgresql'], settings['restapi']
+        settings['name'] = POD
+        settings['kubernetes']['namespace'] = NAMESPACE
+        server['connect_address'] = server['listen'].replace('*', f"{POD}.{os.environ['SERVICE']}")
+        rest['connect_address'] = rest['listen'].replace('*', bracketed(socket.getaddrinfo(POD, None)[0][4][0]))
+        server['data_dir'] = str(DATA)
+        set_password(os.environ['REPLICATION_PASSWORD'].rstrip('\n'))
+        save()
+        WRITTEN.with_name('pg_service.conf').write_text(f'[peers]\n{PEER_TIMEOUT}\n')
+
+    def set_password(password):
+        server, rest = settings['postgresql'], settings['restapi']
+        for use in 'replication', 'rewind':
+            server['authentication'][use]['password'] = password
+        derived = hashlib.pbkdf2_hmac('sha256', password.encode(), b'patroni', 4096).hex()
+        rest['authentication'] = {'username': 'patroni', 'password': derived}
+
+    def set_sizes():
+        sizes = dict(line.split(' = ') for line in Path(SIZES_FILE).read_text().splitlines())
+        shared = {name: sizes.pop(name) for name in ['wal_keep_size'] if name in sizes}
+        settings['postgresql']['parameters'].update(sizes)
+        return shared
+
+    def save():
+        new = WRITTEN.with_suffix('.new')
+        new.write_text(json.dumps(settings))
+        new.replace(WRITTEN)
+
+    def update(patroni):
+        set_password(os.environ['replication_password'])
+        shared = set_sizes()
+        if settings != json.loads(WRITTEN.read_text()):
+            save()
+            os.kill(patroni, signal.SIGHUP)
+        config = json.loads(stored('config', 'config') or 'null')
+        if config and not shared.items() <= config['postgresql']['parameters'].items():
+            config['postgresql']['parameters'].update(shared)
+            store_config(config)
+
+    def unlabel():
+        label = settings['kubernetes']['role_label']
+        for pod in other_pods():
+            if pod['metadata']['labels'].get(label) == 'primary' and stored('leader', 'leader') == POD:
+                api(f"pods/{pod['metadata']['name']}", {'metadata': {'labels': {label: None}}})
+
+    def await_successor():
+        deadline = time.monotonic() + 60
+        while stored('leader', 'leader') == POD and time.monotonic() < deadline:
+            time.sleep(1)
+            staying = {pod['metadata']['name'] for pod in other_pods() if 'deletionTimestamp' not in pod['metadata']}
+            if not staying or staying & set((stored('sync', 'sync_standby') or '').split(',')):
+                return
+
+    os.umask(0o077)
+    if sys.argv[1] == 'unlabel':
+        unlabel()
+    elif sys.argv[1] == 'leave':
+        await_successor()
+    elif sys.argv[1] == 'update':
+        update(int(sys.argv[2]))
+    else:
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+        prepare_data()
+        share_settings()
+        write_settings()
+  on-role.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/on-role.sh
+    . "$(dirname "$0")/library.sh"
+    if [ "$2" != primary ]; then exit 0; fi
+    for _ in 1 2 3 4 5; do
+      if python3 "$here/member.py" unlabel; then break; fi
+      sleep 1
+    done
+
+    export PGOPTIONS='-c synchronous_commit=local' PGHOST="$socket" PGUSER=postgres PGDATABASE=postgres
+    until [ "$(sql -c 'SELECT pg_is_in_recovery()' 2> /dev/null)" = f ]; do sleep 0.5; done
+    sql -c 'GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean),
+      pg_read_binary_file(text), pg_read_binary_file(text, bigint, bigint, boolean) TO replicator'
+  passfile.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
+    set -eu
+    umask 077
+    escaped=$(printf %s "${replication_password:-$REPLICATION_PASSWORD}" | sed 's/[\\:]/\\&/g')
+    printf '*:*:*:replicator:%s\n' "$escaped" > "$PASSFILE.new"
+    mv "$PASSFILE.new" "$PASSFILE"
+  patroni.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/patroni.sh
+    here=$(dirname "$0")
+    sh "$here/accounts.sh" watch "python3 $here/member.py update $$" &
+    exec patroni "$PATRONICTL_CONFIG_FILE"
+  pg_hba.conf: |
+    # TYPE  DATABASE     USER        ADDRESS    METHOD
+    local   all          postgres               peer
+    local   all          exporter               peer map=exporter
+    local   all          all                    scram-sha-256
+    local   replication  replicator             scram-sha-256
+    host    replication  replicator  all        scram-sha-256
+    host    all          all         all        scram-sha-256
+  pg_ident.conf: |
+    # MAP     SYSTEM    ROLE
+    exporter  nobody    exporter
+    exporter  postgres  exporter
+  prepare.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/prepare.sh
+    . "$(dirname "$0")/library.sh"
+    trap stop TERM INT
+
+    sh "$here/passfile.sh"
+
+    if [ -n "$(ls -A /docker-entrypoint-initdb.d 2> /dev/null)" ] && [ ! -s "$PGDATA/PG_VERSION" ]; then
+      echo "There are files in /docker-entrypoint-initdb.d, which nobody would run. Declare roles and databases with 'databases', and make tables as their owner." >&2
+      exit 1
+    fi
+
+    apply_secrets() {
+      "$@" -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
+      until is_accepting -h "$memory"; do kill -0 "$child"; sleep 0.1; done
+      ACCOUNTS_SOCKET=$memory sh "$here/accounts.sh" once
+      kill -TERM "$child"
+      wait "$child"
+      child=
+    }
+
+    use_copy
+
+    if [ -s "$PGDATA/PG_VERSION" ]; then
+      echo "There is a database in $PGDATA."
+      chmod 700 "$PGDATA"
+      if [ "$#" = 0 ]; then exit 0; fi
+      save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+      line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
+      if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
+        settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
+      fi
+      if [ "$POD_NAME" = "$PRIMARY" ]; then
+        if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
+        exit 0
+      fi
+      primary=$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1) || true
+      if [ -n "$primary" ] && [ "$primary" != "$(system_identifier)" ]; then
+        echo "It is not a copy of the database of $PRIMARY_HOST. If that one is right, delete the claim of this pod and the pod: it then copies it anew. If this one is right, copy its data before anything else." >&2
+        exit 1
+      fi
+      if [ -z "$primary" ] || [ ! -e "$PGDATA.outdated" ]; then exit 0; fi
+      echo "It cannot catch up with $PRIMARY_HOST."
+      rm -rf "$PGDATA"
+    fi
+
+    for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
+      if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
+        echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
+          'Write that release in upgradeFrom, or go back to it.' >&2
+        exit 1
+      fi
+    done
+    if [ -d "$PGDATA" ]; then rmdir "$PGDATA"; fi
+
+    new="$PGDATA.new"
+    rm -rf "$new"
+    mkdir -p "$(dirname "$PGDATA")"
+
+    if [ "$POD_NAME" = "$PRIMARY" ]; then
+      echo "Making a new database."
+      run_interruptible initdb -D "$new" -U postgres --auth-host=reject --auth-local=peer --data-checksums > /dev/null
+      (export PGDATA="$new"; apply_secrets "$@")
+      if [ "$(cat "$replicas_file")" -gt 1 ]; then touch "$PGDATA.closed"; fi
+    else
+      echo "Waiting for $PRIMARY_HOST."
+      port=5432
+      until is_accepting -h "$PRIMARY_HOST" -p "$port"; do
+        if [ "$port" = 5432 ]; then port=$closed_port; else port=5432; run_interruptible sleep 2; fi
+      done
+      echo "Copying $PRIMARY_HOST."
+      if [ "$port" = 5432 ]; then witness=; else witness='--create-slot --slot=witness'; fi
+      run_interruptible pg_basebackup -d "$PRIMARY_CONNECTION port=$port" -w -D "$new" --wal-method=stream --checkpoint=fast $witness
+      touch "$new/standby.signal"
+      rm -f "$PGDATA.outdated"
+    fi
+
+    sync -f "$new"
+    mv "$new" "$PGDATA"
+  ready.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/ready.sh
+    . "$(dirname "$0")/library.sh"
+    if [ -e "$PGDATA.closed" ]; then
+      if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
+      is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
+      exit 0
+    fi
+    is_accepting -t 0 -h 127.0.0.1
+    if [ "$POD_NAME" = "$PRIMARY" ]; then exit 0; fi
+
+    local="host=$socket user=postgres dbname=postgres"
+    if [ "$(sql -d "$local" -c 'SELECT pg_get_wal_replay_pause_state()')" = paused ]; then
+      required_settings | while read -r name needed; do
+        if [ "$(sql -d "$local" -c "SHOW $name")" -lt "$needed" ]; then
+          sql -d "$local" -c 'SELECT pg_wal_replay_resume()'
+          echo "$POD_NAME has less $name than the primary, and starts again with more." >&2
+          exit 1
+        fi
+      done
+    fi
+    if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
+      rm -f "$PGDATA.outdated"
+      exit 0
+    fi
+    responses=$(
+      if is_accepting -t 2 -h "$PRIMARY_HOST"; then echo primary; fi &
+      if is_accepting -t 2 -h "$PRIMARY_HOST" -p "$closed_port"; then echo closed; fi &
+      for ordinal in $(seq $(($(cat "$replicas_file") - 1))); do
+        pod="${PRIMARY%0}$ordinal"
+        if [ "$pod" = "$POD_NAME" ]; then continue; fi
+        sql -d "$PRIMARY_CONNECTION host=$pod.$SERVICE dbname=postgres connect_timeout=2" 2> /dev/null \
+          -c "SELECT count(*) > 0 FROM pg_stat_wal_receiver WHERE status = 'streaming' AND last_msg_receipt_time > now() - interval '35 s'" &
+      done
+      wait
+    )
+    if ! echo "$responses" | grep -qx primary; then
+      if echo "$responses" | grep -qx t || { [ -z "$responses" ] && [ "$(cat "$replicas_file")" -gt 2 ]; }; then
+        echo "$POD_NAME is cut off: it cannot reach $PRIMARY, and no other standby confirms that $PRIMARY is down." >&2
+        exit 1
+      fi
+      exit 0
+    fi
+    case $PRIMARY_CONNECTION in
+      *sslmode=*) if ! is_accepting -t 2 -h "$PRIMARY_HOST" -d sslmode=require; then exit 0; fi ;;
+    esac
+
+    position=$(sql -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
+    timeline=$(sql -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')
+    removed=$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c "SELECT substr(min(name), 9) > substr(pg_walfile_name('$position'::pg_lsn + 1), 9) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || true
+    if [ "$removed" = t ] && [ -z "${ARCHIVE:-}" ] &&
+       [ "$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1-2)" = "$(system_identifier) $timeline" ] &&
+       [ "$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')" -gt "$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')" ]; then
+      touch "$PGDATA.outdated" "$memory/behind"
+      echo "$POD_NAME is too far behind $PRIMARY, and starts again to copy it." >&2
+      pg_ctl stop -D "$PGDATA" -m fast -W -s
+    elif [ "$removed" = t ] ||
+       sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c "START_REPLICATION $position TIMELINE $timeline" 2>&1 | grep -q "not in this server's history"; then
+      touch "$PGDATA.outdated"
+      echo "$POD_NAME cannot catch up with $PRIMARY. Delete the pod, and it copies the primary anew." >&2
+    else
+      echo "$POD_NAME does not stream from $PRIMARY: see its log." >&2
+    fi
+    exit 1
+  replicas: "3"
+  sizes.conf: |
+    max_wal_size = 102MB
+    wal_keep_size = 102MB
+    max_slot_wal_keep_size = 341MB
+  start.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/start.sh
+    . "$(dirname "$0")/library.sh"
+    if [ -e "$memory/behind" ]; then
+      trap stop TERM INT
+      echo "$PRIMARY no longer has the log that this standby needs. Copying $PRIMARY_HOST."
+      rm -rf "$PGDATA.new"
+      pg_basebackup -d "$PRIMARY_CONNECTION" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast & child=$!
+      if wait "$child"; then
+        touch "$PGDATA.new/standby.signal"
+        finish_copy "$PGDATA.new"
+        rm -f "$PGDATA.outdated"
+      fi
+      child=
+      rm -rf "$PGDATA.new" "$memory/behind"
+    fi
+    use_copy
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
+    if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
+      settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
+    fi
+
+    rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
+
+    if [ -e "$PGDATA.closed" ]; then
+      rm -f "$memory/refused"
+      "$@" -c port="$closed_port" & child=$!
+      trap stop TERM INT
+      own=$(system_identifier)
+      last=
+      echo "This database is new, and closed until a standby has copied it. To open it without one: kubectl exec $POD_NAME -c postgresql -- rm $PGDATA.closed" >&2
+      while [ -e "$PGDATA.closed" ] && [ ! -d "$PGDATA.copy" ]; do
+        kill -0 "$child"
+        found=$(list_standbys)
+        foreign_pods=$(echo "$found" | grep -v "^$own " | cut -d ' ' -f 4 | xargs)
+        if [ -n "$foreign_pods" ]; then
+          if [ "$(echo "$found" | wc -l)" -ge "$(($(cat "$replicas_file") - 1))" ]; then touch "$memory/refused"; fi
+          if [ "$foreign_pods" != "$last" ]; then
+            echo "The data of this server is lost, and $foreign_pods has it. To go on from there: kubectl exec $POD_NAME -c postgresql -- sh $here/take-over.sh" >&2
+          fi
+          last=$foreign_pods
+        elif [ "$(sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT count(*) > 0 AND NOT EXISTS (SELECT FROM pg_stat_replication) FROM pg_replication_slots WHERE slot_name = 'witness'")" = t ]; then
+          sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT pg_drop_replication_slot('witness')" > /dev/null
+          rm "$PGDATA.closed"
+        fi
+        sleep 1 & wait "$!"
+      done
+      kill -INT "$child"
+      wait "$child" || true
+      trap - TERM INT
+      exec sh "$0" "$@"
+    fi
+
+    if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ]; then
+      for need in $(required_settings | tr ' ' =); do
+        name=$(echo "$need" | cut -d = -f 1)
+        needed=$(echo "$need" | cut -d = -f 2)
+        now=$(sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c "SHOW $name" 2> /dev/null) || now=0
+        if [ "$now" -gt "$needed" ]; then needed=$now; fi
+        if [ "$("$@" -C "$name")" -lt "$needed" ]; then
+          echo "Starting with $name=$needed, which the primary has or had." >&2
+          set -- "$@" -c "$name=$needed"
+        fi
+      done
+    fi
+
+    if [ -e "$PGDATA/recovery.signal" ]; then
+      if [ -e "$PGDATA.moment" ]; then
+        set -- "$@" -c "restore_command=cp '$(head -n 1 "$PGDATA.moment")/%f' '%p'"
+        target_time=$(sed -n 2p "$PGDATA.moment")
+        if [ -n "$target_time" ]; then set -- "$@" -c "recovery_target_time=$target_time" -c recovery_target_action=promote; fi
+      else
+        set -- "$@" -c restore_command=false
+      fi
+    fi
+
+    if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
+      archived="$ARCHIVE/$(system_identifier)/%f"
+      set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
+    fi
+
+    sh "$here/accounts.sh" watch "sh $here/passfile.sh" &
+
+    (exec "$@") & child=$!
+    forward() { is_interrupted=true; kill "-$1" "$child" || true; }
+    trap 'forward HUP' HUP
+    trap 'forward INT' INT
+    trap 'forward QUIT' QUIT
+    trap 'forward TERM' TERM
+    is_interrupted=true
+    while "$is_interrupted"; do
+      is_interrupted=false
+      wait "$child" && status=0 || status=$?
+    done
+    exit "$status"
+immutable: false
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
+    cdk8s-stateful/credentials: credentials
+    cdk8s-stateful/engine: postgresql
+    cdk8s-stateful/leaving: any
+    cdk8s-stateful/readiness: peers-of-last-run
+    cdk8s-stateful/rolling-certificates: removal
+    cdk8s-stateful/start: f7df47f
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+spec:
+  podManagementPolicy: Parallel
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: postgresql
+  serviceName: orders-headless
+  template:
+    metadata:
+      annotations:
+        cdk8s-stateful/scripts: 2cac0efbf939b75f734a557405100a5aa82feb7f9f2c8e7311efa8b1506c215c
+      labels:
+        app.kubernetes.io/instance: orders
+        app.kubernetes.io/name: postgresql
+        cdk8s-stateful/cluster: orders
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: orders
+                  app.kubernetes.io/name: postgresql
+              topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - sh
+            - /pinned-scripts/patroni.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: PGDATA
+              value: /var/lib/postgresql/data/pgdata
+            - name: PRIMARY
+              value: orders-0
+            - name: PRIMARY_HOST
+              value: orders-0.orders-headless
+            - name: PRIMARY_CONNECTION
+              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000
+            - name: SERVICE
+              value: orders-headless
+            - name: PASSFILE
+              value: /run/replication/passfile
+            - name: PATRONICTL_CONFIG_FILE
+              value: /run/replication/patroni.json
+            - name: PGSERVICEFILE
+              value: /run/replication/pg_service.conf
+            - name: PGSERVICE
+              value: peers
+          image: example.com/patroni:17
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - python3
+                  - /pinned-scripts/member.py
+                  - leave
+          livenessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /liveness
+              port: 8008
+              scheme: HTTP
+            periodSeconds: 5
+            timeoutSeconds: 4
+            terminationGracePeriodSeconds: 1
+          name: postgresql
+          ports:
+            - containerPort: 5432
+              name: postgresql
+            - containerPort: 8008
+              name: patroni
+          readinessProbe:
+            failureThreshold: 3
+            httpGet:
+              path: /readiness
+              port: 8008
+              scheme: HTTP
+            periodSeconds: 5
+            timeoutSeconds: 4
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          startupProbe:
+            failureThreshold: 60
+            httpGet:
+              path: /liveness
+              port: 8008
+              scheme: HTTP
+            periodSeconds: 5
+            timeoutSeconds: 4
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /etc/postgresql-configuration
+              name: configuration
+              readOnly: true
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
+            - mountPath: /run/replication
+              name: replication
+            - mountPath: /dev/shm
+              name: shared-memory
+            - mountPath: /pinned-scripts/library.sh
+              name: configuration
+              readOnly: true
+              subPath: library.sh
+            - mountPath: /pinned-scripts/prepare.sh
+              name: configuration
+              readOnly: true
+              subPath: prepare.sh
+            - mountPath: /pinned-scripts/accounts.sh
+              name: configuration
+              readOnly: true
+              subPath: accounts.sh
+            - mountPath: /pinned-scripts/passfile.sh
+              name: configuration
+              readOnly: true
+              subPath: passfile.sh
+            - mountPath: /pinned-scripts/start.sh
+              name: configuration
+              readOnly: true
+              subPath: start.sh
+            - mountPath: /pinned-scripts/alive.sh
+              name: configuration
+              readOnly: true
+              subPath: alive.sh
+            - mountPath: /pinned-scripts/ready.sh
+              name: configuration
+              readOnly: true
+              subPath: ready.sh
+            - mountPath: /pinned-scripts/member.py
+              name: configuration
+              readOnly: true
+              subPath: member.py
+            - mountPath: /pinned-scripts/patroni.sh
+              name: configuration
+              readOnly: true
+              subPath: patroni.sh
+            - mountPath: /pinned-scripts/on-role.sh
+              name: configuration
+              readOnly: true
+              subPath: on-role.sh
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: false
+      hostNetwork: false
+      initContainers:
+        - command:
+            - python3
+            - /pinned-scripts/member.py
+            - prepare
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: PGDATA
+              value: /var/lib/postgresql/data/pgdata
+            - name: PRIMARY
+              value: orders-0
+            - name: PRIMARY_HOST
+              value: orders-0.orders-headless
+            - name: PRIMARY_CONNECTION
+              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000
+            - name: SERVICE
+              value: orders-headless
+            - name: PASSFILE
+              value: /run/replication/passfile
+            - name: VOLUME
+              value: /var/lib/postgresql/data
+            - name: POSTGRES_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: credentials
+            - name: REPLICATION_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: replication-password
+                  name: credentials
+            - name: SETTINGS
+              value: '{"scope":"orders","kubernetes":{"labels":{},"scope_label":"cdk8s-stateful/cluster","role_label":"cdk8s-stateful/role"},"restapi":{"listen":"*:8008"},"watchdog":{"mode":"off"},"bootstrap":{"dcs":{"synchronous_mode":true,"failsafe_mode":true,"primary_start_timeout":30,"ignore_slots":[{"type":"logical"},{"type":"physical"}],"postgresql":{"use_slots":false,"parameters":{}}}},"postgresql":{"listen":"*:5432","use_unix_socket":true,"use_unix_socket_repl":true,"pgpass":"/run/replication/pgpass","authentication":{"superuser":{"username":"postgres"},"replication":{"username":"replicator"},"rewind":{"username":"replicator"}},"use_pg_rewind":true,"remove_data_directory_on_rewind_failure":true,"basebackup":{"checkpoint":"fast"},"callbacks":{"on_start":"sh /pinned-scripts/on-role.sh","on_role_change":"sh /pinned-scripts/on-role.sh"},"parameters":{"unix_socket_directories":"/var/run/postgresql","hba_file":"/etc/postgresql-configuration/pg_hba.conf","ident_file":"/etc/postgresql-configuration/pg_ident.conf","wal_sender_timeout":"15s","wal_receiver_timeout":"15s"}}}'
+          image: example.com/patroni:17
+          imagePullPolicy: IfNotPresent
+          name: prepare
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /etc/postgresql-configuration
+              name: configuration
+              readOnly: true
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
+            - mountPath: /run/replication
+              name: replication
+            - mountPath: /dev/shm
+              name: shared-memory
+            - mountPath: /pinned-scripts/library.sh
+              name: configuration
+              readOnly: true
+              subPath: library.sh
+            - mountPath: /pinned-scripts/prepare.sh
+              name: configuration
+              readOnly: true
+              subPath: prepare.sh
+            - mountPath: /pinned-scripts/accounts.sh
+              name: configuration
+              readOnly: true
+              subPath: accounts.sh
+            - mountPath: /pinned-scripts/passfile.sh
+              name: configuration
+              readOnly: true
+              subPath: passfile.sh
+            - mountPath: /pinned-scripts/start.sh
+              name: configuration
+              readOnly: true
+              subPath: start.sh
+            - mountPath: /pinned-scripts/alive.sh
+              name: configuration
+              readOnly: true
+              subPath: alive.sh
+            - mountPath: /pinned-scripts/ready.sh
+              name: configuration
+              readOnly: true
+              subPath: ready.sh
+            - mountPath: /pinned-scripts/member.py
+              name: configuration
+              readOnly: true
+              subPath: member.py
+            - mountPath: /pinned-scripts/patroni.sh
+              name: configuration
+              readOnly: true
+              subPath: patroni.sh
+            - mountPath: /pinned-scripts/on-role.sh
+              name: configuration
+              readOnly: true
+              subPath: on-role.sh
+      restartPolicy: Always
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 300
+      volumes:
+        - configMap:
+            name: orders-configuration
+          name: configuration
+        - name: accounts
+          projected:
+            sources:
+              - configMap:
+                  name: orders-accounts
+                  optional: true
+              - secret:
+                  name: orders-accounts
+                  optional: true
+              - secret:
+                  items:
+                    - key: password
+                      path: admin/password
+                    - key: replication-password
+                      path: admin/replication-password
+                  name: credentials
+        - emptyDir:
+            medium: Memory
+          name: replication
+        - emptyDir:
+            medium: Memory
+          name: shared-memory
+      serviceAccountName: orders
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-disruption-budget
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: postgresql
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-read-write
+spec:
+  ports:
+    - name: postgresql
+      port: 5432
+  selector:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+    cdk8s-stateful/role: primary
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-read-only
+spec:
+  ports:
+    - name: postgresql
+      port: 5432
+  selector:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  type: ClusterIP

@@ -1,0 +1,799 @@
+# Synthesized by release 1.2.0. Never rewrite this file.
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  name: cache-headless
+spec:
+  clusterIP: None
+  ports:
+    - name: valkey
+      port: 6379
+    - name: sentinel
+      port: 26379
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  name: cache-configuration
+data:
+  alive.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/alive.sh
+    . "$(dirname "$0")/library.sh"
+    [ -n "$(send_command 127.0.0.1 6379 ping)" ]
+  leave.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/leave.sh
+    . "$(dirname "$0")/library.sh"
+    replication() { send_command 127.0.0.1 6379 info replication | sed -n "s/^$1://p"; }
+
+    if [ "$1" = sentinel ]; then
+      while [ "$(replication role)" = master ]; do sleep 1; done
+      exit 0
+    fi
+    if [ "$(replication role)" != master ]; then
+      send_command 127.0.0.1 6379 config set replica-priority 0 > /dev/null
+      exit 0
+    fi
+
+    candidates() {
+      sentinel replicas | awk '
+        NR % 2 { name = $0; next }
+        { values[name] = $0 }
+        name == "slave-priority" && $0 > 0 && values["flags"] == "slave" && values["master-link-status"] == "ok" {
+          print values["ip"]
+        }'
+    }
+    is_staying() { send_command "$1" 6379 config get replica-priority | grep -qx '[1-9][0-9]*'; }
+
+    patience=$(($(date +%s) + 60))
+    while true; do
+      sleep 2
+      connected=$(replication connected_slaves)
+      if [ "${connected:-0}" = 0 ]; then exit 0; fi
+      staying=0
+      for each in $(candidates); do
+        if is_staying "$each"; then staying=$((staying + 1)); else staying=0; break; fi
+      done
+      if [ "$staying" -ge "$connected" ] || [ "$(date +%s)" -ge "$patience" ]; then break; fi
+    done
+
+    printf '%s\n' 'config set min-replicas-to-write 1000' 'publish leaving now' "wait $connected 2000" |
+      send_command 127.0.0.1 6379 > /dev/null
+    if [ "$(sentinel failover)" != OK ]; then exit 0; fi
+    for _ in $(seq 20); do
+      sleep 1
+      if ! sentinel master | grep -q failover_in_progress; then break; fi
+    done
+  library.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/library.sh
+    replicas_file='/scripts/replicas'
+    set -eu
+    umask 077
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    supervise() {
+      "$@" &
+      supervised=$!
+      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
+      while true; do
+        is_interrupted='' status=0
+        wait "$supervised" || status=$?
+        if [ -z "$is_interrupted" ]; then exit "$status"; fi
+      done
+    }
+    read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
+    watch_certificates() {
+      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
+      loaded=$(read_certificates)
+      while sleep 10; do
+        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
+        echo 'The certificates in the Secret have changed.'
+        if "$@"; then loaded=$mounted; fi
+      done &
+    }
+    tab=$(printf '\t')
+    declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+    password_of() { cat "/accounts/$1" 2> /dev/null; }
+    watch_accounts() {
+      applied=
+      while true; do
+        present=$({ set +e; "$1"; cat /accounts/* /accounts/admin/*; } 2> /dev/null | cksum) || true
+        if [ "$present" = "$applied" ] || "$2"; then applied=$present; else applied=; sleep 10; fi
+        sleep 5
+      done
+    }
+
+    digest() { sha256sum | cut -c 1-64; }
+
+    acl_rules() {
+      declared login | while IFS=$tab read -r user _ key; do
+        if [ -e "/accounts/$key" ]; then echo "$user reset on #$(password_of "$key" | digest) $(rights_of "$user")"; fi
+      done
+    }
+
+    apply_users() {
+      latest=$(read_password)
+      answers=$({
+        acl_rules | sed 's/^/acl setuser /'
+        declared revoked | sed 's/.*/acl setuser & off resetpass/'
+        if [ "${latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
+        echo 'acl whoami'
+      } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|')
+      if [ "$answers" = default ]; then return 0; fi
+      if [ -n "$answers" ]; then echo "The users are not as declared, which is tried again: ${answers%default}" >&2; fi
+      return 1
+    }
+    server=$(command -v valkey-server || command -v redis-server)
+    cli=$(command -v valkey-cli || command -v redis-cli)
+    read_password() { { cat /accounts/admin/password 2> /dev/null || printf %s "${PASSWORD:-}"; } | tr -d '\r'; }
+    use_password() { if [ -n "$1" ]; then export REDISCLI_AUTH="$1" VALKEYCLI_AUTH="$1"; fi; }
+    password=$(read_password)
+    use_password "$password"
+
+    send_command() {
+      host=$1 port=$2
+      shift 2
+      timeout 3 "$cli" --raw -h "$host" -p "$port" ${CERTIFICATES:+--tls --cacert "$CERTIFICATES/ca.crt"} "$@" \
+        2> /dev/null | tr -d '\r'
+    }
+    quote() { printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"; }
+
+    listen_settings() {
+      if [ -n "$CERTIFICATES" ]; then
+        printf '%s\n' 'port 0' "tls-port $1" "tls-cert-file $CERTIFICATES/tls.crt" "tls-key-file $CERTIFICATES/tls.key" \
+          "tls-ca-cert-file $CERTIFICATES/ca.crt" 'tls-auth-clients no' 'tls-replication yes'
+      else
+        echo "port $1"
+      fi
+      printf '%s\n' 'protected-mode no' "requirepass $(quote "$password")"
+    }
+    saved_users() {
+      missing=$(
+        declared login | while IFS=$tab read -r user _ key; do [ -e "/accounts/$key" ] || echo "$user"; done
+        env | sed -n 's/^DATABASE_[0-9]*_USER=//p'
+      )
+      for_missing='index("\n" ENVIRON["missing"] "\n", "\n" $2 "\n")'
+      grep -s '^user ' "$1" | missing=$missing awk "$for_missing"
+    }
+
+    sent=$password
+    change_password() {
+      if [ "${latest:-$sent}" = "$sent" ]; then return 0; fi
+      for each in $(other_hosts); do
+        if (use_password "$latest"; send_command "$each" 6379 ping; send_command "$each" 26379 ping) | grep -q NOAUTH; then
+          return 1
+        fi
+      done
+      own_port=$1
+      shift
+      for command; do
+        [ "$(printf '%s %s\n' "$command" "$(quote "$latest")" | send_command 127.0.0.1 "$own_port")" = OK ] || return 1
+      done
+      sent=$latest
+      echo 'The new password is in force. The old one is valid until this container restarts.'
+    }
+
+    here=$(dirname "$0")
+    me="$POD_NAME.$SERVICE"
+    primary_name=${PRIMARY_NAME:-$DATABASE}
+    replicas=$(cat "$replicas_file")
+    waiting_port=26380
+
+    sentinel() { verb=$1; shift; send_command 127.0.0.1 26379 sentinel "$verb" "$primary_name" "$@"; }
+
+    other_hosts() {
+      ordinal=0
+      while [ "$ordinal" -lt "$(cat "$replicas_file")" ]; do
+        if [ "$DATABASE-$ordinal" != "$POD_NAME" ]; then echo "$DATABASE-$ordinal.$SERVICE"; fi
+        ordinal=$((ordinal + 1))
+      done
+    }
+
+    trap 'exit 143' TERM INT
+    pause() { sleep 1 & wait "$!"; }
+  ready.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/ready.sh
+    . "$(dirname "$0")/library.sh"
+    send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'
+  replicas: "3"
+  sentinel.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/sentinel.sh
+    . "$(dirname "$0")/library.sh"
+
+    rights_of() {
+      printf '%s ' allchannels +@connection -@dangerous +role +subscribe +psubscribe +unsubscribe +punsubscribe
+      printf '+sentinel|%s ' get-master-addr-by-name master masters replicas slaves sentinels
+    }
+    apply_accounts() {
+      apply_users 26379 &&
+      change_password 26379 "sentinel set $primary_name auth-pass" 'sentinel config set sentinel-pass' &&
+      [ "$(send_command 127.0.0.1 26379 sentinel flushconfig)" = OK ]
+    }
+
+    adjust_quorum() {
+      followed=$replicas
+      while sleep 5; do
+        wanted=$(cat "$replicas_file")
+        if [ "$wanted" = "$followed" ]; then continue; fi
+        verdict=$({ sentinel master; sentinel sentinels; } | awk -v replicas="$wanted" '
+          previous == "ip" { pod = $0; sub(/\..*/, "", pod); sub(/.*-/, "", pod); is_gone = pod + 0 >= replicas; known++ }
+          previous == "flags" && $0 == "master" && !is_gone { has_primary = 1 }
+          previous == "flags" && is_gone { gone++; if ($0 !~ /s_down/) is_leaving = 1 }
+          { previous = $0 }
+          END { print !has_primary || is_leaving || !gone && known < replicas ? "wait" : gone ? "reset" : "keep" }')
+        if [ "$verdict" = wait ] || [ "$(sentinel set quorum $((wanted / 2 + 1)))" != OK ]; then continue; fi
+        if [ "$verdict" = keep ] || [ "$(sentinel reset)" = 1 ]; then followed=$wanted; fi
+      done
+    }
+
+    until [ -s "$DATA/primary" ]; do pause; done
+    file="$DATA/sentinel.conf"
+    touch "$file"
+    primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
+    if [ "$replicas" = 1 ] && [ "${primary:-$me}" != "$me" ]; then
+      until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
+      if [ "$role" = role:master ]; then primary=$me; fi
+    fi
+    primary=${primary:-$(cat "$DATA/primary")}
+    {
+      listen_settings 26379
+      printf '%s\n' 'dir /tmp' "sentinel sentinel-pass $(quote "$password")" 'sentinel resolve-hostnames yes' \
+        'sentinel announce-hostnames yes' "sentinel announce-ip $me"
+      setting() { printf 'sentinel %s %s %s\n' "$1" "$primary_name" "$2"; }
+      setting monitor "$primary 6379 $((replicas / 2 + 1))"
+      setting auth-pass "$(quote "$password")"
+      setting down-after-milliseconds 5000
+      setting failover-timeout 30000
+      setting parallel-syncs "$replicas"
+      acl_rules | sed 's/^/user /'
+      saved_users "$file"
+      if grep -q '^sentinel known-replica ' "$file"; then
+        for each in "$me" $(other_hosts); do [ "$each" = "$primary" ] || setting known-replica "$each 6379"; done
+      fi
+      awk -v replicas="$replicas" '
+        /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
+        /^sentinel known-sentinel / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
+      ' "$file"
+    } | save "$file"
+    watch_accounts true apply_accounts &
+    adjust_quorum &
+    if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi
+
+    reload_certificates() { touch /tmp/renewed && kill "$(cat /tmp/sentinel.pid)"; }
+    watch_certificates reload_certificates
+    while true; do
+      "$server" "$file" --sentinel &
+      echo "$!" > /tmp/sentinel.pid
+      wait "$!"
+      rm /tmp/renewed
+    done
+  start.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/start.sh
+    lines_file='/scripts/more.conf'
+    . "$(dirname "$0")/library.sh"
+    image_modules() {
+      named=$(cat)
+      for module in /usr/local/lib/redis/modules/*.so; do
+        case $named in *"/${module##*/}"*) continue ;; esac
+        if [ -s "$module" ] && [ -x "$module" ]; then echo "loadmodule $module"; fi
+      done
+    }
+
+    case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
+
+    rights_of() {
+      printf %s "resetchannels +@all -@admin -@dangerous $functions -script +script|load +script|exists +role +info"
+      declared grant | user=$1 awk -F '\t' '
+        $1 "" != ENVIRON["user"] { next }
+        $3 == "read-only" { printf " %%R~%s:* (resetchannels &%s:* +subscribe +psubscribe)", $2, $2; next }
+        { printf " ~%s:* &%s:*", $2, $2; writes = 1 }
+        END { if (!writes) printf " -@write" }'
+    }
+
+    for file in "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof"; do
+      if [ ! -s "$file" ] || [ "$(tail -c 1 "$file" | tr '\0' 0)" != 0 ]; then continue; fi
+      echo "$file ends with a write that a power cut has interrupted, which is removed."
+      echo y | "$(command -v valkey-check-aof || command -v redis-check-aof)" --fix "$file"
+    done
+
+    reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-file "$CERTIFICATES/tls.crt")" = OK ]; }
+
+    run_server() {
+      watch_certificates reload_certificates
+      {
+        listen_settings 6379
+        printf '%s\n' "dir $DATA" "$1"
+        { echo "$*"; cat "$lines_file" 2> /dev/null || true; } | image_modules
+        acl_rules | sed 's/^/user /'
+      } > "$DATA/server.conf"
+      shift
+      watch_accounts true apply_accounts &
+      supervise "$server" "$DATA/server.conf" "$@"
+    }
+
+    configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; do sleep 1; done; }
+    apply_accounts() { apply_users 6379 && change_password 6379 'config set masterauth'; }
+
+    is_connecting() { send_command 127.0.0.1 6379 role | grep -qxE 'connect(ing)?'; }
+    watch_link() {
+      while sleep 2; do
+        if ! is_connecting; then continue; fi
+        usual=$(send_command 127.0.0.1 6379 config get repl-timeout | grep -x '[0-9][0-9]*') || continue
+        configure repl-timeout 2
+        while is_connecting; do sleep 1; done
+        configure repl-timeout "$usual"
+      done
+    }
+
+    run_member() {
+      lines=$(
+        printf '%s\n' "$1" "masterauth $(quote "$password")" "replica-announce-ip $me"
+        saved_users "$DATA/server.conf"
+      )
+      shift
+      echo "$primary" | save "$DATA/primary"
+      watch_link &
+      run_server "$lines" "$@"
+    }
+
+    sentinel_views() {
+      for each in "$@" $(other_hosts); do
+        send_command "$each" 26379 sentinel master "$primary_name" | awk '
+          NR % 2 { name = $0; next }
+          { values[name] = $0 }
+          END {
+            is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
+            print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
+          }'
+      done | grep " $DATABASE-[0-9]*\.$SERVICE " | sort -rn
+    }
+    newest_primary() { head -n 1 | cut -d ' ' -f 2; }
+
+    all_are_new() {
+      for each in $(other_hosts); do [ "$(send_command "$each" "$waiting_port" ping)" = PONG ] || return 1; done
+    }
+
+    is_scaled_away() { pod=${1%%.*}; [ "${pod##*-}" -ge "$replicas" ]; }
+
+    last=
+    log_once() {
+      if [ "$1" != "$last" ]; then echo "$1" >&2; fi
+      last=$1
+    }
+
+    rejoin() {
+      healthy_rounds=0
+      until [ "$healthy_rounds" = 3 ]; do
+        pause
+        known=$(sentinel_views 127.0.0.1)
+        primary=$(echo "$known" | newest_primary)
+        if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
+        healthy_rounds=$((healthy_rounds + 1))
+        if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
+      done
+      if [ "$primary" = "$me" ]; then set -- no one; else set -- "$primary" 6379; fi
+      until [ "$(send_command 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
+    }
+
+    primary_timeout=300
+
+    allow_election() {
+      waited=0
+      if is_scaled_away "$primary"; then waited=$((primary_timeout - 10)); fi
+      until send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; do
+        waited=$((waited + 1))
+        if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || [ "$(send_command "$primary" "$waiting_port" ping)" = PONG ]; }; then break; fi
+        pause
+      done
+      rm -f "$DATA/empty"
+      configure replica-priority 100
+    }
+
+    has_replica() { send_command 127.0.0.1 6379 info replication | grep -q state=online; }
+    adjust_required_replicas() {
+      while sleep 5; do
+        case $required,$(cat "$replicas_file") in
+          1,1) required=0 ;;
+          0,1 | 1,*) continue ;;
+          *) if has_replica; then required=1; else continue; fi ;;
+        esac
+        configure min-replicas-to-write "$required"
+      done
+    }
+
+    waiting=
+    if [ ! -e "$DATA/primary" ]; then
+      touch "$DATA/empty"
+      { listen_settings "$waiting_port"; printf '%s\n' 'save ""' 'dir /tmp' 'loglevel warning'; } | "$server" - &
+      waiting=$!
+    fi
+    while true; do
+      primary=$(sentinel_views | newest_primary)
+      if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
+      if [ -e "$DATA/primary" ]; then
+        if [ -z "$primary" ]; then primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$DATA/sentinel.conf" 2> /dev/null || true); fi
+        if [ -z "$primary" ]; then primary=$(cat "$DATA/primary"); fi
+        break
+      elif [ -n "$primary" ]; then
+        log_once "The data of this server is lost, and it was the primary. It waits until another has taken over. If that does not happen, ask one that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
+      elif [ "$POD_NAME" = "$DATABASE-0" ] && all_are_new; then
+        echo 'All servers are new: this is the first primary.'
+        primary=$me
+        break
+      else
+        log_once 'This server is new. It waits for one that has data, or until all servers are there and new.'
+      fi
+      pause
+    done
+    if [ -n "$waiting" ]; then
+      kill "$waiting"
+      wait "$waiting" || true
+    fi
+
+    is_only_server() { [ "$replicas" = 1 ] && [ "$POD_NAME" = "$DATABASE-0" ]; }
+    if is_only_server && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
+      if [ -e "$DATA/empty" ]; then
+        echo "This is the only server, and it never got the data of $primary." \
+          "Scale up again. To start empty, delete the claim and the pod." >&2
+        exit 1
+      fi
+      echo "The primary $primary was scaled away without handing over, so this server takes over." \
+        "Its last writes may be only on its claim." >&2
+      primary=$me
+    fi
+
+    follows=
+    if [ "$primary" != "$me" ]; then
+      follows="$primary 6379"
+    elif [ -e "$DATA/primary" ] && [ "$replicas" -gt 1 ]; then
+      log_once "This server was the primary. It stays closed until a majority agrees that it still is. If that does not happen, ask another that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
+      follows='127.0.0.1 1'
+      rejoin &
+    fi
+    case " $* " in
+      *-priority' '*) priority= ;;
+      *) priority='replica-priority 0'; allow_election & ;;
+    esac
+    required=0
+    if [ "$replicas" -gt 1 ]; then required=1; fi
+    case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
+    run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
+  take-over.sh: |
+    # From cdk8s-stateful, src/constructs/engines/valkey/take-over.sh
+    . "$(dirname "$0")/library.sh"
+    send_command 127.0.0.1 6379 config set replica-priority 100 > /dev/null
+    sleep 2
+    sentinel failover
+immutable: false
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful/applied-live: cache-accounts,cache-configuration/replicas
+    cdk8s-stateful/credentials: cache
+    cdk8s-stateful/engine: valkey
+    cdk8s-stateful/fixed-options: |-
+      domain=
+      primaryName=cache
+    cdk8s-stateful/leaving: minority
+    cdk8s-stateful/quorum: majority
+    cdk8s-stateful/readiness: majority
+    cdk8s-stateful/start: 85d8d56765
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  name: cache
+spec:
+  podManagementPolicy: Parallel
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/name: valkey
+  serviceName: cache-headless
+  template:
+    metadata:
+      annotations:
+        cdk8s-stateful/scripts: cfb7005b70d8976d6daa173e9ecd9253c61e9361aa6705e9d0b3820c8174d0f3
+      labels:
+        app.kubernetes.io/instance: cache
+        app.kubernetes.io/name: valkey
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: cache
+                  app.kubernetes.io/name: valkey
+              topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+        - args:
+            - --appendonly
+            - "yes"
+          command:
+            - sh
+            - /pinned-scripts/start.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: SERVICE
+              value: cache-headless
+            - name: DATABASE
+              value: cache
+            - name: DATA
+              value: /data
+            - name: CERTIFICATES
+              value: ""
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cache
+          image: valkey/valkey:9.1
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /pinned-scripts/leave.sh
+                  - server
+          livenessProbe:
+            exec:
+              command:
+                - sh
+                - /pinned-scripts/alive.sh
+            failureThreshold: 6
+            periodSeconds: 10
+            timeoutSeconds: 5
+          name: valkey
+          ports:
+            - containerPort: 6379
+              name: valkey
+          readinessProbe:
+            exec:
+              command:
+                - sh
+                - /pinned-scripts/ready.sh
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 5
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          startupProbe:
+            exec:
+              command:
+                - sh
+                - /pinned-scripts/alive.sh
+            failureThreshold: 360
+            periodSeconds: 10
+            timeoutSeconds: 5
+          volumeMounts:
+            - mountPath: /data
+              name: data
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
+            - mountPath: /scripts
+              name: configuration
+              readOnly: true
+            - mountPath: /pinned-scripts/library.sh
+              name: configuration
+              readOnly: true
+              subPath: library.sh
+            - mountPath: /pinned-scripts/start.sh
+              name: configuration
+              readOnly: true
+              subPath: start.sh
+            - mountPath: /pinned-scripts/sentinel.sh
+              name: configuration
+              readOnly: true
+              subPath: sentinel.sh
+            - mountPath: /pinned-scripts/leave.sh
+              name: configuration
+              readOnly: true
+              subPath: leave.sh
+            - mountPath: /pinned-scripts/take-over.sh
+              name: configuration
+              readOnly: true
+              subPath: take-over.sh
+            - mountPath: /pinned-scripts/alive.sh
+              name: configuration
+              readOnly: true
+              subPath: alive.sh
+            - mountPath: /pinned-scripts/ready.sh
+              name: configuration
+              readOnly: true
+              subPath: ready.sh
+        - command:
+            - sh
+            - /pinned-scripts/sentinel.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: SERVICE
+              value: cache-headless
+            - name: DATABASE
+              value: cache
+            - name: DATA
+              value: /data
+            - name: CERTIFICATES
+              value: ""
+            - name: PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: cache
+          image: valkey/valkey:9.1
+          imagePullPolicy: IfNotPresent
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - /pinned-scripts/leave.sh
+                  - sentinel
+          name: sentinel
+          ports:
+            - containerPort: 26379
+              name: sentinel
+          readinessProbe:
+            failureThreshold: 3
+            periodSeconds: 5
+            tcpSocket:
+              port: 26379
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /data
+              name: data
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
+            - mountPath: /scripts
+              name: configuration
+              readOnly: true
+            - mountPath: /pinned-scripts/library.sh
+              name: configuration
+              readOnly: true
+              subPath: library.sh
+            - mountPath: /pinned-scripts/start.sh
+              name: configuration
+              readOnly: true
+              subPath: start.sh
+            - mountPath: /pinned-scripts/sentinel.sh
+              name: configuration
+              readOnly: true
+              subPath: sentinel.sh
+            - mountPath: /pinned-scripts/leave.sh
+              name: configuration
+              readOnly: true
+              subPath: leave.sh
+            - mountPath: /pinned-scripts/take-over.sh
+              name: configuration
+              readOnly: true
+              subPath: take-over.sh
+            - mountPath: /pinned-scripts/alive.sh
+              name: configuration
+              readOnly: true
+              subPath: alive.sh
+            - mountPath: /pinned-scripts/ready.sh
+              name: configuration
+              readOnly: true
+              subPath: ready.sh
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: false
+      hostNetwork: false
+      restartPolicy: Always
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 120
+      volumes:
+        - name: accounts
+          projected:
+            sources:
+              - configMap:
+                  name: cache-accounts
+                  optional: true
+              - secret:
+                  name: cache-accounts
+                  optional: true
+              - secret:
+                  items:
+                    - key: password
+                      path: admin/password
+                  name: cache
+        - configMap:
+            name: cache-configuration
+          name: configuration
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  name: cache-disruption-budget
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: cache
+      app.kubernetes.io/name: valkey
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  name: cache-sentinel
+spec:
+  ports:
+    - name: sentinel
+      port: 26379
+  selector:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  name: cache-read-only
+spec:
+  ports:
+    - name: valkey
+      port: 6379
+  selector:
+    app.kubernetes.io/instance: cache
+    app.kubernetes.io/name: valkey
+  type: ClusterIP

@@ -1,0 +1,408 @@
+# Synthesized by release 1.2.0. Never rewrite this file.
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/name: zookeeper
+  name: zk-headless
+spec:
+  clusterIP: None
+  ports:
+    - name: client
+      port: 2181
+    - name: server
+      port: 2888
+    - name: leader-election
+      port: 3888
+    - name: empty
+      port: 2182
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/name: zookeeper
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/name: zookeeper
+  name: zk-configuration
+data:
+  ready.sh: |
+    # From cdk8s-stateful, src/constructs/engines/zookeeper/ready.sh
+    server_port=2888
+    set -u
+    is_running() {
+      [ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]
+    }
+    is_running || exit 1
+    if [ -e /tmp/joined ]; then exit 0; fi
+    if [[ -e /tmp/waiting && ${ZOO_SERVERS##* } = *=$POD_NAME.* ]] && (($(date +%s) - $(stat -c %Y /tmp/waiting) < 15)); then exit 1; fi
+    if printf srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch /tmp/joined; exit 0; fi
+    is_open() { timeout 2 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2" 2> /dev/null; }
+    others=
+    for server in $ZOO_SERVERS; do
+      host=${server#*=}
+      if [ "${host%%[.:]*}" != "$POD_NAME" ]; then others="$others ${host%%:*}"; fi
+    done
+    have_leader() {
+      if [ "$(($# * 2))" -le "$(echo "$ZOO_SERVERS" | wc -w)" ]; then return 1; fi
+      for each; do if is_open "$each" "$server_port"; then return 0; fi; done
+      return 1
+    }
+    if have_leader $others; then
+      echo "The others have a leader, and $POD_NAME has not joined them yet." >&2
+      exit 1
+    fi
+  receive.sh: |
+    # From cdk8s-stateful, src/constructs/engines/zookeeper/receive.sh
+    restore_port=2183
+    set -eu -o pipefail
+    data=$1 log=$2 new=$1/received
+    receive() {
+      if [ -z "${CERTIFICATES:-}" ]; then
+        nc -d -l "$restore_port"
+      else
+        openssl s_server -quiet -naccept 1 -accept "$restore_port" -Verify 9 -verify_return_error -verify_quiet \
+          -cert "$CERTIFICATES/tls.crt" -cert_chain "$CERTIFICATES/tls.crt" -key "$CERTIFICATES/tls.key" -CAfile "$CERTIFICATES/ca.crt" <> /tmp/silence
+      fi
+    }
+    mkfifo /tmp/silence
+    echo 'This ensemble is new, and waits for the Job that restores its backup. To start empty, leave restore out, and delete all of its pods.'
+    until rm -rf "$new" && mkdir "$new" && receive | tar -xzf - -C "$new" version-2; do sleep 1; done
+
+    rm -rf "$data/version-2" "$log/version-2"
+    if [ "$log" != "$data" ]; then
+      mkdir "$log/version-2"
+      find "$new" -name 'log.*' -exec mv {} "$log/version-2" \;
+    fi
+    sync -f "$log" "$new"
+    mv "$new/version-2" "$data"
+    rmdir "$new"
+    echo 'This server has received the backup.'
+  start.sh: |
+    # From cdk8s-stateful, src/constructs/engines/zookeeper/start.sh
+    server_port=2888
+    empty_port=2182
+    restore_flag='/scripts/restore'
+    set -eu
+    umask 077
+    await_other_voters() {
+      announce_empty &
+      trap 'exit 143' TERM
+      is_founder='' round=0
+      while [ -z "$is_founder" ]; do
+        unknown=
+        for host in $others; do
+          answer=$(timeout 3 bash -c 'exec head -n 1 < "/dev/tcp/$0/$1"' "$host" "$empty_port" 2> /dev/null) || true
+          if [ "$answer" != empty ]; then unknown="$unknown $host"; fi
+        done
+        if [ -z "$unknown" ] || [ -e "$1" ]; then
+          is_founder=yes
+        elif have_leader $unknown; then
+          is_founder=no
+        else
+          if [ "$((round % 30))" = 10 ]; then
+            echo "This server has no data, and waits until the others have a leader or are all new. It waits for:$unknown. If more than half of the volumes are lost, start all servers that have data, and then let this one vote, which may lose their last writes: kubectl exec $POD_NAME -- touch $1"
+          fi
+          round=$((round + 1))
+          sleep 1
+        fi
+      done
+    }
+    is_own_name() {
+      address=$(getent ahosts "$1" | awk 'NR == 1 { print $1 }')
+      [ -n "$address" ] && grep -q "^${address}[[:space:]]" /etc/hosts
+    }
+    await_own_name() {
+      if ! command -v getent > /dev/null; then return 0; fi
+      deadline=$(($(date +%s) + 45))
+      while sleep 2 && [ "$(date +%s)" -lt "$deadline" ]; do
+        if is_own_name "$1" && is_own_name "$1" && is_own_name "$1"; then return 0; fi
+      done
+      echo "$1 does not resolve to the address of this pod. The server starts, but the others may not reach it." >&2
+    }
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    supervise() {
+      "$@" &
+      supervised=$!
+      trap 'is_interrupted=yes; kill "$supervised" 2> /dev/null || true' TERM INT
+      while true; do
+        is_interrupted='' status=0
+        wait "$supervised" || status=$?
+        if [ -z "$is_interrupted" ]; then exit "$status"; fi
+      done
+    }
+    read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
+    watch_certificates() {
+      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
+      loaded=$(read_certificates)
+      while sleep 10; do
+        if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
+        echo 'The certificates in the Secret have changed.'
+        if "$@"; then loaded=$mounted; fi
+      done &
+    }
+    write_keystore() { cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > "$1.new" && mv "$1.new" "$1"; }
+    ordinal="${POD_NAME##*-}"
+    export ZOO_MY_ID=$((ordinal + 1))
+
+    set -- $ZOO_SERVERS
+    known="$ZOO_DATA_DIR/ensemble-size"
+    if [ -s "$known" ] && [ "$(cat "$known")" -lt $# ]; then
+      echo "This server is one of $(cat "$known"), and was started as one of $#. An ensemble does not grow by starting more servers: go back to $(cat "$known") replicas, or make a new ensemble of $# and copy the data." >&2
+      exit 1
+    fi
+    grep -qsx $# "$known" || echo $# | save "$known"
+
+    data=$ZOO_DATA_DIR log=${ZOO_DATA_LOG_DIR:-/datalog}
+    for setting in ${ZOO_CFG_EXTRA:-}; do
+      case $setting in dataDir=*) data=${setting#*=} ;; dataLogDir=*) log=${setting#*=} ;; esac
+    done
+    echo "$ZOO_MY_ID" > "$ZOO_DATA_DIR/myid"
+    has_data() {
+      grep -qs '^[1-9]' "$data/version-2/currentEpoch" "$data/version-2/currentEpoch.tmp" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
+    }
+    if has_data && [ ! -d "$log/version-2" ] && [ ! -e "$log/initialize" ]; then
+      echo "This server has snapshots, but its transaction log is lost: it would vote without its last writes. Delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod. To start from the snapshots instead, create the file $log/initialize." >&2
+      exit 1
+    fi
+
+    if has_data && [ -e "$data/version-2/snapshot.0" ] && [ ! -s "$data/version-2/snapshot.0" ]; then
+      export ZOO_CFG_EXTRA="snapshot.trust.empty=true ${ZOO_CFG_EXTRA:-}"
+    fi
+
+    is_open() { timeout 2 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2" 2> /dev/null; }
+    others=
+    for server in $ZOO_SERVERS; do
+      host=${server#*=}
+      if [ "${host%%[.:]*}" != "$POD_NAME" ]; then others="$others ${host%%:*}"; fi
+    done
+    have_leader() {
+      if [ "$(($# * 2))" -le "$(echo "$ZOO_SERVERS" | wc -w)" ]; then return 1; fi
+      for each; do if is_open "$each" "$server_port"; then return 0; fi; done
+      return 1
+    }
+    if [ -n "$others" ] && has_data; then
+      trap 'exit 143' TERM
+      await_own_name "$(printf '%s\n' "$@" | sed -n "s/^server.$ZOO_MY_ID=\([^:]*\).*/\1/p")"
+    fi
+    founder=$data/version-2/founder
+    if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
+    is_founder=yes
+    if [ -n "$others" ] && ! has_data; then
+      touch /tmp/waiting
+      announce_empty() {
+        until has_data; do echo empty | timeout 2 nc -l "$POD_NAME" "$empty_port" > /dev/null || sleep 0.1; done 2> /dev/null
+      }
+      await_other_voters "$log/initialize"
+    fi
+    if [ "$is_founder" = yes ] && [ -e "$restore_flag" ] && [ ! -e "$log/initialize" ] && ! has_data; then
+      touch /tmp/waiting
+      trap 'exit 143' TERM
+      bash "$(dirname "$0")/receive.sh" "$data" "$log" & wait "$!"
+    fi
+    rm -f /tmp/waiting
+    if [ -n "$others" ] && ! has_data; then
+      if [ "$is_founder" = yes ]; then mkdir -p "$data/version-2"; touch "$founder" "$log/initialize"; sync "$founder"; fi
+      for file in "$data"/version-2/*Epoch; do if grep -qsx -e -1 "$file"; then rm "$file"; fi; done
+      export ZOO_CFG_EXTRA="db.autocreate=false ${ZOO_CFG_EXTRA:-}"
+    fi
+
+    reload_certificates() { write_keystore "$KEYSTORE"; }
+    watch_certificates reload_certificates
+    if [ -n "${KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
+
+    java_names='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1'
+    export JAVA_TOOL_OPTIONS="$java_names ${JAVA_TOOL_OPTIONS:-}"
+    supervise /docker-entrypoint.sh zkServer.sh start-foreground
+immutable: false
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful/engine: zookeeper
+    cdk8s-stateful/quorum: majority
+    cdk8s-stateful/readiness: self
+    cdk8s-stateful/start: 7778566f5
+  labels:
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/name: zookeeper
+  name: zk
+spec:
+  podManagementPolicy: OrderedReady
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: zk
+      app.kubernetes.io/name: zookeeper
+  serviceName: zk-headless
+  template:
+    metadata:
+      annotations:
+        cdk8s-stateful/scripts: 4cfe117952fd79b90742f69a8dbb40f7209c5cbf216718f3437a9ad990b79b7f
+      labels:
+        app.kubernetes.io/instance: zk
+        app.kubernetes.io/name: zookeeper
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: zk
+                  app.kubernetes.io/name: zookeeper
+              topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - bash
+            - /pinned-scripts/start.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: ZOO_SERVERS
+              value: server.1=zk-0.zk-headless:2888:3888;2181 server.2=zk-1.zk-headless:2888:3888;2181 server.3=zk-2.zk-headless:2888:3888;2181
+            - name: ZOO_4LW_COMMANDS_WHITELIST
+              value: ruok,srvr,mntr
+            - name: ZOO_CFG_EXTRA
+              value: quorumListenOnAllIPs=true admin.enableServer=false standaloneEnabled=false
+            - name: ZOO_AUTOPURGE_PURGEINTERVAL
+              value: "24"
+          image: zookeeper:3.9
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - bash
+                - -c
+                - |
+                  # From cdk8s-stateful, src/constructs/engines/zookeeper/alive.sh
+                  [ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]
+            failureThreshold: 6
+            periodSeconds: 10
+            timeoutSeconds: 5
+          name: zookeeper
+          ports:
+            - containerPort: 2181
+              name: client
+            - containerPort: 2888
+              name: server
+            - containerPort: 3888
+              name: leader-election
+            - containerPort: 2182
+              name: empty
+          readinessProbe:
+            exec:
+              command:
+                - bash
+                - /pinned-scripts/ready.sh
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 10
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          startupProbe:
+            exec:
+              command:
+                - bash
+                - -c
+                - |
+                  # From cdk8s-stateful, src/constructs/engines/zookeeper/alive.sh
+                  [ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]
+            failureThreshold: 360
+            periodSeconds: 10
+            timeoutSeconds: 5
+          volumeMounts:
+            - mountPath: /data
+              name: data
+            - mountPath: /datalog
+              name: datalog
+            - mountPath: /scripts
+              name: configuration
+              readOnly: true
+            - mountPath: /pinned-scripts/start.sh
+              name: configuration
+              readOnly: true
+              subPath: start.sh
+            - mountPath: /pinned-scripts/ready.sh
+              name: configuration
+              readOnly: true
+              subPath: ready.sh
+            - mountPath: /pinned-scripts/receive.sh
+              name: configuration
+              readOnly: true
+              subPath: receive.sh
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: false
+      hostNetwork: false
+      restartPolicy: Always
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 30
+      volumes:
+        - configMap:
+            name: zk-configuration
+          name: configuration
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
+    - metadata:
+        name: datalog
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 1Gi
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/name: zookeeper
+  name: zk-disruption-budget
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: zk
+      app.kubernetes.io/name: zookeeper
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/name: zookeeper
+  name: zk-client
+spec:
+  ports:
+    - name: client
+      port: 2181
+  selector:
+    app.kubernetes.io/instance: zk
+    app.kubernetes.io/name: zookeeper
+  type: ClusterIP

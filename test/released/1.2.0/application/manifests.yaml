@@ -1,0 +1,1509 @@
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: api
+spec:
+  minReadySeconds: 0
+  progressDeadlineSeconds: 600
+  replicas: 2
+  selector:
+    matchLabels:
+      cdk8s.io/metadata.addr: test-api-c8f9c7ce
+  strategy:
+    rollingUpdate:
+      maxSurge: 25%
+      maxUnavailable: 25%
+    type: RollingUpdate
+  template:
+    metadata:
+      labels:
+        cdk8s.io/metadata.addr: test-api-c8f9c7ce
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - image: shop:42
+          imagePullPolicy: Always
+          name: main
+          resources:
+            limits:
+              cpu: 1500m
+              memory: 2048Mi
+            requests:
+              cpu: 1000m
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: true
+            runAsNonRoot: true
+          env:
+            - name: DATABASE_URL_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password-urlencoded
+                  name: orders-login-shop.owner.v2
+            - name: DATABASE_URL
+              value: postgresql://shop_owner_v2:$(DATABASE_URL_PASSWORD)@orders-read-write:5432/Shop%201
+            - name: MIGRATED_1
+              valueFrom:
+                configMapKeyRef:
+                  key: migration-0901d6ba
+                  name: orders-shop-1-4d690af0-migrations
+      dnsPolicy: ClusterFirst
+      hostNetwork: false
+      restartPolicy: Always
+      securityContext:
+        fsGroupChangePolicy: Always
+        runAsNonRoot: true
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 30
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-headless
+spec:
+  clusterIP: None
+  ports:
+    - name: postgresql
+      port: 5432
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-configuration
+data:
+  accounts.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/accounts.sh
+    files='/etc/postgresql-configuration/*.conf /etc/postgresql-certificates/tls.crt'
+    set -u
+    on_change=${2:-true}
+    tab=$(printf '\t')
+    declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+    password_of() { cat "/accounts/$1" 2> /dev/null; }
+    watch_accounts() {
+      applied=
+      while true; do
+        present=$({ set +e; "$1"; cat /accounts/* /accounts/admin/*; } 2> /dev/null | cksum) || true
+        if [ "$present" = "$applied" ] || "$2"; then applied=$present; else applied=; sleep 10; fi
+        sleep 5
+      done
+    }
+    export PGHOST="${ACCOUNTS_SOCKET:-/var/run/postgresql}" PGUSER=postgres PGDATABASE=postgres PGAPPNAME=accounts
+    PATH=$(dirname "$(command -v postgres)"):$PATH
+    export PGOPTIONS="-c synchronous_commit=local -c log_statement=none -c log_min_duration_statement=-1 -c role=none
+      -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off -c search_path=pg_catalog
+      -c client_min_messages=warning -c lock_timeout=2s -c statement_timeout=0" PGCLIENTENCODING=UTF8
+    sql() { psql -X -A -t -q -w "$@"; }
+
+    state() {
+      cat $files
+      sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
+        shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
+    }
+
+    apply_on_server() {
+      sql -c 'SELECT pg_reload_conf() FROM pg_hba_file_rules HAVING count(error) = 0' > /dev/null 2>&1
+      case $(state 2> /dev/null) in *'|restoring'*) return ;; *'false|'*) ;; *) return ;; esac
+      sql <<'SQL'
+    \set password `printf '%s\n' "$superuser_password"`
+    \set replication `printf '%s\n' "$replication_password"`
+    SELECT 'CREATE ROLE ' || n || ' LOGIN' FROM unnest(ARRAY['replicator', 'exporter']) n WHERE to_regrole(n) IS NULL \gexec
+    ALTER ROLE postgres PASSWORD :'password';
+    ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
+    GRANT pg_monitor TO replicator, exporter;
+    SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject') OR EXISTS (
+      SELECT FROM pg_roles WHERE rolname = 'backup' AND 'lo_compat_privileges=on' = ANY (rolconfig)) AS backup \gset
+    \if :backup
+    SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec
+    ALTER ROLE backup LOGIN BYPASSRLS PASSWORD :'password';
+    ALTER ROLE backup SET default_transaction_read_only = on; ALTER ROLE backup SET lo_compat_privileges = on;
+    GRANT pg_read_all_data TO backup; GRANT SELECT ON pg_authid TO backup;
+    SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_database WHERE datallowconn \gexec
+    \endif
+    SQL
+      if [ ! -e /accounts/roles.sql ]; then return; fi
+      sql -f /accounts/roles.sql
+      declared database | while IFS=$tab read -r name _; do PGDATABASE=$name sql -f /accounts/grants.sql; done
+    }
+
+    apply() {
+      if [ ! -e /accounts/admin/password ] && [ -z "${POSTGRES_PASSWORD:-}" ]; then return 0; fi
+      superuser_password=$({ password_of admin/password || printenv POSTGRES_PASSWORD; } | tr -d '\r')
+      replication_password=$(password_of admin/replication-password || printenv REPLICATION_PASSWORD)
+      export superuser_password replication_password
+      errors=$({ $on_change; apply_on_server; } 2>&1)
+      if [ -n "$errors" ]; then printf 'Not all accounts are as declared. Trying again:\n%s\n' "$errors" >&2; return 1; fi
+    }
+
+    if [ "$1" = once ]; then apply || true; else watch_accounts state apply; fi
+  alive.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/alive.sh
+    . "$(dirname "$0")/library.sh"
+    if [ -e "$memory/behind" ]; then exit 0; fi
+    answer=0
+    port=5432
+    if [ -e "$PGDATA.closed" ]; then port=$closed_port; fi
+    is_accepting -t 0 -h 127.0.0.1 -p "$port" || answer=$?
+    [ "$answer" -le 1 ]
+  library.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/library.sh
+    replicas_file='/etc/postgresql-configuration/replicas'
+    set -eu
+    umask 077
+    here=${0%/*}
+    memory=${PASSFILE%/*}
+    server=$(command -v postgres)
+    PATH=${server%/*}:$PATH
+    socket=/var/run/postgresql
+    closed_port=5433
+
+    child=
+    stop() {
+      trap - TERM INT
+      if [ -n "$child" ]; then kill -INT "$child" 2> /dev/null || true; kill -TERM "$child" 2> /dev/null || true; wait "$child" || true; fi
+      exit 143
+    }
+    run_interruptible() { "$@" & child=$!; wait "$child"; child=; }
+
+    is_accepting() { pg_isready -q -U replicator "$@"; }
+
+    sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
+
+    system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
+
+    identify_system() { sql -F ' ' -d "$PRIMARY_CONNECTION host=$1 port=$2 replication=true connect_timeout=2" -c IDENTIFY_SYSTEM 2> /dev/null; }
+
+    list_standbys() {
+      ordinal=1
+      while [ "$ordinal" -lt "$(cat "$replicas_file")" ]; do
+        pod="$(printf %s "$PRIMARY" | sed 's/0$//')$ordinal"
+        if answer=$(identify_system "$pod.$SERVICE" 5432); then echo "$(echo "$answer" | cut -d ' ' -f 1-3) $pod"; fi
+        ordinal=$((ordinal + 1))
+      done
+    }
+
+    required_settings() {
+      LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^\(max_[a-z_]*\) setting: */\1 /p' | sed 's/prepared_xacts/prepared_transactions/; s/per_xact/per_transaction/'
+    }
+
+    finish_copy() { sync -f "$1"; mv "$1" "$PGDATA.copy"; }
+
+    use_copy() {
+      if [ ! -d "$PGDATA.copy" ]; then return; fi
+      rm -rf "$PGDATA"
+      mv "$PGDATA.copy" "$PGDATA"
+      rm -f "$PGDATA.closed"
+    }
+  passfile.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
+    set -eu
+    umask 077
+    escaped=$(printf %s "${replication_password:-$REPLICATION_PASSWORD}" | sed 's/[\\:]/\\&/g')
+    printf '*:*:*:replicator:%s\n' "$escaped" > "$PASSFILE.new"
+    mv "$PASSFILE.new" "$PASSFILE"
+  pg_hba.conf: |
+    # TYPE  DATABASE     USER        ADDRESS    METHOD
+    local   all          postgres               peer
+    local   all          exporter               peer map=exporter
+    local   all          all                    scram-sha-256
+    host    replication  replicator  all        scram-sha-256
+    host    all          postgres    all        reject
+    host    all          all         all        scram-sha-256
+  pg_ident.conf: |
+    # MAP     SYSTEM    ROLE
+    exporter  nobody    exporter
+    exporter  postgres  exporter
+  prepare.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/prepare.sh
+    . "$(dirname "$0")/library.sh"
+    trap stop TERM INT
+
+    sh "$here/passfile.sh"
+
+    if [ -n "$(ls -A /docker-entrypoint-initdb.d 2> /dev/null)" ] && [ ! -s "$PGDATA/PG_VERSION" ]; then
+      echo "There are files in /docker-entrypoint-initdb.d, which nobody would run. Declare roles and databases with 'databases', and make tables as their owner." >&2
+      exit 1
+    fi
+
+    apply_secrets() {
+      "$@" -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
+      until is_accepting -h "$memory"; do kill -0 "$child"; sleep 0.1; done
+      ACCOUNTS_SOCKET=$memory sh "$here/accounts.sh" once
+      kill -TERM "$child"
+      wait "$child"
+      child=
+    }
+
+    use_copy
+
+    if [ -s "$PGDATA/PG_VERSION" ]; then
+      echo "There is a database in $PGDATA."
+      chmod 700 "$PGDATA"
+      if [ "$#" = 0 ]; then exit 0; fi
+      save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+      line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
+      if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
+        settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
+      fi
+      if [ "$POD_NAME" = "$PRIMARY" ]; then
+        if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
+        exit 0
+      fi
+      primary=$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1) || true
+      if [ -n "$primary" ] && [ "$primary" != "$(system_identifier)" ]; then
+        echo "It is not a copy of the database of $PRIMARY_HOST. If that one is right, delete the claim of this pod and the pod: it then copies it anew. If this one is right, copy its data before anything else." >&2
+        exit 1
+      fi
+      if [ -z "$primary" ] || [ ! -e "$PGDATA.outdated" ]; then exit 0; fi
+      echo "It cannot catch up with $PRIMARY_HOST."
+      rm -rf "$PGDATA"
+    fi
+
+    for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
+      if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
+        echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
+          'Write that release in upgradeFrom, or go back to it.' >&2
+        exit 1
+      fi
+    done
+    if [ -d "$PGDATA" ]; then rmdir "$PGDATA"; fi
+
+    new="$PGDATA.new"
+    rm -rf "$new"
+    mkdir -p "$(dirname "$PGDATA")"
+
+    if [ "$POD_NAME" = "$PRIMARY" ]; then
+      echo "Making a new database."
+      run_interruptible initdb -D "$new" -U postgres --auth-host=reject --auth-local=peer --data-checksums > /dev/null
+      (export PGDATA="$new"; apply_secrets "$@")
+      if [ "$(cat "$replicas_file")" -gt 1 ]; then touch "$PGDATA.closed"; fi
+    else
+      echo "Waiting for $PRIMARY_HOST."
+      port=5432
+      until is_accepting -h "$PRIMARY_HOST" -p "$port"; do
+        if [ "$port" = 5432 ]; then port=$closed_port; else port=5432; run_interruptible sleep 2; fi
+      done
+      echo "Copying $PRIMARY_HOST."
+      if [ "$port" = 5432 ]; then witness=; else witness='--create-slot --slot=witness'; fi
+      run_interruptible pg_basebackup -d "$PRIMARY_CONNECTION port=$port" -w -D "$new" --wal-method=stream --checkpoint=fast $witness
+      touch "$new/standby.signal"
+      rm -f "$PGDATA.outdated"
+    fi
+
+    sync -f "$new"
+    mv "$new" "$PGDATA"
+  ready.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/ready.sh
+    . "$(dirname "$0")/library.sh"
+    if [ -e "$PGDATA.closed" ]; then
+      if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
+      is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
+      exit 0
+    fi
+    is_accepting -t 0 -h 127.0.0.1
+    if [ "$POD_NAME" = "$PRIMARY" ]; then exit 0; fi
+
+    local="host=$socket user=postgres dbname=postgres"
+    if [ "$(sql -d "$local" -c 'SELECT pg_get_wal_replay_pause_state()')" = paused ]; then
+      required_settings | while read -r name needed; do
+        if [ "$(sql -d "$local" -c "SHOW $name")" -lt "$needed" ]; then
+          sql -d "$local" -c 'SELECT pg_wal_replay_resume()'
+          echo "$POD_NAME has less $name than the primary, and starts again with more." >&2
+          exit 1
+        fi
+      done
+    fi
+    if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
+      rm -f "$PGDATA.outdated"
+      exit 0
+    fi
+    responses=$(
+      if is_accepting -t 2 -h "$PRIMARY_HOST"; then echo primary; fi &
+      if is_accepting -t 2 -h "$PRIMARY_HOST" -p "$closed_port"; then echo closed; fi &
+      for ordinal in $(seq $(($(cat "$replicas_file") - 1))); do
+        pod="${PRIMARY%0}$ordinal"
+        if [ "$pod" = "$POD_NAME" ]; then continue; fi
+        sql -d "$PRIMARY_CONNECTION host=$pod.$SERVICE dbname=postgres connect_timeout=2" 2> /dev/null \
+          -c "SELECT count(*) > 0 FROM pg_stat_wal_receiver WHERE status = 'streaming' AND last_msg_receipt_time > now() - interval '35 s'" &
+      done
+      wait
+    )
+    if ! echo "$responses" | grep -qx primary; then
+      if echo "$responses" | grep -qx t || { [ -z "$responses" ] && [ "$(cat "$replicas_file")" -gt 2 ]; }; then
+        echo "$POD_NAME is cut off: it cannot reach $PRIMARY, and no other standby confirms that $PRIMARY is down." >&2
+        exit 1
+      fi
+      exit 0
+    fi
+    case $PRIMARY_CONNECTION in
+      *sslmode=*) if ! is_accepting -t 2 -h "$PRIMARY_HOST" -d sslmode=require; then exit 0; fi ;;
+    esac
+
+    position=$(sql -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
+    timeline=$(sql -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')
+    removed=$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c "SELECT substr(min(name), 9) > substr(pg_walfile_name('$position'::pg_lsn + 1), 9) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || true
+    if [ "$removed" = t ] && [ -z "${ARCHIVE:-}" ] &&
+       [ "$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1-2)" = "$(system_identifier) $timeline" ] &&
+       [ "$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')" -gt "$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')" ]; then
+      touch "$PGDATA.outdated" "$memory/behind"
+      echo "$POD_NAME is too far behind $PRIMARY, and starts again to copy it." >&2
+      pg_ctl stop -D "$PGDATA" -m fast -W -s
+    elif [ "$removed" = t ] ||
+       sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c "START_REPLICATION $position TIMELINE $timeline" 2>&1 | grep -q "not in this server's history"; then
+      touch "$PGDATA.outdated"
+      echo "$POD_NAME cannot catch up with $PRIMARY. Delete the pod, and it copies the primary anew." >&2
+    else
+      echo "$POD_NAME does not stream from $PRIMARY: see its log." >&2
+    fi
+    exit 1
+  replicas: "3"
+  sizes.conf: |
+    wal_keep_size = 1024MB
+  start.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/start.sh
+    . "$(dirname "$0")/library.sh"
+    if [ -e "$memory/behind" ]; then
+      trap stop TERM INT
+      echo "$PRIMARY no longer has the log that this standby needs. Copying $PRIMARY_HOST."
+      rm -rf "$PGDATA.new"
+      pg_basebackup -d "$PRIMARY_CONNECTION" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast & child=$!
+      if wait "$child"; then
+        touch "$PGDATA.new/standby.signal"
+        finish_copy "$PGDATA.new"
+        rm -f "$PGDATA.outdated"
+      fi
+      child=
+      rm -rf "$PGDATA.new" "$memory/behind"
+    fi
+    use_copy
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
+    if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
+      settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
+    fi
+
+    rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
+
+    if [ -e "$PGDATA.closed" ]; then
+      rm -f "$memory/refused"
+      "$@" -c port="$closed_port" & child=$!
+      trap stop TERM INT
+      own=$(system_identifier)
+      last=
+      echo "This database is new, and closed until a standby has copied it. To open it without one: kubectl exec $POD_NAME -c postgresql -- rm $PGDATA.closed" >&2
+      while [ -e "$PGDATA.closed" ] && [ ! -d "$PGDATA.copy" ]; do
+        kill -0 "$child"
+        found=$(list_standbys)
+        foreign_pods=$(echo "$found" | grep -v "^$own " | cut -d ' ' -f 4 | xargs)
+        if [ -n "$foreign_pods" ]; then
+          if [ "$(echo "$found" | wc -l)" -ge "$(($(cat "$replicas_file") - 1))" ]; then touch "$memory/refused"; fi
+          if [ "$foreign_pods" != "$last" ]; then
+            echo "The data of this server is lost, and $foreign_pods has it. To go on from there: kubectl exec $POD_NAME -c postgresql -- sh $here/take-over.sh" >&2
+          fi
+          last=$foreign_pods
+        elif [ "$(sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT count(*) > 0 AND NOT EXISTS (SELECT FROM pg_stat_replication) FROM pg_replication_slots WHERE slot_name = 'witness'")" = t ]; then
+          sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT pg_drop_replication_slot('witness')" > /dev/null
+          rm "$PGDATA.closed"
+        fi
+        sleep 1 & wait "$!"
+      done
+      kill -INT "$child"
+      wait "$child" || true
+      trap - TERM INT
+      exec sh "$0" "$@"
+    fi
+
+    if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ]; then
+      for need in $(required_settings | tr ' ' =); do
+        name=$(echo "$need" | cut -d = -f 1)
+        needed=$(echo "$need" | cut -d = -f 2)
+        now=$(sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c "SHOW $name" 2> /dev/null) || now=0
+        if [ "$now" -gt "$needed" ]; then needed=$now; fi
+        if [ "$("$@" -C "$name")" -lt "$needed" ]; then
+          echo "Starting with $name=$needed, which the primary has or had." >&2
+          set -- "$@" -c "$name=$needed"
+        fi
+      done
+    fi
+
+    if [ -e "$PGDATA/recovery.signal" ]; then
+      if [ -e "$PGDATA.moment" ]; then
+        set -- "$@" -c "restore_command=cp '$(head -n 1 "$PGDATA.moment")/%f' '%p'"
+        target_time=$(sed -n 2p "$PGDATA.moment")
+        if [ -n "$target_time" ]; then set -- "$@" -c "recovery_target_time=$target_time" -c recovery_target_action=promote; fi
+      else
+        set -- "$@" -c restore_command=false
+      fi
+    fi
+
+    if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
+      archived="$ARCHIVE/$(system_identifier)/%f"
+      set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
+    fi
+
+    sh "$here/accounts.sh" watch "sh $here/passfile.sh" &
+
+    (exec "$@") & child=$!
+    forward() { is_interrupted=true; kill "-$1" "$child" || true; }
+    trap 'forward HUP' HUP
+    trap 'forward INT' INT
+    trap 'forward QUIT' QUIT
+    trap 'forward TERM' TERM
+    is_interrupted=true
+    while "$is_interrupted"; do
+      is_interrupted=false
+      wait "$child" && status=0 || status=$?
+    done
+    exit "$status"
+  take-over.sh: |
+    # From cdk8s-stateful, src/constructs/engines/postgresql/take-over.sh
+    . "$(dirname "$0")/library.sh"
+    if [ ! -e "$PGDATA.closed" ]; then
+      echo "$POD_NAME has its data. Nothing was done." >&2
+      exit 1
+    fi
+    best=$(list_standbys | grep -v "^$(system_identifier) " | while IFS=' /' read -r _ timeline high low pod; do
+      printf '%8s%8s%8s %s\n' "$timeline" "$high" "$low" "$pod"
+    done | LC_ALL=C sort | tail -n 1 | sed 's/.* //')
+    if [ -z "$best" ]; then
+      echo "No standby answers. Start one, or restore a backup." >&2
+      exit 1
+    fi
+    echo "Copying $best, which has most."
+    rm -rf "$PGDATA.taken"
+    pg_basebackup -d "$PRIMARY_CONNECTION host=$best.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream --checkpoint=fast --progress
+    rm -f "$PGDATA.taken/standby.signal"
+    touch "$PGDATA.taken/recovery.signal"
+    finish_copy "$PGDATA.taken"
+    echo "$POD_NAME starts with it now, as the primary."
+immutable: false
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  annotations:
+    cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
+    cdk8s-stateful/credentials: orders-credentials
+    cdk8s-stateful/databases: Shop 1
+    cdk8s-stateful/engine: postgresql
+    cdk8s-stateful/local-superuser: postgres
+    cdk8s-stateful/readiness: ordinal-0
+    cdk8s-stateful/rolling-certificates: "true"
+    cdk8s-stateful/start: f8c595477
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders
+spec:
+  podManagementPolicy: OrderedReady
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: postgresql
+  serviceName: orders-headless
+  template:
+    metadata:
+      annotations:
+        cdk8s-stateful/scripts: 00e32d21d90f19d221ef993142ce174274eff7da43f968ebdc6d646f767d1427
+      labels:
+        app.kubernetes.io/instance: orders
+        app.kubernetes.io/name: postgresql
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - labelSelector:
+                matchLabels:
+                  app.kubernetes.io/instance: orders
+                  app.kubernetes.io/name: postgresql
+              topologyKey: kubernetes.io/hostname
+      automountServiceAccountToken: false
+      containers:
+        - args:
+            - postgres
+            - -c
+            - listen_addresses=*
+            - -c
+            - unix_socket_directories=/var/run/postgresql
+            - -c
+            - hba_file=/etc/postgresql-configuration/pg_hba.conf
+            - -c
+            - ident_file=/etc/postgresql-configuration/pg_ident.conf
+            - -c
+            - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
+          command:
+            - sh
+            - /pinned-scripts/start.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: PGDATA
+              value: /var/lib/postgresql/data/pgdata
+            - name: PRIMARY
+              value: orders-0
+            - name: PRIMARY_HOST
+              value: orders-0.orders-headless
+            - name: PRIMARY_CONNECTION
+              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000
+            - name: SERVICE
+              value: orders-headless
+            - name: PASSFILE
+              value: /run/replication/passfile
+          image: postgres:17-trixie
+          imagePullPolicy: IfNotPresent
+          livenessProbe:
+            exec:
+              command:
+                - sh
+                - /pinned-scripts/alive.sh
+            failureThreshold: 6
+            periodSeconds: 10
+            timeoutSeconds: 30
+          name: postgresql
+          ports:
+            - containerPort: 5432
+              name: postgresql
+          readinessProbe:
+            exec:
+              command:
+                - sh
+                - /pinned-scripts/ready.sh
+            failureThreshold: 3
+            periodSeconds: 5
+            timeoutSeconds: 15
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          startupProbe:
+            exec:
+              command:
+                - sh
+                - /pinned-scripts/alive.sh
+            failureThreshold: 1800
+            periodSeconds: 2
+            timeoutSeconds: 10
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /etc/postgresql-configuration
+              name: configuration
+              readOnly: true
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
+            - mountPath: /run/replication
+              name: replication
+            - mountPath: /dev/shm
+              name: shared-memory
+            - mountPath: /pinned-scripts/library.sh
+              name: configuration
+              readOnly: true
+              subPath: library.sh
+            - mountPath: /pinned-scripts/prepare.sh
+              name: configuration
+              readOnly: true
+              subPath: prepare.sh
+            - mountPath: /pinned-scripts/accounts.sh
+              name: configuration
+              readOnly: true
+              subPath: accounts.sh
+            - mountPath: /pinned-scripts/passfile.sh
+              name: configuration
+              readOnly: true
+              subPath: passfile.sh
+            - mountPath: /pinned-scripts/start.sh
+              name: configuration
+              readOnly: true
+              subPath: start.sh
+            - mountPath: /pinned-scripts/take-over.sh
+              name: configuration
+              readOnly: true
+              subPath: take-over.sh
+            - mountPath: /pinned-scripts/alive.sh
+              name: configuration
+              readOnly: true
+              subPath: alive.sh
+            - mountPath: /pinned-scripts/ready.sh
+              name: configuration
+              readOnly: true
+              subPath: ready.sh
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: false
+      hostNetwork: false
+      initContainers:
+        - args:
+            - postgres
+            - -c
+            - listen_addresses=*
+            - -c
+            - unix_socket_directories=/var/run/postgresql
+            - -c
+            - hba_file=/etc/postgresql-configuration/pg_hba.conf
+            - -c
+            - ident_file=/etc/postgresql-configuration/pg_ident.conf
+            - -c
+            - primary_conninfo=host=orders-0.orders-headless,orders-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)
+          command:
+            - sh
+            - /pinned-scripts/prepare.sh
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: PGDATA
+              value: /var/lib/postgresql/data/pgdata
+            - name: PRIMARY
+              value: orders-0
+            - name: PRIMARY_HOST
+              value: orders-0.orders-headless
+            - name: PRIMARY_CONNECTION
+              value: host=orders-0.orders-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000
+            - name: SERVICE
+              value: orders-headless
+            - name: PASSFILE
+              value: /run/replication/passfile
+            - name: VOLUME
+              value: /var/lib/postgresql/data
+            - name: POSTGRES_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: orders-credentials
+            - name: REPLICATION_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: replication-password
+                  name: orders-credentials
+          image: postgres:17-trixie
+          imagePullPolicy: IfNotPresent
+          name: prepare
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /var/lib/postgresql/data
+              name: data
+            - mountPath: /etc/postgresql-configuration
+              name: configuration
+              readOnly: true
+            - mountPath: /accounts
+              name: accounts
+              readOnly: true
+            - mountPath: /run/replication
+              name: replication
+            - mountPath: /dev/shm
+              name: shared-memory
+            - mountPath: /pinned-scripts/library.sh
+              name: configuration
+              readOnly: true
+              subPath: library.sh
+            - mountPath: /pinned-scripts/prepare.sh
+              name: configuration
+              readOnly: true
+              subPath: prepare.sh
+            - mountPath: /pinned-scripts/accounts.sh
+              name: configuration
+              readOnly: true
+              subPath: accounts.sh
+            - mountPath: /pinned-scripts/passfile.sh
+              name: configuration
+              readOnly: true
+              subPath: passfile.sh
+            - mountPath: /pinned-scripts/start.sh
+              name: configuration
+              readOnly: true
+              subPath: start.sh
+            - mountPath: /pinned-scripts/take-over.sh
+              name: configuration
+              readOnly: true
+              subPath: take-over.sh
+            - mountPath: /pinned-scripts/alive.sh
+              name: configuration
+              readOnly: true
+              subPath: alive.sh
+            - mountPath: /pinned-scripts/ready.sh
+              name: configuration
+              readOnly: true
+              subPath: ready.sh
+      restartPolicy: Always
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 300
+      volumes:
+        - configMap:
+            name: orders-configuration
+          name: configuration
+        - name: accounts
+          projected:
+            sources:
+              - configMap:
+                  name: orders-accounts
+                  optional: true
+              - secret:
+                  name: orders-accounts
+                  optional: true
+              - secret:
+                  items:
+                    - key: password
+                      path: admin/password
+                    - key: replication-password
+                      path: admin/replication-password
+                  name: orders-credentials
+        - emptyDir:
+            medium: Memory
+          name: replication
+        - emptyDir:
+            medium: Memory
+          name: shared-memory
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes:
+          - ReadWriteOnce
+        resources:
+          requests:
+            storage: 10Gi
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-disruption-budget
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: orders
+      app.kubernetes.io/name: postgresql
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+data:
+  declared: |
+    database	Shop 1	shop_owner
+    login	shop_owner	shop_owner	login.shop.owner
+    grant	shop_owner	Shop 1	owner
+    login	shop_owner_v2	shop_owner	login.shop.owner.v2
+    grant	shop_owner_v2	Shop 1	owner
+    login	Daily Reports	Daily Reports	login.daily-reports--f5156ada
+    grant	Daily Reports	Shop 1	read-only
+    login	Shop 1_migration	Shop 1_migration	login.shop-1-migration--17771770
+    grant	Shop 1_migration	Shop 1	owner
+  grants.sql: |
+    -- From cdk8s-stateful, src/constructs/engines/postgresql/grants.sql
+    \set lines `cat /accounts/declared`
+    CREATE TEMP TABLE lines AS
+    SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
+    CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
+    CREATE TEMP VIEW owner AS SELECT oid, rolname AS owner
+    FROM lines JOIN pg_roles ON rolname = f[3] WHERE f[1] = 'database' AND f[2] = current_database();
+    CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid AS owner_id
+    FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
+
+    DO $$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
+      SELECT pg_roles.* INTO former FROM pg_roles JOIN pg_database ON datdba = pg_roles.oid
+      WHERE datname = current_database();
+      SELECT owner INTO new FROM owner WHERE oid <> former.oid;
+      IF new IS NULL THEN RETURN; END IF;
+      EXECUTE format('ALTER DATABASE %I OWNER TO %I', current_database(), new);
+      IF former.rolsuper THEN
+        FOR statement IN SELECT format('ALTER %s %s OWNER TO %I', replace(type, 'composite ', ''), identity, new) FROM (
+          SELECT tableoid, oid, nspowner FROM pg_namespace WHERE nspname !~ '^pg_'
+          UNION ALL SELECT tableoid, oid, relowner FROM pg_class WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S', 'c')
+          UNION ALL SELECT tableoid, oid, proowner FROM pg_proc WHERE NOT prosecdef
+          UNION ALL SELECT tableoid, oid, typowner FROM pg_type WHERE typtype IN ('e', 'd', 'r')
+        ) AS objects (class, id, owner_id), pg_identify_object(class, id, 0)
+        WHERE id >= 16384 AND owner_id = former.oid AND coalesce(schema, '') !~ '^pg_' AND NOT EXISTS (
+          SELECT FROM pg_depend WHERE (classid, objid, objsubid) = (class, id, 0)
+          AND (deptype = 'e' OR type = 'sequence' AND deptype IN ('a', 'i'))
+        ) LOOP EXECUTE statement; END LOOP;
+        RETURN;
+      END IF;
+      others := ARRAY(SELECT format('ALTER DATABASE %I OWNER TO %I', datname, former.rolname)
+        FROM pg_database WHERE datdba = former.oid);
+      EXECUTE format('REASSIGN OWNED BY %I TO %I', former.rolname, new);
+      FOREACH statement IN ARRAY others LOOP EXECUTE statement; END LOOP;
+      IF pg_has_role(new, former.oid, 'MEMBER') THEN EXECUTE format('REVOKE %I FROM %I', former.rolname, new); END IF;
+      EXECUTE format('GRANT %I TO %I', new, former.rolname);
+      EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
+    END $$;
+
+    SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'
+    FROM lines WHERE f[1] = 'extension' AND f[2] = current_database()
+    AND f[3] NOT IN (SELECT extname FROM pg_extension) \gexec
+
+    SELECT format('GRANT %I TO %I', owner, role),
+      format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
+    FROM grants WHERE access = 'owner' AND role <> owner \gexec
+    SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
+    FROM grants WHERE access <> 'owner' OR role = owner \gexec
+
+    CREATE TEMP VIEW limited AS SELECT DISTINCT role, owner, owner_id, access = 'read-write' AS writes
+    FROM grants WHERE access <> 'owner';
+    SELECT format('REVOKE %I FROM %I', owner, role) FROM limited
+    WHERE EXISTS (SELECT FROM pg_auth_members WHERE roleid = owner_id AND pg_get_userbyid(member) = role)
+    AND NOT EXISTS (SELECT FROM grants, lines AS given JOIN lines AS base ON base.f[1:2] = ARRAY['database', given.f[3]]
+      WHERE grants.role = limited.role AND given.f = ARRAY['grant', login, given.f[3], 'owner']
+      AND base.f[3] = limited.owner) \gexec
+
+    SELECT format('GRANT CONNECT ON DATABASE %I TO %I', current_database(), role) FROM limited
+    WHERE NOT has_database_privilege(role, current_database(), 'CONNECT') \gexec
+    SELECT format('GRANT USAGE ON SCHEMA %I TO %I', nspname, role) FROM limited, pg_namespace
+    WHERE (nspowner = owner_id OR nspname = 'public') AND NOT has_schema_privilege(role, oid, 'USAGE') \gexec
+
+    CREATE TEMP VIEW privileges AS SELECT role, owner, owner_id, kind, privilege,
+      CASE WHEN writes OR privilege = 'SELECT' OR kind = 'SCHEMA' THEN 'GRANT %s TO %I' ELSE 'REVOKE %s FROM %I' END AS form
+    FROM limited, (VALUES ('SCHEMA', 'USAGE'), ('TABLE', 'SELECT'), ('TABLE', 'INSERT'), ('TABLE', 'UPDATE'),
+      ('TABLE', 'DELETE'), ('SEQUENCE', 'SELECT'), ('SEQUENCE', 'USAGE')) AS known (kind, privilege);
+    SELECT format('ALTER DEFAULT PRIVILEGES FOR ROLE %I ' || form, owner, format('%s ON %sS', privilege, kind), role)
+    FROM privileges \gexec
+    SELECT format(form, format('%s ON %s %s', privilege, kind, oid::regclass), role)
+    FROM privileges JOIN pg_class ON relowner = owner_id AND relpersistence <> 't'
+    AND kind = CASE WHEN relkind = 'S' THEN 'SEQUENCE' WHEN relkind IN ('r', 'p', 'v', 'm', 'f') THEN 'TABLE' END
+    WHERE form LIKE 'GRANT%' <> EXISTS (
+      SELECT FROM aclexplode(relacl) WHERE pg_get_userbyid(grantee) = role AND privilege_type = privilege) \gexec
+  roles.sql: |
+    -- From cdk8s-stateful, src/constructs/engines/postgresql/roles.sql
+    \set lines `cat /accounts/declared`
+    CREATE TEMP TABLE lines AS
+    SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
+    CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
+
+    SELECT DISTINCT format('CREATE ROLE %I', name) FROM logins, unnest(ARRAY[login, role]) AS name
+    WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
+
+    SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
+    FROM logins WHERE login <> role \gexec
+
+    DO $$ DECLARE each record; BEGIN
+      FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
+      WHERE password IS NOT NULL LOOP BEGIN
+        EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', each.login, convert_from(each.password, 'UTF8'));
+      EXCEPTION WHEN others THEN RAISE WARNING 'cannot set the password of %: SQLSTATE %', each.login, SQLSTATE;
+      END; END LOOP;
+    END $$;
+
+    SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname)
+    FROM lines JOIN pg_roles ON rolname = f[2] WHERE f[1] = 'revoked' AND rolcanlogin \gexec
+
+    SELECT format('CREATE DATABASE %I OWNER %I', f[2], f[3])
+    FROM lines WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
+  sources: |
+    admin.password	orders-credentials	password
+    admin.replication-password	orders-credentials	replication-password
+    login.shop.owner	orders-login-shop.owner	password	shop_owner
+    login.shop.owner.v2	orders-login-shop.owner.v2	password	shop_owner_v2
+    login.daily-reports--f5156ada	orders-login-daily-reports--f5156ada	password	Daily Reports
+    login.shop-1-migration--17771770	orders-login-shop-1-migration--17771770	password	Shop 1_migration
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-accounts
+      - orders-credentials
+      - orders-login-shop.owner
+      - orders-login-shop.owner.v2
+      - orders-login-daily-reports--f5156ada
+      - orders-login-shop-1-migration--17771770
+    resources:
+      - secrets
+    verbs:
+      - get
+      - create
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: orders-accounts
+subjects:
+  - kind: ServiceAccount
+    name: orders-accounts
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-accounts
+    app.kubernetes.io/name: accounts
+    app.kubernetes.io/part-of: orders
+  name: orders-accounts
+spec:
+  replicas: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: orders-accounts
+      app.kubernetes.io/name: accounts
+      app.kubernetes.io/part-of: orders
+  strategy:
+    type: Recreate
+  template:
+    metadata:
+      annotations:
+        cdk8s-stateful/accounts: 73860df556ee21863df0929142d041ab97eff08f9eb38b9ca8886a17fc992ffb
+      labels:
+        app.kubernetes.io/instance: orders-accounts
+        app.kubernetes.io/name: accounts
+        app.kubernetes.io/part-of: orders
+    spec:
+      automountServiceAccountToken: true
+      containers:
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/copy-passwords.sh
+              token_folder='/var/run/secrets/kubernetes.io/serviceaccount'
+              set -eu
+              export LC_ALL=C
+              trap 'exit 143' TERM INT
+              tab=$(printf '\t')
+              api() {
+                host=$KUBERNETES_SERVICE_HOST
+                case $host in *:*) host="[$host]" ;; esac
+                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
+                shift
+                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
+                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
+              }
+
+              request() {
+                path=secrets/$1
+                shift
+                api "$path" --no-fail --output /logins/answer --write-out '%{http_code}' "$@"
+              }
+
+              read_secret() {
+                case $(request "$1?pretty=true") in
+                  200) sed -n '/^  "data": {$/,/^  }/ s/^    "\(.*\)": "\(..*\)",\{0,1\}$/\1 \2/p' /logins/answer ;;
+                  404) ;;
+                  *) echo "Cannot read the Secret $1. Apply the Role $SECRET, and let this pod reach the API server." >&2; false ;;
+                esac
+              }
+
+              value_of() { printf '%s\n' "$1" | awk -v key="$2" '$1 == key { print $2 }'; }
+
+              write_secret() {
+                merged=$(printf '%s\n' "$3" "$2" | awk 'NF == 2 && !seen[$1]++' | sort)
+                if [ "$merged" = "$(printf '%s\n' "$2" | sort)" ]; then return 0; fi
+                printf '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"%s","labels":%s},"data":{%s}}' "$1" "$LABELS" \
+                  "$(printf '%s\n' "$merged" | sed 's/\(.*\) \(.*\)/"\1":"\2"/; $!s/$/,/')" > /logins/request
+                case $(request "$1?fieldManager=cdk8s-stateful&force=true" --request PATCH \
+                  --header 'Content-Type: application/apply-patch+yaml' --data-binary @/logins/request) in
+                  200 | 201) echo "Wrote the Secret $1." ;;
+                  *) echo "Cannot write the Secret $1: $(sed -n 's/.*"message": *"\(.*\)",.*/\1/p' /logins/answer)" >&2; false ;;
+                esac
+              }
+
+              encode() { base64 | tr -d '\n'; }
+              random_password() { head -c 1024 /dev/urandom | tr -dc A-Za-z0-9 | cut -c 1-32 | tr -d '\n'; }
+              url_encode() {
+                od -An -v -tu1 | awk '{ for (i = 1; i <= NF; i++) {
+                  plain = $i > 32 && $i < 127 && sprintf("%c", $i + 0) ~ /[A-Za-z0-9._~-]/
+                  printf plain ? "%c" : "%%%02X", $i + 0
+                } }'
+              }
+
+              copy_passwords() {
+                copies=$(read_secret "$SECRET")
+                changes='' pending=''
+                while IFS=$tab read -r key target field user source source_field; do
+                  data=$(read_secret "${source:-$target}")
+                  value=$(value_of "$data" "${source_field:-$field}")
+                  if [ -z "$value" ] && [ -n "$source" ]; then
+                    echo "The role $user needs the key $source_field in the Secret $source." >&2
+                    pending=yes
+                  fi
+                  if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi
+                  if [ -z "$value$source" ]; then value=$(random_password | encode); fi
+                  changes=$(printf '%s\n' "$changes" "$key $value")
+                done < /accounts/sources
+                write_secret "$SECRET" "$copies" "$changes"
+
+                while IFS=$tab read -r key target field user source _; do
+                  value=$(value_of "$changes" "$key")
+                  if [ -z "$value" ]; then continue; fi
+                  if [ -n "$user" ]; then
+                    printf %s "$value" | base64 -d > /logins/new
+                    mv /logins/new "/logins/$key"
+                    if [ -z "${UNCHECKED:-}" ] && ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
+                    fields=$(printf '%s\n' "$field $value" "username $(printf %s "$user" | encode)" \
+                      "password-urlencoded $(url_encode < "/logins/$key" | encode)")
+                  else
+                    fields=$(printf '%s\n' "$changes" | sed -n 's/^admin\.//p')
+                  fi
+                  data=$(read_secret "$target")
+                  if [ -z "$source" ]; then
+                    case $(value_of "$data" "$field") in '' | "$value") ;; *) pending=yes; continue ;; esac
+                  fi
+                  write_secret "$target" "$data" "$fields"
+                done < /accounts/sources
+                [ -z "$pending" ]
+              }
+
+              while true; do
+                copy_passwords &
+                if wait "$!"; then touch /logins/ready; pause=10; else rm -f /logins/ready; pause=3; fi
+                sleep "$pause" & wait "$!"
+              done
+          env:
+            - name: SECRET
+              value: orders-accounts
+            - name: LABELS
+              value: '{"cdk8s-stateful/passwords-of":"orders"}'
+          image: curlimages/curl:8.16.0
+          imagePullPolicy: IfNotPresent
+          name: passwords
+          readinessProbe:
+            exec:
+              command:
+                - test
+                - -e
+                - /logins/ready
+            failureThreshold: 1
+            periodSeconds: 5
+            timeoutSeconds: 5
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            privileged: false
+            readOnlyRootFilesystem: false
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /accounts
+              name: accounts
+            - mountPath: /logins
+              name: logins
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/postgresql/check.sh
+              set -eu
+              tab=$(printf '\t')
+              declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
+
+              check_login() {
+                password=$(cat "/logins/$key" && echo .)
+                password=${password%.}
+                if [ "$(cat "/logins/works/$key" 2> /dev/null && echo .)" = "$password." ]; then return 0; fi
+                problem=$(declared grant | while IFS=$tab read -r grantee database _; do
+                  if [ "$grantee" = "$user" ] && ! reason=$(log_in 2>&1 < /dev/null); then echo "$database: $reason"; fi
+                done)
+                if [ -z "$problem" ]; then
+                  printf %s "$password" > "/logins/works/$key"
+                  rm -f "/logins/problems/$key"
+                  echo "The login $user works."
+                elif [ "$problem" != "$(cat "/logins/problems/$key" 2> /dev/null)" ]; then
+                  printf '%s\n' "$problem" > "/logins/problems/$key"
+                  printf 'The login %s does not work yet. If this lasts two minutes, see the log of the servers. %s\n' \
+                    "$user" "$problem" >&2
+                fi
+              }
+
+              check_logins() {
+                trap 'exit 143' TERM INT
+                mkdir -p /logins/works /logins/problems
+                while true; do
+                  declared login | while IFS=$tab read -r user _ key; do
+                    if [ -e "/logins/$key" ]; then check_login; fi
+                  done &
+                  wait "$!" || true
+                  sleep 3 & wait "$!"
+                done
+              }
+
+              log_in() {
+                lacks=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password psql -X -A -t -q -w -v ON_ERROR_STOP=1 <<'SQL'
+              \set lines `cat /accounts/declared`
+              WITH lines AS (SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line)
+              SELECT 'The extension ' || f[3] || ' is missing.' FROM lines
+              WHERE f[1:2] = ARRAY['extension', current_database()::text] AND f[3] NOT IN (SELECT extname FROM pg_extension)
+              UNION ALL SELECT 'The owner is not ' || f[3] || '.' FROM lines, pg_database
+              WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database() AND f[3] <> pg_get_userbyid(datdba)
+              UNION ALL SELECT 'The access is not ' || f[4] || '.' FROM lines, pg_database
+              WHERE f[1:3] = ARRAY['grant', session_user::text, datname::text] AND datname = current_database()
+              AND f[4] IS DISTINCT FROM (
+                SELECT CASE WHEN pg_has_role(datdba, 'USAGE') THEN 'owner'
+                  WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
+                FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user)
+              UNION ALL SELECT rolname || ' is not revoked.' FROM lines, pg_roles
+              WHERE f = ARRAY['revoked', rolname::text] AND rolcanlogin;
+              SQL
+                ) || return 1
+                echo "$lacks"
+                [ -z "$lacks" ]
+              }
+              check_logins
+          env:
+            - name: PGHOST
+              value: orders-read-write
+            - name: PGPORT
+              value: "5432"
+            - name: PGCONNECT_TIMEOUT
+              value: "5"
+            - name: PGCLIENTENCODING
+              value: UTF8
+          image: postgres:17-trixie
+          imagePullPolicy: IfNotPresent
+          name: check
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 10m
+              memory: 64Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            privileged: false
+            readOnlyRootFilesystem: false
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /accounts
+              name: accounts
+            - mountPath: /logins
+              name: logins
+      dnsPolicy: ClusterFirst
+      enableServiceLinks: false
+      hostNetwork: false
+      restartPolicy: Always
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: Always
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
+      serviceAccountName: orders-accounts
+      setHostnameAsFQDN: false
+      terminationGracePeriodSeconds: 30
+      volumes:
+        - configMap:
+            name: orders-accounts
+          name: accounts
+        - emptyDir:
+            medium: Memory
+          name: logins
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-read-write
+spec:
+  ports:
+    - name: postgresql
+      port: 5432
+  selector:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+    statefulset.kubernetes.io/pod-name: orders-0
+  type: ClusterIP
+---
+apiVersion: v1
+kind: Service
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-read-only
+spec:
+  ports:
+    - name: postgresql
+      port: 5432
+  selector:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  type: ClusterIP
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-migration
+    app.kubernetes.io/name: migration
+    app.kubernetes.io/part-of: orders
+  name: orders-shop-1-4d690af0-migrations
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-migration
+    app.kubernetes.io/name: migration
+    app.kubernetes.io/part-of: orders
+  name: orders-shop-1-4d690af0-migrations
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-shop-1-4d690af0-migrations
+    resources:
+      - configmaps
+    verbs:
+      - create
+      - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-migration
+    app.kubernetes.io/name: migration
+    app.kubernetes.io/part-of: orders
+  name: orders-shop-1-4d690af0-migrations
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: orders-shop-1-4d690af0-migrations
+subjects:
+  - kind: ServiceAccount
+    name: orders-shop-1-4d690af0-migrations
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  annotations:
+    cdk8s-stateful/migration: orders-shop-1-4d690af0-migrations/migration-0901d6ba
+  labels:
+    app.kubernetes.io/instance: orders-migration
+    app.kubernetes.io/name: migration
+    app.kubernetes.io/part-of: orders
+  name: orders-shop-1-4d690af0-migrate-0326ad69
+spec:
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: orders-migration
+        app.kubernetes.io/name: migration
+        app.kubernetes.io/part-of: orders
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/record-migration.sh
+              token_folder='/token'
+              set -eu
+              trap 'exit 143' TERM INT
+              api() {
+                host=$KUBERNETES_SERVICE_HOST
+                case $host in *:*) host="[$host]" ;; esac
+                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
+                shift
+                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
+                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
+              }
+
+              patch() { api "configmaps/$CONFIG_MAP$1" --request PATCH --header "Content-Type: $2" --data "$3" > /dev/null; }
+
+              labels='{"app.kubernetes.io/part-of":"'$SET'"}'
+              empty='{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"'$CONFIG_MAP'","labels":'$labels'}}'
+              until patch '?fieldManager=cdk8s-stateful' application/apply-patch+yaml "$empty" &&
+                patch '' application/merge-patch+json '{"data":{"'"$KEY"'":"'"$(date -u +%Y-%m-%dT%H:%M:%SZ)"'"}}'; do
+                echo "Cannot write the ConfigMap $CONFIG_MAP. Apply its Role, and let this pod reach the API server." >&2
+                sleep 5 & wait "$!"
+              done
+              echo "The migration is complete. Wrote the key $KEY of the ConfigMap $CONFIG_MAP."
+          env:
+            - name: CONFIG_MAP
+              value: orders-shop-1-4d690af0-migrations
+            - name: KEY
+              value: migration-0901d6ba
+            - name: SET
+              value: orders
+          image: curlimages/curl:8.16.0
+          name: record
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+            runAsNonRoot: true
+            runAsUser: 999
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /token
+              name: token
+              readOnly: true
+      enableServiceLinks: false
+      initContainers:
+        - name: wait
+          image: curlimages/curl:8.16.0
+          command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/await-port.sh
+              trap 'exit 143' TERM INT
+
+              connections() {
+                curl --silent --noproxy '*' --connect-timeout 2 --max-time 2 --output /dev/null --write-out '%{num_connects}' \
+                  "telnet://$ADDRESS" < /dev/null
+              }
+
+              until [ "$(connections)" = 1 ]; do
+                echo "Waiting for $ADDRESS."
+                sleep 2 & wait "$!"
+              done
+          env:
+            - name: ADDRESS
+              value: orders-read-write:5432
+          resources:
+            requests:
+              cpu: 10m
+              memory: 32Mi
+            limits:
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+            runAsNonRoot: true
+            seccompProfile:
+              type: RuntimeDefault
+            runAsUser: 999
+        - args:
+            - migrate
+          image: shop:42
+          imagePullPolicy: Always
+          name: migrate
+          securityContext:
+            allowPrivilegeEscalation: false
+            privileged: false
+            readOnlyRootFilesystem: false
+            runAsNonRoot: true
+          env:
+            - name: PGHOST
+              value: orders-read-write
+            - name: PGPORT
+              value: "5432"
+            - name: PGDATABASE
+              value: Shop 1
+            - name: PGUSER
+              value: Shop 1_migration
+            - name: PGPASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password
+                  name: orders-login-shop-1-migration--17771770
+            - name: DATABASE_URL_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  key: password-urlencoded
+                  name: orders-login-shop-1-migration--17771770
+            - name: DATABASE_URL
+              value: postgresql://Shop%201_migration:$(DATABASE_URL_PASSWORD)@orders-read-write:5432/Shop%201
+      restartPolicy: Never
+      securityContext:
+        fsGroupChangePolicy: Always
+        runAsNonRoot: true
+      serviceAccountName: orders-shop-1-4d690af0-migrations
+      volumes:
+        - name: token
+          projected:
+            sources:
+              - serviceAccountToken:
+                  expirationSeconds: 3600
+                  path: token
+              - configMap:
+                  items:
+                    - key: ca.crt
+                      path: ca.crt
+                  name: kube-root-ca.crt
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.namespace
+                      path: namespace
