@@ -1,11 +1,10 @@
 import { Construct } from 'constructs';
 import { ObjectStore } from './backup';
 import { script } from './engines/shared/script';
-import { literal } from './engines/shared/values';
+import { keepReferences } from './engines/shared/user-variables';
 import * as kplus from './kplus';
 import { refuse } from './refuse';
-import { requireName } from './require';
-import { dnsSubdomain } from '../admission/names';
+import { checkSecretName } from './require';
 
 /** Matches the time in the name of a backup, as `time_pattern` in engines/shared/backup-files.sh does. */
 const TIME = `${'[0-9]'.repeat(8)}T${'[0-9]'.repeat(6)}Z`;
@@ -33,8 +32,8 @@ function rclone(scope: Construct, name: string, store: ObjectStore, folder: stri
       "Write a path such as 'backups/production'",
     );
   }
-  requireName(scope, 'the Secret of the object store', store.secretName, dnsSubdomain);
-  const path = literal(store.path.replace(/(?<=.)\/+$/, ''));
+  checkSecretName(scope, 'the Secret of the object store', store.secretName);
+  const path = keepReferences(store.path.replace(/(?<=.)\/+$/, ''));
   const secret = kplus.Secret.fromSecretName(scope, `ObjectStore-${name}`, store.secretName);
   return {
     name,

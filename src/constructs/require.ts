@@ -1,7 +1,8 @@
 import { Duration } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { refuse } from './refuse';
-import { type NameRule, labelValue, qualifiedName } from '../admission/names';
+import { fillPlaceholders } from './placeholders';
+import { refuse, warn } from './refuse';
+import { type NameRule, dnsSubdomain, labelValue, qualifiedName } from '../admission/names';
 
 /** @throws if the number is not whole, or below the minimum */
 export function requireWhole(where: IConstruct, field: string, value: number | undefined, minimum = 0): void {
@@ -25,20 +26,23 @@ export function requireSeconds(where: IConstruct, field: string, value: Duration
   );
 }
 
-/**
- * Skips a Lazy value, which is known only at synthesis.
- *
- * @throws if the API server refuses the name
- */
+/** @throws if the API server refuses the name */
 export function requireName(where: IConstruct, field: string, value: string | undefined, rule: NameRule): void {
-  const [error] = typeof value === 'string' ? rule(value) : [];
+  const error = nameError(value, rule);
   if (error === undefined) return;
-  refuse(
-    where,
-    `${field} is '${value}'`,
-    `the API server refuses it: ${error}`,
-    'Write a name that follows this rule',
-  );
+  refuse(where, `${field} is '${value}'`, `the API server refuses it: ${error}`, 'Write a name that follows this rule');
+}
+
+/** Warns of a name that no Secret can have. A patch may still replace it. */
+export function checkSecretName(where: IConstruct, field: string, value: string | undefined): void {
+  const error = nameError(value, dnsSubdomain);
+  if (error === undefined) return;
+  warn(where, `${field} is '${value}'`, `no Secret can have that name: ${error}`, 'Write a name that follows this rule');
+}
+
+/** Skips a Lazy value, which is known only at synthesis. */
+function nameError(value: string | undefined, rule: NameRule): string | undefined {
+  return typeof value === 'string' ? rule(fillPlaceholders(value))[0] : undefined;
 }
 
 /**

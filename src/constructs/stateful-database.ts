@@ -12,18 +12,19 @@ import { Defaults, hasDefaults } from './defaults';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import { RELOAD_ANNOTATION, renameCertificates } from './engines/shared/certificates';
+import { expandUserVariables } from './engines/shared/user-variables';
 import * as kplus from './kplus';
 import { markStart } from './mark-start';
 import { setProbeTimeouts } from './probe-timeouts';
 import { requireQuorum } from './quorum';
 import { refuse } from './refuse';
-import { requireName, requireWhole } from './require';
+import { checkSecretName, requireName, requireWhole } from './require';
 import { clientService, metricsService, namedService } from './services';
 import { StatefulDatabaseProps } from './stateful-database-props';
 import { StatefulWorkload } from './stateful-workload';
 import { TopologySpreadConstraint, WhenUnsatisfiable } from './topology-spread';
 import { Zones } from './zones';
-import { dns1035Label, dnsSubdomain } from '../admission/names';
+import { dns1035Label } from '../admission/names';
 import { DEFAULTS_ANNOTATION, ENGINE_ANNOTATION, QUORUM_ANNOTATION } from '../manifest/annotations';
 
 /** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
@@ -118,6 +119,7 @@ export class StatefulDatabase extends Construct {
 
     const metricsPort = props.metrics ? engine.addMetrics(this.workload, this.request) : undefined;
     if (metricsPort !== undefined) metricsService(this, this.workload, metricsPort);
+    if (engine._isBuiltIn) expandUserVariables(this.workload);
     setProbeTimeouts(this.workload, props);
     const tasks = createTasks(this, this.workload, props, this.request);
     const privatePorts = engine.privatePorts(this.request);
@@ -285,7 +287,7 @@ export class StatefulDatabase extends Construct {
         'Leave tlsSecretName out and mount the Secret as the engine needs it, or, in an engine of your own, set supportsTls and use request.tls',
       );
     }
-    requireName(this, 'tlsSecretName', tlsSecretName, dnsSubdomain);
+    checkSecretName(this, 'tlsSecretName', tlsSecretName);
     return this.secret('Certificate', tlsSecretName);
   }
 

@@ -63,6 +63,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public _dataClaimName?: string;
 
+  /**
+   * A container of an engine that stays behind those that are added later.
+   *
+   * @internal
+   */
+  public _lastContainer?: kplus.Container;
+
   protected readonly apiObject: ApiObject;
 
   private readonly props: StatefulWorkloadProps;
@@ -118,6 +125,12 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   /** Labels and annotations of the pods. */
   public get podMetadata(): ApiObjectMetadataDefinition {
     return this.podLabels;
+  }
+
+  /** The containers of each pod, without the init containers. */
+  public get containers(): kplus.Container[] {
+    const others = super.containers.filter((container) => container !== this._lastContainer);
+    return this._lastContainer ? [...others, this._lastContainer] : others;
   }
 
   /** Uses the selector of the set instead of a label that depends on the place in the tree. */

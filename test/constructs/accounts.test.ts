@@ -126,7 +126,6 @@ test('names reach the servers as they are written', () => {
 
 test.each<[string, Partial<StatefulDatabaseProps>, Declare]>([
   ['credentials is set beside credentialsSecretName', { credentialsSecretName: 'a' }, () => {}],
-  ["the name of a Secret is 'a b'", { credentials: Credentials.fromSecretName('a b') }, () => {}],
   ['cannot apply databases and roles', { engine: Engine.nats({ version: '2.14.2' }) }, orders => orders.addDatabase('shop')],
   ["there are two databases 'shop'", withDatabases('shop'), orders => orders.addDatabase('shop')],
   ["no database 'stock' is declared", withDatabases('shop'), orders => orders.database('stock')],

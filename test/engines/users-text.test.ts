@@ -1,9 +1,10 @@
-/** Goal: text that no server could use is refused at synthesis, and other text reaches the server as it is. */
+/** Goal: text that no server could use gets a warning at synthesis, and other text reaches the server as it is. */
 import { Cron } from 'cdk8s';
 import { ENGINES } from '.';
 import { engineOf, secretsOf } from './shared/descriptor';
 import { backupClaim, synthesized } from './shared/synthesized';
 import { DatabaseEngine, Engine, ObjectStore, StatefulDatabaseProps } from '../../src';
+import { warningsOf } from '../constructs/warnings';
 
 const database = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
   synthesized({ name: 'db', engine, replicas: 3, credentialsSecretName: 'passwords', tlsSecretName: 'certificate', ...props });
@@ -14,31 +15,31 @@ describe.each(ENGINES)('the version of $name', (descriptor) => {
   const withSuffix = (suffix: string) => () => synthesized({
     name: 'db', engine: engineOf(descriptor, { version: descriptor.version + suffix }), replicas: 3, ...secretsOf(descriptor),
   });
-  test('has to be a tag', () => expect(withSuffix(' $(x)')).toThrow(`version is '${descriptor.version} $(x)'`));
+  test('has to be a tag', () => expect(warningsOf(withSuffix(' $(x)'))).toContain(`version is '${descriptor.version} $(x)'`));
 });
 
 test('a version may have a digest', () => {
-  expect(() => valkey({ version: `9.1@sha256:${'0'.repeat(64)}` })).not.toThrow();
+  expect(warningsOf(() => valkey({ version: `9.1@sha256:${'0'.repeat(64)}` }))).toBe('');
 });
 
-test('ZooKeeper refuses a release that cannot read its list of members, and takes a tag without a release', () => {
-  expect(() => database(Engine.zookeeper({ version: '3.4.14' }))).toThrow('releases before 3.5');
-  for (const version of ['latest', '3.5', '3.9.3-jre-17']) expect(() => database(Engine.zookeeper({ version }))).not.toThrow();
+test('ZooKeeper warns of a release that cannot read its list of members, and takes a tag without a release', () => {
+  expect(warningsOf(() => database(Engine.zookeeper({ version: '3.4.14' })))).toContain('releases before 3.5');
+  for (const version of ['latest', '3.5', '3.9.3-jre-17']) expect(warningsOf(() => database(Engine.zookeeper({ version })))).toBe('');
 });
 
-test.each([[Engine.kafka, '4.3.1'], [Engine.rabbitmq, '4.3']])('a line end in a setting is refused, unless it ends the value (%#)', (engine, version) => {
+test.each([[Engine.kafka, '4.3.1'], [Engine.rabbitmq, '4.3']])('a line end in a setting gets a warning, unless it ends the value (%#)', (engine, version) => {
   const withValue = (value: string) => () => database(engine({ version, configuration: { name: value } }));
-  expect(withValue('a\nmarker=1')).toThrow('the setting "name" has a line end');
-  expect(withValue('a\n')).not.toThrow();
+  expect(warningsOf(withValue('a\nmarker=1'))).toContain('the setting "name" has a line end');
+  expect(warningsOf(withValue('a\n'))).toBe('');
 });
 
 test('a setting of Kafka may continue after a backslash', () => {
-  expect(() => database(Engine.kafka({ version: '4.3.1', configuration: { name: 'a \\\n b' } }))).not.toThrow();
+  expect(warningsOf(() => database(Engine.kafka({ version: '4.3.1', configuration: { name: 'a \\\n b' } })))).toBe('');
 });
 
-test('names that Sentinel cannot use are refused', () => {
-  expect(() => valkey({ primaryName: 'my primary' })).toThrow("primaryName is 'my primary'");
-  expect(() => valkey({ domain: 'a b' })).toThrow("domain is 'a b'");
+test('names that Sentinel cannot use get a warning', () => {
+  expect(warningsOf(() => valkey({ primaryName: 'my primary' }))).toContain("primaryName is 'my primary'");
+  expect(warningsOf(() => valkey({ domain: 'a b' }))).toContain("domain is 'a b'");
 });
 
 test('the name of the primary is in no script, and the kubelet does not expand it', () => {
@@ -54,13 +55,36 @@ test('lines that do not fit into a ConfigMap are refused', () => {
   expect(() => valkey({ configurationLines: ['#'.repeat(2 ** 21)] })).toThrow('a ConfigMap has room for 1048576');
 });
 
-test('the kubelet does not expand the path of an object store, and the name of its Secret is checked', () => {
+test('the path of an object store keeps $$ and may have a variable of its Secret, and the name of its Secret is checked', () => {
   const stored = (objectStore: ObjectStore) => valkey({}, { backup: { claim: backupClaim(), schedule: Cron.daily(), objectStore } });
-  const { jobTemplate } = stored({ path: 'b/a$$ $(HOME)', secretName: 'store' }).find(({ kind }) => kind === 'CronJob').spec;
-  expect(jobTemplate.spec.template.spec.containers[0].command).toContain('b/a$$$ $$(HOME)');
-  expect(() => stored({ path: 'b', secretName: 'a b' })).toThrow("the Secret of the object store is 'a b'");
+  const { jobTemplate } = stored({ path: 'b/a$$ $(RCLONE_CONFIG_STORE_REGION)', secretName: 'store' }).find(({ kind }) => kind === 'CronJob').spec;
+  expect(jobTemplate.spec.template.spec.containers[0].command).toContain('b/a$$$ $(RCLONE_CONFIG_STORE_REGION)');
+  expect(warningsOf(() => stored({ path: 'b', secretName: 'a b' }))).toContain("the Secret of the object store is 'a b'");
 });
 
 test.each(['credentialsSecretName', 'tlsSecretName'])('%s is checked', (field) => {
-  expect(() => valkey({}, { [field]: 'a b' })).toThrow("is 'a b'");
+  expect(warningsOf(() => valkey({}, { [field]: 'a b' }))).toContain("is 'a b'");
+});
+
+describe.each(['${STAGE}', '${STAGE:=test}', '{{ .Values.stage }}'])('the placeholder %s', (placeholder) => {
+  test.each(ENGINES)('passes without a warning for $name', (descriptor) => {
+    const secrets = Object.entries(secretsOf(descriptor)).map(([field, name]) => [field, name && `${placeholder}-${name}`]);
+    const version = `${parseInt(descriptor.version)}.${placeholder}`;
+    const props = { storageClassName: placeholder, priorityClassName: placeholder, labels: { stage: placeholder }, ...Object.fromEntries(secrets) };
+    expect(warningsOf(() => {
+      const objects = synthesized({ name: 'db', engine: engineOf(descriptor, { version }), replicas: 3, ...props });
+      expect(objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0].image).toContain(version);
+    })).toBe('');
+  });
+});
+
+test('a placeholder does not hide a release that is too old, or the rest of a name', () => {
+  expect(() => valkey({ version: '6.${MINOR}' })).toThrow("version is '6.${MINOR}'");
+  expect(() => valkey({}, { priorityClassName: '${STAGE}_high' })).toThrow('the API server refuses it');
+});
+
+test.each(['public', 'none'])('PostgreSQL reserves the role %s, but not such a database', (name) => {
+  const withUser = (user: string) => () => database(Engine.postgresql({ version: '17', databases: [{ name, user, credentialsSecretName: 'login' }] }));
+  expect(withUser(name)).toThrow(`a role for an application is called '${name}'`);
+  expect(withUser('shop')).not.toThrow();
 });

@@ -2,7 +2,7 @@ import { ApiObject, ApiObjectMetadata, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { dnsSubdomain } from '../../admission/names';
 import { explain } from '../refuse';
-import { requireName, requireSeconds } from '../require';
+import { checkSecretName, requireName, requireSeconds } from '../require';
 
 /** Options of `Credentials.fromExternalSecret`. */
 export interface ExternalSecretOptions {
@@ -54,7 +54,7 @@ export class Credentials {
    */
   public static fromSecretName(name: string, keys: { [key: string]: string } = {}): Credentials {
     return new Credentials((scope) => {
-      requireName(scope, 'the name of a Secret', name, dnsSubdomain);
+      checkSecretName(scope, 'the name of a Secret', name);
       return { secretName: name, keys, isGenerated: false };
     });
   }

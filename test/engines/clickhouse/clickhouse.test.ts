@@ -1,4 +1,5 @@
 import { Size, Testing } from 'cdk8s';
+import { warningsOf } from '../../constructs/warnings';
 import { ClickhouseOptions, Engine, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../../src';
 import { settingsFile } from '../../../src/constructs/engines/clickhouse/configuration';
 
@@ -105,7 +106,10 @@ describe('configuration', () => {
     [{ 'a..b': '1' }, "a setting is called 'a..b'"],
     [{ '@remove': '1' }, "a setting is called '@remove'"],
     [{ 'a.@b.c': '1' }, "a setting is called 'a.@b.c'"],
-    [{ a: '\0' }, 'the setting a has a control character'],
     [{ 'a': '1', 'a.b': '2' }, 'there are the settings a and a.b'],
-  ])('refuses %j', (configuration, message) => expect(() => settingsOf(configuration)).toThrow(message));
+  ])('warns of %j', (configuration, message) => {
+    expect(warningsOf(() => settingsFile(new StatefulWorkload(Testing.chart(), 'db'), configuration))).toContain(message);
+  });
+
+  test('refuses a control character', () => expect(() => settingsOf({ a: '\0' })).toThrow('the setting a has a control character'));
 });

@@ -1,4 +1,5 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
+import { warningsOf } from '../../constructs/warnings';
 import * as crypto from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -335,8 +336,8 @@ test('with certificates, connections must be encrypted', () => {
   expect(parse(fileOf(synthesize({ tlsSecretName: 'tls' }), 'mongod.conf'))).toMatchObject({ 'net.tls.mode': 'requireTLS', 'security.keyFile': '/tmp/key' });
 });
 
-test('a line end that would add a setting is refused, and a value may go on in indented lines', () => {
-  expect(() => synthesize({}, { configuration: { 'operationProfiling.mode': 'off\nmarker: 1' } })).toThrow('the setting "operationProfiling.mode" of MongoDB has a line end');
+test('a line end that would add a setting gets a warning, and a value may go on in indented lines', () => {
+  expect(warningsOf(() => synthesize({}, { configuration: { 'operationProfiling.mode': 'off\nmarker: 1' } }))).toMatch('the setting "operationProfiling.mode" of MongoDB has a line end');
   expect(parse(fileOf(synthesize({}, { configuration: { setParameter: '\n  notablescan: true' } }), 'mongod.conf')).setParameter).toEqual({ notablescan: true });
 });
 

@@ -1,4 +1,5 @@
 import { Size, Yaml } from 'cdk8s';
+import { warningsOf } from '../../constructs/warnings';
 import { DatabaseEngine, Engine, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { planOf } from '../../plan/manifests';
@@ -52,9 +53,9 @@ test.each([
   expect(script.split('\n')).toEqual(expect.arrayContaining([`change='${change}'`, `public_key='${publicKey}'`]));
 });
 
-test.each([false, true])('the images of MariaDB on UBI are refused, asynchronous: %s', (asynchronous) => {
+test.each([false, true])('the images of MariaDB on UBI get a warning, asynchronous: %s', (asynchronous) => {
   const engine = (version: string) => Engine.mariadb({ version, asynchronous });
-  expect(() => synthesize(engine('11.8-ubi9'))).toThrow(/the MariaDB version is '11.8-ubi9': .* Write '11.8'/);
-  expect(() => synthesize(engine('11.8-noble'))).not.toThrow();
-  expect(() => synthesize(engine('11.8-ubi'), { image: 'example.com/mariadb:1' })).not.toThrow();
+  expect(warningsOf(() => synthesize(engine('11.8-ubi9')))).toMatch(/the MariaDB version is '11.8-ubi9': .* Write '11.8'/);
+  expect(warningsOf(() => synthesize(engine('11.8-noble')))).toBe('');
+  expect(warningsOf(() => synthesize(engine('11.8-ubi'), { image: 'example.com/mariadb:1' }))).toBe('');
 });

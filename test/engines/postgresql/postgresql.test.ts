@@ -1,4 +1,5 @@
 import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
+import { warningsOf } from '../../constructs/warnings';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { accountsScript } from '../../../src/constructs/engines/postgresql/accounts';
 import { hostBasedAuthentication, IDENTITIES } from '../../../src/constructs/engines/postgresql/authentication';
@@ -306,13 +307,13 @@ test('`*` in synchronous_standby_names is replaced with the names of all possibl
   expect(podOf(database({ version: '17', parameters })).containers[0].args).toContain('synchronous_standby_names=ANY 1 ("db-1", "db-2", "db-3")');
 });
 
-test.each([['POSTGRES_DB', 'shop'], ['POSTGRES_USER', 'me'], ['POSTGRES_INITDB_ARGS', '--locale=C']])('the variable %s is refused, because the synthesized command does not read it', (name, value) => {
+test.each([['POSTGRES_DB', 'shop'], ['POSTGRES_USER', 'me'], ['POSTGRES_INITDB_ARGS', '--locale=C']])('the variable %s gets a warning, because the synthesized command does not read it', (name, value) => {
   const app = Testing.app();
   const db = new StatefulDatabase(new Chart(app, 'chart'), 'db', {
     engine: Engine.postgresql({ version: '17' }), replicas: 1, storage: Size.gibibytes(10), credentialsSecretName: 'db-credentials',
   });
   db.workload.containers[0].env.addVariable(name, kplus.EnvValue.fromValue(value));
-  expect(() => app.synth()).toThrow(`the server is given the variable ${name}: only the entry point of the image reads it`);
+  expect(warningsOf(() => app.synth())).toMatch(`the server is given the variable ${name}: only the entry point of the image reads it`);
 });
 
 test('only one Service has a port called metrics, so that each server is scraped once', () => {
@@ -324,9 +325,9 @@ test.each([['17-alpine', 70], ['17-trixie', 999]])('the image %s runs as user %i
   expect(podOf(database({ version })).securityContext).toMatchObject({ runAsUser: user, runAsGroup: user, fsGroup: user });
 });
 
-test('an Alpine image is refused if neither the version nor the user matches it', () => {
+test('an Alpine image gets a warning if neither the version nor the user matches it', () => {
   const image = 'registry.example.com/postgres:17-alpine';
-  expect(() => database({ version: '17' }, { image })).toThrow("the servers run as user 999, and the image is 'registry.example.com/postgres:17-alpine'");
+  expect(warningsOf(() => database({ version: '17' }, { image }))).toMatch("the servers run as user 999, and the image is 'registry.example.com/postgres:17-alpine'");
   expect(podOf(database({ version: '17-alpine' }, { image })).securityContext.runAsUser).toBe(70);
   expect(podOf(database({ version: '17' }, { image, securityContext: { user: 70 } })).securityContext.runAsUser).toBe(70);
 });

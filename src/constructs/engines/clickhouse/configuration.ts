@@ -1,4 +1,5 @@
-import { refuse } from '../../refuse';
+import { fillPlaceholders } from '../../placeholders';
+import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { plannedMemory } from '../shared/memory';
@@ -205,11 +206,11 @@ const NOT_IN_XML = /[\0-\x08\v\f\x0e-\x1f\ufffe\uffff]/;
  */
 export function settingsFile(workload: StatefulWorkload, settings: { readonly [name: string]: string }): string {
   for (const [name, value] of Object.entries(settings)) {
-    if (!SETTING.test(name)) {
-      refuse(
+    if (!SETTING.test(fillPlaceholders(name))) {
+      warn(
         workload,
         `a setting is called '${name}'`,
-        'ClickHouse could not read its configuration',
+        'ClickHouse does not start unless that is a name in XML',
         "Write the names of elements with dots between them, and an attribute last: 'trace_log.@remove'",
       );
     }
@@ -218,11 +219,12 @@ export function settingsFile(workload: StatefulWorkload, settings: { readonly [n
     }
     const inner = Object.keys(settings).find((each) => each.startsWith(`${name}.`) && !each.startsWith(`${name}.@`));
     if (inner) {
-      const why = 'an element has either a value or other elements';
-      refuse(workload, `there are the settings ${name} and ${inner}`, why, 'Remove one of the two');
+      const why = `an element has either a value or other elements, so ${inner} is left out`;
+      warn(workload, `there are the settings ${name} and ${inner}`, why, 'Remove one of the two');
     }
   }
-  return file(...elements(Object.entries(settings).map(([name, value]) => ({ path: name.split('.'), value }))));
+  const parsed = Object.entries(settings).map(([name, value]) => ({ path: name.split('.'), value: String(value) }));
+  return file(...elements(parsed));
 }
 
 interface Setting {

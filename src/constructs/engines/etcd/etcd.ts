@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { keepBehindUserContainers } from './container-order';
 import {
   APPLIED_LIVE_ANNOTATION, FOUNDING_ANNOTATION, JOINING_ANNOTATION, LEAVING_ANNOTATION,
 } from '../../../manifest/annotations';
@@ -249,7 +250,7 @@ export class Etcd extends DatabaseEngine {
       metrics_port: METRICS_PORT,
     });
     const list = kplus.Volume.fromConfigMap(workload, 'ConfigurationVolume', founding, { name: 'configuration' });
-    workload.addContainer({
+    const container = workload.addContainer({
       name: 'members',
       image: request.image,
       command: [`${SHELL}/sh`, '-c', text, 'members'],
@@ -268,6 +269,7 @@ export class Etcd extends DatabaseEngine {
       resources: SMALL,
       securityContext: UNPRIVILEGED,
     });
+    keepBehindUserContainers(workload, container);
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'minority');
     workload.metadata.addAnnotation(APPLIED_LIVE_ANNOTATION, `${founding.name}/members`);
   }

@@ -18,7 +18,7 @@ import { PINNED } from '../shared/pinned-scripts';
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES, members } from '../shared/server';
-import { requireSingleLines } from '../shared/settings';
+import { checkSingleLines } from '../shared/settings';
 import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 import { voters } from '../shared/voters';
@@ -124,7 +124,7 @@ export class Kafka extends SharedEngine {
     });
     if (this.databases.length > 0) requireCredentials(workload, request, 'Kafka', ['password']);
     requireEncryption(workload, request);
-    requireSingleLines(workload, { name: 'server.properties', continuesLines: true }, this.options.configuration);
+    checkSingleLines(workload, { name: 'server.properties', continuesLines: true }, this.options.configuration);
     const heapOptions = heap(request);
     addServer(workload, request, {
       name: 'kafka',

@@ -12,7 +12,7 @@ import { DatabaseTask } from '../database-task';
 import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
 import { MARIADB_DIALECT } from '../mysql/dialects';
 import {
-  addMysqlExporter, backupScript, encryption, literalSettings, mysqlAccounts, probes, refuseUbi, restoreScript,
+  addMysqlExporter, backupScript, encryption, mysqlAccounts, probes, warnOfUbi, restoreScript,
 } from '../mysql/protocol';
 import { ApplicationDatabase } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
@@ -25,6 +25,7 @@ import { script } from '../shared/script';
 import { addServer, CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
 import { requireSocketUser } from '../shared/socket-user';
+import { userSettings } from '../shared/user-variables';
 import { values } from '../shared/values';
 
 const IMAGE = officialImage('mariadb');
@@ -111,7 +112,7 @@ export class Mariadb extends SharedEngine {
       why: 'a tag that names no release moves to the next one, whose data the one before does not read',
       example: '11.8',
     });
-    refuseUbi(workload, request);
+    warnOfUbi(workload, request);
     requireSocketUser(workload, request.image, 'mariadb', 'mysql');
     const server = addServer(workload, request, {
       name: 'mariadb',
@@ -166,12 +167,12 @@ export class Mariadb extends SharedEngine {
     return mysqlSettings(client.host('client'), client);
   }
 
-  private settings({ name }: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
+  private settings(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
     const memory = plannedMemory(request);
     return {
       wsrep_on: 'ON',
       wsrep_provider: '/usr/lib/galera/libgalera_smm.so',
-      wsrep_cluster_name: name,
+      wsrep_cluster_name: workload.name,
       wsrep_sst_method: 'mariabackup',
       // The system user `mysql`, which needs no password within the pod.
       wsrep_sst_auth: 'mysql:',
@@ -183,7 +184,7 @@ export class Mariadb extends SharedEngine {
       skip_name_resolve: 'ON',
       ...(memory ? { innodb_buffer_pool_size: `${Math.floor(memory * 2 / 3)}M` } : {}),
       ...encryption(request),
-      ...literalSettings(this.options.configuration),
+      ...userSettings(workload, this.options.configuration),
     };
   }
 }

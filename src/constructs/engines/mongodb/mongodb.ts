@@ -7,7 +7,7 @@ import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
-import { refuse } from '../../refuse';
+import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
@@ -115,7 +115,7 @@ export class Mongodb extends SharedEngine {
       example: '8.0',
     });
     requireVoters(workload, request);
-    requireSingleSettings(workload, this.options.configuration);
+    checkSingleSettings(workload, this.options.configuration);
     const credentials = requireCredentials(workload, request, 'MongoDB', ['password', 'keyfile']);
     const server = addServer(workload, request, {
       name: 'mongodb',
@@ -247,10 +247,10 @@ function task(workload: StatefulWorkload, request: DatabaseRequest, text: string
 }
 
 /** Values are YAML, and may go on in indented lines. */
-function requireSingleSettings(workload: StatefulWorkload, settings: { readonly [name: string]: string } = {}): void {
+function checkSingleSettings(workload: StatefulWorkload, settings: { readonly [name: string]: string } = {}): void {
   for (const [name, value] of Object.entries(settings)) {
     if (!/[\r\n]/.test(name) && !/[\r\n]\S/.test(value)) continue;
-    refuse(
+    warn(
       workload,
       `the setting ${JSON.stringify(name)} of MongoDB has a line end`,
       'the next line would be another setting in mongod.conf',

@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
 import { Dialect, MARIADB_DIALECT, MARIADB_REPLICA, MYSQL_DIALECT, mysqlReplica, ReplicaDialect } from './dialects';
 import {
-  addMysqlExporter, backupScript, encryption, literalSettings, LOCAL_USER, mysqlAccounts, probes, refuseUbi,
+  addMysqlExporter, backupScript, encryption, LOCAL_USER, mysqlAccounts, probes, warnOfUbi,
   restoreScript, temporaryTables,
 } from './protocol';
 import { AccountSupport } from '../../accounts/account-support';
@@ -26,6 +26,7 @@ import { isAtLeast, requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
+import { userSettings } from '../shared/user-variables';
 import { values } from '../shared/values';
 
 const PORT = clientPorts('mysql').client;
@@ -121,7 +122,7 @@ export class AsynchronousMysql extends SharedEngine {
       example,
     });
     // With metrics, a volume provides the folder of the socket.
-    if (!request.metrics) refuseUbi(workload, request);
+    if (!request.metrics) warnOfUbi(workload, request);
     const { dataPath } = officialImage(this.applicationName);
     const { datadir = `${dataPath}/data`, ...settings } = this.settings(workload, request);
     const keys = request.replicas > 1 ? ['password', 'replication-password'] : ['password'];
@@ -216,7 +217,7 @@ export class AsynchronousMysql extends SharedEngine {
       // MySQL 5.7 lacks the setting, and 8.0 overflows into memory-mapped files first.
       ...(this.applicationName === 'mysql' && isAtLeast(this.options.version, [8, 4]) ? temporaryTables(request) : {}),
       ...encryption(request),
-      ...literalSettings(configuration),
+      ...userSettings(workload, configuration),
     };
   }
 

@@ -1,7 +1,7 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { MYSQL_NAMING, mysqlSettings } from './databases';
 import {
-  addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, literalSettings, mysqlAccounts, probes, restoreScript,
+  addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, mysqlAccounts, probes, restoreScript,
   temporaryTables,
 } from './protocol';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
@@ -29,6 +29,7 @@ import { addServer, CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
 import { requireSocketUser } from '../shared/socket-user';
 import { UNPRIVILEGED } from '../shared/unprivileged';
+import { userSettings } from '../shared/user-variables';
 import { values } from '../shared/values';
 
 /** The proxy, which forwards to the primary, has the default port of MySQL, because most clients need the primary. */
@@ -243,7 +244,7 @@ export class Mysql extends SharedEngine {
       ...verification(request),
       ...caches(workload, request),
       ...temporaryTables(request),
-      ...literalSettings(this.options.configuration),
+      ...userSettings(workload, this.options.configuration),
     };
   }
 }

@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import { Access } from '../../accounts/access';
 import { AccountSupport } from '../../accounts/account-support';
 import * as kplus from '../../kplus';
-import { refuse } from '../../refuse';
+import { warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { clientTask } from '../shared/backup-task';
@@ -10,7 +10,6 @@ import { addExporter } from '../shared/exporter';
 import { plannedMemory } from '../shared/memory';
 import { script } from '../shared/script';
 import { CERTIFICATES, Server } from '../shared/server';
-import { literal } from '../shared/values';
 
 /** The account of the exporter. It has no password: the server checks the system user at its socket. */
 export const EXPORTER_ACCOUNT = 'nobody@localhost';
@@ -79,21 +78,18 @@ export function temporaryTables(request: DatabaseRequest): { [name: string]: str
   return memory ? { temptable_max_ram: `${Math.max(16, Math.floor(memory / 12))}M` } : {};
 }
 
-/** Escapes the settings of a user for the arguments of a container. */
-export const literalSettings = (settings: { readonly [name: string]: string } = {}): { [name: string]: string } =>
-  Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, literal(value)]));
-
 /**
- * @throws for the images of MariaDB that are built on Red Hat's UBI
+ * Warns of the images of MariaDB that are built on Red Hat's UBI.
+ *
  * @see https://github.com/MariaDB/mariadb-docker/blob/master/11.8-ubi/Dockerfile
  */
-export function refuseUbi(workload: StatefulWorkload, { image }: DatabaseRequest): void {
+export function warnOfUbi(workload: StatefulWorkload, { image }: DatabaseRequest): void {
   const [, version, release] = /^mariadb:((.*)-ubi\d*)$/.exec(image) ?? [];
   if (version === undefined) return;
-  refuse(
+  warn(
     workload,
     `the MariaDB version is '${version}'`,
-    `that image has no folder ${SOCKET}, and Galera at another path, so no server would start`,
+    `that image has no folder ${SOCKET}, and Galera at another path, so no server starts unless you provide for both`,
     `Write '${release}'`,
   );
 }

@@ -7,6 +7,7 @@
 # those of patroni/dcs/kubernetes.py.
 #
 # Variables: those of prepare.sh, and for `prepare` SETTINGS (Patroni's configuration as JSON).
+# Further arguments of `prepare` are parameters, as NAME=VALUE, that replace those in SETTINGS.
 # Values: REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT.
 
 import hashlib, json, os, shutil, signal, socket, ssl, subprocess, sys, time, urllib.request
@@ -165,6 +166,13 @@ def await_successor():
         if not staying or staying & set((stored('sync', 'sync_standby') or '').split(',')):
             return
 
+def set_parameters(assignments):
+    shared = settings['bootstrap']['dcs']['postgresql']['parameters']
+    for assignment in assignments:
+        name, value = assignment.split('=', 1)
+        parameters = shared if name in shared else settings['postgresql']['parameters']
+        parameters[name] = value
+
 os.umask(0o077)
 if sys.argv[1] == 'unlabel':
     unlabel()
@@ -175,6 +183,7 @@ elif sys.argv[1] == 'update':
 else:
     # PID 1 ignores SIGTERM unless it has a handler.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+    set_parameters(sys.argv[2:])
     prepare_data()
     share_settings()
     write_settings()

@@ -1,4 +1,5 @@
 import { SizeRoundingBehavior } from 'cdk8s';
+import { hasPlaceholder } from '../../placeholders';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { plannedMemory } from '../shared/memory';
@@ -59,7 +60,8 @@ export function slotSize({ storage }: DatabaseRequest): Parameters {
 export function withStandbyNames(workload: StatefulWorkload, parameters: Parameters): Parameters {
   const { synchronous_standby_names: names, max_wal_senders: senders = MAX_WAL_SENDERS } = parameters;
   if (!names?.includes('*')) return parameters;
-  const standbys = Array.from({ length: Number(senders) }, (_, index) => `"${workload.name}-${index + 1}"`);
+  const length = Number(hasPlaceholder(senders) ? MAX_WAL_SENDERS : senders);
+  const standbys = Array.from({ length }, (_, index) => `"${workload.name}-${index + 1}"`);
   return { ...parameters, synchronous_standby_names: names.replace('*', standbys.join(', ')) };
 }
 

@@ -12,6 +12,7 @@ import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { PINNED } from '../shared/pinned-scripts';
 import { script } from '../shared/script';
+import { referencedNames, userText } from '../shared/user-variables';
 import { literal, values } from '../shared/values';
 
 const API_PORT = 8008;
@@ -78,6 +79,7 @@ export class Patroni extends Postgresql {
         ...common,
         name: 'prepare',
         command: ['python3', `${PINNED}/member.py`, 'prepare'],
+        args: this.parametersWithVariables(workload),
         envVariables: { ...environment, ...preparation, ...values({ SETTINGS: literal(settings) }) },
       }),
       workload.addContainer({
@@ -112,6 +114,14 @@ export class Patroni extends Postgresql {
   protected sizes(request: DatabaseRequest): { [name: string]: string } {
     // With the default written out, a larger claim takes the smaller value back.
     return { max_wal_size: '1GB', ...super.sizes(request), ...slotSize(request) };
+  }
+
+  /** These are arguments, because a quote in the value of a variable would break the JSON in SETTINGS. */
+  private parametersWithVariables(workload: StatefulWorkload): string[] | undefined {
+    const parameters = Object.entries(this.options.parameters ?? {})
+      .map(([name, value]) => `${name}=${value}`)
+      .filter((parameter) => referencedNames(parameter).length > 0);
+    return parameters.length > 0 ? parameters.map((parameter) => userText(workload, parameter)) : undefined;
   }
 
   /** Patroni's configuration, without what member.py adds: the name of the pod, the passwords, and the sizes. */

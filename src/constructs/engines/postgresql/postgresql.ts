@@ -14,8 +14,9 @@ import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
+import { hasPlaceholder } from '../../placeholders';
 import { ReadinessModel } from '../../readiness-model';
-import { explain, refuse } from '../../refuse';
+import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
@@ -25,12 +26,13 @@ import { requireCredentials } from '../shared/credentials';
 import { addExporter } from '../shared/exporter';
 import { officialImage } from '../shared/official-image';
 import { PINNED, pinScripts } from '../shared/pinned-scripts';
-import { requireTag } from '../shared/release';
+import { checkTag } from '../shared/release';
 import { script } from '../shared/script';
 import { SharedEngine } from '../shared/shared-engine';
 import { requireSocketUser } from '../shared/socket-user';
 import { UNPRIVILEGED } from '../shared/unprivileged';
-import { literal, values } from '../shared/values';
+import { userSettings } from '../shared/user-variables';
+import { values } from '../shared/values';
 
 const METRICS_PORT = 9187;
 
@@ -216,7 +218,13 @@ export class Postgresql extends SharedEngine {
         REPLICATION_PASSWORD: credentials.envValue('replication-password'),
       },
     });
-    workload.node.addValidation({ validate: () => ignored(workload) });
+    // A validation runs at synthesis, when the user has added all variables and volumes.
+    workload.node.addValidation({
+      validate: () => {
+        warnOfIgnored(workload);
+        return [];
+      },
+    });
 
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
     const scripts = this.scripts();
@@ -368,8 +376,8 @@ export class Postgresql extends SharedEngine {
   protected commandOfServer(
     workload: StatefulWorkload, request: DatabaseRequest, replication: { [name: string]: string },
   ): string[] {
-    const own = Object.entries(this.options.parameters ?? {}).map(([name, value]) => [name, literal(value)]);
-    const parameters = { listen_addresses: '*', ...this.parameters(request, replication), ...Object.fromEntries(own) };
+    const own = userSettings(workload, this.options.parameters);
+    const parameters = { listen_addresses: '*', ...this.parameters(request, replication), ...own };
     return ['postgres', ...settings(withStandbyNames(workload, parameters))];
   }
 
@@ -460,8 +468,8 @@ export function task(
   };
 }
 
-/** Errors for variables and volumes that only the entry point of the image would read. */
-function ignored(workload: StatefulWorkload): string[] {
+/** Warns of variables and volumes that only the entry point of the image would read. */
+function warnOfIgnored(workload: StatefulWorkload): void {
   const server = workload.containers.find(({ name }) => name === 'postgresql');
   const variables = Object.keys(server?.env.variables ?? {})
     .filter((name) => IGNORED_VARIABLES.test(name))
@@ -469,13 +477,14 @@ function ignored(workload: StatefulWorkload): string[] {
   const mounts = (server?.mounts ?? [])
     .filter(({ path }) => path.startsWith(IGNORED_FOLDER))
     .map(({ path }) => `a volume at ${path}`);
-  return [...variables, ...mounts].map((what) =>
-    explain(
+  for (const what of [...variables, ...mounts]) {
+    warn(
+      workload,
       `the server is given ${what}`,
       'only the entry point of the image reads it, and this engine does not run it',
       'Declare roles and databases with addDatabase, and let the application create its tables',
-    ),
-  );
+    );
+  }
 }
 
 function probes(): kplus.ContainerOpts {
@@ -507,7 +516,7 @@ export function requireVersion(workload: StatefulWorkload, version: string): num
       "Write a version that begins with its release, such as '17' or '17.2'",
     );
   }
-  requireTag(workload, 'PostgreSQL', version, '17');
+  checkTag(workload, 'PostgreSQL', version, '17');
   return release;
 }
 
@@ -516,7 +525,7 @@ const isAlpine = (image: string): boolean => image.includes('alpine');
 /** The system user depends on the version of the engine. If `image` overrides the image, it may not match. */
 function requireUser(workload: StatefulWorkload, image: string): void {
   if (!isAlpine(image) || workload.securityContext.user !== DEBIAN_USER) return;
-  refuse(
+  warn(
     workload,
     `the servers run as user ${DEBIAN_USER}, and the image is '${image}'`,
     `PostgreSQL does not start as a user that its image does not know, and on Alpine its user is ${ALPINE_USER}`,
@@ -529,7 +538,7 @@ const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kp
 
 /** Each standby needs a connection, and a new one needs a second connection while it copies the primary. */
 function requireSenders(workload: StatefulWorkload, replicas: number, senders: string): void {
-  if (replicas <= Number(senders)) return;
+  if (hasPlaceholder(senders) || replicas <= Number(senders)) return;
   refuse(
     workload,
     `PostgreSQL has ${replicas} servers and a max_wal_senders of ${senders}`,

@@ -16,7 +16,7 @@ import { clientPorts, memberPorts, officialImage } from '../shared/official-imag
 import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer, CERTIFICATES, members } from '../shared/server';
-import { requireSingleLines } from '../shared/settings';
+import { checkSingleLines } from '../shared/settings';
 import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
 
@@ -147,7 +147,7 @@ export class Rabbitmq extends SharedEngine {
       lifecycle: { preStop: kplus.Handler.fromCommand(['sh', '-c', script('rabbitmq/stop.sh')]) },
     });
     const { configuration = {} } = this.options;
-    requireSingleLines(workload, { name: 'rabbitmq.conf' }, configuration);
+    checkSingleLines(workload, { name: 'rabbitmq.conf' }, configuration);
     const settings = workload.addConfigurationFiles('settings', {
       'start.sh': script('rabbitmq/start.sh', {
         client_port: PORT, tls_port: TLS_PORT, distribution_port: DISTRIBUTION_PORT, empty_port: EMPTY_PORT,

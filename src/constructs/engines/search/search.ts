@@ -294,7 +294,8 @@ export class Search extends SharedEngine {
       'node.store.allow_mmap': 'false',
       ...(request.zones ? { 'cluster.routing.allocation.awareness.attributes': 'zone' } : {}),
       ...(isClosed ? { ...closed, ...(this.reloadsCertificates ? reload.settings : {}) } : {}),
-      ...configuration,
+      // Programs in JavaScript may pass numbers and booleans.
+      ...Object.fromEntries(Object.entries(configuration ?? {}).map(([name, value]) => [name, String(value)])),
       ...repositorySetting(workload, request, configuration?.['path.repo']),
     };
   }
@@ -302,7 +303,7 @@ export class Search extends SharedEngine {
   /** @throws unless there are a password and certificates, or the user explicitly chose full access for everybody */
   private password(workload: StatefulWorkload, { credentials, tls }: DatabaseRequest): kplus.EnvValue | undefined {
     const { name, open: [setting, value] } = this.product;
-    const isOpen = this.options.configuration?.[setting] === value;
+    const isOpen = String(this.options.configuration?.[setting]) === value;
     if (isOpen && (credentials || tls || this.databases.length > 0)) {
       refuse(
         workload,

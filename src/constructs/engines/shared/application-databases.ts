@@ -1,7 +1,9 @@
 import { Construct } from 'constructs';
+import { referencedNames } from './user-variables';
 import { literal, values } from './values';
 import * as kplus from '../../kplus';
-import { refuse } from '../../refuse';
+import { fillPlaceholders } from '../../placeholders';
+import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 
 /** A database for an application, and the role that the application logs in with. */
@@ -118,7 +120,19 @@ export function requireDatabases(
     }
     requireAccountName(workload, 'database', database.name, naming.engine, naming.databases);
     requireAccountName(workload, 'role', userOf(database), naming.engine, naming.roles);
+    warnOfReference(workload, database.name);
+    warnOfReference(workload, userOf(database));
   });
+}
+
+function warnOfReference(workload: StatefulWorkload, name: string): void {
+  if (referencedNames(name).length === 0) return;
+  warn(
+    workload,
+    `a database or role is called '${name}'`,
+    'servers, tasks and clients have to agree on it, so no variable is expanded in it',
+    'Write the name itself',
+  );
 }
 
 /** @throws if the engine does not allow this name for a database, role or extension */
@@ -132,9 +146,10 @@ export function requireAccountName(where: Construct, kind: string, name: string,
     );
   }
   const { maxLength = Infinity, without = '', only } = names;
-  const hasForbidden = [...`\0\t\r\n${without}`].some((character) => name.includes(character));
-  const matches = !only || only.pattern.test(name);
-  if (name !== '' && Buffer.byteLength(name) <= maxLength && !hasForbidden && matches) return;
+  const filled = name.includes('{') ? fillPlaceholders(name) : name;
+  const hasForbidden = [...`\0\t\r\n${without}`].some((character) => filled.includes(character));
+  const matches = !only || only.pattern.test(filled);
+  if (name !== '' && Buffer.byteLength(filled) <= maxLength && !hasForbidden && matches) return;
   const forbidden = name.includes('\t') ? ', without tabs' : without && `, without any of '${without}'`;
   const characters = only ? `, of ${only.description}` : forbidden;
   const length = maxLength === Infinity ? 'of at least one byte' : `of 1 to ${maxLength} bytes`;

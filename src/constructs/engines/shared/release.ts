@@ -1,4 +1,5 @@
-import { refuse } from '../../refuse';
+import { fillPlaceholders, hasPlaceholder } from '../../placeholders';
+import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 
 /** The version that the user chose, and the versions that the engine supports. */
@@ -10,8 +11,6 @@ interface Release {
   readonly since: readonly [number, number];
   /** The least numbers that a tag needs: with 3, `4.0.1` is valid and `4.0` is not. Default: 1. */
   readonly parts?: number;
-  /** Whether a tag without a release, such as `latest`, is valid too. */
-  readonly allowsNames?: boolean;
   /** Why a tag has to name its release, or why older releases are not supported. */
   readonly why: string;
   readonly example: string;
@@ -29,12 +28,15 @@ export function isAtLeast(tag: string, release: readonly number[]): boolean {
   return (differences.find((difference) => difference !== 0) ?? 0) >= 0;
 }
 
-/** @throws if the tag is not valid, or does not begin with a supported release */
+/** @throws if the tag does not begin with a supported release */
 export function requireRelease(workload: StatefulWorkload, release: Release): void {
-  const { engine, version, since, parts = 1, allowsNames = false, why, example } = release;
+  const { engine, version, since, parts = 1, why, example } = release;
   const { length } = numbersOf(version);
-  const isSupported = length === 0 ? allowsNames : isAtLeast(version, since) && length >= parts;
-  if (isSupported) return requireTag(workload, engine, version, example);
+  // A placeholder may stand for all numbers but the first.
+  const isSupported = hasPlaceholder(version)
+    ? length > 0 && isAtLeast(version, since.slice(0, length))
+    : length >= parts && isAtLeast(version, since);
+  if (isSupported) return checkTag(workload, engine, version, example);
   refuse(
     workload,
     `the ${engine} version is '${version}'`,
@@ -43,13 +45,13 @@ export function requireRelease(workload: StatefulWorkload, release: Release): vo
   );
 }
 
-/** @throws if the version cannot be the tag of an image */
-export function requireTag(workload: StatefulWorkload, engine: string, version: string, example: string): void {
-  if (TAG.test(version)) return;
-  refuse(
+/** Warns if the version cannot be the tag of an image. */
+export function checkTag(workload: StatefulWorkload, engine: string, version: string, example: string): void {
+  if (TAG.test(fillPlaceholders(version))) return;
+  warn(
     workload,
     `the ${engine} version is '${version}'`,
-    'no image has such a tag, so no server would start',
+    'no image has such a tag, so no server starts unless the image is replaced',
     `Write the tag alone, such as '${example}'`,
   );
 }

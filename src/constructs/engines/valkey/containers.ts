@@ -12,7 +12,8 @@ import { PINNED, pinScripts, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scr
 import { script } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
 import { UNPRIVILEGED } from '../shared/unprivileged';
-import { literal, values } from '../shared/values';
+import { userText } from '../shared/user-variables';
+import { values } from '../shared/values';
 
 export const { client: PORT, sentinel: SENTINEL_PORT } = clientPorts('valkey/valkey');
 export const IMAGE = officialImage('valkey/valkey');
@@ -47,7 +48,7 @@ export function addMember(workload: StatefulWorkload, request: DatabaseRequest, 
       DATABASE: workload.name,
       DATA,
       CERTIFICATES: request.tls ? CERTIFICATES : '',
-      ...primaryName && { PRIMARY_NAME: literal(primaryName) },
+      ...primaryName && { PRIMARY_NAME: userText(workload, primaryName) },
     }),
     PASSWORD: server.password,
   };

@@ -5,8 +5,9 @@ import { AccountSupport } from '../../accounts/account-support';
 import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
+import { fillPlaceholders } from '../../placeholders';
 import { ReadinessModel } from '../../readiness-model';
-import { refuse } from '../../refuse';
+import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
@@ -19,7 +20,8 @@ import { requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { CERTIFICATES } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
-import { literal, values } from '../shared/values';
+import { keepReferences } from '../shared/user-variables';
+import { values } from '../shared/values';
 
 const METRICS_PORT = 9121;
 
@@ -159,8 +161,8 @@ export class Valkey extends SharedEngine {
       why: 'a tag that names no release moves to the next one, whose files the one before does not read',
       example: isValkey ? '9.1' : '8.2',
     });
-    requireNames(workload, this.options);
-    const args = Object.entries(this.settings(request)).flatMap(([setting, value]) => [`--${setting}`, value]);
+    checkNames(workload, this.options);
+    const args = Object.entries(this.settings(request)).flatMap(([setting, value]) => [`--${setting}`, `${value}`]);
     const server = { ...this.options, name, args, hasSentinel, password: passwordOf(workload, request, this.options) };
     if (!this.options.standalone) return addMember(workload, request, server);
     requireAlone(workload, request, this.options);
@@ -215,9 +217,11 @@ export class Valkey extends SharedEngine {
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const restore = task(workload, request, this.options, script('valkey/restore.sh'));
     const modules = modulesOf(this.options);
+    const primaryName = this.options.primaryName || workload.name;
+    const ownNames = Object.keys({ ...restore.environment, ...workload.containers[0].env.variables });
     const more = values({
-      ...this.hasSentinel && { PRIMARY_NAME: literal(this.options.primaryName || workload.name) },
-      ...modules.length > 0 && { MODULES: literal(modules.join('\n')) },
+      ...this.hasSentinel && { PRIMARY_NAME: keepReferences(primaryName, ownNames) },
+      ...modules.length > 0 && { MODULES: keepReferences(modules.join('\n'), ownNames) },
     });
     return { ...restore, environment: { ...restore.environment, ...more } };
   }
@@ -251,18 +255,18 @@ function modulesOf({ configuration: { loadmodule } = {}, configurationLines = []
   return loadmodule ? [`loadmodule ${loadmodule}`, ...lines] : lines;
 }
 
-/** @throws if Sentinel cannot use the names */
-function requireNames(workload: StatefulWorkload, { primaryName, domain }: ValkeyOptions): void {
-  if (primaryName && /[\s"'\\,]/.test(primaryName)) {
-    refuse(
+/** Warns if Sentinel cannot use the names. */
+function checkNames(workload: StatefulWorkload, { primaryName, domain }: ValkeyOptions): void {
+  if (primaryName && /[\s"'\\,]/.test(fillPlaceholders(primaryName))) {
+    warn(
       workload,
       `primaryName is '${primaryName}'`,
       'Sentinel takes no white space, quotes, backslashes or commas in it',
       "Write a name such as 'mymaster'",
     );
   }
-  if (domain && !/^[\w.-]+$/.test(domain)) {
-    refuse(
+  if (domain && !/^[\w.-]+$/.test(fillPlaceholders(domain))) {
+    warn(
       workload,
       `domain is '${domain}'`,
       'it is the end of host names, and no server could resolve another',

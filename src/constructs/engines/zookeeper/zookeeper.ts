@@ -2,7 +2,7 @@ import { Duration, Size } from 'cdk8s';
 import { ClientService } from '../../client-service';
 import * as kplus from '../../kplus';
 import { ReadinessModel } from '../../readiness-model';
-import { refuse } from '../../refuse';
+import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseEngine } from '../database-engine';
 import { DatabaseRequest } from '../database-request';
@@ -12,7 +12,7 @@ import { configuration } from '../shared/configuration';
 import { plannedMemory } from '../shared/memory';
 import { clientPorts, memberPorts, officialImage } from '../shared/official-image';
 import { PINNED, pinScripts, SCRIPTS } from '../shared/pinned-scripts';
-import { requireRelease } from '../shared/release';
+import { checkTag } from '../shared/release';
 import { script } from '../shared/script';
 import { CERTIFICATES, members } from '../shared/server';
 import { UNPRIVILEGED } from '../shared/unprivileged';
@@ -102,14 +102,7 @@ export class Zookeeper extends DatabaseEngine {
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
-    requireRelease(workload, {
-      engine: 'ZooKeeper',
-      version: this.options.version ?? '3.9',
-      since: [3, 5],
-      allowsNames: true,
-      why: 'releases before 3.5 do not read the list of members',
-      example: '3.9',
-    });
+    checkVersion(workload, this.options.version ?? '3.9');
     if (request.generatedCredentials) {
       refuse(
         workload,
@@ -302,4 +295,15 @@ function ruok(options: kplus.CommandProbeOptions): kplus.Probe {
     timeoutSeconds: Duration.seconds(5),
     ...options,
   });
+}
+
+function checkVersion(workload: StatefulWorkload, version: string): void {
+  checkTag(workload, 'ZooKeeper', version, '3.9');
+  if (!/^3\.[0-4]\b/.test(version)) return;
+  warn(
+    workload,
+    `the ZooKeeper version is '${version}'`,
+    'releases before 3.5 do not read the list of members',
+    "Write a later one, such as '3.9'",
+  );
 }

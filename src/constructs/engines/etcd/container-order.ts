@@ -1,0 +1,75 @@
+import { ApiObject, JsonPatch } from 'cdk8s';
+import * as kplus from '../../kplus';
+import { warn } from '../../refuse';
+import { StatefulWorkload } from '../../stateful-workload';
+
+const CONTAINERS = '/spec/template/spec/containers';
+const CONTAINER_PATH = new RegExp(`^${CONTAINERS}/(?<index>\\d+)(?<field>/.*)?$`);
+
+/** What a JsonPatch has in it. */
+interface Operation {
+  readonly op: string;
+  readonly path: string;
+}
+
+/**
+ * Puts a container behind those of the user, also behind those that JSON patches add, so that their indexes do not
+ * depend on it. Release 1.2.0 had it at index 1. It stays there for patches that fit only that order.
+ */
+export function keepBehindUserContainers(workload: StatefulWorkload, helper: kplus.Container): void {
+  workload._lastContainer = helper;
+  const set = ApiObject.of(workload);
+  const render = set.toJson.bind(set);
+  const patches: JsonPatch[] = [];
+  set.addJsonPatch = (...added) => patches.push(...added);
+  set.toJson = () => {
+    const json = render();
+    const { containers } = json.spec.template.spec;
+    const rendered = containers.pop();
+    const patched = applyIfFitting(structuredClone(json), patches);
+    if (patched === undefined) {
+      containers.splice(1, 0, rendered);
+      return JsonPatch.apply(json, ...patches);
+    }
+    warnIfAmbiguous(workload, helper, patches);
+    patched.spec.template.spec.containers.push(rendered);
+    return patched;
+  };
+}
+
+function operationOf(patch: JsonPatch): Operation {
+  return patch._toJson();
+}
+
+/** Undefined if a patch fails, or names a container that is not there. */
+function applyIfFitting(json: any, patches: readonly JsonPatch[]): any {
+  for (const patch of patches) {
+    const { op, path } = operationOf(patch);
+    // The user writes the whole list.
+    if (`${CONTAINERS}/`.startsWith(`${path}/`)) return undefined;
+    const { index, field } = CONTAINER_PATH.exec(path)?.groups ?? {};
+    const { length } = json.spec.template.spec.containers;
+    const highest = op === 'add' && field === undefined ? length : length - 1;
+    if (Number(index) > highest) return undefined;
+    try {
+      JsonPatch.apply(json, patch);
+    } catch {
+      return undefined;
+    }
+  }
+  return json;
+}
+
+function warnIfAmbiguous(workload: StatefulWorkload, helper: kplus.Container, patches: readonly JsonPatch[]): void {
+  for (const { op, path } of patches.map(operationOf)) {
+    const { index = '0', field } = CONTAINER_PATH.exec(path)?.groups ?? {};
+    if (index === '0' || (op === 'add' && field === undefined)) continue;
+    if (op === 'test') return;
+    warn(
+      workload,
+      `a JSON patch changes the container at index ${index}`,
+      `that index does not count the container '${helper.name}', although it did in release 1.2.0`,
+      `Name the container that you mean in a patch before it: JsonPatch.test('${CONTAINERS}/${index}/name', NAME)`,
+    );
+  }
+}
