@@ -1,8 +1,9 @@
 /** A database with applications, and what their manifests say about each other. */
 import { ApiObject, Chart, Size } from 'cdk8s';
+import { Construct } from 'constructs';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
-export const orders = (chart: Chart, props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase =>
+export const orders = (chart: Construct, props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase =>
   new StatefulDatabase(chart, 'orders', {
     engine: Engine.postgresql({ version: '17' }), replicas: 3, storage: Size.gibibytes(10), credentials: Credentials.generated(), clients: [], ...props,
   });

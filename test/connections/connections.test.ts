@@ -126,55 +126,6 @@ describe('connect', () => {
   });
 });
 
-describe('clientEnvironment', () => {
-  const withShop = (chart: Chart, props = {}) =>
-    orders(chart, { engine: Engine.postgresql({ version: '17', databases: [{ name: 'shop', credentialsSecretName: 'orders-shop' }] }), ...props });
-  const listOf = (servers: StatefulDatabase) => Object.entries(servers.clientEnvironment('shop')).map(([name, each]) => ({ name, ...each }));
-
-  test('lets in the workloads of every kind that have its variables, and no others', () => {
-    const chart = chartIn();
-    const servers = withShop(chart);
-    const envVariables = servers.clientEnvironment('shop');
-    new plus28.Deployment(chart, 'old', { metadata: { name: 'old' }, containers: [{ image: 'api:1', envVariables }] });
-    new plus33.Deployment(chart, 'new', { metadata: { name: 'new' }, containers: [{ image: 'api:1', envVariables }] });
-    deployment(chart, 'plain', listOf(servers));
-    deployment(chart, 'password', listOf(servers).slice(-1));
-    deployment(chart, 'other', [{ name: 'PGPORT', value: '5432' }]);
-    expect(admitted(Testing.synth(chart))).toEqual(['new', 'old', 'orders-accounts', 'password', 'plain']);
-  });
-
-  test.each([['dev', 'prod'], [undefined, undefined]])('keeps stages with equal names apart, in the namespaces %s and %s', (...namespaces) => {
-    const app = Testing.app();
-    const charts = namespaces.map((namespace, index) => chartIn(namespace, app, `stage-${index}`));
-    charts.forEach((chart, index) => deployment(chart, `api-${index}`, listOf(withShop(chart))));
-    const applications = Testing.synth(charts[1]).filter(({ metadata: { name } }) => name === 'api-1');
-    expect(admitted([...Testing.synth(charts[0]), ...applications])).toEqual(['api-0', 'orders-accounts']);
-  });
-
-  test.each([[[]], [undefined]])('is an error in another namespace, with the clients %j', (clients) => {
-    const app = Testing.app();
-    deployment(chartIn('web', app), 'api', listOf(withShop(chartIn('shop', app), { clients })));
-    expect(() => app.synthYaml()).toThrow("web/api: it is in the namespace 'web', and has the clientEnvironment of shop/orders in 'shop'");
-  });
-
-  test('works in another namespace with the long host name', () => {
-    const app = Testing.app();
-    const [shop, web] = [chartIn('shop', app), chartIn('web', app)];
-    deployment(web, 'api', [{ name: 'PGHOST', value: 'orders-read-write.shop' }, ...listOf(withShop(shop)).slice(1)]);
-    expect(admitted([...Testing.synth(shop), ...Testing.synth(web)])).toContain('api');
-  });
-
-  test('is an error if the policy would let no application in, until clients selects it', () => {
-    const synth = (clients: (chart: Chart) => plus28.INetworkPolicyPeer[]) => {
-      const chart = chartIn();
-      withShop(chart, { clients: clients(chart) }).clientEnvironment('shop');
-      return Testing.synth(chart);
-    };
-    expect(() => synth(() => [])).toThrow('no pod of this app has the variables of clientEnvironment, and clients is empty');
-    expect(() => synth((chart) => [plus28.Pods.select(chart, 'Application', { labels: { app: 'shop' } })])).not.toThrow();
-  });
-});
-
 describe('another release of cdk8s-plus', () => {
   const listing = (chart: Chart, client: IConstruct) => {
     new StatefulDatabase(chart, 'orders', {

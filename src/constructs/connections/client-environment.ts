@@ -1,11 +1,10 @@
-import { isDeepStrictEqual } from 'util';
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { renderedWithoutEdits } from './rendered';
-import { containersOf, differ, mayHavePods, objectsIn, podOf, Variable } from './workloads';
+import { AppIndex, RenderedWorkload } from './app-index';
+import { containersOf, differ, podOf, Variable } from './workloads';
 import { SCRIPTS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
-import { refuse } from '../refuse';
+import { warn } from '../refuse';
 
 /** The variables that `clientEnvironment` has returned, and the database that they lead to. */
 export interface HandedOut {
@@ -17,44 +16,87 @@ export interface HandedOut {
 }
 
 /**
- * The workloads of the app that have the address or the password from these variables.
- *
- * @throws if one of them is in another namespace, in which the address does not resolve
+ * The workloads of the app that were given these variables, or that have the address or the password from them. Warns
+ * of those in another namespace, where the address may not resolve.
  */
-export function usersOf({ database, set, services, variables }: HandedOut): ApiObject[] {
+export function usersOf(handedOut: HandedOut): ApiObject[] {
+  const { database, variables } = handedOut;
   if (variables.length === 0) return [];
-  const { namespace } = set.metadata;
-  const addresses = variables.map(({ value }) => value)
-    .filter((value) => services.some((name) => String(value).includes(name)));
-  const passwords = variables.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef ?? []);
-  const isPassword = ({ valueFrom }: Variable): boolean => passwords.some(({ name, key }) =>
-    isDeepStrictEqual([name, key], [valueFrom?.secretKeyRef?.name, valueFrom?.secretKeyRef?.key]));
-  const hasLongName = ({ value }: Variable): boolean =>
-    services.some((name) => String(value).includes(`${name}.${namespace}`));
-
-  const own = new Set(objectsIn(database));
-  const others = objectsIn(database.node.root).filter((object) => !own.has(object));
-  const namesakes = others.filter(({ kind, name }) => kind === 'Service' && services.includes(name));
-  // Stages have databases of the same name. Their variables are equal, and lead to the nearest one.
-  const usesNamesake = ({ chart, metadata }: ApiObject): boolean => namesakes.some((service) =>
-    service.metadata.namespace === metadata.namespace && (metadata.namespace !== undefined || service.chart === chart));
-
-  return others.filter((object) => mayHavePods(object) && !usesNamesake(object)).filter((object) => {
-    const json = renderedWithoutEdits(object);
-    const pod = podOf(json);
-    const env = pod ? containersOf(pod).flatMap((container) => container.env ?? []) : [];
-    const hasAddress = env.some(({ value }) => value !== undefined && addresses.includes(value));
-    if (!differ(namespace, object.metadata.namespace)) return hasAddress || (env.some(isPassword) && !isServer(json));
-    if (env.some(hasLongName)) return hasAddress || env.some(isPassword);
-    return hasAddress && refuse(
-      object,
-      `it is in the namespace '${object.metadata.namespace}', and has the clientEnvironment of ${database.node.path} ` +
-        `in '${namespace}'`,
-      'there the host name does not resolve, and the Secret cannot be read',
-      `Move it to '${namespace}', or copy the Secret to its namespace and write connect(workload, { secretName })`,
-    );
-  });
+  const index = AppIndex.of(database);
+  index.noteSynthesis(database);
+  const holders = variables.flatMap((variable) => index.holdersOf(variable));
+  const users = new Set([...holders, ...findByValue(handedOut, index)]);
+  return [...users].filter((object) => !isPartOf(database, object));
 }
 
+/** Copies of the variables, as in a plain ApiObject, do not say which of several equal databases they lead to. */
+function findByValue(handedOut: HandedOut, index: AppIndex): ApiObject[] {
+  const { set, services, variables } = handedOut;
+  const values = new Set(variables.map(({ value }) => String(value)));
+  const addresses = [...values].filter((value) => services.some((name) => value.includes(name)));
+  const passwords = variables.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef ?? []);
+  const isPassword = ({ valueFrom }: Variable): boolean =>
+    passwords.some(({ name, key }) => name === valueFrom?.secretKeyRef?.name && key === valueFrom?.secretKeyRef?.key);
+  const telltales = new Set<string>([...addresses, ...passwords.map(({ name }) => name)]);
+  const candidates = new Set([...telltales].flatMap((value) => index.workloadsWith(value)));
+  const usesNamesake = namesakeTest(handedOut, index);
+
+  const users: ApiObject[] = [];
+  for (const workload of candidates) {
+    const { object } = workload;
+    if (usesNamesake(object)) continue;
+    const env = variablesOf(workload);
+    const hasAddress = env.some(({ value }) => value !== undefined && addresses.includes(value));
+    const hasPassword = env.some(isPassword) && !isServer(workload);
+    if (!hasAddress && !hasPassword) continue;
+    const isNear = !differ(set.metadata.namespace, object.metadata.namespace);
+    if (isNear || namesNamespace(workload, handedOut)) users.push(object);
+    else if (hasAddress) warnOfNamespace(object, handedOut);
+  }
+  return users;
+}
+
+/** Stages have databases of the same name. Equal variables lead to the nearest one: by namespace, then by chart. */
+function namesakeTest({ database, set, services }: HandedOut, index: AppIndex): (workload: ApiObject) => boolean {
+  const namesakes = services.flatMap((name) => index.objectsNamed(name))
+    .filter((object) => object.kind === 'Service' && !isPartOf(database, object));
+  const namespaces = new Set(namesakes.map(({ metadata }) => metadata.namespace));
+  const charts = new Set(namesakes.map(({ chart }) => chart));
+  return ({ chart, metadata: { namespace } }) => {
+    if (!namespaces.has(namespace)) return false;
+    if (namespace !== undefined && namespace !== set.metadata.namespace) return true;
+    return chart !== set.chart && charts.has(chart);
+  };
+}
+
+/** Whether the pods add the namespace of the servers to their address, in a variable or as a search domain. */
+function namesNamespace(workload: RenderedWorkload, { set, services }: HandedOut): boolean {
+  const { namespace } = set.metadata;
+  // The parenthesis ends a reference such as $(PGHOST).
+  const longNames = [...services, ')'].map((host) => `${host}.${namespace}`);
+  if (variablesOf(workload).some(({ value }) => longNames.some((name) => String(value).includes(name)))) return true;
+  const searches = podOf(workload.json)?.spec.dnsConfig?.searches ?? [];
+  return searches.some((domain) => domain.startsWith(`${namespace}.svc`));
+}
+
+function warnOfNamespace(workload: ApiObject, { database, set }: HandedOut): void {
+  const { namespace } = set.metadata;
+  warn(
+    workload,
+    `it is in the namespace '${workload.metadata.namespace}', and has the clientEnvironment of ${database.node.path} ` +
+      `in '${namespace}'`,
+    'there the host name does not resolve, and the Secret cannot be read, unless you provide both',
+    `Move it to '${namespace}', or copy the Secret to its namespace and write connect(workload, { secretName })`,
+  );
+}
+
+function variablesOf({ json }: RenderedWorkload): Variable[] {
+  const pod = podOf(json);
+  return pod ? containersOf(pod).flatMap(({ env = [] }) => env) : [];
+}
+
+const isPartOf = (database: IConstruct, object: ApiObject): boolean => object.node.scopes.includes(database);
+
 /** Another database of this library may have the same Secret, for example one that restores a backup of this one. */
-const isServer = (json: any): boolean => json.spec.template?.metadata?.annotations?.[SCRIPTS_ANNOTATION] !== undefined;
+const isServer = ({ json }: RenderedWorkload): boolean =>
+  json.spec.template?.metadata?.annotations?.[SCRIPTS_ANNOTATION] !== undefined;

@@ -12,7 +12,7 @@ import { Servers } from './servers';
 import { workloadObject } from './workloads';
 import { ACCOUNTS_ROLE, slugOf } from '../accounts/names';
 import * as kplus from '../kplus';
-import { refuse } from '../refuse';
+import { refuse, warn } from '../refuse';
 import { taskLabels } from '../task';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
@@ -88,7 +88,7 @@ export class DatabaseConnections {
     this.policy = policy;
     editRendered(policy, ({ spec }) => {
       const found = [...this.users(), ...this.connections.map(({ object }) => object)];
-      if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.refuseUnusedEnvironment();
+      if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.warnOfUnusedEnvironment();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
       const own = [...accounts.isDeployed ? [ACCOUNTS_ROLE] : [], ...this.pooler ? [POOLER] : []];
@@ -118,11 +118,11 @@ export class DatabaseConnections {
     return usersOf({ database: scope, set: ApiObject.of(workload), services, variables: this.handedOut });
   }
 
-  private refuseUnusedEnvironment(): never {
-    return refuse(
+  private warnOfUnusedEnvironment(): void {
+    warn(
       this.servers.scope,
       'no pod of this app has the variables of clientEnvironment, and clients is empty',
-      'the NetworkPolicy would lock the application out',
+      'the NetworkPolicy locks the application out, unless another policy admits it',
       "Use connect, or select its pods: clients: [Pods.select(chart, 'Application', { labels: { app: 'shop' } })]",
     );
   }

@@ -34,6 +34,7 @@ export interface Pod {
     readonly initContainers?: Container[];
     volumes?: { readonly name: string }[];
     readonly affinity?: { readonly nodeAffinity?: object };
+    readonly dnsConfig?: kplus.k8s.PodDnsConfig;
     readonly [field: string]: unknown;
   };
 }
