@@ -104,11 +104,11 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'scripts',
-    checks: "the scripts of pods after Flux's substitution, and in each shell",
+    checks: "the scripts of pods after Flux's substitution, in each shell, and with odd answers of the API server",
     when: 'commit',
     minutes: 2,
-    needs: ['busybox', 'flux'],
-    files: ['platforms/substitution.suite.ts'],
+    needs: ['busybox', 'curl', 'flux', 'openssl'],
+    files: ['platforms/@(substitution|copy-passwords).suite.ts'],
   },
   {
     name: 'tools',

@@ -110,10 +110,11 @@ export interface StatefulDatabaseProps {
   readonly credentials?: Credentials;
 
   /**
-   * The image and the nodes of the Deployment `<name>-accounts`. It exists if passwords are generated or databases are
-   * declared, and needs to reach the API server.
+   * The image and the nodes of the Deployment `<name>-accounts`, which needs to reach the API server. Generated
+   * passwords, `addDatabase`, `database` and `addPooler` bring it along. Write `accounts: {}` to have it for the engine's
+   * option `databases`, too: a new entry then restarts no server, and each role gets a Secret `<name>-login-<role>`.
    *
-   * @default - the image of curl, on any node
+   * @default - the Deployment exists only where it is needed
    */
   readonly accounts?: AccountsOptions;
 
@@ -196,10 +197,10 @@ export interface StatefulDatabaseProps {
   readonly imagePullSecretNames?: string[];
 
   /**
-   * The service account of the servers, backups and restores. Its token is not mounted in their pods. The Deployment
-   * `<name>-accounts` runs with it, too, so it gets the right to read and write the Secrets of this database.
+   * The service account of the servers, backups and restores. It gets no right, and its token is not mounted, unless
+   * the servers themselves use the API server: with PostgreSQL's `failover`, and with `Zones.fromNode`.
    *
-   * @default - the account `default` of the namespace, and for that Deployment one of its own
+   * @default - the account `default` of the namespace; for servers that use the API server, one of their own
    */
   readonly serviceAccount?: kplus.IServiceAccount;
 

@@ -70,6 +70,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    */
   public _lastContainer?: kplus.Container;
 
+  /**
+   * The declarations and the passwords of the roles, for `accountsVolume`. They are known only at synthesis.
+   *
+   * @internal
+   */
+  public _accountSources: () => kplus.k8s.VolumeProjection[];
+
   protected readonly apiObject: ApiObject;
 
   private readonly props: StatefulWorkloadProps;
@@ -100,6 +107,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
 
     const matchLabels = props.matchLabels ?? { 'app.kubernetes.io/name': name, 'app.kubernetes.io/instance': name };
     this.props = props;
+    this._accountSources = () => [];
     this.replicas = props.replicas;
     this.serviceName = props.service?.name ?? `${name}-headless`;
     this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'StatefulSet',

@@ -2,10 +2,10 @@ import { ApiObject, ApiObjectMetadataDefinition, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { AccountSupport } from './account-support';
 import { ACCOUNTS } from './accounts-volume';
-import { Declarations, declared, sources } from './declarations';
-import { ACCOUNTS_ROLE, accountsName } from './names';
+import { copiesSecretName, Declarations, declared, loginsOf, sources, userPasswords } from './declarations';
+import { ACCOUNTS_ROLE, accountsName, poolerSecretName } from './names';
 import { checksumOfFiles } from '../configuration-files';
-import { addRights, Right } from '../connections/api-access';
+import { addRights, Right, TOKEN_VOLUME } from '../connections/api-access';
 import { withoutStatelessDefaults } from '../container-defaults';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
 import { SMALL } from '../engines/shared/exporter';
@@ -15,8 +15,11 @@ import { values } from '../engines/shared/values';
 import * as kplus from '../kplus';
 import { plainObject } from '../plain-object';
 import { pullSecrets } from '../pod-spec';
+import { projectedVolume } from '../projected-volume';
+import { pullSecretNames } from '../pull-secrets';
 import { StatefulDatabaseProps } from '../stateful-database-props';
 import { StatefulWorkload } from '../stateful-workload';
+import { requireFreeNames } from '../taken-names';
 import { taskLabels } from '../task';
 
 /** A folder in memory that both containers share. Their scripts have it, too. */
@@ -33,40 +36,31 @@ export class AccountsDeployment extends kplus.AbstractPod {
   public readonly podMetadata: ApiObjectMetadataDefinition;
   protected readonly apiObject: ApiObject;
   private readonly mounts: kplus.VolumeMount[];
+  private readonly accountName: string;
   private filesOfEngine: AccountSupport['files'];
 
   constructor(
     private readonly accounts: Declarations & Construct,
-    private readonly workload: StatefulWorkload,
+    workload: StatefulWorkload,
     private readonly props: StatefulDatabaseProps,
     private readonly serverImage: string,
   ) {
-    super(accounts, 'Deployment', {
-      automountServiceAccountToken: true,
-      securityContext: props.securityContext ?? props.engine.securityContext,
-    });
+    super(accounts, 'Deployment', { securityContext: props.securityContext ?? props.engine.securityContext });
     const name = accountsName(workload.name);
     const selector = taskLabels(workload, ACCOUNTS_ROLE);
     const labels = { ...props.labels, ...selector };
     const metadata = { name, namespace: workload.metadata.namespace, labels };
     const data = Lazy.any({ produce: () => this.files() });
     const files = new ApiObject(this, 'ConfigMap', { apiVersion: 'v1', kind: 'ConfigMap', metadata, data });
-    const rights = addRights(this, metadata, () => this.rights(), props.serviceAccount?.name);
+    this.accountName = props.serviceAccount?.name === name ? `${name}-passwords` : name;
+    const rights = addRights(this, metadata, () => this.rights(), this.accountName);
     const configMap = kplus.ConfigMap.fromConfigMapName(this, 'Files', name);
     const memory = { medium: kplus.EmptyDirMedium.MEMORY };
     this.mounts = [
       { path: ACCOUNTS, volume: kplus.Volume.fromConfigMap(this, 'FilesVolume', configMap, { name: 'accounts' }) },
       { path: LOGINS, volume: kplus.Volume.fromEmptyDir(this, 'Logins', 'logins', memory) },
     ];
-    this.add({
-      name: 'passwords',
-      image: props.accounts?.image ?? CURL_IMAGE,
-      command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: TOKEN_FOLDER })],
-      envVariables: values({ SECRET: name, LABELS: JSON.stringify(secretLabels(workload.name, props.labels)) }),
-      readiness: kplus.Probe.fromCommand(['test', '-e', `${LOGINS}/ready`], {
-        periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5), failureThreshold: 1,
-      }),
-    });
+    this.addCopier();
     this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'Deployment', metadata, () =>
       kplus.k8s.KubeDeployment.manifest({
         spec: {
@@ -79,18 +73,40 @@ export class AccountsDeployment extends kplus.AbstractPod {
       }).spec);
     this.apiObject.addDependency(files, ...rights);
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
+    requireFreeNames(this);
   }
 
-  /** Adds the files of the engine, and the container that tries each login. */
-  public addSupport({ check, files }: AccountSupport): void {
-    const { command, environment, image = this.serverImage, mounts } = check;
-    this.filesOfEngine = files;
+  /** Adds the container that tries each login, once. Without support, the Secret of a login is written untried. */
+  public checkLogins(support: AccountSupport | undefined): void {
+    const [copier, checker] = this.containers;
+    if (checker) return;
+    if (!support) {
+      copier.env.addVariable('UNCHECKED', kplus.EnvValue.fromValue('yes'));
+      return;
+    }
+    const { command, environment, image = this.serverImage, mounts } = support.check;
+    this.filesOfEngine = support.files;
     this.add({ name: 'check', image, command, envVariables: environment, volumeMounts: mounts });
   }
 
-  /** Writes the Secret of each login without trying it. */
-  public skipChecks(): void {
-    this.containers[0].env.addVariable('UNCHECKED', kplus.EnvValue.fromValue('yes'));
+  private addCopier(): void {
+    const { accounts, props } = this;
+    const token = projectedVolume(this, 'Token', TOKEN_VOLUME.name, () =>
+      [...TOKEN_VOLUME.projected.sources, ...userPasswords(accounts)]);
+    this.add({
+      name: 'passwords',
+      image: props.accounts?.image ?? CURL_IMAGE,
+      command: ['sh', '-c', script('shared/copy-passwords.sh', { token_folder: TOKEN_FOLDER })],
+      envVariables: values({
+        SECRET: Lazy.any({ produce: () => copiesSecretName(accounts) }),
+        LABELS: JSON.stringify(secretLabels(accounts.setName, props.labels)),
+        POOLER_SECRET: Lazy.any({ produce: () => (accounts.hasPooler ? poolerSecretName(accounts.setName) : '') }),
+      }),
+      volumeMounts: [{ path: TOKEN_FOLDER, volume: token, readOnly: true }],
+      readiness: kplus.Probe.fromCommand(['test', '-e', `${LOGINS}/ready`], {
+        periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5), failureThreshold: 1,
+      }),
+    });
   }
 
   private add(container: kplus.ContainerProps): void {
@@ -116,8 +132,8 @@ export class AccountsDeployment extends kplus.AbstractPod {
       spec: {
         ...pod,
         ...scheduling._toKube(),
-        serviceAccountName: this.props.serviceAccount?.name ?? accountsName(this.workload.name),
-        imagePullSecrets: pullSecrets(pod, this.props.imagePullSecretNames),
+        serviceAccountName: this.accountName,
+        imagePullSecrets: pullSecrets(pod, pullSecretNames(this.props)),
         enableServiceLinks: false,
       },
     };
@@ -125,15 +141,16 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   /** Each right is limited to names. For `create`, that works only with server-side apply, which the script uses. */
   private rights(): Right[] {
-    const { credentials, roles } = this.accounts;
-    const logins = roles.flatMap(({ _logins }) => _logins);
+    const { credentials, hasPooler, setName } = this.accounts;
+    const logins = loginsOf(this.accounts);
     const generated = credentials?.isGenerated ? [credentials.secretName] : [];
-    const written = [accountsName(this.workload.name), ...generated, ...logins.map(({ secretName }) => secretName)];
+    const written = [copiesSecretName(this.accounts), ...generated, ...logins.map(({ secretName }) => secretName)];
+    if (hasPooler) written.push(poolerSecretName(setName));
     const read = [...new Set(logins.flatMap(({ source }) => source?.secretName ?? []))];
+    const rights = [{ resources: ['secrets'], verbs: ['get', 'watch', 'create', 'patch'], resourceNames: written }];
     // An empty list of names would allow all.
-    return [{ verbs: ['get', 'create', 'patch'], resourceNames: written }, { verbs: ['get'], resourceNames: read }]
-      .filter(({ resourceNames }) => resourceNames.length > 0)
-      .map((right) => ({ resources: ['secrets'], ...right }));
+    if (read.length > 0) rights.push({ resources: ['secrets'], verbs: ['get', 'watch'], resourceNames: read });
+    return rights;
   }
 }
 

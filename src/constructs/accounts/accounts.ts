@@ -1,3 +1,4 @@
+import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Access } from './access';
 import { AccountSupport } from './account-support';
@@ -5,9 +6,12 @@ import { AccountsDeployment } from './accounts-deployment';
 import { LogicalDatabaseOptions, PasswordOptions } from './accounts-options';
 import { BoundSecret, Credentials } from './credentials';
 import { DatabaseRole } from './database-role';
-import { Declarations, DeclaredDatabase } from './declarations';
+import { copiesSecretName, Declarations, declared, DeclaredDatabase, loginsOf, userPasswords } from './declarations';
+import { accountsName } from './names';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
+import { AppIndex } from '../connections/app-index';
 import { DatabaseConnections } from '../connections/database-connections';
+import { differ } from '../connections/workloads';
 import { DatabaseRequest } from '../engines/database-request';
 import {
   declaredDatabase, requireAccountName, requireDatabases, userOf,
@@ -17,19 +21,27 @@ import { refuse } from '../refuse';
 import { StatefulDatabaseProps } from '../stateful-database-props';
 import { StatefulWorkload } from '../stateful-workload';
 
-/** The passwords, databases and roles of a StatefulDatabase. */
+/**
+ * The passwords, databases and roles of a StatefulDatabase.
+ *
+ * With only the engine's option `databases`, the servers mount the user's Secrets, so a new entry restarts them.
+ * Everything else needs the `AccountsDeployment`.
+ */
 export class Accounts extends Construct implements Declarations {
   public readonly setName: string;
   public readonly databases: DeclaredDatabase[] = [];
   public readonly roles: DatabaseRole[] = [];
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
+  public hasPooler = false;
   /** The StatefulDatabase sets this before any role is declared. */
   public connections!: DatabaseConnections;
 
   private support?: AccountSupport;
   private request?: DatabaseRequest;
   private deployment?: AccountsDeployment;
+  /** The ConfigMap with the declarations, while there is no Deployment. */
+  private declarations?: ApiObject;
 
   constructor(
     private readonly servers: Construct,
@@ -40,6 +52,7 @@ export class Accounts extends Construct implements Declarations {
     this.setName = workload.name;
     const credentials = credentialsOf(servers, props);
     this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
+    workload._accountSources = () => this.sourcesOfServers();
   }
 
   /** Whether there is a Deployment. That can change until synthesis. */
@@ -75,6 +88,15 @@ export class Accounts extends Construct implements Declarations {
       const credentials = this.role(user) ? undefined : Credentials.fromSecretName(database.credentialsSecretName);
       this.addDatabase(database.name, { user, credentials }, true);
     }
+    if (this.databases.length === 0) return;
+    if (this.isDeployed || this.props.accounts) this.deploy();
+    else this.declareWithoutDeployment();
+  }
+
+  /** Makes the Deployment write the Secret of the pooler. */
+  public servePooler(): void {
+    this.hasPooler = true;
+    if (this.databases.length > 0) this.deploy();
   }
 
   public bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret {
@@ -99,19 +121,21 @@ export class Accounts extends Construct implements Declarations {
     for (const extension of options.extensions ?? []) this.addExtension(database, extension);
     this.databases.push(database);
     this.annotateDatabases();
-    this.deploy();
+    if (!isOfEngine) this.deploy();
     return database;
   }
 
   public database(name: string): DeclaredDatabase {
     if (!this.support) return this.databases.find((each) => each.name === name) ?? this.addDatabaseOfStart(name);
     const names = this.databases.map((each) => each.name);
-    return this.databases.find((each) => each.name === name) ?? refuse(
+    const database = this.databases.find((each) => each.name === name) ?? refuse(
       this.servers,
       `no database '${name}' is declared`,
       'the application would have nothing to connect to',
       `${names.length > 0 ? `Write one of ${names.join(', ')}, or declare` : 'Declare'} it first, with addDatabase`,
     );
+    this.deploy();
+    return database;
   }
 
   public addRole(database: string, name: string, options: PasswordOptions): DatabaseRole {
@@ -200,10 +224,44 @@ export class Accounts extends Construct implements Declarations {
   }
 
   private deploy(): void {
+    if (this.declarations) this.node.tryRemoveChild(this.declarations.node.id);
+    this.declarations = undefined;
     this.deployment ??= new AccountsDeployment(this, this.workload, this.props, this.request!.image);
-    if (this.databases.length !== 1) return;
-    if (this.support) this.deployment.addSupport(this.support);
-    else this.deployment.skipChecks();
+    if (this.databases.length > 0) this.deployment.checkLogins(this.support);
+  }
+
+  private declareWithoutDeployment(): void {
+    const { matchLabels, metadata: { namespace } } = this.workload;
+    this.declarations = new ApiObject(this, 'Declarations', {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: `${this.setName}-declared-accounts`, namespace, labels: { ...matchLabels, ...this.props.labels } },
+      data: { ...this.support?.files, declared: declared(this) },
+    });
+    // Validations are the only code that runs between the last construct and the rendering.
+    this.node.addValidation({
+      validate: () => {
+        if (!this.isDeployed && this.isLoginSecretUsed()) this.deploy();
+        return [];
+      },
+    });
+  }
+
+  /** Whether a workload of the app names a Secret that only the Deployment writes. */
+  private isLoginSecretUsed(): boolean {
+    return loginsOf(this)
+      .filter(({ secretName, source }) => secretName !== source?.secretName)
+      .flatMap(({ secretName }) => AppIndex.of(this).workloadsWith(secretName))
+      .some(({ object }) => !differ(object.metadata.namespace, this.workload.metadata.namespace));
+  }
+
+  private sourcesOfServers(): kplus.k8s.VolumeProjection[] {
+    if (this.declarations) return [{ configMap: { name: this.declarations.name } }, ...userPasswords(this)];
+    // Both are optional, so that the first declaration does not change the pod template.
+    return [
+      { configMap: { name: accountsName(this.setName), optional: true } },
+      { secret: { name: copiesSecretName(this), optional: true } },
+    ];
   }
 }
 

@@ -1,6 +1,9 @@
-/** The files of the ConfigMap `<name>-accounts`. Each line has fields with tabs between them, and none is empty. */
+/** The declared accounts, as files for pods. Each line has fields with tabs between them, and none is empty. */
 import { BoundSecret } from './credentials';
 import { DatabaseRole } from './database-role';
+import { Login } from './login';
+import { accountsName } from './names';
+import * as kplus from '../kplus';
 
 export interface DeclaredDatabase {
   readonly name: string;
@@ -12,10 +15,12 @@ export interface DeclaredDatabase {
 
 /** The accounts of a StatefulDatabase. They can grow until synthesis. */
 export interface Declarations {
+  readonly setName: string;
   readonly databases: readonly DeclaredDatabase[];
   readonly roles: readonly DatabaseRole[];
   /** The Secret with the passwords of the servers themselves. */
   readonly credentials?: BoundSecret;
+  readonly hasPooler: boolean;
   /** The keys of that Secret that the engine requires. */
   readonly credentialKeys: ReadonlySet<string>;
 }
@@ -46,4 +51,22 @@ export function sources({ credentials, credentialKeys, roles }: Declarations): s
     ...roles.flatMap(({ _logins }) => _logins).map(({ key, secretName, user, source }) =>
       [key, secretName, 'password', user, ...source ? [source.secretName, source.key] : []]),
   ]);
+}
+
+export const loginsOf = ({ roles }: Declarations): Login[] => roles.flatMap(({ _logins }) => _logins);
+
+/**
+ * The passwords from the user's Secrets, as the files KEY. kustomize knows these fields, and adds the hash of a
+ * generated Secret. They are optional, so that a missing Secret stops only its own role.
+ */
+export function userPasswords(accounts: Declarations): kplus.k8s.VolumeProjection[] {
+  return loginsOf(accounts).flatMap(({ key, source }) =>
+    source ? { secret: { name: source.secretName, optional: true, items: [{ key: source.key, path: key }] } } : []);
+}
+
+/** The name of the Secret with a copy of each password. It gives way to a Secret of the user. */
+export function copiesSecretName(accounts: Declarations): string {
+  const name = accountsName(accounts.setName);
+  const userSecrets = [accounts.credentials, ...loginsOf(accounts).map(({ source }) => source)];
+  return userSecrets.some((secret) => secret?.secretName === name) ? `${name}-copies` : name;
 }

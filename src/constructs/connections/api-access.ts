@@ -62,13 +62,13 @@ export function curlContainer(
 }
 
 /**
- * Gives rights to a ServiceAccount, and returns the objects that have to exist before its pods.
+ * Creates a ServiceAccount with these rights, and returns the objects that have to exist before its pods.
  *
  * @param rights is called at synthesis
- * @param account the user's ServiceAccount. By default, one is created
+ * @param account the name of the ServiceAccount
  */
 export function addRights(
-  scope: Construct, metadata: Metadata, rights: () => readonly Right[], account?: string,
+  scope: Construct, metadata: Metadata, rights: () => readonly Right[], account: string = metadata.name,
 ): ApiObject[] {
   const { name } = metadata;
   const apiGroup = 'rbac.authorization.k8s.io';
@@ -76,11 +76,11 @@ export function addRights(
     new ApiObject(scope, kind, { apiVersion, kind, metadata, ...fields });
   const rules = Lazy.any({ produce: () => rights().map((right) => ({ apiGroups: [''], ...right })) });
   return [
-    ...account === undefined ? [add('ServiceAccount', 'v1')] : [],
+    add('ServiceAccount', 'v1', { metadata: { ...metadata, name: account } }),
     add('Role', `${apiGroup}/v1`, { rules }),
     add('RoleBinding', `${apiGroup}/v1`, {
       roleRef: { apiGroup, kind: 'Role', name },
-      subjects: [{ kind: 'ServiceAccount', name: account ?? name }],
+      subjects: [{ kind: 'ServiceAccount', name: account }],
     }),
   ];
 }

@@ -6,13 +6,14 @@ import { CERTIFICATES, poolerSettings, USERS_FILE } from './pooler-settings';
 import { renderContainer } from './render-container';
 import { certificateFile, Servers } from './servers';
 import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
-import { accountsName } from '../accounts/names';
+import { poolerSecretName } from '../accounts/names';
 import { checksumOfFiles } from '../configuration-files';
 import { PORT } from '../engines/postgresql/paths';
 import { SMALL } from '../engines/shared/exporter';
 import { script } from '../engines/shared/script';
 import * as kplus from '../kplus';
 import { requireWhole } from '../require';
+import { requireFreeNames } from '../taken-names';
 import { taskLabels } from '../task';
 
 /** Debian with PgBouncer, and the user 998: https://github.com/cloudnative-pg/pgbouncer-containers */
@@ -40,12 +41,13 @@ export class Pooler extends Construct {
     const matchLabels = this.selector = taskLabels(workload, POOLER);
     const labels = { ...props.labels, ...matchLabels };
     this.metadata = { name, namespace: workload.metadata.namespace, labels };
+    servers.accounts.servePooler();
+    requireFreeNames(this);
 
     const data = { [SETTINGS_KEY]: poolerSettings(this, servers, options) };
-    const settings = this.add('v1', 'ConfigMap', { data, binaryData: Lazy.any({ produce: () => this.users() }) });
+    const settings = this.add('v1', 'ConfigMap', { data });
     const rights = addRights(this, this.metadata, () => [
-      { resources: ['configmaps'], resourceNames: [name], verbs: ['get'] },
-      { resources: ['secrets'], resourceNames: [accountsName(workload.name)], verbs: ['get'] },
+      { resources: ['secrets'], resourceNames: [poolerSecretName(workload.name)], verbs: ['get'] },
     ]);
     const annotations = { [CONFIGURATION_ANNOTATION]: checksumOfFiles(data) };
     this.deployment = this.add('apps/v1', 'Deployment', {
@@ -75,12 +77,6 @@ export class Pooler extends Construct {
     return new ApiObject(this, kind, { apiVersion, kind, metadata: this.metadata, ...fields });
   }
 
-  /** The user of each key in the Secret of the accounts. In base64, so that a script can read any name from JSON. */
-  private users(): { [key: string]: string } {
-    const logins = this.servers.accounts.roles.flatMap(({ _logins }) => _logins);
-    return Object.fromEntries(logins.map(({ key, user }) => [key, Buffer.from(user).toString('base64')]));
-  }
-
   private pod(): object {
     const { servers, metadata: { name }, options: { image = POOLER_IMAGE, resources = SMALL } } = this;
     const { workload, props } = servers;
@@ -89,7 +85,7 @@ export class Pooler extends Construct {
       servers,
       'users',
       script('postgresql/pooler-users.sh', { token_folder: TOKEN_FOLDER, users_file: USERS_FILE }),
-      { CONFIG_MAP: name, SECRET: accountsName(workload.name) },
+      { SECRET: poolerSecretName(workload.name) },
     );
     const start = script('postgresql/pooler.sh', {
       settings_file: `${SETTINGS}/${SETTINGS_KEY}`, users_file: USERS_FILE, certificate_file: `${CERTIFICATES}/tls.crt`,

@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { Login, SecretKey } from '../accounts/login';
+import { SecretKey } from '../accounts/login';
 import { DatabaseEngine } from '../engines/database-engine';
 import { DatabaseRequest } from '../engines/database-request';
 import { StatefulDatabaseProps } from '../stateful-database-props';
@@ -10,7 +10,7 @@ export interface Servers {
   /** The StatefulDatabase. */
   readonly scope: Construct;
   readonly props: StatefulDatabaseProps;
-  readonly accounts: { readonly isDeployed: boolean; readonly roles: readonly { readonly _logins: Login[] }[] };
+  readonly accounts: { readonly isDeployed: boolean; servePooler(): void };
   readonly workload: StatefulWorkload;
   readonly engine: DatabaseEngine;
   readonly request: DatabaseRequest;

@@ -34,16 +34,19 @@ export function environmentOf(settings: ClientSettings): { [name: string]: kplus
 export function urlVariables(name: string, user: string, password: SecretKey, settings: ClientSettings): Variable[] {
   const { host, port, url } = settings;
   const { scheme, path = [], parameters = {} } = url!;
-  const segments = path.map((segment) => `/${encodeURIComponent(segment)}`).join('');
+  const segments = path.map((segment) => `/${encodeName(segment)}`).join('');
   // A query may have slashes (RFC 3986, section 3.4), and some drivers do not decode the paths in it.
   const query = Object.entries(parameters).filter(([, value]) => value !== undefined)
     .map(([key, value]) => `${key}=${encodeURIComponent(value!).replaceAll('%2F', '/')}`).join('&');
-  const userInfo = `${encodeURIComponent(user)}:$(${name}_PASSWORD)`;
+  const userInfo = `${encodeName(user)}:$(${name}_PASSWORD)`;
   return [
     variable(`${name}_PASSWORD`, password),
     { name, value: `${scheme}://${userInfo}@${host}:${port}${segments}${query && `?${query}`}` },
   ];
 }
+
+/** Keeps a placeholder such as `${STAGE}`, which Flux fills in later. */
+const encodeName = (name: string): string => encodeURIComponent(name).replace(/%24%7B(\w+)%7D/g, '$${$1}');
 
 /**
  * Puts variables before those of a container, which can then refer to them as `$(PGHOST)`.

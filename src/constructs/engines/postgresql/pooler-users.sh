@@ -2,16 +2,13 @@
 # Keeps the auth_file of PgBouncer, which pooler.sh reloads. It asks the API server, because a mounted Secret lags by a
 # minute or more, and the pooler has to know a login before the first application uses it.
 #
-# Variables: CONFIG_MAP (binaryData has the user of each key), SECRET (has the password of each key).
-# Values: token_folder, users_file.
+# Variables: SECRET (has each password under KEY, and its user under user.KEY). Values: token_folder, users_file.
 
 set -eu
 export LC_ALL=C
 trap 'exit 143' TERM INT
 #include ../shared/kubernetes-api.sh
-
-# entries FIELD prints KEY BASE64 for each entry in that field of the object on stdin.
-entries() { sed -n '/^  "'"$1"'": {$/,/^  }/ s/^    "\(.*\)": "\(..*\)",\{0,1\}$/\1 \2/p'; }
+#include ../shared/object-data.sh
 
 # The dot keeps a trailing newline, which the servers take as a part of the password of a role.
 quoted() {
@@ -20,10 +17,9 @@ quoted() {
 }
 
 write_users() {
-  config_map=$(api "configmaps/$CONFIG_MAP?pretty=true") && secret=$(api "secrets/$SECRET?pretty=true") || return 1
-  passwords=$(printf '%s\n' "$secret" | entries data)
-  printf '%s\n' "$config_map" | entries binaryData | while read -r key user; do
-    password=$(printf '%s\n' "$passwords" | awk -v key="$key" '$1 == key { print $2 }')
+  data=$(api "secrets/$SECRET" | object_data Secret) || return 1
+  printf '%s\n' "$data" | sed -n 's/^user\.//p' | while read -r key user; do
+    password=$(value_of "$data" "$key")
     if [ -z "$password" ]; then continue; fi
     line="$(quoted "$user") $(quoted "$password")"
     # PgBouncer stops reading the file at a line break within a password.
@@ -37,6 +33,6 @@ write_users() {
 }
 
 while true; do
-  write_users || echo "Cannot read the ConfigMap $CONFIG_MAP or the Secret $SECRET. The logins stay as they are." >&2
+  write_users || echo "Cannot read the Secret $SECRET. The logins stay as they are." >&2
   sleep 3 & wait "$!"
 done

@@ -5,41 +5,64 @@
 # /accounts/sources has a line for each password: KEY TARGET FIELD [USER [SOURCE SOURCE_FIELD]]. KEY is its key in the
 # Secret of the servers. TARGET is the Secret for its users, and has it in FIELD. SOURCE is the user's Secret.
 # Without a source, the first of these counts: the target, the copy for the servers, a new password. So one lost Secret
-# is restored from the other. Nothing is ever deleted.
+# is restored from the other. Neither ever loses a key.
 #
 # Passwords stay in base64, and never are arguments of a program, because arguments show in the process list.
 #
-# Variables: SECRET (that of the servers), LABELS (JSON), UNCHECKED (if nothing tries the logins).
-# Values: token_folder.
+# Variables: SECRET (that of the servers), POOLER_SECRET (empty without a pooler), LABELS (JSON), UNCHECKED (if nothing
+# tries the logins). Values: token_folder (also has the password of each SOURCE, as the file KEY).
 
 set -eu
 export LC_ALL=C
 trap 'exit 143' TERM INT
 tab=$(printf '\t')
 #include kubernetes-api.sh
+#include object-data.sh
 
 # request NAME?QUERY [OPTION...] asks about a Secret, and prints the status of the answer.
 request() {
   path=secrets/$1
   shift
+  : > /logins/answer
   api "$path" --no-fail --output /logins/answer --write-out '%{http_code}' "$@"
 }
 
-# Prints KEY VALUE for each key of a Secret. Only the status 404 means that there is none.
+# Prints KEY VALUE for each key of a Secret, and notes its name for watch_secrets. Only the API server's own 404 means
+# that there is none.
 read_secret() {
-  case $(request "$1?pretty=true") in
-    200) sed -n '/^  "data": {$/,/^  }/ s/^    "\(.*\)": "\(..*\)",\{0,1\}$/\1 \2/p' /logins/answer ;;
-    404) ;;
-    *) echo "Cannot read the Secret $1. Apply the Role $SECRET, and let this pod reach the API server." >&2; false ;;
-  esac
+  status=$(request "$1") || true
+  case $status in 200) kind=Secret ;; 404) kind=Status ;; *) kind=none ;; esac
+  if object_data "$kind" < /logins/answer; then echo "$1" >> /logins/read; return 0; fi
+  if [ "$kind" = none ]; then
+    echo "Cannot read the Secret $1 (status $status). Apply the Role of this Deployment, and let its pod reach the API server." >&2
+  else
+    echo "Cannot read the Secret $1: the answer is not one of the API server. No password changes. Look for a proxy between this pod and the API server." >&2
+  fi
+  return 1
 }
 
-# value_of DATA KEY
-value_of() { printf '%s\n' "$1" | awk -v key="$2" '$1 == key { print $2 }'; }
+# read_source SECRET FIELD KEY. If kustomize has added a hash to the name, only the Role and the volume have the new
+# one. The volume is the second choice, because it lags by a minute.
+read_source() {
+  if read_secret "$1" 2> /logins/error; then return 0; fi
+  if [ "$status" = 403 ] && [ -e "$token_folder/$3" ]; then echo "$2 $(encode < "$token_folder/$3")"; return 0; fi
+  cat /logins/error >&2
+  return 1
+}
 
-# write_secret NAME DATA CHANGES writes the lines KEY VALUE of the changes, and keeps the other keys.
+# Reads a Secret that gets the passwords of all roles. It fails for one of the user that has the same name.
+read_copies() {
+  found=$(read_secret "$1") || return 1
+  if printf %s "$found" | grep -qvE '^(admin|login|user)\.' && ! grep -q 'cdk8s-stateful/passwords-of' /logins/answer; then
+    echo "The Secret $1 belongs to somebody else, and would get the passwords of all roles. Give that Secret another name." >&2
+    return 1
+  fi
+  printf '%s\n' "$found"
+}
+
+# write_secret NAME PRESENT WANTED... Each argument after the name has lines KEY VALUE. The first value of a key counts.
 write_secret() {
-  merged=$(printf '%s\n' "$3" "$2" | awk 'NF == 2 && !seen[$1]++' | sort)
+  merged=$(shift 2; printf '%s\n' "$@" | awk 'NF == 2 && !seen[$1]++' | sort)
   if [ "$merged" = "$(printf '%s\n' "$2" | sort)" ]; then return 0; fi
   printf '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"%s","labels":%s},"data":{%s}}' "$1" "$LABELS" \
     "$(printf '%s\n' "$merged" | sed 's/\(.*\) \(.*\)/"\1":"\2"/; $!s/$/,/')" > /logins/request
@@ -60,10 +83,11 @@ url_encode() {
 }
 
 copy_passwords() {
-  copies=$(read_secret "$SECRET")
-  changes='' pending=''
+  : > /logins/read
+  copies=$(read_copies "$SECRET")
+  changes='' logins='' pending=''
   while IFS=$tab read -r key target field user source source_field; do
-    data=$(read_secret "${source:-$target}")
+    if [ -n "$source" ]; then data=$(read_source "$source" "$source_field" "$key"); else data=$(read_secret "$target"); fi
     value=$(value_of "$data" "${source_field:-$field}")
     if [ -z "$value" ] && [ -n "$source" ]; then
       echo "The role $user needs the key $source_field in the Secret $source." >&2
@@ -72,8 +96,14 @@ copy_passwords() {
     if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi
     if [ -z "$value$source" ]; then value=$(random_password | encode); fi
     changes=$(printf '%s\n' "$changes" "$key $value")
+    if [ -n "$user" ]; then logins=$(printf '%s\n' "$logins" "$key $value" "user.$key $(printf %s "$user" | encode)"); fi
   done < /accounts/sources
-  write_secret "$SECRET" "$copies" "$changes"
+  write_secret "$SECRET" "$copies" "$changes" "$copies"
+  # The pooler has to forget a revoked login, so its Secret keeps no other keys.
+  if [ -n "${POOLER_SECRET:-}" ]; then
+    data=$(read_copies "$POOLER_SECRET")
+    write_secret "$POOLER_SECRET" "$data" "$logins"
+  fi
 
   while IFS=$tab read -r key target field user source _; do
     value=$(value_of "$changes" "$key")
@@ -92,14 +122,42 @@ copy_passwords() {
     if [ -z "$source" ]; then
       case $(value_of "$data" "$field") in '' | "$value") ;; *) pending=yes; continue ;; esac
     fi
-    write_secret "$target" "$data" "$fields"
+    write_secret "$target" "$data" "$fields" "$data"
   done < /accounts/sources
   [ -z "$pending" ]
 }
 
+# watch_secrets NAME,NAME... prints each of these Secrets, then each change, and `ended` when a watch ends. A Role with
+# names allows only a watch for each name. curl runs at most 300 transfers at once, so more Secrets are polled.
+watch_secrets() {
+  if [ "$(echo "$1" | tr , '\n' | wc -l)" -le 300 ]; then
+    api "secrets?watch=true&timeoutSeconds=600&fieldSelector=metadata.name%3D{$1}" --parallel --parallel-max 300 \
+      --fail-early --no-buffer --no-progress-meter --max-time 620 --keepalive-time 2 --write-out '%{stderr}\nended\n' || true
+  fi
+  printf '\nended\n'
+}
+
+# A round runs when a watch or a file has news, and until it succeeds. Watches begin at most every 15 seconds, each time
+# with a round, so the Secrets are polled where watches fail.
+copied='' names='' watched='' age=15
 while true; do
-  # In the background, so that `set -e` holds within it.
-  copy_passwords &
-  if wait "$!"; then touch /logins/ready; pause=10; else rm -f /logins/ready; pause=3; fi
-  sleep "$pause" & wait "$!"
+  if [ -n "$names" ] && [ "$age" -ge 15 ] && { [ "$names" != "$watched" ] || grep -qsx ended /logins/events; }; then
+    rm -f /logins/events
+    watch_secrets "$names" >> /logins/events 2>&1 &
+    copied='' watched=$names age=0
+  fi
+  present=$(cat /logins/events /accounts/sources "$token_folder"/login.* 2> /dev/null | cksum)
+  if [ "$present" != "$copied" ]; then
+    # In the background, so that `set -e` holds within it.
+    copy_passwords &
+    if wait "$!"; then
+      touch /logins/ready
+      copied=$present names=$(sort -u /logins/read | paste -s -d , -)
+    else
+      rm -f /logins/ready
+      copied=''
+    fi
+  fi
+  sleep 3 & wait "$!"
+  age=$((age + 3))
 done

@@ -1,0 +1,147 @@
+/** Goal: copy-passwords.sh replaces no password by mistake, and is quiet at rest. It runs with BusyBox and curl, as in its image. */
+import { ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { SecretsApi } from './secrets-api';
+import { script } from '../../src/constructs/engines/shared/script';
+import { pause } from '../nodes/processes';
+
+const SOURCES = [
+  'admin.password\tdb-credentials\tpassword\n',
+  'login.shop\tdb-login-shop\tpassword\tshop\n',
+  'login.reports\tdb-login-reports\tpassword\treports\town\tword\n',
+];
+/** Counts the seconds that the script sleeps, instead of waiting for them. */
+const SLEEP = 'sleep() { echo "$1" >> slept; busybox usleep 10000; }\n';
+
+let folder: string;
+let api: SecretsApi;
+let child: ChildProcess;
+let log: string;
+
+const write = (file: string, text: string) => writeFileSync(join(folder, file), text);
+const read = (file: string) => readFileSync(join(folder, file), 'utf8');
+const isReady = () => existsSync(join(folder, 'logins/ready'));
+const secondsSlept = () => read('slept').split('\n').reduce((sum, line) => sum + Number(line), 0);
+
+async function sleeps(seconds: number): Promise<void> {
+  const end = secondsSlept() + seconds;
+  await until(() => secondsSlept() >= end);
+}
+
+async function until(condition: () => boolean): Promise<void> {
+  for (let attempt = 0; !condition(); attempt++) {
+    if (attempt > 3000) throw new Error(`not reached: ${condition}\n${log}`);
+    await pause(0.02);
+  }
+}
+
+async function start(): Promise<void> {
+  // The script runs outside of a container, so its folders are relative.
+  const code = script('shared/copy-passwords.sh', { token_folder: 'token' }).replace(/(?<!\w)\/(logins|accounts)\//g, '$1/');
+  const env = {
+    PATH: `${folder}/bin:${process.env.PATH}`,
+    KUBERNETES_SERVICE_HOST: '127.0.0.1',
+    KUBERNETES_SERVICE_PORT: String(await api.listen()),
+    SECRET: 'db-accounts',
+    POOLER_SECRET: 'db-pooler-logins',
+    LABELS: '{"cdk8s-stateful/passwords-of":"db"}',
+    UNCHECKED: 'yes',
+  };
+  child = spawn('busybox', ['sh', '-c', SLEEP + code], { cwd: folder, env, detached: true });
+  child.stderr!.on('data', (chunk) => (log += chunk));
+}
+
+beforeEach(() => {
+  log = '';
+  folder = mkdtempSync(join(tmpdir(), 'passwords-'));
+  for (const name of ['accounts', 'bin', 'logins', 'token']) mkdirSync(join(folder, name));
+  execFileSync('busybox', ['--install', '-s', join(folder, 'bin')]);
+  const request = 'req -x509 -newkey ed25519 -nodes -subj /CN=api -addext subjectAltName=IP:127.0.0.1 -keyout key -out token/ca.crt';
+  execFileSync('openssl', request.split(' '), { cwd: folder, stdio: 'pipe' });
+  write('token/token', 'token');
+  write('token/namespace', 'shop');
+  write('accounts/sources', SOURCES.join(''));
+  write('slept', '');
+  api = new SecretsApi({ key: read('key'), cert: read('token/ca.crt') });
+  api.set('db-credentials', { password: 'of the administrator' });
+  api.set('db-login-shop', { password: 'of shop' });
+  api.set('own', { word: 'of reports' });
+});
+
+afterEach(async () => {
+  process.kill(-child.pid!, 'SIGKILL');
+  await once(child, 'exit');
+  api.close();
+  rmSync(folder, { recursive: true, maxRetries: 3 });
+});
+
+test.each<[string, (secret: any) => string]>([
+  ['one line', (secret) => JSON.stringify(secret)],
+  ['tabs and CRLF', (secret) => JSON.stringify(secret, undefined, '\t').replaceAll('\n', '\r\n')],
+  ['other data in its metadata', (secret) => JSON.stringify({ ...secret, metadata: { ...secret.metadata, annotations: { data: '"data": {"password": "eA==\\', empty: '' } } })],
+])('an answer with %s is read', async (_name, format) => {
+  api.answer = (secret) => [200, format(secret)];
+  await start();
+  await sleeps(1);
+  expect(api.get('db-accounts')).toEqual({ 'admin.password': 'of the administrator', 'login.shop': 'of shop', 'login.reports': 'of reports' });
+});
+
+test.each<[string, (secret: any) => [number, string]]>([
+  ['an empty answer', () => [200, '']],
+  ['the page of a proxy', () => [200, '<html>Please log in</html>']],
+  ['the 404 of a proxy', () => [404, '<html>Not found</html>']],
+  ['half an answer', (secret) => [200, JSON.stringify(secret).split('"password"')[0].slice(0, -1)]],
+  ['another kind', () => [200, '{"kind":"Status"}']],
+  ['data that are no object', (secret) => [200, JSON.stringify({ ...secret, data: 'hidden' })]],
+  ['a value that is not base64', (secret) => [200, JSON.stringify({ ...secret, data: { password: '***' } })]],
+])('nothing is written after %s', async (_name, answer) => {
+  api.answer = answer;
+  await start();
+  await sleeps(4);
+  expect(api.requests.filter((request) => request.startsWith('patch'))).toEqual([]);
+  expect(log).toContain('Cannot read the Secret db-credentials');
+  expect(isReady()).toBe(false);
+});
+
+test("the user's Secret of the same name gets no passwords", async () => {
+  api.set('db-accounts', { token: 'of the user' });
+  await start();
+  await sleeps(4);
+  expect(api.get('db-accounts')).toEqual({ token: 'of the user' });
+  expect(log).toContain('The Secret db-accounts belongs to somebody else');
+});
+
+test('a Secret that kustomize has renamed is read from its volume', async () => {
+  api.forbidden.add('own');
+  write('token/login.reports', 'mounted');
+  await start();
+  await sleeps(1);
+  expect(api.get('db-login-reports').password).toBe('mounted');
+});
+
+test("the pooler's Secret has the declared logins, and nothing else", async () => {
+  await start();
+  await until(isReady);
+  write('accounts/sources', SOURCES.slice(0, 2).join(''));
+  await sleeps(30);
+  expect(api.get('db-pooler-logins')).toEqual({ 'login.shop': 'of shop', 'user.login.shop': 'shop' });
+});
+
+test('at rest it makes no request, and it copies a new password, also after its watches have ended', async () => {
+  await start();
+  await until(() => api.requests.filter((request) => request.startsWith('watch')).length === 6);
+  await sleeps(60);
+  api.requests.length = 0;
+  await sleeps(120);
+  expect(api.requests).toEqual([]);
+  api.set('own', { word: 'second' });
+  await until(() => api.get('db-login-reports').password === 'second');
+  await sleeps(30);
+  api.endWatches();
+  await until(() => api.requests.includes('watch own'));
+  api.set('own', { word: 'third' });
+  await until(() => api.get('db-login-reports').password === 'third');
+});
