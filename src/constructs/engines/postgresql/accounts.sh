@@ -19,10 +19,12 @@ export PGOPTIONS="-c synchronous_commit=local -c log_statement=none -c log_min_d
   -c client_min_messages=warning -c lock_timeout=2s -c statement_timeout=0" PGCLIENTENCODING=UTF8
 sql() { psql -X -A -t -q -w "$@"; }
 
-# restore.sh creates the databases again, and marks its start and its end with a comment.
+# restore.sh creates the databases again, and marks its start and its end with a comment. The settings of databases
+# record their owners.
 state() {
   cat $files
   sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
+    (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0),
     shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
 }
 

@@ -6,13 +6,18 @@ FROM lines JOIN pg_roles ON rolname = f[3] WHERE f[1] = 'database' AND f[2] = cu
 CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid AS owner_id
 FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
 
--- A new owner gets the objects of the former one, in one transaction.
-DO $do$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
-  SELECT pg_roles.* INTO former FROM pg_roles JOIN pg_database ON datdba = pg_roles.oid
-  WHERE datname = current_database();
-  SELECT owner INTO new FROM owner WHERE oid <> former.oid;
-  IF new IS NULL THEN RETURN; END IF;
+-- If the declaration has changed, the new owner gets the objects of the former one, in one transaction. An owner that
+-- an administrator has chosen stays: the application would otherwise escape its row security.
+DO $do$ DECLARE state record; former pg_roles; new text; statement text; others text[]; BEGIN
+  SELECT * INTO state FROM owners WHERE datname = current_database();
+  SELECT owner INTO new FROM owner;
+  IF new IS NULL OR new = state.recorded THEN RETURN; END IF;
+  EXECUTE format('ALTER DATABASE %I SET cdk8s_stateful.owner = %L', current_database(), new);
+  IF state.actual IS DISTINCT FROM state.recorded THEN RETURN; END IF;
+  SELECT * INTO former FROM pg_roles WHERE rolname = state.actual;
   EXECUTE format('ALTER DATABASE %I OWNER TO %I', current_database(), new);
+  FOR statement IN SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
+  FROM grants WHERE role = new LOOP EXECUTE statement; END LOOP;
   IF former.rolsuper THEN
     -- REASSIGN OWNED refuses the first superuser, who also owns the catalog. OIDs from 16384 on are of users.
     FOR statement IN SELECT format('ALTER %s %s OWNER TO %I', replace(type, 'composite ', ''), identity, new) FROM (
@@ -38,6 +43,15 @@ DO $do$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
   EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
 END $do$;
 
+DO $do$ DECLARE state record; BEGIN
+  FOR state IN SELECT * FROM owners WHERE datname = current_database() AND actual <> declared LOOP
+    RAISE LOG 'The database % belongs to %, and not to the declared owner %. That stays.',
+      state.datname, state.actual, state.declared
+    USING HINT = format('To hand it over with all objects: ALTER DATABASE %I SET cdk8s_stateful.owner = %L',
+      state.datname, state.actual);
+  END LOOP;
+END $do$;
+
 -- An extension is created in the first schema of the path.
 SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'
 FROM lines WHERE f[1] = 'extension' AND f[2] = current_database()
@@ -47,7 +61,7 @@ SELECT format('GRANT %I TO %I', owner, role),
   format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
 FROM grants WHERE access = 'owner' AND role <> owner \gexec
 SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
-FROM grants WHERE access <> 'owner' OR role = owner \gexec
+FROM grants WHERE access <> 'owner' \gexec
 
 -- Access that was lowered is taken back, unless the role needs the membership for another database of this owner.
 CREATE TEMP VIEW limited AS SELECT DISTINCT role, owner, owner_id, access = 'read-write' AS writes

@@ -35,6 +35,13 @@ echo "Restoring $FILE."
 sql postgres -c "COMMENT ON DATABASE postgres IS 'restoring'"
 applying="SELECT count(*) FROM pg_stat_activity WHERE application_name = 'accounts'"
 until sleep 3 && [ "$(sql postgres -c "$applying")" = 0 ]; do :; done
+# A declared owner that the dump lacks is a new declaration, as in roles.sql.
+with_new_owner=$(sql postgres <<'SQL'
+\set dumped `gzip -dc "$FOLDER/$FILE" | sed -n '/^.connect /q; /^CREATE ROLE /p'`
+SELECT ARRAY(SELECT datname FROM pg_database WHERE pg_get_userbyid(datdba) <> 'postgres'
+  AND strpos(:'dumped', format('CREATE ROLE %I;', pg_get_userbyid(datdba))) = 0);
+SQL
+)
 # Drop the declared databases, which are empty: the dump creates them again.
 echo "SELECT format('DROP DATABASE %I', datname) FROM pg_database WHERE datallowconn AND datname NOT IN ('postgres', 'template1') \gexec" | sql postgres
 # Keep existing roles with their current passwords. The dump has all roles before its first \connect, and data only
@@ -51,6 +58,11 @@ echo "SELECT format('DROP DATABASE %I', datname) FROM pg_database WHERE datallow
   }
   { print }
 ' | sql postgres > /dev/null
+sql postgres -v names="$with_new_owner" <<'SQL'
+SELECT format('ALTER DATABASE %I SET cdk8s_stateful.owner = %L', datname, pg_get_userbyid(datdba))
+FROM pg_database WHERE datname = ANY (:'names') AND NOT EXISTS (
+  SELECT FROM pg_db_role_setting WHERE setdatabase = pg_database.oid AND setconfig::text ~ 'cdk8s_stateful.owner=') \gexec
+SQL
 # Record the end last, so that an interrupted restore does not count as complete.
 echo "COMMENT ON DATABASE postgres IS :'restored'" | sql postgres -v restored="$restored"
 echo "Restored $FILE."

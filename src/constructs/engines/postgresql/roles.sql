@@ -3,6 +3,10 @@
 
 #include declared.sql
 
+-- An owner that does not exist yet was never declared before, so grants.sql may hand an existing database over to it.
+SELECT format('ALTER DATABASE %I SET cdk8s_stateful.owner = %L', datname, actual)
+FROM owners WHERE recorded IS NULL AND declared NOT IN (SELECT rolname FROM pg_roles) \gexec
+
 SELECT DISTINCT format('CREATE ROLE %I', name) FROM logins, unnest(ARRAY[login, role]) AS name
 WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
 
