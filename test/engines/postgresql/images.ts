@@ -21,8 +21,10 @@ export const RELEASES = Object.keys(PROGRAMS);
 /** https://github.com/docker-library/postgres, without its entry point: the constructs name their own command. */
 function official(release: string, programs = PROGRAMS[release]): Image {
   const hasOwnFolder = Number(release) >= 18;
+  const installation = programs();
   return {
-    ...programs(),
+    ...installation,
+    packages: [...installation.packages!, 'libnss-wrapper'],
     users: { postgres: 999 },
     environment: {
       PATH: `/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/usr/lib/postgresql/${release}/bin`,

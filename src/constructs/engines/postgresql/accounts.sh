@@ -30,7 +30,7 @@ state() {
 
 # Prints only errors. `replicator` needs pg_monitor to check whether the primary still has the log that a standby needs.
 # `exporter` has no password: it logs in by peer authentication. `backup` is a role that reads everything, and exists
-# once the superuser is shut out.
+# once pg_hba.conf names it or shuts the superuser out.
 apply_on_server() {
   # Rules for certificates that this pod does not have yet would lock all clients out.
   sql -c 'SELECT pg_reload_conf() FROM pg_hba_file_rules HAVING count(error) = 0' > /dev/null 2>&1
@@ -43,7 +43,7 @@ SELECT 'CREATE ROLE ' || n || ' LOGIN' FROM unnest(ARRAY['replicator', 'exporter
 ALTER ROLE postgres PASSWORD :'password';
 ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
 GRANT pg_monitor TO replicator, exporter;
-SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject') OR EXISTS (
+SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject' OR user_name = '{backup}') OR EXISTS (
   SELECT FROM pg_roles WHERE rolname = 'backup' AND 'lo_compat_privileges=on' = ANY (rolconfig)) AS backup \gset
 \if :backup
 SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec

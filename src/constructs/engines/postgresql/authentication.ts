@@ -1,29 +1,49 @@
-/** Rules for connections from other pods. They always need a password. */
-export interface RemoteAccess {
-  /** Whether they have to be encrypted. */
+/** Who may log in. Connections from other pods always need a password. */
+export interface Logins {
+  /** Whether connections from other pods have to be encrypted. */
   readonly encrypted: boolean;
-  /** Whether the superuser may connect. */
+  /** Whether the superuser may connect from other pods. */
   readonly superuser: boolean;
-  /** Whether Patroni may ask its own server for the timeline. @default false */
-  readonly localReplication?: boolean;
+  /** Whether backups log in as the role `backup`. */
+  readonly backupRole: boolean;
+  /** Whether Patroni may ask its own server for the timeline. */
+  readonly localReplication: boolean;
+  /** Whether the servers may run with a user id that their image does not know. */
+  readonly anyUser: boolean;
 }
 
-export function hostBasedAuthentication({ encrypted, superuser, localReplication }: RemoteAccess): string {
-  const host = encrypted ? 'hostssl' : 'host   ';
-  return `# TYPE  DATABASE     USER        ADDRESS    METHOD
-local   all          postgres               peer
-local   all          exporter               peer map=exporter
-local   all          all                    scram-sha-256
-${localReplication ? 'local   replication  replicator             scram-sha-256\n' : ''}${host} replication  replicator  all        scram-sha-256
-${superuser ? '' : `${host} all          postgres    all        reject\n`}${host} all          all         all        scram-sha-256
-`;
+/** The text of pg_hba.conf. */
+export function hostBasedAuthentication(logins: Logins): string {
+  const host = logins.encrypted ? 'hostssl' : 'host   ';
+  const lines = [
+    '# TYPE  DATABASE     USER        ADDRESS    METHOD',
+    `local   all          postgres               ${logins.anyUser ? 'peer map=superuser' : 'peer'}`,
+    'local   all          exporter               peer map=exporter',
+    'local   all          all                    scram-sha-256',
+  ];
+  if (logins.localReplication) lines.push('local   replication  replicator             scram-sha-256');
+  lines.push(`${host} replication  replicator  all        scram-sha-256`);
+  // accounts.sh creates the role `backup` if it finds one of these two lines.
+  if (!logins.superuser) lines.push(`${host} all          postgres    all        reject`);
+  else if (logins.backupRole) lines.push(`${host} all          backup      all        scram-sha-256`);
+  lines.push(`${host} all          all         all        scram-sha-256`);
+  return `${lines.join('\n')}\n`;
 }
 
 /**
- * pg_ident.conf: the exporter runs as the system user `nobody`, and logs in as `exporter`. In pods of release 1.0.0,
- * which read this file during an update, it runs as `postgres`.
+ * The exporter runs as the system user `nobody`, and logs in as `exporter`. It runs as `postgres` where all containers
+ * have one user, and in pods of release 1.0.0, which read this file during an update.
  */
-export const IDENTITIES = `# MAP     SYSTEM    ROLE
+const IDENTITIES = `# MAP     SYSTEM    ROLE
 exporter  nobody    exporter
 exporter  postgres  exporter
 `;
+
+/** For images without nss_wrapper (see any-user.sh): CRI-O gives an unknown user its id as a name. */
+const ANY_USER = `exporter  /^[0-9]+$ exporter
+superuser /^[0-9]+$ postgres
+superuser postgres  postgres
+`;
+
+/** The text of pg_ident.conf. */
+export const userNameMaps = ({ anyUser }: Logins): string => (anyUser ? IDENTITIES + ANY_USER : IDENTITIES);

@@ -11,6 +11,7 @@
 
 set -eu
 umask 077
+#include any-user.sh
 here=${0%/*}
 memory=${PASSFILE%/*}
 # On Debian, the clients that come first on the PATH are a Perl script, which takes five times the processor time.

@@ -3,6 +3,7 @@
 #
 # Variables: PATRONICTL_CONFIG_FILE.
 
+#include any-user.sh
 here=$(dirname "$0")
 sh "$here/accounts.sh" watch "python3 $here/member.py update $$" &
 exec patroni "$PATRONICTL_CONFIG_FILE"

@@ -1,6 +1,6 @@
 import { Duration, Size } from 'cdk8s';
 import { accountsScript, CREDENTIAL_KEYS, postgresqlAccounts } from './accounts';
-import { hostBasedAuthentication, IDENTITIES } from './authentication';
+import { hostBasedAuthentication, Logins, userNameMaps } from './authentication';
 import { PostgresqlDatabase } from './databases';
 import { PostgresqlFailover } from './failover';
 import {
@@ -29,7 +29,6 @@ import { PINNED, pinScripts } from '../shared/pinned-scripts';
 import { checkTag } from '../shared/release';
 import { script } from '../shared/script';
 import { SharedEngine } from '../shared/shared-engine';
-import { requireSocketUser } from '../shared/socket-user';
 import { UNPRIVILEGED } from '../shared/unprivileged';
 import { userSettings } from '../shared/user-variables';
 import { values } from '../shared/values';
@@ -66,8 +65,8 @@ export interface PostgresqlOptions {
   readonly version: string;
 
   /**
-   * Databases for applications, each with a role that owns it: the same as `addDatabase` with
-   * `Credentials.fromSecretName`, except that they change the default of `superuserAccess`.
+   * Databases for applications, each with a role that owns it. Unlike `addDatabase`, they need no further pod, and
+   * change the default of `superuserAccess`. A new entry restarts the servers, unless the database has `accounts: {}`.
    *
    * @default - none
    */
@@ -198,7 +197,6 @@ export class Postgresql extends SharedEngine {
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
     const directories = dataDirectories(requireVersion(workload, this.options.version));
     requireUser(workload, request.image);
-    requireSocketUser(workload, request.image, 'postgres', 'postgres');
     const credentials = credentialsOf(workload, request);
     requireSenders(workload, request.replicas, this.options.parameters?.max_wal_senders ?? MAX_WAL_SENDERS);
     const environment = {
@@ -228,18 +226,14 @@ export class Postgresql extends SharedEngine {
 
     const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
     const scripts = this.scripts();
-    const superuser = this.admitsSuperuser(request);
-    if (!superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
+    const logins = this.logins(workload, request);
+    if (!logins.superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
     const files = configuration(workload, {
       ...scripts,
       ...this.hasStandbys && { replicas: String(request.replicas) },
       'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
-      'pg_hba.conf': hostBasedAuthentication({
-        encrypted: request.tls !== undefined,
-        superuser,
-        localReplication: this.options.failover !== undefined,
-      }),
-      'pg_ident.conf': IDENTITIES,
+      'pg_hba.conf': hostBasedAuthentication(logins),
+      'pg_ident.conf': userNameMaps(logins),
     });
     const { archive } = this.options;
     const log = archive && kplus.Volume.fromPersistentVolumeClaim(workload, 'Archive', archive, { name: 'archive' });
@@ -279,7 +273,8 @@ export class Postgresql extends SharedEngine {
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const { environment, mounts = [] } = task(workload, request, this.admitsSuperuser(request) ? 'postgres' : 'backup');
+    const user = this.logins(workload, request).backupRole ? 'backup' : 'postgres';
+    const { environment, mounts = [] } = task(workload, request, user);
     const { archive } = this.options;
     return {
       command: ['sh', '-c', script('postgresql/backup.sh')],
@@ -330,8 +325,15 @@ export class Postgresql extends SharedEngine {
     return postgresqlAccounts(workload, tls !== undefined, this.databases);
   }
 
-  private admitsSuperuser({ restore, generatedCredentials }: DatabaseRequest): boolean {
-    return restore || (this.options.superuserAccess ?? (this.databases.length === 0 && !generatedCredentials));
+  private logins(workload: StatefulWorkload, { restore, generatedCredentials, tls }: DatabaseRequest): Logins {
+    const { superuserAccess = this.databases.length === 0 && !generatedCredentials, failover } = this.options;
+    return {
+      encrypted: tls !== undefined,
+      superuser: restore || superuserAccess,
+      backupRole: !superuserAccess,
+      localReplication: failover !== undefined,
+      anyUser: workload.securityContext.user !== this.securityContext.user,
+    };
   }
 
   /** Adds the container that prepares the data, and the server. */

@@ -10,6 +10,13 @@ if [ -e "$PGDATA.closed" ]; then
   # connect.
   if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
   is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
+  # One failure in a minute becomes an event of the pod, and is too few to make it unready.
+  if [ ! -e "$memory/reported" ]; then touch "$memory/reported"; fi
+  if [ -n "$(find "$memory/reported" -mmin +1)" ]; then
+    touch "$memory/reported"
+    echo "This database is new, and stays closed until a second server has copied it. If ${PRIMARY%0}1 is Pending because each server needs a node of its own, add nodes, or apply antiAffinity: AntiAffinity.PREFERRED and then: kubectl delete pod $PRIMARY ${PRIMARY%0}1" >&2
+    exit 1
+  fi
   exit 0
 fi
 is_accepting -t 0 -h 127.0.0.1

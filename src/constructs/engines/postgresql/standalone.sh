@@ -4,6 +4,7 @@
 # Variables: PGDATA, VOLUME.
 
 set -eu
+#include any-user.sh
 if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ] || [ -e "$PGDATA.closed" ]; then
   echo 'This server is not the primary of its database yet. Remove standalone until it is.' >&2
   exit 1
