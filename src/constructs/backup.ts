@@ -83,7 +83,7 @@ export interface BackupOptions {
   /**
    * The nodes on which the backup may run.
    *
-   * @default - any node without taints
+   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
    */
   readonly scheduling?: TaskScheduling;
 }
@@ -111,7 +111,7 @@ export interface RestoreOptions {
   /**
    * The nodes on which the restore may run.
    *
-   * @default - any node without taints
+   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
    */
   readonly scheduling?: TaskScheduling;
 }

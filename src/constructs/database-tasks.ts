@@ -1,7 +1,8 @@
-import { Size } from 'cdk8s';
+import { ApiObject, Size } from 'cdk8s';
 import { Construct } from 'constructs';
 import { BackupOptions, RestoreOptions, TaskScheduling } from './backup';
-import { DatabaseRequest } from './engines/database-request';
+import { Servers } from './connections/servers';
+import { Defaults, hasDefaults } from './defaults';
 import { DatabaseTask } from './engines/database-task';
 import { UNPRIVILEGED } from './engines/shared/unprivileged';
 import { values } from './engines/shared/values';
@@ -9,7 +10,6 @@ import * as kplus from './kplus';
 import { download, Transfer, upload } from './object-store';
 import { refuse } from './refuse';
 import { requireWhole } from './require';
-import { StatefulDatabaseProps } from './stateful-database-props';
 import { StatefulWorkload } from './stateful-workload';
 import { Task, TaskSchedule } from './task';
 
@@ -42,12 +42,7 @@ interface Plan {
 }
 
 /** Creates the Jobs and CronJobs of a database. */
-export function createTasks(
-  scope: Construct,
-  workload: StatefulWorkload,
-  props: StatefulDatabaseProps,
-  request: DatabaseRequest,
-): TaskAccess[] {
+export function createTasks({ scope, workload, props, request, pods }: Servers): TaskAccess[] {
   const { engine, backup, restore, securityContext = engine.securityContext } = props;
   // Suspend CronJobs while the database is stopped: there is nothing to dump, and rotation would delete the last good
   // backups.
@@ -65,7 +60,9 @@ export function createTasks(
     const { role, task, scheduling, schedule } = plan;
     const containers = containersOf(plan, request.image);
     const pod = { role, containers, scheduling, securityContext, serviceAccount, imagePullSecretNames };
-    new Task(workload, pod, schedule);
+    const created = new Task(workload, pod, schedule);
+    pods.add(ApiObject.of(created), { role, destination: (plan.upload ?? plan.download) && 'object-store' });
+    if (!schedule && hasDefaults(props, Defaults.V1_3)) created.nameAfterRenderedPod();
     return { role, ports: task.ports ?? [] };
   });
 }

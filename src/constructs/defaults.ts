@@ -1,3 +1,6 @@
+import { IConstruct } from 'constructs';
+import { refuse } from './refuse';
+
 /**
  * A version of the defaults of a StatefulDatabase. A program keeps its version when the library is updated, and gets
  * better defaults only when it names a later one. `plan` says what that changes.
@@ -23,4 +26,14 @@ export enum Defaults {
 export function hasDefaults({ defaults = Defaults.V1_2 }: { readonly defaults?: Defaults }, since: Defaults): boolean {
   const versions = Object.values(Defaults);
   return versions.indexOf(defaults) >= versions.indexOf(since);
+}
+
+/**
+ * @throws if a program without types names a version that this release does not have
+ * @internal
+ */
+export function requireDefaults(where: IConstruct, defaults: Defaults | undefined): void {
+  if (defaults === undefined || Object.values(Defaults).includes(defaults)) return;
+  const names = Object.keys(Defaults).map((name) => `Defaults.${name}`);
+  refuse(where, `defaults is '${defaults}'`, 'this release has no such defaults', `Write ${names.join(' or ')}`);
 }

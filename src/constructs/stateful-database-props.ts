@@ -95,9 +95,10 @@ export interface StatefulDatabaseProps {
   readonly storageClassName?: string;
 
   /**
-   * Requests and limits of each server.
+   * Requests and limits of each server. From `Defaults.V1_3` on, all other containers of the database get the kinds of
+   * limits that you write here, as a ResourceQuota requires.
    *
-   * @default - none: if a node runs out of memory, the servers are among the first to be killed
+   * @default - from `Defaults.V1_3` on, requests of 100m CPU and, by engine, 256 MiB to 2 GiB. Before, none
    */
   readonly resources?: kplus.ContainerResources;
 
@@ -181,6 +182,17 @@ export interface StatefulDatabaseProps {
    * @see https://kubernetes.io/docs/concepts/services-networking/network-policies/
    */
   readonly clients?: kplus.INetworkPolicyPeer[];
+
+  /**
+   * Whether a NetworkPolicy of the namespace denies all ingress and egress. The database then has `clients: []` by
+   * default, and adds policies that let its own pods, and the workloads that you `connect`, reach the servers and DNS.
+   * Its pods that need the API server or an object store may use their usual ports.
+   *
+   * Do not set it where egress is open: the connected workloads could then reach nothing else.
+   *
+   * @default false
+   */
+  readonly defaultDeny?: boolean;
 
   /**
    * The type and the annotations of the Services for clients.
@@ -294,6 +306,7 @@ export interface StatefulDatabaseProps {
 
   /**
    * The user and groups of the servers. Needed if `image` uses other ones than the image of the engine.
+   * With `{}` and `Defaults.V1_3`, no pod of the database names an id, so that OpenShift can choose them.
    *
    * @default - depends on the engine
    */

@@ -8,13 +8,15 @@ import { DatabaseConnections } from './connections/database-connections';
 import { PoolerOptions } from './connections/options';
 import { databaseNetworkPolicy, privatePortsPolicy } from './database-network-policy';
 import { createTasks } from './database-tasks';
-import { Defaults, hasDefaults } from './defaults';
+import { Defaults, hasDefaults, requireDefaults } from './defaults';
 import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import { RELOAD_ANNOTATION, renameCertificates } from './engines/shared/certificates';
 import { expandUserVariables } from './engines/shared/user-variables';
 import * as kplus from './kplus';
 import { markStart } from './mark-start';
+import { DatabasePods } from './pods/database-pods';
+import { serverResources } from './pods/resources';
 import { setProbeTimeouts } from './probe-timeouts';
 import { requireQuorum } from './quorum';
 import { refuse } from './refuse';
@@ -67,6 +69,7 @@ export class StatefulDatabase extends Construct {
     super(scope, id);
     const { engine } = props;
     this.props = props;
+    requireDefaults(this, props.defaults);
     requireWhole(this, 'replicas', props.replicas);
     if (engine.needsMajority) requireQuorum(this, engine.applicationName, props);
     this.workload = this.createWorkload(props.name ?? id.toLowerCase());
@@ -77,7 +80,8 @@ export class StatefulDatabase extends Construct {
     if (engine._isBuiltIn && props.image === undefined) markStart(this.workload);
     if (engine.needsMajority) this.workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
 
-    this._accounts = new Accounts(this, this.workload, props);
+    const pods = new DatabasePods(this, this.workload, props);
+    this._accounts = new Accounts(this, this.workload, props, pods);
     this.credentialsSecretName = this._accounts.credentials?.secretName;
     this.request = {
       replicas: props.replicas,
@@ -85,7 +89,7 @@ export class StatefulDatabase extends Construct {
       storageClassName: props.storageClassName,
       image: props.image ?? engine.image,
       defaults: props.defaults,
-      resources: props.resources,
+      resources: serverResources(props),
       credentials: this._accounts.secretForEngine(),
       generatedCredentials: this._accounts.credentials?.isGenerated,
       tls: this.certificate(),
@@ -113,20 +117,20 @@ export class StatefulDatabase extends Construct {
       ...services.map((service) => `${this.workload.name}-${service.name}`),
     ];
     const { workload, request, certificateNames, _accounts: accounts } = this;
-    this.connections = accounts.connections = new DatabaseConnections({
-      scope: this, props, accounts, workload, engine, request, certificateNames,
-    });
+    const servers = { scope: this, props, accounts, pods, workload, engine, request, certificateNames };
+    this.connections = accounts.connections = new DatabaseConnections(servers);
 
     const metricsPort = props.metrics ? engine.addMetrics(this.workload, this.request) : undefined;
     if (metricsPort !== undefined) metricsService(this, this.workload, metricsPort);
     if (engine._isBuiltIn) expandUserVariables(this.workload);
     setProbeTimeouts(this.workload, props);
-    const tasks = createTasks(this, this.workload, props, this.request);
+    pods.addServers();
+    const tasks = createTasks(servers);
     const privatePorts = engine.privatePorts(this.request);
-    if (props.clients) {
+    if (props.clients ?? props.defaultDeny) {
       const clientPorts = [...new Set(services.map((service) => service.port))];
       databaseNetworkPolicy(this, this.workload, {
-        clients: props.clients,
+        clients: props.clients ?? [],
         connections: this.connections,
         clientPorts,
         tasks,

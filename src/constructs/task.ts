@@ -1,6 +1,7 @@
 import { createHash } from 'crypto';
 import { ApiObject, ApiObjectMetadataDefinition, Cron } from 'cdk8s';
 import { TaskScheduling } from './backup';
+import { editRendered } from './connections/rendered';
 import { withoutStatelessDefaults } from './container-defaults';
 import * as kplus from './kplus';
 import { plainObject } from './plain-object';
@@ -92,6 +93,13 @@ export class Task extends kplus.AbstractPod {
         () => kplus.k8s.KubeJob.manifest({ spec: this.jobSpec() }).spec,
       );
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
+  }
+
+  /** For a Job whose pod is completed when it is rendered: the checksum in its name covers the result. */
+  public nameAfterRenderedPod(): void {
+    editRendered(this.apiObject, ({ metadata, spec }) => {
+      metadata.name = metadata.name.replace(/[0-9a-f]{8}$/, shortHash(JSON.stringify(spec.template)));
+    });
   }
 
   private jobSpec(): kplus.k8s.JobSpec {

@@ -1,7 +1,7 @@
 /** Each property of a database with values to add, change and remove. edits.test.ts fails for a property that is missing here. */
 import { Cron, Duration, Size, Testing } from 'cdk8s';
 import {
-  AntiAffinity, Claim, ClaimRetention, Credentials, DisruptionBudget, GoverningService, KubernetesVersion, StatefulDatabaseProps,
+  AntiAffinity, Claim, ClaimRetention, Credentials, Defaults, DisruptionBudget, GoverningService, KubernetesVersion, StatefulDatabaseProps,
   UpdateStrategy, WhenUnsatisfiable, Zones,
 } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
@@ -32,6 +32,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   // Without the property, there are three: so servers are added, and removed.
   replicas: { values: [5] },
   storage: { values: [gibibytes(10), gibibytes(20)], isRequired: true },
+  defaults: { values: [Defaults.V1_3] },
   initialStorage: { values: [gibibytes(10), gibibytes(5)], along: { storage: gibibytes(20) } },
   storageClassName: { values: ['fast', 'slow'] },
   claim: { values: [Claim.template({ labels: { backup: 'daily' } }), Claim.none()] },
@@ -51,6 +52,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   tlsSecretName: { values: ['certificate', 'other'], props: { tlsSecretName: undefined } },
   tlsSecretKeys: { values: [keys('a-'), keys('b-')], props: { tlsSecretName: 'certificate' } },
   clients: { values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'office', '10.0.0.0/8')]] },
+  defaultDeny: { values: [true] },
   clientServices: { values: [{ annotations: { a: '1' } }, { type: kplus.ServiceType.LOAD_BALANCER }] },
   metrics: { values: [true] },
   backup: { values: [Cron.daily(), Cron.weekly()].map((schedule) => ({ schedule, claim: backupClaim() })) as [unknown, unknown] },

@@ -67,7 +67,7 @@ export interface AccountsOptions {
   /**
    * The nodes that its pod may run on.
    *
-   * @default - any node without a taint
+   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
    */
   readonly scheduling?: TaskScheduling;
 }

@@ -7,7 +7,7 @@ import { LogicalDatabaseOptions, PasswordOptions } from './accounts-options';
 import { BoundSecret, Credentials } from './credentials';
 import { DatabaseRole } from './database-role';
 import { copiesSecretName, Declarations, declared, DeclaredDatabase, loginsOf, userPasswords } from './declarations';
-import { accountsName } from './names';
+import { ACCOUNTS_ROLE, accountsName } from './names';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/annotations';
 import { AppIndex } from '../connections/app-index';
 import { DatabaseConnections } from '../connections/database-connections';
@@ -17,6 +17,7 @@ import {
   declaredDatabase, requireAccountName, requireDatabases, userOf,
 } from '../engines/shared/application-databases';
 import * as kplus from '../kplus';
+import { DatabasePods } from '../pods/database-pods';
 import { refuse } from '../refuse';
 import { StatefulDatabaseProps } from '../stateful-database-props';
 import { StatefulWorkload } from '../stateful-workload';
@@ -47,6 +48,7 @@ export class Accounts extends Construct implements Declarations {
     private readonly servers: Construct,
     private readonly workload: StatefulWorkload,
     private readonly props: StatefulDatabaseProps,
+    private readonly pods: DatabasePods,
   ) {
     super(servers, 'Accounts');
     this.setName = workload.name;
@@ -226,7 +228,10 @@ export class Accounts extends Construct implements Declarations {
   private deploy(): void {
     if (this.declarations) this.node.tryRemoveChild(this.declarations.node.id);
     this.declarations = undefined;
-    this.deployment ??= new AccountsDeployment(this, this.workload, this.props, this.request!.image);
+    if (!this.deployment) {
+      this.deployment = new AccountsDeployment(this, this.workload, this.props, this.request!.image);
+      this.pods.add(ApiObject.of(this.deployment), { role: ACCOUNTS_ROLE, destination: 'api-server' });
+    }
     if (this.databases.length > 0) this.deployment.checkLogins(this.support);
   }
 

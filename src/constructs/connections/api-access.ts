@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { Servers } from './servers';
 import { variable } from './variables';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
+import { leavesUserToCluster } from '../pods/user';
 
 export const TOKEN_FOLDER = '/token';
 const NOBODY = 65534;
@@ -57,7 +58,7 @@ export function curlContainer(
     env: Object.entries(variables).map(([each, value]) => variable(each, value)),
     resources: { requests: { cpu: '10m', memory: '32Mi' }, limits: { memory: '128Mi' } },
     // The image names its user, and the kubelet can only check a number.
-    securityContext: { ...RESTRICTED, runAsUser: user },
+    securityContext: { ...RESTRICTED, runAsUser: leavesUserToCluster(props) ? undefined : user },
   };
 }
 

@@ -26,7 +26,9 @@ export class DatabaseConnections {
 
   /** Gives the pods of a workload the settings for a login, and lets them through the NetworkPolicy. */
   public connect(login: Login, workload: IConstruct, options: ConnectOptions = {}): void {
-    this.add(login, workloadObject(workload), options, {
+    const object = workloadObject(workload);
+    this.servers.pods.egress?.allowClient(object, () => this.targets());
+    this.add(login, object, options, {
       service: () => options.service ?? (this.pooler && options.pooled !== false ? POOLER : undefined),
       forms: () => [options.url],
     });
@@ -105,6 +107,12 @@ export class DatabaseConnections {
     this.connections.push(connection);
     this.addCertificateNames([connection.settings().host]);
     return connection;
+  }
+
+  /** The labels of the pods that clients connect to. */
+  private targets(): { [key: string]: string }[] {
+    const { workload } = this.servers;
+    return this.pooler ? [workload.matchLabels, taskLabels(workload, POOLER)] : [workload.matchLabels];
   }
 
   private addCertificateNames(hosts: readonly string[]): void {

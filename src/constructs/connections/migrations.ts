@@ -1,6 +1,6 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { addRights, curlContainer, Metadata, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from './api-access';
+import { addRights, curlContainer, Metadata, RESTRICTED, TOKEN_FOLDER, TOKEN_MOUNT, TOKEN_VOLUME } from './api-access';
 import { labelFrom, shortHash } from './names';
 import { MigrationOptions } from './options';
 import { renderContainer } from './render-container';
@@ -8,12 +8,15 @@ import { editRendered } from './rendered';
 import { Servers } from './servers';
 import { containersOf, differ, requirePod } from './workloads';
 import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
+import { Defaults, hasDefaults } from '../defaults';
 import { script } from '../engines/shared/script';
 import { refuse } from '../refuse';
 import { taskLabels } from '../task';
 
 /** The container with the user's image. */
 export const MIGRATE = 'migrate';
+
+const ROLE = 'migration';
 
 /** The name of a Job is a label of its pods, and ends with a hyphen and a checksum. */
 const MAX_NAME = 63 - 9;
@@ -34,7 +37,7 @@ export class Migrations extends Construct {
     super(servers.scope, id);
     const { workload, props } = servers;
     const name = labelFrom(`${workload.name}-${database}`, 'migrations');
-    const labels = { ...props.labels, ...taskLabels(workload, 'migration') };
+    const labels = { ...props.labels, ...taskLabels(workload, ROLE) };
     this.metadata = { name, namespace: workload.metadata.namespace, labels };
     this.rights = addRights(this, this.metadata, () => [
       { resources: ['configmaps'], resourceNames: [name], verbs: ['create', 'patch'] },
@@ -60,6 +63,7 @@ export class Migrations extends Construct {
     job.addDependency(...this.rights);
     const wait = curlContainer(this.servers, 'wait', script('shared/await-port.sh'), { ADDRESS: connect(job) });
     editRendered(job, (json) => json.spec.template.spec.initContainers.unshift(wait));
+    this.servers.pods.add(job, { role: ROLE, destination: 'api-server', followsApplication: before.length > 0 });
     // A Job is immutable, so a change of its pod has to change its name.
     editRendered(job, (json) => (json.metadata.name += `-${shortHash(json.spec)}`));
     for (const workload of before) this.holdBack(workload, key);
@@ -84,6 +88,8 @@ export class Migrations extends Construct {
     const { image, command, args, envVariables, resources } = options;
     const model = application && requirePod(application).spec;
     const container = model?.containers.find((each) => each.image === image) ?? model?.containers[0];
+    const followsServers = !application && hasDefaults(this.servers.props, Defaults.V1_3);
+    const securityContext = followsServers ? { ...RESTRICTED, runAsNonRoot: undefined } : container?.securityContext;
     const record = script('shared/record-migration.sh', { token_folder: TOKEN_FOLDER });
     const variables = { CONFIG_MAP: this.metadata.name, KEY: key, SET: this.servers.workload.name };
     return {
@@ -100,7 +106,7 @@ export class Migrations extends Construct {
         ...renderContainer({ name: MIGRATE, image, command, args, envVariables, resources }),
         imagePullPolicy: container?.imagePullPolicy,
         // The Job lacks the volumes to which the application writes.
-        securityContext: container?.securityContext && { ...container.securityContext, readOnlyRootFilesystem: false },
+        securityContext: securityContext && { ...securityContext, readOnlyRootFilesystem: false },
       }],
       containers: [{ ...curlContainer(this.servers, 'record', record, variables), volumeMounts: [TOKEN_MOUNT] }],
       volumes: [TOKEN_VOLUME],

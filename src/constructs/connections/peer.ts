@@ -46,7 +46,7 @@ class WorkloadPeer implements kplus.INetworkPolicyPeer, kplus.IPodSelector {
 }
 
 /** @throws if the pods have no labels */
-function podsOf(object: ApiObject): { podSelector: kplus.k8s.LabelSelector; namespace?: string } {
+export function podsOf(object: ApiObject): { podSelector: kplus.k8s.LabelSelector; namespace?: string } {
   const json = object.toJson();
   requirePod(object, json);
   const podSelector = podSelectorOf(json) ?? refuse(

@@ -12,6 +12,7 @@ import { PORT } from '../engines/postgresql/paths';
 import { SMALL } from '../engines/shared/exporter';
 import { script } from '../engines/shared/script';
 import * as kplus from '../kplus';
+import { leavesUserToCluster } from '../pods/user';
 import { requireWhole } from '../require';
 import { requireFreeNames } from '../taken-names';
 import { taskLabels } from '../task';
@@ -54,6 +55,7 @@ export class Pooler extends Construct {
       spec: { replicas, selector: { matchLabels }, template: { metadata: { labels, annotations }, spec: this.pod() } },
     });
     this.deployment.addDependency(settings, ...rights);
+    servers.pods.add(this.deployment, { role: POOLER, destination: 'api-server' });
     this.add('v1', 'Service', { spec: { selector: matchLabels, ports: [{ name: 'postgresql', port: PORT }] } });
     if (replicas > 1) {
       this.add('policy/v1', 'PodDisruptionBudget', { spec: { maxUnavailable: 1, selector: { matchLabels } } });
@@ -91,7 +93,7 @@ export class Pooler extends Construct {
       settings_file: `${SETTINGS}/${SETTINGS_KEY}`, users_file: USERS_FILE, certificate_file: `${CERTIFICATES}/tls.crt`,
     });
     const certificates = this.certificates();
-    const user = props.securityContext?.user ?? POOLER_USER;
+    const user = leavesUserToCluster(props) ? undefined : props.securityContext?.user ?? POOLER_USER;
     return {
       serviceAccountName: name,
       automountServiceAccountToken: false,

@@ -26,7 +26,8 @@ export function editRendered(object: ApiObject, edit: Edit): void {
     // A copy, because the result may share values with the object's patches.
     const json = JSON.parse(JSON.stringify(render()));
     for (const each of edits) each(json);
-    return json;
+    // Fields that an edit has set to undefined are left out.
+    return JSON.parse(JSON.stringify(json));
   };
 }
 

@@ -2,6 +2,7 @@ import { Construct } from 'constructs';
 import { SecretKey } from '../accounts/login';
 import { DatabaseEngine } from '../engines/database-engine';
 import { DatabaseRequest } from '../engines/database-request';
+import type { DatabasePods } from '../pods/database-pods';
 import { StatefulDatabaseProps } from '../stateful-database-props';
 import { StatefulWorkload } from '../stateful-workload';
 
@@ -11,6 +12,7 @@ export interface Servers {
   readonly scope: Construct;
   readonly props: StatefulDatabaseProps;
   readonly accounts: { readonly isDeployed: boolean; servePooler(): void };
+  readonly pods: DatabasePods;
   readonly workload: StatefulWorkload;
   readonly engine: DatabaseEngine;
   readonly request: DatabaseRequest;

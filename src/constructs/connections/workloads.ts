@@ -22,20 +22,22 @@ export interface Container {
   readonly image?: string;
   readonly imagePullPolicy?: string;
   readonly securityContext?: object;
+  resources?: { readonly [kind in 'limits' | 'requests']?: { [resource: string]: string } };
   env?: Variable[];
   volumeMounts?: { readonly name: string }[];
 }
 
 /** A rendered Pod, or the pod template of a rendered workload. */
 export interface Pod {
-  metadata?: { labels?: { [key: string]: string } };
+  metadata?: { labels?: { [key: string]: string }; annotations?: { [key: string]: string } };
   readonly spec: {
     readonly containers: Container[];
     readonly initContainers?: Container[];
     volumes?: { readonly name: string }[];
-    readonly affinity?: { readonly nodeAffinity?: object };
+    imagePullSecrets?: kplus.k8s.LocalObjectReference[];
+    affinity?: { readonly nodeAffinity?: object };
     readonly dnsConfig?: kplus.k8s.PodDnsConfig;
-    readonly [field: string]: unknown;
+    [field: string]: unknown;
   };
 }
 

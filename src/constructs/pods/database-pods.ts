@@ -1,0 +1,86 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { Destination, EgressPolicies } from './egress-policies';
+import { askForNativeSidecars, joinMesh } from './meshes';
+import { pullSecretNames } from './pull-secrets';
+import { completeResources } from './resources';
+import { editRendered } from '../connections/rendered';
+import { containersOf, Pod, requirePod } from '../connections/workloads';
+import { Defaults, hasDefaults } from '../defaults';
+import { StatefulDatabaseProps } from '../stateful-database-props';
+import { StatefulWorkload } from '../stateful-workload';
+
+/** A pod that a database brings beside its servers: accounts, migration, pooler, backup, restore or maintenance. */
+export interface SupportingPod {
+  /** The role in its `taskLabels`. */
+  readonly role: string;
+  /** What it connects to, besides the servers and DNS. */
+  readonly destination?: Destination;
+  /** Whether it runs the image of an application, with the nodes and the ids of that application. */
+  readonly followsApplication?: boolean;
+}
+
+/**
+ * Gives all pods of a database what they need to run where its servers run. That happens when they are rendered,
+ * because users place the servers after the database is constructed. A field that the user has set stays.
+ */
+export class DatabasePods {
+  /** Undefined without `defaultDeny`. */
+  public readonly egress?: EgressPolicies;
+
+  constructor(
+    scope: Construct,
+    private readonly workload: StatefulWorkload,
+    private readonly props: StatefulDatabaseProps,
+  ) {
+    if (props.defaultDeny) this.egress = new EgressPolicies(scope, workload, props.labels);
+  }
+
+  /** Completes the containers that the engine has added. Later ones are the user's. */
+  public addServers(): void {
+    const { workload, props } = this;
+    if (!hasDefaults(props, Defaults.V1_3)) return;
+    const set = ApiObject.of(workload);
+    const names = [...workload.initContainers, ...workload.containers].map(({ name }) => name);
+    editRendered(set, (json) => {
+      const pod = requirePod(set, json);
+      const own = containersOf(pod).filter(({ name }) => names.includes(name));
+      for (const container of own) completeResources(container, pod, 'helper');
+      askForNativeSidecars(pod, props.kubernetes);
+    });
+  }
+
+  /** @param object a Deployment, Job or CronJob */
+  public add(object: ApiObject, { role, destination, followsApplication }: SupportingPod): void {
+    const { props } = this;
+    this.egress?.allowOwnPods(role, destination);
+    if (!hasDefaults(props, Defaults.V1_3)) return;
+    const work = object.kind === 'Deployment' ? 'helper' : 'job';
+    editRendered(object, (json) => {
+      const pod = requirePod(object, json);
+      const servers = requirePod(ApiObject.of(this.workload));
+      if (!followsApplication) followServers(pod, servers);
+      // Clients need these pods as much as the servers. A Job can wait, and should preempt nobody.
+      if (work === 'helper') pod.spec.priorityClassName ??= servers.spec.priorityClassName;
+      addPullSecrets(pod, servers, props);
+      for (const container of containersOf(pod)) completeResources(container, servers, work);
+      joinMesh(pod, servers);
+      askForNativeSidecars(pod, props.kubernetes);
+    });
+  }
+}
+
+function followServers({ spec }: Pod, servers: Pod): void {
+  const { affinity, nodeSelector, securityContext, tolerations } = servers.spec;
+  spec.securityContext ??= securityContext;
+  spec.tolerations ??= tolerations;
+  if (spec.nodeSelector ?? spec.affinity?.nodeAffinity) return;
+  spec.nodeSelector = nodeSelector;
+  if (affinity?.nodeAffinity) spec.affinity = { ...spec.affinity, nodeAffinity: affinity.nodeAffinity };
+}
+
+function addPullSecrets({ spec }: Pod, servers: Pod, props: StatefulDatabaseProps): void {
+  const secrets = [...spec.imagePullSecrets ?? [], ...servers.spec.imagePullSecrets ?? []];
+  const names = new Set([...secrets.map(({ name }) => name), ...pullSecretNames(props)]);
+  if (names.size > 0) spec.imagePullSecrets = [...names].map((name) => ({ name }));
+}

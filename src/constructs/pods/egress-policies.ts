@@ -1,0 +1,76 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { shortHash } from '../connections/names';
+import { podsOf } from '../connections/peer';
+import { differ, Pod, requirePod } from '../connections/workloads';
+import * as kplus from '../kplus';
+import { plainObject } from '../plain-object';
+import { StatefulWorkload } from '../stateful-workload';
+import { taskLabels } from '../task';
+
+type Labels = { [key: string]: string };
+
+/**
+ * Synthesis does not know the addresses of these, so the rules name only ports. A policy sees the port behind the
+ * Service `kubernetes`: 443 in managed clusters, 6443 with kubeadm, k3s and OpenShift, 8443 with minikube.
+ */
+const PORTS = { 'api-server': [443, 6443, 8443], 'object-store': [443] };
+
+export type Destination = keyof typeof PORTS;
+
+/** The DNS pods of OpenShift listen on 5353. A cache on the node is no pod that a rule could select. */
+const DNS = { ports: [53, 5353].flatMap((port) => [{ port, protocol: 'UDP' }, { port, protocol: 'TCP' }]) };
+
+/** The NetworkPolicies that let the pods of a database and its clients out, in a namespace that denies egress. */
+export class EgressPolicies extends Construct {
+  constructor(scope: Construct, private readonly workload: StatefulWorkload, private readonly labels: Labels = {}) {
+    super(scope, 'Egress');
+    this.add('servers', () => {
+      const destination = hasToken(requirePod(ApiObject.of(workload))) ? 'api-server' : undefined;
+      return this.specOfOwnPods(workload.matchLabels, destination);
+    });
+  }
+
+  public allowOwnPods(role: string, destination: Destination | undefined): void {
+    this.add(role, () => this.specOfOwnPods(taskLabels(this.workload, role), destination));
+  }
+
+  /**
+   * Does nothing for a client in another namespace. If that namespace allows egress, a policy would cut the client off
+   * from everything else.
+   *
+   * @param targets the labels of the servers and of their pooler. It is called at synthesis
+   */
+  public allowClient(client: ApiObject, targets: () => Labels[]): void {
+    if (differ(this.workload.metadata.namespace, client.metadata.namespace)) return;
+    this.add(`client-${shortHash([client.kind, client.name])}`, () => ({
+      podSelector: podsOf(client).podSelector,
+      egress: [toPods(targets()), DNS],
+    }));
+  }
+
+  private specOfOwnPods(matchLabels: Labels, destination: Destination | undefined): object {
+    const egress = [toPods([this.workload.matchLabels]), DNS];
+    if (destination) egress.push({ ports: PORTS[destination].map((port) => ({ port, protocol: 'TCP' })) });
+    return { podSelector: { matchLabels }, egress };
+  }
+
+  private add(id: string, rules: () => object): void {
+    if (this.node.tryFindChild(id)) return;
+    const { name, matchLabels, metadata: { namespace } } = this.workload;
+    const metadata = { name: `${name}-egress-${id}`, namespace, labels: { ...matchLabels, ...this.labels } };
+    const spec = (): object => ({ ...rules(), policyTypes: ['Egress'] });
+    plainObject(this, id, 'networking.k8s.io/v1', 'NetworkPolicy', metadata, spec);
+  }
+}
+
+/** The ingress rules of these pods decide the ports. */
+function toPods(targets: readonly Labels[]): object {
+  return { to: targets.map((matchLabels) => ({ podSelector: { matchLabels } })) };
+}
+
+function hasToken({ spec }: Pod): boolean {
+  const volumes: kplus.k8s.Volume[] = spec.volumes ?? [];
+  const sources = volumes.flatMap(({ projected }) => projected?.sources ?? []);
+  return spec.automountServiceAccountToken === true || sources.some(({ serviceAccountToken }) => serviceAccountToken);
+}

@@ -1,0 +1,63 @@
+import { Size } from 'cdk8s';
+import { quantityOf } from '../../manifest/quantity';
+import { Container, Pod } from '../connections/workloads';
+import { Defaults, hasDefaults } from '../defaults';
+import * as kplus from '../kplus';
+import { StatefulDatabaseProps } from '../stateful-database-props';
+
+/** The default request of a server in MiB, for engines that need more than 256. */
+const SERVER_MEMORY: { readonly [engine: string]: number } = {
+  cassandra: 2048,
+  clickhouse: 1024,
+  elasticsearch: 2048,
+  kafka: 1024,
+  mariadb: 512,
+  mongodb: 512,
+  mysql: 512,
+  opensearch: 2048,
+  zookeeper: 512,
+};
+
+/** `helper` runs beside the servers, and is mostly idle. `job` works on the data until it ends. */
+export type Work = 'helper' | 'job';
+
+const REQUESTS = { helper: { cpu: '10m', memory: '64Mi' }, job: { cpu: '100m', memory: '128Mi' } };
+const HELPER_LIMITS = { cpu: '500m', memory: '256Mi' };
+
+/**
+ * Without a request, a server gets almost no CPU on a busy node, and is the first to be killed. There is no default
+ * limit, because any would kill or throttle some databases.
+ */
+export function serverResources(props: StatefulDatabaseProps): kplus.ContainerResources | undefined {
+  const { engine, resources } = props;
+  if (!hasDefaults(props, Defaults.V1_3)) return resources;
+  return {
+    ...resources,
+    cpu: resources?.cpu ?? { request: kplus.Cpu.millis(100) },
+    memory: resources?.memory ?? { request: Size.mebibytes(SERVER_MEMORY[engine.applicationName] ?? 256) },
+  };
+}
+
+/**
+ * Gives a container requests, and each kind of limit that the server has. A ResourceQuota refuses a pod in which one
+ * container lacks a value that it counts.
+ */
+export function completeResources(container: Container, servers: Pod, work: Work): void {
+  const serverLimits = servers.spec.containers[0].resources?.limits ?? {};
+  const requests = { ...container.resources?.requests };
+  const limits = { ...container.resources?.limits };
+  for (const resource of ['cpu', 'memory'] as const) {
+    // The API server takes a limit for the request, too.
+    if (limits[resource] !== undefined) continue;
+    requests[resource] ??= REQUESTS[work][resource];
+    if (serverLimits[resource] === undefined) continue;
+    const limit = work === 'job' ? serverLimits[resource] : HELPER_LIMITS[resource];
+    limits[resource] = larger(limit, requests[resource]);
+  }
+  container.resources = { ...container.resources, limits: unlessEmpty(limits), requests: unlessEmpty(requests) };
+}
+
+const larger = (first: string, second: string): string =>
+  quantityOf(first).nanos < quantityOf(second).nanos ? second : first;
+
+const unlessEmpty = <T extends object>(value: T): T | undefined => (Object.keys(value).length > 0 ? value : undefined);
