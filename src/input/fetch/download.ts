@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { type Login, loginFor } from './credentials';
+import { withRelay } from './relay';
 import { type ChartSource, type Content, type Files, type GitSource, isVersion, type Source } from './source';
 import { contentsOf, filesAt } from '../git/commit';
 import type { Programs } from '../render/program';
@@ -49,41 +50,72 @@ function pull(source: ChartSource, { address, folder, programs, logins }: Place)
   if (!/^\w[\w.+-]*(?:\/\w[\w.+-]*)*$/.test(source.name)) {
     return { reason: `${source.name} is not the name of a chart` };
   }
-  const environment = { ...networkOf(folder), HELM_REGISTRY_CONFIG: join(folder, 'registry.json') };
-  const run = (args: readonly string[], input?: string): Written =>
-    runProgram(helm, args, { input, bounds: BOUNDS, environment });
-  const unpacked = join(folder, 'unpacked');
-  const pulling = ['pull', '--untar', `--untardir=${unpacked}`];
-  const version = source.version === '' ? [] : [`--version=${source.version}`];
-  let pulled: Written;
-  if (address.startsWith('oci:')) {
-    const { host, hostname } = new URL(address);
-    // Container tools expect no TLS on the loopback interface, either.
-    const isPlain = source.isInsecure === true || /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/.test(hostname);
-    const login = loginFor(`${isPlain ? 'http' : 'https'}://${host}`, logins);
-    const auths = login && { [host]: { auth: Buffer.from(`${login.user}:${login.password}`).toString('base64') } };
-    writeFileSync(environment.HELM_REGISTRY_CONFIG, JSON.stringify({ auths: auths ?? {} }), { mode: 0o600 });
-    const suffix = suffixOf(source);
-    // Other text would become a part of the address.
-    if (!/^(?:|@sha\d+:[0-9a-f]+|:\w[\w.+-]*)$/.test(suffix)) {
-      return { reason: `${suffix.slice(1)} is not a tag or a digest` };
-    }
-    const reference = [...suffix === '' ? version : [], '--', address + suffix];
-    pulled = run([...pulling, ...isPlain ? ['--plain-http'] : [], ...reference]);
-  } else {
-    // helm sends the login of a repository only to its host, also where the index names another.
-    const login = loginFor(address, logins);
-    const as = login === undefined ? [] : [`--username=${login.user}`, '--password-stdin'];
-    const added = run(['repo', 'add', ...as, '--', 'source', address], login?.password);
-    pulled = added.reason === undefined ? run([...pulling, ...version, '--', `source/${source.name}`]) : added;
-  }
+  const isRegistry = address.startsWith('oci:');
+  const runPull = isRegistry ? pullFromRegistry : pullFromIndex;
+  const { host } = new URL(address);
+  const origin = isRegistry ? `${isPlainRegistry(source, address) ? 'http' : 'https'}://${host}` : address;
+  const login = loginFor(origin, logins);
+  const pulled = login === undefined
+    ? runPull(source, { helm, folder, address })
+    : withRelay(login, isRegistry, (relay) => runPull(source, { helm, folder, address: via(relay, address), relay }));
   if (pulled.reason !== undefined) return pulled;
+  const unpacked = join(folder, UNPACKED);
   const chart = readdirSync(unpacked).map((name) => join(unpacked, name))
     .find((each) => statSync(join(each, 'Chart.yaml'), { throwIfNoEntry: false })?.isFile());
   if (chart === undefined) return { reason: 'it is not a chart' };
   const files = filesIn(chart);
   const digest = /^Digest: (sha256:[0-9a-f]{64})$/m.exec(`${Buffer.from(pulled.output)}\n${pulled.log ?? ''}`)?.[1];
   return files === undefined ? TOO_LARGE : { files, ...digest && { digest } };
+}
+
+const UNPACKED = 'unpacked';
+const REGISTRY_CONFIG = 'registry.json';
+
+interface HelmCall extends Pick<Place, 'address' | 'folder'> {
+  readonly helm: string;
+  /** Present if the address is that of a relay. */
+  readonly relay?: Login;
+}
+
+function via(relay: Login, address: string): string {
+  const origin = address.startsWith('oci:') ? relay.origin.replace('http:', 'oci:') : relay.origin;
+  return address.replace(/^\w+:\/\/[^/]+/, origin);
+}
+
+/** Container tools expect no TLS on the loopback interface, either. */
+const isPlainRegistry = ({ isInsecure }: ChartSource, address: string): boolean =>
+  isInsecure === true || /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/.test(new URL(address).hostname);
+
+function runHelm({ helm, folder }: HelmCall, args: readonly string[], input?: string): Written {
+  const environment = { ...networkOf(folder), HELM_REGISTRY_CONFIG: join(folder, REGISTRY_CONFIG) };
+  return runProgram(helm, args, { input, bounds: BOUNDS, environment });
+}
+
+function pullArguments(folder: string, version: string): string[] {
+  const args = ['pull', '--untar', `--untardir=${join(folder, UNPACKED)}`];
+  return version === '' ? args : [...args, `--version=${version}`];
+}
+
+function pullFromRegistry(source: ChartSource, call: HelmCall): Written {
+  const { address, folder, relay } = call;
+  const suffix = suffixOf(source);
+  // Other text would become a part of the address.
+  if (!/^(?:|@sha\d+:[0-9a-f]+|:\w[\w.+-]*)$/.test(suffix)) {
+    return { reason: `${suffix.slice(1)} is not a tag or a digest` };
+  }
+  const auths = relay ? { [new URL(address).host]: { auth: btoa(`${relay.user}:${relay.password}`) } } : {};
+  writeFileSync(join(folder, REGISTRY_CONFIG), JSON.stringify({ auths }), { mode: 0o600 });
+  const args = pullArguments(folder, suffix === '' ? source.version : '');
+  if (isPlainRegistry(source, address)) args.push('--plain-http');
+  return runHelm(call, [...args, '--', address + suffix]);
+}
+
+function pullFromIndex({ name, version }: ChartSource, call: HelmCall): Written {
+  const { address, folder, relay } = call;
+  const login = relay === undefined ? [] : [`--username=${relay.user}`, '--password-stdin'];
+  const added = runHelm(call, ['repo', 'add', ...login, '--', 'source', address], relay?.password);
+  if (added.reason !== undefined) return added;
+  return runHelm(call, [...pullArguments(folder, version), '--', `source/${name}`]);
 }
 
 /** The digest or the tag behind the address of a chart in a registry. Empty if helm resolves a version. */

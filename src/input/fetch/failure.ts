@@ -8,6 +8,8 @@ import type { NotWritten } from '../render/run-program';
 const NO_LOGIN = /unauthorized|credential not found|could not read Username|Authentication failed/i;
 const NO_ANSWER =
   /dial tcp|connection re(?:fused|set)|timeout|Could not resolve|Failed to connect|Empty reply|\bEOF\b/i;
+/** The same in the codes of Node, which the relay reports. */
+const NO_CONNECTION = /\bE(?:CONN\w+|TIMEDOUT|NOTFOUND|AI_AGAIN|(?:HOST|NET)UNREACH)\b/;
 const NOT_FOUND = /not found|no chart (?:name|version)|could not locate a version|find remote ref|not our ref/i;
 
 export function failureOf(source: Source, address: string, { reason, cause }: NotWritten): NotFetched {
@@ -34,7 +36,7 @@ export function failureOf(source: Source, address: string, { reason, cause }: No
   if (status?.startsWith('5')) {
     return failed(`${host} answers with the error ${status}`, 'run it again when the server is back');
   }
-  if (cause === 'timeout' || NO_ANSWER.test(error)) {
+  if (cause === 'timeout' || NO_ANSWER.test(error) || NO_CONNECTION.test(error)) {
     return failed(`${host} does not answer`, 'run it again when the server is back');
   }
   if (status === '404' || NOT_FOUND.test(error)) {

@@ -12,15 +12,17 @@ const SERVER = `
 const { appendFileSync, readFileSync } = require('fs');
 const { spawn } = require('child_process');
 const { createHash } = require('crypto');
-const { parentPort, workerData: folder } = require('worker_threads');
-const server = require('http').createServer((request, response) => {
+const { parentPort, workerData: { folder, tls } } = require('worker_threads');
+const server = require(tls ? 'https' : 'http').createServer({ ...tls }, (request, response) => {
   const path = request.url.split('?')[0];
   const { authorization } = request.headers;
   appendFileSync(folder + '/requests', JSON.stringify({ path, authorization }) + '\\n');
-  const { status, login } = JSON.parse(readFileSync(folder + '/mode.json'));
+  const { status, login, redirect, realm } = JSON.parse(readFileSync(folder + '/mode.json'));
   if (status === 0) return request.socket.destroy();
   if (status) return response.writeHead(status).end();
+  if (realm && authorization !== 'Bearer granted') return response.writeHead(401, { 'www-authenticate': 'Bearer realm="' + realm + '",service="charts"' }).end();
   if (login && authorization !== 'Basic ' + btoa(login)) return response.writeHead(401, { 'www-authenticate': 'Basic realm="charts"' }).end();
+  if (redirect && !request.url.endsWith('?moved')) return response.writeHead(307, { location: redirect + path + '?moved' }).end();
   if (path.includes('.git/')) {
     const env = { GIT_PROJECT_ROOT: folder + '/served', GIT_HTTP_EXPORT_ALL: '1', PATH_INFO: path, REQUEST_METHOD: request.method };
     const backend = spawn('git', ['http-backend'], {
@@ -43,6 +45,11 @@ const server = require('http').createServer((request, response) => {
   } catch {
     response.writeHead(404).end();
   }
+}).on('connect', (request, socket) => {
+  // As a proxy, it takes every host for this machine.
+  appendFileSync(folder + '/requests', JSON.stringify({ path: request.url, authorization: request.headers['proxy-authorization'] }) + '\\n');
+  socket.write('HTTP/1.1 200 OK\\r\\n\\r\\n');
+  require('stream').pipeline(socket, require('net').connect(request.url.split(':')[1], '127.0.0.1'), socket, () => {});
 }).listen(0, '127.0.0.1', () => parentPort.postMessage(server.address().port));`;
 
 export type Contents = { readonly [path: string]: string | Uint8Array };
@@ -61,18 +68,18 @@ export interface ChartServer {
   /** Commits files to the repository `http://HOST/org/NAME.git`, with a tag. */
   readonly tag: (name: string, tag: string, files: Contents) => void;
   readonly serve: (files: Contents) => void;
-  /** The answer to all requests: a status, or 0 for none. */
-  readonly mode: (mode: { readonly status?: number; readonly login?: string }) => void;
+  /** The answer to all requests: a status, or 0 for none; a redirect to an origin; or a demand for a token. */
+  readonly mode: (mode: { readonly status?: number; readonly login?: string; readonly redirect?: string; readonly realm?: string }) => void;
   /** The requests since the last call. */
   readonly requests: () => { readonly path: string; readonly authorization?: string }[];
   readonly stop: () => Promise<void>;
 }
 
-export async function startChartServer(): Promise<ChartServer> {
+export async function startChartServer(tls?: { readonly key: string; readonly cert: string }): Promise<ChartServer> {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
   const served = join(folder, 'served');
   writeAll(folder, { 'mode.json': '{}', 'requests': '' });
-  const worker = new Worker(SERVER, { eval: true, workerData: folder });
+  const worker = new Worker(SERVER, { eval: true, workerData: { folder, tls } });
   const [port] = await once(worker, 'message');
   const host = `127.0.0.1:${port}`;
   return {

@@ -1,0 +1,44 @@
+/**
+ * Keeps a login from helm, which would send it along a redirect to any port, scheme and subdomain of its host (Go,
+ * net/http/client.go:shouldCopyHeaderOnRedirect). helm talks to a relay on the loopback interface instead.
+ */
+import { randomUUID } from 'crypto';
+import { MessageChannel, Worker, receiveMessageOnPort } from 'worker_threads';
+import { readNetwork } from './network';
+import { Relay, type RelayOptions } from './relay';
+import { Transport } from './transport';
+import type { Written } from '../../render/run-program';
+import type { Login } from '../credentials';
+
+const START_TIMEOUT_MS = 30_000;
+
+/**
+ * The relay needs a thread, because this one is blocked while helm runs. It gets its code as text, which is the same
+ * from source, in the bundle and in the library.
+ */
+const threadCode = (): string => `
+  const { network, options } = require('worker_threads').workerData;
+  const modules = { http: require('http'), https: require('https'), net: require('net'), tls: require('tls') };
+  new (${Relay})(new (${Transport})(modules, network), options).listen(modules.http);`;
+
+/** @param run gets the relay's origin, and a login for it that keeps other users of the machine out */
+export function withRelay(login: Login, isRegistry: boolean, run: (relay: Login) => Written): Written {
+  const { port1: received, port2: errors } = new MessageChannel();
+  const port = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  const client = { user: 'helm', password: randomUUID() };
+  // The name of Docker Hub is not its address.
+  const origin = isRegistry && login.origin === 'https://docker.io' ? 'https://registry-1.docker.io' : login.origin;
+  const options: RelayOptions = { login: { ...login, origin }, isRegistry, client, port, errors };
+  const workerData = { network: readNetwork(process.env), options };
+  const worker = new Worker(threadCode(), { eval: true, workerData, transferList: [errors], execArgv: [] });
+  try {
+    if (Atomics.wait(port, 0, 0, START_TIMEOUT_MS) === 'timed-out') return { reason: 'no local port can be opened' };
+    const written = run({ ...client, origin: `http://127.0.0.1:${port[0]}` });
+    if (written.reason === undefined) return written;
+    const reason: string = receiveMessageOnPort(received)?.message ?? written.reason;
+    return { ...written, reason: reason.replaceAll(`127.0.0.1:${port[0]}`, new URL(origin).host) };
+  } finally {
+    received.close();
+    void worker.terminate();
+  }
+}

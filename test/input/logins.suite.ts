@@ -1,0 +1,111 @@
+/** A login for charts goes only to its scheme, host and port, wherever the server redirects. */
+import { execFileSync } from 'child_process';
+import { mkdtempSync, readFileSync, rmSync } from 'fs';
+import { tmpdir } from 'os';
+import { join } from 'path';
+import { type ChartServer, startChartServer } from './merge/chart-server';
+import { fetcherOf } from '../../src/input/fetch';
+
+const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
+const certificate = join(folder, 'tls.crt');
+const helm = execFileSync('which', ['helm'], { encoding: 'utf8' }).trim();
+const login = 'bot:s3cret';
+const environment = process.env;
+let secure: ChartServer;
+let plain: ChartServer;
+let other: ChartServer;
+
+beforeAll(async () => {
+  const key = join(folder, 'tls.key');
+  const names = 'subjectAltName=IP:127.0.0.1,DNS:charts.test,DNS:files.charts.test';
+  execFileSync('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=charts', '-addext', names, '-keyout', key, '-out', certificate], { stdio: 'pipe' });
+  secure = await startChartServer({ key: readFileSync(key, 'utf8'), cert: readFileSync(certificate, 'utf8') });
+  plain = await startChartServer();
+  other = await startChartServer();
+  for (const server of [secure, plain, other]) server.publish('blog', '1.0.0', {});
+  other.serve({ token: '{"token": "granted"}' });
+});
+
+beforeEach(() => {
+  process.env = { PATH: environment.PATH, SSL_CERT_FILE: certificate };
+  for (const server of [secure, plain, other]) {
+    server.mode({});
+    server.requests();
+  }
+});
+
+afterAll(async () => {
+  process.env = environment;
+  await Promise.all([secure.stop(), plain.stop(), other.stop()]);
+  rmSync(folder, { recursive: true });
+});
+
+/** `fetched`, or the reason why the chart is not. */
+function pull(origin: string, kind: string, path = 'charts'): string {
+  const repository = `${kind === 'registry' ? origin.replace(/^https?/, 'oci') : origin}/${path}`;
+  const fetch = fetcherOf(() => helm, { logins: [{ origin, user: 'bot', password: 's3cret' }] });
+  return fetch({ kind: 'chart', repository, name: 'blog', version: '1.x' }).failure?.reason ?? 'fetched';
+}
+
+const loginsAt = (server: ChartServer) => [...new Set(server.requests().map(({ authorization }) => authorization))];
+
+/** An origin that only the proxy reaches. */
+function behindProxy(host = 'charts.test'): string {
+  process.env.HTTPS_PROXY = `http://proxy:word@${plain.host}`;
+  return `https://${secure.host.replace('127.0.0.1', host)}`;
+}
+
+test('a redirect from HTTPS to HTTP gets no login', () => {
+  secure.mode({ login, redirect: `http://${other.host}` });
+  expect(pull(`https://${secure.host}`, 'index')).toBe('fetched');
+  expect(loginsAt(other)).toEqual([undefined]);
+});
+
+describe.each(['index', 'registry'])('for a chart from the %s', (kind) => {
+  test('another port gets no login', () => {
+    plain.mode({ login, redirect: `http://${other.host}` });
+    expect(pull(`http://${plain.host}`, kind)).toBe('fetched');
+    expect(loginsAt(other)).toEqual([undefined]);
+  });
+
+  test('a subdomain gets no login', () => {
+    secure.mode({ login, redirect: behindProxy('files.charts.test') });
+    expect(pull(behindProxy(), kind)).toContain('401');
+  });
+
+  test('the same origin keeps the login, also through a proxy', () => {
+    secure.mode({ login, redirect: behindProxy() });
+    expect(pull(behindProxy(), kind)).toBe('fetched');
+    expect(loginsAt(plain)).toEqual([`Basic ${btoa('proxy:word')}`]);
+  });
+
+  test('a server with an unknown authority gets no request', () => {
+    delete process.env.SSL_CERT_FILE;
+    expect(pull(behindProxy(), kind)).toContain('certificate');
+    expect(secure.requests()).toEqual([]);
+  });
+
+  test('a server that hangs up is named', () => {
+    plain.mode({ status: 0 });
+    expect(pull(`http://${plain.host}`, kind)).toContain(`${plain.host} does not answer`);
+  });
+});
+
+test('an index can name its own server', () => {
+  const blog = [{ name: 'blog', version: '1.0.0', apiVersion: 'v2', urls: [`https://${secure.host}/charts/blog-1.0.0.tgz`] }];
+  secure.serve({ 'absolute/index.yaml': JSON.stringify({ apiVersion: 'v1', entries: { blog } }) });
+  secure.mode({ login });
+  expect(pull(`https://${secure.host}`, 'index', 'absolute')).toBe('fetched');
+});
+
+test('the token service of a registry gets the login', () => {
+  plain.mode({ realm: `http://${other.host}/token` });
+  other.mode({ login });
+  expect(pull(`http://${plain.host}`, 'registry')).toBe('fetched');
+});
+
+test('a token service without TLS gets no login of a registry with TLS', () => {
+  secure.mode({ realm: `http://${other.host}/token` });
+  pull(behindProxy(), 'registry');
+  expect(loginsAt(other).filter(Boolean)).toEqual([]);
+});
