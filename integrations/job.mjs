@@ -30,12 +30,22 @@ function commandIn(temporary) {
   return [process.execPath, program];
 }
 
+/** Whether the job has logins for charts, or fetches: by its inputs, or by the settings of the target branch. */
+function mayFetch(base) {
+  if (FETCHES || env.CDK8S_STATEFUL_CREDENTIALS) return true;
+  const lines = git('grep', '-h', '-w', 'fetch', base, '--', ':(top,glob)**/cdk8s-stateful.yaml') ?? '';
+  // The job has no parser for YAML, so every other spelling counts as true.
+  return lines.split('\n').some((line) => !/^\s*(?:$|#|fetch: +false\b)/.test(line));
+}
+
+const hasApp = (commit) => /(?:^|\/)cdk8s\.yaml$/m.test(git('ls-tree', '-r', '--name-only', commit) ?? '');
+
 /** The folders with a cdk8s.yaml whose manifests are checked and are not there yet. */
 function appsToSynthesize(base) {
   // A workflow on pull_request_target has the secrets of the repository.
   if (OPTIONS.includes('--no-render') || env.GITHUB_EVENT_NAME === 'pull_request_target') return [];
   // A pull request must not get its code run beside the logins for charts by adding the first app.
-  if (FETCHES && base !== undefined && !/(?:^|\/)cdk8s\.yaml$/m.test(git('ls-tree', '-r', '--name-only', base) ?? '')) return [];
+  if (base !== undefined && mayFetch(base) && !hasApp(base)) return [];
   const isIn = (folder, path) => !relative(folder, path).startsWith('..');
   return (git('ls-files', '-z', ':(glob)**/cdk8s.yaml') ?? '').split('\0').filter(Boolean).flatMap((file) => {
     const [, name = 'dist'] = /^output:[ \t]*["']?([^"'\s#]+)/m.exec(readFileSync(file, 'utf8')) ?? [];

@@ -36,7 +36,7 @@ afterAll(() => {
 });
 
 /** Runs the step of action.yml with the files and variables that a GitHub runner provides. */
-async function runStep(inputs: Record<string, string> = {}, request: object = { base: { sha: git('rev-parse', 'main') } }) {
+async function runStep(inputs: Record<string, string> = {}, request: object = { base: { sha: git('rev-parse', 'main') } }, variables = {}) {
   const { inputs: declared, runs: { steps: [step] } } = load(readFileSync(join(ROOT, 'action.yml'), 'utf8')) as any;
   const given = { command: `node ${program}`, ...inputs };
   const files = Object.fromEntries(['summary', 'output', 'event'].map((name) => [name, join(folder, name)]));
@@ -57,6 +57,7 @@ async function runStep(inputs: Record<string, string> = {}, request: object = { 
     GITHUB_SERVER_URL: 'https://github.com',
     GITHUB_STEP_SUMMARY: files.summary,
     RUNNER_TEMP: folder,
+    ...variables,
   });
   return { status, log, summary: readFileSync(files.summary, 'utf8'), output: readFileSync(files.output, 'utf8') };
 }
@@ -142,4 +143,28 @@ test('both commands together write at most ten annotations of a level', async ()
   const errors = (await runStep({ path: 'many' })).log.match(/^::error.*/gm)!;
   expect([errors.length, errors.at(-1)]).toEqual([10, '::error::More are in the log of this step']);
   rmSync(join(repository, 'many'), { recursive: true });
+});
+
+test.each([['no app', false], ['an app', true]])('if the target branch has %s, whether npm scripts of a pull request run is %s', async (_, hasApp) => {
+  const write = (name: string, content: object) => writeFileSync(join(repository, name), JSON.stringify(content));
+  git('switch', '-qf', '--detach', 'main');
+  write('cdk8s-stateful.yaml', { fetch: true });
+  if (hasApp) write('cdk8s.yaml', { app: 'true' });
+  git('add', '.');
+  git('commit', '-qm', 'Fetch charts');
+  const base = { sha: git('rev-parse', 'HEAD') };
+  write('cdk8s.yaml', { app: 'true' });
+  write('package-lock.json', {});
+  git('add', '.');
+  git('commit', '-qm', 'Add packages');
+  const programs = join(folder, 'programs');
+  mkdirSync(programs, { recursive: true });
+  for (const name of ['npm', 'npx']) writeFileSync(join(programs, name), `#!/bin/sh\necho ${name} has run\n`, { mode: 0o755 });
+  const { log } = await runStep({ command: 'echo' }, { base }, { PATH: `${programs}:${process.env.PATH}` });
+  expect(log.includes('has run')).toBe(hasApp);
+});
+
+test('the workflow of the guide leaves no token in the checkout', () => {
+  const { jobs } = load(snippet('how-to/review-a-change', '.github/workflows/stateful.yml')) as any;
+  expect(jobs.check.steps[0].with['persist-credentials']).toBe(false);
 });
