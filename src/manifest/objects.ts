@@ -40,11 +40,21 @@ export interface WrittenObject {
   readonly hasTemplate?: false;
   /** The text of an object that was not parsed. */
   readonly source?: Source;
+  /** Present if Flux substitutes variables in the object, and takes a part of a script for one. */
+  readonly scriptDamage?: ScriptDamage;
   /**
    * The location of a field, such as `at('spec', 'template', 'spec', 'containers', 0)`. A field that is not written has
    * that of its nearest parent.
    */
   at(...path: (string | number)[]): Location;
+}
+
+export interface ScriptDamage {
+  /** Such as `${HOSTNAME##*-}`. */
+  readonly expression: string;
+  readonly isUnparsable: boolean;
+  /** Whether the constructs wrote the script. */
+  readonly isOfLibrary: boolean;
 }
 
 /** One Kubernetes object as the API server keeps it. */
@@ -101,9 +111,17 @@ export interface Container {
   readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string; readonly subPath?: string }[];
   readonly volumeDevices?: readonly { readonly name: string; readonly devicePath: string }[];
   readonly restartPolicy?: string;
+  readonly securityContext?: SecurityContext;
+}
+
+interface SecurityContext {
+  readonly runAsNonRoot?: boolean;
+  readonly runAsUser?: number;
+  readonly runAsGroup?: number;
 }
 
 export interface PodSpec {
+  readonly securityContext?: SecurityContext & { readonly fsGroup?: number };
   readonly containers: readonly Container[];
   readonly initContainers?: readonly Container[];
   readonly volumes?: readonly ({ readonly name: string } & JsonObject)[];

@@ -39,6 +39,7 @@ export interface RemovedObject {
 /** A second definition of an object. It is not among the manifests. */
 export interface RepeatedObject {
   readonly first: WrittenObject;
+  readonly second: WrittenObject;
   /** The finding about it, which is among the other diagnostics too. */
   readonly diagnostic: Diagnostic;
 }
@@ -315,7 +316,7 @@ function add(object: WrittenObject, list: keyof WrittenManifests, state: State):
     const name = `${object.kind} ${object.namespace}/${object.name}`;
     const diagnostic = findings.duplicateObject(name, first.at('metadata', 'name'), object.at('metadata', 'name'));
     state.diagnostics.push(diagnostic);
-    state.repeated.push({ first, diagnostic });
+    state.repeated.push({ first, second: object, diagnostic });
     return;
   }
   state.byName.set(identity, object);

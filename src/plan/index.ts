@@ -15,6 +15,7 @@ import { claimNames } from './consequences/rule';
 import { isChecked } from './coverage';
 import { changesInWords } from './differences';
 import { withoutGenerated } from './generated';
+import { nameClash, withNameClash } from './namesakes';
 import { effectsOn } from './objects';
 import type { ObjectChange } from './objects/context';
 import { type OtherUnits, otherUnitsIn } from './other-units';
@@ -178,13 +179,15 @@ function unitPlan(
     .map((each) => setChangeOf(each, surroundings, explorations));
   const inUnit = unit.name === undefined ? {} : { unit: unit.name };
   return {
-    sets: changes.map((change) => ({ ...inUnit, ...setPlan(change, consequencesOf(change)) })),
-    objects: results
-      .filter((each) => !isSet(each))
-      .map((each) => ({
-        ...inUnit,
-        ...objectPlan({ applied: each, storage, surroundings }, stepsForObject(each, changes, surroundings)),
-      })),
+    sets: changes.map((change) => {
+      const clash = nameClash(change.applied, unit.old, unit.new);
+      return { ...inUnit, ...setPlan(change, clash ? [clash] : consequencesOf(change)) };
+    }),
+    objects: results.filter((each) => !isSet(each)).map((each) => {
+      const planned = objectPlan({ applied: each, storage, surroundings }, stepsForObject(each, changes, surroundings));
+      const clash = nameClash(each, unit.old, unit.new);
+      return { ...inUnit, ...clash ? withNameClash(planned, each.new!, clash) : planned };
+    }),
     diagnostics: [...diagnostics, ...oversized],
     isWhole: oversized.length === 0 && changes.every((change) => change.kind === 'absent' || change.run !== undefined),
   };

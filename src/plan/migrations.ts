@@ -3,11 +3,11 @@ import type { Applied } from './apply';
 import { configReferences } from './configs';
 import { detail, listed } from './consequences/rule';
 import { allIn } from './neighbours';
-import type { Detail } from './report';
+import type { Consequence, Detail } from './report';
 import { podSpecOf } from './storage/workloads';
 import { MIGRATION_ANNOTATION } from '../manifest/annotations';
 import type { WrittenObject } from '../manifest/objects';
-import { object, text } from '../manifest/values';
+import { list, object, text } from '../manifest/values';
 
 const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob', 'Pod'];
 
@@ -41,4 +41,36 @@ export function afterMigrations(workload: Applied, results: readonly Applied[]):
   const jobs = allIn(results, workload.new!.namespace, ['Job']).filter((each) => waitsFor(workload, each));
   if (jobs.length === 0) return [];
   return [detail('after', `${titlesOf(jobs)}: until it succeeds, no new pod starts`)];
+}
+
+function migrationImage({ raw }: WrittenObject): string {
+  const migrate = list(podSpecOf('Job', raw), 'initContainers').find(({ name }) => name === 'migrate');
+  return text(migrate ?? {}, 'image');
+}
+
+/** Synthesis derives the key from the image. So another tag under the old key was set later, as kustomize does. */
+function isRetagged({ new: job }: Applied, results: readonly Applied[]): boolean {
+  if (job?.kind !== 'Job') return false;
+  const key = keyWrittenBy(job);
+  if (key === '') return false;
+  const earlier = allIn(results, job.namespace, ['Job']).find(({ old }) => keyWrittenBy(old) === key)?.old;
+  // The same tag from another registry has the same migrations.
+  const release = (written: WrittenObject) => migrationImage(written).split('/').at(-1);
+  return earlier !== undefined && release(earlier) !== release(job);
+}
+
+export function lateMigration(job: Applied, results: readonly Applied[]): Consequence | undefined {
+  if (!isRetagged(job, results)) return undefined;
+  const key = keyWrittenBy(job.new);
+  const waiting = allIn(results, job.new!.namespace, WORKLOADS).filter((workload) => needs(workload.new, key));
+  if (waiting.length === 0) return undefined;
+  return {
+    rule: 'migration',
+    headline: 'BREAKS',
+    fails: true,
+    details: [
+      detail('order', `the new pods of ${titlesOf(waiting)} start before the migration: its image was changed after synthesis, so they wait for a key that exists already`),
+      detail('instead', 'write the tag in the cdk8s app, for the workloads and for addMigration, and synthesize again'),
+    ],
+  };
 }

@@ -87,6 +87,7 @@ export const PLAN_RULES = [
   'missing-configuration', 'lost-items',
   'service', 'stuck', 'quorum', 'first-pods', 'renamed', 'removed', 'way', 'rollout', 'scaling', 'waiting', 'created', 'claim-policy',
   'configuration', 'around', 'image', 'operator', 'certificates', 'collation', 'accounts',
+  'platform', 'network-policy', 'substitution', 'migration',
 ] as const;
 
 /** One consequence of a change for a set. */

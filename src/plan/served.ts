@@ -7,13 +7,14 @@ import type { Applier } from '../manifest/applier';
 import type { Diagnostic, Sentence } from '../manifest/diagnostic';
 import { NOT_RENDERED, REMOVED_API } from '../manifest/findings';
 import type { WrittenManifests, WrittenObject } from '../manifest/objects';
-import type { RemovedObject } from '../manifest/read';
+import type { RemovedObject, RepeatedObject } from '../manifest/read';
 import { withObjects } from '../manifest/successors';
 
 export interface Read {
   readonly manifests: WrittenManifests;
   readonly diagnostics: readonly Diagnostic[];
   readonly removed?: readonly RemovedObject[];
+  readonly repeated?: readonly RepeatedObject[];
   /** For a release of Helm: the definitions in the folder `crds` of its chart. */
   readonly crds?: readonly WrittenObject[];
   /** Absent if the tool is not known, and on the side that lacks the unit. */

@@ -79,6 +79,12 @@ export const variableSources = (declared: Declared | undefined): readonly JsonOb
     ? list(object(object(declared.applier.object, 'spec'), 'postBuild'), 'substituteFrom')
     : [];
 
+/** Flux substitutes only if it has a variable. A source that is not optional is taken to have one. */
+export function substitutes(declared: Declared | undefined, variables: Variables | undefined): variables is Variables {
+  if (variables === undefined) return false;
+  return Object.keys(variables).length > 0 || variableSources(declared).some(({ optional }) => optional !== true);
+}
+
 /** The variables of these ConfigMaps and Secrets, as far as the repository has them. The last one wins. */
 export function variablesFrom(declared: Declared, find: Context['find']): Variables {
   const namespace = text(object(declared.applier.object, 'metadata'), 'namespace') || 'default';

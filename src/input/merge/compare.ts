@@ -118,6 +118,7 @@ function resultOf(group: Group, { isRemoved, isNamed, isCommit }: Comparing): Re
       : mapLists(emptyLists(), (_, list) => reads.flatMap(({ manifests }) => manifests[list])),
     diagnostics: found.filter((each) => !isLeftOut(each)),
     removed: reads.flatMap(({ removed = [] }) => removed),
+    repeated: reads.flatMap(({ repeated = [] }) => repeated),
     ...results.some(({ crds }) => crds) && { crds: results.flatMap(({ crds = [] }) => crds) },
     ...declaredOf(group) && { applier: applierIn(group, result, isRemoved) },
   };

@@ -2,10 +2,12 @@ import { posix } from 'path';
 import { isList, mayHoldSet, namesKind } from './file-content';
 import { variableWithoutValue, withoutTemplates } from './left-out';
 import { textOf } from './reader';
+import { markDamagedScripts } from './script-damage';
 import type { Plain, UnitResult, Variables } from './unit';
 import { fillIn } from './variables';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { type ManifestFile, type ReadResult, readManifests } from '../../manifest/read';
+import { substitutes } from '../gitops/flux-kustomization';
 
 /** Reads the whole input as one unit, which needs no name. All mistakes are reported. */
 export function readOnly(files: readonly ManifestFile[], written: ReadResult | undefined): UnitResult {
@@ -56,8 +58,11 @@ export function readPlain(
   const matters = (each: Diagnostic): boolean =>
     each.where !== undefined && ofSets.has(each.where.file) && !harmless.has(each);
   const diagnostics = read.diagnostics.filter(matters).map(withoutTemplates);
+  const manifests = substitutes(declared, variables)
+    ? markDamagedScripts(read.manifests, files.map(({ bytes }) => textOf(bytes)), variables)
+    : read.manifests;
   return {
-    read: { unit: name, needsOthers: declared !== undefined, files: files.length, ...read, diagnostics },
+    read: { unit: name, needsOthers: declared !== undefined, files: files.length, ...read, manifests, diagnostics },
     leftOut: missing,
   };
 }

@@ -1,9 +1,11 @@
 import { variableWithoutValue } from './left-out';
 import { type FieldLocator, withPlace, withPlaces } from './origin';
 import type { Reader } from './reader';
+import { markDamagedScripts } from './script-damage';
 import type { Rendered, UnitResult, Variables } from './unit';
 import { fillIn } from './variables';
 import type { Diagnostic, Location } from '../../manifest/diagnostic';
+import { substitutes } from '../gitops/flux-kustomization';
 
 /** How the output of kustomize or helm came about. */
 export interface Origin {
@@ -26,6 +28,7 @@ export function readRendered(
   const { text, missing } = fillIn(output, variables);
   if (missing.length > 0) return { leftOut: [variableWithoutValue(missing[0], file)] };
   const { manifests, diagnostics, removed, ...rest } = parser.manifestsIn(file, text);
+  const marked = substitutes(declared, variables) ? markDamagedScripts(manifests, [output], variables) : manifests;
   const locatorOf = placesIn(text);
   const located = diagnostics.map((each) => ({ ...each, where: placeOfLine(text, each.where?.line ?? 1) }));
   return {
@@ -34,7 +37,7 @@ export function readRendered(
       needsOthers: declared !== undefined || name !== folder,
       files,
       ...rest,
-      manifests: withPlaces(manifests, locatorOf),
+      manifests: withPlaces(marked, locatorOf),
       removed: removed?.map((each) => ({ ...each, object: withPlace(each.object, locatorOf) })),
       diagnostics: [...without, ...located],
     },

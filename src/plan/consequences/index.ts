@@ -16,6 +16,7 @@ import { lostItems } from './lost-items';
 import { members } from './members';
 import { created, removed, renamed, withoutNamespace } from './new-and-removed-sets';
 import { ownMembers } from './own-members';
+import { damagedScripts, databasePods, lostClients } from './platform';
 import { refusedCreation, refusedUpdate } from './refusal';
 import { pending, rollout, stuck } from './rollout';
 import type { Rule } from './rule';
@@ -47,6 +48,9 @@ const RULES: readonly Rule[] = [
   stuck,
   pending,
   podSecurity,
+  databasePods,
+  damagedScripts,
+  lostClients,
   syncOrder,
   members,
   firstPods,

@@ -1,7 +1,6 @@
 /** Edits of a StatefulDatabase after which an application lacks its data or its login. */
 import { detail, listed, ruleFor } from './rule';
 import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION, LOCAL_SUPERUSER_ANNOTATION } from '../../manifest/annotations';
-import { asJson } from '../../manifest/objects';
 import { object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { type Edit, stated } from '../own-database';
@@ -29,14 +28,18 @@ function lostSuperuser(change: Edit): Detail[] {
   ];
 }
 
-/** The keys of Secrets that the containers read, as `SECRET/KEY`, by the names of their variables. */
+/** The keys of Secrets that the containers read, as `SECRET/KEY`, by `CONTAINER/VARIABLE`. */
 function secretKeysOf({ manifest }: Subject, secret?: string): Map<string, string> {
   const { initContainers = [], containers } = manifest.object.spec.template.spec;
-  return new Map([...initContainers, ...containers].flatMap(({ env = [] }) => env).flatMap(({ name, valueFrom }) => {
-    const source = object(asJson(valueFrom ?? {}), 'secretKeyRef');
-    const isRead = source.name !== undefined && (secret === undefined || source.name === secret);
-    return isRead ? [[name, `${text(source, 'name')}/${text(source, 'key')}`] as const] : [];
-  }));
+  const keys = new Map<string, string>();
+  for (const container of [...initContainers, ...containers]) {
+    for (const { name, valueFrom = {} } of container.env ?? []) {
+      const source = object(valueFrom, 'secretKeyRef');
+      if (source.name === undefined || secret !== undefined && source.name !== secret) continue;
+      keys.set(`${container.name}/${name}`, `${text(source, 'name')}/${text(source, 'key')}`);
+    }
+  }
+  return keys;
 }
 
 /** The servers log in to each other, and some read the passwords for an empty volume only. */
@@ -44,8 +47,16 @@ function otherSecret(change: Edit): Detail[] {
   const [[oldSecret], [secret]] = stated(change, CREDENTIALS_ANNOTATION);
   if (secret === undefined) return [];
   const before = secretKeysOf(change.old, oldSecret);
-  const moved = [...secretKeysOf(change.new, secret)]
-    .flatMap(([name, to]) => (before.get(name) ?? to) === to ? [] : `${before.get(name)} to ${to}`);
+  const after = secretKeysOf(change.new, secret);
+  // A key that stays in use must not be overwritten: a side-car that turns to it logs in as another user.
+  const kept = new Set([...after].filter(([variable, key]) => before.get(variable) === key).map(([, key]) => key));
+  const server = `${change.new.container}/`;
+  const isOtherLogin = (variable: string, key: string): boolean => kept.has(key) && !variable.startsWith(server);
+  const moved: string[] = [];
+  for (const [variable, to] of after) {
+    const from = before.get(variable);
+    if (from !== undefined && from !== to && !isOtherLogin(variable, to)) moved.push(`${from} to ${to}`);
+  }
   return moved.length === 0 || change.old.replicas === 0 ? [] : [
     detail('login', 'the servers get their own passwords from another place, and refuse other ones than they have'),
     detail('first', `copy these keys of Secrets, and then accept the change: ${[...new Set(moved)].join(', ')}`),

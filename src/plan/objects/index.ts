@@ -21,6 +21,7 @@ import { isKind } from '../../manifest/registered';
 import type { Difference } from '../differences';
 import { changesInWords, differencesOf } from '../differences';
 import { withoutGenerated } from '../generated';
+import { lateMigration } from '../migrations';
 import { changedResource, fieldsInWords } from '../operators/changed';
 import { createdResource, keptResource, removedResource } from '../operators/new-and-removed';
 import { withPreparations } from '../recipes/steps';
@@ -65,7 +66,8 @@ export function effectsOn(change: ObjectChange, refusal: Consequence | undefined
   const { old, new: written, before, asked, after } = applied;
   const said = RULES.flatMap((rule) => rule(change) ?? []);
   const standing = isForced(change) ? undefined : refusal;
-  const now = [standing, recreated(change), notApplied(change)].flatMap((each) => each ?? []);
+  const migration = lateMigration(applied, surroundings.results);
+  const now = [standing, migration, recreated(change), notApplied(change)].flatMap((each) => each ?? []);
   const others = said.length + now.length > 0 ? said : [newWorkload(change) ?? []].flat();
   const found = standing === undefined
     ? sorted([...now, ...others])

@@ -11,6 +11,7 @@ import { resetsClass } from '../apply/bound-claims';
 import { isOfSize } from '../apply/too-large';
 import { webhookRefusals } from '../apply/webhooks';
 import { listed } from '../consequences/rule';
+import { lateMigration } from '../migrations';
 import type { PlanError } from '../report';
 import { ordinalsOf } from '../run';
 import type { SetChange, Surroundings } from '../set-change';
@@ -20,6 +21,8 @@ export function stepsForObject(refused: Applied, sets: readonly SetChange[], sur
   const { kubernetes: server, sync } = surroundings;
   const { old, new: written, outcome, errors } = refused;
   if (outcome !== 'refused' || written === undefined) return [];
+  // To delete the Job would run the migration, but beside the new pods.
+  if (lateMigration(refused, surroundings.results) !== undefined) return [];
   const { kind, name } = written;
   const forManifest = stepsForManifest(written, errors);
   if (forManifest.length > 0) return [forManifest];

@@ -30,13 +30,16 @@ const MAKES_CERTIFICATES = /certgen|openssl|cfssl|self-?sign/i;
 export const runsClient = (texts: readonly Text[]): boolean =>
   texts.some(({ key, text }) => key === '' && CLIENT.test(text));
 
+export function hostsUsed(texts: readonly Text[]): string[] {
+  return texts.some(({ text }) => MAKES_CERTIFICATES.test(text)) ? [] : inUse(texts).flatMap(hostsIn);
+}
+
 /** The Services whose names, or those of their pods, are used as hosts. */
 export function servicesUsed(
   texts: readonly Text[],
   services: readonly ManifestObject<Service>[],
 ): ManifestObject<Service>[] {
-  if (texts.some(({ text }) => MAKES_CERTIFICATES.test(text))) return [];
-  const hosts = new Set(inUse(texts).flatMap(hostsIn).flatMap((host) => {
+  const hosts = new Set(hostsUsed(texts).flatMap((host) => {
     const [first, second = ''] = host.split('.');
     return /-\d+$/.test(first) ? [first, second] : [first];
   }));

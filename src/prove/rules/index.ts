@@ -12,6 +12,7 @@ import { claimNames } from './claim-names';
 import { configKeys } from './config-keys';
 import { dataPath } from './data-path';
 import { dataVolume } from './data-volume';
+import { databaseTraffic } from './database-traffic';
 import { disruptionBudget } from './disruption-budget';
 import { dnsPolicy } from './dns-policy';
 import { droppedFields } from './dropped-fields';
@@ -20,7 +21,9 @@ import { fileShare } from './file-share';
 import { folderMode } from './folder-mode';
 import { governingService } from './governing-service';
 import { gracePeriod } from './grace-period';
+import { helperNodes } from './helper-nodes';
 import { historyLimit } from './history-limit';
+import { imageMirror } from './image-mirror';
 import { imageRegistry } from './image-registry';
 import { imageTag } from './image-tag';
 import { imageUser } from './image-user';
@@ -42,6 +45,7 @@ import { openshiftUser } from './openshift-user';
 import { overwrittenFields } from './overwritten-fields';
 import { partition } from './partition';
 import { peerNames } from './peer-names';
+import { forServersOnly } from './pod-rule';
 import { podSecurity } from './pod-security';
 import { preStop } from './pre-stop';
 import { probeTimeout } from './probe-timeout';
@@ -63,6 +67,7 @@ import { sharedClaim } from './shared-claim';
 import { sharedMemory } from './shared-memory';
 import { stable } from './stable';
 import { storageClass } from './storage-class';
+import { substitution } from './substitution';
 import { syncOrder } from './sync-order';
 import { undisturbed } from './undisturbed';
 import { variables } from './variables';
@@ -79,8 +84,8 @@ import type { Subject } from '../../subject';
  */
 export const OBSTACLES: readonly StaticRule[] = [
   admitted,
-  podSecurity,
-  limitRange,
+  forServersOnly(podSecurity),
+  forServersOnly(limitRange),
   configKeys,
   readinessProbe,
   serviceLinks,
@@ -104,8 +109,11 @@ export const STATIC_RULES: readonly StaticRule[] = [
   namedObjects,
   serviceLinks,
   syncOrder,
+  substitution,
   meshInit,
+  helperNodes,
   imageRegistry,
+  imageMirror,
   architecture,
   imageUser,
   requiredVariables,
@@ -122,6 +130,7 @@ export const STATIC_RULES: readonly StaticRule[] = [
   peerNames,
   variables,
   networkPolicy,
+  databaseTraffic,
   ipFamily,
   historyLimit,
   droppedFields,

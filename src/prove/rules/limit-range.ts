@@ -1,12 +1,12 @@
-import { containersOf, found } from './pods';
+import { foundInPods, placedContainers, podRule } from './pod-rule';
 import type { Path } from './pods';
-import type { StaticRule } from './rule';
-import type { Diagnostic } from '../../manifest/diagnostic';
+import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { list, object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
+import { type PodGroup, SERVERS, isDatabase } from '../../subject/pod-groups';
 
 const id = 'hygiene/limit-range';
 
@@ -19,12 +19,13 @@ interface Sized {
   readonly path: Path;
 }
 
-function sizedIn(subject: Subject): Sized[] {
+function sizedIn(pods: PodGroup, subject: Subject): Sized[] {
+  const claims = pods.role === SERVERS ? subject.manifest.object.spec.volumeClaimTemplates ?? [] : [];
   const sized = (type: Sized['type'], name: string, resources: JsonObject, path: Path): Sized =>
     ({ type, name, requests: object(resources, 'requests'), limits: object(resources, 'limits'), path });
   return [
-    ...containersOf(subject).map(({ container: { name, resources = {} }, path }) => sized('Container', name, resources, path)),
-    ...(subject.manifest.object.spec.volumeClaimTemplates ?? []).map(({ metadata, spec: { resources = {} } }, index) =>
+    ...placedContainers(pods).map(({ container: { name, resources = {} }, path }) => sized('Container', name, resources, path)),
+    ...claims.map(({ metadata, spec: { resources = {} } }, index) =>
       sized('PersistentVolumeClaim', metadata.name ?? '', resources, ['spec', 'volumeClaimTemplates', index, 'spec'])),
   ];
 }
@@ -46,7 +47,9 @@ function amountsOf(
 /**
  * The first amount outside the bounds (plugin/pkg/admission/limitranger). Limits on the sum of a pod are not checked.
  */
-function beyond(subject: Subject, range: WrittenObject, item: JsonObject, sized: Sized): Diagnostic | undefined {
+function beyond(
+  pods: PodGroup, subject: Subject, range: WrittenObject, item: JsonObject, sized: Sized,
+): Diagnostic | undefined {
   for (const [field, word, sign] of [['min', 'minimum', -1n], ['max', 'maximum', 1n]] as const) {
     for (const [resource, bound] of Object.entries(object(item, field))) {
       const wrong = amountsOf(sized, item, resource).find(([, amount]) =>
@@ -54,24 +57,65 @@ function beyond(subject: Subject, range: WrittenObject, item: JsonObject, sized:
       if (wrong === undefined) continue;
       const [which, amount] = wrong;
       const path = `resources.${which}.${resource}`;
-      return found(id, subject, [...sized.path, 'resources', which, resource], {
+      return foundInPods(id, pods, [...sized.path, 'resources', which, resource], {
         severity: 'error',
-        message: `LimitRange ${range.name} refuses every ${sized.type === 'Container' ? 'pod' : 'claim'} of StatefulSet ${subject.name}: ${path} of ${sized.name} is ${quantityText(quantityOf(amount))}, and the ${word} is ${quantityText(quantityOf(bound))}`,
+        message: `LimitRange ${range.name} refuses every ${sized.type === 'Container' ? 'pod' : 'claim'} of ${pods.title}: ${path} of ${sized.name} is ${quantityText(quantityOf(amount))}, and the ${word} is ${quantityText(quantityOf(bound))}`,
         reason: 'the API server takes the set and refuses what it makes; the controller tries again for ever, and only events show it',
-        advice: `write ${path}: ${quantityText(quantityOf(bound))}, or another ${word} in the LimitRange`,
+        advice: isDatabase(subject)
+          ? adviseDatabase(pods, sized, `${field}.${resource}: ${quantityText(quantityOf(amount))}`)
+          : `write ${path}: ${quantityText(quantityOf(bound))}, or another ${word} in the LimitRange`,
       });
     }
   }
   return undefined;
 }
 
+/** The options that size the main container of each role. The other containers have fixed amounts. */
+const RESOURCE_OPTIONS = new Map([
+  ['migrate', 'resources of addMigration'],
+  ['pgbouncer', 'resources of addPooler'],
+  ['backup', 'backup.resources'],
+]);
+
+function adviseDatabase({ role, spec }: PodGroup, { type, name }: Sized, bound: string): Sentence {
+  const widen = `write ${bound} in the LimitRange`;
+  if (type === 'PersistentVolumeClaim') return `change storage of the StatefulDatabase, or ${widen}`;
+  const isServer = role === SERVERS && spec.containers[0].name === name;
+  const option = isServer ? 'resources of the StatefulDatabase' : RESOURCE_OPTIONS.get(name);
+  return option === undefined ? widen : `change ${option}, or ${widen}`;
+}
+
+/** The default limit is also given to a container that requests more, which makes its pod invalid. */
+function aboveDefault(pods: PodGroup, range: WrittenObject, item: JsonObject, sized: Sized): Diagnostic | undefined {
+  if (sized.type !== 'Container') return undefined;
+  for (const [resource, limit] of Object.entries(object(item, 'default'))) {
+    const request = quantityOf(sized.requests[resource] ?? 0);
+    if (sized.limits[resource] !== undefined || request.nanos <= quantityOf(limit).nanos) continue;
+    return foundInPods(id, pods, [...sized.path, 'resources', 'requests', resource], {
+      severity: 'error',
+      message: `LimitRange ${range.name} makes every pod of ${pods.title} invalid: ${sized.name} requests ${quantityText(request)} of ${resource}, and gets the default limit ${quantityText(quantityOf(limit))}`,
+      reason: 'a request must not exceed its limit; the controller tries again for ever, and only events show it',
+      advice: `write a limit for ${resource} in resources, or default.${resource}: ${quantityText(request)} in the LimitRange`,
+    });
+  }
+  return undefined;
+}
+
 const limitRanges = ofKind('v1 LimitRange');
 
-export const limitRange: StaticRule = {
+export const limitRange = podRule({
   id,
   title: 'containers and claims stay within the LimitRanges of their namespace',
-  check: (subject, manifests) =>
-    limitRanges(nearby(manifests, subject.namespace)).flatMap((range) =>
-      list(object(range.raw, 'spec'), 'limits').flatMap((item) =>
-        sizedIn(subject).filter(({ type }) => type === text(item, 'type')).flatMap((sized) => beyond(subject, range, item, sized) ?? []))),
-};
+  checkPods: (pods, subject, manifests) => {
+    const findings: Diagnostic[] = [];
+    for (const range of limitRanges(nearby(manifests, subject.namespace))) {
+      for (const item of list(object(range.raw, 'spec'), 'limits')) {
+        for (const sized of sizedIn(pods, subject).filter(({ type }) => type === text(item, 'type'))) {
+          const finding = beyond(pods, subject, range, item, sized) ?? aboveDefault(pods, range, item, sized);
+          if (finding !== undefined) findings.push(finding);
+        }
+      }
+    }
+    return findings;
+  },
+});

@@ -1,11 +1,14 @@
-import { portsIn, runsClient, servicesUsed, textsFor } from './connections';
-import { type Labels, containersOf, field, found, labelsIn, podOf } from './pods';
-import type { StaticRule } from './rule';
+import { type Text, portsIn, runsClient, servicesUsed, textsFor } from './connections';
+import { writeForAllPods } from './database-advice';
+import { foundInPods, placedContainers, podRule } from './pod-rule';
+import { type Labels, field, labelsIn } from './pods';
 import { engineOf } from '../../images';
 import { ofKind } from '../../manifest/nearby';
 import type { Container, Manifests } from '../../manifest/objects';
 import { asJson } from '../../manifest/objects';
 import type { Subject } from '../../subject';
+import { type PodGroup, isDatabase, isJob } from '../../subject/pod-groups';
+import { settingsOf } from '../../subject/settings';
 
 const id = 'hygiene/mesh-init';
 
@@ -56,44 +59,60 @@ const MESHES: readonly Mesh[] = [
 const namespaces = ofKind('v1 Namespace');
 
 /** A warning, because the version and the settings of the mesh are not in the files. */
-export const meshInit: StaticRule = {
+export const meshInit = podRule({
   id,
   title: 'no init container needs the network before the proxy of the mesh runs',
   aboutStart: true,
-  check: (subject, manifests) => {
-    const pod = podOf(subject);
-    if (pod.initContainers === undefined || asJson(pod).hostNetwork === true) return [];
-    const marks = marksOf(subject, manifests);
+  checkPods: (pods, subject, manifests) => {
+    const { initContainers = [] } = pods.spec;
+    if (asJson(pods.spec).hostNetwork === true) return [];
+    const marks = marksOf(pods, manifests);
     const mesh = MESHES.find(({ injects, yes }) => yes.test(injects.map((name) => marks[name]).find(Boolean) ?? ''));
-    if (mesh === undefined || mesh.skipsAddresses.some((name) => name in marks)) return [];
+    if (mesh === undefined) return [];
     if (Object.entries(marks).some(([name, value]) => mesh.nativeNames.test(name) && value === 'true')) return [];
-    return containersOf(subject).flatMap(({ container, path }) => {
-      const isInit = pod.initContainers!.includes(container) && container.restartPolicy !== 'Always';
+    const annotate = `write annotations: {${mesh.native}: "true"} in the pod template`;
+    if (isJob(pods)) {
+      return [foundInPods(id, pods, pods.path, {
+        severity: 'warning',
+        message: `${pods.title} gets the proxy of ${mesh.name}, and may never complete`,
+        reason: 'a proxy that is no native sidecar starts after the init containers, and never ends',
+        advice: writeForAllPods(subject) ?? annotate,
+      })];
+    }
+    if (mesh.skipsAddresses.some((name) => name in marks)) return [];
+    return placedContainers(pods).flatMap(({ container, path }) => {
+      const isInit = initContainers.includes(container) && container.restartPolicy !== 'Always';
       if (!isInit || field(asJson(container), 'securityContext', 'runAsUser') === mesh.user) return [];
       const ports = portsOf(subject, manifests, container);
       if (ports === undefined || isSkipped(ports, marks[mesh.skipsPorts])) return [];
-      return [found(id, subject, path, {
+      return [foundInPods(id, pods, path, {
         severity: 'warning',
-        message: `init container ${container.name} of StatefulSet ${subject.name} uses the network, and may run before the proxy of ${mesh.name}`,
+        message: `init container ${container.name} of ${pods.title} uses the network, and may run before the proxy of ${mesh.name}`,
         reason: `${mesh.when}, its connections fail, and the proxy starts only when it has ended`,
-        advice: `write annotations: {${mesh.native}: "true"} in the pod template, or name its ports in ${mesh.skipsPorts}`,
+        advice: writeForAllPods(subject) ?? `${annotate}, or name its ports in ${mesh.skipsPorts}`,
       })];
     });
   },
-};
+});
 
 /** The labels and annotations of the Namespace, and above them those of the pod. */
-function marksOf(subject: Subject, manifests: Manifests): Labels {
-  const namespace = namespaces(manifests).find(({ name }) => name === subject.namespace);
-  const all = [field(namespace?.raw, 'metadata'), asJson(subject.manifest.object.spec.template.metadata ?? {})];
-  return Object.fromEntries(all.flatMap((metadata) =>
-    ['annotations', 'labels'].flatMap((kind) => Object.entries(labelsIn(field(metadata, kind))))));
+function marksOf({ written, annotations, labels }: PodGroup, manifests: Manifests): Labels {
+  const metadata = field(namespaces(manifests).find(({ name }) => name === written.namespace)?.raw, 'metadata');
+  const ofNamespace = { ...labelsIn(field(metadata, 'annotations')), ...labelsIn(field(metadata, 'labels')) };
+  return { ...ofNamespace, ...annotations, ...labels };
+}
+
+/** The mounted scripts that the command of a container names. */
+function mountedScripts(subject: Subject, manifests: Manifests, container: Container): Text[] {
+  const { files, command } = settingsOf(container, { set: subject.manifest, manifests });
+  return [...files].filter(([path]) => command.includes(path)).map(([, text]) => ({ key: '', text }));
 }
 
 /** The ports that a container may connect to. Undefined if it does not seem to connect at all. */
 function portsOf(subject: Subject, manifests: Manifests, container: Container): number[] | undefined {
   const texts = textsFor(container, { set: subject.manifest, manifests });
   const services = servicesUsed(texts, subject.services);
+  if (isDatabase(subject) && subject.replicas > 1) texts.push(...mountedScripts(subject, manifests, container));
   // Charts give an init container all variables of the server, whether it uses them or not.
   const isScript = /(?:^|\/)(?:ba)?sh$/.test(container.command?.[0] ?? '');
   if (!runsClient(texts) && (services.length === 0 || isScript)) return undefined;

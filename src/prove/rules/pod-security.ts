@@ -1,5 +1,5 @@
-import { POD, found } from './pods';
-import type { StaticRule } from './rule';
+import { writeForAllPods } from './database-advice';
+import { foundInPods, podRule } from './pod-rule';
 import { violationsOf } from '../../admission/pod-security';
 import { ofKind } from '../../manifest/nearby';
 import type { Manifests } from '../../manifest/objects';
@@ -16,32 +16,33 @@ const namespaces = perObject((manifests: Manifests) =>
 );
 
 /** The Namespace's policy is enforced for each pod, not for the set (pod-security-admission, admission.go). */
-export const podSecurity: StaticRule = {
+export const podSecurity = podRule({
   id,
   title: 'the pods meet the Pod Security level that their Namespace enforces',
-  check: (subject, manifests) => {
-    const { name, kubernetes: { version: release }, manifest: { object: { spec: { template } } } } = subject;
+  checkPods: (pods, subject, manifests) => {
+    const release = subject.kubernetes.version;
     const namespace = namespaces(manifests).get(subject.namespace);
     if (namespace === undefined) return [];
     const labels = object(object(namespace.raw, 'metadata'), 'labels');
     const level = text(labels, LABEL);
     const version = text(labels, `${LABEL}-version`) || 'latest';
-    const pod = { annotations: template.metadata?.annotations ?? {}, spec: asJson(template.spec) };
+    const pod = { annotations: pods.annotations, spec: asJson(pods.spec) };
     const isRefused = (by: string) => violationsOf(pod, by, version, Number(release.split('.')[1]));
     const violations = isRefused(level);
     if (violations.length === 0) return [];
+    const forMigration = pods.role === 'migration' ? writeForAllPods(subject) : undefined;
     return [
-      found(id, subject, [...POD, ...violations[0].path], {
+      foundInPods(id, pods, [...pods.path, ...violations[0].path], {
         severity: 'error',
-        message: `the Namespace ${subject.namespace} refuses every pod of StatefulSet ${name}: violates PodSecurity "${level}:${version}": ${violations.map((each) => each.text).join(', ')}`,
+        message: `the Namespace ${subject.namespace} refuses every pod of ${pods.title}: violates PodSecurity "${level}:${version}": ${violations.map((each) => each.text).join(', ')}`,
         reason: 'the API server takes the set and refuses its pods; the controller tries again for ever, and only events show it',
         advice: isRefused('baseline').length > 0
           ? `remove these fields, or write ${LABEL}: privileged in the Namespace`
-          : `write securityContext: ${FOR_POD} in the pod and securityContext: ${FOR_CONTAINER} in each of its containers, or ${LABEL}: baseline in the Namespace`,
+          : forMigration ?? `write securityContext: ${FOR_POD} in the pod and securityContext: ${FOR_CONTAINER} in each of its containers, or ${LABEL}: baseline in the Namespace`,
       }),
     ];
   },
-};
+});
 
 /** The fields that the level `restricted` requires. */
 const FOR_POD = '{runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}';

@@ -22,14 +22,17 @@ export type Needs = ReadonlyMap<string, bigint>;
 /** Empty where the API server rejects the pod, which another rule reports. */
 export function needsOf(subject: Subject): Needs {
   const pod = madePod(subject);
-  if (pod === undefined) return new Map();
+  return pod === undefined ? new Map() : new Map([...podNeeds(pod), ...claimNeeds(subject)]);
+}
+
+/** @param pod a spec with the defaults of a Pod */
+export function podNeeds(pod: JsonObject): Needs {
   const requests = [...requestsOf(pod)].filter(([resource]) => MEASURED.includes(resource));
   const limits = [...requestsOf(askingForLimits(pod))].filter(([resource]) => MEASURED.includes(resource));
   return new Map([
     ['pods', ONE], ['count/pods', ONE],
     ...requests, ...requests.map(([resource, amount]) => [`requests.${resource}`, amount] as const),
     ...limits.map(([resource, amount]) => [`limits.${resource}`, amount] as const),
-    ...claimNeeds(subject),
   ]);
 }
 

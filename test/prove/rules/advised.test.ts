@@ -15,8 +15,14 @@ const broken = STATIC_RULES.flatMap(({ id }) => blocksOf(readFileSync(join(FOLDE
 /** Limits are left out, because no manifest avoids them. */
 const found = (text: string, kubernetes: string) => diagnosticsOf(text, { kubernetes }).filter(({ severity }) => severity !== 'limit');
 
-/** Rules without advice that changes the manifest: the API server refuses it, or the rule reports a limit. */
-const WITHOUT_ADVICE = ['rollout/admitted', 'identity/stable', 'hygiene/by-hand'];
+/**
+ * Rules without advice that changes the manifest: the API server refuses it, or the rule reports a limit. Advice in TypeScript, and that for
+ * a repository of Flux, is applied by the rule's own test.
+ */
+const WITHOUT_ADVICE = [
+  'rollout/admitted', 'identity/stable', 'hygiene/by-hand',
+  'hygiene/database-traffic', 'hygiene/helper-nodes', 'hygiene/image-mirror', 'hygiene/substitution',
+];
 
 test.each(broken.filter(({ id }) => !WITHOUT_ADVICE.includes(id)))('the advice of $id removes its finding', ({ text, kubernetes }) => {
   const findings = found(text, kubernetes);

@@ -71,6 +71,6 @@ describe(`${rule}: required amounts`, () => {
   });
 
   it('accepts them with a LimitRange, which can provide defaults', () => {
-    expect(findings(`${SOUND}${quota('{limits.memory: 100Gi}')}---\napiVersion: v1\nkind: LimitRange\nmetadata: {name: defaults, namespace: shop}\n`)).toEqual([]);
+    expect(findings(`${SOUND}${quota('{limits.memory: 100Gi}')}---\napiVersion: v1\nkind: LimitRange\nmetadata: {name: defaults, namespace: shop}\nspec: {limits: [{type: Container, default: {memory: 1Gi}}]}\n`)).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { STATIC_RULES } from '../../../src/prove/rules';
 import { subjectOf } from '../../../src/subject';
 
 const NOT_RULES = [
-  'data-fate', 'script-commands',
+  'data-fate', 'script-commands', 'clients', 'database-advice', 'pod-rule',
   'config-values', 'connections', 'data-mounts', 'flow', 'index', 'made-secrets', 'pods', 'quota-needs', 'pod-text', 'refused-pods', 'release-labels', 'rule', 'running-set',
   'servers', 'trial', 'workloads',
 ];

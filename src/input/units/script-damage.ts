@@ -1,0 +1,90 @@
+/**
+ * Finds scripts that the variable substitution of Flux refuses or rewrites. It reads every `${` of an object, and
+ * makes `$` of `$$` (https://github.com/fluxcd/pkg/tree/main/envsubst).
+ */
+import { withFields } from './origin';
+import type { Variables } from './unit';
+import { fillIn } from './variables';
+import { toValue } from '../../manifest/node';
+import { isObject, mapLists } from '../../manifest/objects';
+import type { Json, JsonObject, ScriptDamage, WrittenManifests } from '../../manifest/objects';
+import { object, text } from '../../manifest/values';
+import { readYaml } from '../../manifest/yaml';
+
+const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
+const MAY_HAVE_SCRIPTS = /kind"?: *["']?(?:ConfigMap|StatefulSet|Deployment|Job|CronJob)\b/;
+
+/** An escape, or an expression up to its first closing brace. */
+const EXPRESSION = /\$\$|\$\{[^}\n]{0,200}\}?/g;
+/** The beginnings that parse/parse.go:parseFunc accepts. */
+const PARSABLE = /^\$\{#?(?<name>[\p{L}\d_]+)(?<operator>[}:=,^/#%])/u;
+
+/** The first line of a script of the constructs, and its values, which can have variables of the user. */
+const LIBRARY_HEADER = /From cdk8s-stateful, src\/\S+\n(?:\w+=(?:\d+|'.*')\n|\w+ = (?:\d+|".*")\n)*/;
+/** The process id of a shell, or a quote of SQL. */
+const DOUBLE_DOLLAR = /(?<!\$)\$\$(?![\w$({])/;
+
+/** Whether the script gives the variable a value. `port=${port}` takes one from Flux. */
+function isShellVariable(name: string, operator: string, script: string): boolean {
+  if (/^\d+$/.test(name)) return true;
+  if (name === 'HOSTNAME') return operator === '#' || operator === '%';
+  return new RegExp(`(?:^|[\\s;(])(?:${name}=(?![^;\\n]*\\$\\{${name}\\b)|for ${name} in )`).test(script);
+}
+
+/** Any other variable may be the user's own, with a value that only the cluster has. */
+export function findDamage(script: string, variables: Variables): ScriptDamage | undefined {
+  const isOfLibrary = LIBRARY_HEADER.test(script);
+  const code = script.replace(LIBRARY_HEADER, '');
+  for (const expression of new Set(code.match(EXPRESSION))) {
+    if (expression === '$$') continue;
+    const parsed = PARSABLE.exec(expression)?.groups;
+    if (parsed === undefined) return { expression, isUnparsable: true, isOfLibrary };
+    const { name, operator } = parsed;
+    const isRewritten = isOfLibrary || !Object.hasOwn(variables, name) && isShellVariable(name, operator, code);
+    if (isRewritten) return { expression, isUnparsable: false, isOfLibrary };
+  }
+  const losesDollar = isOfLibrary && DOUBLE_DOLLAR.test(code) && !/\$\$[\w{]/.test(code);
+  return losesDollar ? { expression: '$$', isUnparsable: false, isOfLibrary } : undefined;
+}
+
+function parseObject(document: string): JsonObject {
+  const yaml = readYaml(document);
+  const value = yaml.problem === undefined && yaml.node !== undefined ? toValue(yaml.node) : null;
+  return isObject(value) ? value : {};
+}
+
+function allStrings(value: Json | undefined): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(allStrings) : [];
+}
+
+function findInDocument(document: string, variables: Variables): ScriptDamage | undefined {
+  if (!/\$[${]/.test(document) || !MAY_HAVE_SCRIPTS.test(document)) return undefined;
+  const raw = parseObject(document);
+  const metadata = object(raw, 'metadata');
+  if (['labels', 'annotations'].some((field) => object(metadata, field)[SUBSTITUTE] === 'disabled')) return undefined;
+  return allStrings(raw).map((script) => findDamage(script, variables)).find((damage) => damage !== undefined);
+}
+
+/**
+ * Sets `scriptDamage` of the objects that have one.
+ *
+ * @param sources the texts of the manifests before the variables were filled in
+ */
+export function markDamagedScripts(
+  manifests: WrittenManifests, sources: readonly string[], variables: Variables,
+): WrittenManifests {
+  const damages = new Map<string, ScriptDamage>();
+  for (const document of sources.flatMap((source) => source.split(/^---.*/m))) {
+    const damage = findInDocument(document, variables);
+    if (damage === undefined) continue;
+    const filled = parseObject(fillIn(document, variables).text);
+    const metadata = object(filled, 'metadata');
+    damages.set(`${text(filled, 'kind')} ${text(metadata, 'namespace') || 'default'} ${text(metadata, 'name')}`, damage);
+  }
+  if (damages.size === 0) return manifests;
+  return mapLists(manifests, (objects) => objects.map((written) => {
+    const scriptDamage = damages.get(`${written.kind} ${written.namespace} ${written.name}`);
+    return scriptDamage === undefined ? written : withFields(written, { scriptDamage });
+  }));
+}

@@ -1,0 +1,106 @@
+/** The workloads that name a Service of some pods in their commands or variables, and the policies in their way. */
+import { type Text, hostsUsed, portsIn } from './connections';
+import { nearby } from '../../manifest/nearby';
+import { asJson } from '../../manifest/objects';
+import type { JsonObject, ManifestObject, Manifests, Service } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { serviceSelector } from '../../manifest/selector';
+import { selectorIndex } from '../../manifest/selector-index';
+import { list, object, pairs, text, texts } from '../../manifest/values';
+import { configNamed } from '../../subject/names/configs';
+import { type PodGroup, type PodTemplate, podTemplates } from '../../subject/pod-groups';
+import { type Block, type Port, blockBetween, blockToDns } from '../../subject/traffic';
+
+type ServiceObject = ManifestObject<Service>;
+
+export interface Client {
+  readonly pods: PodTemplate;
+  readonly service: string;
+  /** Absent if it can look the Service up and connect. */
+  readonly block?: Block;
+}
+
+function containerTexts(container: JsonObject, namespace: string, manifests: Manifests): Text[] {
+  const configMap = (reference: JsonObject): JsonObject =>
+    configNamed(manifests, namespace, 'ConfigMap', text(reference, 'name'))?.raw ?? {};
+  const imported = list(container, 'envFrom').map((source) => configMap(object(source, 'configMapRef')));
+  const variables = new Map(imported.flatMap((raw) => pairs(raw, 'data')));
+  for (const variable of list(container, 'env')) {
+    const reference = object(object(variable, 'valueFrom'), 'configMapKeyRef');
+    const value = text(variable, 'value') || text(object(configMap(reference), 'data'), text(reference, 'key'));
+    variables.set(text(variable, 'name'), value);
+  }
+  const command = [...texts(container, 'command'), ...texts(container, 'args')].join(' ');
+  return [{ key: '', text: command }, ...[...variables].map(([key, value]) => ({ key, text: value }))];
+}
+
+const servicesByName = perObject(({ services }: Manifests) =>
+  new Map(services.map((service) => [`${service.name}.${service.namespace}`, service])));
+
+/** The Service of `db`, `db.shop.svc` or `db-0.db`, as seen from a namespace. */
+function lookUp(host: string, namespace: string, manifests: Manifests): ServiceObject | undefined {
+  const find = ([name, inNamespace = namespace, zone = 'svc']: readonly string[]) =>
+    zone === 'svc' ? servicesByName(manifests).get(`${name}.${inNamespace}`) : undefined;
+  const labels = host.split('.');
+  return find(labels) ?? (/-\d+$/.test(labels[0]) ? find(labels.slice(1)) : undefined);
+}
+
+function resolve(host: string, namespace: string, manifests: Manifests): ServiceObject | undefined {
+  const service = lookUp(host, namespace, manifests);
+  const alias = text(asJson(service?.object.spec ?? {}), 'externalName');
+  return alias === '' ? service : lookUp(alias, namespace, manifests);
+}
+
+/** For each Service: the pods that name it, with the ports that they name. */
+const usersByService = perObject((manifests: Manifests) => {
+  const users = new Map<ServiceObject, Map<PodTemplate, number[]>>();
+  for (const pods of podTemplates(manifests)) {
+    const { rawSpec, written: { namespace, raw } } = pods;
+    // Most plugins apply no policy to the network of the node.
+    if (rawSpec.hostNetwork === true || object(raw, 'spec').replicas === 0) continue;
+    const containers = [...list(rawSpec, 'initContainers'), ...list(rawSpec, 'containers')];
+    const allTexts = containers.map((container) => containerTexts(container, namespace, manifests));
+    const ports = allTexts.flatMap(portsIn);
+    for (const host of allTexts.flatMap(hostsUsed)) {
+      const service = resolve(host, namespace, manifests);
+      if (service === undefined) continue;
+      if (!users.has(service)) users.set(service, new Map());
+      users.get(service)!.set(pods, ports);
+    }
+  }
+  return users;
+});
+
+/** Labels that pods get when they run: the controller's, and the role that Patroni or a script writes. */
+const RUNTIME_LABEL = /(?:^|\/)(?:pod-name|pod-index)$|^cdk8s-stateful\/role$/;
+
+const servicesByLabels = perObject(({ services }: Manifests) => selectorIndex(services, ({ object: { spec } }) => {
+  const fixed = Object.entries(spec.selector ?? {}).filter(([key]) => !RUNTIME_LABEL.test(key));
+  return serviceSelector(Object.fromEntries(fixed));
+}));
+
+/** The numbers and names of the pods' ports behind a Service. That for metrics counts only if the client names it. */
+function targetPorts(service: ServiceObject, target: PodGroup, named: readonly number[]): Port[] {
+  const { ports = [] } = service.object.spec;
+  const chosen = ports.filter(({ port }) => named.includes(port));
+  const used = chosen.length > 0 ? chosen : ports.filter(({ name }) => name !== 'metrics');
+  const declared = target.spec.containers.flatMap((container) => container.ports ?? []);
+  return used.flatMap(({ port, targetPort = port }) => {
+    const same = declared.find(({ name, containerPort }) => name === targetPort || containerPort === targetPort);
+    return same?.name === undefined ? [targetPort] : [same.containerPort, same.name];
+  });
+}
+
+export function findClients(target: PodGroup, manifests: Manifests): Client[] {
+  const { namespace } = target.written;
+  const clients: Client[] = [];
+  for (const service of servicesByLabels(nearby(manifests, namespace))(target.labels)) {
+    for (const [pods, namedPorts] of usersByService(manifests).get(service) ?? []) {
+      if (pods.title === target.title && pods.written.namespace === namespace) continue;
+      const ports = targetPorts(service, target, namedPorts);
+      const block = blockBetween(pods, target, ports, manifests) ?? blockToDns(pods, manifests);
+      clients.push({ pods, service: service.name, block });
+    }
+  }
+  return clients;
+}

@@ -1,0 +1,19 @@
+/** Advice in TypeScript, for the manifests of a `StatefulDatabase`. */
+import { DEFAULTS_ANNOTATION } from '../../manifest/annotations';
+import type { Sentence } from '../../manifest/diagnostic';
+import type { Subject } from '../../subject';
+import { isDatabase } from '../../subject/pod-groups';
+
+export const writeInDatabase = (...properties: readonly string[]): Sentence =>
+  `write ${properties.join(', ')} in the StatefulDatabase`;
+
+/**
+ * Advice for properties that reach all pods only with the defaults of 1.3. Undefined if the set is no database, or if
+ * there is nothing to write.
+ */
+export function writeForAllPods(subject: Subject, ...properties: readonly string[]): Sentence | undefined {
+  if (!isDatabase(subject)) return undefined;
+  const version = subject.manifest.object.metadata.annotations?.[DEFAULTS_ANNOTATION] ?? '1.2';
+  if (version === '1.2') return writeInDatabase('defaults: Defaults.V1_3', ...properties);
+  return properties.length === 0 ? undefined : writeInDatabase(...properties);
+}

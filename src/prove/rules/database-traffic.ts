@@ -1,0 +1,97 @@
+import { type Client, findClients } from './clients';
+import { writeInDatabase } from './database-advice';
+import { placedContainers, podRule } from './pod-rule';
+import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
+import type { Manifests } from '../../manifest/objects';
+import { list, object } from '../../manifest/values';
+import type { Subject } from '../../subject';
+import { type PodGroup, SERVERS, helperPods, isDatabase, serverPods } from '../../subject/pod-groups';
+import {
+  type Block, type Port, blockBetween, blockToApiServer, blockToDns, blockToOthers, canBlockTraffic,
+} from '../../subject/traffic';
+
+const id = 'hygiene/database-traffic';
+
+const DEFAULT_DENY = writeInDatabase('defaultDeny: true');
+
+/** Traffic between the servers is the subject of hygiene/network-policy. */
+export const databaseTraffic = podRule({
+  id,
+  title: 'the network policies let the pods of a StatefulDatabase and its applications connect',
+  checkPods: (pods, subject, manifests) => {
+    if (!isDatabase(subject) || !canBlockTraffic(manifests)) return [];
+    return [...checkOwnTraffic(pods, subject, manifests), ...checkClients(pods, subject, manifests)];
+  },
+});
+
+function blocked(source: string, destination: string, { policies, direction }: Block, advice: Sentence): Diagnostic {
+  return {
+    rule: id,
+    severity: 'error',
+    message: `${source} cannot reach ${destination}: the NetworkPolicy ${policies[0].name} restricts ${direction}, and no policy allows it`,
+    reason: 'once a policy selects a pod, only traffic that some policy lists gets through, on both ends',
+    advice,
+    where: policies[0].at('spec'),
+  };
+}
+
+/** The first destination that the pods need and cannot reach. */
+export function checkOwnTraffic(pods: PodGroup, subject: Subject, manifests: Manifests): Diagnostic[] {
+  const servers = serverPods(subject);
+  const blocks = new Map<string, Block | undefined>();
+  if (usesApiServer(pods)) blocks.set('the API server', blockToApiServer(pods, manifests));
+  if (usesServers(pods)) {
+    blocks.set(servers.title, blockBetween(pods, servers, serverPorts(servers), manifests));
+    blocks.set('DNS', blockToDns(pods, manifests));
+  }
+  if (usesObjectStore(pods)) blocks.set('its object store', blockToOthers(pods, servers, manifests));
+  for (const [destination, block] of blocks) {
+    if (block !== undefined) return [blocked(pods.title, destination, block, DEFAULT_DENY)];
+  }
+  return [];
+}
+
+/** The constructs give a token only to pods that use it. One with an audience is for another service. */
+function usesApiServer({ rawSpec }: PodGroup): boolean {
+  if (rawSpec.automountServiceAccountToken === true) return true;
+  const sources = list(rawSpec, 'volumes').flatMap((volume) => list(object(volume, 'projected'), 'sources'));
+  const tokens = sources.map((source) => object(source, 'serviceAccountToken'));
+  return tokens.some(({ path, audience }) => path !== undefined && audience === undefined);
+}
+
+const hasContainer = (pods: PodGroup, name: string): boolean =>
+  placedContainers(pods).some(({ container }) => container.name === name);
+
+const usesServers = (pods: PodGroup): boolean =>
+  pods.role === 'accounts' ? hasContainer(pods, 'check') : pods.role !== SERVERS;
+
+const usesObjectStore = (pods: PodGroup): boolean =>
+  pods.role !== SERVERS && (hasContainer(pods, 'upload') || hasContainer(pods, 'download'));
+
+function serverPorts({ spec }: PodGroup): Port[] {
+  const declared = spec.containers.flatMap(({ ports = [] }) => ports).filter(({ name }) => name !== 'metrics');
+  return declared.flatMap(({ containerPort, name = containerPort }) => [containerPort, name]);
+}
+
+function checkClients(target: PodGroup, subject: Subject, manifests: Manifests): Diagnostic[] {
+  const judged = new Set(helperPods(subject, manifests).map(({ written }) => written));
+  const findings: Diagnostic[] = [];
+  for (const { pods, service, block } of findClients(target, manifests)) {
+    if (block === undefined || judged.has(pods.written)) continue;
+    judged.add(pods.written);
+    findings.push(blocked(pods.title, `Service ${service}`, block, adviseClient(pods, block, target)));
+  }
+  return findings;
+}
+
+/** The line that lets an application through to the servers or the pooler of a database. */
+export function adviseClient({ labels, written }: Client['pods'], block: Block, target: PodGroup): Sentence {
+  const hasClientList = block.direction === 'ingress' && block.policies.some(({ name }) => name === target.written.name);
+  if (!hasClientList) return `${DEFAULT_DENY}; a workload without connect() needs a policy of its own`;
+  const entries = Object.entries(labels).map(([key, value]) => `'${key}': '${value}'`);
+  const options = [`labels: { ${entries.join(', ')} }`];
+  if (written.namespace !== target.written.namespace) {
+    options.push(`namespaces: Namespaces.select(chart, '${written.name}-namespace', { names: ['${written.namespace}'] })`);
+  }
+  return `add Pods.select(chart, '${written.name}-pods', { ${options.join(', ')} }) to clients of the StatefulDatabase`;
+}

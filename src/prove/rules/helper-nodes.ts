@@ -1,0 +1,34 @@
+import { writeForAllPods } from './database-advice';
+import { foundInPods, podRule } from './pod-rule';
+import type { ClusterNode } from '../../environment';
+import { isSelected } from '../../environment/placement/node-selection';
+import { toleratesNode, untolerated } from '../../environment/placement/tolerations';
+import { asJson } from '../../manifest/objects';
+import { type PodGroup, SERVERS, serverPods } from '../../subject/pod-groups';
+
+const id = 'hygiene/helper-nodes';
+
+const canRunOn = ({ spec }: PodGroup, node: ClusterNode): boolean =>
+  isSelected(asJson(spec), node) && toleratesNode(asJson(spec), node.taints);
+
+/** The servers, and the case that they find no node either, are the subject of placement/schedulable. */
+export const helperNodes = podRule({
+  id,
+  title: 'the other pods of a StatefulDatabase find a node',
+  checkPods: (pods, subject) => {
+    const { nodes = [] } = subject.cluster;
+    if (pods.role === SERVERS || nodes.some((node) => canRunOn(pods, node))) return [];
+    if (!nodes.some((node) => canRunOn(serverPods(subject), node))) return [];
+    const selected = nodes.find((node) => isSelected(asJson(pods.spec), node));
+    const taint = selected && untolerated(asJson(pods.spec), selected.taints);
+    const why = taint ? `it does not tolerate the taint ${taint.key}` : 'none has the labels that it selects';
+    const followServers = taint && writeForAllPods(subject);
+    const scheduling = pods.role === 'migration' ? 'the scheduling of its application' : `${pods.role}.scheduling`;
+    return [foundInPods(id, pods, pods.path, {
+      severity: 'error',
+      message: `${pods.title} finds no node: ${why}`,
+      reason: 'its pods stay Pending, although the servers find nodes',
+      advice: `${followServers ?? `correct ${scheduling}`}; if the cluster has other nodes, describe them too`,
+    })];
+  },
+});

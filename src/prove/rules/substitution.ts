@@ -1,0 +1,35 @@
+import { podRule } from './pod-rule';
+import type { Manifests, WrittenObject } from '../../manifest/objects';
+import { list, object, text } from '../../manifest/values';
+import { configNamed } from '../../subject/names/configs';
+import type { PodGroup } from '../../subject/pod-groups';
+
+const id = 'hygiene/substitution';
+
+const DISABLE = 'annotate the object with kustomize.toolkit.fluxcd.io/substitute: disabled';
+
+/** The reader marks the objects, because it fills in the variables before any rule sees them. */
+export const substitution = podRule({
+  id,
+  title: 'the variable substitution of Flux leaves the scripts of the pods whole',
+  checkPods: (pods, _subject, manifests) => {
+    const damaged = [pods.written, ...mountedConfigMaps(pods, manifests)].find(({ scriptDamage }) => scriptDamage);
+    if (damaged?.scriptDamage === undefined) return [];
+    const { expression, isUnparsable, isOfLibrary } = damaged.scriptDamage;
+    return [{
+      rule: id,
+      severity: 'error',
+      message: `postBuild of Flux ${isUnparsable ? 'cannot parse' : 'replaces'} ${expression} in a script of ${damaged.kind} ${damaged.name}`,
+      reason: 'Flux then applies nothing of the Kustomization, or the pods get another script than is written',
+      advice: isOfLibrary ? 'synthesize with cdk8s-stateful 1.3.0 or later' : `write $${expression}, or ${DISABLE}`,
+      where: damaged.at(),
+    }];
+  },
+});
+
+function mountedConfigMaps({ rawSpec, written }: PodGroup, manifests: Manifests): WrittenObject[] {
+  const volumes = list(rawSpec, 'volumes');
+  const projected = volumes.flatMap((volume) => list(object(volume, 'projected'), 'sources'));
+  const names = [...volumes, ...projected].map((source) => text(object(source, 'configMap'), 'name'));
+  return names.flatMap((name) => configNamed(manifests, written.namespace, 'ConfigMap', name) ?? []);
+}

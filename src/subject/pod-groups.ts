@@ -1,0 +1,113 @@
+/** The pods of a set, and those that a `StatefulDatabase` brings beside its servers. */
+import type { Subject } from '.';
+import { admit } from '../admission/admit';
+import type { Labels } from '../environment/profile';
+import { ENGINE_ANNOTATION } from '../manifest/annotations';
+import { groupedBy } from '../manifest/grouped';
+import { nearby } from '../manifest/nearby';
+import type { JsonObject, Manifests, PodSpec, WrittenObject } from '../manifest/objects';
+import { perObject } from '../manifest/per-object';
+import { isOwn } from '../manifest/registered';
+import { numberIf, object, pairs } from '../manifest/values';
+
+/** The pod template of a workload, as it is written. */
+export interface PodTemplate {
+  /** Such as `Deployment db-accounts`. */
+  readonly title: string;
+  readonly written: WrittenObject;
+  /** The path of the pods' spec in the workload. */
+  readonly path: readonly string[];
+  readonly labels: Labels;
+  readonly annotations: Labels;
+  readonly rawSpec: JsonObject;
+}
+
+/** The pods of one workload that the API server accepts. */
+export interface PodGroup extends PodTemplate {
+  /** `SERVERS`, or a role such as `accounts`, `migration`, `pooler`, `backup` or `restore`. */
+  readonly role: string;
+  readonly replicas: number;
+  /** With the API server's defaults. */
+  readonly spec: PodSpec;
+}
+
+export const SERVERS = 'servers';
+
+const TEMPLATE = ['spec', 'template'];
+const TEMPLATE_PATHS: { readonly [kind: string]: readonly string[] } = {
+  Pod: [],
+  StatefulSet: TEMPLATE,
+  Deployment: TEMPLATE,
+  ReplicaSet: TEMPLATE,
+  DaemonSet: TEMPLATE,
+  Job: TEMPLATE,
+  CronJob: ['spec', 'jobTemplate', ...TEMPLATE],
+};
+
+const NAME_LABEL = 'app.kubernetes.io/name';
+const INSTANCE_LABEL = 'app.kubernetes.io/instance';
+
+/** Whether a `StatefulDatabase` wrote the set. Its user edits a cdk8s app, and not the manifest. */
+export const isDatabase = ({ manifest }: Subject): boolean =>
+  manifest.object.metadata.annotations?.[ENGINE_ANNOTATION] !== undefined;
+
+export const isJob = ({ written }: PodTemplate): boolean => written.kind === 'Job' || written.kind === 'CronJob';
+
+function readTemplate(written: WrittenObject): PodTemplate {
+  const path = TEMPLATE_PATHS[written.kind];
+  const template = path.reduce((parent, name) => object(parent, name), written.raw);
+  const metadata = object(template, 'metadata');
+  return {
+    title: `${written.kind} ${written.name}`,
+    written,
+    path: [...path, 'spec'],
+    labels: Object.fromEntries(pairs(metadata, 'labels')),
+    annotations: Object.fromEntries(pairs(metadata, 'annotations')),
+    rawSpec: object(template, 'spec'),
+  };
+}
+
+export const podTemplates = perObject(({ statefulSets, others }: Manifests): PodTemplate[] => {
+  const workloads = others.filter((written) => Object.hasOwn(TEMPLATE_PATHS, written.kind) && isOwn(written));
+  return [...statefulSets, ...workloads].map(readTemplate);
+});
+
+export const serverPods = perObject(({ manifest, replicas }: Subject): PodGroup =>
+  ({ ...readTemplate(manifest), role: SERVERS, replicas, spec: manifest.object.spec.template.spec }));
+
+/** Empty for the pods of users. These can have labels of the same form, but rarely also lack the service links. */
+function databaseName({ written, labels, rawSpec }: PodTemplate): string {
+  if (!['Deployment', 'Job', 'CronJob'].includes(written.kind) || rawSpec.enableServiceLinks !== false) return '';
+  const instance = labels[INSTANCE_LABEL] ?? '';
+  const suffix = `-${labels[NAME_LABEL]}`;
+  return instance.endsWith(suffix) ? instance.slice(0, -suffix.length) : '';
+}
+
+const templatesByDatabase = perObject((near: Manifests) => groupedBy(podTemplates(near), databaseName));
+
+function findHelpers(subject: Subject, manifests: Manifests): PodGroup[] {
+  const { version, gates } = subject.kubernetes;
+  const byDatabase = templatesByDatabase(nearby(manifests, subject.namespace));
+  // A prefix of kustomize changes the name of the set, and leaves the labels.
+  const originalName = serverPods(subject).labels[INSTANCE_LABEL] || subject.name;
+  const groups: PodGroup[] = [];
+  for (const template of byDatabase.get(subject.name) ?? byDatabase.get(originalName) ?? []) {
+    const pod = { metadata: { name: 'pod' }, spec: template.rawSpec };
+    const { defaulted } = admit(version, 'Pod', pod, undefined, { gates });
+    const replicas = numberIf(object(template.written.raw, 'spec'), 'replicas') ?? 1;
+    if (defaulted === undefined || !Number.isInteger(replicas) || replicas < 1) continue;
+    const spec = defaulted.spec as unknown as PodSpec;
+    groups.push({ ...template, role: template.labels[NAME_LABEL], replicas, spec });
+  }
+  return groups;
+}
+
+const cachedHelpers = perObject((manifests: Manifests) =>
+  perObject((subject: Subject) => findHelpers(subject, manifests)));
+
+/** The pods of a database other than its servers. */
+export const helperPods = (subject: Subject, manifests: Manifests): readonly PodGroup[] =>
+  isDatabase(subject) ? cachedHelpers(manifests)(subject) : [];
+
+export const podGroups = (subject: Subject, manifests: Manifests): PodGroup[] =>
+  [serverPods(subject), ...helperPods(subject, manifests)];

@@ -1,0 +1,128 @@
+/**
+ * Finds the NetworkPolicy that stops a connection. Whatever the files do not decide, such as the pods in a block of
+ * addresses, counts as allowed. https://kubernetes.io/docs/concepts/services-networking/network-policies/
+ */
+import type { PodTemplate } from './pod-groups';
+import { selectorOf } from '../environment/placement/own-pods';
+import { nearby, ofKind } from '../manifest/nearby';
+import type { JsonObject, Manifests, WrittenObject } from '../manifest/objects';
+import { perObject } from '../manifest/per-object';
+import { selects } from '../manifest/selector';
+import { selectorIndex } from '../manifest/selector-index';
+import { list, object, objectIf, pairs, texts } from '../manifest/values';
+
+export type Port = number | string;
+type Direction = 'ingress' | 'egress';
+
+export interface Block {
+  /** The policies that select the pod. None of them allows the connection. */
+  readonly policies: readonly WrittenObject[];
+  readonly direction: Direction;
+}
+
+interface Rule {
+  readonly peers: readonly JsonObject[];
+  readonly ports: readonly JsonObject[];
+}
+
+const DNS_PORTS = [53, 5353, 'dns', 'dns-tcp'];
+/** Those of managed clusters, kubeadm, minikube and MicroK8s. */
+const API_PORTS = [443, 6443, 8443, 16443, 'https'];
+const NAMESPACE_NAME = 'kubernetes.io/metadata.name';
+
+const networkPolicies = ofKind('networking.k8s.io/v1 NetworkPolicy');
+const namespaces = ofKind('v1 Namespace');
+
+/** False also beside the policies of Cilium, Calico or an administrator, which can allow more. */
+export const canBlockTraffic = perObject((manifests: Manifests): boolean => {
+  const all = manifests.others.filter(({ kind }) => kind.endsWith('NetworkPolicy'));
+  return all.length > 0 && all.length === networkPolicies(manifests).length;
+});
+
+const podSelector = (holder: JsonObject) => selectorOf(object(holder, 'podSelector'));
+
+const policyIndex = perObject((near: Manifests) =>
+  selectorIndex(networkPolicies(near), ({ raw }) => podSelector(object(raw, 'spec'))));
+
+/** Without policyTypes, a policy is about ingress, and about egress if it has such rules (networking/v1/defaults.go). */
+function restricts({ raw }: WrittenObject, direction: Direction): boolean {
+  const spec = object(raw, 'spec');
+  const types = texts(spec, 'policyTypes');
+  if (types.length > 0) return types.some((type) => type.toLowerCase() === direction);
+  return direction === 'ingress' || list(spec, 'egress').length > 0;
+}
+
+function findBlock(
+  pod: PodTemplate, direction: Direction, manifests: Manifests, allows: (rule: Rule) => boolean,
+): Block | undefined {
+  const selecting = policyIndex(nearby(manifests, pod.written.namespace))(pod.labels);
+  const policies = selecting.filter((policy) => restricts(policy, direction));
+  if (policies.length === 0) return undefined;
+  const rules = policies.flatMap(({ raw }) => list(object(raw, 'spec'), direction));
+  const peersField = direction === 'ingress' ? 'from' : 'to';
+  const isAllowed = rules.some((rule) => allows({ peers: list(rule, peersField), ports: list(rule, 'ports') }));
+  return isAllowed ? undefined : { policies, direction };
+}
+
+function covers({ port = null, endPort }: JsonObject, wanted: Port): boolean {
+  if (port === null || port === wanted) return true;
+  if (typeof port !== 'number' || typeof endPort !== 'number' || typeof wanted !== 'number') return false;
+  return port <= wanted && wanted <= endPort;
+}
+
+/** Whether a rule opens one of the ports. Without any, they are not known. */
+function opens({ ports }: Rule, wanted: readonly Port[]): boolean {
+  if (ports.length === 0 || wanted.length === 0) return true;
+  return ports.some((entry) => wanted.some((port) => covers(entry, port)));
+}
+
+const hasPeer = ({ peers }: Rule, matches: (peer: JsonObject) => boolean): boolean =>
+  peers.length === 0 || peers.some(matches);
+
+const isAddressBlock = (peer: JsonObject): boolean => objectIf(peer, 'ipBlock') !== undefined;
+
+/** An object without a namespace can be applied to any. */
+const namesNamespace = ({ raw }: WrittenObject): boolean => object(raw, 'metadata').namespace !== undefined;
+
+/** @param selected the pod that the policy selects */
+function maySelect(peer: JsonObject, other: PodTemplate, selected: PodTemplate, manifests: Manifests): boolean {
+  if (isAddressBlock(peer)) return true;
+  if (!selects(podSelector(peer), other.labels)) return false;
+  if (!namesNamespace(other.written)) return true;
+  const { namespace } = other.written;
+  const selector = objectIf(peer, 'namespaceSelector');
+  if (selector === undefined) return namespace === selected.written.namespace || !namesNamespace(selected.written);
+  const given = namespaces(manifests).find(({ name }) => name === namespace);
+  const labels = Object.fromEntries(pairs(object(given?.raw ?? {}, 'metadata'), 'labels'));
+  labels[NAMESPACE_NAME] = namespace;
+  // Other tools add labels to a Namespace.
+  return selects(selectorOf(selector, (key) => Object.hasOwn(labels, key)), labels);
+}
+
+/** Undefined if at least one of the ports is open. */
+export function blockBetween(
+  from: PodTemplate, to: PodTemplate, ports: readonly Port[], manifests: Manifests,
+): Block | undefined {
+  const blockAt = (pod: PodTemplate, direction: Direction, other: PodTemplate) =>
+    findBlock(pod, direction, manifests, (rule) =>
+      opens(rule, ports) && hasPeer(rule, (peer) => maySelect(peer, other, pod, manifests)));
+  return blockAt(to, 'ingress', from) ?? blockAt(from, 'egress', to);
+}
+
+export function blockToDns(pod: PodTemplate, manifests: Manifests): Block | undefined {
+  const isElsewhere = (peer: JsonObject) => isAddressBlock(peer) || objectIf(peer, 'namespaceSelector') !== undefined;
+  return findBlock(pod, 'egress', manifests, (rule) => opens(rule, DNS_PORTS) && hasPeer(rule, isElsewhere));
+}
+
+/** The API server is outside of the pod network. Only some plugins let a selector name its pods. */
+export function blockToApiServer(pod: PodTemplate, manifests: Manifests): Block | undefined {
+  const mayBeApiServer = (peer: JsonObject) => isAddressBlock(peer) || JSON.stringify(peer).includes('apiserver');
+  return findBlock(pod, 'egress', manifests, (rule) => opens(rule, API_PORTS) && hasPeer(rule, mayBeApiServer));
+}
+
+/** For an address that is not known: a block if the pod reaches nothing but DNS and the servers. */
+export function blockToOthers(pod: PodTemplate, servers: PodTemplate, manifests: Manifests): Block | undefined {
+  const isOnlyDns = ({ ports }: Rule) => ports.length > 0 && ports.every(({ port }) => DNS_PORTS.includes(port as Port));
+  const isOther = (peer: JsonObject) => selects(podSelector(peer), {}) || !selects(podSelector(peer), servers.labels);
+  return findBlock(pod, 'egress', manifests, (rule) => !isOnlyDns(rule) && hasPeer(rule, isOther));
+}

@@ -1,0 +1,70 @@
+/** The rules about a namespace, for all pods of a database. */
+import { HELPERS, advisedBy, findingsBy, namespace, shop, workloadsIn } from './database';
+import { diagnosticsOf, object } from './sound';
+
+const SHOP = shop();
+const quota = (hard: string) => object('v1', 'ResourceQuota', 'team', `spec: {hard: {${hard}}}`);
+const range = (item: string) => object('v1', 'LimitRange', 'team', `spec: {limits: [{type: Container, ${item}}]}`);
+const OPENSHIFT = namespace({ annotations: { 'openshift.io/sa.scc.uid-range': '1000680000/10000' } });
+
+it('finds no error in a plain namespace', () => {
+  expect(diagnosticsOf(SHOP).filter(({ severity }) => severity === 'error')).toEqual([]);
+});
+
+describe('a quota', () => {
+  const check = (text: string) => findingsBy('hygiene/quota', text);
+
+  it('refuses the other pods if only the servers have limits', () => {
+    const limited = shop({ typed: 'resources: { cpu: { limit: Cpu.units(1) } }' }) + quota('limits.cpu: 100');
+    expect(workloadsIn(check(limited))).toEqual(HELPERS);
+    expect(check(limited + range('default: {cpu: 1}'))).toEqual([]);
+    expect(check(limited + range('default: {memory: 1Gi}'))).toHaveLength(1);
+  });
+
+  it('needs room for three servers, the accounts, two poolers and one Job', () => {
+    expect(check(SHOP + quota('pods: 3'))).toMatchObject([{ severity: 'error', advice: expect.stringContaining('raise pods to 7 ') }]);
+    expect(workloadsIn(check(SHOP + quota('pods: 6')))).toEqual(['db', 'db-backup', 'db-orders-migrate', 'db-restore']);
+    expect(check(SHOP + quota('pods: 7'))).toEqual([]);
+  });
+});
+
+it.each([
+  ['min: {cpu: 50m}', 'db-accounts'], ['default: {cpu: 50m}', 'db-backup'],
+])('a LimitRange with %s refuses %s, until it is changed as advised', (item, workload) => {
+  const findings = findingsBy('hygiene/limit-range', SHOP + range(item));
+  expect(workloadsIn(findings)).toContain(workload);
+  const [, field, amount] = /(\w+)\.(cpu: \w+) in the LimitRange/.exec(findings[0].advice!)!;
+  expect(findingsBy('hygiene/limit-range', SHOP + range(`${field}: {${amount}}`))).toEqual([]);
+});
+
+it('Pod Security refuses the migration of an application that is not restricted', () => {
+  const restricted = namespace({ labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } });
+  expect(workloadsIn(findingsBy('hygiene/pod-security', SHOP + restricted))).toEqual(['db-orders-migrate']);
+});
+
+it('OpenShift refuses the ids of every pod', () => {
+  const findings = findingsBy('hygiene/openshift-user', SHOP + OPENSHIFT);
+  expect(findings).toMatchObject([{ severity: 'error' }]);
+  expect(workloadsIn(findings)).toEqual(['db', ...HELPERS]);
+});
+
+it('a mesh holds up the copy of a standby, and the Jobs', () => {
+  const findings = findingsBy('hygiene/mesh-init', SHOP + namespace({ labels: { 'istio-injection': 'enabled' } }));
+  expect(workloadsIn(findings)).toEqual(['db', 'db-backup', 'db-orders-migrate', 'db-restore']);
+});
+
+describe('a securityContext without a user', () => {
+  const check = (text: string) => findingsBy('hygiene/image-user', text);
+
+  it('fails with a group, except on OpenShift', () => {
+    const onlyGroup = shop({ props: { securityContext: { fsGroup: 999 } } });
+    const findings = check(onlyGroup);
+    expect(findings).toMatchObject([{ severity: 'error' }]);
+    expect(check(shop({ typed: advisedBy(findings) }))).toEqual([]);
+    expect(check(onlyGroup + OPENSHIFT)).toEqual([]);
+  });
+
+  it('warns without any id, because the files need not show the platform', () => {
+    expect(check(shop({ props: { securityContext: {} } }))).toMatchObject([{ severity: 'warning' }]);
+  });
+});
