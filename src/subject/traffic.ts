@@ -44,7 +44,7 @@ const podSelector = (holder: JsonObject) => selectorOf(object(holder, 'podSelect
 const policyIndex = perObject((near: Manifests) =>
   selectorIndex(networkPolicies(near), ({ raw }) => podSelector(object(raw, 'spec'))));
 
-/** Without policyTypes, a policy is about ingress, and about egress if it has such rules (networking/v1/defaults.go). */
+/** Without policyTypes, a policy is about ingress, and egress if it has such rules (networking/v1/defaults.go). */
 function restricts({ raw }: WrittenObject, direction: Direction): boolean {
   const spec = object(raw, 'spec');
   const types = texts(spec, 'policyTypes');
@@ -106,7 +106,7 @@ export function blockBetween(
   const blockAt = (pod: PodTemplate, direction: Direction, other: PodTemplate) =>
     findBlock(pod, direction, manifests, (rule) =>
       opens(rule, ports) && hasPeer(rule, (peer) => maySelect(peer, other, pod, manifests)));
-  return blockAt(to, 'ingress', from) ?? blockAt(from, 'egress', to);
+  return blockAt(from, 'egress', to) ?? blockAt(to, 'ingress', from);
 }
 
 export function blockToDns(pod: PodTemplate, manifests: Manifests): Block | undefined {
@@ -122,7 +122,8 @@ export function blockToApiServer(pod: PodTemplate, manifests: Manifests): Block 
 
 /** For an address that is not known: a block if the pod reaches nothing but DNS and the servers. */
 export function blockToOthers(pod: PodTemplate, servers: PodTemplate, manifests: Manifests): Block | undefined {
-  const isOnlyDns = ({ ports }: Rule) => ports.length > 0 && ports.every(({ port }) => DNS_PORTS.includes(port as Port));
+  const isOnlyDns = ({ ports }: Rule) =>
+    ports.length > 0 && ports.every(({ port }) => DNS_PORTS.includes(port as Port));
   const isOther = (peer: JsonObject) => selects(podSelector(peer), {}) || !selects(podSelector(peer), servers.labels);
   return findBlock(pod, 'egress', manifests, (rule) => !isOnlyDns(rule) && hasPeer(rule, isOther));
 }

@@ -1,4 +1,5 @@
-import { existsSync, readFileSync, readdirSync, writeFileSync } from 'fs';
+import { execFileSync } from 'child_process';
+import { existsSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { snippets } from './manual';
 import { blocksOf, changed, commandsOf, excerpt, manifestsOf, shows } from './page';
@@ -34,10 +35,13 @@ function run(page: string, args: readonly string[]): Ran {
   const before = process.cwd();
   process.chdir(folder());
   try {
+    // The path of a Kustomization begins at the root of a repository.
+    if (page.includes('kind: Kustomization')) execFileSync('git', ['init', '-q']);
     const json = args[0] === 'prove' ? 'report.json' : undefined;
     const { out, error } = runCli([...args, ...json === undefined ? [] : ['--output', 'text', '--output', `json=${json}`]], CORE);
     return { printed: out + error, ...json !== undefined && existsSync(json) && { report: JSON.parse(readFileSync(json, 'utf8')) as Report } };
   } finally {
+    rmSync(join(folder(), '.git'), { recursive: true, force: true });
     process.chdir(before);
   }
 }

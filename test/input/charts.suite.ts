@@ -472,3 +472,13 @@ describe('the folder crds of a chart', () => {
     expect(fetching()).toMatchObject({ rows: [], exitCode: 0 });
   });
 });
+
+test('the substitution of Flux is seen in the output of kustomize, with its annotations', () => {
+  const released = readFileSync(join(__dirname, '../engines/postgresql/testdata/released-1.2.0.yaml'), 'utf8');
+  const applier = (spec: object): Files => ({ 'cluster/apps.yaml': yaml(kustomization('apps', './apps', spec)) });
+  const files = { 'apps/db.yaml': released, 'apps/kustomization.yaml': 'resources: [db.yaml]\n' };
+  merge({ ...files, ...applier({}) }, applier({ postBuild: { substitute: { STAGE: 'test' } } }));
+  expect(plan()).toMatchObject({ exitCode: 1, text: expect.stringContaining('postBuild of Flux') });
+  writeFileSync('apps/kustomization.yaml', 'resources: [db.yaml]\ncommonAnnotations: {kustomize.toolkit.fluxcd.io/substitute: disabled}\n');
+  expect(plan().text).not.toContain('postBuild of Flux');
+});

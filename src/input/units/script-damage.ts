@@ -27,7 +27,7 @@ const DOUBLE_DOLLAR = /(?<!\$)\$\$(?![\w$({])/;
 /** Whether the script gives the variable a value. `port=${port}` takes one from Flux. */
 function isShellVariable(name: string, operator: string, script: string): boolean {
   if (/^\d+$/.test(name)) return true;
-  if (name === 'HOSTNAME') return operator === '#' || operator === '%';
+  if (name === 'HOSTNAME' || name === 'POD_NAME') return operator === '#' || operator === '%';
   return new RegExp(`(?:^|[\\s;(])(?:${name}=(?![^;\\n]*\\$\\{${name}\\b)|for ${name} in )`).test(script);
 }
 

@@ -1,4 +1,4 @@
-/** Pods of a database that cannot work in their namespace after the change, and clients that lose their way to a set. */
+/** Pods of a database that cannot work after the change, and clients that lose their way to a set. */
 import { detail, ruleFor } from './rule';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';

@@ -3,6 +3,7 @@ import { DEFAULTS_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Subject } from '../../subject';
 import { isDatabase } from '../../subject/pod-groups';
+import type { Block } from '../../subject/traffic';
 
 export const writeInDatabase = (...properties: readonly string[]): Sentence =>
   `write ${properties.join(', ')} in the StatefulDatabase`;
@@ -17,3 +18,7 @@ export function writeForAllPods(subject: Subject, ...properties: readonly string
   if (version === '1.2') return writeInDatabase('defaults: Defaults.V1_3', ...properties);
   return properties.length === 0 ? undefined : writeInDatabase(...properties);
 }
+
+/** Where egress is open, the policies of `defaultDeny` would cut the applications off from everything else. */
+export const writePolicies = ({ direction }: Block): Sentence =>
+  writeInDatabase(direction === 'egress' ? 'defaultDeny: true' : 'clients: []');

@@ -1,18 +1,16 @@
-import { type Client, findClients } from './clients';
-import { writeInDatabase } from './database-advice';
+import { findClients } from './clients';
+import { writePolicies } from './database-advice';
 import { placedContainers, podRule } from './pod-rule';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import type { Manifests } from '../../manifest/objects';
 import { list, object } from '../../manifest/values';
 import type { Subject } from '../../subject';
-import { type PodGroup, SERVERS, helperPods, isDatabase, serverPods } from '../../subject/pod-groups';
+import { type PodGroup, type PodTemplate, SERVERS, helperPods, isDatabase, serverPods } from '../../subject/pod-groups';
 import {
   type Block, type Port, blockBetween, blockToApiServer, blockToDns, blockToOthers, canBlockTraffic,
 } from '../../subject/traffic';
 
 const id = 'hygiene/database-traffic';
-
-const DEFAULT_DENY = writeInDatabase('defaultDeny: true');
 
 /** Traffic between the servers is the subject of hygiene/network-policy. */
 export const databaseTraffic = podRule({
@@ -46,7 +44,7 @@ export function checkOwnTraffic(pods: PodGroup, subject: Subject, manifests: Man
   }
   if (usesObjectStore(pods)) blocks.set('its object store', blockToOthers(pods, servers, manifests));
   for (const [destination, block] of blocks) {
-    if (block !== undefined) return [blocked(pods.title, destination, block, DEFAULT_DENY)];
+    if (block !== undefined) return [blocked(pods.title, destination, block, writePolicies(block))];
   }
   return [];
 }
@@ -85,9 +83,9 @@ function checkClients(target: PodGroup, subject: Subject, manifests: Manifests):
 }
 
 /** The line that lets an application through to the servers or the pooler of a database. */
-export function adviseClient({ labels, written }: Client['pods'], block: Block, target: PodGroup): Sentence {
+export function adviseClient({ labels, written }: PodTemplate, block: Block, target: PodGroup): Sentence {
   const hasClientList = block.direction === 'ingress' && block.policies.some(({ name }) => name === target.written.name);
-  if (!hasClientList) return `${DEFAULT_DENY}; a workload without connect() needs a policy of its own`;
+  if (!hasClientList) return `${writePolicies(block)}; a workload without connect() needs a policy of its own`;
   const entries = Object.entries(labels).map(([key, value]) => `'${key}': '${value}'`);
   const options = [`labels: { ${entries.join(', ')} }`];
   if (written.namespace !== target.written.namespace) {

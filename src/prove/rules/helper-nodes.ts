@@ -3,7 +3,10 @@ import { foundInPods, podRule } from './pod-rule';
 import type { ClusterNode } from '../../environment';
 import { isSelected } from '../../environment/placement/node-selection';
 import { toleratesNode, untolerated } from '../../environment/placement/tolerations';
+import type { Taint } from '../../environment/profile';
+import type { Sentence } from '../../manifest/diagnostic';
 import { asJson } from '../../manifest/objects';
+import type { Subject } from '../../subject';
 import { type PodGroup, SERVERS, serverPods } from '../../subject/pod-groups';
 
 const id = 'hygiene/helper-nodes';
@@ -22,13 +25,18 @@ export const helperNodes = podRule({
     const selected = nodes.find((node) => isSelected(asJson(pods.spec), node));
     const taint = selected && untolerated(asJson(pods.spec), selected.taints);
     const why = taint ? `it does not tolerate the taint ${taint.key}` : 'none has the labels that it selects';
-    const followServers = taint && writeForAllPods(subject);
-    const scheduling = pods.role === 'migration' ? 'the scheduling of its application' : `${pods.role}.scheduling`;
     return [foundInPods(id, pods, pods.path, {
       severity: 'error',
       message: `${pods.title} finds no node: ${why}`,
       reason: 'its pods stay Pending, although the servers find nodes',
-      advice: `${followServers ?? `correct ${scheduling}`}; if the cluster has other nodes, describe them too`,
+      advice: `${advise(pods, subject, taint)}; if the cluster has other nodes, describe them too`,
     })];
   },
 });
+
+function advise({ role }: PodGroup, subject: Subject, taint: Taint | undefined): Sentence {
+  if (taint === undefined) return `select other nodes for the ${role === 'migration' ? 'application' : role}`;
+  const node = `Node.tainted(NodeTaintQuery.exists('${taint.key}'))`;
+  if (role === 'migration') return `call scheduling.tolerate(${node}) of the application, whose nodes it has`;
+  return writeForAllPods(subject) ?? `write scheduling: { tolerate: ${node} } in the options of the ${role}`;
+}

@@ -1,7 +1,7 @@
 import { writeInDatabase } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import { imageFactsOf, userOf } from '../../images/data-folders';
-import { isImageOf } from '../../images/reference';
+import { repositoryOf } from '../../images/reference';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Container } from '../../manifest/objects';
 import type { Subject } from '../../subject';
@@ -34,9 +34,12 @@ function lacksUser(container: Container, { spec }: PodGroup): boolean {
   return runAsNonRoot === true && runAsUser === undefined;
 }
 
-/** The image of rclone starts as root. That of curl names its user, and the kubelet can only check a number. */
+/** Further images of the constructs. They start as root, or name a user, where the kubelet can only check a number. */
+const WITHOUT_USER_ID =
+  /(?:^|\/)(?:curlimages\/curl|rclone\/rclone|apache\/kafka|library\/nats|(?:coreos|etcd-development)\/etcd)$/;
+
 const needsUser = (container: Container): boolean =>
-  isRoot(container) || isImageOf(container.image ?? '', ['curl', 'rclone']);
+  isRoot(container) || WITHOUT_USER_ID.test(repositoryOf(container.image ?? ''));
 
 /** A securityContext replaces that of the engine. One without any id is meant for a platform that assigns them. */
 function checkDatabase(pods: PodGroup, subject: Subject): Diagnostic[] {

@@ -1,4 +1,4 @@
-import { writeInDatabase } from './database-advice';
+import { writePolicies } from './database-advice';
 import { flow } from './flow';
 import { metadataOf, podLabels } from './pods';
 import type { StaticRule } from './rule';
@@ -50,7 +50,7 @@ export const networkPolicy: StaticRule = {
       message: `the members of StatefulSet ${subject.name} cannot ${hasPeers ? 'look each other up' : 'talk to each other'}: the NetworkPolicy ${policy.name} selects them, and nothing allows ${hasPeers ? 'DNS' : 'traffic between them'}`,
       reason: 'once a policy selects a pod, only traffic that some policy lists gets through, on both ends',
       advice: isDatabase(subject)
-        ? writeInDatabase('defaultDeny: true')
+        ? writePolicies(block)
         : `add ${forMembers(subject)}; clients need a policy of their own`,
       where: policy.at('spec'),
     }];

@@ -1,4 +1,3 @@
-import { writeForAllPods } from './database-advice';
 import { foundInPods, podRule } from './pod-rule';
 import { violationsOf } from '../../admission/pod-security';
 import { ofKind } from '../../manifest/nearby';
@@ -30,7 +29,7 @@ export const podSecurity = podRule({
     const isRefused = (by: string) => violationsOf(pod, by, version, Number(release.split('.')[1]));
     const violations = isRefused(level);
     if (violations.length === 0) return [];
-    const forMigration = pods.role === 'migration' ? writeForAllPods(subject) : undefined;
+    const forMigration = pods.role === 'migration' ? FOR_APPLICATION : undefined;
     return [
       foundInPods(id, pods, [...pods.path, ...violations[0].path], {
         severity: 'error',
@@ -47,3 +46,7 @@ export const podSecurity = podRule({
 /** The fields that the level `restricted` requires. */
 const FOR_POD = '{runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}';
 const FOR_CONTAINER = '{allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}';
+
+/** A migration has the security context of its application. */
+const FOR_APPLICATION = 'write securityContext: { capabilities: { drop: [Capability.ALL] },' +
+  ' seccompProfile: { type: SeccompProfileType.RUNTIME_DEFAULT } } in the container of the application';

@@ -15,7 +15,7 @@ it.each(['Ingress', 'Egress'])('names every pod under a default deny of %s', (ty
 
 it('names the pods that need the API server', () => {
   expect(workloadsIn(check(SHOP + egress(DNS, NEIGHBOURS)))).toEqual(['db-accounts', 'db-orders-migrate', 'db-pooler']);
-  const failover = shop({ props: { engine: Engine.postgresql({ version: '17', failover: true }), image: 'patroni:17' } });
+  const failover = shop({ props: { engine: Engine.postgresql({ version: '17', failover: { image: 'patroni:17' } }) } });
   expect(check(failover + egress(DNS, NEIGHBOURS))[0].message).toMatch(/^StatefulSet db cannot reach the API server/);
 });
 

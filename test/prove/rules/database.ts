@@ -11,21 +11,23 @@ export interface Shop {
   readonly props?: Props;
   /** Properties that need the chart, as TypeScript. */
   readonly typed?: string;
+  /** The same for the container of the application. */
+  readonly container?: string;
   readonly poolerImage?: string;
   readonly storeImage?: string;
-  readonly edit?: (database: StatefulDatabase) => void;
+  readonly edit?: (database: StatefulDatabase, api: kplus.Deployment) => void;
 }
 
-function evaluate(properties: string, chart: Chart): Props {
-  const scope = { chart, Defaults, Size, Cpu: kplus.Cpu, Pods: kplus.Pods, Namespaces: kplus.Namespaces };
+export function evaluate(properties: string, chart?: Chart): any {
+  const scope = { chart, Defaults, Size, ...kplus };
   return new Function(...Object.keys(scope), `return { ${properties} };`)(...Object.values(scope));
 }
 
 export const yamlOf = (objects: readonly object[]): string => objects.map((each) => `---\n${JSON.stringify(each)}\n`).join('');
 
-export function shop({ props, typed = '', poolerImage, storeImage, edit }: Shop = {}): string {
+export function shop({ props, typed = '', container = '', poolerImage, storeImage, edit }: Shop = {}): string {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
-  const api = new kplus.Deployment(chart, 'api', { metadata: { name: 'api' }, containers: [{ image: 'shop:42' }] });
+  const api = new kplus.Deployment(chart, 'api', { metadata: { name: 'api' }, containers: [{ image: 'shop:42', ...evaluate(container, chart) }] });
   const claim = kplus.PersistentVolumeClaim.fromClaimName(chart, 'backups', 'backups');
   const objectStore = { path: 's3:backups', secretName: 'store', image: storeImage };
   const database = new StatefulDatabase(chart, 'db', {
@@ -42,7 +44,7 @@ export function shop({ props, typed = '', poolerImage, storeImage, edit }: Shop 
   orders.connect(api, { url: 'DATABASE_URL' });
   orders.addMigration({ image: 'shop:42', args: ['migrate'], before: [api] });
   database.addPooler({ image: poolerImage });
-  edit?.(database);
+  edit?.(database, api);
   return yamlOf(Testing.synth(chart));
 }
 

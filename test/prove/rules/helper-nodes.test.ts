@@ -1,13 +1,24 @@
 import { Node, NodeTaintQuery } from 'cdk8s-plus-28';
-import { HELPERS, findingsBy, shop, workloadsIn } from './database';
+import { HELPERS, type Shop, advisedBy, evaluate, findingsBy, shop, workloadsIn } from './database';
 import { object } from './sound';
 
 const check = (text: string) => findingsBy('hygiene/helper-nodes', text);
 const TAINTED = object('v1', 'Node', 'a', 'spec: {taints: [{key: dedicated, value: db, effect: NoSchedule}]}', '');
-const SHOP = shop({ edit: ({ workload }) => workload.scheduling.tolerate(Node.tainted(NodeTaintQuery.is('dedicated', 'db'))) });
+const edit: Shop['edit'] = ({ workload }) => workload.scheduling.tolerate(Node.tainted(NodeTaintQuery.is('dedicated', 'db')));
+const SHOP = shop({ edit });
 
 it('reports the pods that lack the tolerations of the servers', () => {
-  expect(workloadsIn(check(SHOP + TAINTED))).toEqual(HELPERS);
+  const findings = check(SHOP + TAINTED);
+  expect(workloadsIn(findings)).toEqual(HELPERS);
+  const [, node] = /scheduling\.tolerate\((.*)\) of the application/.exec(findings.map(({ advice }) => advice).join('\n'))!;
+  const mended = shop({
+    typed: advisedBy(findings),
+    edit: (database, api) => {
+      edit(database, api);
+      api.scheduling.tolerate(evaluate(`node: ${node}`).node);
+    },
+  });
+  expect(check(mended + TAINTED)).toEqual([]);
 });
 
 it('accepts another node, and nodes that are not known', () => {

@@ -1,10 +1,11 @@
 /** The rules about a namespace, for all pods of a database. */
-import { HELPERS, advisedBy, findingsBy, namespace, shop, workloadsIn } from './database';
+import { HELPERS, advisedBy, findingsBy, namespace, policy, shop, workloadsIn } from './database';
 import { diagnosticsOf, object } from './sound';
 
 const SHOP = shop();
 const quota = (hard: string) => object('v1', 'ResourceQuota', 'team', `spec: {hard: {${hard}}}`);
 const range = (item: string) => object('v1', 'LimitRange', 'team', `spec: {limits: [{type: Container, ${item}}]}`);
+const RESTRICTED = namespace({ labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } });
 const OPENSHIFT = namespace({ annotations: { 'openshift.io/sa.scc.uid-range': '1000680000/10000' } });
 
 it('finds no error in a plain namespace', () => {
@@ -38,8 +39,10 @@ it.each([
 });
 
 it('Pod Security refuses the migration of an application that is not restricted', () => {
-  const restricted = namespace({ labels: { 'pod-security.kubernetes.io/enforce': 'restricted' } });
-  expect(workloadsIn(findingsBy('hygiene/pod-security', SHOP + restricted))).toEqual(['db-orders-migrate']);
+  const findings = findingsBy('hygiene/pod-security', SHOP + RESTRICTED);
+  expect(workloadsIn(findings)).toEqual(['db-orders-migrate']);
+  const [, container] = /^write (.*) in the container/.exec(findings[0].advice!)!;
+  expect(findingsBy('hygiene/pod-security', shop({ container }) + RESTRICTED)).toEqual([]);
 });
 
 it('OpenShift refuses the ids of every pod', () => {
@@ -67,4 +70,22 @@ describe('a securityContext without a user', () => {
   it('warns without any id, because the files need not show the platform', () => {
     expect(check(shop({ props: { securityContext: {} } }))).toMatchObject([{ severity: 'warning' }]);
   });
+});
+
+it.each([
+  ['quota', quota('requests.cpu: 100, requests.memory: 100Gi')],
+  ['quota', quota('limits.cpu: 100')],
+  ['quota', quota('limits.memory: 100Gi, requests.cpu: 100')],
+  ['openshift-user', OPENSHIFT],
+  ['mesh-init', namespace({ labels: { 'istio-injection': 'enabled' } })],
+  ['mesh-init', namespace({ annotations: { 'linkerd.io/inject': 'enabled' } })],
+  ['network-policy', policy('deny', { policyTypes: ['Ingress', 'Egress'] })],
+  ['database-traffic', policy('deny', { policyTypes: ['Ingress'] })],
+  ['database-traffic', policy('deny', { policyTypes: ['Ingress', 'Egress'] })],
+])('the line that hygiene/%s prints mends all pods (%#)', (name, platform) => {
+  const rule = `hygiene/${name}`;
+  const typed = advisedBy(findingsBy(rule, SHOP + platform));
+  expect(typed).not.toBe('');
+  const left = diagnosticsOf(shop({ typed }) + platform).filter((finding) => finding.rule === rule || finding.severity === 'error');
+  expect(left.map(({ message }) => message)).toEqual([]);
 });

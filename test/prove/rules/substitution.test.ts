@@ -36,6 +36,11 @@ it.each<[string, number, string, object]>([
   expect(runCli(['prove', '.', '--guarantee', 'hygiene/substitution'], CORE)).toMatchObject({ exitCode: code });
 });
 
+it('plan stops an edit of a set whose scripts were damaged before', () => {
+  merge(repository(OLD, VARIABLES), repository(OLD.replace('replicas: 3', 'replicas: 4'), VARIABLES));
+  expect(plan().text).toContain('postBuild of Flux');
+});
+
 function disabled(manifests: string): string {
   const objects = loadAll(manifests) as any[];
   for (const { metadata } of objects) metadata.annotations = { ...metadata.annotations, 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };

@@ -28,8 +28,8 @@ export function readNetwork(environment: NodeJS.ProcessEnv): Network {
 
 function readAuthorities({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.ProcessEnv): string[] {
   const folders = SSL_CERT_DIR ? SSL_CERT_DIR.split(delimiter) : SYSTEM_FOLDERS;
-  const inFolders = folders.flatMap((folder) => ifReadable(() => readdirSync(folder).map((name) => join(folder, name))));
-  const files = [SSL_CERT_FILE || SYSTEM_FILE, ...inFolders];
+  const listed = folders.flatMap((folder) => ifReadable(() => readdirSync(folder).map((name) => join(folder, name))));
+  const files = [SSL_CERT_FILE || SYSTEM_FILE, ...listed];
   const fromFiles = new Set(files.flatMap((file) => ifReadable(() => [readFileSync(file, 'utf8')])));
   if (process.platform === 'linux') return [...fromFiles];
   // Node reads the stores of macOS and Windows since 22.15.
