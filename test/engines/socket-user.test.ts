@@ -1,15 +1,16 @@
-/** Goal: servers whose probes log in as a user of the system are not synthesized with one that their image lacks. */
+/** Goal: servers whose probes log in as a user of the system get a warning for one that their image lacks. */
 import { ENGINES } from '.';
 import { engineOf, secretsOf } from './shared/descriptor';
 import { synthesized } from './shared/synthesized';
+import { warningsOf } from '../constructs/warnings';
 
 describe.each(ENGINES.filter(({ name }) => ['postgresql', 'mysql', 'mariadb'].includes(name)))('$name', (descriptor) => {
   const userOf = (props: object, options?: object) => synthesized({ name: 'db', engine: engineOf(descriptor, options), ...secretsOf(descriptor), replicas: 3, ...props })
     .find(({ kind }) => kind === 'StatefulSet').spec.template.spec.securityContext.runAsUser;
   const securityContext = { user: 2000 };
 
-  test('another user is refused in the official image', () => {
-    expect(() => userOf({ securityContext })).toThrow(/Leave securityContext out, or write an image in which \w+ is user 2000/);
+  test('another user gets a warning in the official image', () => {
+    expect(warningsOf(() => userOf({ securityContext }))).toMatch(/Leave securityContext out, or write an image in which \w+ is user 2000/);
   });
 
   test('the user of the image, and any user in another image, are accepted', () => {

@@ -25,7 +25,7 @@ const PROGRAMS = {
   cassandra: `properties=
 while getopts fD: option; do if [ "$option" = D ]; then properties="$properties -D$OPTARG"; fi; done
 exec java -Xms$MAX_HEAP_SIZE -Xmx$MAX_HEAP_SIZE -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xss256k ${RIGHTS} -Djdk.attach.allowAttachSelf=true -Dio.netty.tryReflectionSetAccessible=true \\
-  -javaagent:$(echo /opt/cassandra/lib/jamm-*.jar) -Dcassandra.jmx.local.port=7199 -Dcassandra.logdir=/tmp $JVM_EXTRA_OPTS -Dcassandra-foreground=yes $properties \\
+  -javaagent:$(echo /opt/cassandra/lib/jamm-*.jar) -Dcassandra.jmx.local.port=7199 -Dcassandra.logdir=/tmp -Djava.net.preferIPv4Stack=true $JVM_EXTRA_OPTS -Dcassandra-foreground=yes $properties \\
   -cp '/etc/cassandra:/opt/cassandra/lib/*' org.apache.cassandra.service.CassandraDaemon`,
   nodetool: `${TOOL}.NodeTool -p 7199 "$@"`,
   sstableloader: `${TOOL}.BulkLoader "$@"`,

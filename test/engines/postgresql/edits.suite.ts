@@ -81,3 +81,20 @@ test.concurrent('the steps of `plan` add a certificate', withDatabase(async (ord
   await orders.streams(1);
   expect(await orders.ask(0, 'SELECT ssl FROM pg_stat_ssl JOIN pg_stat_replication USING (pid)')).toBe('t');
 }));
+
+test('old programs of another system keep running after a failed check, and then upgrade', async () => {
+  // Debian 12 has ICU 72 and OpenLDAP 2.5, which Debian 13 lacks.
+  const orders = new Database('15');
+  const { cluster } = orders;
+  await endedAfter(cluster, async () => {
+    await orders.deploy({}, TWO);
+    await orders.client('CREATE TABLE odd (name regproc); CREATE TABLE kept AS SELECT 42');
+    merge(orders, orders.objects({ version: '17', upgradeFrom: { version: '15' } }, TWO));
+    await cluster.settled('orders');
+    await haveRelease(orders, 15);
+    expect(await orders.client('DROP TABLE odd')).toMatchObject({ status: 0 });
+    await cluster.type('kubectl delete pod orders-0');
+    await haveRelease(orders, 17);
+    await orders.answers(1, 'SELECT * FROM kept', '42', 'shop');
+  });
+});

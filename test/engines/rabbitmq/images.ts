@@ -7,7 +7,7 @@ import { toolImage } from '../shared/tool-images';
 const image = (programs: string, own: Partial<Image>): Image => ({
   users: { rabbitmq: 999 },
   environment: { HOME: '/var/lib/rabbitmq', PATH: `${programs}:/usr/bin:/bin`, LANG: 'C.UTF-8' },
-  build: 'install -d -o rabbitmq /var/lib/rabbitmq /var/log/rabbitmq /etc/rabbitmq',
+  build: 'install -d -m 1777 -o rabbitmq /var/lib/rabbitmq /var/log/rabbitmq /etc/rabbitmq',
   ...own,
   folders: { '/programs': __dirname, ...own.folders },
 });

@@ -7,18 +7,18 @@ import { toolImage, withJava } from '../shared/tool-images';
  * https://hub.docker.com/_/zookeeper
  */
 const ENTRYPOINT = `#!/bin/bash
-[ -e /conf/zoo.cfg ] || printf '%s\\n' dataDir=$ZOO_DATA_DIR dataLogDir=$ZOO_DATA_LOG_DIR tickTime=2000 initLimit=5 syncLimit=2 \
+[ -e $ZOO_CONF_DIR/zoo.cfg ] || printf '%s\\n' dataDir=$ZOO_DATA_DIR dataLogDir=$ZOO_DATA_LOG_DIR tickTime=2000 initLimit=5 syncLimit=2 \
   autopurge.snapRetainCount=3 autopurge.purgeInterval=$ZOO_AUTOPURGE_PURGEINTERVAL maxClientCnxns=60 standaloneEnabled=true \
-  admin.enableServer=true $ZOO_SERVERS "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST" $ZOO_CFG_EXTRA > /conf/zoo.cfg
+  admin.enableServer=true $ZOO_SERVERS "4lw.commands.whitelist=$ZOO_4LW_COMMANDS_WHITELIST" $ZOO_CFG_EXTRA > $ZOO_CONF_DIR/zoo.cfg
 [ -e $ZOO_DATA_DIR/myid ] || echo "$ZOO_MY_ID" > $ZOO_DATA_DIR/myid
-exec java -Xmx\${ZK_SERVER_HEAP:-1000}m -cp '/opt/zookeeper/*' org.apache.zookeeper.server.quorum.QuorumPeerMain /conf/zoo.cfg`;
+exec java -Xmx\${ZK_SERVER_HEAP:-1000}m -cp '/opt/zookeeper/*' org.apache.zookeeper.server.quorum.QuorumPeerMain $ZOOCFGDIR/zoo.cfg`;
 
 const image = (servers: 'zookeeper' | 'zookeeper-3.8'): Image => ({
   ...withJava(),
   folders: { '/opt/zookeeper': installed(servers) },
   without: ['python3', 'busybox'],
   users: { zookeeper: 1000 },
-  environment: { ZOO_DATA_DIR: '/data', ZOO_DATA_LOG_DIR: '/datalog', ZOO_AUTOPURGE_PURGEINTERVAL: '0' },
+  environment: { ZOO_CONF_DIR: '/conf', ZOOCFGDIR: '/conf', ZOO_DATA_DIR: '/data', ZOO_DATA_LOG_DIR: '/datalog', ZOO_AUTOPURGE_PURGEINTERVAL: '0' },
   build: `install -d -o zookeeper /conf; cat > /docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND\nchmod 755 /docker-entrypoint.sh`,
 });
 

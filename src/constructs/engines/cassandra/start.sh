@@ -22,6 +22,9 @@ replicas=$(cat "$replicas_file")
 racks=
 #include ../shared/read-zone.sh
 
+# jvm-server.options of the distribution turns IPv6 off. Later options win.
+case $POD_IP in *:*) export JVM_EXTRA_OPTS="-Djava.net.preferIPv4Stack=false ${JVM_EXTRA_OPTS:-}" ;; esac
+
 # is_listening ORDINAL PORT
 is_listening() { timeout 2 bash -c "exec 3<> /dev/tcp/$DATABASE-$1.$SERVICE/$2" 2> /dev/null; }
 

@@ -6,10 +6,11 @@
 
 hosts() { for ordinal in $(seq 0 $(($(cat "$replicas_file") - 1))); do echo "$DATABASE-$ordinal.$SERVICE"; done; }
 
-# The proxy of a service mesh connects from 127.0.0.1 or 127.0.0.6.
+# The proxy of a service mesh connects from 127.0.0.1 or 127.0.0.6, and with IPv6 from ::1 or ::6.
 addresses() {
   names=$(hosts)
-  { printf '%s\n' 127.0.0.1 127.0.0.6 "$POD_IP"; timeout 10 getent ahosts $names | cut -d ' ' -f 1; } \
+  case $POD_IP in *:*) proxies='::1 ::6' ;; *) proxies='127.0.0.1 127.0.0.6' ;; esac
+  { printf '%s\n' $proxies "$POD_IP"; timeout 10 getent ahosts $names | cut -d ' ' -f 1; } \
     | sort -u | paste -sd ,
 }
 

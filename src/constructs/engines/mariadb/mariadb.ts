@@ -149,8 +149,8 @@ export class Mariadb extends SharedEngine {
     return mysqlAccounts(workload, request, facts);
   }
 
-  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
-    return addMysqlExporter(workload, this.options.exporterImage);
+  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
+    return addMysqlExporter(workload, request, this.options.exporterImage);
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {

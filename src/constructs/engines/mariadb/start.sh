@@ -12,6 +12,7 @@ umask 077
 #include ../shared/accounts.sh
 #include ../shared/supervise.sh
 #include ../mysql/passwords.sh
+#include ../mysql/system-user.sh
 data=/var/lib/mysql/data
 replicas=$(cat "$replicas_file")
 #include allowlist.sh
@@ -21,11 +22,22 @@ hosts=$(hosts)
 has_allowlist=yes
 for setting; do case $setting in wsrep[-_]allowlist=*) has_allowlist=no ;; esac; done
 
+node_address=$POD_IP listen=TCP-LISTEN provider_options=
+if [[ $POD_IP = *:* ]]; then
+  node_address="[$POD_IP]" listen=TCP6-LISTEN provider_options='gmcast.listen_addr=tcp://[::]:4567;'
+  set -- wsrep_provider_options= "$@"
+fi
+
 # The settings go into a file, because mariadb-backup, which copies the data to a new server, refuses some as arguments.
 {
   echo '[mariadbd]'
   for setting in "datadir=$data" "socket=/run/mysqld/mysqld.sock" "wsrep_node_name=$POD_NAME" \
-    "wsrep_node_address=$POD_IP" "wsrep_cluster_address=gcomm://$(echo $hosts | tr ' ' ,)" "$@"; do
+    "wsrep_node_address=$node_address" "wsrep_cluster_address=gcomm://$(echo $hosts | tr ' ' ,)" "$@"; do
+    case ${setting//-/_} in
+      *gmcast.listen_addr*) ;;
+      wsrep_provider_options=*) setting="wsrep_provider_options=$provider_options${setting#*=}" ;;
+      wsrep_sst_auth=mysql:) setting="wsrep_sst_auth=$system_user:" ;;
+    esac
     value=$(printf %s "${setting#*=}" | sed -z 's/[\\"]/\\&/g; s/\n/\\n/g')
     printf '%s="%s"\n' "${setting%%=*}" "$value"
   done
@@ -55,7 +67,7 @@ trap 'exit 143' TERM
 # Sends the position while this server waits, and later nothing. It sends its id only on request: during a revert, the
 # script of release 1.0.0 would take any answer for that of a waiting server, and start a second cluster.
 : > /tmp/id
-socat -T 5 TCP-LISTEN:4569,fork,reuseaddr SYSTEM:'if read -r request; then cat /tmp/id; else cat /tmp/position; fi' &
+socat -T 5 "$listen:4569,fork,reuseaddr" SYSTEM:'if read -r request; then cat /tmp/id; else cat /tmp/position; fi' &
 
 # The others admit this server by the address of its name, and DNS may have cached that of the previous pod.
 while [ "$replicas" -gt 1 ] && ! timeout 5 getent ahosts "$POD_NAME.$SERVICE" | grep -qwF "$POD_IP"; do
@@ -154,6 +166,10 @@ if [ "$has_allowlist" = yes ]; then
 elif [ -e /var/lib/mysql/guarded ]; then
   if has_table; then echo 'DELETE FROM mysql.wsrep_allowlist;' | offline_sql; fi
   rm /var/lib/mysql/guarded
+fi
+
+if [ "$system_user" != mysql ] && [ -d "$data/mysql" ]; then
+  { echo 'FLUSH PRIVILEGES;'; administrator_sql unix_socket; } | offline_sql
 fi
 
 set -- --defaults-extra-file=/tmp/server.cnf

@@ -204,7 +204,7 @@ export class Mongodb extends SharedEngine {
     workload.containers[0].env.addVariable('EXPORTER_PASSWORD', password);
     // The server is in the same pod, so its certificate need not be verified.
     const encryption = request.tls ? '?tls=true&tlsInsecure=true' : '';
-    return addExporter(workload, {
+    return addExporter(workload, request, {
       image: this.options.exporterImage ?? 'percona/mongodb_exporter:0.47.2',
       args: ['--collector.diagnosticdata', '--collector.replicasetstatus'],
       envVariables: {

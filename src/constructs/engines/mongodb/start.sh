@@ -81,5 +81,6 @@ while sleep 10; do remove_former_members || true; done &
   [ -z "${EXPORTER_PASSWORD:-}" ] || until shell --nodb "$here/exporter.js"; do sleep 5; done
   watch_accounts role apply
 } &
+case $POD_IP in *:*) set -- "$@" --ipv6 ;; esac
 # On SIGTERM, a primary hands over by itself.
 supervise mongod "$@"

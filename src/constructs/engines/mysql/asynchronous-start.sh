@@ -73,6 +73,8 @@ apply() {
 {
   export MYSQL_HOME=/tmp/local
   until "$client" -e '' 2> /dev/null; do sleep 1; done
+  # If the platform chooses the id, the exporter has the system user of the server.
+  if [ "$METRICS" = same-user ]; then create_exporter=${create_exporter//nobody/\`$(id -un)\`}; fi
   if [ -n "$METRICS" ]; then "$client" -e "SET sql_log_bin = OFF; $create_exporter" || true; fi
   watch_accounts true apply
 } &

@@ -172,8 +172,8 @@ export class AsynchronousMysql extends SharedEngine {
     });
   }
 
-  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
-    return addMysqlExporter(workload, this.options.exporterImage);
+  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
+    return addMysqlExporter(workload, request, this.options.exporterImage);
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {

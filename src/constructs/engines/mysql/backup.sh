@@ -19,9 +19,9 @@ print_accounts() {
 print_role() { echo "CREATE ROLE IF NOT EXISTS $account;"; }
 print_user() { sql "$show_user $account" | sed 's/^CREATE USER/CREATE USER IF NOT EXISTS/; s/$/;/'; }
 
-# The queries leave out the accounts of the server and of this library.
+# The queries leave out the accounts of the server and of this library. One may be named like the user id.
 users="SELECT CONCAT(QUOTE(user), '@', QUOTE(host)) FROM mysql.user WHERE CONCAT(user, '@', host)
-  NOT IN ('$exporter_account', '$local_user@localhost')"
+  NOT IN ('$exporter_account', '$local_user@localhost', '$UID@localhost')"
 if [ "$client" = mysql ]; then
   dump=(mysqldump --set-gtid-purged=OFF --no-tablespaces)
   roles=

@@ -3,5 +3,7 @@
 #
 # Values: socket_folder.
 
-printf '[client]\nuser=nobody\nsocket=%s/mysqld.sock\n' "$socket_folder" > /tmp/exporter.cnf
+user=nobody
+if [ "$(id -u)" != 65534 ]; then user=$(id -un); fi
+printf '[client]\nuser=%s\nsocket=%s/mysqld.sock\n' "$user" "$socket_folder" > /tmp/exporter.cnf
 exec mysqld_exporter --config.my-cnf=/tmp/exporter.cnf "$@"

@@ -210,8 +210,9 @@ export class Mysql extends SharedEngine {
     return mysqlAccounts(workload, request, facts);
   }
 
-  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
-    return addMysqlExporter(workload, this.options.exporterImage, '--collect.perf_schema.replication_group_members');
+  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
+    const members = '--collect.perf_schema.replication_group_members';
+    return addMysqlExporter(workload, request, this.options.exporterImage, members);
   }
 
   /** Reads from a secondary, if there is one. */

@@ -6,7 +6,7 @@ import { warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { clientTask } from '../shared/backup-task';
-import { addExporter } from '../shared/exporter';
+import { addExporter, leavesIdsToPlatform } from '../shared/exporter';
 import { plannedMemory } from '../shared/memory';
 import { script } from '../shared/script';
 import { CERTIFICATES, Server } from '../shared/server';
@@ -41,12 +41,15 @@ const SOCKET = '/run/mysqld';
  *
  * @see https://github.com/prometheus/mysqld_exporter
  */
-export function addMysqlExporter(workload: StatefulWorkload, image: string | undefined, ...options: string[]): number {
-  workload.containers[0].env.addVariable('METRICS', kplus.EnvValue.fromValue('true'));
+export function addMysqlExporter(
+  workload: StatefulWorkload, request: DatabaseRequest, image: string | undefined, ...options: string[]
+): number {
+  const metrics = leavesIdsToPlatform(workload, request) ? 'same-user' : 'true';
+  workload.containers[0].env.addVariable('METRICS', kplus.EnvValue.fromValue(metrics));
   // These collectors need the right PROCESS, which also shows the statements of all users.
   const without = ['--no-collect.info_schema.innodb_cmp', '--no-collect.info_schema.innodb_cmpmem'];
   const command = ['sh', '-c', script('mysql/exporter.sh', { socket_folder: SOCKET }), 'sh'];
-  return addExporter(workload, {
+  return addExporter(workload, request, {
     image: image ?? 'prom/mysqld-exporter:v0.18.0',
     command,
     args: [...without, ...options],

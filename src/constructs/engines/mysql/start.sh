@@ -10,6 +10,7 @@ umask 077
 #include ../shared/accounts.sh
 #include ../shared/supervise.sh
 #include passwords.sh
+#include system-user.sh
 here=$(dirname "$0")
 data=/var/lib/mysql/data
 set -- --no-defaults --socket=/var/run/mysqld/mysqld.sock "--server-id=$((${POD_NAME##*-} + 1))" "$@"
@@ -48,6 +49,14 @@ END
   rm /tmp/accounts.sql
   sync -f "$data.new"
   mv "$data.new" "$data"
+fi
+
+if [ "$system_user" != mysql ]; then
+  { echo 'SET sql_log_bin = OFF;'; administrator_sql auth_socket; echo 'SET sql_log_bin = ON;'; } > /tmp/init.sql
+  for option; do
+    case $option in --init[-_]file=*) cat "${option#*=}" >> /tmp/init.sql ;; esac
+  done
+  set -- "$@" --init-file=/tmp/init.sql
 fi
 
 is_read_only() { timeout 30 mysql -NBe 'SELECT @@super_read_only' 2> /dev/null; }

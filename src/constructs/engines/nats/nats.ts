@@ -203,8 +203,8 @@ export class Nats extends SharedEngine {
     };
   }
 
-  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
-    return addExporter(workload, {
+  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
+    return addExporter(workload, request, {
       image: this.options.exporterImage ?? 'natsio/prometheus-nats-exporter:0.20.1',
       args: [`-port=${METRICS_PORT}`, '-varz', '-connz', '-routez', '-jsz=all', `http://127.0.0.1:${MONITOR_PORT}`],
       port: METRICS_PORT,

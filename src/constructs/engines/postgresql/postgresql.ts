@@ -258,8 +258,8 @@ export class Postgresql extends SharedEngine {
    * The exporter connects through the socket of the server, where it needs no password, and has the rights of the role
    * pg_monitor.
    */
-  public addMetrics(workload: StatefulWorkload, _request: DatabaseRequest): number {
-    return addExporter(workload, {
+  public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
+    return addExporter(workload, request, {
       image: this.options.exporterImage ?? 'quay.io/prometheuscommunity/postgres-exporter:v0.19.0',
       envVariables: { DATA_SOURCE_NAME: kplus.EnvValue.fromValue(`host=${SOCKET} user=exporter dbname=postgres`) },
       port: METRICS_PORT,

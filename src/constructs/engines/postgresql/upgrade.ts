@@ -92,7 +92,7 @@ export class UpgradingPostgresql extends Postgresql {
     return [from, to];
   }
 
-  /** The old programs run with the libraries of the new image, so both are of the same system. */
+  /** The old programs run with the locales of the new image, so both are of the same system. */
   private oldImage(workload: StatefulWorkload, { image }: DatabaseRequest, release: number): string {
     const [, system] = /^postgres:[\d.]+(-[\w.]+)$/.exec(image) ?? [];
     return this.options.upgradeFrom!.image ?? (system !== undefined ? `postgres:${release}${system}` : refuse(

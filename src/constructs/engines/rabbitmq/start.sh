@@ -18,6 +18,27 @@ others=$(sed "s/.*@//; /^$POD_NAME\./d" "$RABBITMQ_CONFIG_FILES/members.conf")
 trap 'exit 143' TERM
 await_own_name "$POD_HOST"
 
+# Erlang uses one family of addresses: https://www.rabbitmq.com/docs/networking#distribution-ipv6
+# The kubelet writes the addresses of the pod into /etc/hosts, the primary one first.
+needs_ipv6() {
+  if [[ ${RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS:-} = *-proto_dist* ]]; then return 1; fi
+  own_address=$(awk -v pod="$POD_NAME" '$NF == pod { print $1; exit }' /etc/hosts)
+  [[ $own_address = *:* ]] && ! getent ahostsv4 "$POD_HOST" > /dev/null
+}
+# The tools read this file, also in hooks and under `kubectl exec`.
+set_tool_flags() {
+  printf '%s\n' "CTL_ERL_ARGS='$1'" "${ERL_INETRC:+export ERL_INETRC=$ERL_INETRC}" \
+    >> "${RABBITMQ_CONF_ENV_FILE:-/etc/rabbitmq/rabbitmq-env.conf}"
+}
+family=inet plain_flags=
+if needs_ipv6; then
+  family=inet6 plain_flags='-proto_dist inet6_tcp'
+  export ERL_INETRC=/tmp/inetrc
+  # The second line is for listeners that name no address, such as those of the HTTP API and the metrics.
+  printf '%s\n' '{inet6, true}.' '{tcp, inet6_tcp}.' > "$ERL_INETRC"
+  set_tool_flags "$plain_flags"
+fi
+
 # Repairs the files that the server does not sync, and with which it never starts again if a power cut left them empty.
 # A server that has no copy of its feature flags, and has not joined yet, was never ready, and starts anew.
 data=${RABBITMQ_MNESIA_BASE:-$HOME/mnesia}/$RABBITMQ_NODENAME
@@ -82,11 +103,11 @@ else
   both="{cacertfile, \"$CERTIFICATES/ca.crt\"}, {certfile, \"$CERTIFICATES/tls.crt\"}, {keyfile, \"$CERTIFICATES/tls.key\"}, {verify, verify_peer}"
   wildcards='{customize_hostname_check, [{match_fun, public_key:pkix_verify_hostname_match_fun(https)}]}'
   echo "[{server, [$both, {fail_if_no_peer_cert, true}]}, {client, [$both, $wildcards]}]." > /tmp/distribution.config
-  flags='-proto_dist inet_tls -ssl_dist_optfile /tmp/distribution.config'
-  echo "CTL_ERL_ARGS='$flags'" > "$RABBITMQ_CONF_ENV_FILE"
+  flags="-proto_dist ${family}_tls -ssl_dist_optfile /tmp/distribution.config"
+  set_tool_flags "$flags"
 fi
 # Erlang looks for changed certificates by itself, by default every two minutes.
-export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 $flags ${RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS:-}"
+export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="-ssl ssl_pem_cache_clean 10000 ${flags:-$plain_flags} ${RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS:-}"
 
 # From 4.3 on, quorum queues ignore `raft.wal_max_size_bytes`. Their log would then fill a small volume, and stay after
 # the queues are emptied. Earlier releases refuse the new name in rabbitmq.conf, and ignore it as a flag.

@@ -237,7 +237,7 @@ export class Search extends SharedEngine {
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
     const password = this.password(workload, request);
-    return addExporter(workload, {
+    return addExporter(workload, request, {
       image: this.options.exporterImage ?? 'quay.io/prometheuscommunity/elasticsearch-exporter:v1.9.0',
       // The server is in the same pod, so its certificate need not be verified.
       args: [`--es.uri=${password ? 'https' : 'http'}://127.0.0.1:${PORT}`, '--es.ssl-skip-verify'],

@@ -1,7 +1,9 @@
 import { Size } from 'cdk8s';
 import { UNPRIVILEGED } from './unprivileged';
+import { Defaults, hasDefaults } from '../../defaults';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../stateful-workload';
+import { DatabaseRequest } from '../database-request';
 
 /** For helpers beside the server, such as exporters and proxies. */
 export const SMALL: kplus.ContainerResources = {
@@ -22,16 +24,22 @@ export interface Exporter
   readonly isNobody?: boolean;
 }
 
+/** Whether no container may name a user, because the platform chooses one for the whole pod, as OpenShift does. */
+export function leavesIdsToPlatform(workload: StatefulWorkload, request: DatabaseRequest): boolean {
+  return hasDefaults(request, Defaults.V1_3) && workload.securityContext.user === undefined;
+}
+
 /** @returns the port that serves the metrics */
-export function addExporter(workload: StatefulWorkload, props: Exporter): number {
+export function addExporter(workload: StatefulWorkload, request: DatabaseRequest, props: Exporter): number {
   const { port, socket, isNobody = socket !== undefined, ...exporter } = props;
+  const hasOwnUser = isNobody && !leavesIdsToPlatform(workload, request);
   workload.addContainer({
     name: 'metrics',
     resources: SMALL,
     ...exporter,
     ports: [{ number: port, name: 'metrics' }],
     // At its socket, a server takes its own system user for the administrator.
-    securityContext: isNobody ? { ...UNPRIVILEGED, user: NOBODY, group: NOBODY } : UNPRIVILEGED,
+    securityContext: hasOwnUser ? { ...UNPRIVILEGED, user: NOBODY, group: NOBODY } : UNPRIVILEGED,
   });
   if (socket !== undefined) {
     const volume = kplus.Volume.fromEmptyDir(workload, 'Socket', 'socket');

@@ -1,5 +1,5 @@
 import { officialImage } from './official-image';
-import { refuse } from '../../refuse';
+import { warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
 
 /**
@@ -14,10 +14,10 @@ export function requireSocketUser(workload: StatefulWorkload, image: string, off
   const own = officialImage(image.includes('alpine') ? `${official}:alpine` : official).securityContext.user;
   const { user = own } = workload.securityContext;
   if (user === own) return;
-  refuse(
+  warn(
     workload,
     `the servers run as user ${user}, and the image is '${image}'`,
-    `they never become ready, because their probes log in as ${name}, which is user ${own} there`,
+    `their probes log in under the name of their user, so they start only if /etc/passwd has user ${user}`,
     `Leave securityContext out, or write an image in which ${name} is user ${user}`,
   );
 }

@@ -197,7 +197,7 @@ export class Valkey extends SharedEngine {
   }
 
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    return addExporter(workload, {
+    return addExporter(workload, request, {
       image: this.options.exporterImage ?? 'oliver006/redis_exporter:v1.74.0-alpine',
       command: ['sh', '-c', script('valkey/exporter.sh')],
       envVariables: {

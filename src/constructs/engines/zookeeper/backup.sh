@@ -15,6 +15,7 @@ mkdir "$work"
 export ZOO_MY_ID=255 ZOO_DATA_DIR=$work ZOO_DATA_LOG_DIR=$work
 export ZOO_SERVERS="$ZOO_SERVERS server.$ZOO_MY_ID=127.0.0.1:$server_port:$election_port:observer;127.0.0.1:2181"
 if [ -n "${KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
+#include writable-configuration.sh
 /docker-entrypoint.sh zkServer.sh start-foreground > /tmp/log 2>&1 &
 observer=$!
 trap 'kill "$observer" 2> /dev/null || true; rm -rf "$work"' EXIT

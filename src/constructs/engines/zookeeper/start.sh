@@ -85,4 +85,5 @@ if [ -n "${KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
 
 #include ../shared/java-names.sh
 export JAVA_TOOL_OPTIONS="$java_names ${JAVA_TOOL_OPTIONS:-}"
+#include writable-configuration.sh
 supervise /docker-entrypoint.sh zkServer.sh start-foreground
