@@ -18,6 +18,8 @@ export interface Suite {
   readonly isCompiled?: boolean;
   /** Whether it reads data from outside of the repository (test/outside-data.ts). GitHub's runners do not have them. */
   readonly hasOutsideData?: boolean;
+  /** Whether it builds earlier releases from the history of git, which a shallow clone lacks. */
+  readonly needsHistory?: boolean;
   /** Shell commands, which run before jest. */
   readonly commands?: readonly string[];
   /** Globs of the files for jest, below `test`. */
@@ -83,6 +85,15 @@ export const SUITES: readonly Suite[] = [
     isCompiled: true,
     isParallel: true,
     files: ['package/@(npm|git).suite.ts'],
+  },
+  {
+    name: 'releases',
+    checks: '[programs get nothing that they did not ask for](released/README.md#programs), compared with each release',
+    when: 'commit',
+    minutes: 2,
+    needs: ['kustomize'],
+    needsHistory: true,
+    files: ['released/*.suite.ts'],
   },
   {
     name: 'input',
@@ -205,6 +216,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 150,
     needs: ['nodes', 'go', 'argocd', 'redis'],
+    needsHistory: true,
     files: ['edits/*.suite.ts'],
     jobs: 3,
   },
@@ -223,6 +235,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 240,
     needs: SERVERS,
+    needsHistory: true,
     files: ['engines/*/disasters.suite.ts', 'disasters/*.suite.ts'],
     jobs: 7,
   },

@@ -5,7 +5,7 @@ import { type Suite, SUITES } from './suites';
 /** Nodes need namespaces, loop devices, and a /tmp that is not itself an overlay. */
 const DEBIAN = { image: 'node:20-bookworm', options: '--privileged --init --volume /tmp --volume /dev:/dev' };
 
-function jobOf({ name, needs, minutes, jobs = 1 }: Suite): object {
+function jobOf({ name, needs, needsHistory, minutes, jobs = 1 }: Suite): object {
   // kind needs the runner's own Docker engine.
   const isInContainer = !needs.includes('docker');
   const needsMicromamba = needs.some((need) => need === 'micromamba' || need === 'nodes' || (NEEDS[need] as Need).conda !== undefined);
@@ -18,8 +18,7 @@ function jobOf({ name, needs, minutes, jobs = 1 }: Suite): object {
     ...isInContainer && { container: DEBIAN },
     ...jobs > 1 && { strategy: { 'fail-fast': false, 'matrix': { shard: shards } } },
     'steps': [
-      // The disasters take the last release from the history.
-      { uses: 'actions/checkout@v5', with: { 'persist-credentials': false, ...name === 'disasters' && { 'fetch-depth': 0 } } },
+      { uses: 'actions/checkout@v5', with: { 'persist-credentials': false, ...needsHistory && { 'fetch-depth': 0 } } },
       // In the container, the checkout belongs to another user.
       isInContainer ? { run: 'git config --global --add safe.directory \'*\'' } : { uses: 'actions/setup-node@v5', with: { 'node-version': 20 } },
       ...needs.includes('go') ? [{ uses: 'actions/setup-go@v5', with: { 'go-version': '1.26', 'cache': false } }] : [],

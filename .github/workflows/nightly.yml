@@ -246,6 +246,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:

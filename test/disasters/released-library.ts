@@ -7,6 +7,13 @@ import type * as present from '../../src';
 const COMMITS = { '0.0.0': '9517e39', '1.0.0': '2aa383c', '1.1.0': 'eabe30e4', '1.2.0': 'a29c1f21' };
 const ROOT = join(__dirname, '../..');
 
+export const VERSIONS = Object.keys(COMMITS) as (keyof typeof COMMITS)[];
+
+/** One line for each name that a release published. */
+export function releasedSurface(release: keyof typeof COMMITS): string {
+  return execFileSync('git', ['show', `${COMMITS[release]}:test/package/surface.txt`], { cwd: ROOT, encoding: 'utf8' });
+}
+
 /** The constructs of a release, from the history of this repository. A shallow clone lacks them. */
 export function releasedLibrary(release: keyof typeof COMMITS): typeof present {
   const folder = mkdtempSync(join(tmpdir(), 'released-'));

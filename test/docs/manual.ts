@@ -81,3 +81,16 @@ export function snippets(pages: string, kind: string, start = ''): Snippet[] {
 
 /** The text of a page, for a test that runs all of its blocks. */
 export const wholePage = textOf;
+
+/** Joins blocks of TypeScript to programs: a block continues the one before, unless it names an engine. */
+export function programsOf(blocks: readonly Snippet[]): { page: string; text: string }[] {
+  const programs: { page: string; text: string }[] = [];
+  for (const { page, text } of blocks) {
+    // An indented block is a quote, which adopt.test.ts compares with the program of `adopt`.
+    if (text.startsWith(' ')) continue;
+    const last = programs.at(-1);
+    if (last?.page === page && !text.includes('engine: ')) last.text += text;
+    else programs.push({ page, text });
+  }
+  return programs;
+}

@@ -2,23 +2,14 @@
 import { readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import * as cdk8s from 'cdk8s';
-import { snippet, snippets } from './manual';
+import { programsOf, snippet, snippets } from './manual';
 import { changed } from './page';
 import { runProgram, synthesized } from './program';
 import { temporaryFolder } from '../cli/fake';
 import { refusals } from '../constructs/support';
 import { planOf } from '../plan/manifests';
 
-/** An indented block is a quote, which adopt.test.ts compares with the program of `adopt`. */
-const BLOCKS = snippets('', 'typescript').filter(({ text }) => !text.startsWith(' '));
-
-/** A block continues the one before, unless it names an engine. */
-const PROGRAMS = BLOCKS.reduce<{ page: string; text: string }[]>((programs, { page, text }) => {
-  const last = programs.at(-1);
-  return last?.page === page && !text.includes('engine: ')
-    ? [...programs.slice(0, -1), { page, text: `${last.text}${text}` }]
-    : [...programs, { page, text }];
-}, []);
+const PROGRAMS = programsOf(snippets('', 'typescript'));
 const isTest = ({ text }: { text: string }): boolean => /^test\(/m.test(text);
 
 const folder = temporaryFolder();

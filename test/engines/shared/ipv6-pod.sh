@@ -15,7 +15,6 @@ hostname "db-$ordinal"
 
 mkdir "$folder/work" "$root"
 mount -t overlay overlay -o "lowerdir=$layers,upperdir=$folder/upper,workdir=$folder/work" "$root"
-mount -t proc proc "$root/proc"
 # As CRI-O does.
 echo "$user:x:$user:0::/:/sbin/nologin" >> "$root/etc/passwd"
-exec chroot "--userspec=$user:0" "$root" /bin/bash /container.sh
+exec unshare --pid --fork "--mount-proc=$root/proc" chroot "--userspec=$user:0" "$root" /bin/bash /container.sh

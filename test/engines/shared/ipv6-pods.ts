@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { authority } from './authority';
 import { Image } from '../../nodes/image';
 import { layersOf } from '../../nodes/layers';
 
@@ -27,11 +28,12 @@ export function runOnIpv6(objects: any[], imageOf: (name: string) => Image, chec
   const layers = layersOf(image).reverse().join(':');
   const ordinals = Array.from({ length: replicas }, (_, ordinal) => ordinal);
   const hosts = ordinals.map((ordinal) => `fd77::1${ordinal}\tdb-${ordinal}.db-headless db-${ordinal}\n`).join('');
+  const certificates = authority(ordinals.map((ordinal) => `DNS:db-${ordinal}.db-headless`).join());
   const folder = mkdtempSync(join(tmpdir(), 'ipv6-'));
   try {
     for (const ordinal of ordinals) {
       const root = join(folder, `${ordinal}/upper`);
-      writeVolumes(root, pod, objects);
+      writeVolumes(root, pod, objects, certificates);
       write(join(root, 'etc/hosts'), `127.0.0.1 localhost\n::1 localhost\n${hosts}fd77::10 db-read-write\n`);
       write(join(root, 'etc/resolv.conf'), '');
       write(join(root, 'container.sh'), containerScript(pod.containers[0], image, ordinal, check));
@@ -50,10 +52,11 @@ function write(path: string, text: string): void {
   writeFileSync(path, text);
 }
 
-function writeVolumes(root: string, pod: any, objects: any[]): void {
+function writeVolumes(root: string, pod: any, objects: any[], certificates: object): void {
   for (const { name, mountPath, subPath } of pod.containers[0].volumeMounts) {
-    const configMap = pod.volumes.find((volume: any) => volume.name === name)?.configMap?.name;
-    const files = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === configMap)?.data ?? {};
+    const { configMap, secret } = pod.volumes.find((volume: any) => volume.name === name) ?? {};
+    const { data = {} } = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === configMap?.name) ?? {};
+    const files = secret ? certificates : data;
     const path = join(root, mountPath);
     if (subPath) {
       write(path, files[subPath]);
@@ -75,5 +78,6 @@ function containerScript({ command, args = [], env }: any, image: Image, ordinal
   const environment = Object.entries(variables).map(([name, value]) => quoted(`${name}=${value}`)).join(' ');
   return `env -i ${environment} ${[...command, ...args].map(expand).map(quoted).join(' ')} &
     until env -i ${environment} timeout 60 bash -c ${quoted(check)} > /dev/null 2>&1; do sleep 5; done
-    touch /tmp/passed`;
+    touch /tmp/passed
+    wait`;
 }

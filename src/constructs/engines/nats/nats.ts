@@ -184,7 +184,9 @@ export class Nats extends SharedEngine {
 
   private shellImage({ image }: DatabaseRequest): string {
     const { shellImage, version } = this.options;
-    return shellImage ?? (image.includes('alpine') ? image : `nats:${version.split('-')[0]}-alpine`);
+    // A hyphen within a placeholder, as in `${MINOR:-14}`, begins no variant.
+    const [release] = version.split(/-(?![^{]*\})/);
+    return shellImage ?? (image.includes('alpine') ? image : `nats:${release}-alpine`);
   }
 
   public clientSettings(_workload: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {

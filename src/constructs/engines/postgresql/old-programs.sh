@@ -38,7 +38,7 @@ for program in "$programs"/*; do
     echo '#!/bin/sh'
     if [ -n "$icu_data" ]; then echo "export ICU_DATA=${icu_data%/*}"; fi
     # Without its folder, each loader finds the nss_wrapper that fits its C library.
-    echo 'case $LD_PRELOAD in */libnss_wrapper.so) LD_PRELOAD=libnss_wrapper.so ;; esac'
+    echo '[ -z "$LD_PRELOAD" ] || LD_PRELOAD=$(echo "$LD_PRELOAD" | sed "s|[^ :]*/libnss_wrapper|libnss_wrapper|")'
     echo "exec $libraries/${loader##*/} --library-path $libraries $copy.old \"\$@\""
   } > "$copy"
   chmod 755 "$copy"

@@ -1,0 +1,70 @@
+/** Goal: a program that a release synthesized still does, gets nothing that it did not ask for, and loses no client. */
+import { PROGRAMS } from './comparison/programs';
+import { findRegressions } from './comparison/regressions';
+import { Release, synthesize, Variation, VARIATIONS } from './comparison/synthesis';
+import * as library from '../../src';
+import { releasedLibrary, releasedSurface, VERSIONS } from '../disasters/released-library';
+
+const RELEASES: Release[] = VERSIONS.map((version) => ({ version, library: releasedLibrary(version), surface: releasedSurface(version) }));
+const PRESENT: Release = { version: 'present', library };
+
+/** Differences that stay. Each pattern is for a line that begins with the release. */
+const ACCEPTED: readonly { readonly pattern: RegExp; readonly reason: string }[] = [
+  {
+    pattern: /^0\.0\.0 image: (postgres:\d+-trixie|\S+postgres-exporter:v0\.19\.0) /,
+    reason: 'Databases run with these since 1.0.0. A tag without its system could change the collation under them.',
+  },
+  {
+    pattern: /^1\.0\.0 image: (busybox:1\.37\.0-musl|nats:[\d.]+-alpine) /,
+    reason: 'Since 1.1.0, etcd and NATS run scripts before they start, and their images have no shell.',
+  },
+  {
+    pattern: /^1\.0\.0 pod: CronJob \S+-repair /,
+    reason: 'Programs of 1.1.0 rely on the repairs of Cassandra. Without them, deleted rows reappear.',
+  },
+  {
+    pattern: /^1\.2\.0 order: .* were \[etcd,members,patched\], and are \[etcd,patched,members\]/,
+    reason: 'The side-car has its index of 1.1.0 again. Patches with its index of 1.2.0 keep that order: container-order.test.ts.',
+  },
+  {
+    pattern: /^1\.2\.0 right: (\S+)-(accounts may (create|get|patch)|pooler may get) secrets\/\1-pooler-logins /,
+    reason: "The pooler reads this Secret instead of the one with the administrator's password.",
+  },
+];
+
+beforeAll(() => { jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined); });
+afterAll(() => { jest.restoreAllMocks(); });
+
+test.each(PROGRAMS)('$name', (program) => {
+  const found: string[] = [];
+  for (const variation of VARIATIONS) {
+    const after = synthesize(program, PRESENT, variation);
+    // Otherwise a program that no release can run would pass.
+    if (variation === 'as written' && after instanceof Error) throw after;
+    for (const release of RELEASES) {
+      const before = synthesize(program, release, variation);
+      if (before instanceof Error) continue;
+      found.push(...findRegressions(before, after).map((regression) => `${release.version} ${regression} (${variation})`));
+    }
+  }
+  expect(found.filter((line) => !ACCEPTED.some(({ pattern }) => pattern.test(line)))).toEqual([]);
+});
+
+test.each<[string, Variation, RegExp]>([
+  ['postgresql, default, with an application', 'two stages', /^client: StatefulSet db:5432 loses Deployment production-api/],
+  ['valkey, default, with an application', 'kustomization', /^secret: .*generator-login/],
+  ['postgresql, default, plain', 'placeholders', /^refusal: .*\$\{STAGE\}/],
+  ['etcd, default, plain', 'patches', /^order: .*\[etcd,members,patched\]/],
+  ['a mirrored image', 'as written', /^image: .*curl/],
+  ['a mirrored image', 'as written', /^pod: Deployment db-accounts/],
+  ['the ServiceAccount of the application', 'as written', /^right: web may get secrets\/stock/],
+  ['a client in another namespace, with an alias of the Service', 'as written', /^client: /],
+  ['a Deployment called db-accounts', 'kustomization', /^refusal: kustomize/],
+  ['a number as a parameter', 'as written', /^refusal: /],
+])('the comparison finds what 1.2.0 broke of 1.1.0: %s, %s, %s', (name, variation, expected) => {
+  const program = PROGRAMS.find((each) => each.name === name)!;
+  const withRelease = (wanted: string) => synthesize(program, RELEASES.find(({ version }) => version === wanted)!, variation);
+  const before = withRelease('1.1.0');
+  if (before instanceof Error) throw before;
+  expect(findRegressions(before, withRelease('1.2.0'))).toContainEqual(expect.stringMatching(expected));
+});
