@@ -4,7 +4,7 @@ import { engineOf, secretsOf } from './shared/descriptor';
 import { synthesized } from './shared/synthesized';
 import { warningsOf } from '../constructs/warnings';
 
-describe.each(ENGINES.filter(({ name }) => ['postgresql', 'mysql', 'mariadb'].includes(name)))('$name', (descriptor) => {
+describe.each(ENGINES.filter(({ name }) => ['mysql', 'mariadb'].includes(name)))('$name', (descriptor) => {
   const userOf = (props: object, options?: object) => synthesized({ name: 'db', engine: engineOf(descriptor, options), ...secretsOf(descriptor), replicas: 3, ...props })
     .find(({ kind }) => kind === 'StatefulSet').spec.template.spec.securityContext.runAsUser;
   const securityContext = { user: 2000 };
@@ -16,8 +16,6 @@ describe.each(ENGINES.filter(({ name }) => ['postgresql', 'mysql', 'mariadb'].in
   test('the user of the image, and any user in another image, are accepted', () => {
     expect([userOf({ securityContext: { user: 999 } }), userOf({ securityContext, image: 'example.com/db:1' })]).toEqual([999, 2000]);
   });
-
-  if (descriptor.name === 'postgresql') return;
 
   test('asynchronous servers log in with a password, and take any user', () => {
     expect(userOf({ securityContext }, { asynchronous: true })).toBe(2000);

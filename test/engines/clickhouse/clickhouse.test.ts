@@ -1,7 +1,7 @@
 import { Size, Testing } from 'cdk8s';
-import { warningsOf } from '../../constructs/warnings';
 import { ClickhouseOptions, Engine, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../../src';
 import { settingsFile } from '../../../src/constructs/engines/clickhouse/configuration';
+import { warningsOf } from '../../constructs/warnings';
 
 /** Tests the configuration files without a server: each server gets its own part, and all agree on the voters. */
 function filesOf(props: Partial<StatefulDatabaseProps> = {}, options: Partial<ClickhouseOptions> = {}): { readonly [name: string]: any } {

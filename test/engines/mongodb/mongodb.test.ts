@@ -1,5 +1,4 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
-import { warningsOf } from '../../constructs/warnings';
 import * as crypto from 'node:crypto';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
@@ -12,6 +11,7 @@ import { gzipSync } from 'node:zlib';
 import { Size } from 'cdk8s';
 import { parse } from 'yaml';
 import { Engine, MongodbOptions, StatefulDatabaseProps } from '../../../src';
+import { warningsOf } from '../../constructs/warnings';
 import { authority } from '../shared/authority';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
 

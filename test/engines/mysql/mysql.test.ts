@@ -1,7 +1,7 @@
 import { Size, Yaml } from 'cdk8s';
-import { warningsOf } from '../../constructs/warnings';
 import { DatabaseEngine, Engine, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
+import { warningsOf } from '../../constructs/warnings';
 import { planOf } from '../../plan/manifests';
 import { synthesized } from '../shared/synthesized';
 

@@ -1,10 +1,10 @@
 import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
-import { warningsOf } from '../../constructs/warnings';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { accountsScript } from '../../../src/constructs/engines/postgresql/accounts';
 import { hostBasedAuthentication, IDENTITIES } from '../../../src/constructs/engines/postgresql/authentication';
 import { script } from '../../../src/constructs/engines/shared/script';
 import * as kplus from '../../../src/constructs/kplus';
+import { warningsOf } from '../../constructs/warnings';
 
 const SCRIPTS = {
   'library.sh': script('postgresql/library.sh', { replicas_file: '/etc/postgresql-configuration/replicas' }),

@@ -2,9 +2,9 @@
 # chooses the id: CRI-O then names the user like the id.
 
 system_user=$(id -un 2> /dev/null) || {
-  echo "User $(id -u) is not in /etc/passwd, so the probes could not log in. Leave securityContext out, or mount an" \
+  echo "User $(id -u) is not in /etc/passwd, so the probes cannot log in. Leave securityContext out, or mount an" \
     '/etc/passwd that has this user.' >&2
-  exit 1
+  system_user=mysql
 }
 
 # administrator_sql PLUGIN prints the statements that create its account.

@@ -11,13 +11,13 @@ import { StatefulWorkload } from '../../stateful-workload';
  */
 export function requireSocketUser(workload: StatefulWorkload, image: string, official: string, name: string): void {
   if (!image.startsWith(`${official}:`)) return;
-  const own = officialImage(image.includes('alpine') ? `${official}:alpine` : official).securityContext.user;
+  const own = officialImage(official).securityContext.user;
   const { user = own } = workload.securityContext;
   if (user === own) return;
   warn(
     workload,
     `the servers run as user ${user}, and the image is '${image}'`,
-    `their probes log in under the name of their user, so they start only if /etc/passwd has user ${user}`,
+    `their probes log in under the name of their user, so they become ready only if /etc/passwd has user ${user}`,
     `Leave securityContext out, or write an image in which ${name} is user ${user}`,
   );
 }
