@@ -86,6 +86,7 @@ describe('the Deployment', () => {
     const { automountServiceAccountToken, containers } = podSpecOf(accounts);
     expect(automountServiceAccountToken).toBe(false);
     expect(containers[1].volumeMounts.map(({ name }: any) => name)).toEqual(['accounts', 'logins']);
+    expect(JSON.stringify(podSpecOf(accounts).volumes).match(/(?<="path":")[^"]+/g)).toEqual(['token', 'ca.crt', 'namespace', 'login.shop']);
     expect(projectedSecrets(accounts)).toEqual([SHOP_PASSWORD]);
   });
 

@@ -22,7 +22,7 @@ const linesOf = (objects: any[], file: string): string[] => find(objects, 'Confi
 const yamlOf = (objects: any[]) => objects.map(each => dump(each)).join('---\n');
 const OWN = { credentials: Credentials.fromSecretName('passwords') };
 const withDatabases = (...names: string[]) =>
-  ({ ...OWN, engine: Engine.postgresql({ version: '17', databases: names.map(name => ({ name, credentialsSecretName: name })) }) });
+  ({ ...OWN, accounts: {}, engine: Engine.postgresql({ version: '17', databases: names.map(name => ({ name, credentialsSecretName: name })) }) });
 
 describe('no server restarts', () => {
   test.each<[string, any[], any[]]>([
@@ -38,7 +38,7 @@ describe('no server restarts', () => {
   });
 });
 
-test('an entry of databases is addDatabase with a Secret', () => {
+test('with `accounts`, an entry of databases is addDatabase with a Secret', () => {
   const declared = synthesize(OWN, orders => orders.addDatabase('shop', { credentials: Credentials.fromSecretName('shop') }));
   for (const kind of ['ConfigMap', 'Role', 'Deployment']) {
     expect(find(synthesize(withDatabases('shop')), kind, 'orders-accounts')).toEqual(find(declared, kind, 'orders-accounts'));
@@ -65,8 +65,8 @@ test('roles, grants and versions are declared, and the rights name each Secret',
     'login reports reports login.reports', 'grant reports shop read-only', 'grant reports old owner',
   ]);
   expect(find(objects, 'Role').rules.map(({ verbs, resourceNames }: any) => `${verbs}: ${resourceNames}`)).toEqual([
-    'get,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports',
-    'get: own',
+    'get,watch,create,patch: orders-accounts,orders-credentials,orders-login-shop.v2,orders-login-shop.v3,orders-login-reports',
+    'get,watch: own',
   ]);
 });
 

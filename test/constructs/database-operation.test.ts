@@ -110,8 +110,7 @@ describe('the NetworkPolicy', () => {
       labels.push(...users.map(({ matchLabels }) => matchLabels));
       application(chart, 'unrelated');
     }), 'NetworkPolicy');
-    const accounts = expect.objectContaining({ 'app.kubernetes.io/name': 'accounts' });
-    expect(ingress.slice(1)).toEqual([...labels, accounts].map(matchLabels => ({ from: [{ podSelector: { matchLabels } }], ports: [{ port: 5432, protocol: 'TCP' }] })));
+    expect(ingress.slice(1)).toEqual(labels.map(matchLabels => ({ from: [{ podSelector: { matchLabels } }], ports: [{ port: 5432, protocol: 'TCP' }] })));
   });
 
   test('has one rule for a client that is named and uses clientEnvironment', () => {
@@ -119,7 +118,7 @@ describe('the NetworkPolicy', () => {
     const shop = application(chart, 'shop');
     const database = new StatefulDatabase(chart, 'db', { engine: POSTGRESQL, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName: 'db', clients: [shop] });
     shop.containers[0].env.addVariable('PGHOST', database.clientEnvironment('shop').PGHOST);
-    expect(specOf(Testing.synth(chart), 'NetworkPolicy').ingress).toHaveLength(3); // With those of the servers and of their accounts.
+    expect(specOf(Testing.synth(chart), 'NetworkPolicy').ingress).toHaveLength(2); // With that of the servers.
   });
 
   test.each([

@@ -5,7 +5,7 @@ import { ACCOUNTS } from './accounts-volume';
 import { copiesSecretName, Declarations, declared, loginsOf, sources, userPasswords } from './declarations';
 import { ACCOUNTS_ROLE, accountsName, poolerSecretName } from './names';
 import { checksumOfFiles } from '../configuration-files';
-import { addRights, Right, TOKEN_VOLUME } from '../connections/api-access';
+import { addRights, Right, TOKEN_SOURCES } from '../connections/api-access';
 import { withoutStatelessDefaults } from '../container-defaults';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
 import { SMALL } from '../engines/shared/exporter';
@@ -91,8 +91,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
 
   private addCopier(): void {
     const { accounts, props } = this;
-    const token = projectedVolume(this, 'Token', TOKEN_VOLUME.name, () =>
-      [...TOKEN_VOLUME.projected.sources, ...userPasswords(accounts)]);
+    const token = projectedVolume(this, 'Token', 'token', () => [...TOKEN_SOURCES, ...userPasswords(accounts)]);
     this.add({
       name: 'passwords',
       image: props.accounts?.image ?? CURL_IMAGE,

@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { Servers } from './servers';
 import { variable } from './variables';
 import { CURL_IMAGE } from '../engines/shared/curl-image';
+import * as kplus from '../kplus';
 import { leavesUserToCluster } from '../pods/user';
 
 export const TOKEN_FOLDER = '/token';
@@ -32,15 +33,16 @@ export const RESTRICTED = {
 };
 
 /** `automountServiceAccountToken` would give the token to all containers of the pod. */
+export const TOKEN_SOURCES: readonly kplus.k8s.VolumeProjection[] = [
+  { serviceAccountToken: { path: 'token', expirationSeconds: 3600 } },
+  { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
+  { downwardApi: { items: [{ path: 'namespace', fieldRef: { fieldPath: 'metadata.namespace' } }] } },
+];
+
+/** The same as a rendered volume. */
 export const TOKEN_VOLUME = {
   name: 'token',
-  projected: {
-    sources: [
-      { serviceAccountToken: { path: 'token', expirationSeconds: 3600 } },
-      { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-      { downwardAPI: { items: [{ path: 'namespace', fieldRef: { fieldPath: 'metadata.namespace' } }] } },
-    ],
-  },
+  projected: { sources: TOKEN_SOURCES.map(({ downwardApi, ...others }) => ({ ...others, downwardAPI: downwardApi })) },
 };
 
 /** For a script that includes kubernetes-api.sh. */

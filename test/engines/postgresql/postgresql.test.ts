@@ -1,7 +1,7 @@
 import { Chart, Cron, Size, Testing, Yaml } from 'cdk8s';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { accountsScript } from '../../../src/constructs/engines/postgresql/accounts';
-import { hostBasedAuthentication, IDENTITIES } from '../../../src/constructs/engines/postgresql/authentication';
+import { hostBasedAuthentication, userNameMaps } from '../../../src/constructs/engines/postgresql/authentication';
 import { script } from '../../../src/constructs/engines/shared/script';
 import * as kplus from '../../../src/constructs/kplus';
 import { warningsOf } from '../../constructs/warnings';
@@ -37,14 +37,15 @@ test('a database synthesizes these objects', () => {
   const mounts = [
     { mountPath: '/var/lib/postgresql/data', name: 'data' },
     { mountPath: '/etc/postgresql-configuration', name: 'configuration', readOnly: true },
-    { mountPath: '/accounts', name: 'accounts', readOnly: true },
+    { mountPath: '/accounts', name: 'declared-accounts', readOnly: true },
     { mountPath: '/run/replication', name: 'replication' },
     { mountPath: '/dev/shm', name: 'shared-memory' },
     ...Object.keys(SCRIPTS).map(subPath => ({ mountPath: `/pinned-scripts/${subPath}`, name: 'configuration', readOnly: true, subPath })),
   ];
   const items = ['password', 'replication-password'].map(key => ({ key, path: `admin/${key}` }));
+  const logins = { encrypted: false, superuser: true, backupRole: false, localReplication: false, anyUser: false };
   const optional = { name: 'db-accounts', optional: true };
-  const accounts = { name: 'accounts', projected: { sources: [{ configMap: optional }, { secret: optional }, { secret: { name: 'db-credentials', items } }] } };
+  const accounts = { name: 'declared-accounts', projected: { sources: [{ configMap: optional }, { secret: optional }, { secret: { name: 'db-credentials', items } }] } };
   const pgdata = { name: 'PGDATA', value: '/var/lib/postgresql/data/pgdata' };
   const alive = { exec: { command: ['sh', '/pinned-scripts/alive.sh'] }, periodSeconds: 10, timeoutSeconds: 30 };
   const place = [
@@ -81,8 +82,8 @@ test('a database synthesizes these objects', () => {
         ...SCRIPTS,
         'replicas': '3',
         'sizes.conf': 'wal_keep_size = 1024MB\n',
-        'pg_hba.conf': hostBasedAuthentication({ encrypted: false, superuser: true }),
-        'pg_ident.conf': IDENTITIES,
+        'pg_hba.conf': hostBasedAuthentication(logins),
+        'pg_ident.conf': userNameMaps(logins),
       },
     },
     {
@@ -343,10 +344,11 @@ test.each([undefined, { image: 'patroni' }])('a larger claim restarts no server,
   expect(large).toEqual(small);
 });
 
-test('a standalone server has at most 300 lines, and the claims and Services of the others', () => {
+test('a standalone server has half the lines, and the claims and Services of the others', () => {
   const [small, other] = [true, false].map(standalone => database({ version: '17', standalone }, { replicas: 1 }));
   const lasting = (objects: any[]) => objects.map(({ kind, metadata, spec }) => kind === 'Service' ? spec : [metadata.name, spec?.selector, spec?.volumeClaimTemplates]);
-  expect(Yaml.stringify(...small).trimEnd().split('\n').length).toBeLessThanOrEqual(300);
+  const lines = (objects: any[]) => Yaml.stringify(...objects).split('\n').length;
+  expect(lines(small)).toBeLessThan(lines(other) / 2);
   expect(lasting(small)).toEqual(lasting(other));
   expect(() => database({ version: '17', standalone: true })).toThrow('PostgreSQL is standalone, and has 3 replicas');
   expect(() => database({ version: '17', standalone: true, failover: { image: 'patroni' } }, { replicas: 1 })).toThrow('and has failover');
