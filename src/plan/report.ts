@@ -84,7 +84,7 @@ export interface Detail {
 /** The ids of all consequences. Users accept them by these names, also in the settings file. */
 export const PLAN_RULES = [
   'rejected', 'recreated', 'data-loss', 'new-volume', 'engine-version', 'engine-setting', 'file-owner', 'failover',
-  'missing-configuration', 'lost-items',
+  'missing-configuration', 'lost-items', 'defaults', 'accounts-deployment',
   'service', 'stuck', 'quorum', 'first-pods', 'renamed', 'removed', 'way', 'rollout', 'scaling', 'waiting', 'created', 'claim-policy',
   'configuration', 'around', 'image', 'operator', 'certificates', 'collation', 'accounts',
   'platform', 'network-policy', 'substitution', 'migration',

@@ -1,10 +1,12 @@
 /** The rules that look for consequences of a change, and those that they find for one set. */
+import { accountsDeployment } from './accounts-deployment';
 import { bitnamiImage } from './bitnami-image';
 import { brokenGuarantees } from './broken-guarantees';
 import { certificates } from './certificates';
 import { collation } from './collation';
 import { claimPolicy, dataLoss } from './data-loss';
 import { dataPlace } from './data-place';
+import { defaults } from './defaults';
 import { engineSettings } from './engine-settings';
 import { engineUpgrade } from './engine-upgrade';
 import { failover } from './failover';
@@ -62,6 +64,8 @@ const RULES: readonly Rule[] = [
   scaling,
   created,
   claimPolicy,
+  defaults,
+  accountsDeployment,
   configuration,
   reach,
   bitnamiImage,

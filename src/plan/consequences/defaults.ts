@@ -1,0 +1,33 @@
+/** A StatefulDatabase gets another version of its defaults. */
+import { detail, ruleFor } from './rule';
+import { DEFAULTS_ANNOTATION } from '../../manifest/annotations';
+import { stated } from '../own-database';
+import type { Consequence } from '../report';
+
+/** The version of a set without the annotation. */
+const FIRST_VERSION = '1.2';
+
+/** What each version adds to the one before. */
+const ADDED: { readonly [version: string]: readonly string[] } = {
+  1.3: [
+    'requests of CPU and memory for each container without them',
+    "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
+    'native sidecars under Istio and Linkerd',
+  ],
+};
+
+const isLater = (version: string, other: string): boolean => version.localeCompare(other, 'en', { numeric: true }) > 0;
+
+const addedBetween = (from: string, to: string): string[] =>
+  Object.keys(ADDED).filter((version) => isLater(version, from) && !isLater(version, to)).flatMap((key) => ADDED[key]);
+
+export const defaults = ruleFor(['updated'], (change): Consequence | undefined => {
+  const [[before = FIRST_VERSION], [after = FIRST_VERSION]] = stated(change, DEFAULTS_ANNOTATION);
+  if (before === after) return undefined;
+  const details = [
+    detail('defaults', `${before} -> ${after}`),
+    ...addedBetween(before, after).map((line) => detail('adds', line)),
+    ...addedBetween(after, before).map((line) => detail('removes', line)),
+  ];
+  return { rule: 'defaults', headline: 'CHANGES', fails: false, details };
+});
