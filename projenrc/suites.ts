@@ -171,6 +171,14 @@ export const SUITES: readonly Suite[] = [
     files: ['package/@(tutorial|init).suite.ts', 'docs/first-database.suite.ts'],
   },
   {
+    name: 'platforms',
+    checks: "the README's example with npm and pnpm, and all pods of a database [under the restrictions of platforms](../docs/how-to/run-on-your-platform.md), on real nodes",
+    when: 'nightly',
+    minutes: 15,
+    needs: ['nodes', 'go', 'flux'],
+    files: ['platforms/@(readme|all-pods).suite.ts'],
+  },
+  {
     name: 'guides',
     checks: 'the commands of the guides to passwords, backups and recovery, and the shells of the engines, on real nodes',
     when: 'nightly',

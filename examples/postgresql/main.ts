@@ -3,7 +3,7 @@ import { App, Chart, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Engine, StatefulDatabase } from '../../src';
+import { Defaults, Engine, StatefulDatabase } from '../../src';
 
 /** PostgreSQL: a primary with two standbys that replicate from it by streaming. */
 export class PostgresqlChart extends Chart {
@@ -11,6 +11,7 @@ export class PostgresqlChart extends Chart {
     super(scope, id);
 
     new StatefulDatabase(this, 'orders', {
+      defaults: Defaults.V1_3,
       engine: Engine.postgresql({ version: '17-trixie', databases: [{ name: 'shop', credentialsSecretName: 'orders-shop' }] }),
       replicas: 3,
       storage: Size.gibibytes(10),

@@ -3,7 +3,7 @@ import { App, Chart, Cron, Size } from 'cdk8s';
 import { Cpu, PersistentVolumeClaim, Pods } from 'cdk8s-plus-28';
 import { Construct } from 'constructs';
 // In your own project, import this from 'cdk8s-stateful'.
-import { Engine, StatefulDatabase } from '../../src';
+import { Defaults, Engine, StatefulDatabase } from '../../src';
 
 /** Valkey: a primary with two replicas. If the primary fails, Sentinel promotes a replica. */
 export class ValkeyChart extends Chart {
@@ -11,6 +11,7 @@ export class ValkeyChart extends Chart {
     super(scope, id);
 
     new StatefulDatabase(this, 'sessions', {
+      defaults: Defaults.V1_3,
       engine: Engine.valkey({ version: '9.1' }),
       replicas: 3,
       storage: Size.gibibytes(5),

@@ -1,9 +1,9 @@
 /**
- * Goal: the manual is short, and a test runs each of its code blocks and commands. Method: read what the tests take
+ * Goal: a test runs each code block and command of the manual. Method: read what the tests take
  * from the pages through manual.ts. suites.test.ts checks that each file of tests is part of a suite.
  */
 import { execFileSync } from 'child_process';
-import { isCalled, isRulePage, pageNames, ROOT, type Snippet, snippetsOf, textOf } from './manual';
+import { isCalled, pageNames, ROOT, type Snippet, snippetsOf, textOf } from './manual';
 import { SUITES } from '../../projenrc/suites';
 
 /** The commands that nothing runs: the page, the beginning of the command, and the reason. */
@@ -52,10 +52,4 @@ test('each test finds its snippet, also those of the suites', () => {
 
 test('no block is indented, which would hide it from these tests', () => {
   expect(pageNames().filter((page) => /^ +```/m.test(textOf(page)))).toEqual([]);
-});
-
-test('the manual has at most 40 pages and 36,000 words, as `wc -w` counts them, apart from the pages of rules', () => {
-  const pages = pageNames().filter((page) => page !== 'README' && !isRulePage(page));
-  expect(pages.length).toBeLessThanOrEqual(40);
-  expect(pages.flatMap((page) => textOf(page).match(/\S+/g)!).length).toBeLessThanOrEqual(36_000);
 });

@@ -13,10 +13,11 @@ export const COMMON_JS = TYPESCRIPT.replace(/^import (\{.*\}) from ('.*');$/gm, 
 /** The program that docs/how-to/install.md shows in Python, Java and Go. */
 export const TRANSLATED = `
 const { App, Chart, Size } = require('cdk8s');
-const { Engine, StatefulDatabase } = require('cdk8s-stateful');
+const { Defaults, Engine, StatefulDatabase } = require('cdk8s-stateful');
 
 const app = new App();
 new StatefulDatabase(new Chart(app, 'shop'), 'db', {
+  defaults: Defaults.V1_3,
   engine: Engine.postgresql({ version: '17' }),
   replicas: 3,
   storage: Size.gibibytes(10),

@@ -1,0 +1,125 @@
+/** Goal: the example of the README, typed in an empty folder, gives its application a row on real nodes. */
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Yaml } from 'cdk8s';
+import { substituted } from './flux';
+import { applyAsItIs, DEFAULT_DENY, QUOTA, RANDOM_USER, withRandomUser } from './namespaces';
+import { CURL_IMAGE } from '../../src/constructs/engines/shared/curl-image';
+import { snippet, snippets } from '../docs/manual';
+import { changed, shows } from '../docs/page';
+import { postgresqlImage } from '../engines/postgresql/images';
+import { Cluster } from '../nodes/cluster';
+import { Image } from '../nodes/image';
+import { emptyFolder, project, ROOT } from '../package/packed';
+import { run, succeed } from '../package/shell';
+
+const PROGRAM = snippet('README', 'import ');
+/** npm installs the last commit, not the work tree. */
+const SOURCE = { 'github:cdk8s-stateful/cdk8s-stateful': `git+${pathToFileURL(ROOT).href}` };
+const INSTALL = { npm: snippet('README', 'npm install', SOURCE), pnpm: snippet('README', 'pnpm add', SOURCE) };
+const ENV = {
+  PATH: `${project(['pnpm@10'])}/node_modules/.bin:${process.env.PATH}`,
+  GIT_AUTHOR_NAME: 'test',
+  GIT_COMMITTER_NAME: 'test',
+  EMAIL: 'test@example.com',
+};
+
+/** It does not try again after an error of SQL, so it prints its row only if the migration came first. */
+const APPLICATION = `if [ "$0" = migrate ]; then exec psql "$DATABASE_URL" -c "CREATE TABLE items AS SELECT 'a teapot' AS name"; fi
+until pg_isready -q -d "$DATABASE_URL"; do sleep 1; done
+psql "$DATABASE_URL" -Atc "SELECT 'user $(id -u) reads ' || name FROM items"
+exec sleep infinity`;
+
+function imageOf(name: string): Image {
+  if (name !== 'shop:42') return postgresqlImage(name);
+  return { ...postgresqlImage('postgres:17'), user: 1000, entrypoint: ['sh', '-c', APPLICATION], command: ['serve'] };
+}
+
+let cluster: Cluster;
+let folder: string;
+
+const type = (command: string) => succeed('bash', ['-c', command], folder, ENV);
+const apply = () => cluster.type(`cd ${folder} && ${snippet('README', 'kubectl apply')}`);
+const leaveOneNode = () => cluster.kubectl(['cordon', '--selector=kubernetes.io/hostname!=node-1']);
+
+function synthesize(program: string): void {
+  writeFileSync(join(folder, 'main.ts'), program);
+  type(snippet('README', 'npm run synth'));
+}
+
+async function firstOutput(): Promise<string> {
+  const output = () => [...cluster.pods.values()].find(({ name }) => name.startsWith('shop-api'))?.log('main').trim() ?? '';
+  await cluster.until('the application prints', () => output() !== '');
+  return output();
+}
+
+beforeEach(() => {
+  cluster = new Cluster({ imageOf });
+  cluster.load('shop:42', 'postgres:17-trixie', CURL_IMAGE);
+});
+
+afterEach(async () => {
+  cluster.kubectl(['uncordon', '--selector=kubernetes.io/hostname']);
+  await cluster.end();
+});
+
+describe.each(Object.entries(INSTALL))('with %s', (_manager, install) => {
+  beforeAll(() => {
+    folder = emptyFolder();
+    type(snippet('README', 'npm init'));
+    type(install);
+  });
+
+  test('it runs on one node, and `plan main` stops the larger volume', async () => {
+    leaveOneNode();
+    synthesize(PROGRAM);
+    await apply();
+    expect(await firstOutput()).toBe('user 1000 reads a teapot');
+    type(snippet('README', 'printf'));
+    type(snippet('README', 'git init'));
+    writeFileSync(join(folder, 'main.ts'), PROGRAM.replace('gibibytes(10)', 'gibibytes(20)'));
+    const [{ text, output }] = snippets('README', 'console', 'npx cdk8s-stateful plan');
+    const { status, stdout, stderr } = run('bash', ['-c', text], folder, ENV);
+    if (!shows(output, stdout)) expect(stdout + stderr).toBe(output);
+    expect(status).toBe(1);
+  });
+
+  test('it runs on three under substitution, a random user, a quota and default-deny, and `prove` asks for those lines', async () => {
+    const prove = () => run('npx', ['cdk8s-stateful', 'prove', 'dist'], folder, ENV);
+    synthesize(PROGRAM);
+    Yaml.save(join(folder, 'dist/namespace.yaml'), [QUOTA, DEFAULT_DENY]);
+    expect(prove()).toMatchObject({ status: 1, stdout: expect.stringMatching(/defaultDeny:\s+true/) });
+    synthesize(changed(PROGRAM, snippet('how-to/run-on-your-platform', '-import')));
+    expect(prove()).toMatchObject({ status: 0 });
+    rmSync(join(folder, 'dist/namespace.yaml'));
+
+    cluster.enforcesPolicies = true;
+    applyAsItIs(cluster, [QUOTA, DEFAULT_DENY]);
+    applyAsItIs(cluster, withRandomUser(substituted(Yaml.load(join(folder, 'dist/shop.k8s.yaml')), { DOMAIN: 'example.com' })));
+    expect(await firstOutput()).toBe(`user ${RANDOM_USER} reads a teapot`);
+    await cluster.settled('db');
+    expect(new Set(['db-0', 'db-1', 'db-2'].map((name) => cluster.pod(name).spec.nodeName)).size).toBe(3);
+  });
+});
+
+test('three servers on one node say why they are closed, and open after the steps', async () => {
+  const remedy = snippet('how-to/run-on-your-platform', 'kubectl delete pod');
+  const describePod = () => cluster.type(snippet('how-to/run-on-your-platform', 'kubectl describe'));
+  leaveOneNode();
+  synthesize(PROGRAM.replace('replicas: 1', 'replicas: 3'));
+  await apply();
+  await cluster.until('db-0 exists', () => cluster.pods.has('db-0'));
+  await cluster.until('db-0 has the event', async () => (await describePod()).includes(remedy));
+  expect(cluster.pod('db-0').ready).toBe(true);
+
+  const live = cluster.kubectl(['get', 'statefulsets,deployments,replicasets,jobs,controllerrevisions,pods,pvc,pv,services,events,nodes', '--output=yaml']);
+  writeFileSync(join(folder, 'live.yaml'), live);
+  const diagnosis = run('npx', ['cdk8s-stateful', 'diagnose', 'live.yaml'], folder, ENV);
+  expect(diagnosis).toMatchObject({ status: 1, stdout: expect.stringContaining('AntiAffinity.PREFERRED') });
+
+  synthesize(PROGRAM.replace('replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED').replace('{ Credentials', '{ AntiAffinity, Credentials'));
+  await apply();
+  await cluster.type(remedy);
+  expect(await firstOutput()).toBe('user 1000 reads a teapot');
+});
