@@ -15,6 +15,7 @@ hostname "db-$ordinal"
 
 mkdir "$folder/work" "$root"
 mount -t overlay overlay -o "lowerdir=$layers,upperdir=$folder/upper,workdir=$folder/work" "$root"
+mount -t sysfs -o ro sysfs "$root/sys"
 # As CRI-O does.
 echo "$user:x:$user:0::/:/sbin/nologin" >> "$root/etc/passwd"
 exec unshare --pid --fork "--mount-proc=$root/proc" chroot "--userspec=$user:0" "$root" /bin/bash /container.sh

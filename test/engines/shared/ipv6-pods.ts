@@ -27,7 +27,7 @@ export function runOnIpv6(objects: any[], imageOf: (name: string) => Image, chec
   const image = imageOf(pod.containers[0].image);
   const layers = layersOf(image).reverse().join(':');
   const ordinals = Array.from({ length: replicas }, (_, ordinal) => ordinal);
-  const hosts = ordinals.map((ordinal) => `fd77::1${ordinal}\tdb-${ordinal}.db-headless db-${ordinal}\n`).join('');
+  const hosts = ordinals.map((ordinal) => `fd77::1${ordinal}\tdb-${ordinal}.db-headless.shop.svc db-${ordinal}.db-headless db-${ordinal}\n`).join('');
   const certificates = authority(ordinals.map((ordinal) => `DNS:db-${ordinal}.db-headless`).join());
   const folder = mkdtempSync(join(tmpdir(), 'ipv6-'));
   try {
