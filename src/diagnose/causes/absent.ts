@@ -8,6 +8,7 @@ import type { Cause, ExistingPod, Remedy } from '../cause';
 import { specOf } from '../live';
 import { allContainersIn } from '../pod';
 import type { Evidence } from '../report';
+import { generatedSecret } from './database';
 
 export interface Reference {
   readonly kind: 'Secret' | 'ConfigMap';
@@ -64,6 +65,8 @@ export function absence(context: ExistingPod, reported: Reference, evidence: rea
   const lacking = holder === undefined ? reported.key : needed.find((each) => !hasKey(holder, each));
   if (holder !== undefined && lacking === undefined) return undefined;
   if (isOfMigration(context.pod, reported)) return migration(context, name, evidence);
+  const generated = kind === 'Secret' ? generatedSecret(context, name, evidence) : undefined;
+  if (generated !== undefined) return generated;
   return {
     id: 'configuration',
     stage: 'start',

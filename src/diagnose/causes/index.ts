@@ -10,6 +10,7 @@ import type { Workload } from '../workload';
 import { keptClaim, lostVolume, unbound } from './claims';
 import { crashes, initContainer, notCreated } from './containers';
 import { refused } from './creation';
+import { accountsAwaitServers } from './database';
 import { lostNode, podFinalizer, silentNode, stopping } from './deletion';
 import { endedByNode, unknownState } from './ended';
 import { images } from './images';
@@ -37,6 +38,7 @@ const RULES: readonly CauseRule[] = [
   crashes,
   unknownState,
   initContainer,
+  accountsAwaitServers,
   readiness,
 ];
 

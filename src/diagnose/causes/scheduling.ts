@@ -13,6 +13,7 @@ import type { Evidence } from '../report';
 import { claimsOfPod, nodesReaching, reachOf, volumesOfPod } from '../storage';
 import { hasFreeVolume, pendingClaimsOf, unexplainedClaim, volumeText, withoutVolume } from './claims';
 import { candidatesOf, closedNodes, isOpenNow, isPlacedAlike } from './closed-nodes';
+import { tooFewNodes } from './database';
 import { otherUsers } from './volumes';
 
 /** Undefined if the reason does not apply. */
@@ -263,6 +264,7 @@ const ANSWERS: readonly Answer[] = [
   ),
   noVolume,
   placement(/free ports/, 'whose hostPort is taken on every node', () => 'another node', 'the hostPort'),
+  tooFewNodes,
   placement(
     /anti-affinity rules/,
     'which its anti-affinity keeps from the nodes that are left',

@@ -1,0 +1,36 @@
+/** Three servers of a StatefulDatabase on one node. test/engines/postgresql/one-node.suite.ts types the advice. */
+import { claim, cluster, diagnosisOf, node, pod, waiting } from './live';
+import { diagnosisText } from '../../src/report/diagnosis-text';
+
+function pendingServer(): any {
+  const server: any = pod(1);
+  const message = "0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules.";
+  delete server.spec.nodeName;
+  server.status = { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }] };
+  return server;
+}
+
+const renamed = (server: any, name: string, labels = {}): any =>
+  ({ ...server, metadata: { ...server.metadata, name, uid: name, labels, ownerReferences: [] }, spec: { ...server.spec, volumes: [] } });
+
+function answer(servers: any[], secret: string): string {
+  const objects: any[] = cluster(servers, { claims: servers.map((_, ordinal) => claim(ordinal)), nodes: [node(0)] });
+  objects[0].metadata.annotations = { 'cdk8s-stateful/engine': 'postgresql' };
+  const accounts = renamed(pod(0), 'db-accounts', { 'app.kubernetes.io/part-of': 'db', 'app.kubernetes.io/instance': 'db-accounts' });
+  accounts.status.conditions[1].status = 'False';
+  accounts.status.containerStatuses[0].ready = false;
+  const api = renamed(waiting(0, 'CreateContainerConfigError', `secret "${secret}" not found`), 'api');
+  return diagnosisText(diagnosisOf([api, accounts, ...objects])).replace(/\s+/g, ' ');
+}
+
+test('the servers come first, and the other pods refer to them', () => {
+  const text = answer([pod(0), pendingServer()], 'db-login-shop');
+  expect(text).toMatch(/^STUCK db [^.]*the 3 servers cannot all be placed.*antiAffinity: AntiAffinity\.PREFERRED/);
+  expect(text.match(/repair StatefulSet db first/g)).toHaveLength(2);
+  expect(text).not.toContain('create secret');
+});
+
+test('only a Secret of the user is to be created by hand', () => {
+  expect(answer([pod(0)], 'db-login-shop')).toContain('kubectl logs deployment/db-accounts --all-containers');
+  expect(answer([pod(0)], 'mail')).toContain('create secret generic mail');
+});
