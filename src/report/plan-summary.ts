@@ -48,7 +48,7 @@ function passedText(plan: Plan): string {
   // The manifests do not show what is on another volume, what else is in a Namespace, or who prunes.
   const isOpen = consequences.some(({ rule }) => rule === 'new-volume' || rule === 'data-loss') ||
     withUnknownData(plan).length > 0;
-  const mayStick = consequences.some(({ rule }) => rule === 'stuck');
+  const mayStick = consequences.some(({ rule }) => rule === 'stuck' || rule === 'platform');
   const effects = ['is refused', ...(mayStick ? [] : ['gets stuck']), ...(isOpen ? [] : ['loses data'])];
   const result = `nothing ${[effects.slice(0, -1).join(', '), effects.at(-1)].filter((part) =>
     part !== '').join(' or ')}`;

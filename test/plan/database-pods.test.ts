@@ -1,6 +1,7 @@
 /** Changes that concern the other pods of a database, and its clients. */
 import { SET, changed, planOf } from './manifests';
 import { affectedBy } from '../../src/plan/report';
+import { planText } from '../../src/report/plan-text';
 import { policy, reports, shop, yamlOf } from '../prove/rules/database';
 
 const SHOP = shop();
@@ -41,6 +42,14 @@ test('a new pod without a way to the API server is stuck', () => {
   const without = SHOP.split('---\n').filter((text) => !(text.includes('"kind":"Deployment"') && text.includes('"name":"db-accounts"'))).join('---\n');
   expect(failures(without + local, SHOP + local)).toMatch(/^platform stuck: Deployment db-accounts cannot reach the API server.*\n.*defaultDeny: true/);
   expect(failures(SHOP + local, SHOP + local)).toBe('');
+});
+
+test('a pod that may not get its image passes, without the promise that nothing gets stuck', () => {
+  const plan = planOf(SHOP, shop({ props: { image: 'mirror.example/library/postgres:17-trixie' } }));
+  const text = planText(plan).replace(/\s+/g, ' ');
+  expect(text).toMatch(/may fail Deployment db-accounts pulls .*Exit 0/);
+  expect(text).toContain('addPooler({ image');
+  expect(text).not.toContain('gets stuck');
 });
 
 describe('two objects with one name', () => {

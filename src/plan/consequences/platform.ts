@@ -1,6 +1,7 @@
 /** Pods of a database that cannot work after the change, and clients that lose their way to a set. */
 import { detail, ruleFor } from './rule';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import { groupedBy } from '../../manifest/grouped';
 import type { Manifests } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { type Client, findClients } from '../../prove/rules/clients';
@@ -29,15 +30,15 @@ const afterPruning = perObject(({ after, results, pruned }: Surroundings): Manif
 });
 
 /** By role and rule, because the name of a Job changes with its pod. */
-function podFindings(set: Subject, manifests: Manifests): Map<string, Diagnostic> {
-  const byKey = new Map<string, Diagnostic>();
+function podFindings(set: Subject, manifests: Manifests): Map<string, readonly Diagnostic[]> {
+  const byKey = new Map<string, readonly Diagnostic[]>();
   for (const pods of podGroups(set, manifests)) {
     const findings = POD_RULES.flatMap(({ checkPods }) => checkPods(pods, set, manifests));
     if (canBlockTraffic(manifests)) {
       findings.push(...checkOwnTraffic(pods, set, manifests));
       if (pods.role === SERVERS) findings.push(...networkPolicy.check(set, manifests));
     }
-    for (const finding of findings) byKey.set(`${pods.role} ${finding.rule}`, finding);
+    for (const [key, alike] of groupedBy(findings, ({ rule }) => `${pods.role} ${rule}`)) byKey.set(key, alike);
   }
   return byKey;
 }
@@ -66,9 +67,10 @@ export const databasePods = ruleFor(['created', 'updated', 'unchanged'], (change
     for (const key of before.keys()) findings.delete(key);
   }
   if (findings.size === 0) return undefined;
-  const errors = [...findings.values()].filter(({ severity }) => severity === 'error');
+  const added = [...findings.values()].flat();
+  const errors = added.filter(({ severity }) => severity === 'error');
   if (errors.length > 0) return { rule: 'platform', headline: 'STUCK', fails: true, details: describe('stuck', errors) };
-  return { rule: 'platform', headline: 'CHANGES', fails: false, details: describe('may fail', [...findings.values()]) };
+  return { rule: 'platform', headline: 'CHANGES', fails: false, details: describe('may fail', added) };
 });
 
 export const damagedScripts = ruleFor(['created', 'updated', 'unchanged'], (change): Consequence | undefined => {

@@ -1,4 +1,6 @@
 /** Advice in TypeScript, for the manifests of a `StatefulDatabase`. */
+import type { Taint } from '../../environment/profile';
+import { repositoryOf } from '../../images/reference';
 import { DEFAULTS_ANNOTATION } from '../../manifest/annotations';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { Subject } from '../../subject';
@@ -22,3 +24,11 @@ export function writeForAllPods(subject: Subject, ...properties: readonly string
 /** Where egress is open, the policies of `defaultDeny` would cut the applications off from everything else. */
 export const writePolicies = ({ direction }: Block): Sentence =>
   writeInDatabase(direction === 'egress' ? 'defaultDeny: true' : 'clients: []');
+
+export const taintedNode = ({ key }: Taint): string => `Node.tainted(NodeTaintQuery.exists('${key}'))`;
+
+/** The owner of the files in the image of OpenSearch (its Dockerfile). Other users cannot read them. */
+export const OPENSEARCH_USER = 1000;
+
+export const needsImageUser = (subject: Subject): boolean =>
+  isDatabase(subject) && repositoryOf(subject.image).endsWith('opensearchproject/opensearch');

@@ -1,4 +1,4 @@
-import { writeForAllPods } from './database-advice';
+import { taintedNode, writeForAllPods } from './database-advice';
 import { foundInPods, podRule } from './pod-rule';
 import type { ClusterNode } from '../../environment';
 import { isSelected } from '../../environment/placement/node-selection';
@@ -36,7 +36,7 @@ export const helperNodes = podRule({
 
 function advise({ role }: PodGroup, subject: Subject, taint: Taint | undefined): Sentence {
   if (taint === undefined) return `select other nodes for the ${role === 'migration' ? 'application' : role}`;
-  const node = `Node.tainted(NodeTaintQuery.exists('${taint.key}'))`;
+  const node = taintedNode(taint);
   if (role === 'migration') return `call scheduling.tolerate(${node}) of the application, whose nodes it has`;
   return writeForAllPods(subject) ?? `write scheduling: { tolerate: ${node} } in the options of the ${role}`;
 }

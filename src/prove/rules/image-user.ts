@@ -1,11 +1,11 @@
-import { writeInDatabase } from './database-advice';
+import { OPENSEARCH_USER, needsImageUser, writeInDatabase } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import { imageFactsOf, userOf } from '../../images/data-folders';
 import { repositoryOf } from '../../images/reference';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import type { Container } from '../../manifest/objects';
 import type { Subject } from '../../subject';
-import { type PodGroup, isDatabase, serverPods } from '../../subject/pod-groups';
+import { type PodGroup, SERVERS, isDatabase, serverPods } from '../../subject/pod-groups';
 
 const id = 'hygiene/image-user';
 
@@ -15,8 +15,10 @@ export const imageUser = podRule({
   title: 'with runAsNonRoot, an image that starts as root is given a user',
   aboutStart: true,
   checkPods: (pods, subject) => {
+    const unreadable = checkFileOwner(pods, subject);
+    if (unreadable !== undefined) return [unreadable];
     if (subject.cluster.isOpenShift) return [];
-    if (isDatabase(subject)) return checkDatabase(pods, subject);
+    if (isDatabase(subject)) return [...checkDatabase(pods, subject), ...checkUserName(pods, subject)];
     const refused = placedContainers(pods).filter(({ container }) => lacksUser(container, pods) && isRoot(container));
     return refused.map(({ container, path }) => foundInPods(id, pods, path, {
       severity: 'warning',
@@ -58,4 +60,39 @@ function checkDatabase(pods: PodGroup, subject: Subject): Diagnostic[] {
     reason: 'the kubelet does not start it, unless the platform assigns a user, as OpenShift does',
     advice,
   })];
+}
+
+/** The probes of these servers log in at the socket, under the name of their system user. */
+const NEEDS_USER_NAME = /(?:^|\/)library\/(?:mysql|mariadb)$/;
+
+/** CRI-O adds the user of a container to its /etc/passwd. */
+function checkUserName(pods: PodGroup, subject: Subject): Diagnostic[] {
+  if (pods.role !== SERVERS || subject.cluster.hasCriO || !NEEDS_USER_NAME.test(repositoryOf(subject.image))) return [];
+  const [server] = pods.spec.containers;
+  // Asynchronous servers log in with an account that needs no system user.
+  if (JSON.stringify(server.readinessProbe ?? {}).includes('mysql/asynchronous-')) return [];
+  const { runAsUser } = { ...pods.spec.securityContext, ...server.securityContext };
+  const own = userOf(server);
+  if (!runAsUser || own === undefined || runAsUser === own) return [];
+  if (server.volumeMounts?.some(({ mountPath }) => mountPath === '/etc/passwd' || mountPath === '/etc')) return [];
+  return [foundInPods(id, pods, [...pods.path, 'securityContext', 'runAsUser'], {
+    severity: 'error',
+    message: `${pods.title} runs as user ${runAsUser}, which has no name in ${server.image}`,
+    reason: 'its probes log in under the name of their user, so no server becomes ready',
+    advice: `${writeInDatabase(`securityContext: { user: ${own}, fsGroup: ${own} }`)}, or mount an /etc/passwd with that user`,
+  })];
+}
+
+function checkFileOwner(pods: PodGroup, subject: Subject): Diagnostic | undefined {
+  if (pods.role !== SERVERS || !needsImageUser(subject)) return undefined;
+  const [server] = pods.spec.containers;
+  const { runAsUser, runAsGroup, fsGroup } = { ...pods.spec.securityContext, ...server.securityContext };
+  if ([runAsUser, runAsGroup, fsGroup].includes(OPENSEARCH_USER)) return undefined;
+  if (runAsUser === undefined && !subject.cluster.isOpenShift) return undefined;
+  return foundInPods(id, pods, [...pods.path, 'securityContext'], {
+    severity: 'error',
+    message: `${pods.title} does not run as user ${OPENSEARCH_USER}, to whom the files of ${server.image} belong`,
+    reason: 'OpenSearch cannot read its programs and settings, and does not start',
+    advice: writeInDatabase(`securityContext: { user: ${OPENSEARCH_USER}, fsGroup: ${OPENSEARCH_USER} }`),
+  });
 }

@@ -1,4 +1,4 @@
-import { writeForAllPods } from './database-advice';
+import { needsImageUser, writeForAllPods } from './database-advice';
 import { foundInPods, placedContainers, podRule } from './pod-rule';
 import { field } from './pods';
 import { inProse } from '../../base/format';
@@ -57,6 +57,10 @@ export const openshiftUser = podRule({
 
 /** A migration also has the ids of its application. */
 function adviseDatabase({ role, spec }: PodGroup, subject: Subject): string | undefined {
+  if (needsImageUser(subject)) {
+    const account = text(asJson(spec), 'serviceAccountName') || 'default';
+    return `the image needs its user: add a RoleBinding of the ClusterRole system:openshift:scc:nonroot-v2 for the ServiceAccount ${account}`;
+  }
   const advice = writeForAllPods(subject, 'securityContext: {}');
   if (role !== 'migration') return advice;
   const migrate = spec.initContainers?.find(({ name }) => name === 'migrate');

@@ -1,3 +1,4 @@
+import { writeForAllPods } from './database-advice';
 import { POD, type Path, containersOf, field, found, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { serversOf } from './servers';
@@ -29,7 +30,7 @@ export const resources: StaticRule = {
         message,
         reason:
           'such pods are the first that a node short of memory evicts, and the scheduler puts them on nodes that are full',
-        advice:
+        advice: writeForAllPods(subject) ??
           'write resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {memory: 1Gi}} with the amounts that the member needs',
       }),
     ];

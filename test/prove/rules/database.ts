@@ -2,7 +2,7 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { diagnosticsOf } from './sound';
-import { Credentials, Defaults, Engine, StatefulDatabase, type StatefulDatabaseProps } from '../../../src';
+import { AntiAffinity, Credentials, Defaults, Engine, StatefulDatabase, type StatefulDatabaseProps } from '../../../src';
 import type { Diagnostic } from '../../../src/manifest/diagnostic';
 
 export type Props = Partial<StatefulDatabaseProps>;
@@ -19,7 +19,7 @@ export interface Shop {
 }
 
 export function evaluate(properties: string, chart?: Chart): any {
-  const scope = { chart, Defaults, Size, ...kplus };
+  const scope = { chart, AntiAffinity, Defaults, Size, ...kplus };
   return new Function(...Object.keys(scope), `return { ${properties} };`)(...Object.values(scope));
 }
 

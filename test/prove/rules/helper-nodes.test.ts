@@ -1,6 +1,7 @@
 import { Node, NodeTaintQuery } from 'cdk8s-plus-28';
 import { HELPERS, type Shop, advisedBy, evaluate, findingsBy, shop, workloadsIn } from './database';
 import { object } from './sound';
+import { planOf } from '../../plan/manifests';
 
 const check = (text: string) => findingsBy('hygiene/helper-nodes', text);
 const TAINTED = object('v1', 'Node', 'a', 'spec: {taints: [{key: dedicated, value: db, effect: NoSchedule}]}', '');
@@ -24,4 +25,24 @@ it('reports the pods that lack the tolerations of the servers', () => {
 it('accepts another node, and nodes that are not known', () => {
   expect(check(SHOP + TAINTED + object('v1', 'Node', 'b', '', ''))).toEqual([]);
   expect(check(SHOP)).toEqual([]);
+});
+
+describe('servers that find no node', () => {
+  function adviceFor(text: string): string {
+    const stuck = planOf('', text).sets[0].consequences.filter(({ rule }) => rule === 'stuck');
+    return stuck.flatMap(({ details }) => details.flatMap(({ lines }) => lines)).join('\n');
+  }
+
+  it('get the line that lets them share one', () => {
+    const node = object('v1', 'Node', 'a', '', '');
+    const [, typed] = /write (.*) in the StatefulDatabase/.exec(adviceFor(SHOP + node))!;
+    expect(adviceFor(shop({ typed }) + node)).toBe('');
+  });
+
+  it('get the line that tolerates a taint', () => {
+    const props = { replicas: 1 };
+    const [, node] = /workload\.scheduling\.tolerate\((.*)\) of/.exec(adviceFor(shop({ props }) + TAINTED))!;
+    const mended = shop({ props, edit: ({ workload }) => workload.scheduling.tolerate(evaluate(`node: ${node}`).node) });
+    expect(adviceFor(mended + TAINTED)).toBe('');
+  });
 });

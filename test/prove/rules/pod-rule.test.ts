@@ -76,6 +76,7 @@ it.each([
   ['quota', quota('requests.cpu: 100, requests.memory: 100Gi')],
   ['quota', quota('limits.cpu: 100')],
   ['quota', quota('limits.memory: 100Gi, requests.cpu: 100')],
+  ['resources', ''],
   ['openshift-user', OPENSHIFT],
   ['mesh-init', namespace({ labels: { 'istio-injection': 'enabled' } })],
   ['mesh-init', namespace({ annotations: { 'linkerd.io/inject': 'enabled' } })],

@@ -1,6 +1,10 @@
 import { CLAIMS, type Explanation, type Guarantee, NODE_GIVEN_UP } from './guarantee';
 import { immediateClass, waiting } from '../../../environment/placement/refused-claim';
+import { untolerated } from '../../../environment/placement/tolerations';
+import { podOf } from '../../../manifest/values';
 import type { Subject } from '../../../subject';
+import { isDatabase } from '../../../subject/pod-groups';
+import { taintedNode, writeInDatabase } from '../../rules/database-advice';
 import { UNSCHEDULABLE } from '../../search/causes';
 import type { Obstacle } from '../../timeline/obstacle';
 import type { Filter } from '../../timeline/scheduling-texts';
@@ -20,7 +24,7 @@ export const SCHEDULABLE: Guarantee = {
       severity: 'error',
       message: `a replica of ${subject.name} finds no node`,
       reason: whyPending(obstacle),
-      advice: obstacle?.filter === undefined ? 'add a node' : LETS_THROUGH[obstacle.filter],
+      advice: advise(subject, obstacle?.filter),
       path: POD,
       ...madeTooEarly(subject),
       ending: 'the pod stays Pending: no node passes all rules',
@@ -46,6 +50,15 @@ export const LETS_THROUGH: { readonly [filter in Filter]: string } = {
   'spread': `${FEWER} let the rule be a preference: whenUnsatisfiable: ScheduleAnyway`,
   'apart': `${FEWER} let the rule be a preference: preferredDuringSchedulingIgnoredDuringExecution`,
 };
+
+function advise(subject: Subject, filter: Filter | undefined): string {
+  if (filter === undefined) return 'add a node';
+  if (!isDatabase(subject)) return LETS_THROUGH[filter];
+  if (filter === 'apart') return `${FEWER} ${writeInDatabase('antiAffinity: AntiAffinity.PREFERRED')}`;
+  const taint = untolerated(podOf(subject.manifest.raw), subject.nodes.flatMap(({ taints }) => taints));
+  if (filter !== 'taint' || taint === undefined) return LETS_THROUGH[filter];
+  return `call workload.scheduling.tolerate(${taintedNode(taint)}) of the StatefulDatabase, or add other nodes`;
+}
 
 /** A volume is out of reach with the last node that reaches it; on the node's own disk, it is lost. */
 function lostWithNode({ name }: Subject, scenario: string, { why, filter }: Obstacle): Explanation {
