@@ -3,7 +3,7 @@ import { DatabaseEngine, Engine, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { warningsOf } from '../../constructs/warnings';
 import { planOf } from '../../plan/manifests';
-import { synthesized } from '../shared/synthesized';
+import { backedUp, synthesized } from '../shared/synthesized';
 
 const synthesize = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
   synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'passwords', ...props });
@@ -58,4 +58,11 @@ test.each([false, true])('the images of MariaDB on UBI get a warning, asynchrono
   expect(warningsOf(() => synthesize(engine('11.8-ubi9')))).toMatch(/the MariaDB version is '11.8-ubi9': .* Write '11.8'/);
   expect(warningsOf(() => synthesize(engine('11.8-noble')))).toBe('');
   expect(warningsOf(() => synthesize(engine('11.8-ubi'), { image: 'example.com/mariadb:1' }))).toBe('');
+});
+
+test.each([false, true])('a backup connects to a port that its Service has, asynchronous: %s', (asynchronous) => {
+  const objects = synthesize(Engine.mysql({ version: '8.4', asynchronous }), backedUp());
+  const [{ env }] = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec.containers;
+  const { HOST, MYSQL_TCP_PORT = '3306' } = Object.fromEntries(env.map(({ name, value }: any) => [name, value]));
+  expect(objects.find(({ metadata }) => metadata.name === HOST).spec.ports).toMatchObject([{ port: Number(MYSQL_TCP_PORT) }]);
 });

@@ -218,7 +218,9 @@ export class Mysql extends SharedEngine {
   /** Reads from a secondary, if there is one. */
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const password = credentialsOf(workload, request).envValue('password');
-    return backupTask(workload, request, { script: backupScript('mysql'), service: 'read-only', password });
+    const task = backupTask(workload, request, { script: backupScript('mysql'), service: 'read-only', password });
+    // That Service does not have the default port of clients.
+    return { ...task, environment: { ...task.environment, ...values({ MYSQL_TCP_PORT: String(PORT) }) } };
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
