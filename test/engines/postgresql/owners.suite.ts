@@ -52,6 +52,9 @@ beforeAll(async () => {
   cluster = new Cluster({ imageOf: postgresqlImage, secrets: { credentials: CREDENTIALS, shop: { password: 'first' } } });
   await deploy(releasedLibrary('1.1.0'));
   await sql(BY_HAND);
+  // 1.1.0 grants the role `backup` access to new databases only at its next start.
+  await cluster.delete('orders-0');
+  await cluster.settled('orders');
   expect(await cluster.run('orders-backup')).toMatchObject({ status: 0 });
 });
 afterAll(() => cluster.end());
