@@ -8,6 +8,7 @@ import { Credentials, Defaults, Engine, PostgresqlOptions, StatefulDatabase, Sta
 import { postgresqlImage } from '../engines/postgresql/images';
 import { backupClaim } from '../engines/shared/synthesized';
 import { Cluster } from '../nodes/cluster';
+import { pause } from '../nodes/processes';
 
 const [SERVER, PATRONI, CURL, POOLER, EXPORTER] = ['postgres:17', 'patroni:17', 'curl:8', 'pgbouncer:1', 'exporter:1'].map((name) => `mirror.example.com/${name}`);
 const TAINTED = Node.tainted(NodeTaintQuery.is('dedicated', 'databases'));
@@ -79,6 +80,18 @@ test('the pooler can read no Secret with the password of the administrator', () 
   const read = (secret: string) => cluster.kubectl(['get', 'secret', secret, '--output=jsonpath={.data}', `--as=system:serviceaccount:${cluster.namespace}:orders-pooler`]);
   for (const secret of ['orders-accounts', 'orders-credentials']) expect(() => read(secret)).toThrow('Forbidden');
   expect(Object.keys(JSON.parse(read('orders-pooler-logins')))).toEqual(['login.shop', 'login.shop.migration', 'user.login.shop', 'user.login.shop.migration']);
+});
+
+test('at rest the accounts read no Secret, and a new password comes into force', async () => {
+  const reads = () => /^apiserver_request_total\{code="200".*resource="secrets".*verb="GET".* (\d+)$/m.exec(cluster.kubectl(['get', '--raw', '/metrics']))![1];
+  await cluster.type('kubectl delete deployment orders-pooler --cascade=foreground');
+  await cluster.until('half a minute passes without a read', async () => {
+    const before = reads();
+    await pause(30);
+    return reads() === before;
+  });
+  cluster.kubectl(['patch', 'secret', 'orders-login-shop', '--patch={"stringData":{"password":"second"}}']);
+  await cluster.untilSucceeds('it works', () => cluster.exec('orders-0', 'postgresql', ['psql', 'host=127.0.0.1 user=shop password=second', '-c', '']));
 });
 
 test('a backup is restored into a standalone server', async () => {

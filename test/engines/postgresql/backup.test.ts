@@ -11,6 +11,7 @@ let claim: string;
 let programs: string;
 beforeEach(() => {
   [claim, programs] = ['claim', 'programs'].map(name => mkdtempSync(join(tmpdir(), `${name}-`)));
+  writeFileSync(join(programs, 'pg_isready'), '#!/bin/sh\n', { mode: 0o755 });
   // It runs as long as the file BUSY exists.
   writeFileSync(join(programs, 'pg_dumpall'), '#!/bin/sh\necho begin\nwhile [ -e "$BUSY" ]; do sleep 0.1; done\necho end\n', { mode: 0o755 });
 });

@@ -23,6 +23,13 @@ def has_joined(pod):
     except OSError:
         return False
 
+# As await_server in ../shared/await-server.sh.
+def await_servers():
+    for _ in range(15):
+        if all(has_joined(pod) for pod in PODS):
+            return
+        time.sleep(2)
+
 # The response of an agent. The body may be a function that writes it.
 def call_agent(pod, method, path, body=None, timeout=None):
     connection = http.client.HTTPConnection(host_of(pod), AGENT_PORT, timeout=10)
@@ -80,6 +87,7 @@ def cluster():
     print(len({rack for _, rack in identities if rack}), *names)
 
 def repair():
+    await_servers()
     failures = []
     for pod in PODS:
         try:
@@ -92,6 +100,7 @@ def repair():
 
 # Writes schema.cql, the files of each server as ORDINAL/KEYSPACE/TABLE/FILE, and the entry 'complete'.
 def backup(path):
+    await_servers()
     if not read_schema():
         return
     for pod in PODS:

@@ -7,7 +7,9 @@ set -eu
 #include busybox.sh
 umask 077
 #include ../shared/backup-files.sh
+#include ../shared/await-server.sh
 
+await_server etcdctl --endpoints="$ENDPOINT" endpoint status
 begin_backup .db
 etcdctl --endpoints="$ENDPOINT" --command-timeout=1h snapshot save "$new"
 status=$(etcdutl snapshot status --write-out=json "$new")

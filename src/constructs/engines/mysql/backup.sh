@@ -5,6 +5,9 @@
 
 #include connection.sh
 #include ../shared/backup-files.sh
+#include ../shared/await-server.sh
+
+await_server sql 'SELECT 1'
 
 # print_accounts QUERY FUNCTION prints accounts and their rights as SQL, which does not change existing accounts. The
 # function prints the statement that creates `account`.

@@ -3,7 +3,10 @@
 # variable: KEEP. It does not use `nats account backup`, which leaves out streams that are offline, and succeeds.
 
 #include accounts.sh
+#include ../shared/await-server.sh
 
+log_in 0
+await_server nats stream ls
 for number in $numbers; do
   log_in "$number"
   found=$(streams)

@@ -12,7 +12,9 @@ umask 077
 PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')
 
 #include ../shared/backup-files.sh
+#include ../shared/await-server.sh
 
+await_server pg_isready
 begin_backup .sql.gz
 # sh has no pipefail, so a file records the failure of pg_dumpall.
 { pg_dumpall -w || touch "$new.failed"; } | gzip > "$new"

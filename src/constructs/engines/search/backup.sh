@@ -3,7 +3,9 @@
 # each file is complete by itself. Another variable: KEEP.
 
 #include requests.sh
+#include ../shared/await-server.sh
 
+await_server send ''
 before=$(list_indices)
 if [ -z "$before" ]; then
   echo "$NAME has no indices yet."

@@ -5,7 +5,9 @@
 #include connection.sh
 
 #include ../shared/backup-files.sh
+#include ../shared/await-server.sh
 
+await_server send_command -h "$NAME-read-only" ping
 begin_backup .rdb
 send_command -h "$NAME-read-only" --rdb "$new"
 finish_backup
