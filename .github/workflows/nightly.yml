@@ -77,6 +77,26 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run tutorial
+  platforms:
+    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    timeout-minutes: 60
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run platforms
   guides:
     runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
     timeout-minutes: 45

@@ -21,6 +21,7 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    cdk8s-stateful/defaults: "1.3"
     cdk8s-stateful/engine: etcd
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
@@ -41,6 +42,10 @@ spec:
       labels:
         app.kubernetes.io/instance: locks
         app.kubernetes.io/name: etcd
+      annotations:
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
     spec:
       affinity:
         podAntiAffinity:

@@ -27,19 +27,27 @@ data:
     # From cdk8s-stateful, src/constructs/engines/postgresql/accounts.sh
     files='/etc/postgresql-configuration/*.conf /etc/postgresql-certificates/tls.crt'
     set -u
-    on_change=${2:-true}
+    on_change=$\
+    {2:-true}
     tab=$(printf '\t')
     declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
     password_of() { cat "/accounts/$1" 2> /dev/null; }
+    report_missing_passwords() {
+      declared login | while IFS=$tab read -r user _ key; do
+        if [ ! -e "/accounts/$key" ]; then printf 'The role %s waits for the password from its Secret.\n' "$user" >&2; fi
+      done
+    }
     watch_accounts() {
       applied=
       while true; do
         present=$({ set +e; "$1"; cat /accounts/* /accounts/admin/*; } 2> /dev/null | cksum) || true
+        if [ "$present" != "$applied" ]; then report_missing_passwords; fi
         if [ "$present" = "$applied" ] || "$2"; then applied=$present; else applied=; sleep 10; fi
         sleep 5
       done
     }
-    export PGHOST="${ACCOUNTS_SOCKET:-/var/run/postgresql}" PGUSER=postgres PGDATABASE=postgres PGAPPNAME=accounts
+    export PGHOST="$\
+    {ACCOUNTS_SOCKET:-/var/run/postgresql}" PGUSER=postgres PGDATABASE=postgres PGAPPNAME=accounts
     PATH=$(dirname "$(command -v postgres)"):$PATH
     export PGOPTIONS="-c synchronous_commit=local -c log_statement=none -c log_min_duration_statement=-1 -c role=none
       -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off -c search_path=pg_catalog
@@ -49,6 +57,7 @@ data:
     state() {
       cat $files
       sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
+        (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0),
         shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
     }
 
@@ -62,7 +71,7 @@ data:
     ALTER ROLE postgres PASSWORD :'password';
     ALTER ROLE replicator REPLICATION LOGIN PASSWORD :'replication';
     GRANT pg_monitor TO replicator, exporter;
-    SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject') OR EXISTS (
+    SELECT EXISTS (SELECT FROM pg_hba_file_rules WHERE auth_method = 'reject' OR user_name = '{backup}') OR EXISTS (
       SELECT FROM pg_roles WHERE rolname = 'backup' AND 'lo_compat_privileges=on' = ANY (rolconfig)) AS backup \gset
     \if :backup
     SELECT 'CREATE ROLE backup' WHERE to_regrole('backup') IS NULL \gexec
@@ -78,7 +87,8 @@ data:
     }
 
     apply() {
-      if [ ! -e /accounts/admin/password ] && [ -z "${POSTGRES_PASSWORD:-}" ]; then return 0; fi
+      if [ ! -e /accounts/admin/password ] && [ -z "$\
+    {POSTGRES_PASSWORD:-}" ]; then return 0; fi
       superuser_password=$({ password_of admin/password || printenv POSTGRES_PASSWORD; } | tr -d '\r')
       replication_password=$(password_of admin/replication-password || printenv REPLICATION_PASSWORD)
       export superuser_password replication_password
@@ -101,10 +111,24 @@ data:
     replicas_file='/etc/postgresql-configuration/replicas'
     set -eu
     umask 077
-    here=${0%/*}
-    memory=${PASSFILE%/*}
+    if [ "$(id -un 2> /dev/null)" != postgres ]; then
+      for nss_wrapper in /usr/lib/libnss_wrapper.so /usr/lib/*/libnss_wrapper.so; do
+        if [ ! -e "$nss_wrapper" ]; then continue; fi
+        if [ ! -s /dev/shm/passwd ]; then
+          printf '%s\n' "postgres:x:$(id -u):$(id -g)::/var/lib/postgresql:/bin/sh" 'nobody:x:65534:65534::/:/bin/false' > /dev/shm/passwd
+        fi
+        export LD_PRELOAD="$nss_wrapper $\
+    {LD_PRELOAD:-}" NSS_WRAPPER_PASSWD=/dev/shm/passwd NSS_WRAPPER_GROUP=/etc/group
+        break
+      done
+    fi
+    here=$\
+    {0%/*}
+    memory=$\
+    {PASSFILE%/*}
     server=$(command -v postgres)
-    PATH=${server%/*}:$PATH
+    PATH=$\
+    {server%/*}:$PATH
     socket=/var/run/postgresql
     closed_port=5433
 
@@ -149,7 +173,8 @@ data:
     # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
     set -eu
     umask 077
-    escaped=$(printf %s "${replication_password:-$REPLICATION_PASSWORD}" | sed 's/[\\:]/\\&/g')
+    escaped=$(printf %s "$\
+    {replication_password:-$REPLICATION_PASSWORD}" | sed 's/[\\:]/\\&/g')
     printf '*:*:*:replicator:%s\n' "$escaped" > "$PASSFILE.new"
     mv "$PASSFILE.new" "$PASSFILE"
   pg_hba.conf: |
@@ -191,7 +216,8 @@ data:
       echo "There is a database in $PGDATA."
       chmod 700 "$PGDATA"
       if [ "$#" = 0 ]; then exit 0; fi
-      save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+      save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "$\
+    {1%/*}"; }
       line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
       if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
         settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
@@ -249,6 +275,14 @@ data:
     if [ -e "$PGDATA.closed" ]; then
       if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
       is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
+      if [ ! -e "$memory/reported" ]; then touch "$memory/reported"; fi
+      if [ -n "$(find "$memory/reported" -mmin +1)" ]; then
+        touch "$memory/reported"
+        echo "This database is new, and stays closed until a second server has copied it. If $\
+    {PRIMARY%0}1 is Pending because each server needs a node of its own, add nodes, or apply antiAffinity: AntiAffinity.PREFERRED and then: kubectl delete pod $PRIMARY $\
+    {PRIMARY%0}1" >&2
+        exit 1
+      fi
       exit 0
     fi
     is_accepting -t 0 -h 127.0.0.1
@@ -272,7 +306,8 @@ data:
       if is_accepting -t 2 -h "$PRIMARY_HOST"; then echo primary; fi &
       if is_accepting -t 2 -h "$PRIMARY_HOST" -p "$closed_port"; then echo closed; fi &
       for ordinal in $(seq $(($(cat "$replicas_file") - 1))); do
-        pod="${PRIMARY%0}$ordinal"
+        pod="$\
+    {PRIMARY%0}$ordinal"
         if [ "$pod" = "$POD_NAME" ]; then continue; fi
         sql -d "$PRIMARY_CONNECTION host=$pod.$SERVICE dbname=postgres connect_timeout=2" 2> /dev/null \
           -c "SELECT count(*) > 0 FROM pg_stat_wal_receiver WHERE status = 'streaming' AND last_msg_receipt_time > now() - interval '35 s'" &
@@ -293,7 +328,8 @@ data:
     position=$(sql -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
     timeline=$(sql -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')
     removed=$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c "SELECT substr(min(name), 9) > substr(pg_walfile_name('$position'::pg_lsn + 1), 9) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || true
-    if [ "$removed" = t ] && [ -z "${ARCHIVE:-}" ] &&
+    if [ "$removed" = t ] && [ -z "$\
+    {ARCHIVE:-}" ] &&
        [ "$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1-2)" = "$(system_identifier) $timeline" ] &&
        [ "$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')" -gt "$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')" ]; then
       touch "$PGDATA.outdated" "$memory/behind"
@@ -327,7 +363,8 @@ data:
       rm -rf "$PGDATA.new" "$memory/behind"
     fi
     use_copy
-    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "$\
+    {1%/*}"; }
     line="include_if_exists '/etc/postgresql-configuration/sizes.conf'"
     if ! grep -qxF "$line" "$PGDATA/postgresql.conf"; then
       settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
@@ -387,7 +424,8 @@ data:
       fi
     fi
 
-    if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
+    if [ -e "$PGDATA/standby.signal" ] && [ -n "$\
+    {ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
       archived="$ARCHIVE/$(system_identifier)/%f"
       set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
     fi
@@ -433,14 +471,15 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    cdk8s-stateful/applied-live: orders-accounts,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
+    cdk8s-stateful/applied-live: orders-declared-accounts,orders-shop,orders-configuration/pg_hba.conf,orders-configuration/replicas,orders-configuration/sizes.conf
     cdk8s-stateful/credentials: orders-passwords
     cdk8s-stateful/databases: shop
+    cdk8s-stateful/defaults: "1.3"
     cdk8s-stateful/engine: postgresql
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 58656c484c
+    cdk8s-stateful/start: 5bddb8d6d9
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -456,7 +495,10 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 00e32d21d90f19d221ef993142ce174274eff7da43f968ebdc6d646f767d1427
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
+        cdk8s-stateful/scripts: c021624276009a2e3cd0afbc5e7b55867aa6b3f576b9783059523bbb4e73664a
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -557,7 +599,7 @@ spec:
               name: configuration
               readOnly: true
             - mountPath: /accounts
-              name: accounts
+              name: declared-accounts
               readOnly: true
             - mountPath: /run/replication
               name: replication
@@ -670,7 +712,7 @@ spec:
               name: configuration
               readOnly: true
             - mountPath: /accounts
-              name: accounts
+              name: declared-accounts
               readOnly: true
             - mountPath: /run/replication
               name: replication
@@ -721,14 +763,16 @@ spec:
         - configMap:
             name: orders-configuration
           name: configuration
-        - name: accounts
+        - name: declared-accounts
           projected:
             sources:
               - configMap:
-                  name: orders-accounts
-                  optional: true
+                  name: orders-declared-accounts
               - secret:
-                  name: orders-accounts
+                  items:
+                    - key: password
+                      path: login.shop
+                  name: orders-shop
                   optional: true
               - secret:
                   items:
@@ -771,10 +815,9 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   labels:
-    app.kubernetes.io/instance: orders-accounts
-    app.kubernetes.io/name: accounts
-    app.kubernetes.io/part-of: orders
-  name: orders-accounts
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/name: postgresql
+  name: orders-declared-accounts
 data:
   declared: |
     database	shop	shop
@@ -786,17 +829,26 @@ data:
     CREATE TEMP TABLE lines AS
     SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
     CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
+
+    CREATE TEMP VIEW owners AS SELECT datname, f[3] AS declared, pg_get_userbyid(datdba)::text AS actual, (
+      SELECT option_value FROM pg_db_role_setting, pg_options_to_table(setconfig)
+      WHERE setdatabase = pg_database.oid AND setrole = 0 AND option_name = 'cdk8s_stateful.owner'
+    ) AS recorded FROM lines JOIN pg_database ON datname = f[2] WHERE f[1] = 'database';
     CREATE TEMP VIEW owner AS SELECT oid, rolname AS owner
     FROM lines JOIN pg_roles ON rolname = f[3] WHERE f[1] = 'database' AND f[2] = current_database();
     CREATE TEMP VIEW grants AS SELECT login, role, f[4] AS access, owner, owner.oid AS owner_id
     FROM owner, lines JOIN logins ON login = f[2] WHERE f[1] = 'grant' AND f[3] = current_database();
 
-    DO $$ DECLARE former pg_roles; new text; statement text; others text[]; BEGIN
-      SELECT pg_roles.* INTO former FROM pg_roles JOIN pg_database ON datdba = pg_roles.oid
-      WHERE datname = current_database();
-      SELECT owner INTO new FROM owner WHERE oid <> former.oid;
-      IF new IS NULL THEN RETURN; END IF;
+    DO $do$ DECLARE state record; former pg_roles; new text; statement text; others text[]; BEGIN
+      SELECT * INTO state FROM owners WHERE datname = current_database();
+      SELECT owner INTO new FROM owner;
+      IF new IS NULL OR new = state.recorded THEN RETURN; END IF;
+      EXECUTE format('ALTER DATABASE %I SET cdk8s_stateful.owner = %L', current_database(), new);
+      IF state.actual IS DISTINCT FROM state.recorded THEN RETURN; END IF;
+      SELECT * INTO former FROM pg_roles WHERE rolname = state.actual;
       EXECUTE format('ALTER DATABASE %I OWNER TO %I', current_database(), new);
+      FOR statement IN SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
+      FROM grants WHERE role = new LOOP EXECUTE statement; END LOOP;
       IF former.rolsuper THEN
         FOR statement IN SELECT format('ALTER %s %s OWNER TO %I', replace(type, 'composite ', ''), identity, new) FROM (
           SELECT tableoid, oid, nspowner FROM pg_namespace WHERE nspname !~ '^pg_'
@@ -817,7 +869,16 @@ data:
       IF pg_has_role(new, former.oid, 'MEMBER') THEN EXECUTE format('REVOKE %I FROM %I', former.rolname, new); END IF;
       EXECUTE format('GRANT %I TO %I', new, former.rolname);
       EXECUTE format('ALTER ROLE %I IN DATABASE %I SET role = %L', former.rolname, current_database(), new);
-    END $$;
+    END $do$;
+
+    DO $do$ DECLARE state record; BEGIN
+      FOR state IN SELECT * FROM owners WHERE datname = current_database() AND actual <> declared LOOP
+        RAISE LOG 'The database % belongs to %, and not to the declared owner %. That stays.',
+          state.datname, state.actual, state.declared
+        USING HINT = format('To hand it over with all objects: ALTER DATABASE %I SET cdk8s_stateful.owner = %L',
+          state.datname, state.actual);
+      END LOOP;
+    END $do$;
 
     SELECT 'SET search_path = public', format('CREATE EXTENSION IF NOT EXISTS %I CASCADE', f[3]), 'RESET search_path'
     FROM lines WHERE f[1] = 'extension' AND f[2] = current_database()
@@ -827,7 +888,7 @@ data:
       format('ALTER ROLE %I IN DATABASE %I SET role = %L', login, current_database(), owner)
     FROM grants WHERE access = 'owner' AND role <> owner \gexec
     SELECT format('ALTER ROLE %I IN DATABASE %I RESET role', login, current_database())
-    FROM grants WHERE access <> 'owner' OR role = owner \gexec
+    FROM grants WHERE access <> 'owner' \gexec
 
     CREATE TEMP VIEW limited AS SELECT DISTINCT role, owner, owner_id, access = 'read-write' AS writes
     FROM grants WHERE access <> 'owner';
@@ -860,360 +921,33 @@ data:
     SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line;
     CREATE TEMP VIEW logins AS SELECT f[2] AS login, f[3] AS role, f[4] AS key FROM lines WHERE f[1] = 'login';
 
+    CREATE TEMP VIEW owners AS SELECT datname, f[3] AS declared, pg_get_userbyid(datdba)::text AS actual, (
+      SELECT option_value FROM pg_db_role_setting, pg_options_to_table(setconfig)
+      WHERE setdatabase = pg_database.oid AND setrole = 0 AND option_name = 'cdk8s_stateful.owner'
+    ) AS recorded FROM lines JOIN pg_database ON datname = f[2] WHERE f[1] = 'database';
+
+    SELECT format('ALTER DATABASE %I SET cdk8s_stateful.owner = %L', datname, actual)
+    FROM owners WHERE recorded IS NULL AND declared NOT IN (SELECT rolname FROM pg_roles) \gexec
+
     SELECT DISTINCT format('CREATE ROLE %I', name) FROM logins, unnest(ARRAY[login, role]) AS name
     WHERE name NOT IN (SELECT rolname FROM pg_roles) \gexec
 
     SELECT format('GRANT %I TO %I', role, login), format('ALTER ROLE %I SET role = %L', login, role)
     FROM logins WHERE login <> role \gexec
 
-    DO $$ DECLARE each record; BEGIN
+    DO $do$ DECLARE each record; BEGIN
       FOR each IN SELECT * FROM logins, pg_read_binary_file('/accounts/' || key, 0, 1048576, true) AS password
       WHERE password IS NOT NULL LOOP BEGIN
         EXECUTE format('ALTER ROLE %I LOGIN PASSWORD %L', each.login, convert_from(each.password, 'UTF8'));
       EXCEPTION WHEN others THEN RAISE WARNING 'cannot set the password of %: SQLSTATE %', each.login, SQLSTATE;
       END; END LOOP;
-    END $$;
+    END $do$;
 
     SELECT format('ALTER ROLE %I NOLOGIN PASSWORD NULL', rolname)
     FROM lines JOIN pg_roles ON rolname = f[2] WHERE f[1] = 'revoked' AND rolcanlogin \gexec
 
     SELECT format('CREATE DATABASE %I OWNER %I', f[2], f[3])
     FROM lines WHERE f[1] = 'database' AND f[2] NOT IN (SELECT datname FROM pg_database) \gexec
-  sources: |
-    login.shop	orders-login-shop	password	shop	orders-shop	password
----
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  labels:
-    app.kubernetes.io/instance: orders-accounts
-    app.kubernetes.io/name: accounts
-    app.kubernetes.io/part-of: orders
-  name: orders-accounts
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  labels:
-    app.kubernetes.io/instance: orders-accounts
-    app.kubernetes.io/name: accounts
-    app.kubernetes.io/part-of: orders
-  name: orders-accounts
-rules:
-  - apiGroups:
-      - ""
-    resourceNames:
-      - orders-accounts
-      - orders-login-shop
-    resources:
-      - secrets
-    verbs:
-      - get
-      - create
-      - patch
-  - apiGroups:
-      - ""
-    resourceNames:
-      - orders-shop
-    resources:
-      - secrets
-    verbs:
-      - get
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  labels:
-    app.kubernetes.io/instance: orders-accounts
-    app.kubernetes.io/name: accounts
-    app.kubernetes.io/part-of: orders
-  name: orders-accounts
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: Role
-  name: orders-accounts
-subjects:
-  - kind: ServiceAccount
-    name: orders-accounts
----
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  labels:
-    app.kubernetes.io/instance: orders-accounts
-    app.kubernetes.io/name: accounts
-    app.kubernetes.io/part-of: orders
-  name: orders-accounts
-spec:
-  replicas: 1
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders-accounts
-      app.kubernetes.io/name: accounts
-      app.kubernetes.io/part-of: orders
-  strategy:
-    type: Recreate
-  template:
-    metadata:
-      annotations:
-        cdk8s-stateful/accounts: 2769a8601dda2ce9bcfadc8da91b7a4d4184666c2ee9443f582e4349b97fbbde
-      labels:
-        app.kubernetes.io/instance: orders-accounts
-        app.kubernetes.io/name: accounts
-        app.kubernetes.io/part-of: orders
-    spec:
-      automountServiceAccountToken: true
-      containers:
-        - command:
-            - sh
-            - -c
-            - |
-              # From cdk8s-stateful, src/constructs/engines/shared/copy-passwords.sh
-              token_folder='/var/run/secrets/kubernetes.io/serviceaccount'
-              set -eu
-              export LC_ALL=C
-              trap 'exit 143' TERM INT
-              tab=$(printf '\t')
-              api() {
-                host=$KUBERNETES_SERVICE_HOST
-                case $host in *:*) host="[$host]" ;; esac
-                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
-                shift
-                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
-                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
-              }
-
-              request() {
-                path=secrets/$1
-                shift
-                api "$path" --no-fail --output /logins/answer --write-out '%{http_code}' "$@"
-              }
-
-              read_secret() {
-                case $(request "$1?pretty=true") in
-                  200) sed -n '/^  "data": {$/,/^  }/ s/^    "\(.*\)": "\(..*\)",\{0,1\}$/\1 \2/p' /logins/answer ;;
-                  404) ;;
-                  *) echo "Cannot read the Secret $1. Apply the Role $SECRET, and let this pod reach the API server." >&2; false ;;
-                esac
-              }
-
-              value_of() { printf '%s\n' "$1" | awk -v key="$2" '$1 == key { print $2 }'; }
-
-              write_secret() {
-                merged=$(printf '%s\n' "$3" "$2" | awk 'NF == 2 && !seen[$1]++' | sort)
-                if [ "$merged" = "$(printf '%s\n' "$2" | sort)" ]; then return 0; fi
-                printf '{"apiVersion":"v1","kind":"Secret","metadata":{"name":"%s","labels":%s},"data":{%s}}' "$1" "$LABELS" \
-                  "$(printf '%s\n' "$merged" | sed 's/\(.*\) \(.*\)/"\1":"\2"/; $!s/$/,/')" > /logins/request
-                case $(request "$1?fieldManager=cdk8s-stateful&force=true" --request PATCH \
-                  --header 'Content-Type: application/apply-patch+yaml' --data-binary @/logins/request) in
-                  200 | 201) echo "Wrote the Secret $1." ;;
-                  *) echo "Cannot write the Secret $1: $(sed -n 's/.*"message": *"\(.*\)",.*/\1/p' /logins/answer)" >&2; false ;;
-                esac
-              }
-
-              encode() { base64 | tr -d '\n'; }
-              random_password() { head -c 1024 /dev/urandom | tr -dc A-Za-z0-9 | cut -c 1-32 | tr -d '\n'; }
-              url_encode() {
-                od -An -v -tu1 | awk '{ for (i = 1; i <= NF; i++) {
-                  plain = $i > 32 && $i < 127 && sprintf("%c", $i + 0) ~ /[A-Za-z0-9._~-]/
-                  printf plain ? "%c" : "%%%02X", $i + 0
-                } }'
-              }
-
-              copy_passwords() {
-                copies=$(read_secret "$SECRET")
-                changes='' pending=''
-                while IFS=$tab read -r key target field user source source_field; do
-                  data=$(read_secret "${source:-$target}")
-                  value=$(value_of "$data" "${source_field:-$field}")
-                  if [ -z "$value" ] && [ -n "$source" ]; then
-                    echo "The role $user needs the key $source_field in the Secret $source." >&2
-                    pending=yes
-                  fi
-                  if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi
-                  if [ -z "$value$source" ]; then value=$(random_password | encode); fi
-                  changes=$(printf '%s\n' "$changes" "$key $value")
-                done < /accounts/sources
-                write_secret "$SECRET" "$copies" "$changes"
-
-                while IFS=$tab read -r key target field user source _; do
-                  value=$(value_of "$changes" "$key")
-                  if [ -z "$value" ]; then continue; fi
-                  if [ -n "$user" ]; then
-                    printf %s "$value" | base64 -d > /logins/new
-                    mv /logins/new "/logins/$key"
-                    if [ -z "${UNCHECKED:-}" ] && ! cmp -s "/logins/$key" "/logins/works/$key"; then pending=yes; continue; fi
-                    fields=$(printf '%s\n' "$field $value" "username $(printf %s "$user" | encode)" \
-                      "password-urlencoded $(url_encode < "/logins/$key" | encode)")
-                  else
-                    fields=$(printf '%s\n' "$changes" | sed -n 's/^admin\.//p')
-                  fi
-                  data=$(read_secret "$target")
-                  if [ -z "$source" ]; then
-                    case $(value_of "$data" "$field") in '' | "$value") ;; *) pending=yes; continue ;; esac
-                  fi
-                  write_secret "$target" "$data" "$fields"
-                done < /accounts/sources
-                [ -z "$pending" ]
-              }
-
-              while true; do
-                copy_passwords &
-                if wait "$!"; then touch /logins/ready; pause=10; else rm -f /logins/ready; pause=3; fi
-                sleep "$pause" & wait "$!"
-              done
-          env:
-            - name: SECRET
-              value: orders-accounts
-            - name: LABELS
-              value: '{"cdk8s-stateful/passwords-of":"orders"}'
-          image: curlimages/curl:8.16.0
-          imagePullPolicy: IfNotPresent
-          name: passwords
-          readinessProbe:
-            exec:
-              command:
-                - test
-                - -e
-                - /logins/ready
-            failureThreshold: 1
-            periodSeconds: 5
-            timeoutSeconds: 5
-          resources:
-            limits:
-              memory: 256Mi
-            requests:
-              cpu: 10m
-              memory: 64Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-            privileged: false
-            readOnlyRootFilesystem: false
-            runAsNonRoot: true
-            seccompProfile:
-              type: RuntimeDefault
-          volumeMounts:
-            - mountPath: /accounts
-              name: accounts
-            - mountPath: /logins
-              name: logins
-        - command:
-            - sh
-            - -c
-            - |
-              # From cdk8s-stateful, src/constructs/engines/postgresql/check.sh
-              set -eu
-              tab=$(printf '\t')
-              declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
-
-              check_login() {
-                password=$(cat "/logins/$key" && echo .)
-                password=${password%.}
-                if [ "$(cat "/logins/works/$key" 2> /dev/null && echo .)" = "$password." ]; then return 0; fi
-                problem=$(declared grant | while IFS=$tab read -r grantee database _; do
-                  if [ "$grantee" = "$user" ] && ! reason=$(log_in 2>&1 < /dev/null); then echo "$database: $reason"; fi
-                done)
-                if [ -z "$problem" ]; then
-                  printf %s "$password" > "/logins/works/$key"
-                  rm -f "/logins/problems/$key"
-                  echo "The login $user works."
-                elif [ "$problem" != "$(cat "/logins/problems/$key" 2> /dev/null)" ]; then
-                  printf '%s\n' "$problem" > "/logins/problems/$key"
-                  printf 'The login %s does not work yet. If this lasts two minutes, see the log of the servers. %s\n' \
-                    "$user" "$problem" >&2
-                fi
-              }
-
-              check_logins() {
-                trap 'exit 143' TERM INT
-                mkdir -p /logins/works /logins/problems
-                while true; do
-                  declared login | while IFS=$tab read -r user _ key; do
-                    if [ -e "/logins/$key" ]; then check_login; fi
-                  done &
-                  wait "$!" || true
-                  sleep 3 & wait "$!"
-                done
-              }
-
-              log_in() {
-                lacks=$(PGUSER=$user PGDATABASE=$database PGPASSWORD=$password psql -X -A -t -q -w -v ON_ERROR_STOP=1 <<'SQL'
-              \set lines `cat /accounts/declared`
-              WITH lines AS (SELECT string_to_array(line, E'\t') AS f FROM regexp_split_to_table(:'lines', E'\n') AS line)
-              SELECT 'The extension ' || f[3] || ' is missing.' FROM lines
-              WHERE f[1:2] = ARRAY['extension', current_database()::text] AND f[3] NOT IN (SELECT extname FROM pg_extension)
-              UNION ALL SELECT 'The owner is not ' || f[3] || '.' FROM lines, pg_database
-              WHERE f[1:2] = ARRAY['database', datname::text] AND datname = current_database() AND f[3] <> pg_get_userbyid(datdba)
-              UNION ALL SELECT 'The access is not ' || f[4] || '.' FROM lines, pg_database
-              WHERE f[1:3] = ARRAY['grant', session_user::text, datname::text] AND datname = current_database()
-              AND f[4] IS DISTINCT FROM (
-                SELECT CASE WHEN pg_has_role(datdba, 'USAGE') THEN 'owner'
-                  WHEN bool_or(privilege_type = 'INSERT') THEN 'read-write' WHEN count(*) > 0 THEN 'read-only' END
-                FROM pg_default_acl, aclexplode(defaclacl) WHERE defaclrole = datdba AND pg_get_userbyid(grantee) = current_user)
-              UNION ALL SELECT rolname || ' is not revoked.' FROM lines, pg_roles
-              WHERE f = ARRAY['revoked', rolname::text] AND rolcanlogin;
-              SQL
-                ) || return 1
-                echo "$lacks"
-                [ -z "$lacks" ]
-              }
-              check_logins
-          env:
-            - name: PGHOST
-              value: orders-read-write
-            - name: PGPORT
-              value: "5432"
-            - name: PGCONNECT_TIMEOUT
-              value: "5"
-            - name: PGCLIENTENCODING
-              value: UTF8
-          image: postgres:17-trixie
-          imagePullPolicy: IfNotPresent
-          name: check
-          resources:
-            limits:
-              memory: 256Mi
-            requests:
-              cpu: 10m
-              memory: 64Mi
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities:
-              drop:
-                - ALL
-            privileged: false
-            readOnlyRootFilesystem: false
-            runAsNonRoot: true
-            seccompProfile:
-              type: RuntimeDefault
-          volumeMounts:
-            - mountPath: /accounts
-              name: accounts
-            - mountPath: /logins
-              name: logins
-      dnsPolicy: ClusterFirst
-      enableServiceLinks: false
-      hostNetwork: false
-      restartPolicy: Always
-      securityContext:
-        fsGroup: 999
-        fsGroupChangePolicy: Always
-        runAsGroup: 999
-        runAsNonRoot: true
-        runAsUser: 999
-      serviceAccountName: orders-accounts
-      setHostnameAsFQDN: false
-      terminationGracePeriodSeconds: 30
-      volumes:
-        - configMap:
-            name: orders-accounts
-          name: accounts
-        - emptyDir:
-            medium: Memory
-          name: logins
 ---
 apiVersion: v1
 kind: Service

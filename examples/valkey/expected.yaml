@@ -57,7 +57,8 @@ data:
     while true; do
       sleep 2
       connected=$(replication connected_slaves)
-      if [ "${connected:-0}" = 0 ]; then exit 0; fi
+      if [ "$\
+    {connected:-0}" = 0 ]; then exit 0; fi
       staying=0
       for each in $(candidates); do
         if is_staying "$each"; then staying=$((staying + 1)); else staying=0; break; fi
@@ -77,7 +78,8 @@ data:
     replicas_file='/scripts/replicas'
     set -eu
     umask 077
-    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "$\
+    {1%/*}"; }
     supervise() {
       "$@" &
       supervised=$!
@@ -90,7 +92,8 @@ data:
     }
     read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
     watch_certificates() {
-      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
+      if [ -z "$\
+    {CERTIFICATES:-}" ]; then return 0; fi
       loaded=$(read_certificates)
       while sleep 10; do
         if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
@@ -101,10 +104,16 @@ data:
     tab=$(printf '\t')
     declared() { if [ -e /accounts/declared ]; then sed -n "s/^$1$tab//p" /accounts/declared; fi; }
     password_of() { cat "/accounts/$1" 2> /dev/null; }
+    report_missing_passwords() {
+      declared login | while IFS=$tab read -r user _ key; do
+        if [ ! -e "/accounts/$key" ]; then printf 'The role %s waits for the password from its Secret.\n' "$user" >&2; fi
+      done
+    }
     watch_accounts() {
       applied=
       while true; do
         present=$({ set +e; "$1"; cat /accounts/* /accounts/admin/*; } 2> /dev/null | cksum) || true
+        if [ "$present" != "$applied" ]; then report_missing_passwords; fi
         if [ "$present" = "$applied" ] || "$2"; then applied=$present; else applied=; sleep 10; fi
         sleep 5
       done
@@ -123,16 +132,19 @@ data:
       answers=$({
         acl_rules | sed 's/^/acl setuser /'
         declared revoked | sed 's/.*/acl setuser & off resetpass/'
-        if [ "${latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
+        if [ "$\
+    {latest:-$password}" != "$password" ]; then echo "acl setuser default #$(printf %s "$latest" | digest)"; fi
         echo 'acl whoami'
       } | send_command 127.0.0.1 "$1" | grep -vxE 'OK|')
       if [ "$answers" = default ]; then return 0; fi
-      if [ -n "$answers" ]; then echo "The users are not as declared, which is tried again: ${answers%default}" >&2; fi
+      if [ -n "$answers" ]; then echo "The users are not as declared, which is tried again: $\
+    {answers%default}" >&2; fi
       return 1
     }
     server=$(command -v valkey-server || command -v redis-server)
     cli=$(command -v valkey-cli || command -v redis-cli)
-    read_password() { { cat /accounts/admin/password 2> /dev/null || printf %s "${PASSWORD:-}"; } | tr -d '\r'; }
+    read_password() { { cat /accounts/admin/password 2> /dev/null || printf %s "$\
+    {PASSWORD:-}"; } | tr -d '\r'; }
     use_password() { if [ -n "$1" ]; then export REDISCLI_AUTH="$1" VALKEYCLI_AUTH="$1"; fi; }
     password=$(read_password)
     use_password "$password"
@@ -140,7 +152,8 @@ data:
     send_command() {
       host=$1 port=$2
       shift 2
-      timeout 3 "$cli" --raw -h "$host" -p "$port" ${CERTIFICATES:+--tls --cacert "$CERTIFICATES/ca.crt"} "$@" \
+      timeout 3 "$cli" --raw -h "$host" -p "$port" $\
+    {CERTIFICATES:+--tls --cacert "$CERTIFICATES/ca.crt"} "$@" \
         2> /dev/null | tr -d '\r'
     }
     quote() { printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"; }
@@ -165,7 +178,8 @@ data:
 
     sent=$password
     change_password() {
-      if [ "${latest:-$sent}" = "$sent" ]; then return 0; fi
+      if [ "$\
+    {latest:-$sent}" = "$sent" ]; then return 0; fi
       for each in $(other_hosts); do
         if (use_password "$latest"; send_command "$each" 6379 ping; send_command "$each" 26379 ping) | grep -q NOAUTH; then
           return 1
@@ -182,7 +196,8 @@ data:
 
     here=$(dirname "$0")
     me="$POD_NAME.$SERVICE"
-    primary_name=${PRIMARY_NAME:-$DATABASE}
+    primary_name=$\
+    {PRIMARY_NAME:-$DATABASE}
     replicas=$(cat "$replicas_file")
     waiting_port=26380
 
@@ -237,11 +252,13 @@ data:
     file="$DATA/sentinel.conf"
     touch "$file"
     primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
-    if [ "$replicas" = 1 ] && [ "${primary:-$me}" != "$me" ]; then
+    if [ "$replicas" = 1 ] && [ "$\
+    {primary:-$me}" != "$me" ]; then
       until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
       if [ "$role" = role:master ]; then primary=$me; fi
     fi
-    primary=${primary:-$(cat "$DATA/primary")}
+    primary=$\
+    {primary:-$(cat "$DATA/primary")}
     {
       listen_settings 26379
       printf '%s\n' 'dir /tmp' "sentinel sentinel-pass $(quote "$password")" 'sentinel resolve-hostnames yes' \
@@ -281,7 +298,8 @@ data:
     image_modules() {
       named=$(cat)
       for module in /usr/local/lib/redis/modules/*.so; do
-        case $named in *"/${module##*/}"*) continue ;; esac
+        case $named in *"/$\
+    {module##*/}"*) continue ;; esac
         if [ -s "$module" ] && [ -x "$module" ]; then echo "loadmodule $module"; fi
       done
     }
@@ -360,7 +378,9 @@ data:
       for each in $(other_hosts); do [ "$(send_command "$each" "$waiting_port" ping)" = PONG ] || return 1; done
     }
 
-    is_scaled_away() { pod=${1%%.*}; [ "${pod##*-}" -ge "$replicas" ]; }
+    is_scaled_away() { pod=$\
+    {1%%.*}; [ "$\
+    {pod##*-}" -ge "$replicas" ]; }
 
     last=
     log_once() {
@@ -464,7 +484,8 @@ data:
     required=0
     if [ "$replicas" -gt 1 ]; then required=1; fi
     case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
-    run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "${follows:+replicaof $follows}")" "$@"
+    run_member "$(printf '%s\n' "$priority" "min-replicas-to-write $required" "$\
+    {follows:+replicaof $follows}")" "$@"
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/take-over.sh
     . "$(dirname "$0")/library.sh"
@@ -479,6 +500,7 @@ metadata:
   annotations:
     cdk8s-stateful/applied-live: sessions-accounts,sessions-configuration/replicas
     cdk8s-stateful/credentials: sessions-password
+    cdk8s-stateful/defaults: "1.3"
     cdk8s-stateful/engine: valkey
     cdk8s-stateful/fixed-options: |-
       domain=
@@ -486,7 +508,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 5f65d8898
+    cdk8s-stateful/start: 6ddd4f55c4
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -502,7 +524,10 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: cfb7005b70d8976d6daa173e9ecd9253c61e9361aa6705e9d0b3820c8174d0f3
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
+        cdk8s-stateful/scripts: 0f3b8de24218d18d619400f4c06748e0927706a8eccd9c0ada9f3ffcd793e5a0
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
@@ -597,7 +622,7 @@ spec:
             - mountPath: /data
               name: data
             - mountPath: /accounts
-              name: accounts
+              name: declared-accounts
               readOnly: true
             - mountPath: /scripts
               name: configuration
@@ -686,7 +711,7 @@ spec:
             - mountPath: /data
               name: data
             - mountPath: /accounts
-              name: accounts
+              name: declared-accounts
               readOnly: true
             - mountPath: /scripts
               name: configuration
@@ -732,7 +757,7 @@ spec:
       setHostnameAsFQDN: false
       terminationGracePeriodSeconds: 120
       volumes:
-        - name: accounts
+        - name: declared-accounts
           projected:
             sources:
               - configMap:
@@ -796,6 +821,10 @@ spec:
             app.kubernetes.io/instance: sessions-backup
             app.kubernetes.io/name: backup
             app.kubernetes.io/part-of: sessions
+          annotations:
+            sidecar.istio.io/nativeSidecar: "true"
+            config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+            config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
         spec:
           automountServiceAccountToken: false
           containers:
@@ -811,7 +840,8 @@ spec:
                   export REDISCLI_AUTH="$password" VALKEYCLI_AUTH="$password"
                   send_command() {
                     if [ -n "$CERTIFICATES" ]; then set -- --tls --cacert "$CERTIFICATES/ca.crt" "$@"; fi
-                    ${cli_timeout:+timeout $cli_timeout} "$cli" --raw -e "$@"
+                    $\
+                  {cli_timeout:+timeout $cli_timeout} "$cli" --raw -e "$@"
                   }
 
                   time_pattern='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z'
@@ -832,7 +862,14 @@ spec:
                       echo "Deleted $(basename "$old")."
                     done
                   }
+                  await_server() {
+                    for _ in $(seq 15); do
+                      if "$@" > /dev/null 2>&1; then return 0; fi
+                      sleep 2
+                    done
+                  }
 
+                  await_server send_command -h "$NAME-read-only" ping
                   begin_backup .rdb
                   send_command -h "$NAME-read-only" --rdb "$new"
                   finish_backup
@@ -857,6 +894,8 @@ spec:
                 requests:
                   cpu: 100m
                   memory: 128Mi
+                limits:
+                  memory: 1024Mi
               securityContext:
                 allowPrivilegeEscalation: false
                 capabilities:

@@ -38,13 +38,17 @@ data:
     }
     is_running || exit 1
     if [ -e /tmp/joined ]; then exit 0; fi
-    if [[ -e /tmp/waiting && ${ZOO_SERVERS##* } = *=$POD_NAME.* ]] && (($(date +%s) - $(stat -c %Y /tmp/waiting) < 15)); then exit 1; fi
+    if [[ -e /tmp/waiting && $\
+    {ZOO_SERVERS##* } = *=$POD_NAME.* ]] && (($(date +%s) - $(stat -c %Y /tmp/waiting) < 15)); then exit 1; fi
     if printf srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: '; then touch /tmp/joined; exit 0; fi
     is_open() { timeout 2 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2" 2> /dev/null; }
     others=
     for server in $ZOO_SERVERS; do
-      host=${server#*=}
-      if [ "${host%%[.:]*}" != "$POD_NAME" ]; then others="$others ${host%%:*}"; fi
+      host=$\
+    {server#*=}
+      if [ "$\
+    {host%%[.:]*}" != "$POD_NAME" ]; then others="$others $\
+    {host%%:*}"; fi
     done
     have_leader() {
       if [ "$(($# * 2))" -le "$(echo "$ZOO_SERVERS" | wc -w)" ]; then return 1; fi
@@ -61,7 +65,8 @@ data:
     set -eu -o pipefail
     data=$1 log=$2 new=$1/received
     receive() {
-      if [ -z "${CERTIFICATES:-}" ]; then
+      if [ -z "$\
+    {CERTIFICATES:-}" ]; then
         nc -d -l "$restore_port"
       else
         openssl s_server -quiet -naccept 1 -accept "$restore_port" -Verify 9 -verify_return_error -verify_quiet \
@@ -113,7 +118,8 @@ data:
     }
     is_own_name() {
       address=$(getent ahosts "$1" | awk 'NR == 1 { print $1 }')
-      [ -n "$address" ] && grep -q "^${address}[[:space:]]" /etc/hosts
+      [ -n "$address" ] && grep -q "^$\
+    {address}[[:space:]]" /etc/hosts
     }
     await_own_name() {
       if ! command -v getent > /dev/null; then return 0; fi
@@ -123,7 +129,8 @@ data:
       done
       echo "$1 does not resolve to the address of this pod. The server starts, but the others may not reach it." >&2
     }
-    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
+    save() { cat > "$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "$\
+    {1%/*}"; }
     supervise() {
       "$@" &
       supervised=$!
@@ -136,7 +143,8 @@ data:
     }
     read_certificates() { cat "$CERTIFICATES/tls.crt" && { cat "$CERTIFICATES/ca.crt" 2> /dev/null || true; }; }
     watch_certificates() {
-      if [ -z "${CERTIFICATES:-}" ]; then return 0; fi
+      if [ -z "$\
+    {CERTIFICATES:-}" ]; then return 0; fi
       loaded=$(read_certificates)
       while sleep 10; do
         if ! mounted=$(read_certificates) || [ "$mounted" = "$loaded" ]; then continue; fi
@@ -145,7 +153,8 @@ data:
       done &
     }
     write_keystore() { cat "$CERTIFICATES/tls.key" "$CERTIFICATES/tls.crt" > "$1.new" && mv "$1.new" "$1"; }
-    ordinal="${POD_NAME##*-}"
+    ordinal="$\
+    {POD_NAME##*-}"
     export ZOO_MY_ID=$((ordinal + 1))
 
     set -- $ZOO_SERVERS
@@ -156,9 +165,13 @@ data:
     fi
     grep -qsx $# "$known" || echo $# | save "$known"
 
-    data=$ZOO_DATA_DIR log=${ZOO_DATA_LOG_DIR:-/datalog}
-    for setting in ${ZOO_CFG_EXTRA:-}; do
-      case $setting in dataDir=*) data=${setting#*=} ;; dataLogDir=*) log=${setting#*=} ;; esac
+    data=$ZOO_DATA_DIR log=$\
+    {ZOO_DATA_LOG_DIR:-/datalog}
+    for setting in $\
+    {ZOO_CFG_EXTRA:-}; do
+      case $setting in dataDir=*) data=$\
+    {setting#*=} ;; dataLogDir=*) log=$\
+    {setting#*=} ;; esac
     done
     echo "$ZOO_MY_ID" > "$ZOO_DATA_DIR/myid"
     has_data() {
@@ -170,14 +183,18 @@ data:
     fi
 
     if has_data && [ -e "$data/version-2/snapshot.0" ] && [ ! -s "$data/version-2/snapshot.0" ]; then
-      export ZOO_CFG_EXTRA="snapshot.trust.empty=true ${ZOO_CFG_EXTRA:-}"
+      export ZOO_CFG_EXTRA="snapshot.trust.empty=true $\
+    {ZOO_CFG_EXTRA:-}"
     fi
 
     is_open() { timeout 2 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2" 2> /dev/null; }
     others=
     for server in $ZOO_SERVERS; do
-      host=${server#*=}
-      if [ "${host%%[.:]*}" != "$POD_NAME" ]; then others="$others ${host%%:*}"; fi
+      host=$\
+    {server#*=}
+      if [ "$\
+    {host%%[.:]*}" != "$POD_NAME" ]; then others="$others $\
+    {host%%:*}"; fi
     done
     have_leader() {
       if [ "$(($# * 2))" -le "$(echo "$ZOO_SERVERS" | wc -w)" ]; then return 1; fi
@@ -207,15 +224,24 @@ data:
     if [ -n "$others" ] && ! has_data; then
       if [ "$is_founder" = yes ]; then mkdir -p "$data/version-2"; touch "$founder" "$log/initialize"; sync "$founder"; fi
       for file in "$data"/version-2/*Epoch; do if grep -qsx -e -1 "$file"; then rm "$file"; fi; done
-      export ZOO_CFG_EXTRA="db.autocreate=false ${ZOO_CFG_EXTRA:-}"
+      export ZOO_CFG_EXTRA="db.autocreate=false $\
+    {ZOO_CFG_EXTRA:-}"
     fi
 
     reload_certificates() { write_keystore "$KEYSTORE"; }
     watch_certificates reload_certificates
-    if [ -n "${KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
+    if [ -n "$\
+    {KEYSTORE:-}" ]; then write_keystore "$KEYSTORE"; fi
 
     java_names='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1'
-    export JAVA_TOOL_OPTIONS="$java_names ${JAVA_TOOL_OPTIONS:-}"
+    export JAVA_TOOL_OPTIONS="$java_names $\
+    {JAVA_TOOL_OPTIONS:-}"
+    if [ -d "$\
+    {ZOO_CONF_DIR:-}" ] && [ ! -w "$ZOO_CONF_DIR" ] && [ ! -e "$ZOO_CONF_DIR/zoo.cfg" ]; then
+      configuration=$(mktemp -d)
+      cp -RL "$ZOO_CONF_DIR/." "$configuration"
+      export ZOO_CONF_DIR=$configuration ZOOCFGDIR=$configuration
+    fi
     supervise /docker-entrypoint.sh zkServer.sh start-foreground
 immutable: false
 ---
@@ -223,10 +249,11 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
+    cdk8s-stateful/defaults: "1.3"
     cdk8s-stateful/engine: zookeeper
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: self
-    cdk8s-stateful/start: 8694c9bfcb
+    cdk8s-stateful/start: 595c6fcddf
   labels:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/name: zookeeper
@@ -242,7 +269,10 @@ spec:
   template:
     metadata:
       annotations:
-        cdk8s-stateful/scripts: 4cfe117952fd79b90742f69a8dbb40f7209c5cbf216718f3437a9ad990b79b7f
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
+        cdk8s-stateful/scripts: 629c6921f4de06f35c2fed35771ec642ca6bfb9fc7f15afcfb225ac312f46e69
       labels:
         app.kubernetes.io/instance: coordination
         app.kubernetes.io/name: zookeeper
