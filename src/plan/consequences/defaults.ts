@@ -7,8 +7,9 @@ import type { Consequence } from '../report';
 /** The version of a set without the annotation. */
 const FIRST_VERSION = '1.2';
 
-/** What each version adds to the one before. */
+/** What each version adds to the one before, the oldest first. */
 const ADDED: { readonly [version: string]: readonly string[] } = {
+  [FIRST_VERSION]: [],
   1.3: [
     'requests of CPU and memory for each container without them',
     "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
@@ -16,10 +17,12 @@ const ADDED: { readonly [version: string]: readonly string[] } = {
   ],
 };
 
-const isLater = (version: string, other: string): boolean => version.localeCompare(other, 'en', { numeric: true }) > 0;
-
-const addedBetween = (from: string, to: string): string[] =>
-  Object.keys(ADDED).filter((version) => isLater(version, from) && !isLater(version, to)).flatMap((key) => ADDED[key]);
+/** Nothing if a version is of a later release than this one. */
+function addedBetween(from: string, to: string): string[] {
+  if (!Object.hasOwn(ADDED, from)) return [];
+  const versions = Object.keys(ADDED);
+  return versions.slice(versions.indexOf(from) + 1, versions.indexOf(to) + 1).flatMap((version) => ADDED[version]);
+}
 
 export const defaults = ruleFor(['updated'], (change): Consequence | undefined => {
   const [[before = FIRST_VERSION], [after = FIRST_VERSION]] = stated(change, DEFAULTS_ANNOTATION);
