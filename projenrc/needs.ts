@@ -29,6 +29,7 @@ export const NEEDS = {
   kind: { programs: ['kind', 'kubectl'] },
   kustomize: conda('kustomize=5.8.1', 'kustomize'),
   micromamba: { programs: ['micromamba'] },
+  microsocks: debian('microsocks'),
   namespaces: { programs: ['unshare', 'nsenter', 'setpriv', 'ip', 'sysctl', 'curl', 'openssl'], debian: ['util-linux', 'iproute2', 'procps', 'curl', 'openssl'] },
   nodes: {
     programs: [

@@ -100,7 +100,7 @@ export const SUITES: readonly Suite[] = [
     checks: 'the reading of repositories, beside the programs that render them',
     when: 'commit',
     minutes: 4,
-    needs: ['helm', 'helmfile', 'kustomize'],
+    needs: ['helm', 'helmfile', 'kustomize', 'microsocks'],
     files: ['input/!(units).suite.ts'],
   },
   {

@@ -1,6 +1,8 @@
 /** A login for charts goes only to its scheme, host and port, wherever the server redirects. */
-import { execFileSync } from 'child_process';
+import { ChildProcess, execFileSync, spawn } from 'child_process';
+import { once } from 'events';
 import { mkdtempSync, readFileSync, rmSync } from 'fs';
+import { AddressInfo, createServer } from 'net';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { type ChartServer, startChartServer } from './merge/chart-server';
@@ -17,7 +19,7 @@ let other: ChartServer;
 
 beforeAll(async () => {
   const key = join(folder, 'tls.key');
-  const names = 'subjectAltName=IP:127.0.0.1,DNS:charts.test,DNS:files.charts.test';
+  const names = 'subjectAltName=IP:127.0.0.1,IP:::ffff:127.0.0.1,DNS:charts.test,DNS:files.charts.test';
   execFileSync('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=charts', '-addext', names, '-keyout', key, '-out', certificate], { stdio: 'pipe' });
   secure = await startChartServer({ key: readFileSync(key, 'utf8'), cert: readFileSync(certificate, 'utf8') });
   plain = await startChartServer();
@@ -108,4 +110,32 @@ test('a token service without TLS gets no login of a registry with TLS', () => {
   secure.mode({ realm: `http://${other.host}/token` });
   pull(behindProxy(), 'registry');
   expect(loginsAt(other).filter(Boolean)).toEqual([]);
+});
+
+describe('through a SOCKS proxy', () => {
+  let proxy: ChildProcess;
+  let port: number;
+  /** 127.0.0.1 in another spelling, because no proxy is asked for that address. */
+  const hostOf = (server: ChartServer) => server.host.replace('127.0.0.1', '[::ffff:7f00:1]');
+
+  beforeAll(async () => {
+    const placeholder = createServer().listen(0, '127.0.0.1');
+    await once(placeholder, 'listening');
+    port = (placeholder.address() as AddressInfo).port;
+    await once(placeholder.close(), 'close');
+    proxy = spawn('microsocks', ['-i', '127.0.0.1', '-p', String(port), '-u', 'proxy', '-P', 'word'], { stdio: 'ignore' });
+    execFileSync('bash', ['-c', `until : < /dev/tcp/127.0.0.1/${port}; do sleep 0.1; done`], { stdio: 'ignore', timeout: 30_000 });
+  });
+  afterAll(() => void proxy.kill());
+
+  test.each(['http', 'https'])('a chart is pulled by %s', (scheme) => {
+    const server = scheme === 'http' ? plain : secure;
+    const pullWith = (password: string) => {
+      process.env[`${scheme}_proxy`] = `socks5://proxy:${password}@127.0.0.1:${port}`;
+      return pull(`${scheme}://${hostOf(server)}`, 'index');
+    };
+    server.mode({ login });
+    expect(pullWith('word')).toBe('fetched');
+    expect(pullWith('wrong')).toContain('the SOCKS proxy refuses its login');
+  });
 });

@@ -6,6 +6,7 @@ import { randomUUID } from 'crypto';
 import { MessageChannel, Worker, receiveMessageOnPort } from 'worker_threads';
 import { readNetwork } from './network';
 import { Relay, type RelayOptions } from './relay';
+import { Socks } from './socks';
 import { Transport } from './transport';
 import type { Written } from '../../render/run-program';
 import type { Login } from '../credentials';
@@ -19,6 +20,7 @@ const START_TIMEOUT_MS = 30_000;
 const threadCode = (): string => `
   const { network, options } = require('worker_threads').workerData;
   const modules = { http: require('http'), https: require('https'), net: require('net'), tls: require('tls') };
+  modules.Socks = ${Socks};
   new (${Relay})(new (${Transport})(modules, network), options).listen(modules.http);`;
 
 /** @param run gets the relay's origin, and a login for it that keeps other users of the machine out */

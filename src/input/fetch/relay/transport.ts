@@ -3,12 +3,14 @@ import type * as https from 'https';
 import type * as net from 'net';
 import type * as tls from 'tls';
 import type { Network } from './network';
+import type { Socks } from './socks';
 
 interface Modules {
   readonly http: typeof http;
   readonly https: typeof https;
   readonly net: typeof net;
   readonly tls: typeof tls;
+  readonly Socks: typeof Socks;
 }
 
 /**
@@ -26,8 +28,10 @@ export class Transport {
     const proxy = this.proxyFor(url);
     if (proxy === undefined) return this.request(url, { method, headers });
     const withHost = { ...headers, host: url.host };
-    if (url.protocol === 'http:') return this.askProxy(proxy, method, url.href, withHost);
-    const socket = await this.tunnel(proxy, url);
+    const isSocks = proxy.protocol.startsWith('socks5');
+    if (url.protocol === 'http:' && !isSocks) return this.askProxy(proxy, method, url.href, withHost);
+    const tunnel = isSocks ? await this.socksTunnel(proxy, url) : await this.httpTunnel(proxy, url);
+    const socket = url.protocol === 'http:' ? tunnel : this.encrypt(tunnel, url);
     return this.request(url, { method, headers: withHost, createConnection: () => socket });
   }
 
@@ -48,10 +52,20 @@ export class Transport {
     return this.request(new URL(proxy.origin), { method, path, headers: all });
   }
 
-  private async tunnel(proxy: URL, url: URL): Promise<tls.TLSSocket> {
+  private async httpTunnel(proxy: URL, url: URL): Promise<net.Socket> {
     const target = `${url.hostname}:${this.port(url)}`;
     const { statusCode, socket } = await this.askProxy(proxy, 'CONNECT', target, { host: target });
     if (statusCode !== 200) throw new Error(`the proxy answers ${statusCode}`);
+    return socket;
+  }
+
+  private async socksTunnel(proxy: URL, url: URL): Promise<net.Socket> {
+    const socket = this.modules.net.connect(Number(proxy.port || 1080), this.host(proxy));
+    await new this.modules.Socks(socket, proxy).connect(this.host(url), Number(this.port(url)));
+    return socket;
+  }
+
+  private encrypt(socket: net.Socket, url: URL): tls.TLSSocket {
     const { secureContext } = this;
     return this.modules.tls.connect({ socket, secureContext, host: this.host(url), servername: this.serverName(url) });
   }
@@ -63,7 +77,7 @@ export class Transport {
     const exempt = ['localhost', '127.0.0.0/8', '::1', ...noProxy];
     if (!address || exempt.some((entry) => this.matches(entry, url))) return undefined;
     const proxy = new URL(address.includes('://') ? address : `http://${address}`);
-    if (!proxy.protocol.startsWith('http')) throw new Error('a login needs a proxy of HTTP or HTTPS');
+    if (!/^(https?|socks5h?):$/.test(proxy.protocol)) throw new Error('the proxy is not one of HTTP, HTTPS or SOCKS 5');
     return proxy;
   }
 
