@@ -37,6 +37,11 @@ test.each<[string, DatabaseEngine, number, (name: string) => Image, number]>([
   await withCluster({ imageOf, secrets }, async (cluster) => {
     await deploy(cluster, objects);
     await ask(cluster, 'db-0', `${metrics(port)} | grep -E '^(mysql|redis)_up 1'`);
-    expect(await runTask(cluster, objects, 'backup')).toMatch(/^0: [^]*db-\d{8}T/);
+    // A server creates its databases after it has become ready. Until then, there is nothing to back up.
+    await cluster.until('a backup is written', async () => {
+      const output = await runTask(cluster, objects, 'backup');
+      expect(output).toMatch(/^0: /);
+      return /db-\d{8}T/.test(output);
+    });
   });
 });
