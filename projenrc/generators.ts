@@ -1,9 +1,11 @@
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { globsOfTestsWith, read, ROOT, testMatch } from './files';
 import { scriptCode } from './scripts';
 import { Failure, run } from './shell';
+import { collectResults, committedResults } from './suite-results';
+import { SUITES } from './suites';
 import { withSuitesTable } from './suites-table';
 
 /** The text of files, by their paths in the repository. */
@@ -37,6 +39,13 @@ function inTemporaryFolder(make: (folder: string) => Files): Files {
   }
 }
 
+const suitesPage = (): string => withSuitesTable(read('test/README.md'), committedResults(ROOT));
+
+function rewriteResults(): void {
+  collectResults(ROOT, SUITES.map(({ name }) => name));
+  writeFileSync(join(ROOT, 'test/README.md'), suitesPage());
+}
+
 /** The files of `npx projen`, without its installation of packages. */
 const projectFiles = (): Files => inTemporaryFolder((folder) => {
   // projen keeps the versions that package.json has.
@@ -44,7 +53,7 @@ const projectFiles = (): Files => inTemporaryFolder((folder) => {
   run('ts-node', ['-T', '-P', 'test/tsconfig.json', '.projenrc.ts'], { PROJEN_DISABLE_POST: 'true', PROJECT_OUTDIR: folder });
   const written = (path: string): string => readFileSync(join(folder, path), 'utf8');
   const paths: string[] = ['package.json', '.npmignore', ...JSON.parse(written('.projen/files.json')).files];
-  return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'test/README.md': withSuitesTable(read('test/README.md')) };
+  return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'test/README.md': suitesPage() };
 });
 
 const apiPage = (): Files => inTemporaryFolder((folder) => {
@@ -60,6 +69,7 @@ export const MODULE = \`${read('src/export/tla/StatefulSet.tla').replace(/[\\`$]
 
 /** In the order of their dependencies. */
 export const GENERATORS: readonly (Generator | Rewriter)[] = [
+  { name: 'results', rewrite: rewriteResults },
   { name: 'project', files: projectFiles },
   { name: 'kernel', files: () => ({ 'src/cluster/kernel-code.ts': load<typeof import('../kernel/compile')>('../kernel/compile').compileKernel() }) },
   { name: 'page', files: () => ({ 'src/report/html/page-code.ts': load<typeof import('../web/bundle')>('../web/bundle').bundlePage() }) },

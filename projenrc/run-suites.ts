@@ -4,11 +4,12 @@
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
-import { join } from 'path';
-import { testMatch } from './files';
+import { join, resolve } from 'path';
+import { ROOT, testMatch } from './files';
 import { provide } from './install';
 import { DATA_VARIABLE } from './needs';
 import { Failure, run, runMain } from './shell';
+import { cleanCommit, recordResult } from './suite-results';
 import { type Suite, SUITES } from './suites';
 
 /** The part of jest's `--json` that tells which tests ran. */
@@ -41,43 +42,89 @@ function runJest(suite: Suite, args: readonly string[], env: Readonly<Record<str
   }
 }
 
-function requireData(suites: readonly Suite[]): void {
-  const suite = suites.find(({ hasOutsideData }) => hasOutsideData);
-  if (suite !== undefined && !existsSync(process.env[DATA_VARIABLE] ?? '')) {
-    throw new Failure(`Nothing ran, because the suite ${suite.name} needs data that are not in the repository: set ${DATA_VARIABLE} to their folder.`);
+/** The folder of the outside data: the one that is named, or else `shared` beside the clone if it has them. */
+export function dataFolder(root: string, named: string | undefined): string | undefined {
+  if (named) {
+    const folder = resolve(root, named);
+    if (existsSync(folder)) return folder;
+    throw new Failure(`Nothing ran, because ${DATA_VARIABLE} names ${folder}, which does not exist. Correct the variable, or unset it.`);
   }
+  const beside = resolve(root, '../shared');
+  return existsSync(join(beside, 'truth/rollouts')) ? beside : undefined;
 }
 
-/** Runs a suite, and returns its line of the summary. */
-function outcomeOf(suite: Suite, args: readonly string[], path: string): { isPassed: boolean; line: string } {
-  console.log(`\n=== ${suite.name}`);
-  const start = Date.now();
-  const env = { ...suite.env, ...suite.isCompiled && { IS_COMPILED: 'true' }, PATH: path };
-  const line = (verdict: string): string => `${verdict}  ${suite.name} (${((Date.now() - start) / 60_000).toFixed(1)} min)`;
+/** With one of these, a suite runs other cases than its own, or on another cluster. */
+const VARIATIONS = ['DISASTER_MINUTES', 'DISASTER_TLS', 'KUBECONFIG', 'REWRITE'];
+
+/** Why a run is no result of its suite, if it is none. The commits are those of `cleanCommit` at its start and its end. */
+export function whyNoResult(args: readonly string[], env: NodeJS.ProcessEnv, before?: string, after?: string): string | undefined {
+  if (args.length > 0) return 'it had arguments';
+  const variation = VARIATIONS.find((name) => env[name]);
+  if (variation !== undefined) return `${variation} is set`;
+  if (before === undefined) return 'the tree has uncommitted changes';
+  if (after !== before) return 'the tree changed during the run';
+  return undefined;
+}
+
+/** Runs a suite. Returns the message of its failure, if it fails. */
+function failureOf(suite: Suite, args: readonly string[]): string | undefined {
+  const env = { ...suite.env, ...suite.isCompiled && { IS_COMPILED: 'true' }, PATH: provide(suite.needs, false) };
   try {
     for (const command of suite.commands ?? []) run('sh', ['-c', command], env);
     if (suite.files !== undefined) runJest(suite, args, env);
-    return { isPassed: true, line: line('passed') };
+    return undefined;
   } catch (error) {
     if (!(error instanceof Failure)) throw error;
-    return { isPassed: false, line: `${line('FAILED')}: ${error.message}` };
+    return error.message;
   }
+}
+
+interface Outcome {
+  readonly result: 'passed' | 'failed';
+  /** Its line of the summary. */
+  readonly line: string;
+}
+
+function runAndRecord(suite: Suite, args: readonly string[], commit: string | undefined): Outcome {
+  console.log(`\n=== ${suite.name}`);
+  const start = Date.now();
+  const failure = failureOf(suite, args);
+  const minutes = Number(((Date.now() - start) / 60_000).toFixed(1));
+  const result = failure === undefined ? 'passed' : 'failed';
+  const reason = whyNoResult(args, process.env, commit, cleanCommit(ROOT));
+  if (reason === undefined) recordResult(ROOT, { suite: suite.name, commit: commit!, date: new Date().toISOString(), result, minutes });
+  const note = reason === undefined ? '' : `; not recorded, because ${reason}`;
+  const title = `${suite.name} (${minutes} min${note})`;
+  return { result, line: failure === undefined ? `passed  ${title}` : `FAILED  ${title}: ${failure}` };
+}
+
+export function summaryOf(outcomes: readonly Outcome[], withoutData: readonly string[]): string {
+  const counts = ['passed', 'failed'].map((word) => `${outcomes.filter(({ result }) => result === word).length} ${word}`);
+  if (withoutData.length > 0) counts.push(`${withoutData.length} not run`);
+  return [
+    ...outcomes.map(({ line }) => line),
+    ...withoutData.map((name) => `NOT RUN ${name}: no outside data were used. To run it, set ${DATA_VARIABLE} to their folder.`),
+    `suites: ${counts.join(', ')}`,
+  ].join('\n');
 }
 
 function main(given: readonly string[]): void {
   const mayUseApt = given[0] === '--install';
   const [name, ...args] = given.slice(mayUseApt ? 1 : 0);
-  const suites = SUITES.filter((suite) => name === 'commit' ? suite.when === 'commit' : suite.name === name);
-  if (suites.length === 0) throw new Failure(`Name a suite: commit, ${SUITES.map((suite) => suite.name).join(', ')}.`);
-  if (args.length > 0 && suites.some(({ files }) => files === undefined)) throw new Failure(`${name} takes no arguments.`);
-  requireData(suites);
+  const chosen = SUITES.filter((suite) => name === 'commit' ? suite.when === 'commit' : suite.name === name);
+  if (chosen.length === 0) throw new Failure(`Name a suite: commit, ${SUITES.map((suite) => suite.name).join(', ')}.`);
+  if (args.length > 0 && chosen.some(({ files }) => files === undefined)) throw new Failure(`${name} takes no arguments.`);
+  const data = dataFolder(ROOT, process.env[DATA_VARIABLE]);
+  if (data !== undefined) process.env[DATA_VARIABLE] = data;
+  const withoutData = chosen.filter(({ hasOutsideData }) => hasOutsideData && data === undefined);
+  const suites = chosen.filter((suite) => !withoutData.includes(suite));
+  const commit = cleanCommit(ROOT);
   // Install everything first, so that a missing tool shows at once. Each suite sees only its own tools.
   provide(suites.flatMap(({ needs }) => needs), mayUseApt);
   if (suites.some(({ isCompiled }) => isCompiled)) run('npm', ['run', '-s', 'compile']);
-  const outcomes = suites.map((suite) => outcomeOf(suite, args, provide(suite.needs, false)));
-  const failed = outcomes.filter(({ isPassed }) => !isPassed).length;
-  console.log(`\n${outcomes.map(({ line }) => line).join('\n')}\nsuites: ${outcomes.length - failed} passed, ${failed} failed`);
-  if (failed > 0) process.exitCode = 1;
+  const outcomes = suites.map((suite) => runAndRecord(suite, args, commit));
+  console.log(`\n${summaryOf(outcomes, withoutData.map((suite) => suite.name))}`);
+  if (outcomes.length === 0 || outcomes.some(({ result }) => result === 'failed')) process.exitCode = 1;
 }
 
 if (require.main === module) runMain(main);

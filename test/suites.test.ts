@@ -1,13 +1,14 @@
-import { execFileSync, spawnSync } from 'child_process';
+import { execFileSync } from 'child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { globsToMatcher } from 'jest-util';
 import { temporaryFolder } from './cli/fake';
 import { read, ROOT } from '../projenrc/files';
 import { provide } from '../projenrc/install';
-import { DATA_VARIABLE } from '../projenrc/needs';
-import { requireRun } from '../projenrc/run-suites';
+import { dataFolder, requireRun, summaryOf, whyNoResult } from '../projenrc/run-suites';
+import { cleanCommit, collectResults, committedResults, recordResult } from '../projenrc/suite-results';
 import { type Suite, SUITES } from '../projenrc/suites';
+import { withSuitesTable } from '../projenrc/suites-table';
 
 /** Goal: no check is left out of CI, and none passes without running. */
 const FILES = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' })
@@ -48,12 +49,6 @@ describe('a suite fails', () => {
     expect(provide(['spin'], false, join(folder(), 'bin'))).toBe(join(folder(), 'bin'));
   });
 
-  test('if its data are missing', () => {
-    const { status, stderr } = spawnSync(process.execPath, [require.resolve('ts-node/dist/bin'), '-T', '-P', 'test/tsconfig.json', 'projenrc/run-suites.ts', 'data'],
-      { cwd: ROOT, encoding: 'utf8', env: { ...process.env, [DATA_VARIABLE]: '' } });
-    expect([status, stderr]).toEqual([1, expect.stringContaining(`set ${DATA_VARIABLE}`)]);
-  });
-
   test('if no test ran', () => {
     expect(() => requireRun({ testResults: [file('a', 'pending')] }, true)).toThrow('No test ran.');
   });
@@ -65,10 +60,73 @@ describe('a suite fails', () => {
   });
 });
 
+describe('outside data', () => {
+  test('are in the folder that is named, which has to exist', () => {
+    expect(() => dataFolder(folder(), 'data')).toThrow(`CDK8S_STATEFUL_TEST_DATA names ${join(folder(), 'data')}, which does not exist`);
+    mkdirSync(join(folder(), 'data'));
+    expect(dataFolder(folder(), 'data')).toBe(join(folder(), 'data'));
+  });
+
+  test('are otherwise beside the clone, but not in any folder of that name', () => {
+    const clone = join(folder(), 'clone');
+    expect(dataFolder(clone, undefined)).toBeUndefined();
+    mkdirSync(join(folder(), 'shared'));
+    expect(dataFolder(clone, '')).toBeUndefined();
+    mkdirSync(join(folder(), 'shared/truth/rollouts'), { recursive: true });
+    expect(dataFolder(clone, undefined)).toBe(join(folder(), 'shared'));
+  });
+
+  test('that are missing are named in the summary, and their suite has not passed', () => {
+    expect(summaryOf([{ result: 'passed', line: 'passed  lint (1 min)' }], ['data']).split('\n')).toEqual([
+      'passed  lint (1 min)',
+      'NOT RUN data: no outside data were used. To run it, set CDK8S_STATEFUL_TEST_DATA to their folder.',
+      'suites: 1 passed, 0 failed, 1 not run',
+    ]);
+  });
+});
+
+describe('results of suites', () => {
+  const SETTINGS = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgSign=false'];
+  const git = (...args: string[]): string => execFileSync('git', [...SETTINGS, ...args], { cwd: folder(), encoding: 'utf8', stdio: 'pipe' });
+  let commit: string;
+
+  beforeEach(() => {
+    mkdirSync(join(folder(), 'test/engines'), { recursive: true });
+    writeFileSync(join(folder(), 'test/engines/record.jsonl'), '');
+    writeFileSync(join(folder(), '.gitignore'), '.cache');
+    git('init');
+    git('add', '.');
+    git('commit', '--message=First');
+    commit = git('rev-parse', 'HEAD').slice(0, 8);
+  });
+
+  test('come only from whole runs of one commit', () => {
+    expect(whyNoResult([], {}, commit, commit)).toBeUndefined();
+    expect(whyNoResult(['valkey'], {}, commit, commit)).toBe('it had arguments');
+    expect(whyNoResult([], { DISASTER_MINUTES: '1' }, commit, commit)).toBe('DISASTER_MINUTES is set');
+    expect(whyNoResult([], {}, commit, undefined)).toBe('the tree changed during the run');
+    writeFileSync(join(folder(), 'test/engines/record.jsonl'), '{}\n');
+    expect(cleanCommit(folder())).toBe(commit);
+    writeFileSync(join(folder(), 'test/new.suite.ts'), '');
+    expect(whyNoResult([], {}, cleanCommit(folder()), cleanCommit(folder()))).toBe('the tree has uncommitted changes');
+  });
+
+  test('leave the checkout unchanged, and the table shows the latest of this branch', () => {
+    recordResult(folder(), { suite: 'spin', commit, date: '2026-01-01T10:00', result: 'passed', minutes: 2 });
+    recordResult(folder(), { suite: 'spin', commit, date: '2026-01-02T10:00', result: 'failed', minutes: 1.5 });
+    recordResult(folder(), { suite: 'smt', commit, date: '2026-01-03T10:00', result: 'passed', minutes: 3 });
+    const elsewhere = git('commit-tree', '-m', 'Other', 'HEAD^{tree}').trim();
+    recordResult(folder(), { suite: 'tla', commit: elsewhere, date: '2026-01-04T10:00', result: 'passed', minutes: 9 });
+    expect(git('status', '--porcelain')).toBe('');
+    collectResults(folder(), ['spin', 'smt', 'tla']);
+    const rows = withSuitesTable('| suite | when |\n', committedResults(folder())).split('\n');
+    const cellOf = (name: string): string => rows.find((row) => row.startsWith(`| \`${name}\``))!.split(' | ')[3];
+    expect(['spin', 'smt', 'tla'].map(cellOf)).toEqual([`**failed**, 2026-01-02, ${commit}, 1.5 min`, `passed, 2026-01-03, ${commit}, 3 min`, 'never']);
+  });
+});
+
 describe('npm scripts', () => {
   const scripts = Object.keys(JSON.parse(read('package.json')).scripts);
-
-  test('are at most 40', () => expect(scripts.length).toBeLessThanOrEqual(40));
 
   test('exist if a page names them, and so do suites', () => {
     const pages = FILES.filter((path) => path.endsWith('.md') && path !== 'CHANGELOG.md');

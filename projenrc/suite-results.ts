@@ -1,0 +1,57 @@
+/**
+ * The results of suites. A run appends them to a file that git ignores, so that it leaves the checkout as it was.
+ * `npm run generate -- results` copies the latest of each suite into the repository.
+ */
+import { spawnSync } from 'child_process';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'fs';
+import { dirname, join } from 'path';
+
+const COMMITTED = 'test/suite-results.jsonl';
+const LOCAL = '.cache/suite-results.jsonl';
+
+export interface SuiteResult {
+  readonly suite: string;
+  readonly commit: string;
+  /** The end of the run, in ISO 8601. */
+  readonly date: string;
+  readonly result: 'passed' | 'failed';
+  readonly minutes: number;
+}
+
+/** Undefined if git fails. */
+function git(root: string, ...args: string[]): string | undefined {
+  const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
+  return status === 0 ? stdout.trim() : undefined;
+}
+
+/** The commit of a checkout, unless it has other changes than the lines that suites add to the record of engines. */
+export function cleanCommit(root: string): string | undefined {
+  const changes = git(root, 'status', '--porcelain', '--untracked-files=normal', '--', ':!test/engines/record.jsonl');
+  if (changes !== '') return undefined;
+  return git(root, 'rev-parse', '--short=8', 'HEAD');
+}
+
+const lineOf = (result: SuiteResult): string => `${JSON.stringify(result)}\n`;
+
+function resultsIn(file: string): SuiteResult[] {
+  if (!existsSync(file)) return [];
+  const lines = readFileSync(file, 'utf8').split('\n');
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line));
+}
+
+export const committedResults = (root: string): SuiteResult[] => resultsIn(join(root, COMMITTED));
+
+export function recordResult(root: string, result: SuiteResult): void {
+  const file = join(root, LOCAL);
+  mkdirSync(dirname(file), { recursive: true });
+  appendFileSync(file, lineOf(result));
+}
+
+/** Copies the latest result of each of these suites into the repository. Commits of other branches do not count. */
+export function collectResults(root: string, suites: readonly string[]): void {
+  const isInHistory = ({ commit }: SuiteResult): boolean => git(root, 'merge-base', '--is-ancestor', commit, 'HEAD') !== undefined;
+  const results = [...committedResults(root), ...resultsIn(join(root, LOCAL)).filter(isInHistory)];
+  results.sort((a, b) => b.date.localeCompare(a.date));
+  const latest = suites.flatMap((name) => results.find(({ suite }) => suite === name) ?? []);
+  writeFileSync(join(root, COMMITTED), latest.map(lineOf).join(''));
+}
