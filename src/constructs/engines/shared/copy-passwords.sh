@@ -129,10 +129,12 @@ copy_passwords() {
 
 # watch_secrets NAME,NAME... prints each of these Secrets, then each change, and `ended` when a watch ends. A Role with
 # names allows only a watch for each name. curl runs at most 300 transfers at once, so more Secrets are polled.
+# Without resourceVersion=0, the API server ends a watch of Secrets at rest with "Too large resource version".
 watch_secrets() {
   if [ "$(echo "$1" | tr , '\n' | wc -l)" -le 300 ]; then
-    api "secrets?watch=true&timeoutSeconds=600&fieldSelector=metadata.name%3D{$1}" --parallel --parallel-max 300 \
-      --fail-early --no-buffer --no-progress-meter --max-time 620 --keepalive-time 2 --write-out '%{stderr}\nended\n' || true
+    api "secrets?watch=true&resourceVersion=0&timeoutSeconds=600&fieldSelector=metadata.name%3D{$1}" \
+      --parallel --parallel-max 300 --fail-early --no-buffer --no-progress-meter --max-time 620 --keepalive-time 2 \
+      --write-out '%{stderr}\nended\n' || true
   fi
   printf '\nended\n'
 }
