@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Engine } from '../../../src';
+import { joinLines } from '../shared/scripts';
 import { synthesized } from '../shared/synthesized';
 
 const OBJECTS = synthesized({ name: 'db', engine: Engine.kafka({ version: '4.3.1' }), replicas: 3, credentialsSecretName: 'passwords', tlsSecretName: 'certificate' });
@@ -40,7 +41,7 @@ function handOver(ends: Ends): string {
   };
   for (const [name, script] of Object.entries(tools)) writeFileSync(join(folder, `kafka-${name}.sh`), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   for (const [broker, end] of Object.entries(ends)) writeFileSync(join(folder, broker), `orders-0 ${end}\n`);
-  const script = OBJECTS.find(({ kind }) => kind === 'ConfigMap').data['hand-over.sh'].replaceAll(/\/(opt\/kafka\/bin|tmp|var\/lib\/kafka\/data)\//g, `${folder}/`)
+  const script = joinLines(OBJECTS.find(({ kind }) => kind === 'ConfigMap').data['hand-over.sh']).replaceAll(/\/(opt\/kafka\/bin|tmp|var\/lib\/kafka\/data)\//g, `${folder}/`)
     .replace(/^is_open.*/m, 'is_open() { true; }').replace(/^peer_offsets.*/m, `peer_offsets() { cat "${folder}/$1"; }`)
     .replace('sleep 1', '').replace('sleep 5', `cat ${folder}/calls; exit`);
   const { stdout } = spawnSync('bash', ['-c', script, 'hand-over.sh', 'db-0'], { env: { PATH: process.env.PATH, POD_NAME: 'db-1' }, encoding: 'utf8' });
