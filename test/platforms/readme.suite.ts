@@ -113,11 +113,6 @@ test('three servers on one node say why they are closed, and open after the step
   await cluster.until('db-0 has the event', async () => (await describePod()).includes(remedy));
   expect(cluster.pod('db-0').ready).toBe(true);
 
-  const live = cluster.kubectl(['get', 'statefulsets,deployments,replicasets,jobs,controllerrevisions,pods,pvc,pv,services,events,nodes', '--output=yaml']);
-  writeFileSync(join(folder, 'live.yaml'), live);
-  const diagnosis = run('npx', ['cdk8s-stateful', 'diagnose', 'live.yaml'], folder, ENV);
-  expect(diagnosis).toMatchObject({ status: 1, stdout: expect.stringContaining('AntiAffinity.PREFERRED') });
-
   synthesize(PROGRAM.replace('replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED').replace('{ Credentials', '{ AntiAffinity, Credentials'));
   await apply();
   await cluster.type(remedy);

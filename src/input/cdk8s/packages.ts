@@ -4,6 +4,8 @@ import { join, relative, sep } from 'path';
 import { isInside } from '../real-path';
 
 const MODULES = 'node_modules';
+/** The commands in `.bin` lead into the store of pnpm, Yarn or Bun. Other hidden folders are caches. */
+const INSTALLED_HIDDEN = ['.bin', '.pnpm', '.store', '.bun'];
 /** The packages of a Python project, as uv installs them. */
 const ENVIRONMENT = '.venv';
 /** Where `cdk8s import` writes. Many projects leave the folder out of git. */
@@ -34,8 +36,7 @@ function linkModules(from: string, to: string, trees: { readonly root: string; r
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from)) {
     const path = join(from, name);
-    // Other hidden folders are caches.
-    if (name.startsWith('.') && name !== '.bin' || !existsSync(path)) continue;
+    if (name.startsWith('.') && !INSTALLED_HIDDEN.includes(name) || !existsSync(path)) continue;
     const real = realpathSync(path);
     const own = isInside(trees.root, real) && !real.split(sep).includes(MODULES);
     if (own) link(join(trees.tree, relative(trees.root, real)), join(to, name));
