@@ -530,7 +530,7 @@ function requireUser(workload: StatefulWorkload, image: string): void {
   warn(
     workload,
     `the servers run as user ${DEBIAN_USER}, and the image is '${image}'`,
-    `PostgreSQL does not start as a user that its image does not know, and on Alpine its user is ${ALPINE_USER}`,
+    `PostgreSQL starts as a user that its image does not know only if that has nss_wrapper, and on Alpine its user is ${ALPINE_USER}`,
     "Write the version of the engine with 'alpine', such as '17-alpine'",
   );
 }
