@@ -18,8 +18,8 @@ export interface Suite {
   readonly isCompiled?: boolean;
   /** Whether it reads data from outside of the repository (test/outside-data.ts). GitHub's runners do not have them. */
   readonly hasOutsideData?: boolean;
-  /** Whether it builds earlier releases from the history of git, which a shallow clone lacks. */
-  readonly needsHistory?: boolean;
+  /** Whether nobody has been able to run it yet. A release then does not wait for it. */
+  readonly isUntried?: boolean;
   /** Shell commands, which run before jest. */
   readonly commands?: readonly string[];
   /** Globs of the files for jest, below `test`. */
@@ -92,7 +92,6 @@ export const SUITES: readonly Suite[] = [
     when: 'commit',
     minutes: 2,
     needs: ['kustomize'],
-    needsHistory: true,
     files: ['released/*.suite.ts'],
   },
   {
@@ -139,6 +138,14 @@ export const SUITES: readonly Suite[] = [
     minutes: 10,
     needs: ['nodes', 'go'],
     files: ['nodes/*.suite.ts'],
+  },
+  {
+    name: 'cgroups',
+    checks: 'a real node runs a pod [under cgroup v2](#cgroups), on a host and in a container, in an emulated machine',
+    when: 'nightly',
+    minutes: 15,
+    needs: ['nodes', 'qemu'],
+    files: ['nodes/guest/*.suite.ts'],
   },
   {
     name: 'start',
@@ -224,7 +231,6 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 150,
     needs: ['nodes', 'go', 'argocd', 'redis'],
-    needsHistory: true,
     files: ['edits/*.suite.ts'],
     jobs: 3,
   },
@@ -234,6 +240,7 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 100,
     needs: ['docker', 'kind'],
+    isUntried: true,
     files: ['kind/*.suite.ts'],
     testMinutes: 45,
   },
@@ -243,7 +250,6 @@ export const SUITES: readonly Suite[] = [
     when: 'nightly',
     minutes: 240,
     needs: SERVERS,
-    needsHistory: true,
     files: ['engines/*/disasters.suite.ts', 'disasters/*.suite.ts'],
     jobs: 7,
   },

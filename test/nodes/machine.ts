@@ -7,7 +7,7 @@ import { layersOf, systemWith } from './layers';
 import { CACHE, installed } from '../engines/shared/servers';
 
 const RUN = join(CACHE, 'nodes');
-const NODE_PACKAGES = [
+export const NODE_PACKAGES = [
   'containerd', 'runc', 'containernetworking-plugins', 'iptables', 'ipset', 'nftables', 'conntrack', 'iproute2', 'catatonit', 'procps',
 ];
 const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
@@ -30,20 +30,17 @@ function run([program, ...args]: readonly string[], input?: string | Buffer): st
 /** Real Kubernetes nodes on this machine, and what only their owner can do to them. See machine/up.sh. */
 export class Machine {
   /**
-   * Joins the cluster that runs below .cache, or starts one with three nodes.
+   * Joins the cluster that runs below .cache, or starts one.
    *
    * @param owner a new cluster ends with this process. Without one, it runs until `Machine.stop`
    */
-  public static start(owner?: number): Machine {
+  public static start(owner?: number, nodes = 3): Machine {
     if (process.getuid?.() !== 0) throw new Error(`Real nodes need root on Linux. ${ELSEWHERE}`);
-    if (!existsSync('/sys/fs/cgroup/memory/memory.limit_in_bytes')) {
-      throw new Error(`Real nodes need cgroup v1 (boot with systemd.unified_cgroup_hierarchy=0). ${ELSEWHERE}`);
-    }
     for (const name of ['kubernetes-1.34', 'coredns'] as const) installed(name);
     systemWith(NODE_PACKAGES);
     run(['bash', join(__dirname, 'machine/up.sh'), ...owner === undefined ? [] : [String(owner)]]);
     const machine = new Machine();
-    machine.ensureNodes(3);
+    machine.ensureNodes(nodes);
     return machine;
   }
 
@@ -134,7 +131,7 @@ export class Machine {
 
   /** The ids of the processes of a pod or of one of its containers, the oldest first. */
   public processesOf(node: string, uid: string, container?: string): number[] {
-    const root = `${/^pids (.*)$/m.exec(readFileSync(join(RUN, 'cgroups'), 'utf8'))![1]}/${node}/kubepods`;
+    const root = `${/^(?:pids|unified) (.*)$/m.exec(readFileSync(join(RUN, 'cgroups'), 'utf8'))![1]}/${node}/kubepods`;
     const pod = ['', 'burstable', 'besteffort'].map(quality => join(root, quality, `pod${uid}`)).find(existsSync);
     if (pod === undefined) return [];
     const groups = container === undefined ? readdirSync(pod).filter(name => /^[0-9a-f]{64}$/.test(name)) : [container];

@@ -3,7 +3,7 @@
 # shellcheck source=test/nodes/machine/lib.sh
 . "$(dirname "$0")/lib.sh"
 start() { "${@:2}" >"$run/log/$1.log" 2>&1 & }
-while read -r _ group; do echo $$ >"$group/cgroup.procs"; done <"$run/cgroups"
+join_cgroups hub
 
 ip link set lo up
 ip link add hub address 02:00:0a:63:00:01 type bridge
@@ -18,7 +18,8 @@ mount --make-shared "$run/volumes"
 # PodTopologyLabelsAdmission is on by default from 1.35.
 start control-plane bash "$here/control-plane.sh" "$run" $hub 6443 2379 2380 \
   --feature-gates=PodLogsQuerySplitStreams=true,PodTopologyLabelsAdmission=true
-wait_for 300 kubectl get --raw /readyz
+# The scheduler starts when the API server is ready. Asking with kubectl would take processor time from that.
+wait_for 300 test -e "$run/log/kube-scheduler.log"
 
 # Answers, and also "no such name", are kept for 30 seconds, as with kubeadm. No question is passed on.
 cat >"$run/Corefile" <<TEXT

@@ -1,4 +1,4 @@
-# Shared by the scripts of this folder. They write only below $run.
+# Shared by the scripts of this folder. They write only below $run, and to cgroups.
 # shellcheck shell=bash disable=SC2034
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -6,6 +6,8 @@ cache=${NODES_CACHE:?}
 run=$cache/nodes
 hub=10.99.0.1
 dns=10.99.0.2
+# shellcheck source=test/nodes/machine/cgroups.sh
+. "$here/cgroups.sh"
 
 # wait_for SECONDS COMMAND...
 wait_for() {

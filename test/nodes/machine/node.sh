@@ -8,13 +8,15 @@ zones=(c a b)
 
 if [ $$ != 1 ]; then
   mkdir "$folder"
-  while read -r _ group; do
-    mkdir -p "$group/$name"
-    echo $$ >"$group/$name/cgroup.procs"
-  done <"$run/cgroups"
+  join_cgroups "$name"
   unshare --net --mount --propagation slave --pid --uts --ipc --cgroup --fork --kill-child bash "$0" "$@" &
   wait_for 10 child_of $!
   child_of $! >"$run/$name.pid"
+  # The node waits for its network, and so for this.
+  if has_cgroup_v2; then
+    read -r _ group <"$run/cgroups"
+    wait_for 10 delegate "$group/$name"
+  fi
   ip link add "$name" type veth peer name eth0 netns "$(cat "$run/$name.pid")"
   ip link set "$name" master hub up
   ip route add "10.244.$number.0/24" via "$address"
@@ -38,11 +40,7 @@ ln -sf null "$root/dev/kmsg"
 # The kubelet sees only the processes and cgroups of its node.
 mount -t proc proc "$root/proc"
 mount -t sysfs -o ro sysfs "$root/sys"
-mount -t tmpfs -o mode=755 tmpfs "$root/sys/fs/cgroup"
-while read -r controller _; do
-  mkdir "$root/sys/fs/cgroup/$controller"
-  mount -t cgroup -o "${controller/systemd/none,name=systemd}" cgroup "$root/sys/fs/cgroup/$controller"
-done <"$run/cgroups"
+mount_cgroups "$root/sys/fs/cgroup"
 # It counts 16 processors, so that pods with usual requests fit on a small machine.
 for each in node cpu; do mount -t tmpfs tmpfs "$root/sys/devices/system/$each"; done
 mkdir "$root"/sys/devices/system/cpu/cpu{0..15}

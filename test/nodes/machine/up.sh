@@ -12,21 +12,7 @@ mkdir "$run"/{log,bin,pki,volumes,disks,addresses}
 cp -r "$here" "$run/machine"
 trap '[ $? = 0 ] || tail -n 5 "$run"/log/*.log >&2' EXIT
 
-# One new cgroup below each of those that this shell is in, so that their limits hold for the cluster too.
-for controller in cpu cpuacct cpuset memory devices freezer blkio pids systemd; do
-  own=$(sed -nE "s/^[0-9]+:([^:]*[,=])?$controller(,[^:]*)?:(.*)/\3/p" /proc/self/cgroup)
-  group=/sys/fs/cgroup/$controller${own%/}/nodes-$$
-  mkdir -p "$group"
-  echo "$controller $group" >>"$run/cgroups"
-  case $controller in
-    cpuset)
-      for file in cpuset.cpus cpuset.mems; do cat "$group/../$file" >"$group/$file"; done
-      echo 1 >"$group/cgroup.clone_children"
-      ;;
-    # Servers that starve look like servers that fail, so they come before the rest of the machine.
-    cpu) echo 6144 >"$group/cpu.shares" ;;
-  esac
-done
+if has_cgroup_v2; then create_cgroup_v2; else create_cgroups_v1; fi
 
 environment="NODES_CACHE='$cache' HOME='$run' KUBECONFIG='$run/pki/kubeconfig'"
 environment+=" PATH='$cache/kubernetes-1.34/programs/bin:$cache/coredns/programs/bin:/usr/sbin:/usr/bin:/sbin:/bin'"
@@ -61,4 +47,5 @@ program kubectl <<SCRIPT
 export KUBECONFIG='$run/pki/kubeconfig' KUBECACHEDIR='$run/cache'
 exec '$run/bin/in-cluster' '$cache/kubernetes-1.34/programs/bin/kubectl' "\$@"
 SCRIPT
+wait_for 300 test -e "$run/log/volumes.log"
 wait_for 300 "$run/bin/kubectl" get serviceaccount/default storageclass/standard
