@@ -17,6 +17,18 @@ async function outlast({ recording, wait }: Scene): Promise<void> {
   await wait(5, 20);
 }
 
+/** Under cgroup v2, the kernel kills all processes of a container that exceeds its limit. Signals do that under v1, too. */
+async function runOutOfMemory({ database: { cluster } }: Scene, name: string): Promise<void> {
+  const pod = cluster.pod(name);
+  const server = pod.spec.containers[0].name;
+  const restarts = (): number => pod.statuses.find(status => status.name === server).restartCount;
+  const before = restarts();
+  // No process may see another one end.
+  pod.container(server).signalAll('SIGSTOP');
+  pod.container(server).signalAll('SIGKILL');
+  await cluster.until(`the server of ${name} is started again`, () => restarts() > before);
+}
+
 /** Failures of machines and of the network. They can follow each other in any order. */
 export const FAULTS: readonly Disaster[] = [
   {
@@ -102,6 +114,13 @@ export const FAULTS: readonly Disaster[] = [
       leader.setFrozen(true);
       await outlast(scene);
       leader.setFrozen(false);
+    },
+  },
+  {
+    name: 'the container of the leader runs out of memory',
+    cause: async scene => {
+      const [leader] = await scene.database.roles();
+      await runOutOfMemory(scene, leader);
     },
   },
 ];
