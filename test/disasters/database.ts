@@ -49,7 +49,8 @@ export const secretsOf = ({ name, secretKeys }: Target, owner: string): Secrets 
 
 /** How an application reaches the Service for writes. It encrypts if it has a certificate. */
 export function clientConfigOf(target: Target, secrets: Secrets, certificate?: ClientConfig['certificate']): ClientConfig {
-  const { name, service, port, tlsPort = port, user, isApplication } = target;
+  const { name, service, port, tlsPort = port, isApplication } = target;
+  const user = target.logsInOnlyWithTls && !certificate ? undefined : target.user;
   const { password } = secrets[isApplication ? 'application' : 'credentials'];
   return { engine: name, set: SET, host: `${SET}-${service}`, port: certificate ? tlsPort : port, certificate, ...user !== undefined && { user, password } };
 }
@@ -60,12 +61,13 @@ export class Database {
   public readonly client: Client;
   public readonly site: ReturnType<typeof newSite>;
   public readonly secrets: Secrets;
+  /** The library that synthesizes it. */
+  public library: typeof present;
   private readonly config: ClientConfig;
   /** All histories so far. */
   private readonly calls: Call[] = [];
   private histories: number;
   private version: string;
-  private library: typeof present;
   private isFormed = false;
   private restarts = 0;
 
@@ -91,9 +93,9 @@ export class Database {
     this.client = new Client(this.cluster, this.config);
   }
 
-  public synthesize(): any[] {
+  public synthesize(isBeforeRevert = false): any[] {
     const { version, isFormed, library, props: { isEncrypted } } = this;
-    const objects = manifestsOf(this.target, this.cluster.namespace, { library, version, isFormed, isEncrypted });
+    const objects = manifestsOf(this.target, this.cluster.namespace, { library, version, isFormed, isBeforeRevert, isEncrypted });
     const { metadata } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template;
     metadata.annotations = { ...metadata.annotations, restarts: String(this.restarts) };
     return objects;
@@ -111,9 +113,10 @@ export class Database {
     await this.settled();
   }
 
-  public async updateLibrary(): Promise<void> {
-    this.library = present;
-    await this.deploy();
+  /** The merge that the page of an engine may ask for before the way back to release 1.0.0 of the library. */
+  public async prepareRevert(): Promise<void> {
+    this.cluster.apply(this.synthesize(true));
+    await this.settled();
   }
 
   /** Like `kubectl rollout restart`, followed by `kubectl rollout status`. */

@@ -1,5 +1,6 @@
 import { ClientConfig, Recording } from './client';
 import { Database } from './database';
+import type { VERSIONS } from './released-library';
 
 /** What a disaster works with. Clients call the database from before it begins until after it has recovered. */
 export interface Scene {
@@ -15,7 +16,11 @@ export interface Disaster {
   /** Its row in test/engines/README.md. */
   readonly name: string;
   readonly cause: (scene: Scene) => Promise<void>;
-  /** Whether it needs a new database, as it is now, with the first of `target.versions`, or from the last release. */
-  readonly startsWith?: 'present' | 'earliest' | 'released';
+  /** Whether it needs a new database, as it is now or with the first of `target.versions`. */
+  readonly startsWith?: 'present' | 'earliest';
+  /** The release of this library from which it needs a new database. */
+  readonly release?: typeof VERSIONS[number];
+  /** Whether its database has no certificates. */
+  readonly isUnencrypted?: true;
   readonly workers?: Partial<ClientConfig>;
 }

@@ -11,15 +11,16 @@ export interface Variant extends Omit<Release, 'Engine'> {
 }
 
 /** Three servers of an engine, behind their NetworkPolicy. */
-export function manifestsOf(target: Target, namespace: string, { library, version, isFormed, isEncrypted }: Variant): any[] {
+export function manifestsOf(target: Target, namespace: string, { library, isEncrypted, ...release }: Variant): any[] {
   const chart = new Chart(Testing.app(), 'test', { namespace });
+  const hasPasswords = target.secretKeys.length > 0 && (isEncrypted || !target.logsInOnlyWithTls);
   new library.StatefulDatabase(chart, SET, {
     name: SET,
-    engine: target.engine({ Engine: library.Engine, version, isFormed }),
+    engine: target.engine({ Engine: library.Engine, ...release }),
     replicas: 3,
     storage: Size.gibibytes(1),
     clients: [kplus.Pods.select(chart, 'applications', { labels: CLIENT_LABELS })],
-    credentialsSecretName: target.secretKeys.length > 0 ? 'credentials' : undefined,
+    credentialsSecretName: hasPasswords ? 'credentials' : undefined,
     tlsSecretName: isEncrypted ? 'certificate' : undefined,
     ...target.props,
   });

@@ -20,12 +20,6 @@ export const UPGRADE: Disaster = {
   },
 };
 
-export const UPDATE: Disaster = {
-  name: 'the library is updated from 1.1.0',
-  startsWith: 'released',
-  cause: ({ database }) => database.updateLibrary(),
-};
-
 export const QUIET: Disaster = {
   name: 'no fault: clients read what was just written',
   workers: { pause: 20 },

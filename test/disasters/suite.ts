@@ -6,10 +6,11 @@ import { FULL, HALF_FULL } from './full-volumes';
 import { measurementOf, ofReplacedPrimaries } from './history';
 import { NAMESAKE, STRANGER } from './intruders';
 import { digestOf } from './manifests';
-import { CRASHING_CONSUMER, DELETION, QUIET, RENEWAL, RESTART, UPDATE, UPGRADE } from './operations';
+import { CRASHING_CONSUMER, DELETION, QUIET, RENEWAL, RESTART, UPGRADE } from './operations';
 import { PASSWORDS, startWatched } from './passwords';
 import { releasedLibrary } from './released-library';
 import { Target } from './target';
+import { UPDATE_FROM_RELEASE_1, UPDATES } from './updates';
 import { pause } from '../nodes/processes';
 import { recorded } from '../nodes/record';
 
@@ -21,12 +22,17 @@ const IS_ENCRYPTED = process.env.DISASTER_TLS !== 'off';
 
 /** In the order in which they run. FULL leaves large elements behind, so it is the last with its database. */
 export const DISASTERS: readonly Disaster[] = [
-  UPGRADE, UPDATE, QUIET, RESTART, DELETION, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, PASSWORDS, STRANGER, RENEWAL,
+  UPGRADE, ...UPDATES, QUIET, RESTART, DELETION, ...FAULTS, CRASHING_CONSUMER, HALF_FULL, PASSWORDS, STRANGER, RENEWAL,
   NAMESAKE, FULL, FIRST_MINUTE,
 ];
 
-export const appliesTo = (target: Target, disaster: Disaster): boolean => !target.without?.[disaster.name]
-  && (disaster !== CRASHING_CONSUMER || target.isQueue === true) && (disaster !== PASSWORDS || target.secretKeys.length > 0);
+export function appliesTo(target: Target, disaster: Disaster): boolean {
+  if (target.without?.[disaster.name]) return false;
+  if (disaster === CRASHING_CONSUMER) return target.isQueue === true;
+  if (disaster === PASSWORDS) return target.secretKeys.length > 0;
+  if (disaster === UPDATE_FROM_RELEASE_1) return target.fromRelease1 !== undefined;
+  return true;
+}
 
 /** Numbers in [0, 1) from the generator of Park and Miller. */
 function randomOf(seed: number): () => number {
@@ -44,12 +50,13 @@ export function testDisasters(target: Target): void {
     running = undefined;
   }
 
-  async function databaseFor({ startsWith }: Disaster): Promise<Database> {
-    if (startsWith) await end();
+  async function databaseFor({ startsWith, release, isUnencrypted }: Disaster): Promise<Database> {
+    const isEncrypted = IS_ENCRYPTED && !isUnencrypted;
+    if (startsWith || release || running?.props.isEncrypted !== isEncrypted) await end();
     if (running) return running;
     const version = startsWith === 'earliest' ? target.versions[0] : undefined;
-    const library = startsWith === 'released' ? releasedLibrary('1.1.0') : undefined;
-    const database = running = new Database(target, { isEncrypted: IS_ENCRYPTED, version, library });
+    const library = release && releasedLibrary(release);
+    const database = running = new Database(target, { isEncrypted, version, library });
     await startWatched(database);
     return database;
   }
@@ -58,7 +65,8 @@ export function testDisasters(target: Target): void {
     let calls = (): readonly object[] => [];
     try {
       const manifests = digestOf(target, IS_ENCRYPTED);
-      await recorded({ table: 'disasters', server: target.server, event: disaster.name, manifests }, () => running?.cluster, async (measured) => {
+      const cells = disaster.release && [`cdk8s-stateful@${disaster.release} changed`];
+      await recorded({ table: 'disasters', server: target.server, event: disaster.name, manifests, cells }, () => running?.cluster, async (measured) => {
         const database = await databaseFor(disaster);
         const recording = await database.record({ seed: Math.floor(random() * 2 ** 31), ...disaster.workers });
         calls = () => recording.calls;

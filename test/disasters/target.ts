@@ -7,11 +7,13 @@ export const SET = 'shop';
 
 /** What differs between two syntheses of an engine. */
 export interface Release {
-  /** Of the present library, or of the last release. */
+  /** Of the present library, or of a release. */
   readonly Engine: typeof Engine;
   readonly version: string;
   /** Whether the cluster has run before: some engines want to be told. */
   readonly isFormed: boolean;
+  /** Whether the next merge goes back to release 1.0.0 of the library. */
+  readonly isBeforeRevert?: boolean;
 }
 
 /** A database, as the steps of the documentation use it. */
@@ -44,6 +46,8 @@ export interface Target {
   readonly isApplication?: true;
   /** The keys of the Secret. Clients log in with `password`. */
   readonly secretKeys: readonly string[];
+  /** Whether it has passwords only together with certificates. */
+  readonly logsInOnlyWithTls?: true;
 
   /**
    * What Porcupine has to find linearizable during faults. Without a fault, that is always `all`. Undefined if the engine
@@ -66,6 +70,8 @@ export interface Target {
   /** Whether a server that has outlived the majority may have to be deleted. */
   readonly survivorMayHang?: true;
 
+  /** What runs with a database of release 1.0.0 of the library. */
+  readonly fromRelease1?: 'update' | 'update and revert';
   /** Why a disaster is left out, by its name. */
   readonly without?: { readonly [disaster: string]: string };
 }

@@ -48,7 +48,6 @@ export interface Edit {
 const STUCK = 30;
 
 export const setIn = (objects: readonly any[]): any => objects.find(({ kind }) => kind === 'StatefulSet');
-const idOf = ({ kind, metadata }: any): string => `${kind}/${metadata.name}`;
 
 /** A database on the real nodes, whose program changes while a client writes. */
 export class EditedDatabase {
@@ -182,7 +181,7 @@ export class EditedDatabase {
   /** Applies and prunes. */
   private async apply(objects: any[]): Promise<void> {
     const { cluster, argoCd } = this;
-    const pruned = this.objects.map(idOf).filter(id => !objects.some(each => idOf(each) === id));
+    const old = this.objects;
     this.objects = objects;
     if (argoCd) {
       cluster.ensureNodes(setIn(objects).spec.replicas);
@@ -193,7 +192,7 @@ export class EditedDatabase {
       await argoCd.application.synced();
     } else {
       cluster.apply(objects);
-      if (pruned.length > 0) cluster.kubectl(['delete', '--ignore-not-found', '--wait=false', ...pruned]);
+      cluster.prune(old, objects);
     }
   }
 

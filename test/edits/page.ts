@@ -78,10 +78,11 @@ function runsTable(runs: readonly Run[]): string[] {
 
 /** @param source `answersOn` takes no time, and is enough for new runs */
 export function editsPage(source = answersOf): string {
-  const runs = recordedRuns().filter(({ table }) => table === 'edits');
+  const runs = recordedRuns();
+  const edits = runs.filter(({ table }) => table === 'edits');
   const names = [...new Set(ENGINES.flatMap(namesOf))].sort((a, b) => Number(LIBRARY_ROWS.has(a)) - Number(LIBRARY_ROWS.has(b)) || (a < b ? -1 : 1));
   // Properties with the same lines share them.
   const lines = [...groupedBy(names, name => linesOf(name, runs, source).join('\n'))].flatMap(([text, own]) =>
     text.split('\n').map(each => `| ${own.map(name => `\`${name}\``).join(', ')} ${each}`));
-  return [INTRODUCTION, line('property, or option of the engine', 'engines', ...COLUMNS), '|---|---|---|---|---|', ...lines, '', RUNS, ...runsTable(runs), ''].join('\n');
+  return [INTRODUCTION, line('property, or option of the engine', 'engines', ...COLUMNS), '|---|---|---|---|---|', ...lines, '', RUNS, ...runsTable(edits), ''].join('\n');
 }

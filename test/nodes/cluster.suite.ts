@@ -102,3 +102,12 @@ test('a NetworkPolicy keeps pods out only while policies are enforced', async ()
   cluster.enforcesPolicies = false;
   await cluster.until('it succeeds again', async () => await connect() === 0);
 });
+
+test('a test that ends leaves no node cordoned', async () => {
+  const cordoned = () => cluster.kubectl(['get', 'nodes', '--field-selector=spec.unschedulable=true', '--output=name']);
+  const other = new Cluster({ imageOf: () => ({ users: {} }) });
+  other.kubectl(['cordon', 'node-2']);
+  expect(cordoned()).toBe('node/node-2\n');
+  await other.end();
+  expect(cordoned()).toBe('');
+});

@@ -96,6 +96,13 @@ export class Cluster {
     this.send(sent);
   }
 
+  /** Deletes the objects that only the old manifests have. */
+  public prune(old: readonly any[], present: readonly any[]): void {
+    const kept = present.map(idOf);
+    const pruned = old.map(idOf).filter(id => !kept.includes(id));
+    if (pruned.length > 0) this.kubectl(['delete', '--ignore-not-found', '--wait=false', ...pruned]);
+  }
+
   /** Running pods get the new files within some seconds. */
   public setSecret(name: string, values: Secrets[string]): void {
     this.send([secretOf(name, values)]);
@@ -268,6 +275,7 @@ export class Cluster {
     clearInterval(this.timer);
     this.fault ??= new Error('the test has ended');
     for (const pod of this.held.keys()) this.setFinalizers(pod, []);
+    if (this.own.isLocal) this.own.uncordonNodes();
     this.own.end();
     if (!this.own.isLocal) return;
     for (const pod of this.known.values()) {
@@ -381,6 +389,8 @@ export class Cluster {
     }
   }
 }
+
+const idOf = ({ kind, metadata }: any): string => `${kind}/${metadata.name}`;
 
 const imagesOf = (spec: any): string[] => [...spec.initContainers ?? [], ...spec.containers].map(({ image }) => image);
 

@@ -77,6 +77,11 @@ export class Namespace {
     child.on('close', () => setTimeout(() => this.isEnded || this.watch(group, resource, see), 1000).unref());
   }
 
+  /** A test that fails may leave nodes cordoned. */
+  public uncordonNodes(): void {
+    this.kubectl(['uncordon', '--selector=kubernetes.io/hostname']);
+  }
+
   public end(): void {
     this.isEnded = true;
     for (const child of this.children) child.kill('SIGKILL');
@@ -95,12 +100,13 @@ export class Namespace {
     this.kubectl(['delete', 'pods', `--namespace=${name}`, '--all', '--force', '--wait=false']);
   }
 
-  /** A test that was killed leaves its servers running, and perhaps a kubelet frozen. */
+  /** A test that was killed leaves its servers running, and perhaps a kubelet frozen or a node cordoned. */
   private deleteAbandoned(): void {
     const names = this.kubectl(['get', 'namespaces', '--field-selector=status.phase=Active', '--output=name']);
     for (const [name, pid] of names.matchAll(/(?<=\/)test-(\d+)-\w+/g)) {
       if (existsSync(`/proc/${pid}`)) continue;
       for (const node of this.machine.nodes) this.machine.setKubeletFrozen(node, false);
+      this.uncordonNodes();
       this.delete(name);
     }
   }

@@ -121,8 +121,6 @@ test('an application can use only topics with its prefix, and only with its pass
   });
 });
 
-test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('kafka'));
-
 const plain = (replicas: number): any[] => synthesize(replicas, {}, { metrics: false });
 const logOf = ({ cluster }: Trial, pod: string): string => cluster.pods.get(pod)?.log('kafka') ?? '';
 const at = (ordinal: number, name: string): string => tool(name).replace('events-client', `events-${ordinal}.events-headless`);

@@ -12,10 +12,12 @@ export const KAFKA: Target = {
   engine: ({ Engine, version }) => Engine.kafka({ version, configuration: { 'log.flush.interval.messages': '1' } }),
   props: { resources: { memory: { limit: Size.mebibytes(512) } } },
   imageOf: kafkaImage,
+  fromRelease1: 'update and revert',
   service: 'client',
   port: 9092,
   user: 'admin',
   secretKeys: ['password'],
+  logsInOnlyWithTls: true,
   isQueue: true,
   afterUpgrade: async database => {
     const SERVER = `${SET}-client:9092${database.props.isEncrypted ? ' --command-config /tmp/admin.properties' : ''}`;

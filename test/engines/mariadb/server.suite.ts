@@ -117,9 +117,6 @@ async function expectRows(other: Trial, ...numbers: readonly number[]): Promise<
   for (const ordinal of [0, 1, 2]) expect(await SUBJECT.read(other, ordinal)).toEqual(numbers.map(String));
 }
 
-test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('mariadb', updated =>
-  updated.deploy(3, synthesize(3, { configuration: { wsrep_allowlist: '' } }))));
-
 test('without certificates, a server that is no pod of the set cannot join', () => withTable(async other => {
   const settings = ['datadir=/tmp', 'socket=/tmp/socket', 'binlog_format=ROW', 'wsrep_on=ON', 'wsrep_provider=/usr/lib/galera/libgalera_smm.so', 'wsrep_cluster_name=shop',
     'wsrep_cluster_address=gcomm://shop-0.shop-headless,shop-1.shop-headless', 'wsrep_sst_method=mariabackup', 'wsrep_node_address=$(POD_IP)'];

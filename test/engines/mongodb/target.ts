@@ -11,6 +11,7 @@ export const MONGODB: Target = {
   versions: ['7.0', '8.0'],
   engine: ({ Engine, version }) => Engine.mongodb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: mongodbImage,
+  fromRelease1: 'update',
   service: 'client',
   port: 27017,
   user: 'root',

@@ -136,8 +136,6 @@ test('with certificates, connections must be encrypted, and the exporter works',
   });
 });
 
-test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('mysql'));
-
 test('binary logs stay within a fifth of the storage, and a server that needs a deleted log catches up', () => withEmptyCluster(SUBJECT, async other => {
   const { cluster } = other;
   await other.deploy(3, synthesize(3, {}, { storage: Size.mebibytes(200) }));

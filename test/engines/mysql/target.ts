@@ -9,6 +9,7 @@ export const MYSQL: Target = {
   engine: ({ Engine, version }) => Engine.mysql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   props: { resources: { memory: { limit: Size.mebibytes(1024) } } },
   imageOf: mysqlImage,
+  fromRelease1: 'update and revert',
   service: 'read-write',
   port: 3306,
   user: 'root',

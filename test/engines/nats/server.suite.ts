@@ -109,8 +109,6 @@ test('with certificates, connections must be encrypted, also between servers', (
     expect(await sealed.ask(0, metrics(7777))).toMatch(/^gnatsd_varz_jetstream_stats_storage\b/m);
   }));
 
-test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('nats'));
-
 const monitored = async (other: Trial, ordinal: number, page: string): Promise<any> => JSON.parse(await other.ask(ordinal, `curl -sf http://127.0.0.1:8222/${page}`));
 
 test('a server without a password of the cluster is refused at the cluster port', () => withNewTrial(SUBJECT, synthesize(3), async other => {

@@ -7,6 +7,7 @@ export const NATS: Target = {
   versions: ['2.11.0', '2.14.2'],
   engine: ({ Engine, version }) => Engine.nats({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: natsImage,
+  fromRelease1: 'update and revert',
   service: 'client',
   port: 4222,
   user: 'application',

@@ -93,9 +93,6 @@ test('after a failover, a backup is restored, and the archive is replayed throug
   await shop.ask(first, 'INSERT INTO t VALUES (2)', 'shop');
   await shop.ask(first, 'SELECT pg_switch_wal()');
   await shop.ask(first, 'INSERT INTO t VALUES (3)', 'shop');
-  // The scheduler would put the pods of the other databases on its node, which is ready for another 40 seconds.
-  const { nodeName } = shop.pod(first).spec;
-  await cluster.type(`kubectl cordon ${nodeName}`);
   shop.powerOff(first);
   const second = await shop.replaced(first);
   await shop.until('the new primary writes', async () => (await shop.execute(second, 'INSERT INTO t VALUES (4)', 'shop')).status === 0);
@@ -113,7 +110,6 @@ test('after a failover, a backup is restored, and the archive is replayed throug
   await restored.deploy(FAILOVER, { restore: { claim, file }, replicas: 1 });
   await restored.until('the backup is restored', async () => await rows(restored) === '1234\n');
   await shop.powerOn(first);
-  await cluster.type(`kubectl uncordon ${nodeName}`);
 });
 
 test('without its volume and the store, the first server copies the others instead of beginning anew', async () => {

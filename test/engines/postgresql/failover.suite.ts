@@ -27,6 +27,7 @@ afterEach(() => cluster.pods.forEach((pod) => {
   pod.setFrozen(false);
   pod.mend();
 }));
+afterEach(() => { cluster.kubectl(['uncordon', '--selector=kubernetes.io/hostname']); });
 afterAll(() => cluster?.end());
 
 const others = (member: string): string[] => orders.members.filter((each) => each !== member);

@@ -122,6 +122,8 @@ export class Database {
   /** Cuts the power of the nodes of these pods. The control plane hears nothing of them, and keeps the pods. */
   public powerOff(...members: readonly string[]): void {
     const pods = members.map(member => this.pod(member));
+    // The scheduler would put new pods on these nodes, which are ready for another 40 seconds.
+    this.cluster.kubectl(['cordon', ...pods.map(({ spec }) => spec.nodeName)]);
     for (const pod of pods) pod.setKubeletFrozen(true);
     // Otherwise the kernel would close the connections of the killed processes.
     for (const pod of pods) pod.setCutOff(true);
@@ -132,6 +134,7 @@ export class Database {
   public async powerOn(...members: readonly string[]): Promise<void> {
     const pods = members.map(member => this.pod(member)).map(pod => ({ pod, restarts: pod.restarts }));
     for (const { pod } of pods) pod.mend();
+    this.cluster.kubectl(['uncordon', ...pods.map(({ pod }) => pod.spec.nodeName)]);
     await this.until('the nodes are back', () => pods.every(({ pod, restarts }) => pod.hasEnded || pod.restarts > restarts));
   }
 

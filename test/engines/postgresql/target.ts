@@ -7,6 +7,7 @@ export const POSTGRESQL: Target = {
   versions: ['17'],
   engine: ({ Engine, version }) => Engine.postgresql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: postgresqlImage,
+  fromRelease1: 'update',
   service: 'read-write',
   port: 5432,
   user: 'orders',

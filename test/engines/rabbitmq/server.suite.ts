@@ -109,8 +109,6 @@ test('with certificates, clients can connect with TLS to AMQP and to the managem
   expect(await sealed.ask(0, 'echo | openssl s_client -connect work-client:5671 -CAfile /certificates/ca.crt -verify_return_error 2>&1 | grep "Verify return code"')).toContain('0 (ok)');
 }));
 
-test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('rabbitmq'));
-
 const logOf = ({ cluster }: Trial, pod: string): string => cluster.pods.get(pod)?.log('rabbitmq') ?? '';
 const amqp = (command: string, host = '/'): string =>
   `RABBITMQ_HOST=$POD_HOST RABBITMQ_PORT=5672 RABBITMQ_VHOST=${host} RABBITMQ_USER=admin RABBITMQ_PASSWORD="$RABBITMQ_DEFAULT_PASS" python3 /programs/amqp.py ${command}`;

@@ -1,5 +1,3 @@
-import { join } from 'node:path';
-import { Yaml } from 'cdk8s';
 import { endedAfter } from './drill';
 import { Reader, Writer } from './writer';
 import { Cluster, Secrets } from '../../nodes/cluster';
@@ -97,22 +95,6 @@ export class Trial {
 
   private readers(replicas: number): Reader[] {
     return Array.from({ length: this.subject.asksLeader ? 1 : replicas }, (_, ordinal) => () => this.subject.read(this, ordinal));
-  }
-
-  /**
-   * Updates another cluster from the manifests of release 1.0.0 of this library to the present ones, and back, while a
-   * client writes.
-   *
-   * @param beforeRevert steps that the documentation requires before going back
-   */
-  public async updatesFromRelease(engine: string, beforeRevert?: (other: Trial) => Promise<void>): Promise<void> {
-    const released = (): any[] => Yaml.load(join(__dirname, `../${engine}/testdata/released-1.0.0.yaml`));
-    await withNewTrial(this.subject, released(), async other => {
-      await other.write();
-      await other.survives('update from the manifests of 1.0.0', () => other.deploy());
-      await beforeRevert?.(other);
-      await other.survives('revert to the manifests of 1.0.0', () => other.deploy(3, released()));
-    });
   }
 
   public async kill(pod: string, container = this.container.name): Promise<void> {

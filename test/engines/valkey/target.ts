@@ -8,6 +8,7 @@ export const VALKEY: Target = {
   // With its default, it loses the last second in a power cut: see known-anomalies.suite.ts.
   engine: ({ Engine, version }) => Engine.valkey({ version, configuration: { appendfsync: 'always' }, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: valkeyImage,
+  fromRelease1: 'update',
   service: 'sentinel',
   port: 26379,
   user: 'default',

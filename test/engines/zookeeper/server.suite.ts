@@ -69,8 +69,6 @@ test('an application can protect its nodes with the steps in the documentation',
   expect(await run("'create /shop/more'")).toContain('Insufficient permission');
 });
 
-test('an update from the manifests of 1.0.0, and its revert, lose no acknowledged writes', () => trial.updatesFromRelease('zookeeper'));
-
 const serves = async ({ cluster }: Trial, pod: string): Promise<boolean> =>
   (await cluster.exec(pod, 'zookeeper', ['sh', '-c', 'printf srvr | nc -w 2 127.0.0.1 2181'])).stdout.includes('Mode: ');
 
