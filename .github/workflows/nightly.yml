@@ -19,6 +19,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -30,7 +31,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run tools
   nodes:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
       image: node:20-bookworm
@@ -39,6 +40,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -49,6 +51,23 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run nodes
+  cgroups:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run cgroups
   thorough:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -59,10 +78,11 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run thorough
   tutorial:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
       image: node:20-bookworm
@@ -71,6 +91,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -78,7 +99,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run tutorial
   platforms:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:
       image: node:20-bookworm
@@ -87,6 +108,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -98,7 +120,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run platforms
   guides:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     container:
       image: node:20-bookworm
@@ -107,6 +129,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -127,6 +150,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -143,6 +167,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run node
   plus:
@@ -155,6 +180,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run plus
   python:
@@ -167,6 +193,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run python
   java:
@@ -179,6 +206,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run java
   go:
@@ -191,6 +219,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -198,7 +227,7 @@ jobs:
           cache: false
       - run: .ci/run go
   postgresql:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 105
     container:
       image: node:20-bookworm
@@ -207,6 +236,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -218,7 +248,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run postgresql
   engines:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 128
     container:
       image: node:20-bookworm
@@ -239,6 +269,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -250,7 +281,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run engines --shard=${{ matrix.shard }}/8
   edits:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 165
     container:
       image: node:20-bookworm
@@ -278,12 +309,14 @@ jobs:
           post-cleanup: none
       - run: .ci/run edits --shard=${{ matrix.shard }}/3
   kind:
+    if: github.ref_type != 'tag'
     runs-on: ubuntu-24.04
     timeout-minutes: 315
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
           node-version: 20
@@ -292,7 +325,7 @@ jobs:
           install_only: true
       - run: .ci/run kind
   disasters:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 118
     container:
       image: node:20-bookworm
@@ -333,6 +366,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -340,7 +374,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run cluster
   failover:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 165
     container:
       image: node:20-bookworm
@@ -349,6 +383,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -360,7 +395,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run failover
   adopt:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 105
     container:
       image: node:20-bookworm
@@ -376,6 +411,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -396,6 +432,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run browser
   outputs:
@@ -408,6 +445,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run outputs
   spin:
@@ -420,6 +458,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run spin
   smt:
@@ -432,6 +471,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run smt
   tla:
@@ -444,5 +484,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run tla

@@ -20,6 +20,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run generated
   lint:
@@ -32,6 +33,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
@@ -52,6 +54,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -68,6 +71,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run package
   releases:
@@ -97,6 +101,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -113,6 +118,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -120,7 +126,7 @@ jobs:
           post-cleanup: none
       - run: .ci/run scripts
   start:
-    runs-on: ${{ vars.NODES_RUNNER || 'ubuntu-24.04' }}
+    runs-on: ubuntu-24.04
     timeout-minutes: 57
     container:
       image: node:20-bookworm
@@ -129,6 +135,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - uses: actions/setup-go@v5
         with:
