@@ -49,8 +49,8 @@ function main(): void {
   const podWith = (condition: string): any => kubectl(['wait', `--for=${condition}`, '--timeout=3m', 'pod/store']);
 
   machine.load('store:1', { users: {} });
-  kubectl(['create', '--validate=false', '--filename=-'], JSON.stringify(POD));
   const claim = kubectl(['create', '--validate=false', '--filename=-'], JSON.stringify(CLAIM));
+  kubectl(['create', '--validate=false', '--filename=-'], JSON.stringify(POD));
   const { metadata, status } = podWith('condition=Ready');
   const [first] = machine.processesOf('node-1', metadata.uid, status.containerStatuses[0].containerID.split('//')[1]);
   report({ firstProcess: readFileSync(`/proc/${first}/comm`, 'utf8').trim() });

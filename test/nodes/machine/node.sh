@@ -124,6 +124,8 @@ wait_for 120 ctr version
 kubelet --config /etc/kubelet.yaml --kubeconfig /etc/kubeconfig --node-ip "$address" \
   --node-labels "topology.kubernetes.io/zone=zone-${zones[number % 3]}" >/var/log/kubelet.log 2>&1 &
 echo $! >/run/kubelet.pid
+# This makes the kernel load the module nf_conntrack. Without its settings, kube-proxy ends at once.
+conntrack --dump >/dev/null || true
 kube-proxy --kubeconfig /etc/kubeconfig --cluster-cidr 10.244.0.0/16 --conntrack-max-per-core 0 \
   --oom-score-adj "$(cat /proc/self/oom_score_adj)" >/var/log/kube-proxy.log 2>&1 &
 reap
