@@ -1,16 +1,27 @@
 /** Goal: the command on an engine's page opens a shell of the administrator, and servers accept the page's statements. */
 import { execSync } from 'child_process';
 import { snippet } from './manual';
-import { Engine } from '../../src';
+import { DatabaseEngine, Engine } from '../../src';
 import { mariadbImage } from '../engines/mariadb/images';
 import { mongodbImage } from '../engines/mongodb/images';
 import { mysqlImage } from '../engines/mysql/images';
 import { postgresqlImage } from '../engines/postgresql/images';
+import { withCluster } from '../engines/shared/drill';
 import { synthesized } from '../engines/shared/synthesized';
 import { valkeyImage } from '../engines/valkey/images';
 import { Cluster } from '../nodes/cluster';
+import { Image } from '../nodes/image';
 
 const SQL = 'SELECT 4700 + 11;\n';
+
+function withServers(engine: DatabaseEngine, imageOf: (name: string) => Image, replicas: number, check: (cluster: Cluster) => Promise<void>) {
+  const keyfile = execSync(snippet('reference/engines/mongodb', 'openssl'), { encoding: 'utf8' });
+  return withCluster({ imageOf, secrets: { shop: { 'password': 'secret', 'replication-password': 'other', keyfile } } }, async (cluster) => {
+    cluster.apply(synthesized({ name: 'shop', engine, replicas, credentialsSecretName: 'shop' }));
+    await cluster.settled('shop');
+    await check(cluster);
+  });
+}
 
 test.concurrent.each([
   ['MySQL', Engine.mysql({ version: '8.4' }), mysqlImage, snippet('reference/engines/mysql', 'kubectl exec -it shop-0 -- mysql'), SQL],
@@ -24,17 +35,11 @@ test.concurrent.each([
     'secret\n4710 + db.adminCommand({ listDatabases: 1 }).ok\n',
   ],
 ])('%s', async (_, engine, imageOf, command, input) => {
-  const keyfile = execSync(snippet('reference/engines/mongodb', 'openssl'), { encoding: 'utf8' });
-  const cluster = new Cluster({ imageOf, secrets: { shop: { 'password': 'secret', 'replication-password': 'other', keyfile } } });
-  try {
-    cluster.apply(synthesized({ name: 'shop', engine, replicas: 1, credentialsSecretName: 'shop' }));
-    await cluster.settled('shop');
-    // The second line is typed after the prompt for the password.
-    const typed = `while read -r line; do sleep 10; echo "$line"; done | ${command}`;
+  // The second line is typed after the prompt for the password.
+  const typed = `while read -r line; do sleep 10; echo "$line"; done | ${command}`;
+  await withServers(engine, imageOf, 1, async (cluster) => {
     expect(await cluster.type(typed, input)).toContain('4711');
-  } finally {
-    await cluster.end();
-  }
+  });
 });
 
 test.each([
@@ -47,12 +52,7 @@ test.each([
     ['SET a b', snippet('reference/engines/valkey', 'WAIT '), snippet('reference/engines/valkey', 'WAITAOF')],
   ],
 ])('statements of %s', async (_, engine, imageOf, shell, answers, lines) => {
-  const cluster = new Cluster({ imageOf, secrets: { shop: { 'password': 'secret', 'replication-password': 'other' } } });
-  try {
-    cluster.apply(synthesized({ name: 'shop', engine, replicas: 3, credentialsSecretName: 'shop' }));
-    await cluster.settled('shop');
+  await withServers(engine, imageOf, 3, async (cluster) => {
     expect(await cluster.type(`kubectl exec -qi shop-0 -- ${shell}`, `${lines.join('\n')}\n`)).toMatch(answers);
-  } finally {
-    await cluster.end();
-  }
+  });
 });

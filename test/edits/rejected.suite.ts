@@ -1,5 +1,5 @@
 /** Goal: the API server refuses each edit that the table calls `rejected`. No server has to run for that. */
-import { versionsOf } from './outcome';
+import { outcome, versionsOf } from './outcome';
 import { answersOn, COLUMNS, namesOf } from './page';
 import { SUBJECTS } from './subjects';
 import { withCluster } from '../engines/shared/drill';
@@ -17,6 +17,7 @@ test.each(SUBJECTS.filter(({ mode }) => !mode))('$name', ({ descriptor, target: 
   return recorded({ table: 'edits', server, event: 'refused edits', cells: edits.map(({ cell }) => cell) }, () => cluster, async () => {
     expect(edits.length).toBeGreaterThan(0);
     for (const { cell, versions } of edits) {
+      expect([cell, outcome(...versions)]).toEqual([cell, '`rejected`']);
       const [old, written] = versions.map(each => setAmong(each!));
       await cluster.type('kubectl delete statefulset --all && kubectl apply -f -', old);
       expect([cell, await cluster.type('kubectl apply -f - || true', written)]).toEqual([cell, expect.stringContaining('is invalid')]);
