@@ -53,7 +53,6 @@ export function plannedErrors(plans: readonly Plan[], places: Places): PlannedEr
   });
 }
 
-// eslint-disable-next-line no-bitwise -- a set of kinds
 const bits = (kinds: typeof KINDS): number => kinds.flatMap(([,, writes]) => writes).reduce((all, write) => all | 1 << write, 0);
 
 function numberOf(kind: string, name: string, places: Places): number {

@@ -2,9 +2,9 @@ import { execFileSync } from 'child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
+import { toolProgram } from '../projenrc/tools';
 import { openMemory, webAssembly } from '../src/cluster/webassembly';
 
-const COMPILER = join(__dirname, '..', 'node_modules', 'assemblyscript', 'bin', 'asc.js');
 /** The kernel has no runtime and allocates nothing. It gets its memory from src/cluster/kernel.ts. */
 const OPTIONS = '-O3 --runtime stub --noAssert --importMemory --initialMemory 1 --maximumMemory 65536'.split(' ');
 const LINE = 160;
@@ -23,7 +23,7 @@ function compiled(): Buffer {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-kernel-'));
   try {
     const file = join(folder, 'kernel.wasm');
-    execFileSync(process.execPath, [COMPILER, join(__dirname, 'assembly', 'index.ts'), ...OPTIONS, '-o', file]);
+    execFileSync(toolProgram('kernel', 'asc'), [join(__dirname, 'assembly', 'index.ts'), ...OPTIONS, '-o', file]);
     return readFileSync(file);
   } finally {
     rmSync(folder, { recursive: true });

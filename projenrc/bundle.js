@@ -7,6 +7,7 @@ const { createHash } = require('crypto');
 const { chmodSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } = require('fs');
 const { dirname, join, relative, resolve } = require('path');
 const esbuild = require('esbuild');
+require('./embed');
 const { modelDigest } = require('./model-digest');
 
 const ROOT = join(__dirname, '..');

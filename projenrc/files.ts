@@ -1,9 +1,16 @@
-import { readdirSync, readFileSync } from 'fs';
+import { execFileSync } from 'child_process';
+import { existsSync, readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 
 export const ROOT = join(__dirname, '..');
 
 export const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
+
+/** The paths of all files that git does not ignore. */
+export function repositoryFiles(): string[] {
+  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
+  return listed.split('\0').filter((path) => path !== '' && existsSync(join(ROOT, path)));
+}
 
 /** The files of `npm test` whose source matches, as paths below `test`. */
 export function globsOfTestsWith(source: RegExp): string[] {

@@ -2,11 +2,11 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from 'os';
 import { join } from 'path';
 import { globsOfTestsWith, read, ROOT, testMatch } from './files';
-import { scriptCode } from './scripts';
 import { Failure, run } from './shell';
 import { collectResults, committedResults } from './suite-results';
 import { SUITES } from './suites';
 import { withSuitesTable } from './suites-table';
+import { toolProgram } from './tools';
 
 /** The text of files, by their paths in the repository. */
 export type Files = Readonly<Record<string, string>>;
@@ -60,12 +60,9 @@ const apiPage = (): Files => inTemporaryFolder((folder) => {
   // The runner of the suites has just compiled; elsewhere .jsii may be stale.
   if (process.env.IS_COMPILED === undefined) run('npm', ['run', '-s', 'compile']);
   if (!existsSync(join(ROOT, '.jsii'))) throw new Failure('There is no .jsii: run `npm run compile`.');
-  run('jsii-docgen', ['-o', join(folder, 'API.md')]);
+  run(toolProgram('jsii', 'jsii-docgen'), ['-o', join(folder, 'API.md')]);
   return { 'API.md': readFileSync(join(folder, 'API.md'), 'utf8') };
 });
-
-export const tlaModuleCode = (): string => `// Made from StatefulSet.tla by \`npm run generate -- tla\`: change it there.
-export const MODULE = \`${read('src/export/tla/StatefulSet.tla').replace(/[\\`$]/g, '\\$&')}\`;\n`;
 
 /** In the order of their dependencies. */
 export const GENERATORS: readonly (Generator | Rewriter)[] = [
@@ -73,8 +70,7 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
   { name: 'project', files: projectFiles },
   { name: 'kernel', files: () => ({ 'src/cluster/kernel-code.ts': load<typeof import('../kernel/compile')>('../kernel/compile').compileKernel() }) },
   { name: 'page', files: () => ({ 'src/report/html/page-code.ts': load<typeof import('../web/bundle')>('../web/bundle').bundlePage() }) },
-  { name: 'tla', files: () => ({ 'src/export/tla/module-code.ts': tlaModuleCode() }) },
-  { name: 'scripts', files: () => ({ 'src/constructs/engines/shared/script-code.ts': scriptCode() }) },
+  { name: 'scripts', rewrite: () => run(process.execPath, ['projenrc/embed.js']) },
   { name: 'known', isSlow: true, files: () => ({ 'src/cache/known-results.ts': load<typeof import('./known-results')>('./known-results').knownResultsCode() }) },
   {
     name: 'examples',

@@ -2,6 +2,7 @@
 const { execFileSync, execSync } = require('child_process');
 const { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('fs');
 const { join } = require('path');
+require('./embed');
 
 process.chdir(join(__dirname, '..'));
 
@@ -21,7 +22,7 @@ const node = (...args) => execFileSync(process.execPath, args, {
 /** Compiles `src` into `lib` in seconds, for the command line in a clone. It keeps what jsii has compiled. */
 function compileQuickly() {
   if (existsSync('.jsii')) return;
-  // `npm test` checks the types.
+  // `npm run check` checks the types.
   node('node_modules/typescript-native/bin/tsc', '--noCheck');
   node('projenrc/bundle.js');
 }
@@ -47,7 +48,7 @@ function compileForUsers() {
 
 /** Leaves out of package.json what is of no use without the repository. npm warns of scripts in packages. */
 function publishedManifest() {
-  const { allowScripts, devDependencies, devEngines, overrides, scripts, workspaces, ...published } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const { allowScripts, devDependencies, devEngines, overrides, scripts, ...published } = JSON.parse(readFileSync('package.json', 'utf8'));
   writeFileSync('package.json', `${JSON.stringify(published, undefined, 2)}\n`);
 }
 
@@ -59,8 +60,6 @@ const events = {
       compileForUsers();
       return publishedManifest();
     }
-    // This runs `prepublish` again, with the tools.
-    if (!existsSync('node_modules/projen')) return npm('ci --workspaces --include-workspace-root');
     compileQuickly();
   },
   prepack() {

@@ -40,10 +40,6 @@ export interface Suite {
 /** The tools that install and run the servers of all engines. */
 const SERVERS: readonly NeedName[] = ['nodes', 'gcc', 'go', 'java', 'python'];
 
-/** `npm test` lints TypeScript, and the scripts in `src` as they are synthesized. */
-const PLAIN_JAVASCRIPT = '--no-eslintrc --no-ignore --env node,es2022 --parser-options sourceType:module --rule "no-undef: 2" --rule "no-unreachable: 2"'
-  + ' --rule "no-unused-vars: [2, {ignoreRestSiblings: true}]"';
-
 export const SUITES: readonly Suite[] = [
   {
     name: 'generated',
@@ -55,15 +51,21 @@ export const SUITES: readonly Suite[] = [
     commands: ['npm run -s generate -- --check'],
   },
   {
+    name: 'check',
+    checks: '[`npm run check`](../CONTRIBUTING.md#static-checks): format, lint, types, and the scripts of pods',
+    when: 'commit',
+    minutes: 2,
+    needs: ['shellcheck'],
+    commands: ['npm run check'],
+  },
+  {
     name: 'lint',
-    checks: 'the workflows, and the scripts and Go code of the repository, with their linters',
+    checks: 'the workflows and the Go code, with their linters',
     when: 'commit',
     minutes: 1,
     needs: ['actionlint', 'shellcheck', 'go'],
     commands: [
       'actionlint',
-      'shellcheck .ci/run $(git ls-files "*.sh" ":!src")',
-      `ESLINT_USE_FLAT_CONFIG=false NODE_NO_WARNINGS=1 eslint ${PLAIN_JAVASCRIPT} $(git ls-files "*.js" "*.mjs" ":!src")`,
       'cd test/disasters/client && export CGO_ENABLED=0 && test -z "$(gofmt -l .)" && go vet -trimpath . && go test -trimpath .',
       'test -z "$(gofmt -l test/tools/flux-ssa)"',
     ],
@@ -73,7 +75,7 @@ export const SUITES: readonly Suite[] = [
     checks: 'the commands of the README: `npm start` and `npm test`',
     when: 'commit',
     minutes: 10,
-    needs: ['shellcheck'],
+    needs: [],
     commands: ['npm start', 'npm test'],
   },
   {
@@ -84,7 +86,7 @@ export const SUITES: readonly Suite[] = [
     needs: [],
     isCompiled: true,
     isParallel: true,
-    files: ['package/@(npm|git).suite.ts'],
+    files: ['package/@(npm|git).suite.ts', 'plugin/cdk8s-cli.suite.ts'],
   },
   {
     name: 'releases',

@@ -1,7 +1,7 @@
 // Gives jest the JavaScript that `npm test` has written for the whole repository, with the native compiler in seconds.
 // ts-jest needs a minute for that, so it gets only the files that the compiler left out, or that mock modules.
 const { createHash } = require('crypto');
-const { existsSync, readFileSync } = require('fs');
+const { existsSync, readFileSync, statSync } = require('fs');
 const { join, relative } = require('path');
 
 let fallback;
@@ -11,7 +11,9 @@ function compiledFile(source, path) {
   // Only ts-jest moves `jest.mock` above the imports.
   if (source.includes('jest.mock(')) return undefined;
   const file = join(process.env.PRECOMPILED, relative(join(__dirname, '..'), path)).replace(/\.ts$/, '.js');
-  return path.endsWith('.ts') && existsSync(file) ? file : undefined;
+  if (!path.endsWith('.ts') || !existsSync(file)) return undefined;
+  // The source may have changed since the compilation.
+  return statSync(file).mtimeMs >= statSync(path).mtimeMs ? file : undefined;
 }
 
 module.exports = {

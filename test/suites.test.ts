@@ -1,9 +1,9 @@
 import { execFileSync } from 'child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'fs';
+import { mkdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { globsToMatcher } from 'jest-util';
 import { temporaryFolder } from './cli/fake';
-import { read, ROOT } from '../projenrc/files';
+import { read, repositoryFiles } from '../projenrc/files';
 import { provide } from '../projenrc/install';
 import { dataFolder, requireRun, summaryOf, whyNoResult } from '../projenrc/run-suites';
 import { cleanCommit, collectResults, committedResults, recordResult } from '../projenrc/suite-results';
@@ -11,8 +11,7 @@ import { type Suite, SUITES } from '../projenrc/suites';
 import { withSuitesTable } from '../projenrc/suites-table';
 
 /** Goal: no check is left out of CI, and none passes without running. */
-const FILES = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' })
-  .split('\0').filter((path) => path !== '' && existsSync(join(ROOT, path)));
+const FILES = repositoryFiles();
 const matching = (globs: readonly string[]): string[] => FILES.filter(globsToMatcher(globs.map((glob) => `test/${glob}`)));
 const filesOf = (suites: readonly Suite[]): string[] => suites.flatMap(({ files = [] }) => matching(files));
 const folder = temporaryFolder();

@@ -1,8 +1,8 @@
 /** `npm run generate -- pictures`: takes the pictures of the README from a real report, in light and dark. */
 import { mkdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { chromium, type Page } from 'playwright-core';
-import { CHROMIUM } from './chromium';
+import type { Page } from 'playwright-core';
+import { launchChromium } from './chromium';
 import { readManifests } from '../src/manifest/read';
 import { prove } from '../src/prove';
 import { html } from '../src/report/html';
@@ -44,8 +44,7 @@ async function toWebp(png: string): Promise<string> {
 }
 
 async function main(): Promise<void> {
-  if (CHROMIUM === undefined) throw new Error('there is no Chromium on the PATH: install Debian\'s chromium');
-  const browser = await chromium.launch({ executablePath: CHROMIUM });
+  const browser = await launchChromium();
   const content = report();
   mkdirSync(FOLDER, { recursive: true });
   for (const colorScheme of ['light', 'dark'] as const) {

@@ -23,6 +23,22 @@ jobs:
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
       - run: .ci/run generated
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 21
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: git config --global --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run check
   lint:
     runs-on: ubuntu-24.04
     timeout-minutes: 18
@@ -56,10 +72,6 @@ jobs:
           persist-credentials: false
           fetch-depth: 0
       - run: git config --global --add safe.directory '*'
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          post-cleanup: none
       - run: .ci/run readme
   package:
     runs-on: ubuntu-24.04

@@ -40,7 +40,7 @@ export function programWith(entry: string, mutant?: Mutant): any {
     const module = { exports: {} };
     loaded.set(file, module);
     // Only the project's own files are compiled again.
-    // eslint-disable-next-line @typescript-eslint/no-require-imports
+    // oxlint-disable-next-line typescript/no-require-imports
     const requireFrom = (name: string): any => (name.startsWith('.') ? load(resolved(file, name)) : require(name));
     const isBroken = mutant !== undefined && file === join(ROOT, mutant.file);
     const compiled = isBroken ? compile(mutated(mutant)) : soundly(file);

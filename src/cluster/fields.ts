@@ -17,6 +17,7 @@ export const STRIDE = 256;
 export const MAX_SLOTS = 64;
 
 // The set, as the API server stores it.
+// oxlint-disable-next-line oxc/erasing-op
 export const REPLICAS = 0 * STRIDE;
 export const PARTITION = 1 * STRIDE;
 /** The index of the template in the spec. Each template is one revision. */

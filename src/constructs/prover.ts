@@ -25,6 +25,6 @@ export function failuresOf(charts: readonly Chart[], files: library.SynthesizedF
  * Loads the prover on first use: that takes as long as loading cdk8s-plus, and most runs need only the constructs.
  */
 function loadProver(): typeof library {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports
+  // oxlint-disable-next-line typescript/no-require-imports
   return require('../library');
 }

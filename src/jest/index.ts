@@ -32,13 +32,12 @@ interface Expect {
 
 // jsii allows only jsii packages as peers, so this module cannot depend on jest. It uses the global `expect`. Without
 // globals (`injectGlobals: false`) it loads `@jest/globals`, which jest provides to every file of a test run.
-// eslint-disable-next-line @typescript-eslint/no-require-imports
+// oxlint-disable-next-line typescript/no-require-imports
 const expectation: Expect = (globalThis as { expect?: Expect }).expect ?? require('@jest/globals').expect;
 expectation.extend(matchers);
 expectation.addSnapshotSerializer(timelineSerializer);
 
 declare global {
-  // eslint-disable-next-line @typescript-eslint/no-namespace
   namespace jest {
     interface Matchers<R, T> {
       /** Expects every guarantee of every StatefulSet to be proved. With `not`: at least one to be refuted. */

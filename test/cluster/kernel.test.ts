@@ -1,15 +1,8 @@
-import { readFileSync } from 'fs';
-import { join } from 'path';
 import { randomFrom } from './problems';
-import { compileKernel } from '../../kernel/compile';
 import { kernel, leaveMemory, numbers, reserveBytes } from '../../src/cluster/kernel';
 import { ENDS, HEAP, LABELS, MOST_STATES, SLEEPERS, SLEEPING, SUCCESSORS, TARGETS } from '../../src/cluster/kernel-code';
 import { CACHE, FAULT_CRASHED, KUBELET_READY, USER, fairActors, label } from '../../src/cluster/label';
 import { reserveStates } from '../../src/prove/search/state-table';
-
-test('kernel-code.ts is compiled from the present kernel/assembly', () => {
-  expect(readFileSync(join(__dirname, '../../src/cluster/kernel-code.ts'), 'utf8')).toBe(compileKernel());
-});
 
 beforeEach(leaveMemory);
 

@@ -92,7 +92,7 @@ describe('a recording that was tampered with is found out', () => {
 
   test('a pod less made', () => {
     const uid = partition.rows.find(is('Pod', 'ADDED', /web-1/))?.obj?.metadata as { readonly uid: string };
-    const rows = partition.rows.filter(({ kind, obj }) => kind !== 'Pod' || (obj?.metadata as { readonly uid: string }).uid !== uid.uid);
+    const rows = partition.rows.filter(({ kind, obj }) => kind !== 'Pod' || (obj!.metadata as { readonly uid: string }).uid !== uid.uid);
     expect(found(rows, partition)).toContainEqual({ aspect: 'write', row: expect.stringContaining('MODIFIED StatefulSet/web') });
   });
 

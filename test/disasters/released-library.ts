@@ -16,9 +16,12 @@ export function releasedSurface(release: keyof typeof COMMITS): string {
 
 /** The constructs of a release, from the history of this repository. A shallow clone lacks them. */
 export function releasedLibrary(release: keyof typeof COMMITS): typeof present {
+  const commit = COMMITS[release];
   const folder = mkdtempSync(join(tmpdir(), 'released-'));
   try {
-    const code = execFileSync('bash', ['-c', `set -eo pipefail; git archive ${COMMITS[release]} src | tar -x -C "$0"
+    // Releases up to 1.2.0 have no embed.js: their history has its modules.
+    const code = execFileSync('bash', ['-c', `set -eo pipefail; git archive ${commit} $(git ls-tree --name-only ${commit} src projenrc) | tar -x -C "$0"
+      if [ -f "$0/projenrc/embed.js" ]; then node "$0/projenrc/embed.js"; fi
       node_modules/.bin/esbuild "$0/src/index.ts" --bundle --platform=node --packages=external \\
         --tsconfig-raw='{"compilerOptions":{"useDefineForClassFields":false}}'`, folder],
     { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 });

@@ -1,54 +1,20 @@
-/** Goal: each script is valid as it is synthesized, has no comments, and reaches the servers by a rollout. */
+/** Goal: each script has no comments, and reaches the servers by a rollout. */
 import { ENGINES } from '.';
-import { checkJavaScript, checkPython, checkShell } from './shared/checkers';
-import { joinLines, Script, scriptsIn } from './shared/scripts';
+import { scriptsIn } from './shared/scripts';
 import { variantsOf } from './shared/variants';
-import { scriptCode, sourceOf } from '../../projenrc/scripts';
+import { ALL, SCRIPTS, shellOf, VARIANTS } from './synthesized-scripts';
+import { scriptTexts } from '../../projenrc/scripts';
 import { PINNED } from '../../src/constructs/engines/shared/pinned-scripts';
 import { script } from '../../src/constructs/engines/shared/script';
 import { SCRIPT_CODE } from '../../src/constructs/engines/shared/script-code';
 
-const VARIANTS = ENGINES.flatMap(variantsOf);
-const ALL = VARIANTS.flatMap(({ objects }) => scriptsIn(objects));
-const SCRIPTS = [...new Map(ALL.map(each => [each.text, each])).values()].map(each => ({ ...each, name: each.origin ?? each.text }));
-const inLanguage = (ending: string) => SCRIPTS.filter(({ origin = '.sh' }) => origin.endsWith(ending));
-
-const shellOf = ({ origin, shell }: Script) => origin === undefined ? shell : /^#!\/bin\/(\w+)\n/.exec(sourceOf(origin))?.[1];
-
-/** Adds the `#!` line. library.sh is checked once; for it and its users, its variables count as exported. */
-function forShellcheck(each: Script): string {
-  const usesLibrary = each.text.includes('library.sh'); // Its own first line has that, too.
-  const names = usesLibrary ? each.siblings['library.sh'].match(/^\w+(?==)/gm)! : [];
-  return `#!/bin/${shellOf(each)}\n${names.map(name => `export ${name}\n`).join('')}${joinLines(each.text).replace(/^\. .*\/library\.sh"$/m, '')}`;
-}
-
-test('script-code.ts has the present scripts; if not, run `npm run generate -- scripts`', () => {
-  expect(sourceOf('shared/script-code.ts') === scriptCode()).toBe(true);
+test('script-code.ts has the present scripts', () => {
+  expect(SCRIPT_CODE).toEqual(scriptTexts());
 });
 
 test('the variants have every script, and no other than single commands', () => {
   expect([...new Set(ALL.flatMap(({ origin }) => origin ?? []))].sort()).toEqual(Object.keys(SCRIPT_CODE));
   expect(SCRIPTS.filter(({ origin, text }) => origin === undefined && !/^[\w -]+$/.test(text)).map(({ text }) => text)).toEqual([]);
-});
-
-test('ShellCheck finds nothing', () => {
-  const scripts = inLanguage('.sh');
-  const [control, ...findings] = checkShell(['#!/bin/sh\ntrue\nfi\n', ...scripts.map(forShellcheck)]);
-  expect(control.join()).toContain('SC1089');
-  expect(scripts.flatMap(({ name }, index) => findings[index].map(finding => `${name}: ${finding}`))).toEqual([]);
-}, 600_000);
-
-test.each(inLanguage('.py'))('Ruff finds nothing in $name', ({ text }) => {
-  expect(checkPython(text)).toEqual([]);
-  expect(checkPython(`${text}fi\n`)).toHaveLength(1);
-});
-
-test.each([
-  ...inLanguage('.js'),
-  ...inLanguage('.sh').flatMap(({ name, text }) => [...text.matchAll(/\.js << 'END'\n(.*?\n)END\n/gs)].map(([, code]) => ({ name, text: code }))),
-])('ESLint finds nothing in the JavaScript of $name', ({ text }) => {
-  expect(checkJavaScript(text)).toEqual([]);
-  expect(checkJavaScript(`${text}fi\n`)).toHaveLength(1);
 });
 
 test('each script runs with the shell in its #! line', () => {

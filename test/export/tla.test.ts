@@ -1,13 +1,13 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { GUARANTEES, PROBLEMS } from './tla-problems';
-import { tlaModuleCode } from '../../projenrc/generators';
 import { CASCADE_BACKGROUND, EDIT_DELETE_SET, EDIT_DRAIN_ANY_NODE } from '../../src/cluster/problem';
 import type { Problem } from '../../src/cluster/problem';
 import { ALL_REDUCTIONS } from '../../src/cluster/reductions';
 import type { Exportable } from '../../src/export/exporter';
 import { tla } from '../../src/export/tla';
 import { withConstants } from '../../src/export/tla/constants';
+import { MODULE as EMBEDDED } from '../../src/export/tla/module-code';
 import { ORDINARY } from '../cluster/problems';
 
 /**
@@ -21,8 +21,8 @@ const exported = (problem: Problem, change: Partial<Exportable> = {}) => tla(exp
 const SOURCES = join(__dirname, '../../src/export/tla');
 const MODULE = readFileSync(join(SOURCES, 'StatefulSet.tla'), 'utf8');
 
-test('module-code.ts is the text of StatefulSet.tla; if not, run `npm run generate -- tla`', () => {
-  expect(readFileSync(join(SOURCES, 'module-code.ts'), 'utf8') === tlaModuleCode()).toBe(true);
+test('module-code.ts has the text of StatefulSet.tla', () => {
+  expect(EMBEDDED).toBe(MODULE);
 });
 
 test('StatefulSet.tla and StatefulSet.cfg are the export of a rolling update', () => {

@@ -29,7 +29,7 @@ test('without a global expect, that of @jest/globals is extended', () => {
   const { expect: saved } = globals;
   delete globals.expect;
   try {
-    // eslint-disable-next-line @typescript-eslint/no-require-imports
+    // oxlint-disable-next-line typescript/no-require-imports
     jest.isolateModules(() => expect(() => require('../../src/jest')).not.toThrow());
   } finally {
     globals.expect = saved;

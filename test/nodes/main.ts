@@ -8,7 +8,7 @@ if (command === 'up') {
 } else if (command === 'down') {
   Machine.stop();
 } else if (command === 'load' && images.length > 0) {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports
+  // oxlint-disable-next-line typescript/no-require-imports
   const imageOf: (name: string) => Image = require(`../engines/${engine}/images`)[`${engine}Image`];
   const machine = Machine.start();
   for (const name of images) machine.load(name, imageOf(name));

@@ -2,13 +2,14 @@ import { copyFileSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { pack, project, ROOT } from './packed';
 import { run, succeed } from './shell';
+import { installTools } from '../../projenrc/tools';
 import { blocksOf } from '../docs/page';
 
 /**
  * Goal: the package works in a project of `cdk8s init`. That command downloads schemas from GitHub, so the project is
  * made of its template, with the packages that it installs.
  */
-const TEMPLATE = join(ROOT, 'node_modules/cdk8s-cli/templates/typescript-app');
+const TEMPLATE = join(installTools('cdk8s'), 'cdk8s-cli/templates/typescript-app');
 const PACKAGES = ['cdk8s', 'constructs', 'cdk8s-plus-33', '@types/node@14', '@types/jest@29', 'jest@29', 'ts-jest@29', 'typescript@5.9'];
 
 const folder = project([pack(), ...PACKAGES]);

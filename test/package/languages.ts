@@ -1,5 +1,6 @@
 import { emptyFolder, ROOT } from './packed';
 import { succeed } from './shell';
+import { toolProgram } from '../../projenrc/tools';
 
 /** jsii warns about Node 20 at every start, and the runtimes of the other languages print that warning. */
 export const QUIET = { JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: '20' };
@@ -11,6 +12,6 @@ export function build(language: 'python' | 'go' | 'java', ...others: string[]): 
   const folder = emptyFolder();
   // Go compiles the module together with the program that uses it, which resolves the dependencies.
   const settings = ['--target', language, '--outdir', folder, '--no-npmignore', ...(language === 'go' ? ['--code-only'] : [])];
-  succeed('npx', ['jsii-pacmak', ...settings, ...others, '.'], ROOT, QUIET);
+  succeed(toolProgram('jsii', 'jsii-pacmak'), [...settings, ...others, '.'], ROOT, QUIET);
   return `${folder}/${language}`;
 }

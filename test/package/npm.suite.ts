@@ -5,6 +5,7 @@ import { compileDependentLibrary } from './dependent-library';
 import { emptyFolder, pack, peers, project, ROOT, type PeerVersions } from './packed';
 import { COMMON_JS, expectedManifest, SYNTHESIZED, TYPESCRIPT } from './programs';
 import { run, succeed } from './shell';
+import { toolProgram } from '../../projenrc/tools';
 import { renderedText } from '../adopt/releases';
 import { snippet } from '../docs/manual';
 
@@ -166,7 +167,7 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     writeFileSync(join(folder, 'main.cjs'), COMMON_JS);
     writeFileSync(join(folder, 'cdk8s.yaml'), snippet('how-to/prove-a-repository', 'cdk8s.yaml', { 'main.js': 'main.cjs' }));
     writeFileSync(join(folder, 'cluster.yaml'), 'nodes: [{name: a, count: 4}]');
-    const cli = join(ROOT, 'node_modules/.bin/cdk8s');
+    const cli = toolProgram('cdk8s', 'cdk8s');
     expect(succeed(cli, ['synth'], folder)).toMatch(/Status +│ success[^]*Stateful sets │ 1 /);
   });
 });

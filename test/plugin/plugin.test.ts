@@ -115,6 +115,5 @@ test('no text of the user reaches the terminal unescaped', async () => {
   proveMock.mockReturnValue(report({ exitCode: 1, sets: [set({ name: HOSTILE, cells: [{ ...error, diagnostic }] })] }));
   const { violations, logs } = await validated();
   const words = violations.flatMap((each) => [each.ruleName, each.recommendation, each.fix, each.violatingResources[0].resourceName]);
-  // eslint-disable-next-line no-control-regex
   for (const text of [...words, ...logs]) expect(text).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
 });

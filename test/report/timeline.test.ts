@@ -55,7 +55,6 @@ test('the text for snapshots has one fact to a line and no hash', () => {
 
 test.each([['the text', timelineText], ['the snapshot', timelineSnapshot]])('%s escapes every text of the user', (_name, print) => {
   const shown = print(JSON.parse(JSON.stringify(drained), (_key, value) => typeof value === 'string' ? HOSTILE : value));
-  // eslint-disable-next-line no-control-regex
   expect(shown).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u200b\u202e]/);
   expect(shown).not.toMatch(/^\s*::/m);
 });

@@ -207,7 +207,6 @@ test('every text of the user is escaped', () => {
   const everywhere = JSON.parse(JSON.stringify(refuted), (key, value) =>
     typeof value === 'string' && !['verdict', 'severity', 'formatVersion'].includes(key) ? HOSTILE : value);
   const shown = verboseText(everywhere, { source: () => Array(10).fill(HOSTILE) });
-  // eslint-disable-next-line no-control-regex
   expect(shown).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u200b\u202e]/);
   expect(shown).not.toMatch(/^\s*::/m);
   expect(shown).not.toContain('##[');

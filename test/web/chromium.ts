@@ -1,13 +1,13 @@
 import { readFileSync } from 'fs';
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { CHROMIUM } from '../../web/chromium';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { installTools } from '../../projenrc/tools';
+import { launchChromium } from '../../web/chromium';
 
 /** `describe`, with a browser. */
 export const inBrowser = (name: string, tests: (open: Open) => void): void => {
-  if (CHROMIUM === undefined) throw new Error('there is no Chromium on the PATH');
   describe(name, () => {
     let browser: Browser;
-    beforeAll(async () => { browser = await chromium.launch({ executablePath: CHROMIUM }); });
+    beforeAll(async () => { browser = await launchChromium(); });
     afterAll(() => browser.close());
     tests(async (url, options) => {
       const page = await browser.newPage(options);
@@ -34,7 +34,7 @@ export const LOOKS: [string, BrowserContextOptions][] = [
 /** The findings of axe, and whether the page is wider than the window. */
 export async function faultsOf(page: Page): Promise<string[]> {
   // The content security policy of the page forbids a script element.
-  await page.evaluate(readFileSync(require.resolve('axe-core'), 'utf8'));
+  await page.evaluate(readFileSync(`${installTools('browser')}/axe-core/axe.js`, 'utf8'));
   return page.evaluate(async () => {
     const { violations } = await (globalThis as any).axe.run();
     const root = (globalThis as any).document.documentElement;

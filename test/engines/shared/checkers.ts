@@ -3,9 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { PositionEncoding, Workspace } from '@astral-sh/ruff-wasm-nodejs';
-import { Linter } from 'eslint';
-import { provide } from '../../../projenrc/install';
+import type * as Ruff from '@astral-sh/ruff-wasm-nodejs';
+import { requireTool, toolProgram } from '../../../projenrc/tools';
+
+const { PositionEncoding, Workspace } = requireTool<typeof Ruff>('check', '@astral-sh/ruff-wasm-nodejs');
 
 /** A finding of ShellCheck. `file` is the index of its script. */
 interface ShellFinding {
@@ -18,20 +19,21 @@ interface ShellFinding {
 /** SC2120: a function of a shared part has arguments that only some scripts pass. */
 const IGNORED = [2120];
 
-/** Runs the ShellCheck on the PATH. Without one, that of conda-forge is installed in .cache. */
-function shellcheck(scripts: readonly string[]): ShellFinding[] {
-  const PATH = spawnSync('shellcheck', ['--version']).error === undefined ? process.env.PATH : provide(['shellcheck'], false);
+/** Runs a linter in a folder with these files, and returns the JSON that it prints. */
+function lint<Report>(program: string, args: readonly string[], files: readonly [name: string, text: string][]): Report {
   const cwd = mkdtempSync(join(tmpdir(), 'scripts-'));
   try {
-    scripts.forEach((text, index) => writeFileSync(join(cwd, String(index)), text));
-    const args = ['--norc', '--severity=warning', '--format=json', ...Object.keys(scripts)];
-    const { error, status, stdout, stderr } = spawnSync('shellcheck', args, { cwd, encoding: 'utf8', env: { ...process.env, PATH } });
-    if (status !== 0 && status !== 1) throw new Error(`shellcheck failed: ${error ?? stderr}`);
+    for (const [name, text] of files) writeFileSync(join(cwd, name), text);
+    const { error, status, stdout, stderr } = spawnSync(program, ['--format=json', ...args], { cwd, encoding: 'utf8' });
+    if (status !== 0 && status !== 1) throw new Error(`${program} failed: ${error ?? stderr}`);
     return JSON.parse(stdout);
   } finally {
     rmSync(cwd, { recursive: true });
   }
 }
+
+const shellcheck = (scripts: readonly string[]): ShellFinding[] =>
+  lint('shellcheck', ['--norc', '--severity=warning', ...Object.keys(scripts)], Object.entries(scripts));
 
 /** The warnings and errors of each script. The scripts begin with a `#!` line. */
 export function checkShell(scripts: readonly string[]): string[][] {
@@ -48,7 +50,16 @@ export const checkPython = (text: string): string[] =>
 /** https://www.mongodb.com/docs/mongodb-shell/reference/methods/ */
 const MONGOSH = { connect: false, db: true, print: false, process: false, quit: false, require: false, rs: false };
 
-export const checkJavaScript = (text: string): string[] => new Linter({ configType: 'flat' }).verify(text, {
-  languageOptions: { sourceType: 'script', globals: MONGOSH },
+const OXLINT = {
+  categories: { correctness: 'off' },
+  globals: MONGOSH,
   rules: { 'no-const-assign': 'error', 'no-global-assign': 'error', 'no-undef': 'error', 'no-unreachable': 'error', 'no-unused-vars': 'error' },
-}).map(({ ruleId, message }) => `${ruleId} ${message}`);
+};
+
+export function checkJavaScript(text: string): string[] {
+  const { diagnostics } = lint<{ diagnostics: { message: string }[] }>(toolProgram('check', 'oxlint'), ['script.cjs'], [
+    ['.oxlintrc.json', JSON.stringify(OXLINT)],
+    ['script.cjs', text],
+  ]);
+  return diagnostics.map(({ message }) => message);
+}

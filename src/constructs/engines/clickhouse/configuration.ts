@@ -196,7 +196,6 @@ ${servers}    </raft_configuration>
 const SETTING = /^[A-Za-z_][\w-]*(\.[A-Za-z_][\w-]*)*(\.@[A-Za-z_][\w-]*)?$/;
 
 /** XML has no way to write these: https://www.w3.org/TR/xml/#charsets */
-// eslint-disable-next-line no-control-regex
 const NOT_IN_XML = /[\0-\x08\v\f\x0e-\x1f\ufffe\uffff]/;
 
 /**

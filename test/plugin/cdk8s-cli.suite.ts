@@ -1,6 +1,7 @@
 import { spawnSync } from 'child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
+import { toolProgram } from '../../projenrc/tools';
 import { compiledInto, ENVIRONMENT } from '../cli/compiled';
 import { temporaryFolder } from '../cli/fake';
 
@@ -41,7 +42,7 @@ validations:
     class: StatefulValidation
     properties: { scenarios: [bootstrap] }
 `);
-  const ran = spawnSync(process.execPath, [join(ROOT, 'node_modules', 'cdk8s-cli', 'bin', 'cdk8s'), 'synth', '--validation-reports-output-file', 'validation.json'], {
+  const ran = spawnSync(process.execPath, [toolProgram('cdk8s', 'cdk8s'), 'synth', '--validation-reports-output-file', 'validation.json'], {
     cwd: folder(), encoding: 'utf8', env: ENVIRONMENT,
   });
   return { ...ran, reports: JSON.parse(readFileSync(at('validation.json'), 'utf8')).reports };

@@ -1,0 +1,77 @@
+import { JsonFile, type Project } from 'projen';
+
+/** Code that neither the linter nor the formatter reads. */
+const IGNORED = [
+  // Generated.
+  'src/cache/known-results.ts',
+  'src/cluster/kernel-code.ts',
+  'src/images/started.ts',
+  'src/report/html/page-code.ts',
+  // AssemblyScript has its own syntax and types.
+  'kernel/assembly/',
+  // Frozen files of releases, and test data.
+  'test/released/*.*.*/',
+  '**/testdata/',
+  // Manifests have their text, so a new layout would restart servers. test/engines/scripts.check.ts lints them.
+  'src/constructs/engines/**/*.js',
+];
+
+/** These folders pack states into bits. Elsewhere `&` is most likely a typing mistake for `&&`. */
+const WITH_BITS = [
+  'src/{admission,cluster,environment/placement,manifest,prove,verify}/**',
+  'test/{cluster,export,package,prove,verify}/**',
+  '{benchmarks,conformance}/**',
+];
+
+const LINTER = {
+  plugins: ['typescript', 'import', 'oxc'],
+  categories: { correctness: 'error' },
+  env: { node: true, es2022: true },
+  ignorePatterns: IGNORED,
+  rules: {
+    'no-bitwise': 'error',
+    'no-shadow': 'error',
+    'no-unreachable': 'error',
+    'no-unused-vars': ['error', { ignoreRestSiblings: true, argsIgnorePattern: '^_', varsIgnorePattern: '^_' }],
+    'import/no-duplicates': 'error',
+    'typescript/no-floating-promises': 'error',
+    'typescript/no-require-imports': 'error',
+    'typescript/return-await': 'error',
+    // The compiler checks this, and also follows `export *`.
+    'import/namespace': 'off',
+    // Messages quote values of any type from manifests, and outputs are cleared of control characters.
+    'no-control-regex': 'off',
+    'typescript/no-base-to-string': 'off',
+    'typescript/restrict-template-expressions': 'off',
+    // These report intended code: spreads of strings, functions taken from plain objects, and defaults for `[a = {}]`.
+    'typescript/no-misused-spread': 'off',
+    'typescript/unbound-method': 'off',
+    'typescript/no-useless-default-assignment': 'off',
+  },
+  overrides: [
+    { files: WITH_BITS, rules: { 'no-bitwise': 'off' } },
+    // Tests run programs from pages and releases, and sort only to compare.
+    {
+      files: ['{conformance,test}/**'],
+      rules: { 'typescript/no-implied-eval': 'off', 'typescript/require-array-sort-compare': 'off', 'typescript/no-meaningless-void-operator': 'off' },
+    },
+    { files: ['**/*.{js,mjs}'], rules: { 'no-undef': 'error', 'typescript/require-array-sort-compare': 'off', 'typescript/no-require-imports': 'off' } },
+  ],
+};
+
+const FORMATTER = {
+  printWidth: 120,
+  singleQuote: true,
+  quoteProps: 'preserve',
+  // The text of a template literal is data.
+  embeddedLanguageFormatting: 'off',
+  ignorePatterns: ['*', '!*/', '!*.{ts,tsx,mts,js,mjs}', ...IGNORED],
+};
+
+/** Writes the settings of oxlint and oxfmt. */
+export function addLintSettings(project: Project): void {
+  for (const [name, obj] of Object.entries({ '.oxlintrc.json': LINTER, '.oxfmtrc.json': FORMATTER })) {
+    new JsonFile(project, name, { obj, allowComments: true });
+    project.addPackageIgnore(`/${name}`);
+  }
+}
