@@ -44,7 +44,7 @@ export const CONTROLLER = mutantsOf('src/cluster/statefulset.ts', [
   ['slowStartBatch: errors do not end later batches', '      end = Math.min(end, lastOfBatch(i));\n', ''],
   ['slowStartBatch: an error ends its own batch', 'end = Math.min(end, lastOfBatch(i));', 'end = i;'],
   ['slowStartBatch: batches do not grow', '(2 << (31 - Math.clz32(i + 1))) - 2', 'i'],
-  ['runForAll: an error does not end OrderedReady', 'if (result === CUT || monotonic && result !== GO) return result;\n    if (result === ERROR) {\n      outcome = ERROR;\n      end = Math.min(end, lastOfBatch(i));', 'if (result === CUT || monotonic && result === EXIT) return result;\n    if (result === ERROR) {\n      outcome = ERROR;\n      end = Math.min(end, lastOfBatch(i));'],
+  ['runForAll: an error does not end OrderedReady', 'if (result === CUT || (monotonic && result !== GO)) return result;\n    if (result === ERROR) {\n      outcome = ERROR;\n      end = Math.min(end, lastOfBatch(i));', 'if (result === CUT || monotonic && result === EXIT) return result;\n    if (result === ERROR) {\n      outcome = ERROR;\n      end = Math.min(end, lastOfBatch(i));'],
   // condemned pods
   ['updateStatefulSet: the first unhealthy pod is looked for from the top', 'for (let i = 0; i < problem.slots; i++) {\n    const p = podAt[i];\n    if ((i < replicas', 'for (let i = problem.slots - 1; i >= 0; i--) {\n    const p = podAt[i];\n    if ((i < replicas'],
   ['updateStatefulSet: only replicas can be the first unhealthy pod', '(i < replicas || get(f.viewPhase(p)) !== f.ABSENT) && !healthy(p)', 'i < replicas && !healthy(p)'],

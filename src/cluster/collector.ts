@@ -9,7 +9,7 @@ import { begin, end, get, put } from './row';
 /** Whether the owner of a claim is gone, or is deleted in the foreground together with its dependents. */
 function isOwnerGone(k: number): boolean {
   const owner = get(f.claimOwner(k));
-  return owner >= f.OWNER_GONE || owner === f.OWNER_SET && get(f.SET_DELETING) === 1;
+  return owner >= f.OWNER_GONE || (owner === f.OWNER_SET && get(f.SET_DELETING) === 1);
 }
 
 function deleteClaim(k: number): void {

@@ -28,8 +28,8 @@ export function desiredHealthy(
   switch (budget) {
     case MIN_AVAILABLE: return amount;
     case MAX_UNAVAILABLE: return Math.max(0, replicas - amount);
-    case MIN_AVAILABLE_PERCENT: return Math.ceil(amount * replicas / 100);
-    case MAX_UNAVAILABLE_PERCENT: return Math.max(0, replicas - Math.ceil(amount * replicas / 100));
+    case MIN_AVAILABLE_PERCENT: return Math.ceil((amount * replicas) / 100);
+    case MAX_UNAVAILABLE_PERCENT: return Math.max(0, replicas - Math.ceil((amount * replicas) / 100));
     default: return 0;
   }
 }
@@ -40,7 +40,7 @@ function mayEvict(i: number): boolean {
   if (problem.budget === SEVERAL_BUDGETS) return false;
   const healthy = healthyPods();
   const desired = desiredHealthy(get(f.REPLICAS));
-  if (get(f.ready(i)) === 0 && (problem.evictsUnhealthy === 1 || healthy >= desired && desired > 0)) return true;
+  if (get(f.ready(i)) === 0 && (problem.evictsUnhealthy === 1 || (healthy >= desired && desired > 0))) return true;
   return healthy > desired;
 }
 

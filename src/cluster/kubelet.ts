@@ -22,7 +22,7 @@ export function isReachable(j: number): boolean {
  * to become ready, so they are not part of the state.
  */
 function resolves(j: number): boolean {
-  return problem.names === NAMES_PUBLISHED || problem.names === NAMES_WHEN_READY && get(f.ready(j)) === 1;
+  return problem.names === NAMES_PUBLISHED || (problem.names === NAMES_WHEN_READY && get(f.ready(j)) === 1);
 }
 
 /**
@@ -52,7 +52,7 @@ function hasPeersOfLastRun(i: number, names: boolean): boolean {
 export function canBeReady(i: number, names: boolean): boolean {
   switch (problem.readiness) {
     case READY_SELF: return true;
-    case READY_ORDINAL_0: return i === 0 || get(f.ready(0)) === 1 && (!names || resolves(0));
+    case READY_ORDINAL_0: return i === 0 || (get(f.ready(0)) === 1 && (!names || resolves(0)));
     case READY_PREDECESSOR: return i === 0 || get(f.ready(i - 1)) === 1 && (!names || resolves(i - 1));
     case READY_MAJORITY: return hasMajority(i, names);
     case READY_PEERS: return hasPeersOfLastRun(i, names);

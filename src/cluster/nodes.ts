@@ -67,7 +67,7 @@ function collectPods(n: number): void {
   const state = get(f.nodeState(n));
   if (state !== f.NODE_GONE && state !== f.NODE_OUT_OF_SERVICE) return;
   for (let i = 0; i < problem.slots; i++) {
-    if (!podIsOn(i, n) || state === f.NODE_OUT_OF_SERVICE && get(f.deleting(i)) === 0) continue;
+    if (!podIsOn(i, n) || (state === f.NODE_OUT_OF_SERVICE && get(f.deleting(i)) === 0)) continue;
     begin(); forceDeletePod(i); end(label(POD_COLLECTOR, i, n));
   }
 }

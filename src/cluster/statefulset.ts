@@ -131,7 +131,7 @@ function walkReplicas(monotonic: boolean): Outcome {
   let end = replicas - 1;
   for (let i = 0; i <= end; i++) {
     const result = processReplica(i, monotonic);
-    if (result === CUT || monotonic && result !== GO) return result;
+    if (result === CUT || (monotonic && result !== GO)) return result;
     if (result === ERROR) {
       outcome = ERROR;
       end = Math.min(end, lastOfBatch(i));
@@ -181,7 +181,7 @@ function walkCondemned(monotonic: boolean, claims: boolean): Outcome {
     if (get(f.viewPhase(podAt[i])) === f.ABSENT) continue;
     position++;
     const result = claims ? fixClaimsOfCondemned(i) : processCondemned(i, monotonic, unhealthy);
-    if (result === CUT || monotonic && result !== GO) return result;
+    if (result === CUT || (monotonic && result !== GO)) return result;
     if (result === ERROR) {
       outcome = ERROR;
       end = Math.min(end, lastOfBatch(position));

@@ -165,7 +165,7 @@ describe.each(unbroken)('$id, which is not a matter of the manifest', ({ id, pag
     expect(limits.map(({ verdict, severity }) => `${verdict} ${severity}`)).toEqual(limits.map(() => 'REFUTED limit'));
     expect(severitiesOf(id)).toEqual(expect.arrayContaining([...new Set(limits.map(({ severity }) => severity))]));
     expect(page).toContain(limits.length > 0 ? 'No manifest avoids it' : 'No manifest is known to break it');
-    if (limits.length === 0) expect(MUTANTS).toContain(`}, '${id}'`);
+    if (limits.length === 0) expect(MUTANTS).toMatch(new RegExp(`},\\s+'${id}'`));
   });
 });
 

@@ -2,8 +2,8 @@
  * Goal: a test runs each code block and command of the manual. Method: read what the tests take
  * from the pages through manual.ts. suites.test.ts checks that each file of tests is part of a suite.
  */
-import { execFileSync } from 'child_process';
-import { isCalled, pageNames, ROOT, type Snippet, snippetsOf, textOf } from './manual';
+import { isCalled, pageNames, type Snippet, snippetsOf, textOf } from './manual';
+import { read, repositoryFiles } from '../../projenrc/files';
 import { SUITES } from '../../projenrc/suites';
 
 /** The commands that nothing runs: the page, the beginning of the command, and the reason. */
@@ -16,8 +16,8 @@ const NOT_RUN = [
 
 const ALL = pageNames().flatMap(snippetsOf);
 
-const LITERAL = /'([^']*)'|"([^"]*)"/g;
-const CALL = `\\b(snippets?|wholePage)\\((${LITERAL.source})(, (${LITERAL.source})){0,2}`;
+const LITERAL = /'([^'\n]*)'|"([^"\n]*)"/g;
+const CALL = new RegExp(`\\b(snippets?|wholePage)\\(\\s*(${LITERAL.source})(,\\s*(${LITERAL.source})){0,2}`, 'g');
 
 /** The snippets that a call in a test takes. */
 function takenBy(call: string): Snippet[] {
@@ -27,8 +27,7 @@ function takenBy(call: string): Snippet[] {
   return ALL.filter((each) => each.page.startsWith(page) && each.kind === second && each.text.startsWith(third));
 }
 
-const CALLS = execFileSync('git', ['grep', '--untracked', '-ohE', CALL, '--', 'test/*.ts'], { cwd: ROOT, encoding: 'utf8' })
-  .trim().split('\n');
+const CALLS = repositoryFiles().filter((path) => /^test\/.*\.ts$/.test(path)).flatMap((path) => read(path).match(CALL) ?? []);
 
 /** `.ci/run` begins with the first two, and each suite is a command too. */
 const OF_SUITES = ['npm ci', 'npm run compile', ...SUITES.flatMap(({ name, commands = [] }) => [`npm run suite -- ${name}`, ...commands])];
