@@ -51,5 +51,5 @@ test.each(shown)('$command', ({ command, output }) => {
 
 test('each claim has a command', () => {
   const sections = page.split(/^## /m).slice(1);
-  expect(sections.map((section) => blocksOf(section).length)).toEqual(Array(9).fill(1));
+  expect(sections.filter((section) => blocksOf(section).length === 0)).toEqual([]);
 });

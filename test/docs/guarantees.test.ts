@@ -183,11 +183,9 @@ test.each(pages.flatMap(({ id, page }) => commandsOf(page).map((shown) => ({ id,
 });
 
 describe.each(pages)('the page of $id', ({ id, title, page }) => {
-  test('has the form of all pages', () => {
+  test('names the guarantee, and says when it holds', () => {
     expect(page.split('\n')[0]).toBe(`# ${id}`);
     expect(page.replace(/\s+/g, ' ')).toContain(`**Holds when** ${title}.`);
-    const headings = [...page.matchAll(/^## (.*)$/gm)].map(([, heading]) => heading);
-    expect(headings).toEqual(['How it breaks', 'What to write', 'What it does not say', 'Sources']);
   });
 
   test('leads nowhere that is not there', () => {

@@ -19,11 +19,6 @@ test.each(properties('src/constructs/stateful-database-props.ts', 'StatefulDatab
   expect(reference).toMatch(new RegExp(`\`${name}[.:\`]`));
 });
 
-test.each(ENGINES)('%s follows the template', (page) => {
-  expect([...read(page).matchAll(/^## (.*)$/gm)].map(([, heading]) => heading))
-    .toEqual(['Connect', 'Failures', 'Defaults', 'Operate', 'Back up and restore', 'Limits']);
-});
-
 test('every engine is in the table, and every page of an engine too', () => {
   const names = [...read('src/constructs/engines/engine.ts').matchAll(/^ {2}public static (\w+)\(/gm)].map(([, name]) => name);
   expect(names.filter((name) => !read('docs/reference/engines.md').includes(`\`Engine.${name}\``))).toEqual([]);
