@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import { VERSIONS, refusals, withWeb } from './support';
 import { AntiAffinity, ClaimRetention, ReadinessModel, StatefulWorkload, UpdateStrategy } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
+import { frozenObjects } from '../released/frozen';
 
 /**
  * Moves in the construct tree, new ids and upgrades must not change the identity of a set: the names of its objects, and the fields that the API
@@ -101,7 +102,7 @@ function identities(objects: readonly any[]): Identity[] {
 describe('upgrades', () => {
   /** Manifests of earlier releases. Never rewrite these files: add one for each new release. */
   const RELEASES = ['0.0.0', '1.2.0'];
-  const released = (release: string) => Yaml.load(join(__dirname, 'testdata', `released-${release}.yaml`));
+  const released = (release: string) => frozenObjects(join(__dirname, 'testdata', `released-${release}.yaml.gz`));
 
   test.each(RELEASES)('the objects of release %s still exist, with the same selectors and claims', (release) => {
     expect(identities(currentObjects())).toEqual(identities(released(release)));

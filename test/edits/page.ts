@@ -8,6 +8,7 @@ import { ENGINES } from '../engines';
 import type { Descriptor } from '../engines/shared/descriptor';
 import { samplesOf } from '../engines/shared/releases';
 import { recordedRuns, type Run } from '../nodes/record';
+import { frozenText } from '../released/frozen';
 
 export const PAGE = 'docs/reference/edits.md';
 export const COLUMNS = ['added', 'changed', 'removed'] as const;
@@ -43,7 +44,7 @@ export function answersOf(engine: Descriptor, name: string): string[] {
   const release = LIBRARY_ROWS.get(name);
   if (release !== undefined) {
     const [sample] = samplesOf(engine, release);
-    return ['-', sample ? outcome(readFileSync(sample.file, 'utf8'), sample.synthesize()) : '-', '-'];
+    return ['-', sample ? outcome(frozenText(sample.file), sample.synthesize()) : '-', '-'];
   }
   return versionsOf(engine, name).map(([old, written]) => outcome(old, written));
 }

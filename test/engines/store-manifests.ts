@@ -5,6 +5,7 @@
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { ENGINES } from '.';
 import { samplesOf } from './shared/releases';
 
@@ -15,6 +16,6 @@ const library = folder === undefined ? undefined : module.require(resolve(folder
 for (const { file, synthesize } of ENGINES.flatMap(engine => samplesOf(engine, release))) {
   if (existsSync(file)) continue;
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `# Synthesized by release ${release}. Never rewrite this file.\n${synthesize(library)}`);
+  writeFileSync(file, gzipSync(`# Synthesized by release ${release}. Never rewrite this file.\n${synthesize(library)}`));
   console.log(`wrote ${file}`);
 }

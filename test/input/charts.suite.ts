@@ -11,6 +11,7 @@ import type { Report } from '../../src/prove/report';
 import { runCli } from '../cli/fake';
 import { git, inScratchRepository } from '../cli/scratch-repository';
 import { manyManifests } from '../cli/sets';
+import { frozenText } from '../released/frozen';
 
 const folder = inScratchRepository();
 let server: ChartServer;
@@ -474,7 +475,7 @@ describe('the folder crds of a chart', () => {
 });
 
 test('the substitution of Flux is seen in the output of kustomize, with its annotations', () => {
-  const released = readFileSync(join(__dirname, '../engines/postgresql/testdata/released-1.2.0.yaml'), 'utf8');
+  const released = frozenText(join(__dirname, '../engines/postgresql/testdata/released-1.2.0.yaml.gz'));
   const applier = (spec: object): Files => ({ 'cluster/apps.yaml': yaml(kustomization('apps', './apps', spec)) });
   const files = { 'apps/db.yaml': released, 'apps/kustomization.yaml': 'resources: [db.yaml]\n' };
   merge({ ...files, ...applier({}) }, applier({ postBuild: { substitute: { STAGE: 'test' } } }));

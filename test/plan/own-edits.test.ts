@@ -1,11 +1,11 @@
 /** Edits of a StatefulDatabase that need more than a rollout. */
-import { readFileSync } from 'node:fs';
 import { Size, Testing } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-28';
 import { SET, changed, planOf } from './manifests';
 import { Claim, DatabaseEngine, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
+import { frozenText } from '../released/frozen';
 
 type Props = Partial<StatefulDatabaseProps>;
 
@@ -235,7 +235,7 @@ test('the Secret of a side-car is not taken for the passwords of the servers', (
 });
 
 describe('an edit in the same merge as the update from release 1.1.0', () => {
-  const released = (engine: string) => readFileSync(`${__dirname}/../engines/${engine}/testdata/released-1.1.0.yaml`, 'utf8');
+  const released = (engine: string) => frozenText(`${__dirname}/../engines/${engine}/testdata/released-1.1.0.yaml.gz`);
   const edited = (old: string, engine: DatabaseEngine) => database({ engine, name: /name: (.*)-headless/.exec(old)![1], credentialsSecretName: 'credentials' });
   const shop = { name: 'shop', credentialsSecretName: 'shop' };
 
@@ -248,7 +248,7 @@ describe('an edit in the same merge as the update from release 1.1.0', () => {
   });
 
   test('is stopped for a Valkey that loses its password, and not for one that keeps it', () => {
-    const old = readFileSync(`${__dirname}/../engines/valkey/testdata/released-1.1.0-without-sentinel.yaml`, 'utf8');
+    const old = frozenText(`${__dirname}/../engines/valkey/testdata/released-1.1.0-without-sentinel.yaml.gz`);
     const isStopped = (authentication: boolean) => rowsOf(old, database({
       name: 'cache', engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }), credentialsSecretName: authentication ? 'credentials' : undefined,
     })).some((row) => row.includes('with and without a password'));

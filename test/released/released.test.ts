@@ -1,9 +1,9 @@
 import { readFileSync, readdirSync, writeFileSync } from 'fs';
 import { join } from 'path';
-import { gunzipSync } from 'zlib';
 import { Yaml } from 'cdk8s';
 import { format } from 'pretty-format';
 import { ModuleKind, ScriptTarget, transpileModule } from 'typescript';
+import { frozenObjects, frozenText } from './frozen';
 import { TOOL_VERSION } from '../../src/base/version';
 import { CORE } from '../../src/cli/core';
 import { inputFrom } from '../../src/input';
@@ -16,6 +16,7 @@ const RELEASES = readdirSync(__dirname).filter((name) => /^\d+\.\d+\.\d+$/.test(
 const manifest = (name: string): string => join(__dirname, 'manifests', `${name}.yaml`);
 const linesOf = (release: string, file: string): string[] => readFileSync(join(__dirname, release, file), 'utf8').trim().split('\n');
 const CLUSTER = { path: 'cluster.yaml', bytes: readFileSync(manifest('cluster')) };
+const folder = temporaryFolder();
 
 /** The manifests, with only the sets of one namespace if it is given. */
 function inputOf(name: string, namespace?: string): ProveInput {
@@ -53,9 +54,13 @@ describe.each(RELEASES)('release %s', (release) => {
   });
 
   test('merging the released shard reports gives the released merged report', () => {
-    const shards = [path('shards', '2.json'), path('shards', '1.json')];
+    const shards = ['2.json', '1.json'].map((name) => {
+      const file = join(folder(), name);
+      writeFileSync(file, frozenText(path('shards', `${name}.gz`)));
+      return file;
+    });
     const merged = runCli(['merge', ...shards, '--output', 'json']);
-    expect(merged).toEqual({ exitCode: 1, error: '', out: readFileSync(path('shards', 'merged.json'), 'utf8') });
+    expect(merged).toEqual({ exitCode: 1, error: '', out: frozenText(path('shards', 'merged.json.gz')) });
     expect(runCli(['merge', ...shards]).out).toMatch(/^4 StatefulSets in 2 files, for Kubernetes 1\.34\.4: 3 passed, 1 failed\.$/m);
   });
 
@@ -74,11 +79,10 @@ describe.each(RELEASES)('release %s', (release) => {
 
 describe('release 1.1.0', () => {
   const stored = (name: string): Buffer => readFileSync(join(__dirname, '1.1.0', name));
-  const folder = temporaryFolder();
 
   test('`merge` reads all sets of a report in format 1.1', () => {
     const file = join(folder(), 'many.json');
-    writeFileSync(file, gunzipSync(stored('shards/many.json.gz')));
+    writeFileSync(file, frozenText(join(__dirname, '1.1.0/shards/many.json.gz')));
     expect(runCli(['merge', file])).toMatchObject({ exitCode: 3, error: '', out: expect.stringContaining('101 StatefulSets in 1 file') });
   });
 
@@ -96,15 +100,15 @@ describe('release 1.1.0', () => {
 
 describe('release 1.2.0', () => {
   const path = (name: string): string => join(__dirname, '1.2.0/application', name);
-  const stored = (name: string): string => readFileSync(path(name), 'utf8');
-  const released = Yaml.load(path('manifests.yaml'));
+  const stored = (name: string): string => frozenText(path(`${name}.gz`));
+  const released = frozenObjects(path('manifests.yaml.gz'));
   const present = { objects: [] };
   const find = (objects: any[], kind: string, name: string): any =>
     objects.find((object) => object.kind === kind && object.metadata.name.startsWith(name));
 
   beforeAll(() => {
     const load = (name: string) => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name);
-    new Function('require', 'exports', stored('program.js.txt'))(load, present);
+    new Function('require', 'exports', readFileSync(path('program.js.txt'), 'utf8'))(load, present);
   });
 
   test('scriptSerializer prints the released manifests as it did', () => {

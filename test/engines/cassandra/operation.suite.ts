@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Size, Yaml } from 'cdk8s';
+import { Size } from 'cdk8s';
 import { cassandraImage } from './images';
 import { CassandraOptions, Engine, StatefulDatabaseProps, Zones } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
+import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
 import { ask, backupsIn, deploy, inNamespace, inOwnZones, runTask, startObjectStore, stop, withCluster } from '../shared/drill';
 import { renew } from '../shared/renewal';
@@ -157,7 +158,7 @@ test('a server of the same name in another namespace is not accepted as a member
 }));
 
 test('a cluster of release 1.0.0 keeps its name and rack, which a new server takes too', () => withCluster(PROPS, async cluster => {
-  await deploy(cluster, Yaml.load(join(__dirname, 'testdata/released-1.0.0.yaml')));
+  await deploy(cluster, frozenObjects(join(__dirname, 'testdata/released-1.0.0.yaml.gz')));
   await cql(cluster, 'orders-0', `${keyspace('shop', 1)} CREATE TABLE IF NOT EXISTS shop.t (a int PRIMARY KEY); INSERT INTO shop.t (a) VALUES (7);`);
   // The new server joins first, while the old one still runs without an agent.
   await deploy(cluster, inOwnZones(synthesize(2, { zones: Zones.fromPodLabel() })));

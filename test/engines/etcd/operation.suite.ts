@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Yaml } from 'cdk8s';
 import { etcdImage } from './images';
 import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
+import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
 import { ask, backupsIn, deploy, inNamespace, runTask, startObjectStore, stop, withCluster } from '../shared/drill';
 import { renew } from '../shared/renewal';
@@ -89,7 +89,7 @@ test('a server of the same name in another namespace is not accepted as a member
 }));
 
 test('a cluster of release 1.0.0 keeps its id and keys, and two emptied servers do not found another', () => withCluster(PROPS, async cluster => {
-  const released = Yaml.load(join(__dirname, 'testdata/released-1.0.0.yaml'));
+  const released = frozenObjects(join(__dirname, 'testdata/released-1.0.0.yaml.gz'));
   const state = () => ask(cluster, 'locks-0', 'etcdctl get key --write-out=fields | grep -E "ClusterID|Value"');
   await deploy(cluster, released);
   await ask(cluster, 'locks-0', 'etcdctl put key value');

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { Size, Yaml } from 'cdk8s';
+import { Size } from 'cdk8s';
 import { Database } from './cluster';
+import { frozenObjects } from '../../released/frozen';
 import { recordingArguments } from '../shared/arguments';
 import { authority } from '../shared/authority';
 import { metrics } from '../shared/exporter';
@@ -108,7 +109,7 @@ test.each([['15', '17'], ['17', '18'], ['18', '18']])('a backup of %s can be res
 test.each(RELEASES)('a database of release %s of this library can be upgraded in place, even if a pod is recreated before its turn', async release => {
   start('15');
   const { cluster } = database;
-  cluster.apply(Yaml.load(join(__dirname, `testdata/released-${release}.yaml`)));
+  cluster.apply(frozenObjects(join(__dirname, `testdata/released-${release}.yaml.gz`)));
   await cluster.settled('orders');
   await database.ask(0, 'CREATE TABLE t AS SELECT 42 AS answer');
   // Before its turn, a recreated pod has the old template, but already the new files.

@@ -22,7 +22,7 @@ export function samplesOf(descriptor: Descriptor, release: string): Sample[] {
   return [{ suffix: '', since: descriptor.since, options: {} }, ...modes]
     .filter(({ since }) => since !== undefined && isAtLeast(release, since))
     .map(({ suffix, options }) => ({
-      file: join(__dirname, '..', name, 'testdata', `released-${release}${suffix}.yaml`),
+      file: join(__dirname, '..', name, 'testdata', `released-${release}${suffix}.yaml.gz`),
       synthesize: ({ Engine, StatefulDatabase } = present) => {
         const chart = Testing.chart();
         const engine = Engine[name]({ version, ...options });

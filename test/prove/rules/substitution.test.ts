@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dump, loadAll } from 'js-yaml';
 import { shop } from './database';
@@ -7,10 +6,11 @@ import { findDamage } from '../../../src/input/units/script-damage';
 import { runCli } from '../../cli/fake';
 import { inScratchRepository } from '../../cli/scratch-repository';
 import { kustomization, merge, plan, yaml } from '../../input/merge/repository';
+import { frozenText } from '../../released/frozen';
 
 inScratchRepository();
 
-const released = (version: string) => readFileSync(join(__dirname, `../../engines/postgresql/testdata/released-${version}.yaml`), 'utf8');
+const released = (version: string) => frozenText(join(__dirname, `../../engines/postgresql/testdata/released-${version}.yaml.gz`));
 const VARIABLES = { substitute: { STAGE: 'production' } };
 const UNREADABLE = { substituteFrom: [{ kind: 'Secret', name: 'cluster' }] };
 const OLD = released('1.2.0');
