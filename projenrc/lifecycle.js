@@ -1,6 +1,6 @@
 // What npm runs in a clone: `prepublish` after an installation, `prepack` before it packs and `postpack` after that.
 const { execFileSync, execSync } = require('child_process');
-const { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('fs');
+const { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('fs');
 const { join } = require('path');
 require('./embed');
 
@@ -19,11 +19,13 @@ const node = (...args) => execFileSync(process.execPath, args, {
   env: { ...process.env, JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: process.versions.node.split('.')[0] },
 });
 
+const TSC = ['node_modules/typescript-native/bin/tsc', '-p', 'projenrc/tsconfig.lib.json'];
+const JSII = ['node_modules/jsii/bin/jsii', '--silence-warnings=reserved-word'];
+
 /** Compiles `src` into `lib` in seconds, for the command line in a clone. It keeps what jsii has compiled. */
 function compileQuickly() {
   if (existsSync('.jsii')) return;
-  // `npm run check` checks the types.
-  node('node_modules/typescript-native/bin/tsc', '--noCheck');
+  node(...TSC);
   node('projenrc/bundle.js');
 }
 
@@ -42,7 +44,30 @@ function isCompiledByJsii() {
 function compileForUsers() {
   if (isCompiledByJsii()) return;
   if (!existsSync('node_modules/jsii')) npm('install --ignore-scripts --no-save --silent');
-  node('node_modules/jsii/bin/jsii', '--silence-warnings=reserved-word');
+  node(...JSII);
+  node('projenrc/bundle.js');
+}
+
+/**
+ * Gives the same `.jsii` in a third of the time, without a check of types. jsii compiles a copy of the project, which has
+ * the source of the constructs, and of the rest only the declarations.
+ */
+function compileFromGit() {
+  const copy = 'dist/constructs';
+  node(...TSC);
+  const isDeclaration = (path) => path.endsWith('.d.ts') || statSync(path).isDirectory();
+  cpSync('lib', join(copy, 'src'), { recursive: true, filter: isDeclaration });
+  // The compiler prefers a source to the declarations beside it.
+  for (const path of ['src/index.ts', 'src/constructs', 'package.json', 'README.md']) cpSync(path, join(copy, path), { recursive: true });
+  const settings = {
+    extends: '../../tsconfig.json',
+    compilerOptions: { rootDir: 'src', outDir: 'lib', noCheck: true },
+    include: ['src/index.ts'],
+  };
+  writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(settings));
+  node(...JSII, '--validate-tsconfig=minimal', copy);
+  for (const path of ['lib', '.jsii']) cpSync(join(copy, path), path, { recursive: true });
+  rmSync(copy, { recursive: true });
   node('projenrc/bundle.js');
 }
 
@@ -57,7 +82,7 @@ const KEPT = 'dist/package.json';
 const events = {
   prepublish() {
     if (isOnlyPacked) {
-      compileForUsers();
+      compileFromGit();
       return publishedManifest();
     }
     compileQuickly();

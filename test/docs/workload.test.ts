@@ -15,8 +15,7 @@ const program = blocksOf(page).find(({ language }) => language === 'typescript')
 function appOf(source: string): App {
   const { outputText } = ts.transpileModule(source, { compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022 } });
   const exported: { app?: App } = {};
-  // oxlint-disable-next-line typescript/no-require-imports
-  new Function('exports', 'require', outputText)(exported, (name: string) => require(name === 'cdk8s-stateful' ? '../../src' : name));
+  new Function('exports', 'require', outputText)(exported, (name: string) => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name));
   return exported.app!;
 }
 

@@ -21,3 +21,8 @@ test('the package installed from git synthesizes the expected manifest and runs 
 test('a construct library can depend on it', () => {
   expect(compileDependentLibrary(folder)).toBe('cdk8s-stateful.StatefulDatabase');
 });
+
+test('it describes the same types as the package that jsii compiles as a whole', () => {
+  const typesIn = (root: string): unknown => JSON.parse(readFileSync(join(root, '.jsii'), 'utf8')).types;
+  expect(typesIn(join(folder, 'node_modules/cdk8s-stateful'))).toEqual(typesIn(ROOT));
+});
