@@ -102,6 +102,13 @@ test('JavaScript that is not in git is compiled first, also that of workspaces, 
   expect(existsSync('lib')).toBe(false);
 });
 
+test("a command of pnpm finds its package in pnpm's store", () => {
+  write({ 'cdk8s.yaml': 'app: node node_modules/.bin/../.pnpm/runner.js', 'node_modules/.pnpm/runner.js': 'require(process.cwd() + "/main.js");' });
+  commit();
+  write({ 'main.js': app('db', '"server:1.1"') });
+  expect(setsOf()).toEqual(['db configured image server:1.0 -> 1.1']);
+});
+
 const finding = (...args: readonly string[]): string => {
   const { exitCode, plan: { sets, diagnostics } } = plan(...args);
   expect([exitCode, sets]).toEqual([3, []]);

@@ -27,6 +27,7 @@ The answer of \`plan\` to [sample edits](../../test/edits/rows.ts) of a \`Statef
 - A dash: it does not apply, or synthesis refuses it.
 
 \`replicas\` goes to five and back, \`databases\` gets another name, and \`version\` stays within its major version.
+\`databases\` has \`accounts: {}\`. [Without that](../how-to/declare-databases-and-roles.md#without-a-further-pod), *live* becomes *rolls*.
 `;
 
 const RUNS = `## Runs

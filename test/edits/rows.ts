@@ -77,7 +77,7 @@ const setting = (name: string, from: string, to: string): Row => ({ values: [{ [
 const version = (from: string, to: string): Row => ({ values: [from, to], isRequired: true });
 const shop = { name: 'shop', credentialsSecretName: 'shop' };
 /** The change is another name. */
-const databases: Row = { values: [[shop], [{ ...shop, name: 'store' }]] };
+const databases: Row = { values: [[shop], [{ ...shop, name: 'store' }]], props: { accounts: {} } };
 const exporterImage = image('exporter', { props: { metrics: true } });
 const backedUp = { props: { backup: { schedule: Cron.daily(), claim: backupClaim() } } };
 const search = { databases, exporterImage, isFormed: { values: [true] }, configuration: setting('node.attr.a', '1', '2'), shellImage: image('busybox', backedUp) } as const;

@@ -53,7 +53,9 @@ testOtherUser('PostgreSQL', POSTGRESQL, '/var/lib/postgresql/data', 'postgres');
 testOtherUser('MariaDB', subjectOf('mariadb'), '/var/lib/mysql', 'mysql');
 testOtherUser('MongoDB', subjectOf('mongodb'), '/data/db');
 
-testEdits('PostgreSQL gets other names and logins', POSTGRESQL, async (database) => {
+const withAccounts = (subject: Subject): Subject => ({ ...subject, base: { ...subject.base, props: { ...subject.base?.props, accounts: {} } } });
+
+testEdits('PostgreSQL gets other names and logins', withAccounts(POSTGRESQL), async (database) => {
   const { cluster } = database;
   await harms(database, { props: { name: 'other' } }, '`renamed`', 'name changed', async () => {
     await cluster.settled('other');
@@ -78,7 +80,7 @@ testEdits('PostgreSQL gets other names and logins', POSTGRESQL, async (database)
   await database.edit(declared, { event: 'databases added, with superuserAccess', answer: 'live', then: isAdmitted });
 });
 
-testEdits('Valkey gets other databases', subjectOf('valkey'), async (database) => {
+testEdits('Valkey gets other databases', withAccounts(subjectOf('valkey')), async (database) => {
   const named = (name: string): Program => ({ options: { databases: [{ name, credentialsSecretName: 'application' }] } });
   const { password } = secretsOf(database.subject.target, '').application;
   const as = (user: string, command: string) => `REDISCLI_AUTH=${password} valkey-cli --raw -e --user ${user} ${command} 2>&1`;

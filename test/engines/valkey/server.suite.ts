@@ -115,7 +115,6 @@ async function checkApplicationAccess(given: Trial): Promise<void> {
   const { cluster } = given;
   const run = (command: string): Promise<string> => asApplication(given, command);
   const refused = (subject: string): RegExp => new RegExp(`NOPERM .*${subject}`);
-  await cluster.type('kubectl rollout status deployment/sessions-accounts');
   expect(await run('primary set "${REDIS_PREFIX}1" kept')).toBe('OK');
   expect(await run('primary set stock:1 3')).toBe('OK');
   expect(await run('primary publish "${REDIS_PREFIX}new" 1')).toBe('0');
@@ -264,7 +263,6 @@ describe.each(['6.2', '8.8'])('Redis %s', (version) => {
     const run = async (set: string, command: string) => (await cluster.exec(`${set}-0`, 'redis', ['sh', '-c', `${AUTHENTICATED}; redis-cli ${command}`])).stdout;
     cluster.apply(synthesize(1, {}, { engine }));
     await cluster.settled('sessions');
-    await cluster.type('kubectl rollout status deployment/sessions-accounts');
     await run('sessions', version === '6.2' ? 'set key 1' : 'flag.set key');
     const file = /^Wrote (.*)\.$/m.exec((await cluster.run('sessions-backup')).stdout)![1];
     cluster.apply(synthesized({ name: 'again', engine: Engine.redis({ version, standalone: true }), replicas: 1, credentialsSecretName: 'sessions', restore: { claim: backups(), file } }));
