@@ -12,10 +12,10 @@ export function repositoryFiles(): string[] {
   return listed.split('\0').filter((path) => path !== '' && existsSync(join(ROOT, path)));
 }
 
-/** The files of `npm test` whose source matches, as paths below `test`. */
+/** The files of `npm test` and of the suite `extended` whose source matches, as paths below `test`. */
 export function globsOfTestsWith(source: RegExp): string[] {
   const paths = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
-  return paths.filter((path) => path.endsWith('.test.ts') && source.test(read(`test/${path}`))).sort();
+  return paths.filter((path) => /\.(test|extended)\.ts$/.test(path) && source.test(read(`test/${path}`))).sort();
 }
 
 /** Jest's options for globs below `test`. An option has to follow them, or jest reads the next argument as a glob. */

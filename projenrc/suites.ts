@@ -79,6 +79,15 @@ export const SUITES: readonly Suite[] = [
     commands: ['npm start', 'npm test'],
   },
   {
+    name: 'extended',
+    checks: 'the tests that need bash, openssl or other programs of Linux: scripts of pods, pipes, signals and threads',
+    when: 'commit',
+    minutes: 2,
+    needs: ['openssl'],
+    isParallel: true,
+    files: ['**/*.extended.ts'],
+  },
+  {
     name: 'package',
     checks: 'the packed package with the lowest and the highest peers, and the install from git',
     when: 'commit',

@@ -28,6 +28,8 @@ const BUILT_INS = [
 module.exports = class extends TestEnvironment {
   constructor(...args) {
     super(...args);
+    // Many tests synthesize programs that get a warning. Those about the warnings spy on this function.
+    this.global.process.emitWarning = () => undefined;
     contexts.add(this.getVmContext());
     vm.runInContext(`const { ${BUILT_INS.join()} } = globalThis;`, this.getVmContext());
   }

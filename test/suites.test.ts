@@ -19,7 +19,7 @@ const folder = temporaryFolder();
 describe('the table of suites', () => {
   test('has every file of tests that `npm test` leaves out', () => {
     const listed = filesOf(SUITES.filter(({ only }) => only === undefined));
-    expect(matching(['**/*.@(suite|thorough).ts']).filter((path) => !listed.includes(path))).toEqual([]);
+    expect(matching(['**/*.@(extended|suite|thorough).ts']).filter((path) => !listed.includes(path))).toEqual([]);
   });
 
   test('has no glob that matches nothing', () => {

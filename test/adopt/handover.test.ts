@@ -1,14 +1,10 @@
 /** Goal: the last steps keep all that the database needs, under each tool. bench/handover.suite.ts types them. */
-import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { adopted, find, manifestOf, podIn } from './adopted';
 import { rendering } from './releases';
 import { backups, ofArgoCd, ofFlux, ofHelm, otherChart, web } from './releases/surroundings';
 import type { Adopted } from '../../src/adopt';
 import * as handover from '../../src/adopt/handover';
-import { temporaryFolder } from '../cli/fake';
 
 const database = (): any[] => rendering('postgresql-default');
 const application = (): any => web('library/postgres:17', 'shop-postgresql', 'postgres-password');
@@ -109,34 +105,4 @@ test('a live claim is kept without its volume, and a rollback lets Argo CD apply
 test('the sets of two releases are not adopted together', () => {
   const other = JSON.parse(JSON.stringify(otherChart()).replaceAll('shop', 'blog'));
   expect(() => adopted([...otherChart(), ...other])).toThrow('the input has 2 releases');
-});
-
-describe('owner.sh, with programs that answer as a cluster would', () => {
-  const folder = temporaryFolder();
-  let script: string;
-  beforeEach(() => {
-    writeFileSync(join(folder(), 'owner.sh'), script ??= adopted(otherChart()).files['owner.sh']);
-    mkdirSync(join(folder(), 'bin'));
-    writeFileSync(join(folder(), 'bin/helm'), '#!/bin/sh\n[ -n "$DEPLOYED" ] && echo "$DEPLOYED"', { mode: 0o755 });
-    writeFileSync(join(folder(), 'bin/kubectl'), '#!/bin/sh\ncase $* in *--local*) cat ;; *tracking-id*) echo "$OTHER" ;; *delete\\ *) exit 9 ;; esac', { mode: 0o755 });
-  });
-  const SET = 'StatefulSet/shop-postgresql';
-
-  test.each([
-    ['check', {}, 'Helm has no release shop'],
-    ['forget', {}, 'Helm has no release shop'],
-    ['released', {}, 'Helm has no release shop'],
-    ['check', { DEPLOYED: 'Secret/shop-postgresql' }, 'These sets are not among the objects'],
-    ['check', { DEPLOYED: SET, OTHER: 'shop:apps/StatefulSet' }, 'the input does not show that'],
-    ['forget', { DEPLOYED: `${SET}\nDeployment/shop-web` }, 'The input lacks these objects'],
-    ['released', { DEPLOYED: SET }, 'still among the objects'],
-  ])('%s fails for %j', (action, answers, message) => {
-    const env = { PATH: `${join(folder(), 'bin')}:${process.env.PATH}`, ...answers };
-    expect(spawnSync('sh', ['owner.sh', action], { cwd: folder(), env, encoding: 'utf8' })).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
-  });
-
-  test('check passes for the release of the input', () => {
-    const env = { PATH: `${join(folder(), 'bin')}:${process.env.PATH}`, DEPLOYED: `${SET}\nSecret/shop-postgresql` };
-    expect(execFileSync('sh', ['owner.sh', 'check'], { cwd: folder(), env, encoding: 'utf8' })).toBe('');
-  });
 });

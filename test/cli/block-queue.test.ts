@@ -14,7 +14,7 @@ import { subjectIn, web } from '../prove/manifests';
 
 /**
  * Goal: a search that other threads help has the results of one that runs alone, also if it is bounded or a helper fails.
- * Method: each helper is a second copy of the modules, with its own kernel. threads.test.ts has real threads.
+ * Method: each helper is a second copy of the modules, with its own kernel. threads.extended.ts has real threads.
  */
 
 const MONITORS = monitorsFor(GUARANTEES.map(({ id }) => id));

@@ -87,7 +87,7 @@ test('several apps in folders, one of them new, and one with a script instead of
 });
 
 test('JavaScript that is not in git is compiled first, also that of workspaces, from the files of each version', () => {
-  const compiled = (main: string): string => JSON.stringify({ main, scripts: { compile: 'mkdir -p lib && cp source.js lib/index.js' }, dependencies: { images: '*' } });
+  const compiled = (main: string): string => JSON.stringify({ main, scripts: { compile: `node -e "fs.cpSync('source.js', 'lib/index.js')"` }, dependencies: { images: '*' } });
   write({
     'cdk8s.yaml': 'app: node lib',
     'source.js': app('db', 'require("images")'),

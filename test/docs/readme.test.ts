@@ -23,7 +23,7 @@ function expectShown({ text, output }: typeof PLAN): string {
 
 /** A project as `cdk8s init typescript-app` makes it, with the packages of this one. */
 function initProject(): void {
-  writeFileSync('cdk8s.yaml', 'language: typescript\napp: npx ts-node main.ts\nimports:\n  - k8s\n');
+  writeFileSync('cdk8s.yaml', 'language: typescript\napp: npm exec ts-node main.ts\nimports:\n  - k8s\n');
   writeFileSync('.gitignore', '*.d.ts\n*.js\n!jest.config.js\nnode_modules\ndist/\n');
   // Types are checked in test/package, with the compiled package.
   const compilerOptions = { module: 'commonjs', target: 'es2022' };

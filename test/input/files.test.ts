@@ -1,5 +1,4 @@
-import { execFileSync } from 'child_process';
-import { closeSync, existsSync, mkdirSync, openSync, symlinkSync, writeFileSync, writeSync } from 'fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { MAX_FILES, readFiles } from '../../src/input/files';
 import { LIMITS } from '../../src/manifest/limits';
@@ -88,24 +87,6 @@ describe('the message has one line if', () => {
     symlinkSync(at('nothing'), at('b.yaml'));
     expect(() => names([folder()])).toThrow(/b\.yaml is a link to nothing$/);
   });
-
-  test('a pipe pretends to be a manifest', () => {
-    write('a.yaml');
-    execFileSync('mkfifo', [at('pipe.yaml')]);
-    expect(() => names([folder()])).toThrow(/pipe\.yaml is not a regular file: use - to read standard input$/);
-  });
-});
-
-(existsSync('/dev/fd') ? test : test.skip)('the pipe that a shell makes of <(command) is read to its end (skipped where there is no /dev/fd)', () => {
-  execFileSync('mkfifo', [at('pipe')]);
-  // Linux opens a pipe for both ends at once without waiting for another process.
-  const both = openSync(at('pipe'), 'r+');
-  const reader = openSync(at('pipe'), 'r');
-  writeSync(both, 'kind: A\n');
-  closeSync(both);
-  const { files } = readFiles([`/dev/fd/${reader}`], noInput);
-  closeSync(reader);
-  expect(files.map(({ path, bytes }) => [path, String(bytes)])).toEqual([[`/dev/fd/${reader}`, 'kind: A\n']]);
 });
 
 test('a linked Kustomization is read, although it has no extension', () => {

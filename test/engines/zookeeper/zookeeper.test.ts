@@ -1,19 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Cron, Size, Testing } from 'cdk8s';
-import { Engine, StatefulDatabase, StatefulDatabaseProps, ZookeeperOptions } from '../../../src';
+import { ensemble } from './ensemble';
+import { StatefulDatabaseProps } from '../../../src';
 import { script } from '../../../src/constructs/engines/shared/script';
 import * as kplus from '../../../src/constructs/kplus';
 
 const SCRIPTS = ['start.sh', 'ready.sh', 'receive.sh'];
-
-function ensemble(options: ZookeeperOptions = {}, props: Partial<StatefulDatabaseProps> = {}): any[] {
-  const chart = Testing.chart();
-  new StatefulDatabase(chart, 'zk', { engine: Engine.zookeeper(options), replicas: 3, storage: Size.gibibytes(10), ...props });
-  return Testing.synth(chart);
-}
 
 const labels = { 'app.kubernetes.io/name': 'zookeeper', 'app.kubernetes.io/instance': 'zk' };
 const ruok = { exec: { command: ['bash', '-c', script('zookeeper/alive.sh')] }, periodSeconds: 10, timeoutSeconds: 5 };
@@ -118,42 +109,6 @@ test('the log can have its own size and the image another tag', () => {
   const { spec } = ensemble({ version: '3.8.4', logStorage: Size.gibibytes(2) }).find(object => object.kind === 'StatefulSet');
   expect(spec.template.spec.containers[0].image).toBe('zookeeper:3.8.4');
   expect(spec.volumeClaimTemplates.map((claim: any) => claim.spec.resources.requests.storage)).toEqual(['10Gi', '2Gi']);
-});
-
-interface Start { readonly servers?: number; readonly environment?: { [name: string]: string } }
-
-/** Runs the start script of a server that has data, with an entry point that prints its id and arguments. */
-function start(folder: string, podName: string, { servers = 3, environment = {} }: Start = {}) {
-  const entrypoint = join(folder, 'docker-entrypoint.sh');
-  writeFileSync(entrypoint, '#!/bin/sh\necho "$ZOO_MY_ID $*"\n', { mode: 0o755 });
-  mkdirSync(join(folder, 'version-2'), { recursive: true });
-  writeFileSync(join(folder, 'version-2/currentEpoch'), '1');
-  const text = ensemble().find(({ kind }) => kind === 'ConfigMap').data['start.sh'].replace('while sleep 10', 'while false').replace('await_own_name "', ': "').replace('/docker-entrypoint.sh', entrypoint);
-  const ZOO_SERVERS = Array.from({ length: servers }, (_, i) => `server.${i + 1}=zk-${i}`).join(' ');
-  return spawnSync('sh', ['-c', text], { env: { ...process.env, POD_NAME: podName, ZOO_DATA_DIR: folder, ZOO_DATA_LOG_DIR: folder, ZOO_SERVERS, ...environment }, encoding: 'utf8' });
-}
-
-const newFolder = () => mkdtempSync(join(tmpdir(), 'zookeeper-'));
-
-test('the server id is the ordinal plus 1, and the entry point of the image is started', () => {
-  expect(start(newFolder(), 'zk-0').stdout).toBe('1 zkServer.sh start-foreground\n');
-  expect(start(newFolder(), 'my-zk-2-10').stdout).toBe('11 zkServer.sh start-foreground\n');
-});
-
-test('a server with data refuses a longer list of members, but accepts a shorter one', () => {
-  const folder = newFolder();
-  for (const servers of [5, 5, 3]) expect(start(folder, 'zk-2', { servers }).status).toBe(0);
-  expect(start(folder, 'zk-2', { servers: 5 })).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('go back to 3 replicas') });
-  expect(start(folder, 'zk-2', { servers: 3 }).status).toBe(0);
-});
-
-test('with certificates, the keystore has the key and the certificate, and only its owner can read it', () => {
-  const folder = newFolder();
-  for (const name of ['tls.key', 'tls.crt']) writeFileSync(join(folder, name), `${name}\n`);
-  const KEYSTORE = join(folder, 'server.pem');
-  expect(start(folder, 'zk-0', { environment: { CERTIFICATES: folder, KEYSTORE } }).status).toBe(0);
-  expect(readFileSync(KEYSTORE, 'utf8')).toBe('tls.key\ntls.crt\n');
-  expect(statSync(KEYSTORE).mode % 0o1000).toBe(0o600);
 });
 
 function configurationOf(objects: any[]): string[] {
