@@ -102,7 +102,7 @@ test.each([true, false])('a workload is rendered as often beside ten databases a
     const shared = chartIn('shop', app);
     const applications = Array.from({ length: count }, (_, index) => {
       const chart = isOneChart ? shared : chartIn(`shop-${index}`, app);
-      const databases = [{ name: 'shop', credentialsSecretName: `shop-${index}` }];
+      const databases = [{ name: 'shop', credentialsSecretName: 'shared' }];
       const servers = withShop(new Construct(chart, `part-${index}`), { name: `db-${index}`, engine: Engine.postgresql({ version: '17', databases }) });
       return plain(chart, `api-${index}`, servers);
     });

@@ -33,7 +33,7 @@ export class AppIndex {
   private currentTree?: Tree;
   /** The tree whose workloads are all in `byString`. */
   private renderedTree?: Tree;
-  private readonly rendered = new Set<ApiObject>();
+  private readonly rendered = new Map<ApiObject, any>();
   private readonly byString = new Map<string, RenderedWorkload[]>();
   /** For each database, the number of validations when it was synthesized. */
   private readonly synthesized = new Map<IConstruct, number>();
@@ -79,6 +79,11 @@ export class AppIndex {
     return this.byString.get(value) ?? [];
   }
 
+  /** A workload as `workloadsWith` has rendered it, if it has. */
+  public renderingOf(object: ApiObject): any {
+    return this.rendered.get(object);
+  }
+
   private tree(): Tree {
     this.currentTree ??= readTree(this.root);
     return this.currentTree;
@@ -92,7 +97,7 @@ export class AppIndex {
       // cdk8s reports the error when it renders this object, unless a validation has a better message before.
       return;
     }
-    this.rendered.add(object);
+    this.rendered.set(object, json);
     const workload = { object, json };
     for (const value of new Set(stringsIn(json))) append(this.byString, value, workload);
   }

@@ -1,5 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
+import { AppIndex } from './app-index';
 import { usersOf } from './client-environment';
 import { Connection, Route } from './connection';
 import { Login } from './login';
@@ -89,13 +90,16 @@ export class DatabaseConnections {
     const { workload, accounts } = this.servers;
     this.policy = policy;
     editRendered(policy, ({ spec }) => {
-      const found = [...this.users(), ...this.connections.map(({ object }) => object)];
-      if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.warnOfUnusedEnvironment();
+      const users = this.users();
+      const connected = this.connections.map(({ object }) => object);
+      const hasClient = users.length + connected.length + listed.length > 0;
+      if (this.handedOut.length > 0 && !hasClient) this.warnOfUnusedEnvironment();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
       const own = [...accounts.isDeployed ? [ACCOUNTS_ROLE] : [], ...this.pooler ? [POOLER] : []];
       const rules = [
-        ...found.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
+        ...users.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports, AppIndex.of(each).renderingOf(each))),
+        ...connected.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
         ...own.map((role) => podsRule({ matchLabels: taskLabels(workload, role) }, undefined, ports)),
       ];
       spec.ingress.push(...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values());
