@@ -31,6 +31,17 @@ test('workloads of every kind are let in, and no others', () => {
   expect(admitted(Testing.synth(chart))).toEqual(['new', 'old', 'password', 'plain']);
 });
 
+test('databases that share a Secret admit their own applications, and those that may know both', () => {
+  const chart = chartIn();
+  const other = withShop(new Construct(chart, 'other'), { name: 'other' });
+  const servers = withShop(chart);
+  ofPlus(chart, 'own', other);
+  ofPlus(chart, 'foreign', servers);
+  deployment(chart, 'both', [...listOf(servers), { name: 'COPY', value: 'postgresql://other-read-only/shop' }]);
+  deployment(chart, 'unknown', [...listOf(servers), { name: 'COPY', valueFrom: { configMapKeyRef: { name: 'hosts', key: 'copy' } } }]);
+  expect(admitted(Testing.synth(chart), 'other')).toEqual(['both', 'own', 'unknown']);
+});
+
 describe.each([plain, ofPlus])('stages with equal names (%p)', (addApplication) => {
   test.each([['dev', 'prod'], ['shop', 'shop'], [undefined, undefined]])('admit their own application, in the namespaces %s and %s', (...namespaces) => {
     const app = Testing.app();

@@ -29,11 +29,14 @@ export class AppIndex {
     return INDEXES.get(root)!;
   }
 
+  /** The addresses that `clientEnvironment` has returned, for any database. */
+  public readonly addresses = new Set<string>();
+
   private validations = 0;
   private currentTree?: Tree;
   /** The tree whose workloads are all in `byString`. */
   private renderedTree?: Tree;
-  private readonly rendered = new Map<ApiObject, any>();
+  private readonly rendered = new Set<ApiObject>();
   private readonly byString = new Map<string, RenderedWorkload[]>();
   /** For each database, the number of validations when it was synthesized. */
   private readonly synthesized = new Map<IConstruct, number>();
@@ -79,11 +82,6 @@ export class AppIndex {
     return this.byString.get(value) ?? [];
   }
 
-  /** A workload as `workloadsWith` has rendered it, if it has. */
-  public renderingOf(object: ApiObject): any {
-    return this.rendered.get(object);
-  }
-
   private tree(): Tree {
     this.currentTree ??= readTree(this.root);
     return this.currentTree;
@@ -97,7 +95,7 @@ export class AppIndex {
       // cdk8s reports the error when it renders this object, unless a validation has a better message before.
       return;
     }
-    this.rendered.set(object, json);
+    this.rendered.add(object);
     const workload = { object, json };
     for (const value of new Set(stringsIn(json))) append(this.byString, value, workload);
   }

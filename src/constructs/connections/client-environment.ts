@@ -29,11 +29,16 @@ export function usersOf(handedOut: HandedOut): ApiObject[] {
   return [...users].filter((object) => !isPartOf(database, object));
 }
 
+/** The values of the variables that name a Service. */
+export function addressesIn({ services, variables }: HandedOut): string[] {
+  const values = new Set(variables.map(({ value }) => String(value)));
+  return [...values].filter((value) => services.some((name) => value.includes(name)));
+}
+
 /** Copies of the variables, as in a plain ApiObject, do not say which of several equal databases they lead to. */
 function findByValue(handedOut: HandedOut, index: AppIndex): ApiObject[] {
-  const { set, services, variables } = handedOut;
-  const values = new Set(variables.map(({ value }) => String(value)));
-  const addresses = [...values].filter((value) => services.some((name) => value.includes(name)));
+  const { set, variables } = handedOut;
+  const addresses = addressesIn(handedOut);
   const passwords = variables.flatMap(({ valueFrom }) => valueFrom?.secretKeyRef ?? []);
   const isPassword = ({ valueFrom }: Variable): boolean =>
     passwords.some(({ name, key }) => name === valueFrom?.secretKeyRef?.name && key === valueFrom?.secretKeyRef?.key);
@@ -47,13 +52,23 @@ function findByValue(handedOut: HandedOut, index: AppIndex): ApiObject[] {
     if (usesNamesake(object)) continue;
     const env = variablesOf(workload);
     const hasAddress = env.some(({ value }) => value !== undefined && addresses.includes(value));
-    const hasPassword = env.some(isPassword) && !isServer(workload);
+    const hasPassword = env.some(isPassword) && !isServer(workload) && !usesOnlyAnother(workload, set, index);
     if (!hasAddress && !hasPassword) continue;
     const isNear = !differ(set.metadata.namespace, object.metadata.namespace);
     if (isNear || namesNamespace(workload, handedOut)) users.push(object);
     else if (hasAddress) warnOfNamespace(object, handedOut);
   }
   return users;
+}
+
+/**
+ * Databases may share the Secret of a role. A pod with the address of another one is no client of this one, unless it
+ * names this one too, or could have its address from a ConfigMap or a whole Secret.
+ */
+function usesOnlyAnother(workload: RenderedWorkload, set: ApiObject, index: AppIndex): boolean {
+  if (!variablesOf(workload).some(({ value }) => index.addresses.has(String(value)))) return false;
+  const spec = JSON.stringify(podOf(workload.json)!.spec);
+  return !spec.includes(`${set.name}-`) && !/"(configMap|configMapKeyRef|envFrom|secret)":/.test(spec);
 }
 
 /** Stages have databases of the same name. Equal variables lead to the nearest one: by namespace, then by chart. */

@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { AppIndex } from './app-index';
-import { usersOf } from './client-environment';
+import { addressesIn, HandedOut, usersOf } from './client-environment';
 import { Connection, Route } from './connection';
 import { Login } from './login';
 import { MIGRATE, Migrations } from './migrations';
@@ -75,8 +75,9 @@ export class DatabaseConnections {
     const { engine, workload, request } = this.servers;
     const variables = engine.clientEnvironment(workload, request, database);
     // Without a policy, nothing else would find users in other namespaces.
-    if (this.handedOut.length === 0 && !this.policy) editRendered(ApiObject.of(workload), () => this.users());
+    if (this.handedOut.length === 0 && !this.policy) editRendered(ApiObject.of(workload), () => usersOf(this.environments()));
     this.handedOut.push(...Object.values(variables));
+    for (const address of addressesIn(this.environments())) AppIndex.of(workload).addresses.add(address);
     return variables;
   }
 
@@ -90,16 +91,13 @@ export class DatabaseConnections {
     const { workload, accounts } = this.servers;
     this.policy = policy;
     editRendered(policy, ({ spec }) => {
-      const users = this.users();
-      const connected = this.connections.map(({ object }) => object);
-      const hasClient = users.length + connected.length + listed.length > 0;
-      if (this.handedOut.length > 0 && !hasClient) this.warnOfUnusedEnvironment();
+      const found = [...usersOf(this.environments()), ...this.connections.map(({ object }) => object)];
+      if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.warnOfUnusedEnvironment();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
       const own = [...accounts.isDeployed ? [ACCOUNTS_ROLE] : [], ...this.pooler ? [POOLER] : []];
       const rules = [
-        ...users.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports, AppIndex.of(each).renderingOf(each))),
-        ...connected.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
+        ...found.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
         ...own.map((role) => podsRule({ matchLabels: taskLabels(workload, role) }, undefined, ports)),
       ];
       spec.ingress.push(...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values());
@@ -124,10 +122,10 @@ export class DatabaseConnections {
     for (const host of hosts) if (!certificateNames.includes(host)) certificateNames.push(host);
   }
 
-  private users(): ApiObject[] {
+  private environments(): HandedOut {
     const { scope, engine, workload, request } = this.servers;
     const services = engine.clientServices(request).map(({ name }) => `${workload.name}-${name}`);
-    return usersOf({ database: scope, set: ApiObject.of(workload), services, variables: this.handedOut });
+    return { database: scope, set: ApiObject.of(workload), services, variables: this.handedOut };
   }
 
   private warnOfUnusedEnvironment(): void {

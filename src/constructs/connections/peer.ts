@@ -58,14 +58,8 @@ export function podsOf(object: ApiObject): { podSelector: kplus.k8s.LabelSelecto
   return { podSelector, namespace: json.metadata.namespace };
 }
 
-/**
- * A rule of a NetworkPolicy that lets the pods of a workload in, in the form that cdk8s-plus writes.
- *
- * @param rendering the workload if it is rendered already: databases that share a Secret all admit the same workloads
- */
-export function ingressRule(object: ApiObject, ports: readonly number[], rendering?: any): object {
-  const known = rendering && podSelectorOf(rendering);
-  if (known) return podsRule(known, rendering.metadata.namespace, ports);
+/** A rule of a NetworkPolicy that lets the pods of a workload in, in the form that cdk8s-plus writes. */
+export function ingressRule(object: ApiObject, ports: readonly number[]): object {
   const { podSelector, namespace } = podsOf(object);
   return podsRule(podSelector, namespace, ports);
 }
