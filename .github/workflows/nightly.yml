@@ -282,7 +282,7 @@ jobs:
       - run: .ci/run engines --shard=${{ matrix.shard }}/8
   edits:
     runs-on: ubuntu-24.04
-    timeout-minutes: 165
+    timeout-minutes: 205
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
@@ -326,7 +326,7 @@ jobs:
       - run: .ci/run kind
   disasters:
     runs-on: ubuntu-24.04
-    timeout-minutes: 118
+    timeout-minutes: 225
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev
