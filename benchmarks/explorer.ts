@@ -19,11 +19,18 @@ const spin = versionOf('spin', '-V');
 const gcc = versionOf('gcc', '--version');
 
 const IDLE_STEPS = { of: ['transitions'], because: 'it includes syncs that change nothing' } as const;
-const PRODUCT = { of: ['states', 'transitions'], because: 'it combines each state with those of the property, once for each fair process' } as const;
+const PRODUCT = {
+  of: ['states', 'transitions'],
+  because: 'it combines each state with those of the property, once for each fair process',
+} as const;
 
 function machine(): void {
-  console.log(`${cpus()[0].model.trim()}, ${cpus().length} processors, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, ${process.platform} ${process.arch}`);
-  console.log(`Node ${process.version}; ${spin ?? 'no spin, so SPIN is not measured'}; ${gcc ?? 'no gcc, so neither SPIN nor C is measured'}`);
+  console.log(
+    `${cpus()[0].model.trim()}, ${cpus().length} processors, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, ${process.platform} ${process.arch}`,
+  );
+  console.log(
+    `Node ${process.version}; ${spin ?? 'no spin, so SPIN is not measured'}; ${gcc ?? 'no gcc, so neither SPIN nor C is measured'}`,
+  );
 }
 
 /** All three explore one problem, and the explorer also checks liveness. */
@@ -32,12 +39,13 @@ function safety(ours: Ours, folder: string, name: string, problem: Problem): str
   console.log(`\n${name} replicas are created, three faults, stale caches, without reductions: ${counts(found)}`);
   const medians = contest(5, found, [
     { name: 'ours', run: () => ours({ problem }) },
-    ...spin && gcc ? [{ name: 'SPIN', run: compileSpin(folder, problem, found.states), ownCounts: IDLE_STEPS }] : [],
-    ...gcc ? [{ name: 'C', run: compileByHand(folder, problem) }] : [],
+    ...(spin && gcc ? [{ name: 'SPIN', run: compileSpin(folder, problem, found.states), ownCounts: IDLE_STEPS }] : []),
+    ...(gcc ? [{ name: 'C', run: compileByHand(folder, problem) }] : []),
     { name: 'ours, with liveness', run: () => ours({ problem, liveness: true }) },
   ]);
   const us = medians.get('ours')!;
-  const quotient = (other: string, of: (seconds: number) => number) => medians.has(other) ? of(medians.get(other)!).toFixed(2) : 'not measured';
+  const quotient = (other: string, of: (seconds: number) => number) =>
+    medians.has(other) ? of(medians.get(other)!).toFixed(2) : 'not measured';
   console.log(`liveness takes ${quotient('ours, with liveness', (seconds) => seconds / us)} times as much as safety`);
   const bytes = bytesOfState(ours, problem);
   return `SPIN/us ${quotient('SPIN', (seconds) => seconds / us)}, us/C ${quotient('C', (seconds) => us / seconds)}, ${bytes.toFixed(1)} bytes a state`;

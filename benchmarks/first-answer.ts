@@ -17,7 +17,10 @@ const ORDINARY = `${service}---\n${set}`;
 const FILES = {
   'known.yaml': ORDINARY,
   // Of a set with both of these fields, only the windows come with the package.
-  'unknown.yaml': ORDINARY.replace('replicas: 3', 'replicas: 3\n  minReadySeconds: 10\n  updateStrategy: {type: RollingUpdate}'),
+  'unknown.yaml': ORDINARY.replace(
+    'replicas: 3',
+    'replicas: 3\n  minReadySeconds: 10\n  updateStrategy: {type: RollingUpdate}',
+  ),
   'changed.yaml': ORDINARY.replace('nginx:1.21', 'nginx:1.22'),
 };
 
@@ -52,7 +55,8 @@ function round(packageFolder: string): Map<string, number> {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-bench-'));
   let runs = 0;
   const node = (...args: string[]): number =>
-    timed(folder, 'env', '-u', 'CI', `XDG_CACHE_HOME=${join(folder, `cache-${runs++}`)}`, process.execPath, ...args).seconds;
+    timed(folder, 'env', '-u', 'CI', `XDG_CACHE_HOME=${join(folder, `cache-${runs++}`)}`, process.execPath, ...args)
+      .seconds;
   const command = (...args: string[]): number => node(join(packageFolder, 'lib/cli/index.js'), ...args);
   const inJest = (file: string): [first: number, later: number] => {
     writeFileSync(join(folder, 'proofs.test.js'), testOf(packageFolder, file));
@@ -80,7 +84,12 @@ function round(packageFolder: string): Map<string, number> {
 
 const packages = process.argv.length > 2 ? process.argv.slice(2) : ['.'];
 const rounds = Array.from({ length: ROUNDS }, () => packages.map((folder) => round(resolve(folder))));
-console.log(table([
-  [`CPU seconds, median of ${ROUNDS}`, ...packages],
-  ...[...rounds[0][0].keys()].map((name) => [name, ...packages.map((_, n) => median(rounds.map((each) => each[n].get(name)!)).toFixed(2))]),
-]));
+console.log(
+  table([
+    [`CPU seconds, median of ${ROUNDS}`, ...packages],
+    ...[...rounds[0][0].keys()].map((name) => [
+      name,
+      ...packages.map((_, n) => median(rounds.map((each) => each[n].get(name)!)).toFixed(2)),
+    ]),
+  ]),
+);

@@ -48,35 +48,57 @@ interface Kind {
 }
 
 const KINDS: { readonly [kind: string]: Kind } = {
-  'documents that are no objects': { counts: [1_000, 10_000, 100_000], documents: (count) => many(count, () => 'a: 1\n') },
+  'documents that are no objects': {
+    counts: [1_000, 10_000, 100_000],
+    documents: (count) => many(count, () => 'a: 1\n'),
+  },
   'objects of other kinds': {
     counts: [100, 1_000, 10_000],
-    documents: (count) => beside(many(count, (i) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c${i}}\ndata: {a: b}\n`)),
+    documents: (count) =>
+      beside(many(count, (i) => `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: c${i}}\ndata: {a: b}\n`)),
   },
   'services': { counts: [100, 1_000, 10_000], documents: (count) => beside(many(count, (i) => service(`s${i}`))) },
   'sets': {
     counts: [10, 100, 1_000],
     documents: (count) => many(count, (i) => `${service(`web${i}`)}---\n${statefulSet(`web${i}`)}`),
   },
-  'sets that are refused': { counts: [30, 300, 3_000], documents: (count) => many(count, (i) => statefulSet(`web${i}`, 'three')) },
-  'sets without their Service': { counts: [10, 100, 1_000], documents: (count) => many(count, (i) => statefulSet(`web${i}`)) },
+  'sets that are refused': {
+    counts: [30, 300, 3_000],
+    documents: (count) => many(count, (i) => statefulSet(`web${i}`, 'three')),
+  },
+  'sets without their Service': {
+    counts: [10, 100, 1_000],
+    documents: (count) => many(count, (i) => statefulSet(`web${i}`)),
+  },
   // The model has at most 62.
   'replicas': { counts: [1, 10, 62], documents: (count) => [service('web'), statefulSet('web', count)] },
   'claims': {
     counts: [100, 1_000, 10_000],
-    documents: (count) => beside(many(count, (i) => `apiVersion: v1
+    documents: (count) =>
+      beside(
+        many(
+          count,
+          (i) => `apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data-web-${i}}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
-`)),
+`,
+        ),
+      ),
   },
   'nodes': {
     counts: [10, 100, 1_000],
-    documents: (count) => beside(many(count, (i) => `apiVersion: v1
+    documents: (count) =>
+      beside(
+        many(
+          count,
+          (i) => `apiVersion: v1
 kind: Node
 metadata: {name: n${i}, labels: {kubernetes.io/hostname: n${i}, topology.kubernetes.io/zone: z${i % 3}}}
 status: {allocatable: {cpu: "4", memory: 8Gi, pods: "110"}}
-`)),
+`,
+        ),
+      ),
   },
 };
 
@@ -91,7 +113,9 @@ const COUNTER = `if (require('worker_threads').isMainThread) process.on('exit', 
 
 function costOf(program: string, counter: string, file: string): string {
   const { stderr } = spawnSync(process.execPath, ['--require', counter, program, 'prove', ...ARGUMENTS, file], {
-    encoding: 'utf8', env: ENVIRONMENT, maxBuffer: 1 << 28,
+    encoding: 'utf8',
+    env: ENVIRONMENT,
+    maxBuffer: 1 << 28,
   });
   const [seconds, megabytes] = stderr.trimEnd().split('\n').at(-1)!.split(' ').map(Number);
   return `${seconds.toFixed(1)} s, ${megabytes.toFixed(0)} MB`;
@@ -104,13 +128,15 @@ try {
   writeFileSync(counter, COUNTER);
   const file = join(folder, 'manifests.yaml');
   const wanted = process.argv.slice(2);
-  const rows = Object.entries(KINDS).filter(([kind]) => wanted.length === 0 || wanted.includes(kind)).map(([kind, { counts, documents }]) => [
-    kind,
-    ...counts.flatMap((count) => {
-      writeFileSync(file, documents(count).join('---\n'));
-      return [grouped(count), costOf(program, counter, file)];
-    }),
-  ]);
+  const rows = Object.entries(KINDS)
+    .filter(([kind]) => wanted.length === 0 || wanted.includes(kind))
+    .map(([kind, { counts, documents }]) => [
+      kind,
+      ...counts.flatMap((count) => {
+        writeFileSync(file, documents(count).join('---\n'));
+        return [grouped(count), costOf(program, counter, file)];
+      }),
+    ]);
   console.log(table([['what grows', ...['1', '10', '100'].flatMap((times) => [`${times} times`, 'cost'])], ...rows]));
 } finally {
   rmSync(folder, { recursive: true });

@@ -10,12 +10,15 @@ const ROUNDS = 3;
  * functions, outgrown arrays and the memory of the JavaScript engine.
  */
 export function bytesOfState(ours: Ours, problem: Problem): number {
-  const residentOf = (explored: Problem) => median(Array.from({ length: ROUNDS }, () => ours({ problem: explored }).found.resident));
+  const residentOf = (explored: Problem) =>
+    median(Array.from({ length: ROUNDS }, () => ours({ problem: explored }).found.resident));
   const { states } = ours({ problem }).found;
   const resident = residentOf(problem);
   const empty = residentOf(bootstrap(1, 0));
   const perState = (resident - empty) / states;
-  console.log(`${perState.toFixed(1)} bytes a state (a peak of ${megabytes(resident)} MB, of which ${megabytes(empty)} MB without any state; ${grouped(states)} states)`);
+  console.log(
+    `${perState.toFixed(1)} bytes a state (a peak of ${megabytes(resident)} MB, of which ${megabytes(empty)} MB without any state; ${grouped(states)} states)`,
+  );
   return perState;
 }
 

@@ -63,13 +63,19 @@ function repositoryAt(folder: string, url: string): void {
     'cluster/apps.yaml': kustomization('apps', 'apps'),
     'apps/kustomization.yaml': `resources:\n- vendor.yaml\n${names.map((name) => `- ${name}/ks.yaml\n`).join('')}`,
     'apps/vendor.yaml': `apiVersion: source.toolkit.fluxcd.io/v1\nkind: HelmRepository\nmetadata:\n  name: vendor\n  namespace: flux-system\nspec:\n  url: ${url}\n`,
-    ...Object.fromEntries(names.flatMap((name) => [
-      [`apps/${name}/ks.yaml`, kustomization(name, `apps/${name}/app`)],
-      [`apps/${name}/app/kustomization.yaml`, 'resources:\n- release.yaml\n'],
-      [`apps/${name}/app/release.yaml`, release(name, '1.0.0')],
-    ])),
+    ...Object.fromEntries(
+      names.flatMap((name) => [
+        [`apps/${name}/ks.yaml`, kustomization(name, `apps/${name}/app`)],
+        [`apps/${name}/app/kustomization.yaml`, 'resources:\n- release.yaml\n'],
+        [`apps/${name}/app/release.yaml`, release(name, '1.0.0')],
+      ]),
+    ),
   });
-  for (const args of [['init', '-q'], ['add', '-A'], ['commit', '-qm', 'old']]) {
+  for (const args of [
+    ['init', '-q'],
+    ['add', '-A'],
+    ['commit', '-qm', 'old'],
+  ]) {
     execFileSync('git', ['-c', 'user.name=Bench', '-c', 'user.email=bench@example.com', ...args], { cwd: folder });
   }
 }
@@ -80,7 +86,8 @@ const server = require('http').createServer(({ url }, response) => createReadStr
 server.listen(0, '127.0.0.1', () => console.log(server.address().port));`;
 
 /** Writes the processor time of the process alone, without the programs that it starts. */
-const OWN_TIME = 'process.on("exit", () => require("fs").writeFileSync(process.env.OWN_TIME, String((process.cpuUsage().user + process.cpuUsage().system) / 1e6)));';
+const OWN_TIME =
+  'process.on("exit", () => require("fs").writeFileSync(process.env.OWN_TIME, String((process.cpuUsage().user + process.cpuUsage().system) / 1e6)));';
 
 function measure(folder: string, url: string): string[][] {
   const [old, written] = ['old', 'new'].map((name) => join(folder, name));
@@ -91,15 +98,38 @@ function measure(folder: string, url: string): string[][] {
   write(written, { 'apps/app0/app/release.yaml': release('app0', '1.1.0') });
   write(folder, { 'own-time.js': OWN_TIME });
   const environment = [`XDG_CACHE_HOME=${join(folder, 'cache')}`, `OWN_TIME=${join(folder, 'seconds')}`];
-  const run = (times: number, ...command: string[]) => Array.from({ length: times + 1 }, () => {
-    const { seconds, output } = timed(written, 'env', '-u', 'CI', ...environment, ...command);
-    if (!output.includes('1.1.0')) throw new Error(`${command[0]} does not show the new version: ${output}`);
-    return { seconds, own: Number(readFileSync(join(folder, 'seconds'), 'utf8')) };
-  }).slice(1);
-  const plans = run(ROUNDS, process.execPath, '--require', join(folder, 'own-time.js'), PROGRAM, 'plan', 'HEAD', '--fetch');
-  const diffs = versionOf('flux-local', '--help') === undefined
-    ? undefined
-    : run(1, 'flux-local', 'diff', 'hr', 'app0', '--namespace', 'apps', '--path', 'cluster', '--path-orig', join(old, 'cluster'));
+  const run = (times: number, ...command: string[]) =>
+    Array.from({ length: times + 1 }, () => {
+      const { seconds, output } = timed(written, 'env', '-u', 'CI', ...environment, ...command);
+      if (!output.includes('1.1.0')) throw new Error(`${command[0]} does not show the new version: ${output}`);
+      return { seconds, own: Number(readFileSync(join(folder, 'seconds'), 'utf8')) };
+    }).slice(1);
+  const plans = run(
+    ROUNDS,
+    process.execPath,
+    '--require',
+    join(folder, 'own-time.js'),
+    PROGRAM,
+    'plan',
+    'HEAD',
+    '--fetch',
+  );
+  const diffs =
+    versionOf('flux-local', '--help') === undefined
+      ? undefined
+      : run(
+          1,
+          'flux-local',
+          'diff',
+          'hr',
+          'app0',
+          '--namespace',
+          'apps',
+          '--path',
+          'cluster',
+          '--path-orig',
+          join(old, 'cluster'),
+        );
   return [
     ['plan --fetch, without helm, kustomize and git', median(plans.map(({ own }) => own)).toFixed(2)],
     ['plan --fetch, in all', median(plans.map(({ seconds }) => seconds)).toFixed(2)],
@@ -111,12 +141,18 @@ async function main(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-bench-'));
   const helm = (...args: string[]): Buffer => execFileSync('helm', args, { cwd: folder });
   helm('create', 'web');
-  for (const version of ['1.0.0', '1.1.0']) helm('package', 'web', '--version', version, '--app-version', version, '--destination', 'served');
+  for (const version of ['1.0.0', '1.1.0'])
+    helm('package', 'web', '--version', version, '--app-version', version, '--destination', 'served');
   helm('repo', 'index', 'served');
   const server = spawn(process.execPath, ['-e', SERVER], { cwd: join(folder, 'served') });
   try {
     const [port] = await once(server.stdout, 'data');
-    console.log(table([[`one release of ${RELEASES}`, 'processor seconds'], ...measure(folder, `http://127.0.0.1:${Number(port)}`)]));
+    console.log(
+      table([
+        [`one release of ${RELEASES}`, 'processor seconds'],
+        ...measure(folder, `http://127.0.0.1:${Number(port)}`),
+      ]),
+    );
   } finally {
     server.kill();
     rmSync(folder, { recursive: true });

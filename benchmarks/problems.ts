@@ -7,7 +7,16 @@ import { ORDINARY } from '../test/cluster/problems';
 
 /** The creation of a set without claims, with faults and stale caches. explorer.c explores the same problem. */
 export function bootstrap(replicas: number, faults: number): Problem {
-  return { ...ORDINARY, slots: replicas, claims: 0, replicas, settled: false, faults, staleCaches: true, leftovers: false };
+  return {
+    ...ORDINARY,
+    slots: replicas,
+    claims: 0,
+    replicas,
+    settled: false,
+    faults,
+    staleCaches: true,
+    leftovers: false,
+  };
 }
 
 /** Two nodes for all pods, and volumes that one node at a time can mount. */

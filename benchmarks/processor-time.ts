@@ -15,7 +15,10 @@ export interface Run {
 export function timed(folder: string, program: string, ...args: string[]): Run {
   const script = 'TIMEFORMAT="%3U %3S"; time "$@"';
   const { error, status, stdout, stderr } = spawnSync('bash', ['-c', script, 'bash', program, ...args], {
-    cwd: folder, encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' }, maxBuffer: 1 << 26,
+    cwd: folder,
+    encoding: 'utf8',
+    env: { ...process.env, LC_ALL: 'C' },
+    maxBuffer: 1 << 26,
   });
   if (error !== undefined) throw error;
   if (status !== 0) throw new Error(`${program} ${args.join(' ')} ended with ${status}: ${stdout}${stderr}`);

@@ -23,7 +23,13 @@ export type Ours = (task: Partial<Task> & { readonly problem: Problem }) => Expl
 /** The explorer as one file, as the package has it (projenrc/bundle.js), so that compiling is not measured. */
 export function compileOurs(folder: string): Ours {
   const program = join(folder, 'exploration.js');
-  buildSync({ entryPoints: [join(__dirname, 'exploration.ts')], outfile: program, bundle: true, platform: 'node', target: 'node20' });
+  buildSync({
+    entryPoints: [join(__dirname, 'exploration.ts')],
+    outfile: program,
+    bundle: true,
+    platform: 'node',
+    target: 'node20',
+  });
   return (task) => {
     const wanted: Task = { liveness: false, ...task };
     const run = timed(folder, process.execPath, program, JSON.stringify(wanted));
@@ -47,10 +53,21 @@ export function compileSpin(folder: string, problem: Problem, states: number, co
   const live = converges !== undefined;
   const name = live ? 'liveness' : 'safety';
   const title = 'the problem of benchmarks/explorer.ts';
-  writeFileSync(join(folder, `${name}.pml`), promela({ title, problem, set: problem, guarantees: [], version: TOOL_VERSION, name, ...live ? { converges } : {} }).text);
-  timed(folder, 'spin', '-a', ...live ? ['-DFAIR'] : [], `${name}.pml`);
+  writeFileSync(
+    join(folder, `${name}.pml`),
+    promela({
+      title,
+      problem,
+      set: problem,
+      guarantees: [],
+      version: TOOL_VERSION,
+      name,
+      ...(live ? { converges } : {}),
+    }).text,
+  );
+  timed(folder, 'spin', '-a', ...(live ? ['-DFAIR'] : []), `${name}.pml`);
   timed(folder, 'gcc', '-O3', '-w', '-DNOREDUCE', live ? '-DNFAIR=8' : '-DSAFETY', 'pan.c', '-o', name);
-  const options = [`-w${Math.ceil(Math.log2(states))}`, ...live ? ['-a', '-f'] : []];
+  const options = [`-w${Math.ceil(Math.log2(states))}`, ...(live ? ['-a', '-f'] : [])];
   return () => {
     const run = timed(folder, `./${name}`, ...options);
     if (!run.output.includes('errors: 0')) throw new Error(`SPIN found an error in ${title}:\n${run.output}`);

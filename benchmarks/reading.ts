@@ -14,4 +14,6 @@ const begun = process.cpuUsage();
 const { objects } = readManifests(files);
 const taken = seconds(process.cpuUsage(begun));
 const speed = (megabytes / taken).toFixed(1);
-console.log(`${files.length} files, ${megabytes.toFixed(1)} MB, ${objects} objects: ${taken.toFixed(2)} CPU seconds, ${speed} MB/s`);
+console.log(
+  `${files.length} files, ${megabytes.toFixed(1)} MB, ${objects} objects: ${taken.toFixed(2)} CPU seconds, ${speed} MB/s`,
+);

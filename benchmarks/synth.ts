@@ -13,7 +13,12 @@ const ROUNDS = 100;
 /** Charts per measurement, because the clock of a process is too coarse for one. */
 const CHARTS = 5;
 
-const PROPS: WebChartProps = { service: 'nginx', claim: 'www', storage: Size.gibibytes(1), storageClassName: 'standard' };
+const PROPS: WebChartProps = {
+  service: 'nginx',
+  claim: 'www',
+  storage: Size.gibibytes(1),
+  storageClassName: 'standard',
+};
 
 type ChartClass = new (scope: App, id: string, props: WebChartProps) => Chart;
 
@@ -32,9 +37,12 @@ function median(numbers: number[]): number {
   return [...numbers].sort((a, b) => a - b)[Math.floor(numbers.length / 2)];
 }
 
-const rounds = Array.from({ length: WARM_UP + ROUNDS }, () => (
-  { ours: milliseconds(WebChart), plain: milliseconds(PlainWebChart) }
-)).slice(WARM_UP);
-const ours = median(rounds.map(round => round.ours));
-const plain = median(rounds.map(round => round.plain));
-console.log(`StatefulWorkload ${ours.toFixed(2)} ms, cdk8s-plus ${plain.toFixed(2)} ms, quotient ${median(rounds.map(round => round.ours / round.plain)).toFixed(2)} (wanted: at most 1.3)`);
+const rounds = Array.from({ length: WARM_UP + ROUNDS }, () => ({
+  ours: milliseconds(WebChart),
+  plain: milliseconds(PlainWebChart),
+})).slice(WARM_UP);
+const ours = median(rounds.map((round) => round.ours));
+const plain = median(rounds.map((round) => round.plain));
+console.log(
+  `StatefulWorkload ${ours.toFixed(2)} ms, cdk8s-plus ${plain.toFixed(2)} ms, quotient ${median(rounds.map((round) => round.ours / round.plain)).toFixed(2)} (wanted: at most 1.3)`,
+);

@@ -154,7 +154,9 @@ function compareEpisode(story: Story, episode: Episode, next: Episode | undefine
       const causes = [...truth.causes, ...leftUndone(truth)];
       const ours = needsFacts ? futuresOf({ ...situation, rows: [rowOf(live, situation.model, true)], causes }) : alone;
       const ended = situation.causes.find(
-        (cause) => cause.movesUntil === undefined && !truth.causes.some(({ id, place }) => id === cause.id && place === cause.place),
+        (cause) =>
+          cause.movesUntil === undefined &&
+          !truth.causes.some(({ id, place }) => id === cause.id && place === cause.place),
       );
       const what = `${story.name}, ${rows[moment - 1].t.toFixed(2)} s, after: ${step.cmd}`;
       return [

@@ -7,13 +7,19 @@ import { byCodePoint } from '../src/manifest/text';
 
 export function toJson(node: Node): string {
   switch (node.kind) {
-    case 'null': return 'null';
-    case 'boolean': return String(node.value);
-    case 'integer': return node.digits;
+    case 'null':
+      return 'null';
+    case 'boolean':
+      return String(node.value);
+    case 'integer':
+      return node.digits;
     // JavaScript and Go agree on the shortest digits and on where the exponent starts, but not on minus zero.
-    case 'float': return Object.is(node.value, -0) ? '-0' : String(node.value);
-    case 'string': return quoted(node.value);
-    case 'sequence': return `[${node.items.map(toJson).join(',')}]`;
+    case 'float':
+      return Object.is(node.value, -0) ? '-0' : String(node.value);
+    case 'string':
+      return quoted(node.value);
+    case 'sequence':
+      return `[${node.items.map(toJson).join(',')}]`;
     case 'mapping': {
       const entries = [...node.entries].sort(([a], [b]) => byCodePoint(a, b));
       return `{${entries.map(([key, { value }]) => `${quoted(key)}:${toJson(value)}`).join(',')}}`;

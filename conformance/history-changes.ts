@@ -10,7 +10,11 @@ interface HistoryChange {
   readonly new: string;
 }
 
-interface Edit { readonly commit: string; readonly path: string; readonly blobs: readonly [old: string, written: string] }
+interface Edit {
+  readonly commit: string;
+  readonly path: string;
+  readonly blobs: readonly [old: string, written: string];
+}
 
 const MOST = 2 ** 30;
 /** Files read at once, which limits the memory for a large repository. */
@@ -18,7 +22,11 @@ const BATCH = 1000;
 
 function git(repository: string, args: readonly string[], input = ''): Buffer {
   try {
-    return execFileSync('git', ['-C', repository, ...args], { input, maxBuffer: MOST, stdio: ['pipe', 'pipe', 'ignore'] });
+    return execFileSync('git', ['-C', repository, ...args], {
+      input,
+      maxBuffer: MOST,
+      stdio: ['pipe', 'pipe', 'ignore'],
+    });
   } catch {
     throw new BadInput(`${repository}: git cannot read this repository`);
   }
@@ -26,7 +34,17 @@ function git(repository: string, args: readonly string[], input = ''): Buffer {
 
 /** Each pair of old and new content once, even if several commits make the same change. */
 function editsIn(repository: string): Edit[] {
-  const log = git(repository, ['log', '--no-merges', '--diff-filter=M', '--raw', '--no-abbrev', '--format=%H', '--', '*.yaml', '*.yml']);
+  const log = git(repository, [
+    'log',
+    '--no-merges',
+    '--diff-filter=M',
+    '--raw',
+    '--no-abbrev',
+    '--format=%H',
+    '--',
+    '*.yaml',
+    '*.yml',
+  ]);
   const edits = new Map<string, Edit>();
   let commit = '';
   for (const line of log.toString('utf8').split('\n')) {
@@ -55,7 +73,11 @@ export function* changesIn(repository: string): Generator<HistoryChange> {
   for (let first = 0; first < edits.length; first += BATCH) {
     const some = edits.slice(first, first + BATCH);
     const texts = textsOf(repository, [...new Set(some.flatMap(({ blobs }) => blobs))]);
-    for (const { commit, path, blobs: [old, written] } of some) {
+    for (const {
+      commit,
+      path,
+      blobs: [old, written],
+    } of some) {
       const [before, after] = [texts.get(old), texts.get(written)];
       if (before !== undefined && after !== undefined) yield { commit, path, old: before, new: after };
     }

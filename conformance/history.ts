@@ -20,7 +20,10 @@ import { served } from '../src/plan/served';
 /** Not Services: their storage adds fields, and the recorder does not run it. */
 const KINDS = ['StatefulSet', 'PersistentVolumeClaim', 'PodDisruptionBudget'];
 
-interface Compared { readonly what: string; readonly ours: Applied }
+interface Compared {
+  readonly what: string;
+  readonly ours: Applied;
+}
 
 interface Answer {
   readonly http: number;
@@ -49,12 +52,20 @@ function updatesIn(repository: string, version: string): Compared[] {
 }
 
 /** A description of the difference, or undefined if both agree. */
-function differenceOf({ outcome, errors, asked }: Applied, { http, message = '', causes, result }: Answer): string | undefined {
+function differenceOf(
+  { outcome, errors, asked }: Applied,
+  { http, message = '', causes, result }: Answer,
+): string | undefined {
   const isTaken = http === 200;
   if (isTaken !== (outcome !== 'refused')) return `the server says ${http} ${message}, the plan ${outcome}`;
-  if (isTaken) return result === undefined || same(object(result, 'spec'), object(asked!, 'spec')) ? undefined : 'the server stores another spec';
+  if (isTaken)
+    return result === undefined || same(object(result, 'spec'), object(asked!, 'spec'))
+      ? undefined
+      : 'the server stores another spec';
   const [theirs, ours] = [causes?.map((each) => each.message) ?? [message], errors.map((each) => each.message)];
-  return same([...theirs].sort(), [...ours].sort()) ? undefined : `the server says ${theirs.join('; ')}, the plan ${ours.join('; ')}`;
+  return same([...theirs].sort(), [...ours].sort())
+    ? undefined
+    : `the server says ${theirs.join('; ')}, the plan ${ours.join('; ')}`;
 }
 
 function main(args: readonly string[]): number {

@@ -7,8 +7,16 @@ export interface Refusal {
 
 /** The words after a field (apimachinery/pkg/util/validation/field/errors.go:ErrorType.String). */
 const ERRORS = [
-  'Not found', 'Required value', 'Duplicate value', 'Invalid value', 'Unsupported value', 'Forbidden', 'Too long', 'Too many',
-  'Internal error', 'Invalid value type',
+  'Not found',
+  'Required value',
+  'Duplicate value',
+  'Invalid value',
+  'Unsupported value',
+  'Forbidden',
+  'Too long',
+  'Too many',
+  'Internal error',
+  'Invalid value type',
 ].join('|');
 
 /** A field begins the text, a line of a list, or an item in brackets. */
@@ -19,6 +27,10 @@ export function refusalsIn(printed: string): Refusal[] {
   const found = [...printed.matchAll(/(?:The )?(\w+) "([^"\n]+)" is (?:invalid|forbidden): /g)];
   return found.map((match, index) => {
     const text = printed.slice(match.index + match[0].length, found[index + 1]?.index);
-    return { kind: match[1], name: match[2], fields: [...new Set([...text.matchAll(FIELD)].map(([, field]) => field))] };
+    return {
+      kind: match[1],
+      name: match[2],
+      fields: [...new Set([...text.matchAll(FIELD)].map(([, field]) => field))],
+    };
   });
 }

@@ -8,19 +8,29 @@ export const RECORDER = join(__dirname, 'recorder');
 const MODULES = join(RECORDER, 'modules');
 
 const parts = (version: string) => version.split('.').map(Number);
-const later = (a: string, b: string) => parts(a).map((part, index) => part - (parts(b)[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
+const later = (a: string, b: string) =>
+  parts(a)
+    .map((part, index) => part - (parts(b)[index] ?? 0))
+    .find((difference) => difference !== 0) ?? 0;
 
 /** The versions with a module file, the earliest first. */
 export function knownVersions(): string[] {
-  return readdirSync(MODULES).filter((name) => name.endsWith('.mod')).map((name) => name.slice(0, -'.mod'.length)).sort(later);
+  return readdirSync(MODULES)
+    .filter((name) => name.endsWith('.mod'))
+    .map((name) => name.slice(0, -'.mod'.length))
+    .sort(later);
 }
 
 /** `1.34` means its latest patch release with a module file. A full version such as `1.34.4` needs none. */
 export function versionMeant(text: string): string {
   if (/^1\.\d+\.\d+$/.test(text)) return text;
-  const version = knownVersions().filter((known) => known.startsWith(`${text}.`)).pop();
+  const version = knownVersions()
+    .filter((known) => known.startsWith(`${text}.`))
+    .pop();
   if (!/^1\.\d+$/.test(text) || version === undefined) {
-    const known = knownVersions().map((each) => each.replace(/\.\d+$/, '')).join(', ');
+    const known = knownVersions()
+      .map((each) => each.replace(/\.\d+$/, ''))
+      .join(', ');
     throw new UsageError(`--kubernetes takes a version in full, such as 1.37.0, or one of ${known}, not ${text}`);
   }
   return version;
@@ -54,12 +64,18 @@ export function moduleText(version: string, upstream: string): string {
 
 function upstreamModuleFile(version: string): string {
   const listed = go(['list', '-m', '-json', `k8s.io/kubernetes@v${version}`]);
-  if (listed.status !== 0) throw new UsageError(`There is no Kubernetes ${version} where Go modules come from:\n${listed.stderr.trim()}`);
+  if (listed.status !== 0)
+    throw new UsageError(`There is no Kubernetes ${version} where Go modules come from:\n${listed.stderr.trim()}`);
   return JSON.parse(listed.stdout).GoMod;
 }
 
-export function go(args: readonly string[]): { readonly status: number | null; readonly stdout: string; readonly stderr: string } {
+export function go(args: readonly string[]): {
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+} {
   const result = spawnSync('go', args, { cwd: RECORDER, encoding: 'utf8' });
-  if (result.error !== undefined) throw new UsageError(`The recorder is built with Go, which cannot be run: ${result.error.message}`);
+  if (result.error !== undefined)
+    throw new UsageError(`The recorder is built with Go, which cannot be run: ${result.error.message}`);
   return result;
 }

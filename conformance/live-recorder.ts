@@ -7,10 +7,26 @@ import type { Trace } from './trace-format';
 import { UsageError } from '../src/input/usage-error';
 
 /** The profiles of random scenarios (recorder/profiles.go). */
-export const PROFILES = ['default', 'rollout', 'claims', 'minready', 'lag', 'budget', 'recreate', 'adoption', 'revisions', 'errors', 'deletion'];
+export const PROFILES = [
+  'default',
+  'rollout',
+  'claims',
+  'minready',
+  'lag',
+  'budget',
+  'recreate',
+  'adoption',
+  'revisions',
+  'errors',
+  'deletion',
+];
 
 /** A request for random scenarios with the seeds `seed`, `seed + 1` ... */
-export interface Random { readonly profile: string; readonly seed: number; readonly count: number }
+export interface Random {
+  readonly profile: string;
+  readonly seed: number;
+  readonly count: number;
+}
 
 const BINARIES = join(__dirname, '..', '.cache', 'recorder');
 /** Up to 1.30 the work queue of client-go has no type parameter (recorder/queue_untyped.go). */
@@ -33,10 +49,20 @@ export function build(version: string, of: Program = 'controller'): string {
 }
 
 function builtWith(version: string, of: Program): string {
-  const [program, folder] = of === 'controller' ? [join(BINARIES, version), '.'] : [join(BINARIES, `${of}-${version}`), `./${of}`];
+  const [program, folder] =
+    of === 'controller' ? [join(BINARIES, version), '.'] : [join(BINARIES, `${of}-${version}`), `./${of}`];
   const tags = Number(version.split('.')[1]) <= LAST_UNTYPED ? ['-tags', 'untypedqueue'] : [];
   const modules = ['-mod=mod', `-modfile=${relative(RECORDER, moduleFile(version))}`];
-  const { status, stderr } = go(['build', ...modules, ...tags, '-ldflags', `-s -w -X main.version=v${version}`, '-o', program, folder]);
+  const { status, stderr } = go([
+    'build',
+    ...modules,
+    ...tags,
+    '-ldflags',
+    `-s -w -X main.version=v${version}`,
+    '-o',
+    program,
+    folder,
+  ]);
   if (status !== 0) throw new UsageError(`The recorder cannot be built with Kubernetes ${version}:\n${stderr.trim()}`);
   return program;
 }
@@ -53,16 +79,23 @@ export function recordVerdicts(program: string, manifests: string): Buffer {
   return output(program, [], manifests);
 }
 
-export const tracesOf = (recording: Buffer) => recording.toString('utf8').split('\n').filter((line) => line !== '').map((line) => JSON.parse(line) as Trace);
+export const tracesOf = (recording: Buffer) =>
+  recording
+    .toString('utf8')
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => JSON.parse(line) as Trace);
 
-export const retraced = (program: string, scenarios: readonly Scenario[]) => tracesOf(recordScenarios(program, JSON.stringify(scenarios)));
+export const retraced = (program: string, scenarios: readonly Scenario[]) =>
+  tracesOf(recordScenarios(program, JSON.stringify(scenarios)));
 
 /** The largest output in bytes. A thousand scenarios take 200 MB. */
 const MOST = 2 ** 30;
 
 function output(program: string, args: readonly string[], input: string): Buffer {
   const { status, error, stdout, stderr } = spawnSync(program, args, { input, maxBuffer: MOST });
-  if (error !== undefined) throw new UsageError(`The recorder cannot be run, or records too much at once: ${error.message}`);
+  if (error !== undefined)
+    throw new UsageError(`The recorder cannot be run, or records too much at once: ${error.message}`);
   if (status !== 0) throw new UsageError(stderr.toString('utf8').trim());
   return stdout;
 }

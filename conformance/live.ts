@@ -25,9 +25,16 @@ export interface Recorders {
   readonly again: (version: string, scenarios: readonly Scenario[]) => Trace[];
 }
 
-export interface Found { readonly version: string; readonly scenario: Scenario; readonly divergence: Divergence }
+export interface Found {
+  readonly version: string;
+  readonly scenario: Scenario;
+  readonly divergence: Divergence;
+}
 
-export interface Result { readonly compared: number; readonly found?: Found }
+export interface Result {
+  readonly compared: number;
+  readonly found?: Found;
+}
 
 export type Progress = (compared: number, what: string) => void;
 
@@ -35,7 +42,13 @@ export type Progress = (compared: number, what: string) => void;
 const BATCH = 10;
 
 /** The same seed and the same versions give the same scenarios. */
-export function fuzz(versions: readonly string[], syncs: number, seed: number, recorders: Recorders, progress: Progress): Result {
+export function fuzz(
+  versions: readonly string[],
+  syncs: number,
+  seed: number,
+  recorders: Recorders,
+  progress: Progress,
+): Result {
   let compared = 0;
   for (let batch = 0; compared < syncs; batch++) {
     const turn = batch % versions.length;
@@ -56,28 +69,39 @@ export function fuzz(versions: readonly string[], syncs: number, seed: number, r
 /** The smallest scenario with a divergence of the same kind, or the original if it does not happen again. */
 function smallest(version: string, trace: Trace, first: Divergence, { again }: Recorders): Found {
   const ofKind = (recorded: Trace) => compare(recorded).divergences.find(({ kind }) => kind === first.kind);
-  const shows = (candidates: readonly Scenario[]) => again(version, candidates).map((recorded) => ofKind(recorded) !== undefined);
+  const shows = (candidates: readonly Scenario[]) =>
+    again(version, candidates).map((recorded) => ofKind(recorded) !== undefined);
   const scenario = shrink(scenarioOf(trace), shows);
   const divergence = ofKind(again(version, [scenario])[0]);
-  return divergence === undefined ? { version, scenario: scenarioOf(trace), divergence: first } : { version, scenario, divergence };
+  return divergence === undefined
+    ? { version, scenario: scenarioOf(trace), divergence: first }
+    : { version, scenario, divergence };
 }
 
-const OPTIONS = { kubernetes: { type: 'string' }, syncs: { type: 'string', default: '20000' }, seed: { type: 'string', default: '1' } } as const;
+const OPTIONS = {
+  kubernetes: { type: 'string' },
+  syncs: { type: 'string', default: '20000' },
+  seed: { type: 'string', default: '1' },
+} as const;
 
 function main(args: readonly string[]): number {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
   const versions = values.kubernetes === undefined ? knownVersions() : [versionMeant(values.kubernetes)];
   const syncs = wholeNumber('--syncs', values.syncs, 1);
   const seed = wholeNumber('--seed', values.seed, 0);
-  const programs = new Map(versions.map((version) => {
-    showProgress(`building ${version}`);
-    return [version, build(version)];
-  }));
+  const programs = new Map(
+    versions.map((version) => {
+      showProgress(`building ${version}`);
+      return [version, build(version)];
+    }),
+  );
   const recorders: Recorders = {
     random: (version, which) => tracesOf(recordRandom(programs.get(version)!, which)),
     again: (version, scenarios) => retraced(programs.get(version)!, scenarios),
   };
-  const { compared, found } = fuzz(versions, syncs, seed, recorders, (sofar, what) => showProgress(`${sofar} of ${syncs} syncs, ${what}`));
+  const { compared, found } = fuzz(versions, syncs, seed, recorders, (sofar, what) =>
+    showProgress(`${sofar} of ${syncs} syncs, ${what}`),
+  );
   showProgress('');
   if (found !== undefined) report(found);
   console.log(`${compared} compared, ${found === undefined ? 0 : 1} mismatches`);
@@ -89,7 +113,9 @@ function report({ version, scenario, divergence }: Found): void {
   const file = join('.cache', 'live', `${scenario.name}-${version}.json`);
   mkdirSync(join('.cache', 'live'), { recursive: true });
   writeFileSync(file, text);
-  console.log(`${text}Kubernetes ${version}, step ${divergence.step} of ${scenario.name}, which is also in ${file}\n${divergence.report}`);
+  console.log(
+    `${text}Kubernetes ${version}, step ${divergence.step} of ${scenario.name}, which is also in ${file}\n${divergence.report}`,
+  );
 }
 
 /** Each message replaces the one before. Without a terminal there are none. */
@@ -114,9 +140,13 @@ export interface Comparison {
 export function compare(trace: Trace): Comparison {
   const outcomes = outcomesOf(trace);
   const compared = trace.steps.filter(({ a }) => a === 'sync').length;
-  if (outcomes instanceof Error) return { compared, divergences: [{ step: trace.steps.length - 1, kind: 'error', report: outcomes.message }] };
+  if (outcomes instanceof Error)
+    return { compared, divergences: [{ step: trace.steps.length - 1, kind: 'error', report: outcomes.message }] };
   const differing = outcomes.filter(({ differences }) => differences.length > 0);
-  return { compared, divergences: differing.map((outcome) => ({ step: outcome.step, kind: kindOf(outcome), report: reportOf(outcome) })) };
+  return {
+    compared,
+    divergences: differing.map((outcome) => ({ step: outcome.step, kind: kindOf(outcome), report: reportOf(outcome) })),
+  };
 }
 
 /** An error of the comparison counts as a divergence too, so that its scenario can be shrunk. */
@@ -138,10 +168,15 @@ function kindOf({ differences: [{ aspect, theirs, ours }] }: Outcome): string {
 }
 
 /** `create pod` for `create pod web-1 of template 0`. */
-const verbAndKind = (write = '') => write.split(' ').slice(0, write.startsWith('claim') ? 1 : 2).join(' ') || 'nothing';
+const verbAndKind = (write = '') =>
+  write
+    .split(' ')
+    .slice(0, write.startsWith('claim') ? 1 : 2)
+    .join(' ') || 'nothing';
 
-const reportOf = ({ differences }: Outcome) => (
-  differences.map(({ aspect, theirs, ours }) => `  ${aspect}\n    Kubernetes: ${theirs}\n    we:         ${ours}`).join('\n')
-);
+const reportOf = ({ differences }: Outcome) =>
+  differences
+    .map(({ aspect, theirs, ours }) => `  ${aspect}\n    Kubernetes: ${theirs}\n    we:         ${ours}`)
+    .join('\n');
 
 if (require.main === module) runMain(main);

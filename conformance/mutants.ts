@@ -20,17 +20,31 @@ function judge({ of, comparison, mutants }: Trial): Verdict[] {
   console.log(of);
   const { recordings, with: programWith } = comparison();
   const sound = programWith();
-  const unsound = recordings.filter((recording) => sound(recording) !== undefined).map((recording) => ({ rule: recording, wrong: `${recording}: differs with no rule broken` }));
-  return [...unsound, ...mutants.map((mutant): Verdict => {
-    const { rule, survives } = mutant;
-    const difference = programWith(mutant);
-    const known = WITNESSES[rule];
-    const order = known === undefined ? recordings : [known, ...recordings];
-    const witness = order.find((recording) => recordings.includes(recording) && difference(recording) !== undefined);
-    console.log(witness === undefined ? `  SURVIVES ${rule}: ${survives}` : `  killed   ${rule}: ${witness}, ${difference(witness)}`);
-    if (witness === undefined) return { rule, wrong: survives === undefined ? `${rule}: no recording detects it` : undefined };
-    return { rule, witness, wrong: survives === undefined ? undefined : `${rule}: is listed as a survivor, but ${witness} detects it` };
-  })];
+  const unsound = recordings
+    .filter((recording) => sound(recording) !== undefined)
+    .map((recording) => ({ rule: recording, wrong: `${recording}: differs with no rule broken` }));
+  return [
+    ...unsound,
+    ...mutants.map((mutant): Verdict => {
+      const { rule, survives } = mutant;
+      const difference = programWith(mutant);
+      const known = WITNESSES[rule];
+      const order = known === undefined ? recordings : [known, ...recordings];
+      const witness = order.find((recording) => recordings.includes(recording) && difference(recording) !== undefined);
+      console.log(
+        witness === undefined
+          ? `  SURVIVES ${rule}: ${survives}`
+          : `  killed   ${rule}: ${witness}, ${difference(witness)}`,
+      );
+      if (witness === undefined)
+        return { rule, wrong: survives === undefined ? `${rule}: no recording detects it` : undefined };
+      return {
+        rule,
+        witness,
+        wrong: survives === undefined ? undefined : `${rule}: is listed as a survivor, but ${witness} detects it`,
+      };
+    }),
+  ];
 }
 
 function main([option]: readonly string[]): number {

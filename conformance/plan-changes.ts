@@ -90,13 +90,7 @@ function compareSets(truth: Truth, ours: Plan, compare: Compare): void {
   }
 }
 
-function compareSet(
-  name: string,
-  set: SetTruth,
-  mine: SetPlan,
-  truth: Truth,
-  compare: Compare,
-): void {
+function compareSet(name: string, set: SetTruth, mine: SetPlan, truth: Truth, compare: Compare): void {
   const prefix = name.includes('/') ? `${mine.namespace}/` : '';
   const own = (pods: readonly string[]): string[] =>
     pods
@@ -131,7 +125,9 @@ const refusedThere = ({ error }: Truth): Refused =>
 /** Kinds that were not applied, such as cluster-wide ones, do not count. */
 function refusedHere({ adapted: changes }: Truth, { sets, objects }: Plan): Refused {
   const left = Object.keys(changes).flatMap((change) => /^left out: (?:\S+ )?(\w+) \(/.exec(change)?.[1] ?? []);
-  const refused = [...sets, ...objects.filter(({ kind }) => !left.includes(kind))].filter(({ outcome }) => outcome === 'refused');
+  const refused = [...sets, ...objects.filter(({ kind }) => !left.includes(kind))].filter(
+    ({ outcome }) => outcome === 'refused',
+  );
   return byName(refused.map(({ name, errors }) => ({ name, fields: sorted(errors.map(({ field }) => field)) })));
 }
 

@@ -108,7 +108,13 @@ function compareEpisode({ step, before, rows, quotas }: Episode, version: string
   const old = before.get(keyOf(first));
   const isChange =
     number(object(first.obj, 'metadata'), 'generation') !== number(object(old ?? {}, 'metadata'), 'generation');
-  if (!isChange || (old !== undefined && !isAtRest(old)) || isKeptUnready(first.obj) || hasHeldClaim(before) || !isQuiet(rows)) {
+  if (
+    !isChange ||
+    (old !== undefined && !isAtRest(old)) ||
+    isKeptUnready(first.obj) ||
+    hasHeldClaim(before) ||
+    !isQuiet(rows)
+  ) {
     return undefined;
   }
   const others = [...before].filter(

@@ -34,5 +34,8 @@ const distinct = (names: readonly string[]): string[] => [...new Set(names)].sor
 
 /** The recorder applied with `--validate=ignore`, so objects with unknown fields do not count. */
 const refusedHere = ({ sets, objects }: Plan): string[] =>
-  distinct([...sets, ...objects].flatMap(({ name, outcome, errors }) =>
-    outcome === 'refused' && errors.some(({ reason }) => reason !== 'BadRequest') ? [name] : []));
+  distinct(
+    [...sets, ...objects].flatMap(({ name, outcome, errors }) =>
+      outcome === 'refused' && errors.some(({ reason }) => reason !== 'BadRequest') ? [name] : [],
+    ),
+  );

@@ -23,4 +23,5 @@ function compareFiles(files: readonly string[]): number {
   );
 }
 
-if (require.main === module) runComparison(process.argv.length > 2 ? process.argv.slice(2) : [RECORDED_HERE], compareFiles);
+if (require.main === module)
+  runComparison(process.argv.length > 2 ? process.argv.slice(2) : [RECORDED_HERE], compareFiles);

@@ -21,7 +21,8 @@ const OPTIONS = {
 
 function main(args: readonly string[]): number {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
-  if (values.kubernetes === undefined) throw new UsageError('--kubernetes is missing: the version to record, such as 1.34 or 1.37.0');
+  if (values.kubernetes === undefined)
+    throw new UsageError('--kubernetes is missing: the version to record, such as 1.34 or 1.37.0');
   const version = versionMeant(values.kubernetes);
   const recording = recordVerdicts(build(version, 'verdicts'), readFileSync(values.manifests, 'utf8'));
   const file = values.out ?? join(__dirname, 'verdicts', `strategies-${version}.jsonl.gz`);

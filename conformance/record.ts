@@ -26,19 +26,30 @@ const OPTIONS = {
 
 function main(args: readonly string[]): number {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
-  if (values.kubernetes === undefined) throw new UsageError('--kubernetes is missing: the version to record, such as 1.34 or 1.37.0');
-  if (!PROFILES.includes(values.profile)) throw new UsageError(`--profile takes one of ${PROFILES.join(', ')}, not ${values.profile}`);
+  if (values.kubernetes === undefined)
+    throw new UsageError('--kubernetes is missing: the version to record, such as 1.34 or 1.37.0');
+  if (!PROFILES.includes(values.profile))
+    throw new UsageError(`--profile takes one of ${PROFILES.join(', ')}, not ${values.profile}`);
   const version = versionMeant(values.kubernetes);
-  const random = { profile: values.profile, seed: wholeNumber('--seed', values.seed, 0), count: wholeNumber('--count', values.count, 1) };
+  const random = {
+    profile: values.profile,
+    seed: wholeNumber('--seed', values.seed, 0),
+    count: wholeNumber('--count', values.count, 1),
+  };
   const scenarios = values.scenarios === undefined ? undefined : readFileSync(values.scenarios, 'utf8');
   const program = build(version);
   const recording = scenarios === undefined ? recordRandom(program, random) : recordScenarios(program, scenarios);
-  const what = values.scenarios === undefined ? `${random.profile}-${random.seed}` : basename(values.scenarios).replace(/\..*$/, '');
+  const what =
+    values.scenarios === undefined
+      ? `${random.profile}-${random.seed}`
+      : basename(values.scenarios).replace(/\..*$/, '');
   const file = values.out ?? join('.cache', 'recordings', `${what}-${version}.jsonl.gz`);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, file.endsWith('.gz') ? gzipSync(recording, { level: 9 }) : recording);
   const traces = tracesOf(recording);
-  console.log(`${traces.length} traces with ${traces.flatMap(({ steps }) => steps).filter(({ a }) => a === 'sync').length} syncs of ${version} are in ${file}`);
+  console.log(
+    `${traces.length} traces with ${traces.flatMap(({ steps }) => steps).filter(({ a }) => a === 'sync').length} syncs of ${version} are in ${file}`,
+  );
   return 0;
 }
 

@@ -13,8 +13,12 @@ const IS_RECORDING = /\.jsonl(\.gz)?$/;
 export function recordingFiles(paths: readonly string[]): string[] {
   return paths.flatMap((path) => {
     if (!statOf(path).isDirectory()) return [path];
-    const inside = readdirSync(path).sort().map((name) => join(path, name));
-    return inside.flatMap((entry) => statOf(entry).isDirectory() ? recordingFiles([entry]) : IS_RECORDING.test(entry) ? [entry] : []);
+    const inside = readdirSync(path)
+      .sort()
+      .map((name) => join(path, name));
+    return inside.flatMap((entry) =>
+      statOf(entry).isDirectory() ? recordingFiles([entry]) : IS_RECORDING.test(entry) ? [entry] : [],
+    );
   });
 }
 
@@ -27,14 +31,16 @@ function statOf(path: string) {
 }
 
 export function recordedLines<T>(file: string): T[] {
-  return contentOf(file).split('\n').flatMap((line, index) => {
-    if (line.trim() === '') return [];
-    try {
-      return [JSON.parse(line) as T];
-    } catch (error) {
-      throw new BadInput(`${file}:${index + 1}: this is not a line of JSON: ${(error as Error).message}`);
-    }
-  });
+  return contentOf(file)
+    .split('\n')
+    .flatMap((line, index) => {
+      if (line.trim() === '') return [];
+      try {
+        return [JSON.parse(line) as T];
+      } catch (error) {
+        throw new BadInput(`${file}:${index + 1}: this is not a line of JSON: ${(error as Error).message}`);
+      }
+    });
 }
 
 function contentOf(file: string): string {
@@ -79,5 +85,8 @@ export function runMain(main: (args: readonly string[]) => number): void {
 
 /** Also Node's errors about unknown options and missing files. */
 function isUserError(error: unknown): error is Error {
-  return error instanceof UsageError || error instanceof Error && 'code' in error && /^(ERR_PARSE_ARGS_|ENO|EACC|EIS|EPERM)/.test(String(error.code));
+  return (
+    error instanceof UsageError ||
+    (error instanceof Error && 'code' in error && /^(ERR_PARSE_ARGS_|ENO|EACC|EIS|EPERM)/.test(String(error.code)))
+  );
 }

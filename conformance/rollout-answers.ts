@@ -18,11 +18,14 @@ export interface Answer {
 const NOT_OBSERVED = 'Waiting for statefulset spec update to be observed...';
 const TIMED_OUT = 'error: timed out waiting for the condition';
 
-export const asksAbout = (set: string, cmd = ''): boolean => new RegExp(`\\brollout status (sts|statefulset|statefulsets)(\\.apps)?[/ ]${set}( |$)`).test(cmd);
+export const asksAbout = (set: string, cmd = ''): boolean =>
+  new RegExp(`\\brollout status (sts|statefulset|statefulsets)(\\.apps)?[/ ]${set}( |$)`).test(cmd);
 
 export function answersIn(history: History): Answer[] {
   return history.moments.flatMap(({ row }, moment) => {
-    return asksAbout(history.set, row.cmd) ? [{ moment, theirs: row.out ?? '', ours: ours(history, moment, row.out ?? '', row.cmd ?? '') }] : [];
+    return asksAbout(history.set, row.cmd)
+      ? [{ moment, theirs: row.out ?? '', ours: ours(history, moment, row.out ?? '', row.cmd ?? '') }]
+      : [];
   });
 }
 
@@ -30,9 +33,12 @@ function ours(history: History, moment: number, out: string, cmd: string): strin
   const theirs = out.trimEnd().split('\n');
   const timedOut = theirs.at(-1) === TIMED_OUT;
   const printed = timedOut ? theirs.slice(0, -1) : theirs;
-  const sets = history.moments.flatMap(({ change }, index) => change?.k === 'set' && !change.gone ? [{ index, set: change as SetObject }] : []);
+  const sets = history.moments.flatMap(({ change }, index) =>
+    change?.k === 'set' && !change.gone ? [{ index, set: change as SetObject }] : [],
+  );
   const past = sets.filter(({ index }) => index < moment).length;
-  if (past === 0 || goneBefore(history, moment)) return out.trimEnd() === notFound(history.set) ? '' : notFound(history.set);
+  if (past === 0 || goneBefore(history, moment))
+    return out.trimEnd() === notFound(history.set) ? '' : notFound(history.set);
   const lines = sets.slice(Math.max(0, past - 1)).map(({ set }) => lineOf(set, history));
   const begins = lines.findIndex((_, index) => printed.every((line, at) => lines[index + at]?.text === line));
   const seen = begins < 0 ? [] : lines.slice(begins, begins + printed.length);
@@ -44,7 +50,12 @@ function ours(history: History, moment: number, out: string, cmd: string): strin
 const notFound = (set: string) => `Error from server (NotFound): statefulsets.apps "${set}" not found`;
 
 function goneBefore({ moments }: History, moment: number): boolean {
-  return moments.slice(0, moment).filter(({ change }) => change?.k === 'set').at(-1)?.change?.gone === true;
+  return (
+    moments
+      .slice(0, moment)
+      .filter(({ change }) => change?.k === 'set')
+      .at(-1)?.change?.gone === true
+  );
 }
 
 function lineOf(set: SetObject, { templates }: History): { readonly text: string; readonly done: boolean } {
@@ -59,8 +70,18 @@ function lineOf(set: SetObject, { templates }: History): { readonly text: string
     [f.ON_DELETE, Number(!rolls)],
     [f.NO_ROLLING_UPDATE_BLOCK, Number(!spec.ru)],
   ]);
-  const names = { pod: String, claims: () => [], image: String, revision: (template: number) => templates.aliasAt(template) };
-  const status = { readyReplicas: st.ready, currentReplicas: st.cur, updatedReplicas: st.upd, currentRevision: templates.of(st.curRev) };
+  const names = {
+    pod: String,
+    claims: () => [],
+    image: String,
+    revision: (template: number) => templates.aliasAt(template),
+  };
+  const status = {
+    readyReplicas: st.ready,
+    currentReplicas: st.cur,
+    updatedReplicas: st.upd,
+    currentRevision: templates.of(st.curRev),
+  };
   const text = rolloutLine(names, (field) => fields.get(field) ?? 0, status);
   return { text, done: /^(error|partitioned roll out complete|statefulset rolling update complete)/.test(text) };
 }

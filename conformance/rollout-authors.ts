@@ -23,10 +23,14 @@ export interface Circumstances {
 /** The write of the controller that made this change, or undefined if another component or a user made it. */
 export function writeOf(was: Change | undefined, is: Change, circumstances: Circumstances): Write | undefined {
   switch (is.k) {
-    case 'set': return statusWrite(was as SetObject | undefined, is as SetObject);
-    case 'pod': return podWrite(was as Pod | undefined, is, circumstances);
-    case 'pvc': return claimWrite(was as Claim | undefined, is, circumstances);
-    case 'cr': return revisionWrite(was as Revision | undefined, is, circumstances);
+    case 'set':
+      return statusWrite(was as SetObject | undefined, is as SetObject);
+    case 'pod':
+      return podWrite(was as Pod | undefined, is, circumstances);
+    case 'pvc':
+      return claimWrite(was as Claim | undefined, is, circumstances);
+    case 'cr':
+      return revisionWrite(was as Revision | undefined, is, circumstances);
   }
 }
 
@@ -38,8 +42,12 @@ function statusWrite(was: SetObject | undefined, is: SetObject): Write | undefin
 }
 
 function podWrite(was: Pod | undefined, is: Pod, circumstances: Circumstances): Write | undefined {
-  if (was === undefined) return ownerIn(is, circumstances.lastSet) === undefined ? undefined : { v: 'create', k: 'pod', n: is.n, rev: is.rev ?? '' };
-  if (!was.del && (is.del || is.gone)) return deletedByOther(is, circumstances) ? undefined : { v: 'delete', k: 'pod', n: is.n };
+  if (was === undefined)
+    return ownerIn(is, circumstances.lastSet) === undefined
+      ? undefined
+      : { v: 'create', k: 'pod', n: is.n, rev: is.rev ?? '' };
+  if (!was.del && (is.del || is.gone))
+    return deletedByOther(is, circumstances) ? undefined : { v: 'delete', k: 'pod', n: is.n };
   if (!same(was.own, is.own)) return patchOf(was, is, circumstances);
   return was.pn !== undefined && is.pn === undefined ? { v: 'update', k: 'pod', n: is.n } : undefined;
 }
@@ -53,12 +61,13 @@ function patchOf<T extends Pod | Revision>(was: T, is: T, { set }: Circumstances
   const gained = ownerIn(was, set) === undefined && ownerIn(is, set) !== undefined;
   const lost = ownerIn(was, set) !== undefined && ownerIn(is, set) === undefined;
   const patch = gained ? 'adopt' : 'release';
-  return gained || lost && !set.del ? { v: 'patch', k: is.k, n: is.n, patch: `${patch} ${set.uid}` } as Write : undefined;
+  return gained || (lost && !set.del)
+    ? ({ v: 'patch', k: is.k, n: is.n, patch: `${patch} ${set.uid}` } as Write)
+    : undefined;
 }
 
-const ownerIn = ({ own }: Pod | Revision, set: SetObject | undefined) => (
-  set === undefined ? undefined : own?.find((owner) => owner.startsWith(`set:${set.uid}:c`))
-);
+const ownerIn = ({ own }: Pod | Revision, set: SetObject | undefined) =>
+  set === undefined ? undefined : own?.find((owner) => owner.startsWith(`set:${set.uid}:c`));
 
 /** kubectl adds this annotation to the claims that it creates. */
 const APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -91,20 +100,32 @@ function deletedByOther(pod: Pod, { story: { rows }, row, set }: Circumstances):
 
 /** Whether an event of the controller reports the deletion soon, before a later pod with the same name is deleted. */
 function isReported({ n }: Pod, set: SetObject, rows: readonly Row[], { t, rv, obj }: Row): boolean {
-  const later = rows.filter((other) => other.kind === 'Pod' && other.name === n && other.rv > rv && uidOf(other.obj!) !== uidOf(obj!));
+  const later = rows.filter(
+    (other) => other.kind === 'Pod' && other.name === n && other.rv > rv && uidOf(other.obj!) !== uidOf(obj!),
+  );
   const limit = later.find((other) => other.type === 'DELETED' || isTerminating(other.obj!))?.rv ?? Infinity;
-  return rows.some((other) => (
-    other.rv > rv && other.rv < limit && other.t <= t + EVENT_DELAY && other.obj?.kind === 'Event' && other.obj.reason === 'SuccessfulDelete'
-    && object(other.obj, 'involvedObject').name === set.n && text(other.obj, 'message').includes(` Pod ${n} in `)
-  ));
+  return rows.some(
+    (other) =>
+      other.rv > rv &&
+      other.rv < limit &&
+      other.t <= t + EVENT_DELAY &&
+      other.obj?.kind === 'Event' &&
+      other.obj.reason === 'SuccessfulDelete' &&
+      object(other.obj, 'involvedObject').name === set.n &&
+      text(other.obj, 'message').includes(` Pod ${n} in `),
+  );
 }
 
 const uidOf = (whole: JsonObject) => metadataOf(whole).uid;
 
 /** Whether a user's command since the pod's creation deletes it. */
 function deletedByUser({ n }: Pod, rows: readonly Row[], { rv }: Row): boolean {
-  const births = rows.filter((other) => other.kind === 'Pod' && other.name === n && other.type === 'ADDED' && other.rv < rv).map((other) => other.rv);
-  return rows.some(({ type, rv: typed, cmd = '' }) => type === 'STEP' && typed < rv && typed >= Math.max(...births) && deletes(cmd, n));
+  const births = rows
+    .filter((other) => other.kind === 'Pod' && other.name === n && other.type === 'ADDED' && other.rv < rv)
+    .map((other) => other.rv);
+  return rows.some(
+    ({ type, rv: typed, cmd = '' }) => type === 'STEP' && typed < rv && typed >= Math.max(...births) && deletes(cmd, n),
+  );
 }
 
 /** Whether a command deletes this pod, several pods at once, or all pods of a node. */
@@ -115,6 +136,11 @@ function deletes(cmd: string, pod: string): boolean {
 }
 
 function evicted({ n }: Pod, rows: readonly Row[], { t }: Row): boolean {
-  return rows.some((row) => row.obj?.kind === 'Event' && /^(TaintManagerEviction|NodeControllerEviction|Evicted|Preempted)$/.test(text(row.obj, 'reason'))
-    && object(row.obj, 'involvedObject').name === n && Math.abs(row.t - t) <= EVENT_DELAY);
+  return rows.some(
+    (row) =>
+      row.obj?.kind === 'Event' &&
+      /^(TaintManagerEviction|NodeControllerEviction|Evicted|Preempted)$/.test(text(row.obj, 'reason')) &&
+      object(row.obj, 'involvedObject').name === n &&
+      Math.abs(row.t - t) <= EVENT_DELAY,
+  );
 }

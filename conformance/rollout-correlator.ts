@@ -7,7 +7,11 @@
  *
  * client-go starts to count again after ten minutes without such an event. The recordings have no such pause.
  */
-export interface EventText { readonly type: string; readonly reason: string; readonly message: string }
+export interface EventText {
+  readonly type: string;
+  readonly reason: string;
+  readonly message: string;
+}
 
 export const COMBINED = '(combined from similar events): ';
 const SIMILAR = 10;
@@ -15,7 +19,11 @@ const BURST = 25;
 const SECONDS_FOR_ONE_MORE = 300;
 
 /** An event as it arrived. */
-export interface RecordedEvent extends EventText { readonly count: number; readonly uid: string; readonly t: number }
+export interface RecordedEvent extends EventText {
+  readonly count: number;
+  readonly uid: string;
+  readonly t: number;
+}
 
 export class Correlator {
   private readonly texts = new Map<string, Set<string>>();
@@ -32,7 +40,10 @@ export class Correlator {
   }
 
   /** Counts an emitted event, and returns the texts and counts with which it may arrive. */
-  public emit(uid: string, { type, reason, message }: EventText): { readonly message: string; readonly count: number }[] {
+  public emit(
+    uid: string,
+    { type, reason, message }: EventText,
+  ): { readonly message: string; readonly count: number }[] {
     const similar = this.texts.get(`${uid} ${type} ${reason}`) ?? new Set<string>();
     const isNew = !similar.has(message);
     similar.add(message);
@@ -49,7 +60,7 @@ export class Correlator {
     const key = message.startsWith(COMBINED) ? `${uid} ${type} ${reason}` : `${uid} ${type} ${reason} ${message}`;
     this.counts.set(key, count);
     const bucket = this.bucket(uid, type);
-    if (!dropped) this.sent.set(bucket, [...this.sent.get(bucket) ?? [], t]);
+    if (!dropped) this.sent.set(bucket, [...(this.sent.get(bucket) ?? []), t]);
   }
 
   private bucket(uid: string, type: string): string {

@@ -20,7 +20,9 @@ export interface EventDifference {
   readonly ours: string;
 }
 
-interface EventAt extends RecordedEvent { readonly moment: number }
+interface EventAt extends RecordedEvent {
+  readonly moment: number;
+}
 
 const CONTROLLER = 'statefulset-controller';
 /** The most seconds between a refused write and its warning. */
@@ -29,7 +31,8 @@ const DELAY = 1;
 export function eventsIn({ moments, set }: History): EventAt[] {
   return moments.flatMap(({ row: { t, obj, type: change } }, moment) => {
     const about = object(obj ?? {}, 'involvedObject');
-    const isOfController = obj?.kind === 'Event' && change !== 'DELETED' && text(object(obj, 'source'), 'component') === CONTROLLER;
+    const isOfController =
+      obj?.kind === 'Event' && change !== 'DELETED' && text(object(obj, 'source'), 'component') === CONTROLLER;
     if (!isOfController || about.kind !== 'StatefulSet' || about.name !== set) return [];
     const [type, reason, message] = ['type', 'reason', 'message'].map((field) => text(obj, field));
     return [{ moment, t, uid: text(about, 'uid'), type, reason, message, count: number(obj, 'count') }];
@@ -48,7 +51,9 @@ export function eventDifferences(history: History, syncs: readonly Explained[]):
   const groups = syncs.flatMap((sync) => groupsOf(history, sync));
   const correlator = new Correlator(Number(history.story.version.split('.')[1]));
   const differences: EventDifference[] = [];
-  const differs = (moment: number, theirs: string, ours: string) => { differences.push({ moment, theirs, ours }); };
+  const differs = (moment: number, theirs: string, ours: string) => {
+    differences.push({ moment, theirs, ours });
+  };
 
   const arrive = (recorded: EventAt, emitted: EventText) => {
     const forms = correlator.emit(recorded.uid, emitted);
@@ -62,7 +67,8 @@ export function eventDifferences(history: History, syncs: readonly Explained[]):
     for (const { left, uid } of groups.splice(0, until)) {
       for (const emitted of left) {
         const [{ message, count }] = correlator.emit(uid, emitted);
-        if (!correlator.isFull(uid, emitted.type, t)) differs(moment, 'no event', render({ ...emitted, message, count }));
+        if (!correlator.isFull(uid, emitted.type, t))
+          differs(moment, 'no event', render({ ...emitted, message, count }));
         correlator.record({ uid, t, ...emitted, message, count }, true);
       }
     }
@@ -71,17 +77,24 @@ export function eventDifferences(history: History, syncs: readonly Explained[]):
   for (const recorded of eventsIn(history)) {
     const emitted = { type: recorded.type, reason: recorded.reason, message: recorded.message.replace(COMBINED, '') };
     if (recorded.type !== 'Normal') {
-      if (!isPossible(history, recorded, emitted)) differs(recorded.moment, render(recorded), 'no sync fails with this warning');
+      if (!isPossible(history, recorded, emitted))
+        differs(recorded.moment, render(recorded), 'no sync fails with this warning');
       arrive(recorded, emitted);
       continue;
     }
-    const at = groups.findIndex(({ left, uid, since }) => uid === recorded.uid && since < recorded.moment && left.some(is(emitted)));
+    const at = groups.findIndex(
+      ({ left, uid, since }) => uid === recorded.uid && since < recorded.moment && left.some(is(emitted)),
+    );
     if (at !== 0 && isWithoutEffect(history, recorded, emitted)) {
       arrive(recorded, emitted);
       continue;
     }
     if (at < 0) {
-      differs(recorded.moment, render(recorded), groups.length === 0 ? 'no event' : groups[0].left.map(({ message }) => message).join(' or '));
+      differs(
+        recorded.moment,
+        render(recorded),
+        groups.length === 0 ? 'no event' : groups[0].left.map(({ message }) => message).join(' or '),
+      );
       correlator.record(recorded);
       continue;
     }
@@ -96,8 +109,12 @@ export function eventDifferences(history: History, syncs: readonly Explained[]):
   return differences;
 }
 
-const is = (emitted: EventText) => ({ type, reason, message }: EventText) => type === emitted.type && reason === emitted.reason && message === emitted.message;
-const render = ({ type, reason, message, count }: Pick<RecordedEvent, 'type' | 'reason' | 'message' | 'count'>) => `${type} ${reason} "${message}" (${count})`;
+const is =
+  (emitted: EventText) =>
+  ({ type, reason, message }: EventText) =>
+    type === emitted.type && reason === emitted.reason && message === emitted.message;
+const render = ({ type, reason, message, count }: Pick<RecordedEvent, 'type' | 'reason' | 'message' | 'count'>) =>
+  `${type} ${reason} "${message}" (${count})`;
 
 /** The normal events of a sync. Events of a batch of pods come in any order, and so do events of the claims of one pod. */
 function groupsOf(history: History, { sync: { events, view }, moments: [since] }: Explained): Group[] {
@@ -109,13 +126,17 @@ function groupsOf(history: History, { sync: { events, view }, moments: [since] }
     const key = worksInBatches(set) ? 'any' : isClaim ? 'claims' : `${groups.length}`;
     const last = groups.at(-1);
     const emitted = eventText(event, history, claimTemplatesOf(set));
-    if (last?.key === key) last.group.left.push(emitted); else groups.push({ key, group: { since, uid, left: [emitted] } });
+    if (last?.key === key) last.group.left.push(emitted);
+    else groups.push({ key, group: { since, uid, left: [emitted] } });
   }
   return groups.map(({ group }) => group);
 }
 
 function uidBefore({ moments }: History, moment: number): string {
-  const set = moments.slice(0, moment).filter(({ change }) => change?.k === 'set').at(-1);
+  const set = moments
+    .slice(0, moment)
+    .filter(({ change }) => change?.k === 'set')
+    .at(-1);
   return text(object(set?.row.obj ?? {}, 'metadata'), 'uid');
 }
 
@@ -127,10 +148,20 @@ function isPossible(history: History, { moment, t }: EventAt, emitted: EventText
     if (cut < moment && moments[cut].change === undefined) continue;
     for (const follows of [undefined, 'immediate'] as const) {
       const plans = refusal === undefined ? [] : [refusal];
-      const { events, view } = syncAt(history, { cuts: cutAt(cut), at: cut, plans, now: t, ...follows === undefined ? {} : { follows } });
+      const { events, view } = syncAt(history, {
+        cuts: cutAt(cut),
+        at: cut,
+        plans,
+        now: t,
+        ...(follows === undefined ? {} : { follows }),
+      });
       const templates = view.set === undefined ? [] : claimTemplatesOf(view.set);
-      const complaints = events.filter((each) => !each.startsWith('Successful')).map((each) => eventText(each, history, templates));
-      const fits = complaints.some(({ reason, message }) => reason === emitted.reason && emitted.message.startsWith(message));
+      const complaints = events
+        .filter((each) => !each.startsWith('Successful'))
+        .map((each) => eventText(each, history, templates));
+      const fits = complaints.some(
+        ({ reason, message }) => reason === emitted.reason && emitted.message.startsWith(message),
+      );
       if (fits && isInPlace(emitted.message, view)) return true;
     }
   }
@@ -144,7 +175,12 @@ function isPossible(history: History, { moment, t }: EventAt, emitted: EventText
 function isWithoutEffect(history: History, { moment, t }: EventAt, emitted: EventText): boolean {
   for (let cut = moment; cut > 0 && history.moments[cut].row.t >= t - DELAY; cut--) {
     const { seen, events, view } = syncAt(history, { cuts: cutAt(cut), at: moment, plans: [], now: t });
-    if (seen.length === 0 && view.set !== undefined && events.some((event) => is(eventText(event, history, claimTemplatesOf(view.set!)))(emitted))) return true;
+    if (
+      seen.length === 0 &&
+      view.set !== undefined &&
+      events.some((event) => is(eventText(event, history, claimTemplatesOf(view.set!)))(emitted))
+    )
+      return true;
   }
   return false;
 }

@@ -76,12 +76,14 @@ class Search {
 
   public constructor(private readonly history: History) {
     const { moments } = history;
-    this.own = moments.flatMap(({ write }, moment) => write === undefined ? [] : [moment]);
-    this.shown = new Map(KINDS.map((kind) => {
-      const counts = [0];
-      for (const { change } of moments) counts.push(counts[counts.length - 1] + Number(change?.k === kind));
-      return [kind, counts];
-    }));
+    this.own = moments.flatMap(({ write }, moment) => (write === undefined ? [] : [moment]));
+    this.shown = new Map(
+      KINDS.map((kind) => {
+        const counts = [0];
+        for (const { change } of moments) counts.push(counts[counts.length - 1] + Number(change?.k === kind));
+        return [kind, counts];
+      }),
+    );
   }
 
   /** The sequence of syncs that explains the most writes, starting with this one. */
@@ -99,12 +101,13 @@ class Search {
     const key = `${from} ${this.keyOf(low)}`;
     if (this.failed.has(key)) return false;
     this.failed.add(key);
-    for (const sync of this.candidates(from, low)) if (this.extend(from + sync.moments.length, sync.cuts, [...found, sync])) return true;
+    for (const sync of this.candidates(from, low))
+      if (this.extend(from + sync.moments.length, sync.cuts, [...found, sync])) return true;
     return false;
   }
 
   /** The syncs that explain this write as their first, from the freshest view to the oldest. */
-  private* candidates(from: number, low: Cuts): Generator<Explained> {
+  private *candidates(from: number, low: Cuts): Generator<Explained> {
     for (const cuts of this.views(this.own[from], low)) yield* this.syncsOf(from, cuts);
   }
 
@@ -118,14 +121,14 @@ class Search {
       for (const seen of [sync.seen, this.withoutEarlyOwners(from, sync)]) {
         const moments = this.own.slice(from, from + seen.length);
         const theirs = this.textsOf(moments, sync.names);
-        const agrees = moments.length > 0 && inOrder(theirs, sync.view).join('; ') === inOrder(seen, sync.view).join('; ');
+        const agrees =
+          moments.length > 0 && inOrder(theirs, sync.view).join('; ') === inOrder(seen, sync.view).join('; ');
         if (agrees) found.set(`${moments.length} ${sync.events.join()}`, { moments, cuts, sync });
       }
     }
     // If syncs with different events make the same writes, prefer the one whose events were recorded.
-    const missing = ({ sync: { events, view } }: Explained) => (
-      missingEvents(this.history, at, events, view.set === undefined ? [] : claimTemplatesOf(view.set))
-    );
+    const missing = ({ sync: { events, view } }: Explained) =>
+      missingEvents(this.history, at, events, view.set === undefined ? [] : claimTemplatesOf(view.set));
     return [...found.values()].sort((a, b) => missing(a) - missing(b));
   }
 
@@ -135,29 +138,39 @@ class Search {
    */
   private withoutEarlyOwners(from: number, { seen, names }: Sync): readonly string[] {
     const theirs = this.textsOf(this.own.slice(from, from + seen.length), names);
-    const made = new Set(seen.map((write) => /^create claim (\S+)/.exec(write)?.[1]).filter((claim) => claim !== undefined));
+    const made = new Set(
+      seen.map((write) => /^create claim (\S+)/.exec(write)?.[1]).filter((claim) => claim !== undefined),
+    );
     return seen.filter((write) => theirs.includes(write) || !made.has(/^claim (\S+) is owned/.exec(write)?.[1] ?? ''));
   }
 
   private circumstancesOf(cuts: Cuts, at: number, t: number): Circumstances[] {
     const refusals = refusalsBetween(this.history, t - AROUND, t + AROUND);
     const cacheModes = [undefined, 'immediate', 'manual'] as const;
-    return timesAt(this.history, at).flatMap((now) => refusals.flatMap((plans) => cacheModes.map((follows) => ({ cuts, at, follows, plans, now }))));
+    return timesAt(this.history, at).flatMap((now) =>
+      refusals.flatMap((plans) => cacheModes.map((follows) => ({ cuts, at, follows, plans, now }))),
+    );
   }
 
   /** All possible views, the freshest first. */
   private views(at: number, low: Cuts): Cuts[] {
     const [sets, pods, claims, revisions] = KINDS.map((kind) => this.cutsOf(kind, at, low[kind]));
-    const all = sets.flatMap((set) => pods.flatMap((pod) => claims.flatMap((pvc) => revisions.map((cr) => ({ set, pod, pvc, cr })))));
+    const all = sets.flatMap((set) =>
+      pods.flatMap((pod) => claims.flatMap((pvc) => revisions.map((cr) => ({ set, pod, pvc, cr })))),
+    );
     const age = (cuts: Cuts) => KINDS.reduce((sum, kind) => sum - this.shownBy(cuts, kind), 0);
-    return all.map((cuts) => ({ cuts, age: age(cuts) })).sort((a, b) => a.age - b.age).map(({ cuts }) => cuts);
+    return all
+      .map((cuts) => ({ cuts, age: age(cuts) }))
+      .sort((a, b) => a.age - b.age)
+      .map(({ cuts }) => cuts);
   }
 
   /** The possible states of the cache of one kind, the latest first. */
   private cutsOf(kind: Change['k'], at: number, low: number): number[] {
     const { moments } = this.history;
     const cuts = [at];
-    for (let cut = at - 1; cut >= low && moments[at].row.t - moments[cut].row.t <= LAG; cut--) if (moments[cut].change?.k === kind) cuts.push(cut);
+    for (let cut = at - 1; cut >= low && moments[at].row.t - moments[cut].row.t <= LAG; cut--)
+      if (moments[cut].change?.k === kind) cuts.push(cut);
     return cuts;
   }
 
@@ -172,12 +185,20 @@ class Search {
 
   public whyNot(from: number): Unexplained {
     const moment = this.own[from];
-    const { seen, names } = syncAt(this.history, { cuts: cutAt(moment), at: moment, plans: [], now: this.history.moments[moment].row.t });
+    const { seen, names } = syncAt(this.history, {
+      cuts: cutAt(moment),
+      at: moment,
+      plans: [],
+      now: this.history.moments[moment].row.t,
+    });
     return { moment, theirs: this.textsOf(this.own.slice(from, from + 3), names).join('; '), ours: seen.join('; ') };
   }
 
   private textsOf(moments: readonly number[], names: NameTables): string[] {
-    return theirWrites(moments.map((moment) => this.history.moments[moment].write!), names).map(shortened);
+    return theirWrites(
+      moments.map((moment) => this.history.moments[moment].write!),
+      names,
+    ).map(shortened);
   }
 }
 

@@ -42,7 +42,9 @@ export function setNames({ rows }: Story): string[] {
 export function historyOf(story: Story, set: string): History {
   const { rows } = story;
   const incarnations = new Incarnations();
-  const concerned = rows.map((row) => row.obj !== undefined && concerns(set, row, rows) ? changeOf(row.obj, story.version, incarnations) : undefined);
+  const concerned = rows.map((row) =>
+    row.obj !== undefined && concerns(set, row, rows) ? changeOf(row.obj, story.version, incarnations) : undefined,
+  );
   const before = new Map<string, Change>();
   let lastSet: SetObject | undefined;
   const moments = rows.map((row, index): Moment => {
@@ -53,16 +55,28 @@ export function historyOf(story: Story, set: string): History {
     const is = row.type === 'DELETED' ? { ...change, gone: true } : change;
     const write = writeOf(was, is, { story, row, set: before.get(`set ${set}`) as SetObject | undefined, lastSet });
     if (change.k === 'set') lastSet = change;
-    if (row.type === 'DELETED') before.delete(key); else before.set(key, change);
-    return { row, change: is, ...write === undefined ? {} : { write } };
+    if (row.type === 'DELETED') before.delete(key);
+    else before.set(key, change);
+    return { row, change: is, ...(write === undefined ? {} : { write }) };
   });
   const began = beginning(rows);
   const origins = new Origins();
   for (const { row, change, write } of moments) {
-    if (change !== undefined) origins.note({ a: '', d: [change], ...write === undefined ? {} : { w: [write] } }, began + row.t);
+    if (change !== undefined)
+      origins.note({ a: '', d: [change], ...(write === undefined ? {} : { w: [write] }) }, began + row.t);
   }
   const templates = new RolloutTemplates(story.version, revisionsIn(rows));
-  return { story, set, moments, templates, began, profile: profileIn(story, moments), origins, uids: new Uids(), states: new Map() };
+  return {
+    story,
+    set,
+    moments,
+    templates,
+    began,
+    profile: profileIn(story, moments),
+    origins,
+    uids: new Uids(),
+    states: new Map(),
+  };
 }
 
 /** The sets show whether the gate was on: the API server fills in maxUnavailable if it was, and drops the field if not. */
@@ -88,32 +102,43 @@ function revisionsIn(rows: readonly Row[]): Map<string, string | undefined> {
  */
 function beginning(rows: readonly Row[]): number {
   const bounds = rows.flatMap(({ t, type, obj }) => {
-    const times = [...type === 'ADDED' ? [seconds(metadataOf(obj!), 'creationTimestamp')] : [], ...obj?.kind === 'Pod' ? transitions(obj) : []];
+    const times = [
+      ...(type === 'ADDED' ? [seconds(metadataOf(obj!), 'creationTimestamp')] : []),
+      ...(obj?.kind === 'Pod' ? transitions(obj) : []),
+    ];
     return times.filter(Number.isFinite).map((time) => time - t);
   });
   return Math.max(0, ...bounds);
 }
 
-const transitions = (pod: JsonObject): number[] => list(object(pod, 'status'), 'conditions').map((condition) => seconds(condition, 'lastTransitionTime'));
+const transitions = (pod: JsonObject): number[] =>
+  list(object(pod, 'status'), 'conditions').map((condition) => seconds(condition, 'lastTransitionTime'));
 
 /** Whether the controller of this set may read or write an object, judged by name, owner and labels. */
 function concerns(set: string, { kind, name, obj }: Row, rows: readonly Row[]): boolean {
   const whole = obj!;
-  const owned = list(metadataOf(whole), 'ownerReferences').some((owner) => owner.kind === 'StatefulSet' && owner.name === set);
+  const owned = list(metadataOf(whole), 'ownerReferences').some(
+    (owner) => owner.kind === 'StatefulSet' && owner.name === set,
+  );
   switch (kind) {
-    case 'StatefulSet': return name === set;
-    case 'Pod': return owned || isMember(name, set) || selected(set, labelsOf(whole), rows);
-    case 'PersistentVolumeClaim': return owned || claimTemplates(set, rows).some((template) => isClaimOf(name, template, set));
-    case 'ControllerRevision': return owned || name.slice(0, name.lastIndexOf('-')) === set;
-    default: return false;
+    case 'StatefulSet':
+      return name === set;
+    case 'Pod':
+      return owned || isMember(name, set) || selected(set, labelsOf(whole), rows);
+    case 'PersistentVolumeClaim':
+      return owned || claimTemplates(set, rows).some((template) => isClaimOf(name, template, set));
+    case 'ControllerRevision':
+      return owned || name.slice(0, name.lastIndexOf('-')) === set;
+    default:
+      return false;
   }
 }
 
-const isClaimOf = (claim: string, template: string, set: string) => claim.startsWith(`${template}-`) && isMember(claim.slice(template.length + 1), set);
+const isClaimOf = (claim: string, template: string, set: string) =>
+  claim.startsWith(`${template}-`) && isMember(claim.slice(template.length + 1), set);
 const isMember = (pod: string, set: string) => pod.startsWith(`${set}-`) && /^[0-9]+$/.test(pod.slice(set.length + 1));
-const setsIn = (set: string, rows: readonly Row[]): JsonObject[] => (
-  rows.filter(({ kind, name }) => kind === 'StatefulSet' && name === set).map(({ obj }) => obj!)
-);
+const setsIn = (set: string, rows: readonly Row[]): JsonObject[] =>
+  rows.filter(({ kind, name }) => kind === 'StatefulSet' && name === set).map(({ obj }) => obj!);
 
 function selected(set: string, labels: Readonly<Record<string, string>>, rows: readonly Row[]): boolean {
   return setsIn(set, rows).some(({ spec }) => {
@@ -123,7 +148,9 @@ function selected(set: string, labels: Readonly<Record<string, string>>, rows: r
 }
 
 function claimTemplates(set: string, rows: readonly Row[]): string[] {
-  return [...new Set(setsIn(set, rows).flatMap(({ spec }) => list(spec as JsonObject, 'volumeClaimTemplates').map(nameOf)))];
+  return [
+    ...new Set(setsIn(set, rows).flatMap(({ spec }) => list(spec as JsonObject, 'volumeClaimTemplates').map(nameOf))),
+  ];
 }
 
 /** For each kind of object, the controller's cache shows the changes among this many first moments. */
@@ -150,7 +177,7 @@ export function stateAt({ moments, began, origins, states }: History, cuts: Cuts
 export class RolloutTemplates extends Templates {
   /** @param revisions the names of all revisions in the order of their first occurrence, with their data if it is known */
   public constructor(version: string, revisions: ReadonlyMap<string, string | undefined>) {
-    const revs = [...revisions].map(([name, data]) => ({ a: name, name, ...data === undefined ? {} : { data } }));
+    const revs = [...revisions].map(([name, data]) => ({ a: name, name, ...(data === undefined ? {} : { data }) }));
     super({ ver: `v${version}`, name: '', steps: [], revs });
   }
 

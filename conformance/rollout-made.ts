@@ -21,14 +21,16 @@ type Fields = { readonly [field: string]: Json | undefined };
 
 /** The moments at which the controller created an object. */
 export function madeIn({ moments }: History): number[] {
-  return moments.flatMap(({ write }, moment) => write?.v === 'create' ? [moment] : []);
+  return moments.flatMap(({ write }, moment) => (write?.v === 'create' ? [moment] : []));
 }
 
 export function madeDifferences(history: History, moment: number): MadeDifference[] {
   const { obj, kind } = history.moments[moment].row;
   const [theirs, ours] = FIELDS[kind](history, moment, obj!);
   const fields = [...new Set([...Object.keys(theirs), ...Object.keys(ours)])];
-  return fields.filter((field) => !same(theirs[field], ours[field])).map((field) => ({ field, theirs: theirs[field], ours: ours[field] }));
+  return fields
+    .filter((field) => !same(theirs[field], ours[field]))
+    .map((field) => ({ field, theirs: theirs[field], ours: ours[field] }));
 }
 
 /** For each kind, the fields of the recorded object and of the derived one. */
@@ -40,7 +42,8 @@ const FIELDS: Readonly<Record<string, (history: History, moment: number, made: J
 
 /** The last version of the set before a moment, or the last one with this update revision. */
 function setBefore({ moments }: History, moment: number, revision?: string): JsonObject {
-  const wants = (set: SetObject) => revision === undefined || `${set.n}-${revisionHash(set.spec.img, set.st.cc ?? 0)}` === revision;
+  const wants = (set: SetObject) =>
+    revision === undefined || `${set.n}-${revisionHash(set.spec.img, set.st.cc ?? 0)}` === revision;
   const before = moments.slice(0, moment).filter(({ change }) => change?.k === 'set' && wants(change));
   return before.at(-1)?.row.obj ?? {};
 }
@@ -48,7 +51,16 @@ function setBefore({ moments }: History, moment: number, revision?: string): Jso
 const templateOf = (set: JsonObject): JsonObject => object(object(set, 'spec'), 'template');
 
 function ownerReferences(set: JsonObject): Json {
-  return [{ apiVersion: 'apps/v1', kind: 'StatefulSet', name: nameOf(set), uid: text(metadataOf(set), 'uid'), controller: true, blockOwnerDeletion: true }];
+  return [
+    {
+      apiVersion: 'apps/v1',
+      kind: 'StatefulSet',
+      name: nameOf(set),
+      uid: text(metadataOf(set), 'uid'),
+      controller: true,
+      blockOwnerDeletion: true,
+    },
+  ];
 }
 
 const metadataFields = (made: JsonObject): Fields => {
@@ -56,26 +68,47 @@ const metadataFields = (made: JsonObject): Fields => {
   return { name, generateName, namespace, labels, annotations, finalizers, ownerReferences: owners };
 };
 
-const specFields = (spec: Fields): Fields => Object.fromEntries(Object.entries(spec).map(([field, value]) => [`spec.${field}`, value]));
+const specFields = (spec: Fields): Fields =>
+  Object.fromEntries(Object.entries(spec).map(([field, value]) => [`spec.${field}`, value]));
 
 function podFields(history: History, moment: number, pod: JsonObject): [Fields, Fields] {
   const revision = labelsOf(pod)[REVISION_LABEL] ?? '';
   const set = setBefore(history, moment);
   const template = templateOf(setBefore(history, moment, revision));
-  const ours = podOf({ ...set, spec: { ...object(set, 'spec'), template } }, ordinalIn(nameOf(pod)) ?? -1, revision, history.profile.labelsPodIndex);
+  const ours = podOf(
+    { ...set, spec: { ...object(set, 'spec'), template } },
+    ordinalIn(nameOf(pod)) ?? -1,
+    revision,
+    history.profile.labelsPodIndex,
+  );
   const asked = object(ours, 'spec');
   return [
-    { ...metadataFields(pod), annotations: withoutLimits(pod), ...specFields(withoutAdmission(object(pod, 'spec'), asked, hasLimits(pod))) },
+    {
+      ...metadataFields(pod),
+      annotations: withoutLimits(pod),
+      ...specFields(withoutAdmission(object(pod, 'spec'), asked, hasLimits(pod))),
+    },
     {
       ...metadataFields(ours),
       ownerReferences: ownerReferences(set),
-      ...specFields({ ...asked, subdomain: text(asked, 'subdomain') === '' ? undefined : asked.subdomain, volumes: byName(list(asked, 'volumes')) }),
+      ...specFields({
+        ...asked,
+        subdomain: text(asked, 'subdomain') === '' ? undefined : asked.subdomain,
+        volumes: byName(list(asked, 'volumes')),
+      }),
     },
   ];
 }
 
 /** Fields of every pod from admission plugins (plugin/pkg/admission: serviceaccount, defaulttolerationseconds, priority) or defaults. */
-const ADMITTED = ['serviceAccountName', 'serviceAccount', 'tolerations', 'priority', 'enableServiceLinks', 'preemptionPolicy'];
+const ADMITTED = [
+  'serviceAccountName',
+  'serviceAccount',
+  'tolerations',
+  'priority',
+  'enableServiceLinks',
+  'preemptionPolicy',
+];
 const isToken = (volume: JsonObject) => text(volume, 'name').startsWith('kube-api-access-');
 
 /** The annotation of a pod whose resources come from a LimitRange (plugin/pkg/admission/limitranger). */
@@ -91,28 +124,38 @@ function withoutAdmission(spec: JsonObject, asked: JsonObject, limited: boolean)
   const tokenless = (container: JsonObject, index: number): Json => ({
     ...container,
     volumeMounts: list(container, 'volumeMounts').filter((mount) => !isToken(mount)),
-    ...limited ? { resources: list(asked, 'containers')[index]?.resources } : {},
+    ...(limited ? { resources: list(asked, 'containers')[index]?.resources } : {}),
   });
   const kept = Object.entries(spec).filter(([field]) => field in asked || !ADMITTED.includes(field));
   return {
     ...Object.fromEntries(kept),
     volumes: byName(list(spec, 'volumes').filter((volume) => !isToken(volume))),
     containers: list(spec, 'containers').map(tokenless),
-    ...spec.initContainers === undefined ? {} : { initContainers: list(spec, 'initContainers').map(tokenless) },
-    ...asked.tolerations === undefined ? {} : { tolerations: list(spec, 'tolerations').slice(0, list(asked, 'tolerations').length) },
+    ...(spec.initContainers === undefined ? {} : { initContainers: list(spec, 'initContainers').map(tokenless) }),
+    ...(asked.tolerations === undefined
+      ? {}
+      : { tolerations: list(spec, 'tolerations').slice(0, list(asked, 'tolerations').length) }),
   };
 }
 
 /** Upstream adds the volumes of claims in random order, because it iterates over a map. */
-const byName = (volumes: readonly JsonObject[]): JsonObject[] => [...volumes].sort((a, b) => text(a, 'name') < text(b, 'name') ? -1 : 1);
+const byName = (volumes: readonly JsonObject[]): JsonObject[] =>
+  [...volumes].sort((a, b) => (text(a, 'name') < text(b, 'name') ? -1 : 1));
 
 /** Admission adds a default class and a finalizer (plugin/pkg/admission/storage). */
 function claimFields(history: History, moment: number, claim: JsonObject): [Fields, Fields] {
-  const ours = claimsOfPod(setBefore(history, moment), ordinalIn(nameOf(claim)) ?? -1).find((each) => nameOf(each) === nameOf(claim)) ?? {};
+  const ours =
+    claimsOfPod(setBefore(history, moment), ordinalIn(nameOf(claim)) ?? -1).find(
+      (each) => nameOf(each) === nameOf(claim),
+    ) ?? {};
   const asked = object(ours, 'spec');
   const { storageClassName, ...spec } = object(claim, 'spec');
   return [
-    { ...metadataFields(claim), finalizers: undefined, ...specFields({ ...spec, ...asked.storageClassName === undefined ? {} : { storageClassName } }) },
+    {
+      ...metadataFields(claim),
+      finalizers: undefined,
+      ...specFields({ ...spec, ...(asked.storageClassName === undefined ? {} : { storageClassName }) }),
+    },
     { ...metadataFields(ours), finalizers: undefined, ...specFields(asked) },
   ];
 }
@@ -128,7 +171,10 @@ function revisionFields(history: History, moment: number, revision: JsonObject):
       name: nameOf(set) === 'undefined' ? undefined : name,
       namespace: metadataOf(set).namespace,
       annotations: metadataOf(set).annotations,
-      labels: { ...object(object(template, 'metadata'), 'labels'), 'controller.kubernetes.io/hash': name.slice(name.lastIndexOf('-') + 1) },
+      labels: {
+        ...object(object(template, 'metadata'), 'labels'),
+        'controller.kubernetes.io/hash': name.slice(name.lastIndexOf('-') + 1),
+      },
       ownerReferences: ownerReferences(set),
       data: JSON.parse(revisionData(history.story.version, template)) as Json,
     },

@@ -1,7 +1,15 @@
 /** Converts objects of a real API server into the short format of traces (trace-format.ts). */
 import type { Change, Claim, Pod, Revision, SetObject } from './trace-format';
 import { revisionData } from '../src/admission/revision-name';
-import { claimTemplatesOf, isTerminating, livePod, liveStatus, metadataOf, nameOf, ownersOf } from '../src/diagnose/live';
+import {
+  claimTemplatesOf,
+  isTerminating,
+  livePod,
+  liveStatus,
+  metadataOf,
+  nameOf,
+  ownersOf,
+} from '../src/diagnose/live';
 import type { JsonObject } from '../src/manifest/objects';
 import { list, number, object, text } from '../src/manifest/values';
 
@@ -23,9 +31,10 @@ export class Incarnations {
   }
 
   public ownersOf(whole: JsonObject): string[] {
-    return ownersOf(whole).map(({ kind, name, uid, isController, blocksDeletion }) => (
-      `${KINDS[kind] ?? kind.toLowerCase()}:${this.of(kind, name, uid)}${isController ? ':c' : ''}${blocksDeletion ? ':b' : ''}`
-    ));
+    return ownersOf(whole).map(
+      ({ kind, name, uid, isController, blocksDeletion }) =>
+        `${KINDS[kind] ?? kind.toLowerCase()}:${this.of(kind, name, uid)}${isController ? ':c' : ''}${blocksDeletion ? ':b' : ''}`,
+    );
   }
 }
 
@@ -51,11 +60,11 @@ function setChange(whole: JsonObject, version: string, incarnations: Incarnation
       strategy: text(strategy, 'type'),
       ru: strategy.rollingUpdate !== undefined,
       partition: number(rolling, 'partition'),
-      ...rolling.maxUnavailable === undefined ? {} : { maxUnavailable: String(rolling.maxUnavailable) },
+      ...(rolling.maxUnavailable === undefined ? {} : { maxUnavailable: String(rolling.maxUnavailable) }),
       minReady: number(spec, 'minReadySeconds'),
       rhl: number(spec, 'revisionHistoryLimit'),
       retain: [text(retention, 'whenDeleted'), text(retention, 'whenScaled')],
-      ...claims.length === 0 ? {} : { claims },
+      ...(claims.length === 0 ? {} : { claims }),
       // The data of the whole template in place of an image, for RolloutTemplates.
       img: revisionData(version, object(spec, 'template')),
       sel: object(object(spec, 'selector'), 'matchLabels') as Record<string, string>,
@@ -68,9 +77,11 @@ function setChange(whole: JsonObject, version: string, incarnations: Incarnation
       upd: status.updated,
       curRev: status.currentRevision,
       updRev: status.updateRevision,
-      ...status.collisions === undefined ? {} : { cc: status.collisions },
+      ...(status.collisions === undefined ? {} : { cc: status.collisions }),
       og: status.observedGeneration,
-      ...progressing === undefined ? {} : { cond: `${progressing.status} ${progressing.reason}: ${progressing.message}` },
+      ...(progressing === undefined
+        ? {}
+        : { cond: `${progressing.status} ${progressing.reason}: ${progressing.message}` }),
     },
   };
 }
@@ -83,12 +94,12 @@ function podChange(whole: JsonObject, incarnations: Incarnations): Pod {
     uid: incarnations.ofObject(whole),
     ph: pod.phase,
     rdy: pod.isReady,
-    ...pod.readySince === undefined ? {} : { rt: pod.readySince },
+    ...(pod.readySince === undefined ? {} : { rt: pod.readySince }),
     del: pod.isTerminating,
     node: pod.node !== undefined,
     rev: pod.revision,
-    ...pod.podName === pod.name ? {} : { pn: pod.podName ?? '' },
-    ...pod.claims.length === 0 ? {} : { pvc: pod.claims },
+    ...(pod.podName === pod.name ? {} : { pn: pod.podName ?? '' }),
+    ...(pod.claims.length === 0 ? {} : { pvc: pod.claims }),
     lbl: pod.labels,
     own: incarnations.ownersOf(whole),
   };
@@ -105,10 +116,15 @@ function revisionChange(whole: JsonObject, incarnations: Incarnations): Revision
 /** Undefined for kinds that the controller does not read. */
 export function changeOf(whole: JsonObject, version: string, incarnations: Incarnations): Change | undefined {
   switch (whole.kind) {
-    case 'StatefulSet': return setChange(whole, version, incarnations);
-    case 'Pod': return podChange(whole, incarnations);
-    case 'PersistentVolumeClaim': return claimChange(whole, incarnations);
-    case 'ControllerRevision': return revisionChange(whole, incarnations);
-    default: return undefined;
+    case 'StatefulSet':
+      return setChange(whole, version, incarnations);
+    case 'Pod':
+      return podChange(whole, incarnations);
+    case 'PersistentVolumeClaim':
+      return claimChange(whole, incarnations);
+    case 'ControllerRevision':
+      return revisionChange(whole, incarnations);
+    default:
+      return undefined;
   }
 }

@@ -53,12 +53,18 @@ export function pendingWritesAt(history: History, at: number): PendingWrites | u
 
 function pendingSinceWakeUp(history: History, at: number): PendingWrites | undefined {
   const { moments } = history;
-  const woken = moments.slice(0, at).flatMap(({ change }, index) => change?.k === 'set' || change?.k === 'pod' ? [index] : []).at(-1) ?? 0;
+  const woken =
+    moments
+      .slice(0, at)
+      .flatMap(({ change }, index) => (change?.k === 'set' || change?.k === 'pod' ? [index] : []))
+      .at(-1) ?? 0;
   const [from, to] = [moments[woken].row.t - 1, moments[at - 1].row.t];
   const refusals = refusalsBetween(history, from, to);
   const reported = complaintsBetween(history, from, to);
   const cuts = seenSince(history, woken, at).map((seen) => ({ ...cutAt(at), pvc: seen, cr: seen }));
-  const syncs = cuts.flatMap((cut) => refusals.flatMap((plans) => timesAt(history, at - 1).map((now) => syncAt(history, { cuts: cut, at, plans, now }))));
+  const syncs = cuts.flatMap((cut) =>
+    refusals.flatMap((plans) => timesAt(history, at - 1).map((now) => syncAt(history, { cuts: cut, at, plans, now }))),
+  );
   const pending = syncs.map((sync) => [...sync.seen, ...unreportedComplaints(history, sync, reported)]);
   return pending.some((writes) => writes.length === 0) ? undefined : { at, ours: pending[0].join('; ') };
 }
@@ -66,12 +72,16 @@ function pendingSinceWakeUp(history: History, at: number): PendingWrites | undef
 /** The warnings of a sync of the model that the recording does not have. */
 function unreportedComplaints(history: History, { events, view }: Sync, reported: readonly string[]): string[] {
   const templates = view.set === undefined ? [] : claimTemplatesOf(view.set);
-  const complaints = events.filter((event) => !event.startsWith('Successful')).map((event) => eventText(event, history, templates).message);
+  const complaints = events
+    .filter((event) => !event.startsWith('Successful'))
+    .map((event) => eventText(event, history, templates).message);
   return complaints.filter((complaint) => !reported.some((message) => message.includes(complaint)));
 }
 
 /** The possible states of the caches of claims and revisions since the controller was last woken. */
 function seenSince({ moments }: History, woken: number, at: number): number[] {
-  const changes = moments.flatMap(({ change }, index) => index > woken && index < at && change !== undefined ? [index] : []);
+  const changes = moments.flatMap(({ change }, index) =>
+    index > woken && index < at && change !== undefined ? [index] : [],
+  );
   return [at, ...changes.reverse()];
 }

@@ -32,8 +32,16 @@ const RECORDING = /\.jsonl(\.gz)?$/;
 
 /** @throws Error if no folder of the path is named after a version of Kubernetes */
 export function readStory(file: string): Story {
-  const version = file.split(/[\\/]/).reverse().map((part) => /^v?(1\.[0-9]+(\.[0-9]+)?)/.exec(part)?.[1]).find((found) => found !== undefined);
+  const version = file
+    .split(/[\\/]/)
+    .reverse()
+    .map((part) => /^v?(1\.[0-9]+(\.[0-9]+)?)/.exec(part)?.[1])
+    .find((found) => found !== undefined);
   if (version === undefined) throw new Error(`no folder of ${file} is named after a version of Kubernetes`);
   const rows = recordedLines<Row>(file);
-  return { name: `${basename(dirname(file))} ${basename(file).replace(RECORDING, '')}`, version, rows: rows.sort((a, b) => a.rv - b.rv) };
+  return {
+    name: `${basename(dirname(file))} ${basename(file).replace(RECORDING, '')}`,
+    version,
+    rows: rows.sort((a, b) => a.rv - b.rv),
+  };
 }

@@ -23,7 +23,14 @@ const ALWAYS = 99;
 export function refusalIn(message: string): Plan | undefined {
   for (const [complaint, verb, kind] of WARNINGS) {
     const [, name] = complaint.exec(message) ?? [];
-    if (name !== undefined) return { verb, kind, name, error: message.includes('Operation cannot be fulfilled') ? 'conflict' : '', left: ALWAYS };
+    if (name !== undefined)
+      return {
+        verb,
+        kind,
+        name,
+        error: message.includes('Operation cannot be fulfilled') ? 'conflict' : '',
+        left: ALWAYS,
+      };
   }
   return undefined;
 }
@@ -33,14 +40,22 @@ const SILENCE = 25;
 
 /** The controller's warnings between these times. */
 export function complaintsBetween({ moments, set }: History, from: number, to: number): string[] {
-  const past = moments.filter(({ row: { t, obj } }) => obj?.kind === 'Event' && object(obj, 'involvedObject').name === set && t <= to + DELAY);
-  const complaints = past.filter(({ row: { t, obj } }) => obj!.type === 'Warning' && (t >= from || past.length >= SILENCE));
+  const past = moments.filter(
+    ({ row: { t, obj } }) => obj?.kind === 'Event' && object(obj, 'involvedObject').name === set && t <= to + DELAY,
+  );
+  const complaints = past.filter(
+    ({ row: { t, obj } }) => obj!.type === 'Warning' && (t >= from || past.length >= SILENCE),
+  );
   return complaints.map(({ row: { obj } }) => text(obj!, 'message'));
 }
 
 /** The possible sets of refused writes between these times, judged by the warnings: none, each alone, or all. */
 export function refusalsBetween(history: History, from: number, to: number): Plan[][] {
-  const refusals = complaintsBetween(history, from, to).map(refusalIn).filter((refusal) => refusal !== undefined);
-  const distinct = [...new Map(refusals.map((refusal) => [`${refusal.verb} ${refusal.kind} ${refusal.name}`, refusal])).values()];
-  return [[], ...distinct.map((refusal) => [refusal]), ...distinct.length > 1 ? [distinct] : []];
+  const refusals = complaintsBetween(history, from, to)
+    .map(refusalIn)
+    .filter((refusal) => refusal !== undefined);
+  const distinct = [
+    ...new Map(refusals.map((refusal) => [`${refusal.verb} ${refusal.kind} ${refusal.name}`, refusal])).values(),
+  ];
+  return [[], ...distinct.map((refusal) => [refusal]), ...(distinct.length > 1 ? [distinct] : [])];
 }

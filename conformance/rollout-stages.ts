@@ -38,7 +38,8 @@ export function podIn(write: string, { set }: ClusterState): string | undefined 
 export function stageOf(write: string, view: ClusterState): number | undefined {
   const { set } = view;
   const pod = set?.spec.strategy === 'Recreate' && write.startsWith('delete pod') ? podIn(write, view) : undefined;
-  if (set !== undefined && pod !== undefined) return RECREATION * MAX_BATCHES + batchOf(recreationIndex(set, pod, view));
+  if (set !== undefined && pod !== undefined)
+    return RECREATION * MAX_BATCHES + batchOf(recreationIndex(set, pod, view));
   if (set?.spec.pmp !== 'Parallel') return undefined;
   if (/^(create|update|adopt) revision/.test(write) || isAdoption(write)) return REVISION * MAX_BATCHES;
   if (write.startsWith('delete revision')) return HISTORY * MAX_BATCHES;
@@ -63,7 +64,9 @@ function recreationIndex(set: SetObject, pod: string, view: ClusterState): numbe
 /** The ordinals of pods that scaling down removes, the highest first. */
 function condemnedIn({ set, pods }: ClusterState): number[] {
   const ordinals = [...pods.keys()].map((pod) => ordinalOf(set!, pod) ?? -1);
-  return ordinals.filter((ordinal) => ordinal >= 0 && (ordinal < startOf(set!) || ordinal >= startOf(set!) + set!.spec.replicas)).sort((a, b) => b - a);
+  return ordinals
+    .filter((ordinal) => ordinal >= 0 && (ordinal < startOf(set!) || ordinal >= startOf(set!) + set!.spec.replicas))
+    .sort((a, b) => b - a);
 }
 
 /** Returns the same result for all equivalent orders of the writes of one sync. */
@@ -71,7 +74,8 @@ export function inOrder(writes: readonly string[], view: ClusterState): string[]
   const stages = writes.map((write) => stageOf(write, view));
   const isUpdate = (stage: number) => Math.floor(stage / MAX_BATCHES) === UPDATE;
   const isFree = (a: number, b: number) => {
-    if (podIn(writes[a], view) === podIn(writes[b], view)) return writes[a].startsWith('create claim') && writes[b].startsWith('create claim');
+    if (podIn(writes[a], view) === podIn(writes[b], view))
+      return writes[a].startsWith('create claim') && writes[b].startsWith('create claim');
     if (isAdoption(writes[a]) && isAdoption(writes[b])) return true;
     return stages[a] !== undefined && stages[a] === stages[b] && !isUpdate(stages[a]);
   };
@@ -94,4 +98,5 @@ function ordinalOf(set: SetObject, pod: string): number | undefined {
 }
 
 /** Sorts by pod, so that the writes of one pod stay together, and created claims also by name. */
-const keyOf = (write: string, view: ClusterState) => `${podIn(write, view) ?? ''} ${write.startsWith('create claim') ? write : '~'}`;
+const keyOf = (write: string, view: ClusterState) =>
+  `${podIn(write, view) ?? ''} ${write.startsWith('create claim') ? write : '~'}`;

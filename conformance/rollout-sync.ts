@@ -52,7 +52,9 @@ export function syncAt(history: History, { cuts, at, follows, plans, now }: Circ
     plans: plans.map((plan) => ({ ...plan })),
   };
   const names = runSync(situation, false);
-  const seen = ourWrites(names).filter((write) => isRecorded(write, state)).map(shortened);
+  const seen = ourWrites(names)
+    .filter((write) => isRecorded(write, state))
+    .map(shortened);
   return { seen, events: ourEvents(names), names, view };
 }
 
@@ -62,16 +64,17 @@ function readinessOf({ rdy = false, rt = 0 }: Pod, { spec: { minReady = 0 } }: S
 
 /** The controller's writes, except deletions, that its caches do not show yet. */
 function unseenAt({ moments }: History, cuts: Cuts, at: number): Set<string> {
-  return new Set(moments.slice(0, at).flatMap(({ change, write }, index) => {
-    if (change === undefined || write === undefined || write.v === 'delete' || index < cuts[change.k]) return [];
-    return [change.k === 'pod' ? change.n : change.k];
-  }));
+  return new Set(
+    moments.slice(0, at).flatMap(({ change, write }, index) => {
+      if (change === undefined || write === undefined || write.v === 'delete' || index < cuts[change.k]) return [];
+      return [change.k === 'pod' ? change.n : change.k];
+    }),
+  );
 }
 
 /** A write without the fields of created objects, which rollout-made.ts compares. */
-export const shortened = (write: string): string => (
-  write.replace(/^(create pod \S+ of [^,]*|create claim \S+|create revision .* with number [0-9]+)(,| with) .*$/, '$1')
-);
+export const shortened = (write: string): string =>
+  write.replace(/^(create pod \S+ of [^,]*|create claim \S+|create revision .* with number [0-9]+)(,| with) .*$/, '$1');
 
 /**
  * Whether a write changes something, so that the recording shows it. Refused writes do not, nor does deleting a terminating

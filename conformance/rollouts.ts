@@ -51,23 +51,38 @@ export function sum(comparisons: readonly Comparison[]): Comparison {
 
 function compareHistory(history: History): Comparison {
   const { story, moments } = history;
-  const at = (moment: number, aspect: Difference['aspect'], theirs: string, ours: string): Difference => ({ ...locationOf(story, moment), aspect, theirs, ours });
+  const at = (moment: number, aspect: Difference['aspect'], theirs: string, ours: string): Difference => ({
+    ...locationOf(story, moment),
+    aspect,
+    theirs,
+    ours,
+  });
   const { syncs, unexplained } = explain(history);
   const quiet = quietPoints(history);
   const answers = answersIn(history);
   const made = madeIn(history);
   return {
-    compared: moments.filter(({ write }) => write !== undefined).length + made.length + eventsIn(history).length + quiet.length + answers.length,
+    compared:
+      moments.filter(({ write }) => write !== undefined).length +
+      made.length +
+      eventsIn(history).length +
+      quiet.length +
+      answers.length,
     differences: [
       ...unexplained.map(({ moment, theirs, ours }) => at(moment, 'write', theirs, ours)),
       ...made.flatMap((moment) => {
         const fields = madeDifferences(history, moment);
-        const render = (side: 'theirs' | 'ours') => fields.map((each) => `${each.field}: ${JSON.stringify(each[side])}`).join('; ');
+        const render = (side: 'theirs' | 'ours') =>
+          fields.map((each) => `${each.field}: ${JSON.stringify(each[side])}`).join('; ');
         return fields.length === 0 ? [] : [at(moment, 'object', render('theirs'), render('ours'))];
       }),
       ...eventDifferences(history, syncs).map(({ moment, theirs, ours }) => at(moment, 'event', theirs, ours)),
-      ...quiet.flatMap((passed) => pendingWritesAt(history, passed) ?? []).map(({ at: after, ours }) => at(after - 1, 'still', 'nothing', ours)),
-      ...answers.filter(({ ours }) => ours !== '').map(({ moment, theirs, ours }) => at(moment, 'answer', theirs, ours)),
+      ...quiet
+        .flatMap((passed) => pendingWritesAt(history, passed) ?? [])
+        .map(({ at: after, ours }) => at(after - 1, 'still', 'nothing', ours)),
+      ...answers
+        .filter(({ ours }) => ours !== '')
+        .map(({ moment, theirs, ours }) => at(moment, 'answer', theirs, ours)),
     ],
   };
 }
@@ -77,7 +92,12 @@ function compareStrays(story: Story): Comparison {
   const strays = strayRows(story);
   return {
     compared: strays.length > 0 || setNames(story).length > 0 ? strays.length : 1,
-    differences: strays.map(({ index, why }) => ({ ...locationOf(story, index), aspect: 'story', theirs: why, ours: 'cannot be compared' })),
+    differences: strays.map(({ index, why }) => ({
+      ...locationOf(story, index),
+      aspect: 'story',
+      theirs: why,
+      ours: 'cannot be compared',
+    })),
   };
 }
 
@@ -86,7 +106,8 @@ function locationOf({ name, rows }: Story, index: number): Pick<Difference, 'sto
   return { story: name, step: steps.at(-1)?.cmd ?? 'before the first step', row: rowText(rows[index]) };
 }
 
-const rowText = ({ t, rv, type, kind, name }: Row) => `${t.toFixed(2)}s rv=${rv} ${type}${kind === '' ? '' : ` ${kind}/${name}`}`;
+const rowText = ({ t, rv, type, kind, name }: Row) =>
+  `${t.toFixed(2)}s rv=${rv} ${type}${kind === '' ? '' : ` ${kind}/${name}`}`;
 
 const SHOWN = 20;
 
@@ -96,7 +117,10 @@ function compareFile(file: string): Comparison {
   } catch (error) {
     // An unreadable recording, or one that the model does not cover, is a mismatch.
     const ours = `cannot be compared: ${(error as Error).message}`;
-    return { compared: 1, differences: [{ story: file, step: '', row: '', aspect: 'story', theirs: 'recorded', ours }] };
+    return {
+      compared: 1,
+      differences: [{ story: file, step: '', row: '', aspect: 'story', theirs: 'recorded', ours }],
+    };
   }
 }
 
@@ -127,20 +151,28 @@ function unmadeObjects({ rows }: Story): Stray[] {
     if (obj === undefined || !KINDS.includes(kind)) return [];
     const uid = String(metadataOf(obj).uid);
     const isKnown = living.has(uid);
-    if (type === 'DELETED') living.delete(uid); else living.add(uid);
-    return isKnown === (type !== 'ADDED') ? [] : [{ index, why: isKnown ? 'it existed before' : 'its creation is missing' }];
+    if (type === 'DELETED') living.delete(uid);
+    else living.add(uid);
+    return isKnown === (type !== 'ADDED')
+      ? []
+      : [{ index, why: isKnown ? 'it existed before' : 'its creation is missing' }];
   });
 }
 
 function strayObjects(story: Story): Stray[] {
   const sets = setNames(story);
   return story.rows.flatMap(({ obj, cmd, out = '' }, index): Stray[] => {
-    if (/\brollout status\b/.test(cmd ?? '') && !sets.some((set) => asksAbout(set, cmd))) return [{ index, why: 'a rollout status of another set' }];
+    if (/\brollout status\b/.test(cmd ?? '') && !sets.some((set) => asksAbout(set, cmd)))
+      return [{ index, why: 'a rollout status of another set' }];
     if (cmd !== undefined) {
       const made = [...out.matchAll(/^statefulset\.apps\/(\S+) created/gm)].map(([, set]) => set);
-      return made.filter((set) => !sets.includes(set)).map((set) => ({ index, why: `set ${set} was created and is not recorded` }));
+      return made
+        .filter((set) => !sets.includes(set))
+        .map((set) => ({ index, why: `set ${set} was created and is not recorded` }));
     }
-    const owners = list(metadataOf(obj!), 'ownerReferences').filter(({ kind }) => kind === 'StatefulSet').map(({ name }) => String(name));
+    const owners = list(metadataOf(obj!), 'ownerReferences')
+      .filter(({ kind }) => kind === 'StatefulSet')
+      .map(({ name }) => String(name));
     const about = object(obj!, 'involvedObject');
     const named = about.kind === 'StatefulSet' ? [...owners, String(about.name)] : owners;
     return named.filter((set) => !sets.includes(set)).map((set) => ({ index, why: `set ${set} is not recorded` }));

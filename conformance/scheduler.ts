@@ -38,22 +38,42 @@ const RECORDED_HERE = 'conformance/scheduler';
 
 const metadataOf = (raw: JsonObject) => raw.metadata as { readonly name: string };
 
-const written = (kind: string, raw: JsonObject) =>
-  ({ apiVersion: 'v1', kind, name: metadataOf(raw).name, namespace: 'default', raw, at: () => ({ file: 'recorded', line: 1, column: 1 }), warnings: [] });
+const written = (kind: string, raw: JsonObject) => ({
+  apiVersion: 'v1',
+  kind,
+  name: metadataOf(raw).name,
+  namespace: 'default',
+  raw,
+  at: () => ({ file: 'recorded', line: 1, column: 1 }),
+  warnings: [],
+});
 
 /** The objects of a question. The set has one claim template, whose class has no provisioner. */
 function manifestsOf({ pod, nodes, claim, volumes }: Question): Manifests {
   const spec = {
-    replicas: 1, podManagementPolicy: 'Parallel', revisionHistoryLimit: 10, updateStrategy: { type: 'RollingUpdate' }, selector: { matchLabels: { app: 'db' } },
-    template: { metadata: { labels: { app: 'db' } }, spec: pod }, volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+    replicas: 1,
+    podManagementPolicy: 'Parallel',
+    revisionHistoryLimit: 10,
+    updateStrategy: { type: 'RollingUpdate' },
+    selector: { matchLabels: { app: 'db' } },
+    template: { metadata: { labels: { app: 'db' } }, spec: pod },
+    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
   };
   const set = { ...written('StatefulSet', { metadata: { name: 'db' } }), object: { metadata: { name: 'db' }, spec } };
-  const local = { metadata: { name: 'local' }, provisioner: 'kubernetes.io/no-provisioner', reclaimPolicy: 'Delete', volumeBindingMode: 'WaitForFirstConsumer' };
+  const local = {
+    metadata: { name: 'local' },
+    provisioner: 'kubernetes.io/no-provisioner',
+    reclaimPolicy: 'Delete',
+    volumeBindingMode: 'WaitForFirstConsumer',
+  };
   return {
     ...NO_OBJECTS,
     statefulSets: [set] as unknown as Manifests['statefulSets'],
     storageClasses: [{ ...written('StorageClass', local), object: local }],
-    others: [...nodes.map((node) => written('Node', node)), ...volumes.map((volume) => written('PersistentVolume', volume))],
+    others: [
+      ...nodes.map((node) => written('Node', node)),
+      ...volumes.map((volume) => written('PersistentVolume', volume)),
+    ],
   };
 }
 
@@ -78,8 +98,23 @@ const problemIn = perObject((question: Question) => {
 /** For each node, whether the model allows the next ordinal there, without regard to volumes. */
 export function feasibleOf(question: Question, given: Placement): boolean[] {
   const slots = (question.on ?? []).length + 1;
-  const placement = { ...given, binding: BINDS_WITH_POD, staticVolumes: false, places: [(1 << question.nodes.length) - 1] };
-  const asked = { ...problemIn(question), slots, replicas: slots, peers: slots, claims: 0, nodes: true, nodeFaults: true, settled: false, placement };
+  const placement = {
+    ...given,
+    binding: BINDS_WITH_POD,
+    staticVolumes: false,
+    places: [(1 << question.nodes.length) - 1],
+  };
+  const asked = {
+    ...problemIn(question),
+    slots,
+    replicas: slots,
+    peers: slots,
+    claims: 0,
+    nodes: true,
+    nodeFaults: true,
+    settled: false,
+    placement,
+  };
   const model = modelOf(asked);
   const { words } = model.layout;
   clear();
@@ -100,10 +135,11 @@ export function feasibleOf(question: Question, given: Placement): boolean[] {
 
 /** For each node, whether an existing volume fits the claim. */
 export function matchesOf({ nodes }: Question, { places }: Placement): boolean[] {
-  return nodes.map((_, node) => places.some((place) => (place >>> node & 1) === 1));
+  return nodes.map((_, node) => places.some((place) => ((place >>> node) & 1) === 1));
 }
 
-export const sameAnswers = (theirs: readonly boolean[], ours: readonly boolean[]): boolean => theirs.join() === ours.join();
+export const sameAnswers = (theirs: readonly boolean[], ours: readonly boolean[]): boolean =>
+  theirs.join() === ours.join();
 
 /** Without any volume of the class, the model assumes that some exist, and the scheduler does not. So skip such questions. */
 export const asksOfVolumes = ({ claim, volumes }: Question): boolean =>
@@ -111,15 +147,22 @@ export const asksOfVolumes = ({ claim, volumes }: Question): boolean =>
 
 export function readQuestions(file: string): Question[] {
   return recordedLines<Question>(file).map((question, index) => {
-    if (!Array.isArray(question.feasible)) throw new BadInput(`${file}: line ${index + 1} is not a recording of the scheduler: it has no feasible`);
+    if (!Array.isArray(question.feasible))
+      throw new BadInput(`${file}: line ${index + 1} is not a recording of the scheduler: it has no feasible`);
     return question;
   });
 }
 
 function compareFiles(files: readonly string[]): number {
-  const questions = files.flatMap(readQuestions).map((question) => ({ question, placed: placedOf(question) })).filter(({ placed }) => !isUndecided(placed));
-  const mismatches = questions.filter(({ question, placed: { placement } }) => !sameAnswers(question.feasible, feasibleOf(question, placement))
-    || asksOfVolumes(question) && !sameAnswers(question.matches, matchesOf(question, placement)));
+  const questions = files
+    .flatMap(readQuestions)
+    .map((question) => ({ question, placed: placedOf(question) }))
+    .filter(({ placed }) => !isUndecided(placed));
+  const mismatches = questions.filter(
+    ({ question, placed: { placement } }) =>
+      !sameAnswers(question.feasible, feasibleOf(question, placement)) ||
+      (asksOfVolumes(question) && !sameAnswers(question.matches, matchesOf(question, placement))),
+  );
   for (const { question, placed } of mismatches.slice(0, SHOWN)) {
     const ours = { feasible: feasibleOf(question, placed.placement), matches: matchesOf(question, placed.placement) };
     console.log(`${JSON.stringify(question)}\n  we: ${JSON.stringify(ours)}`);
@@ -127,4 +170,5 @@ function compareFiles(files: readonly string[]): number {
   return concluded(questions.length, mismatches.length);
 }
 
-if (require.main === module) runComparison(process.argv.length > 2 ? process.argv.slice(2) : [RECORDED_HERE], compareFiles);
+if (require.main === module)
+  runComparison(process.argv.length > 2 ? process.argv.slice(2) : [RECORDED_HERE], compareFiles);

@@ -12,7 +12,11 @@ export class Cache {
   /** For each kind: the latest sync with a write of this kind that the cache shows. */
   private readonly seen = new Map<string, Step>();
 
-  public constructor(trace: Pick<Trace, 'cache'>, private readonly server: ClusterState, private readonly watch: Watch) {
+  public constructor(
+    trace: Pick<Trace, 'cache'>,
+    private readonly server: ClusterState,
+    private readonly watch: Watch,
+  ) {
     this.manual = trace.cache === 'manual';
     this.behind = new ClusterState(server.origins);
   }
@@ -32,8 +36,11 @@ export class Cache {
   public unseen(next: Step): ReadonlySet<string> {
     const went = next.err !== 'StaleCache';
     const isInAnyOrder = (kind: string) => kind === 'pvc' || this.behind.set?.spec.pmp === 'Parallel';
-    const own = this.pending.filter((event) => isOwnWrite(event) && !(went && isInAnyOrder(event.change.k) && this.seen.get(event.change.k) === event.step));
-    return new Set(own.map(({ change: { k, n } }) => k === 'pod' ? n : k));
+    const own = this.pending.filter(
+      (event) =>
+        isOwnWrite(event) && !(went && isInAnyOrder(event.change.k) && this.seen.get(event.change.k) === event.step),
+    );
+    return new Set(own.map(({ change: { k, n } }) => (k === 'pod' ? n : k)));
   }
 
   /** Queues the changes of a step. `deliver` delivers the oldest ones of a kind, and a restarted controller lists everything. */
@@ -55,7 +62,7 @@ export class Cache {
     let left = most;
     this.pending = this.pending.filter((event) => {
       const { change, step, last } = event;
-      if (kind !== '' && change.k !== kind || left === 0) return true;
+      if ((kind !== '' && change.k !== kind) || left === 0) return true;
       left--;
       this.watch.deliver(change, last);
       if (this.manual) this.behind.keep(change);
@@ -76,11 +83,13 @@ interface WatchEvent {
  * The controller does not wait for a pod that it released: it finds the set by the pod's owner, and a released pod has none
  * (stateful_set.go:podWriteCallback).
  */
-const isReleased = (change: Change, { w = [] }: Step) => w.some(({ v, k, n, patch, err }) => (
-  v === 'patch' && k === change.k && n === change.n && err === undefined && patch?.startsWith('release')
-));
+const isReleased = (change: Change, { w = [] }: Step) =>
+  w.some(
+    ({ v, k, n, patch, err }) =>
+      v === 'patch' && k === change.k && n === change.n && err === undefined && patch?.startsWith('release'),
+  );
 /** Nor for one that it deleted. A pod that was terminating before can still be adopted, and then it waits. */
-const isDeleted = (change: Change, last: Change | undefined) => change.k === 'pod' && change.del === true && !(last?.k === 'pod' && last.del === true);
-const isOwnWrite = ({ change, step, last }: WatchEvent) => (
-  step.a === 'sync' && !change.gone && !isDeleted(change, last) && !(change.k === 'pod' && isReleased(change, step))
-);
+const isDeleted = (change: Change, last: Change | undefined) =>
+  change.k === 'pod' && change.del === true && !(last?.k === 'pod' && last.del === true);
+const isOwnWrite = ({ change, step, last }: WatchEvent) =>
+  step.a === 'sync' && !change.gone && !isDeleted(change, last) && !(change.k === 'pod' && isReleased(change, step));

@@ -72,9 +72,12 @@ function sortedClaims(events: readonly string[]): readonly string[] {
 
 /** Compares the state after the sync that `runSync` just ran with the recorded one. */
 export function compareEffects(situation: Situation, after: ClusterState, names: NameTables): Difference[] {
-  const wrong = fieldsOf(situation, after, names.places, STORED).filter(([field, value]) => isComparable(field) && now(field) !== value);
+  const wrong = fieldsOf(situation, after, names.places, STORED).filter(
+    ([field, value]) => isComparable(field) && now(field) !== value,
+  );
   if (wrong.length === 0) return [];
-  const render = (valueOf: (pair: FieldValue) => number) => wrong.map((pair) => `${NAMES.get(kindOfField(pair[0]))} ${pair[0] % f.STRIDE} is ${valueOf(pair)}`).join(', ');
+  const render = (valueOf: (pair: FieldValue) => number) =>
+    wrong.map((pair) => `${NAMES.get(kindOfField(pair[0]))} ${pair[0] % f.STRIDE} is ${valueOf(pair)}`).join(', ');
   return [{ aspect: 'state after', theirs: render(([, value]) => value), ours: render(([field]) => now(field)) }];
 }
 
@@ -82,16 +85,32 @@ function differs(aspect: Difference['aspect'], theirs: string, ours: string): Di
   return theirs === ours ? undefined : { aspect, theirs, ours };
 }
 
-const kindOfField = (field: number) => field - field % f.STRIDE;
+const kindOfField = (field: number) => field - (field % f.STRIDE);
 const NAMES = new Map<number, string>([
-  [f.phase(0), 'phase of pod'], [f.deleting(0), 'deletion of pod'], [f.revision(0), 'revision of pod'], [f.podOwner(0), 'owner of pod'],
-  [f.podUnnamed(0), 'lost name of pod'], [f.podMissesClaim(0), 'missing claim of pod'],
-  [f.claim(0), 'claim'], [f.claimDeleting(0), 'deletion of claim'],
-  ...Array.from({ length: f.MAX_REFERENCES }, (_, j): [number, string] => [f.claimReference(0, j), `owner ${j} of claim`]),
-  [f.revisionNumber(0), 'number of revision'], [f.revisionOwner(0), 'owner of revision'], [f.revisionBytes(0), 'bytes of revision'],
-  [f.CURRENT_REVISION, 'status.currentRevision'], [f.CURRENT_REPLICAS, 'status.currentReplicas'], [f.STATUS_REPLICAS, 'status.replicas'],
-  [f.STATUS_READY, 'status.readyReplicas'], [f.STATUS_AVAILABLE, 'status.availableReplicas'], [f.STATUS_UPDATED, 'status.updatedReplicas'],
-  [f.STATUS_UPDATE_REVISION, 'status.updateRevision'], [f.OBSERVED_GENERATION, 'status.observedGeneration'], [f.COLLISIONS, 'status.collisionCount'],
+  [f.phase(0), 'phase of pod'],
+  [f.deleting(0), 'deletion of pod'],
+  [f.revision(0), 'revision of pod'],
+  [f.podOwner(0), 'owner of pod'],
+  [f.podUnnamed(0), 'lost name of pod'],
+  [f.podMissesClaim(0), 'missing claim of pod'],
+  [f.claim(0), 'claim'],
+  [f.claimDeleting(0), 'deletion of claim'],
+  ...Array.from({ length: f.MAX_REFERENCES }, (_, j): [number, string] => [
+    f.claimReference(0, j),
+    `owner ${j} of claim`,
+  ]),
+  [f.revisionNumber(0), 'number of revision'],
+  [f.revisionOwner(0), 'owner of revision'],
+  [f.revisionBytes(0), 'bytes of revision'],
+  [f.CURRENT_REVISION, 'status.currentRevision'],
+  [f.CURRENT_REPLICAS, 'status.currentReplicas'],
+  [f.STATUS_REPLICAS, 'status.replicas'],
+  [f.STATUS_READY, 'status.readyReplicas'],
+  [f.STATUS_AVAILABLE, 'status.availableReplicas'],
+  [f.STATUS_UPDATED, 'status.updatedReplicas'],
+  [f.STATUS_UPDATE_REVISION, 'status.updateRevision'],
+  [f.OBSERVED_GENERATION, 'status.observedGeneration'],
+  [f.COLLISIONS, 'status.collisionCount'],
 ]);
 /** Not readiness, which the model removes when a pod is deleted, and not versions and UIDs, which the model numbers itself. */
 const isComparable = (field: number) => NAMES.has(kindOfField(field));

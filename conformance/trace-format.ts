@@ -164,7 +164,8 @@ export interface SetSpec {
 
 export function readTraces(file: string): Trace[] {
   return recordedLines<Trace>(file).map((trace, index) => {
-    if (typeof trace.ver !== 'string' || !Array.isArray(trace.steps)) throw new BadInput(`${file}: line ${index + 1} is not a trace: it has no ver or no steps`);
+    if (typeof trace.ver !== 'string' || !Array.isArray(trace.steps))
+      throw new BadInput(`${file}: line ${index + 1} is not a trace: it has no ver or no steps`);
     return trace;
   });
 }

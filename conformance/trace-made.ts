@@ -38,12 +38,25 @@ interface MadePod {
 }
 
 /** @param template of the revision from which the pod is created */
-export function madePod(set: SetObject, template: JsonObject, name: string, revision: string, { labelsPodIndex }: Profile): Made {
-  const { metadata, spec } = podOf(manifestOf(set, template), ordinalIn(name)!, revision, labelsPodIndex) as unknown as MadePod;
+export function madePod(
+  set: SetObject,
+  template: JsonObject,
+  name: string,
+  revision: string,
+  { labelsPodIndex }: Profile,
+): Made {
+  const { metadata, spec } = podOf(
+    manifestOf(set, template),
+    ordinalIn(name)!,
+    revision,
+    labelsPodIndex,
+  ) as unknown as MadePod;
   const { [REVISION]: rev, [POD_NAME]: pn, [POD_INDEX]: idx, ...lbl } = metadata.labels;
   return {
-    rev, idx, lbl,
-    ...pn === metadata.name ? {} : { pn },
+    rev,
+    idx,
+    lbl,
+    ...(pn === metadata.name ? {} : { pn }),
     pvc: spec.volumes.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []).sort(),
     img: spec.containers[0].image,
     host: `${spec.hostname}.${spec.subdomain}`,
@@ -51,17 +64,23 @@ export function madePod(set: SetObject, template: JsonObject, name: string, revi
   };
 }
 
-export const podText = ({ rev, idx, pn, pvc = [], img, host, lbl = {}, own = [] }: Made): string => (
-  `of ${rev}, index ${idx}${pn === undefined ? '' : `, name label ${pn}`}, image ${img}, host ${host}, claims ${pvc}, labels ${labelsText(lbl)}, owners ${own}`
-);
+export const podText = ({ rev, idx, pn, pvc = [], img, host, lbl = {}, own = [] }: Made): string =>
+  `of ${rev}, index ${idx}${pn === undefined ? '' : `, name label ${pn}`}, image ${img}, host ${host}, claims ${pvc}, labels ${labelsText(lbl)}, owners ${own}`;
 
 /** The labels of a new claim, by its name. It has no owner yet. */
 export function madeClaim(set: SetObject, name: string): string {
   const ordinal = ordinalIn(name)!;
-  const claim = claimsOfPod(manifestOf(set, {}), ordinal).find(({ metadata }) => (metadata as JsonObject).name === name);
+  const claim = claimsOfPod(manifestOf(set, {}), ordinal).find(
+    ({ metadata }) => (metadata as JsonObject).name === name,
+  );
   return claimText({ lbl: (claim?.metadata as JsonObject | undefined)?.labels as Record<string, string> });
 }
 
-export const claimText = ({ lbl = {}, refs = [] }: Pick<Write, 'lbl' | 'refs'>): string => `labels ${labelsText(lbl)}, owners ${refs}`;
+export const claimText = ({ lbl = {}, refs = [] }: Pick<Write, 'lbl' | 'refs'>): string =>
+  `labels ${labelsText(lbl)}, owners ${refs}`;
 
-const labelsText = (labels: Readonly<Record<string, string>>): string => Object.entries(labels).sort(([a], [b]) => a < b ? -1 : 1).map(([key, value]) => `${key}=${value}`).join(' ');
+const labelsText = (labels: Readonly<Record<string, string>>): string =>
+  Object.entries(labels)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([key, value]) => `${key}=${value}`)
+    .join(' ');

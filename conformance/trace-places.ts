@@ -37,7 +37,11 @@ export class Places {
   private readonly claims = new Map<string, number>();
 
   /** The parameters are those of `placesOf`. */
-  public constructor(private readonly set: SetObject, states: readonly ClusterState[], isFirst: (pod: string) => boolean) {
+  public constructor(
+    private readonly set: SetObject,
+    states: readonly ClusterState[],
+    isFirst: (pod: string) => boolean,
+  ) {
     const start = startOf(set);
     const end = start + set.spec.replicas;
     const known = [...new Set(states.flatMap(({ pods }) => [...pods.keys()]))].sort(byListing);
@@ -46,16 +50,20 @@ export class Places {
       return ordinal !== undefined && (ordinal < start || ordinal >= end);
     });
     // Pods of the same ordinal are in reverse order of their listing, because places are handled from the last one down.
-    condemned.sort((a, b) => ordinalIn(a)! - ordinalIn(b)! || Number(isFirst(a)) - Number(isFirst(b)) || byListing(b, a));
+    condemned.sort(
+      (a, b) => ordinalIn(a)! - ordinalIn(b)! || Number(isFirst(a)) - Number(isFirst(b)) || byListing(b, a),
+    );
     const places = [...Array.from({ length: set.spec.replicas }, (_, i) => `${set.n}-${start + i}`), ...condemned];
     if (places.length > MAX_SLOTS) throw new Error(`more than ${MAX_SLOTS} places for pods`);
     this.count = places.length;
     this.pods = [...places, ...known.filter((pod) => !places.includes(pod))];
     this.number = new Map(this.pods.map((pod, p) => [pod, p]));
-    places.forEach((pod, place) => claimTemplatesOf(set).forEach((template, j, { length }) => {
-      const name = `${template}-${this.regularName(pod)}`;
-      if (!this.claims.has(name)) this.claims.set(name, this.firstOfOrdinal(place) * length + j);
-    }));
+    places.forEach((pod, place) =>
+      claimTemplatesOf(set).forEach((template, j, { length }) => {
+        const name = `${template}-${this.regularName(pod)}`;
+        if (!this.claims.has(name)) this.claims.set(name, this.firstOfOrdinal(place) * length + j);
+      }),
+    );
   }
 
   /** Writes the numbers to the model (src/cluster/module-state.ts). */
@@ -67,7 +75,11 @@ export class Places {
       placeOfPod[p] = p < this.count ? p : group < this.count ? group : -1;
       ordinalOf[p] = group;
     });
-    [...this.pods.keys()].sort((a, b) => byListing(this.pods[a], this.pods[b])).forEach((p, k) => { listed[k] = p; });
+    [...this.pods.keys()]
+      .sort((a, b) => byListing(this.pods[a], this.pods[b]))
+      .forEach((p, k) => {
+        listed[k] = p;
+      });
   }
 
   public numberOf(pod: string): number | undefined {
@@ -83,7 +95,9 @@ export class Places {
   private firstOfOrdinal(p: number): number {
     const name = this.pods[p];
     const ordinal = isMemberName(this.set.n, name) ? ordinalIn(name) : undefined;
-    return ordinal === undefined ? p : this.pods.findIndex((pod) => isMemberName(this.set.n, pod) && ordinalIn(pod) === ordinal);
+    return ordinal === undefined
+      ? p
+      : this.pods.findIndex((pod) => isMemberName(this.set.n, pod) && ordinalIn(pod) === ordinal);
   }
 
   private isRegular(pod: string): boolean {

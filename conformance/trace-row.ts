@@ -27,7 +27,10 @@ export function useWorld({ set, trace, templates, profile }: Situation, places: 
   const claims = claimTemplatesOf(set);
   const [whenDeleted, whenScaled] = spec.retain ?? [];
   // Parameters that do not matter here have the values of an ordinary problem.
-  const model = { problem: ORDINARY, layout: layoutFor(places.pods.length, places.count * claims.length, templates.count) };
+  const model = {
+    problem: ORDINARY,
+    layout: layoutFor(places.pods.length, places.count * claims.length, templates.count),
+  };
   use(model);
   Object.assign(problem, {
     slots: places.count,
@@ -53,14 +56,21 @@ export function useWorld({ set, trace, templates, profile }: Situation, places: 
   places.use();
   templates.use(set);
   world.wantedBytes = templates.wantedBytes(set);
-  [...claims.keys()].sort((a, b) => claims[a] < claims[b] ? -1 : 1).forEach((j, k) => { creationOrder[k] = j; });
+  [...claims.keys()]
+    .sort((a, b) => (claims[a] < claims[b] ? -1 : 1))
+    .forEach((j, k) => {
+      creationOrder[k] = j;
+    });
   return model;
 }
 
 function maxUnavailableOf({ spec: { maxUnavailable = '1' } }: SetObject, { honorsMaxUnavailable }: Profile) {
   const isPercent = maxUnavailable.endsWith('%');
   // Upstream replaces 0 (also as a percentage) by 1, which is also its default.
-  return { maxUnavailable: honorsMaxUnavailable ? Math.max(1, parseInt(maxUnavailable, 10)) : 0, maxUnavailableIsPercent: Number(isPercent) };
+  return {
+    maxUnavailable: honorsMaxUnavailable ? Math.max(1, parseInt(maxUnavailable, 10)) : 0,
+    maxUnavailableIsPercent: Number(isPercent),
+  };
 }
 
 const layouts = new Map<string, Layout>();
@@ -97,30 +107,93 @@ const EMPTY = new Int32Array(1 << 16);
 type Side = typeof STORED;
 
 export const STORED = {
-  gone: f.SET_GONE, replicas: f.REPLICAS, partition: f.PARTITION, template: f.TEMPLATE, onDelete: f.ON_DELETE, noBlock: f.NO_ROLLING_UPDATE_BLOCK,
-  setDeleting: f.SET_DELETING, setUid: f.SET_UID, setVersion: f.SET_VERSION, generation: f.GENERATION, currentRevision: f.CURRENT_REVISION,
-  currentReplicas: f.CURRENT_REPLICAS, progressing: f.PROGRESSING, statusReplicas: f.STATUS_REPLICAS,
-  statusReady: f.STATUS_READY, statusAvailable: f.STATUS_AVAILABLE,
-  statusUpdated: f.STATUS_UPDATED, statusUpdateRevision: f.STATUS_UPDATE_REVISION, observed: f.OBSERVED_GENERATION, collisions: f.COLLISIONS,
-  phase: f.phase, ready: f.ready, available: f.available, deleting: f.deleting, revision: f.revision, podOwner: f.podOwner, podOutside: f.podOutside,
-  podUnnamed: f.podUnnamed, podMissesClaim: f.podMissesClaim, podUid: f.podUid, podVersion: f.podVersion,
-  claim: f.claim, claimDeleting: f.claimDeleting, claimVersion: f.claimVersion, claimReference: f.claimReference,
-  number: f.revisionNumber, age: f.revisionAge, owner: f.revisionOwner, hidden: f.revisionHidden, bytes: f.revisionBytes,
-  uid: f.revisionUid, version: f.revisionVersion,
+  gone: f.SET_GONE,
+  replicas: f.REPLICAS,
+  partition: f.PARTITION,
+  template: f.TEMPLATE,
+  onDelete: f.ON_DELETE,
+  noBlock: f.NO_ROLLING_UPDATE_BLOCK,
+  setDeleting: f.SET_DELETING,
+  setUid: f.SET_UID,
+  setVersion: f.SET_VERSION,
+  generation: f.GENERATION,
+  currentRevision: f.CURRENT_REVISION,
+  currentReplicas: f.CURRENT_REPLICAS,
+  progressing: f.PROGRESSING,
+  statusReplicas: f.STATUS_REPLICAS,
+  statusReady: f.STATUS_READY,
+  statusAvailable: f.STATUS_AVAILABLE,
+  statusUpdated: f.STATUS_UPDATED,
+  statusUpdateRevision: f.STATUS_UPDATE_REVISION,
+  observed: f.OBSERVED_GENERATION,
+  collisions: f.COLLISIONS,
+  phase: f.phase,
+  ready: f.ready,
+  available: f.available,
+  deleting: f.deleting,
+  revision: f.revision,
+  podOwner: f.podOwner,
+  podOutside: f.podOutside,
+  podUnnamed: f.podUnnamed,
+  podMissesClaim: f.podMissesClaim,
+  podUid: f.podUid,
+  podVersion: f.podVersion,
+  claim: f.claim,
+  claimDeleting: f.claimDeleting,
+  claimVersion: f.claimVersion,
+  claimReference: f.claimReference,
+  number: f.revisionNumber,
+  age: f.revisionAge,
+  owner: f.revisionOwner,
+  hidden: f.revisionHidden,
+  bytes: f.revisionBytes,
+  uid: f.revisionUid,
+  version: f.revisionVersion,
 };
 
 const SEEN: Side = {
-  gone: f.VIEW_SET_GONE, replicas: f.VIEW_REPLICAS, partition: f.VIEW_PARTITION, template: f.VIEW_TEMPLATE, onDelete: f.VIEW_ON_DELETE,
-  noBlock: f.VIEW_NO_ROLLING_UPDATE_BLOCK, setDeleting: f.VIEW_SET_DELETING, setUid: f.VIEW_SET_UID, setVersion: f.VIEW_SET_VERSION,
-  generation: f.VIEW_GENERATION, currentRevision: f.VIEW_CURRENT_REVISION, currentReplicas: f.VIEW_CURRENT_REPLICAS,
-  statusReplicas: f.VIEW_STATUS_REPLICAS, statusReady: f.VIEW_STATUS_READY, statusAvailable: f.VIEW_STATUS_AVAILABLE,
-  statusUpdated: f.VIEW_STATUS_UPDATED, statusUpdateRevision: f.VIEW_STATUS_UPDATE_REVISION, observed: f.VIEW_OBSERVED_GENERATION,
-  collisions: f.VIEW_COLLISIONS, progressing: f.VIEW_PROGRESSING,
-  phase: f.viewPhase, ready: f.viewReady, available: f.viewAvailable, deleting: f.viewDeleting, revision: f.viewRevision, podOwner: f.viewPodOwner,
-  podOutside: f.viewPodOutside, podUnnamed: f.viewPodUnnamed, podMissesClaim: f.viewPodMissesClaim, podUid: f.viewPodUid, podVersion: f.viewPodVersion,
-  claim: f.viewClaim, claimDeleting: f.viewClaimDeleting, claimVersion: f.viewClaimVersion, claimReference: f.viewClaimReference,
-  number: f.viewRevisionNumber, age: f.viewRevisionAge, owner: f.viewRevisionOwner, hidden: f.viewRevisionHidden, bytes: f.viewRevisionBytes,
-  uid: f.viewRevisionUid, version: f.viewRevisionVersion,
+  gone: f.VIEW_SET_GONE,
+  replicas: f.VIEW_REPLICAS,
+  partition: f.VIEW_PARTITION,
+  template: f.VIEW_TEMPLATE,
+  onDelete: f.VIEW_ON_DELETE,
+  noBlock: f.VIEW_NO_ROLLING_UPDATE_BLOCK,
+  setDeleting: f.VIEW_SET_DELETING,
+  setUid: f.VIEW_SET_UID,
+  setVersion: f.VIEW_SET_VERSION,
+  generation: f.VIEW_GENERATION,
+  currentRevision: f.VIEW_CURRENT_REVISION,
+  currentReplicas: f.VIEW_CURRENT_REPLICAS,
+  statusReplicas: f.VIEW_STATUS_REPLICAS,
+  statusReady: f.VIEW_STATUS_READY,
+  statusAvailable: f.VIEW_STATUS_AVAILABLE,
+  statusUpdated: f.VIEW_STATUS_UPDATED,
+  statusUpdateRevision: f.VIEW_STATUS_UPDATE_REVISION,
+  observed: f.VIEW_OBSERVED_GENERATION,
+  collisions: f.VIEW_COLLISIONS,
+  progressing: f.VIEW_PROGRESSING,
+  phase: f.viewPhase,
+  ready: f.viewReady,
+  available: f.viewAvailable,
+  deleting: f.viewDeleting,
+  revision: f.viewRevision,
+  podOwner: f.viewPodOwner,
+  podOutside: f.viewPodOutside,
+  podUnnamed: f.viewPodUnnamed,
+  podMissesClaim: f.viewPodMissesClaim,
+  podUid: f.viewPodUid,
+  podVersion: f.viewPodVersion,
+  claim: f.viewClaim,
+  claimDeleting: f.viewClaimDeleting,
+  claimVersion: f.viewClaimVersion,
+  claimReference: f.viewClaimReference,
+  number: f.viewRevisionNumber,
+  age: f.viewRevisionAge,
+  owner: f.viewRevisionOwner,
+  hidden: f.viewRevisionHidden,
+  bytes: f.viewRevisionBytes,
+  uid: f.viewRevisionUid,
+  version: f.viewRevisionVersion,
 };
 
 /** The values of all fields of one side. */
@@ -135,7 +208,9 @@ export function fieldsOf(situation: Situation, state: ClusterState, places: Plac
 
 /** The text of the condition Progressing at each stage of an update under Recreate (stateful_set_control.go, stateful_set_utils.go:completeUpdate). */
 export const CONDITIONS: readonly (string | undefined)[] = [
-  undefined, 'True RecreateInProgress: Deleting old revision pods', 'True RecreateInProgress: Waiting for new-revision pods to be created',
+  undefined,
+  'True RecreateInProgress: Deleting old revision pods',
+  'True RecreateInProgress: Waiting for new-revision pods to be created',
   'False RecreateCompleted: All pods recreated successfully',
 ];
 
@@ -167,7 +242,13 @@ function setFields({ templates, uids }: Situation, state: ClusterState, side: Si
   ];
 }
 
-function podFields(situation: Situation, state: ClusterState, pod: Pod | undefined, p: number, side: Side): FieldValue[] {
+function podFields(
+  situation: Situation,
+  state: ClusterState,
+  pod: Pod | undefined,
+  p: number,
+  side: Side,
+): FieldValue[] {
   const { set, templates, uids } = situation;
   const version: FieldValue = [side.podVersion(p), state.versionOf('pod', pod?.n ?? '')];
   if (pod === undefined) return [[side.phase(p), f.ABSENT], version];
@@ -193,13 +274,22 @@ function hasVolumes(pod: Pod, set: SetObject): boolean {
   return claimTemplatesOf(set).every((template) => pod.pvc?.includes(`${template}-${set.n}-${ordinal}`) === true);
 }
 
-function claimFields({ set, uids }: Situation, state: ClusterState, places: Places, name: string, k: number, side: Side): FieldValue[] {
+function claimFields(
+  { set, uids }: Situation,
+  state: ClusterState,
+  places: Places,
+  name: string,
+  k: number,
+  side: Side,
+): FieldValue[] {
   const claim = state.claims.get(name);
   return [
     [side.claim(k), claim === undefined ? f.CLAIM_ABSENT : f.CLAIM_PENDING],
     [side.claimDeleting(k), Number(claim?.del ?? false)],
     [side.claimVersion(k), state.versionOf('pvc', name)],
-    ...uids.references(claim ?? {}, set.n, places).map((reference, j): FieldValue => [side.claimReference(k, j), reference]),
+    ...uids
+      .references(claim ?? {}, set.n, places)
+      .map((reference, j): FieldValue => [side.claimReference(k, j), reference]),
   ];
 }
 
@@ -218,4 +308,3 @@ function revisionFields({ templates, uids, ages }: Situation, state: ClusterStat
     ];
   });
 }
-

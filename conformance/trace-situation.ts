@@ -39,7 +39,9 @@ export class Ages {
     const revisions = [...new Set(states.flatMap((state) => [...state.revisions.values()]))];
     const { origins } = states[0];
     const born = (revision: Revision) => origins.of(revision).born;
-    this.order = revisions.sort((a, b) => born(a) - born(b) || (templates.nameOf(a.n) < templates.nameOf(b.n) ? -1 : 1));
+    this.order = revisions.sort(
+      (a, b) => born(a) - born(b) || (templates.nameOf(a.n) < templates.nameOf(b.n) ? -1 : 1),
+    );
   }
 
   public of(revision: Revision): number {

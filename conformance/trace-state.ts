@@ -26,16 +26,25 @@ export class ClusterState {
   public keep(change: Change): void {
     this.versions.set(`${change.k}/${change.n}`, this.versionOf(change.k, change.n) + 1);
     switch (change.k) {
-      case 'set': this.set = change.gone ? undefined : change; break;
-      case 'pod': keep(this.pods, change); break;
-      case 'pvc': keep(this.claims, change); break;
-      case 'cr': keep(this.revisions, change); break;
+      case 'set':
+        this.set = change.gone ? undefined : change;
+        break;
+      case 'pod':
+        keep(this.pods, change);
+        break;
+      case 'pvc':
+        keep(this.claims, change);
+        break;
+      case 'cr':
+        keep(this.revisions, change);
+        break;
     }
   }
 }
 
 function keep<T extends { readonly n: string; readonly gone?: boolean }>(objects: Map<string, T>, change: T): void {
-  if (change.gone) objects.delete(change.n); else objects.set(change.n, change);
+  if (change.gone) objects.delete(change.n);
+  else objects.set(change.n, change);
 }
 
 interface Origin {
@@ -70,8 +79,13 @@ export class Origins {
         this.living.delete(change.n);
         continue;
       }
-      const origin = this.living.get(change.n)
-        ?? this.origin(change.n, (step.a === 'rewriterevs' ? moved : undefined) ?? { born: now, identity: {} }, step.a === 'collide');
+      const origin =
+        this.living.get(change.n) ??
+        this.origin(
+          change.n,
+          (step.a === 'rewriterevs' ? moved : undefined) ?? { born: now, identity: {} },
+          step.a === 'collide',
+        );
       this.living.set(change.n, origin);
       this.byChange.set(change, origin);
     }
@@ -86,12 +100,19 @@ export class Origins {
   }
 
   private notePods(step: Step): void {
-    const repaired = new Set((step.w ?? []).filter(({ v, k, err, res }) => v === 'update' && k === 'pod' && err === undefined && res !== 'noop').map(({ n }) => n));
+    const repaired = new Set(
+      (step.w ?? [])
+        .filter(({ v, k, err, res }) => v === 'update' && k === 'pod' && err === undefined && res !== 'noop')
+        .map(({ n }) => n),
+    );
     for (const change of step.d ?? []) {
       if (change.k !== 'pod') continue;
       const before = this.unnamed.get(change.uid) ?? false;
       // Pods created by a scenario (`orphanpod`) never had the label.
-      const after = step.a === 'orphanpod' || step.a === 'podlabel' && step.arg === POD_NAME_LABEL || before && !repaired.has(change.n);
+      const after =
+        step.a === 'orphanpod' ||
+        (step.a === 'podlabel' && step.arg === POD_NAME_LABEL) ||
+        (before && !repaired.has(change.n));
       this.unnamed.set(change.uid, after && !(step.a === 'podlabel' && step.arg?.startsWith(`${POD_NAME_LABEL}=`)));
       this.unnamedByChange.set(change, this.unnamed.get(change.uid) === true);
     }
@@ -104,7 +125,7 @@ export class Origins {
   }
 
   private origin(name: string, { born, identity }: Pick<Origin, 'born' | 'identity'>, collides: boolean): Origin {
-    const known = [...new Set([...this.identities.get(name) ?? [], identity])];
+    const known = [...new Set([...(this.identities.get(name) ?? []), identity])];
     this.identities.set(name, known);
     return { born, identity, incarnation: known.indexOf(identity), collides };
   }
@@ -112,7 +133,9 @@ export class Origins {
 
 /** Stands for the set if the controller does not find it. */
 export const NO_SET: SetObject = {
-  k: 'set', n: 'web', uid: '',
+  k: 'set',
+  n: 'web',
+  uid: '',
   spec: { replicas: 0, pmp: '', strategy: '', ru: false, img: '' },
   st: { replicas: 0, ready: 0, avail: 0, cur: 0, upd: 0, curRev: '', updRev: '', og: 0 },
 };

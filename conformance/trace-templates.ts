@@ -44,7 +44,9 @@ export class Templates {
       // A recording has the first data of each name. Those of `collide` may later be replaced by the real revision's.
       if (data !== undefined && data !== COLLIDING_DATA) this.stored.set(a, data);
     }
-    this.byName = [...this.aliases.keys()].sort((a, b) => byListing(this.nameOf(this.aliases[a]), this.nameOf(this.aliases[b]))).concat(this.aliases.length);
+    this.byName = [...this.aliases.keys()]
+      .sort((a, b) => byListing(this.nameOf(this.aliases[a]), this.nameOf(this.aliases[b])))
+      .concat(this.aliases.length);
   }
 
   /** The number of revisions, and one more for a revision that upstream never created. */
@@ -71,8 +73,12 @@ export class Templates {
 
   /** Writes to the model which revision has each name that the set's template could get. */
   public use({ n, spec }: SetObject): void {
-    this.namedBy(n, spec).forEach((number, collisions) => { revisionNamed[collisions] = number; });
-    this.byName.forEach((number, k) => { adoptionOrder[k] = number; });
+    this.namedBy(n, spec).forEach((number, collisions) => {
+      revisionNamed[collisions] = number;
+    });
+    this.byName.forEach((number, k) => {
+      adoptionOrder[k] = number;
+    });
   }
 
   /** The number of the data of the set's template. */
@@ -93,17 +99,21 @@ export class Templates {
 
   /** The number of a revision's data. */
   public bytesOf(revision: Revision, { origins }: ClusterState): number {
-    return this.numberOfBytes(origins.of(revision).collides ? COLLIDING_DATA : this.stored.get(revision.n) ?? revision.n);
+    return this.numberOfBytes(
+      origins.of(revision).collides ? COLLIDING_DATA : (this.stored.get(revision.n) ?? revision.n),
+    );
   }
 
   /** The revisions with the possible names for this spec's template, by the number of collisions. */
   private namedBy(set: string, spec: SetSpec): readonly number[] {
     const key = this.keyOf(set, spec);
-    const known = this.named.get(key) ?? Array.from({ length: MAX_COLLISIONS }, (_, collisions) => {
-      const alias = this.aliasOfName.get(this.nameFor(set, spec, collisions));
-      if (alias !== undefined && !this.stored.has(alias)) this.stored.set(alias, this.bytesFor(spec));
-      return alias === undefined ? this.aliases.length : this.of(alias);
-    });
+    const known =
+      this.named.get(key) ??
+      Array.from({ length: MAX_COLLISIONS }, (_, collisions) => {
+        const alias = this.aliasOfName.get(this.nameFor(set, spec, collisions));
+        if (alias !== undefined && !this.stored.has(alias)) this.stored.set(alias, this.bytesFor(spec));
+        return alias === undefined ? this.aliases.length : this.of(alias);
+      });
     this.named.set(key, known);
     return known;
   }
@@ -121,7 +131,9 @@ export class Templates {
   protected bytesFor(spec: SetSpec): string {
     const { img, tlbl = {} } = spec;
     const key = this.keyOf('', spec);
-    const known = this.bytesOfTemplates.get(key) ?? revisionData(this.version, { metadata: { labels: tlbl }, spec: { containers: [{ name: 'c', image: img }] } });
+    const known =
+      this.bytesOfTemplates.get(key) ??
+      revisionData(this.version, { metadata: { labels: tlbl }, spec: { containers: [{ name: 'c', image: img }] } });
     this.bytesOfTemplates.set(key, known);
     return known;
   }

@@ -11,7 +11,11 @@ export class Watch {
   private readonly texts = new Map<string, number>();
   private wakes: Wakes[] = [];
 
-  public constructor(private readonly uids: Uids, private readonly origins: Origins, private readonly secondMore: boolean) {}
+  public constructor(
+    private readonly uids: Uids,
+    private readonly origins: Origins,
+    private readonly secondMore: boolean,
+  ) {}
 
   /**
    * Handles one watch event.
@@ -32,14 +36,17 @@ export class Watch {
     this.set = undefined;
     this.pods.clear();
     this.wakes = [];
-    for (const object of [...set === undefined ? [] : [set], ...pods]) this.deliver(object, undefined);
+    for (const object of [...(set === undefined ? [] : [set]), ...pods]) this.deliver(object, undefined);
   }
 
   /** The requests since the last call: how many at once, and the delays in seconds of the others. */
   public take(): { readonly now: number; readonly after: readonly number[] } {
     const { wakes } = this;
     this.wakes = [];
-    return { now: wakes.reduce((sum, { now }) => sum + now, 0), after: wakes.map(({ after }) => after).filter((seconds) => seconds > 0) };
+    return {
+      now: wakes.reduce((sum, { now }) => sum + now, 0),
+      after: wakes.map(({ after }) => after).filter((seconds) => seconds > 0),
+    };
   }
 
   private deliverPod(change: Pod, last: Pod | undefined): void {
@@ -50,13 +57,17 @@ export class Watch {
       return;
     }
     this.pods.set(change.n, change);
-    this.wakes.push(before === undefined
-      ? podAppears(this.seen(change), this.watchedSet())
-      : podChanges(this.seen(before), this.seen(change), this.watchedSet(), this.secondMore));
+    this.wakes.push(
+      before === undefined
+        ? podAppears(this.seen(change), this.watchedSet())
+        : podChanges(this.seen(before), this.seen(change), this.watchedSet(), this.secondMore),
+    );
   }
 
   private watchedSet(): WatchedSet | undefined {
-    return this.set === undefined ? undefined : { uid: this.uids.of(this.set.uid), minReadySeconds: this.set.spec.minReady ?? 0 };
+    return this.set === undefined
+      ? undefined
+      : { uid: this.uids.of(this.set.uid), minReadySeconds: this.set.spec.minReady ?? 0 };
   }
 
   private seen(pod: Pod): WatchedPod {
@@ -78,5 +89,9 @@ export class Watch {
   }
 }
 
-export const wakesText = (now: number, after: readonly number[]): string => `queued ${now} times${[...after].sort((a, b) => a - b).map((seconds) => `, and after ${seconds} s`).join('')}`;
+export const wakesText = (now: number, after: readonly number[]): string =>
+  `queued ${now} times${[...after]
+    .sort((a, b) => a - b)
+    .map((seconds) => `, and after ${seconds} s`)
+    .join('')}`;
 export const recordedWakes = ({ q = 0, after = [] }: Step): string => wakesText(q, after);

@@ -38,7 +38,16 @@ function compareOrReportError(trace: Trace): Outcome[] {
   try {
     return compareTrace(trace);
   } catch (error) {
-    return [{ trace: trace.name, step: 0, action: 'all', differences: [{ aspect: 'recording', theirs: 'this trace', ours: `it cannot be compared: ${(error as Error).message}` }] }];
+    return [
+      {
+        trace: trace.name,
+        step: 0,
+        action: 'all',
+        differences: [
+          { aspect: 'recording', theirs: 'this trace', ours: `it cannot be compared: ${(error as Error).message}` },
+        ],
+      },
+    ];
   }
 }
 
@@ -70,7 +79,11 @@ export function recordingOf(trace: Trace): Recording {
   const profile = profileOf(trace.ver, trace.eff);
   const watch = new Watch(uids, state.origins, !profile.looksAgainWhenAvailable);
   return {
-    trace, state, uids, profile, watch,
+    trace,
+    state,
+    uids,
+    profile,
+    watch,
     cache: new Cache(trace, state, watch),
     templates: new Templates(trace),
     readyTimes: new ReadyTimes(),
@@ -102,15 +115,27 @@ function compareSyncStep(recording: Recording, step: Step): Difference[] {
   advance(recording, step);
   const wakes = compareWakes(step, watch, secondsUntilCheck);
   // Different writes cause different states, so compare the states only if the rest agrees.
-  return differences.length > 0 ? [...differences, ...wakes] : [...compareEffects({ ...situation, ages: new Ages(templates, state) }, state, names), ...wakes];
+  return differences.length > 0
+    ? [...differences, ...wakes]
+    : [...compareEffects({ ...situation, ages: new Ages(templates, state) }, state, names), ...wakes];
 }
 
-export function situationOf({ trace, state, cache, templates, uids, readyTimes, injections, profile }: Recording, step: Step): Situation {
+export function situationOf(
+  { trace, state, cache, templates, uids, readyTimes, injections, profile }: Recording,
+  step: Step,
+): Situation {
   const cached = cache.state;
   const set = cached.set ?? NO_SET;
   readyTimes.moveTo(state, cached, set);
   return {
-    trace, step, state, cached, profile, set, templates, uids,
+    trace,
+    step,
+    state,
+    cached,
+    profile,
+    set,
+    templates,
+    uids,
     unseen: cache.unseen(step),
     ages: new Ages(templates, state, cached),
     readinessOf: (pod) => readyTimes.readinessOf(pod, set),
@@ -131,10 +156,16 @@ export const tally = (outcomes: readonly Outcome[]): Tally => ({
 const SHOWN = 20;
 
 function compareFiles(files: readonly string[]): number {
-  const all = files.flatMap((file) => readTraces(file).flatMap(compareOrReportError).map((outcome) => ({ ...outcome, trace: `${basename(file)} ${outcome.trace}` })));
+  const all = files.flatMap((file) =>
+    readTraces(file)
+      .flatMap(compareOrReportError)
+      .map((outcome) => ({ ...outcome, trace: `${basename(file)} ${outcome.trace}` })),
+  );
   const { compared, mismatches } = tally(all);
   for (const { trace, step, action, differences } of mismatches.slice(0, SHOWN)) {
-    console.log(`${trace} step ${step}, ${action}${differences.map(({ aspect, theirs, ours }) => `\n  ${aspect}\n    Kubernetes: ${theirs}\n    we:         ${ours}`).join('')}`);
+    console.log(
+      `${trace} step ${step}, ${action}${differences.map(({ aspect, theirs, ours }) => `\n  ${aspect}\n    Kubernetes: ${theirs}\n    we:         ${ours}`).join('')}`,
+    );
   }
   return concluded(compared, mismatches.length);
 }

@@ -12,7 +12,12 @@ export interface Update {
 
 /** The objects as the recorder created them, for fields that no recorded result shows. */
 const CREATED: { readonly [name: string]: JsonObject } = {
-  'pods p': { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p', namespace: 'verdicts' }, spec: { containers: [{ name: 'c', image: 'nginx' }] } },
+  'pods p': {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'p', namespace: 'verdicts' },
+    spec: { containers: [{ name: 'c', image: 'nginx' }] },
+  },
   'statefulsets web': {
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
@@ -24,19 +29,35 @@ const CREATED: { readonly [name: string]: JsonObject } = {
       template: {
         metadata: { labels: { app: 'nginx' } },
         spec: {
-          containers: [{
-            name: 'nginx', image: 'nginx:1.27', ports: [{ containerPort: 80, name: 'web' }], volumeMounts: [{ name: 'www', mountPath: '/usr/share/nginx/html' }],
-          }],
+          containers: [
+            {
+              name: 'nginx',
+              image: 'nginx:1.27',
+              ports: [{ containerPort: 80, name: 'web' }],
+              volumeMounts: [{ name: 'www', mountPath: '/usr/share/nginx/html' }],
+            },
+          ],
         },
       },
-      volumeClaimTemplates: [{ metadata: { name: 'www' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } }],
+      volumeClaimTemplates: [
+        {
+          metadata: { name: 'www' },
+          spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+        },
+      ],
     },
   },
   'persistentvolumeclaims data': {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: { name: 'data', namespace: 'verdicts', finalizers: ['kubernetes.io/pvc-protection'] },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, volumeName: 'pvc-0', storageClassName: 'standard', volumeMode: 'Filesystem' },
+    spec: {
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
+      volumeName: 'pvc-0',
+      storageClassName: 'standard',
+      volumeMode: 'Filesystem',
+    },
     status: { phase: 'Bound', accessModes: ['ReadWriteOnce'], capacity: { storage: '1Gi' } },
   },
   'services nginx': {
@@ -44,7 +65,12 @@ const CREATED: { readonly [name: string]: JsonObject } = {
     kind: 'Service',
     metadata: { name: 'nginx', namespace: 'verdicts' },
     spec: {
-      clusterIP: 'None', clusterIPs: ['None'], selector: { app: 'nginx' }, ports: [{ port: 80, name: 'web' }], ipFamilies: ['IPv4'], ipFamilyPolicy: 'SingleStack',
+      clusterIP: 'None',
+      clusterIPs: ['None'],
+      selector: { app: 'nginx' },
+      ports: [{ port: 80, name: 'web' }],
+      ipFamilies: ['IPv4'],
+      ipFamilyPolicy: 'SingleStack',
     },
     status: { loadBalancer: {} },
   },
@@ -53,22 +79,38 @@ const CREATED: { readonly [name: string]: JsonObject } = {
 /** The old object of an update: a recorded result, with the fields of its patch taken from results of other patches. */
 export function baseOf(update: Update, all: readonly Update[]): JsonObject | undefined {
   const created = CREATED[`${update.kind} ${update.base}`];
-  const known = all.filter(({ base, kind, result }) => base === update.base && kind === update.kind && result !== undefined);
+  const known = all.filter(
+    ({ base, kind, result }) => base === update.base && kind === update.kind && result !== undefined,
+  );
   if (known.length === 0) return created === undefined ? undefined : withVolume(created, update);
   const [first, ...others] = known;
-  const restored = restore(first.result as Json, first.patch, others.map(({ result, patch }) => ({ value: result as Json, patch: patch as Json })), created);
+  const restored = restore(
+    first.result as Json,
+    first.patch,
+    others.map(({ result, patch }) => ({ value: result as Json, patch: patch as Json })),
+    created,
+  );
   const base = restored as { metadata: { [name: string]: Json } } & JsonObject;
   const generation = isObject(base.metadata) ? base.metadata.generation : undefined;
   return typeof generation === 'number' ? { ...base, metadata: { ...base.metadata, generation: 1 } } : base;
 }
 
-interface Other { readonly value: Json | undefined; readonly patch: Json | undefined }
+interface Other {
+  readonly value: Json | undefined;
+  readonly patch: Json | undefined;
+}
 
-function restore(value: Json | undefined, patch: Json | undefined, others: readonly Other[], created: Json | undefined): Json | undefined {
+function restore(
+  value: Json | undefined,
+  patch: Json | undefined,
+  others: readonly Other[],
+  created: Json | undefined,
+): Json | undefined {
   if (patch === undefined) return value;
   if (areNamed(patch) && areNamed(value)) return value.map((item) => restoreNamed(item, patch, others, created));
   const untouched = others.find((other) => other.patch === undefined);
-  if (!isObject(patch) || !isObject(value) || '$retainKeys' in patch) return untouched === undefined ? created : untouched.value;
+  if (!isObject(patch) || !isObject(value) || '$retainKeys' in patch)
+    return untouched === undefined ? created : untouched.value;
   const restored: { [name: string]: Json } = {};
   for (const name of new Set([...Object.keys(value), ...Object.keys(patch)])) {
     const inside = others.map((other) => ({ value: child(other.value, name), patch: child(other.patch, name) }));
@@ -81,12 +123,16 @@ function restore(value: Json | undefined, patch: Json | undefined, others: reado
 type Named = { readonly name: string } & JsonObject;
 
 function areNamed(value: Json | undefined): value is Named[] {
-  return Array.isArray(value) && value.every((item) => isObject(item as Json) && typeof (item as JsonObject).name === 'string');
+  return (
+    Array.isArray(value) &&
+    value.every((item) => isObject(item as Json) && typeof (item as JsonObject).name === 'string')
+  );
 }
 
 /** Lists of named items, such as containers, are patched item by item. */
 function restoreNamed(item: Named, patch: Named[], others: readonly Other[], created: Json | undefined): Json {
-  const ofName = (list: Json | undefined): Json | undefined => (areNamed(list) ? list.find(({ name }) => name === item.name) : undefined);
+  const ofName = (list: Json | undefined): Json | undefined =>
+    areNamed(list) ? list.find(({ name }) => name === item.name) : undefined;
   const inside = others.map((other) => ({ value: ofName(other.value), patch: ofName(other.patch) }));
   return restore(item, ofName(patch), inside, ofName(created)) ?? item;
 }

@@ -3,8 +3,17 @@ import type { Json, JsonObject } from '../src/manifest/objects';
 import { isObject } from '../src/manifest/objects';
 
 const MERGE_KEYS: { readonly [field: string]: readonly string[] } = {
-  containers: ['name'], initContainers: ['name'], ephemeralContainers: ['name'], volumes: ['name'], env: ['name'], volumeMounts: ['mountPath'],
-  volumeDevices: ['devicePath'], ports: ['containerPort', 'port'], imagePullSecrets: ['name'], hostAliases: ['ip'], topologySpreadConstraints: ['topologyKey'],
+  containers: ['name'],
+  initContainers: ['name'],
+  ephemeralContainers: ['name'],
+  volumes: ['name'],
+  env: ['name'],
+  volumeMounts: ['mountPath'],
+  volumeDevices: ['devicePath'],
+  ports: ['containerPort', 'port'],
+  imagePullSecrets: ['name'],
+  hostAliases: ['ip'],
+  topologySpreadConstraints: ['topologyKey'],
   ownerReferences: ['uid'],
 };
 
@@ -12,7 +21,8 @@ export function patched(base: JsonObject, patch: JsonObject): JsonObject {
   if (patch.$patch === 'replace') return without(patch, ['$patch']);
   const kept = patch.$retainKeys;
   const merged: { [name: string]: Json } = {};
-  for (const [name, value] of Object.entries(base)) if (value !== undefined && (!Array.isArray(kept) || kept.includes(name))) merged[name] = value;
+  for (const [name, value] of Object.entries(base))
+    if (value !== undefined && (!Array.isArray(kept) || kept.includes(name))) merged[name] = value;
   for (const [name, value] of Object.entries(without(patch, ['$retainKeys', '$patch']))) {
     if (value === null || value === undefined) delete merged[name];
     else merged[name] = patchedValue(name, merged[name], value);
@@ -33,7 +43,8 @@ function patchedValue(name: string, old: Json | undefined, value: Json): Json {
 
 /** Items in the patch come first, in its order. */
 function mergedList(old: readonly Json[], patch: readonly Json[], keys: readonly string[]): Json[] {
-  const keyOf = (item: Json): Json | undefined => (isObject(item) ? keys.map((key) => item[key]).find((value) => value !== undefined) : item);
+  const keyOf = (item: Json): Json | undefined =>
+    isObject(item) ? keys.map((key) => item[key]).find((value) => value !== undefined) : item;
   const items = patch.filter((item) => !(isObject(item) && '$patch' in item && item.$patch === 'replace'));
   if (items.length < patch.length) return items;
   const gone = new Set(items.filter((item) => isObject(item) && item.$patch === 'delete').map(keyOf));
@@ -51,5 +62,8 @@ export function goValue(value: Json | undefined): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map((item) => goValue(item as Json)).join(' ')}]`;
   if (!isObject(value)) return String(value);
-  return `map[${Object.keys(value).sort().map((key) => `${key}:${goValue(value[key])}`).join(' ')}]`;
+  return `map[${Object.keys(value)
+    .sort()
+    .map((key) => `${key}:${goValue(value[key])}`)
+    .join(' ')}]`;
 }

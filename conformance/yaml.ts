@@ -35,14 +35,17 @@ export function recordOurs(yaml: string): Recording {
 }
 
 export function agrees(theirs: Recording, ours: Recording): boolean {
-  return theirs.json === ours.json
-    && (theirs.error === undefined) === (ours.error === undefined)
-    && (theirs.strictError === undefined) === (ours.strictError === undefined);
+  return (
+    theirs.json === ours.json &&
+    (theirs.error === undefined) === (ours.error === undefined) &&
+    (theirs.strictError === undefined) === (ours.strictError === undefined)
+  );
 }
 
 export function readRecordings(file: string): Recording[] {
   return recordedLines<Recording>(file).map((recording, index) => {
-    if (typeof recording.yaml !== 'string') throw new BadInput(`${file}: line ${index + 1} is not a recording of the reader: it has no yaml`);
+    if (typeof recording.yaml !== 'string')
+      throw new BadInput(`${file}: line ${index + 1} is not a recording of the reader: it has no yaml`);
     return recording;
   });
 }
@@ -52,13 +55,18 @@ function compareFiles(files: readonly string[]): number {
   const compared = recordings.map((theirs) => ({ theirs, ours: recordOurs(theirs.yaml) }));
   const mismatches = compared.filter(({ theirs, ours }) => !agrees(theirs, ours));
   for (const { theirs, ours } of mismatches.slice(0, SHOWN)) {
-    console.log(`${theirs.kind ?? 'case'} ${JSON.stringify(theirs.yaml)}\n  Kubernetes: ${outcome(theirs)}\n  we:         ${outcome(ours)}`);
+    console.log(
+      `${theirs.kind ?? 'case'} ${JSON.stringify(theirs.yaml)}\n  Kubernetes: ${outcome(theirs)}\n  we:         ${outcome(ours)}`,
+    );
   }
   return concluded(recordings.length, mismatches.length);
 }
 
 function outcome({ json, error, strictError }: Recording): string {
-  return error !== undefined ? `error ${error}` : `${json}${strictError === undefined ? '' : `  strict: ${strictError}`}`;
+  return error !== undefined
+    ? `error ${error}`
+    : `${json}${strictError === undefined ? '' : `  strict: ${strictError}`}`;
 }
 
-if (require.main === module) runComparison(process.argv.length > 2 ? process.argv.slice(2) : [RECORDED_HERE], compareFiles);
+if (require.main === module)
+  runComparison(process.argv.length > 2 ? process.argv.slice(2) : [RECORDED_HERE], compareFiles);

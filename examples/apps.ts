@@ -24,6 +24,11 @@ export const APPS: readonly Example[] = [
   { name: 'mysql', description: 'MySQL with a configuration file', app: mysql },
   { name: 'mysql-stateful', description: 'MySQL in a namespace of its own', app: mysqlStateful },
   { name: 'etcd', description: 'etcd as a custom engine', limits: ['availability/quorum'], app: etcd },
-  { name: 'valkey', description: 'Valkey, a primary and two replicas with Sentinel', limits: ['availability/quorum'], app: valkey },
+  {
+    name: 'valkey',
+    description: 'Valkey, a primary and two replicas with Sentinel',
+    limits: ['availability/quorum'],
+    app: valkey,
+  },
   { name: 'postgresql', description: 'PostgreSQL, a primary and two standbys', app: postgresql },
 ];

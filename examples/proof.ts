@@ -10,7 +10,10 @@ export interface File {
 /** Proves YAML files together, as `cdk8s-stateful prove` does. StatefulSets that behave alike are explored once. */
 export function proofOf(files: readonly File[]): Report {
   const encoder = new TextEncoder();
-  const report = prove({ ...readManifests(files.map(({ path, text }) => ({ path, bytes: encoder.encode(text) }))), files: files.length });
+  const report = prove({
+    ...readManifests(files.map(({ path, text }) => ({ path, bytes: encoder.encode(text) }))),
+    files: files.length,
+  });
   const wrong = report.diagnostics.find(({ severity }) => severity === 'error');
   if (wrong) throw new Error(`${wrong.where?.file ?? 'the examples'}: ${wrong.message}`);
   return report;
@@ -19,10 +22,24 @@ export function proofOf(files: readonly File[]): Report {
 /**
  * The rules that are refuted with this severity. Limits that no manifest of this kind can avoid are left out, unless `expected` names them.
  */
-export function refutedRules(sets: readonly SetReport[], severity: 'error' | 'limit' | 'question' | 'warning', expected: readonly string[] = []): string[] {
-  const refuted = sets.flatMap((set) => set.cells)
-    .filter((cell) => cell.verdict === 'REFUTED' && cell.severity === severity && (!cell.everySet || expected.includes(cell.guarantee))).map((cell) => cell.guarantee);
-  const remarks = sets.flatMap((set) => set.diagnostics).filter((diagnostic) => diagnostic.severity === severity).map((diagnostic) => diagnostic.rule);
+export function refutedRules(
+  sets: readonly SetReport[],
+  severity: 'error' | 'limit' | 'question' | 'warning',
+  expected: readonly string[] = [],
+): string[] {
+  const refuted = sets
+    .flatMap((set) => set.cells)
+    .filter(
+      (cell) =>
+        cell.verdict === 'REFUTED' &&
+        cell.severity === severity &&
+        (!cell.everySet || expected.includes(cell.guarantee)),
+    )
+    .map((cell) => cell.guarantee);
+  const remarks = sets
+    .flatMap((set) => set.diagnostics)
+    .filter((diagnostic) => diagnostic.severity === severity)
+    .map((diagnostic) => diagnostic.rule);
   return [...new Set([...refuted, ...remarks])];
 }
 
@@ -31,7 +48,12 @@ export function refutedRules(sets: readonly SetReport[], severity: 'error' | 'li
  * counts once.
  */
 export function statesOf(sets: readonly SetReport[]): number {
-  const explorations = sets.flatMap((set) => set.cells).flatMap(({ scenario, exploration }): [string, number][] =>
-    exploration === undefined ? [] : [[[scenario, exploration.states, exploration.transitions, exploration.depth].join(), exploration.states]]);
+  const explorations = sets
+    .flatMap((set) => set.cells)
+    .flatMap(({ scenario, exploration }): [string, number][] =>
+      exploration === undefined
+        ? []
+        : [[[scenario, exploration.states, exploration.transitions, exploration.depth].join(), exploration.states]],
+    );
   return [...new Map(explorations).values()].reduce((sum, states) => sum + states, 0);
 }

@@ -27,9 +27,15 @@ type Say = (line: string) => void;
 export function tour(say: Say, palette: Palette): string[] {
   say(palette.strong('Examples written with constructs:'));
   const apps = proofOf(APPS.flatMap(synthesize));
-  const unexpectedApps = APPS.filter((example) => !showApp(example, within(apps.sets, example.app.outdir), say, palette));
+  const unexpectedApps = APPS.filter(
+    (example) => !showApp(example, within(apps.sets, example.app.outdir), say, palette),
+  );
 
-  say(palette.faint('Some limits remain that no such manifest can avoid; `prove` names them. etcd and valkey have one more, because their pods start in parallel.'));
+  say(
+    palette.faint(
+      'Some limits remain that no such manifest can avoid; `prove` names them. etcd and valkey have one more, because their pods start in parallel.',
+    ),
+  );
 
   say('');
   say(palette.strong('Manifests that look right but are broken:'));
@@ -44,9 +50,25 @@ export function tour(say: Say, palette: Palette): string[] {
   const total = (count: (report: Report) => number) => proofs.reduce((sum, report) => sum + count(report), 0);
   const unexpected = [...unexpectedApps, ...unexpectedRefuted].map(({ name }) => name);
   say('');
-  say(`${counted(total(({ sets }) => sets.length), 'StatefulSet')}, ${counted(total(({ explored }) => explored), 'state')} explored (StatefulSets that behave alike share them).`);
-  say(unexpected.length === 0 ? palette.good('All results are as expected.') : palette.bad(`Unexpected results: ${unexpected.join(', ')}.`));
-  say(palette.faint('LIMIT: Kubernetes does not guarantee this for such a StatefulSet. `prove` fails only if a change of the manifest would avoid it.'));
+  say(
+    `${counted(
+      total(({ sets }) => sets.length),
+      'StatefulSet',
+    )}, ${counted(
+      total(({ explored }) => explored),
+      'state',
+    )} explored (StatefulSets that behave alike share them).`,
+  );
+  say(
+    unexpected.length === 0
+      ? palette.good('All results are as expected.')
+      : palette.bad(`Unexpected results: ${unexpected.join(', ')}.`),
+  );
+  say(
+    palette.faint(
+      'LIMIT: Kubernetes does not guarantee this for such a StatefulSet. `prove` fails only if a change of the manifest would avoid it.',
+    ),
+  );
   say('');
   say(palette.strong('Step through the counterexamples in a browser:'));
   say(`  ${writePage(broken)}`);
@@ -64,59 +86,105 @@ function writePage(report: Report): string {
   const folder = join(ROOT, 'dist');
   const page = join(folder, 'examples.html');
   mkdirSync(folder, { recursive: true });
-  writeFileSync(page, html(proveView(report, {
-    source: (file) => readFileSync(join(ROOT, file), 'utf8').split('\n'),
-    replay: () => `${CLI} replay examples/refuted/*/broken.yaml`,
-  })));
+  writeFileSync(
+    page,
+    html(
+      proveView(report, {
+        source: (file) => readFileSync(join(ROOT, file), 'utf8').split('\n'),
+        replay: () => `${CLI} replay examples/refuted/*/broken.yaml`,
+      }),
+    ),
+  );
   return pathToFileURL(page).href;
 }
 
-function showApp({ name, description, limits = [] }: Example, sets: readonly SetReport[], say: Say, palette: Palette): boolean {
+function showApp(
+  { name, description, limits = [] }: Example,
+  sets: readonly SetReport[],
+  say: Say,
+  palette: Palette,
+): boolean {
   const isSound = isAsExpected(sets, { errors: [], limits });
   const proved = isSound ? palette.good('PROVED '.padEnd(LABEL_WIDTH)) : palette.bad('NOT PROVED');
-  say(`  ${proved}  ${name.padEnd(NAME_WIDTH)}  ${description.padEnd(DESCRIPTION_WIDTH)}  ${thousands(statesOf(sets))} states`);
+  say(
+    `  ${proved}  ${name.padEnd(NAME_WIDTH)}  ${description.padEnd(DESCRIPTION_WIDTH)}  ${thousands(statesOf(sets))} states`,
+  );
   return isSound;
 }
 
-function showRefuted(refuted: Refuted, broken: readonly SetReport[], fixed: readonly SetReport[], say: Say, palette: Palette): boolean {
-  const [isBroken, isFixed] = [isAsExpected(broken, refuted), isAsExpected(fixed, { errors: [], limits: refuted.remaining })];
+function showRefuted(
+  refuted: Refuted,
+  broken: readonly SetReport[],
+  fixed: readonly SetReport[],
+  say: Say,
+  palette: Palette,
+): boolean {
+  const [isBroken, isFixed] = [
+    isAsExpected(broken, refuted),
+    isAsExpected(fixed, { errors: [], limits: refuted.remaining }),
+  ];
   const label = refuted.errors.length > 0 ? 'REFUTED' : 'LIMIT';
   const colour = refuted.errors.length > 0 ? palette.bad : palette.doubtful;
   const indent = ' '.repeat(2 + LABEL_WIDTH + 2 + NAME_WIDTH + 2);
-  say(`  ${isBroken ? colour(label.padEnd(LABEL_WIDTH)) : palette.bad('UNEXPECTED')}  ${refuted.name.padEnd(NAME_WIDTH)}  ${refuted.story}`);
+  say(
+    `  ${isBroken ? colour(label.padEnd(LABEL_WIDTH)) : palette.bad('UNEXPECTED')}  ${refuted.name.padEnd(NAME_WIDTH)}  ${refuted.story}`,
+  );
   say(palette.faint(`${indent}${evidence(refuted, broken)}`));
-  say(`${indent}fixed: ${isFixed ? palette.good('PROVED') : palette.bad('NOT PROVED')} with ${linesAdded(refuted.name)}`);
+  say(
+    `${indent}fixed: ${isFixed ? palette.good('PROVED') : palette.bad('NOT PROVED')} with ${linesAdded(refuted.name)}`,
+  );
   return isBroken && isFixed;
 }
 
 /** Whether exactly the expected rules are refuted, every other guarantee is proved, and there are no warnings. */
 function isAsExpected(sets: readonly SetReport[], expected: Expected): boolean {
-  const same = (some: readonly string[], others: readonly string[]) => [...some].sort().join() === [...others].sort().join();
-  const isDecided = sets.every((set) => set.cells.every((cell) => cell.verdict === 'PROVED' || cell.verdict === 'REFUTED'));
-  return sets.length > 0 && isDecided && same(refutedRules(sets, 'error'), expected.errors)
-    && same(refutedRules(sets, 'limit', expected.limits), expected.limits)
-    && refutedRules(sets, 'question').length === 0 && refutedRules(sets, 'warning').length === 0;
+  const same = (some: readonly string[], others: readonly string[]) =>
+    [...some].sort().join() === [...others].sort().join();
+  const isDecided = sets.every((set) =>
+    set.cells.every((cell) => cell.verdict === 'PROVED' || cell.verdict === 'REFUTED'),
+  );
+  return (
+    sets.length > 0 &&
+    isDecided &&
+    same(refutedRules(sets, 'error'), expected.errors) &&
+    same(refutedRules(sets, 'limit', expected.limits), expected.limits) &&
+    refutedRules(sets, 'question').length === 0 &&
+    refutedRules(sets, 'warning').length === 0
+  );
 }
 
 /** The rule that the example demonstrates, and the length of its shortest counterexample. */
 function evidence({ errors, limits }: Expected, sets: readonly SetReport[]): string {
   const [rule] = [...errors, ...limits];
-  const cells = sets.flatMap((set) => set.cells).filter(({ verdict, guarantee }) => verdict === 'REFUTED' && guarantee === rule);
-  const cell = cells.find(({ scenario }) => scenario === 'bootstrap') ?? cells.find(({ severity }) => severity === 'error') ?? cells[0];
+  const cells = sets
+    .flatMap((set) => set.cells)
+    .filter(({ verdict, guarantee }) => verdict === 'REFUTED' && guarantee === rule);
+  const cell =
+    cells.find(({ scenario }) => scenario === 'bootstrap') ??
+    cells.find(({ severity }) => severity === 'error') ??
+    cells[0];
   const steps = cell?.counterexample?.timeline.steps.length;
-  return steps === undefined ? `${rule}, found without exploring` : `${cell.guarantee}, shortest counterexample: ${counted(steps, 'step')}`;
+  return steps === undefined
+    ? `${rule}, found without exploring`
+    : `${cell.guarantee}, shortest counterexample: ${counted(steps, 'step')}`;
 }
 
 /** The lines that only the fixed manifest has. */
 function linesAdded(name: string): string {
   const before = fileOf(name, 'broken.yaml').text.split('\n');
-  return fileOf(name, 'fixed.yaml').text.split('\n').filter((line) => !before.includes(line)).map((line) => line.trim()).join(', ');
+  return fileOf(name, 'fixed.yaml')
+    .text.split('\n')
+    .filter((line) => !before.includes(line))
+    .map((line) => line.trim())
+    .join(', ');
 }
 
 /** Proves the files that `synth` writes, as a user would. */
 function synthesize({ app }: Example): File[] {
   app.synth();
-  return readdirSync(app.outdir).filter((file) => file.endsWith('.yaml')).map((file) => read(join(app.outdir, file)));
+  return readdirSync(app.outdir)
+    .filter((file) => file.endsWith('.yaml'))
+    .map((file) => read(join(app.outdir, file)));
 }
 
 const folderOf = (name: string): string => join(__dirname, 'refuted', name);

@@ -40,7 +40,10 @@ for (const path of [...SOURCES, PAGES]) {
   cpSync(join(ROOT, path), join(folder, path), { recursive: true, filter: (from) => !from.endsWith('node_modules') });
 }
 writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest));
-writeFileSync(join(folder, 'package-lock.json'), JSON.stringify({ name, version, lockfileVersion: 3, packages: { '': manifest, ...locked(names, packages) } }));
+writeFileSync(
+  join(folder, 'package-lock.json'),
+  JSON.stringify({ name, version, lockfileVersion: 3, packages: { '': manifest, ...locked(names, packages) } }),
+);
 execSync('npm ci --ignore-scripts --no-audit --no-fund --loglevel=error', { cwd: folder, stdio: 'inherit' });
 execFileSync(process.execPath, [join(folder, 'projenrc', 'bundle.js')], { stdio: 'inherit' });
 for (const path of [...SOURCES, 'node_modules', 'package-lock.json']) rmSync(join(folder, path), { recursive: true });

@@ -10,15 +10,19 @@ const { pull_request: request } = JSON.parse(readFileSync(env.GITHUB_EVENT_PATH,
 const log = `${env.GITHUB_SERVER_URL}/${env.GITHUB_REPOSITORY}/actions/runs/${env.GITHUB_RUN_ID}`;
 
 /** Tells the uses of the action apart, each of which has its own comment, files and analysis in code scanning. */
-const use = PATH === '.' && OPTIONS.length === 0
-  ? ''
-  : `-${createHash('sha256').update(JSON.stringify([PATH, OPTIONS])).digest('hex').slice(0, 12)}`;
+const use =
+  PATH === '.' && OPTIONS.length === 0
+    ? ''
+    : `-${createHash('sha256')
+        .update(JSON.stringify([PATH, OPTIONS]))
+        .digest('hex')
+        .slice(0, 12)}`;
 /** Marks the comment, so that later runs find and update it. */
 const MARKER = `<!-- cdk8s-stateful${use} -->`;
 
 const ENDINGS = { github: 'log', markdown: 'md', sarif: 'sarif', html: 'html' };
 const fileOf = (name, format) => join(env.RUNNER_TEMP, `cdk8s-stateful${use}.${name}.${ENDINGS[format]}`);
-const textOf = (name, format) => existsSync(fileOf(name, format)) ? readFileSync(fileOf(name, format), 'utf8') : '';
+const textOf = (name, format) => (existsSync(fileOf(name, format)) ? readFileSync(fileOf(name, format), 'utf8') : '');
 
 /**
  * A workflow on pull_request runs on a merge into the present target, which is its first parent. `base.sha` of the
@@ -44,7 +48,8 @@ const SHOWN = 10;
 function annotate(lines) {
   for (const level of ['error', 'warning', 'notice']) {
     const all = lines.filter((line) => line.startsWith(`::${level}`));
-    const shown = all.length <= SHOWN ? all : [...all.slice(0, SHOWN - 1), `::${level}::More are in the log of this step`];
+    const shown =
+      all.length <= SHOWN ? all : [...all.slice(0, SHOWN - 1), `::${level}::More are in the log of this step`];
     for (const line of shown) console.log(line);
   }
 }
@@ -60,7 +65,9 @@ function nameAnalysis() {
 async function api(method, path, body) {
   const headers = { authorization: `Bearer ${env.STATEFUL_TOKEN}`, accept: 'application/vnd.github+json' };
   const response = await fetch(`${env.GITHUB_API_URL}/repos/${env.GITHUB_REPOSITORY}/${path}`, {
-    method, headers, ...body && { body: JSON.stringify(body) },
+    method,
+    headers,
+    ...(body && { body: JSON.stringify(body) }),
   });
   if (!response.ok) throw new Error(`${method} ${path}: ${response.status}`);
   return response.json();
@@ -80,11 +87,12 @@ async function comment(number, text) {
 const codes = check({
   base: request && baseCommit(request),
   temporary: env.RUNNER_TEMP,
-  outputsOf: (name) => Object.keys(ENDINGS).map((format) => {
-    // A command that ends with an error writes nothing, and a file of an earlier step must not pass for its report.
-    rmSync(fileOf(name, format), { force: true });
-    return `${format}=${fileOf(name, format)}`;
-  }),
+  outputsOf: (name) =>
+    Object.keys(ENDINGS).map((format) => {
+      // A command that ends with an error writes nothing, and a file of an earlier step must not pass for its report.
+      rmSync(fileOf(name, format), { force: true });
+      return `${format}=${fileOf(name, format)}`;
+    }),
 });
 const names = Object.keys(codes);
 const { exitCode, notices } = outcomeOf(codes);
@@ -99,5 +107,8 @@ if (request && textOf('plan', 'markdown') !== '' && env.STATEFUL_COMMENT !== 'fa
     notices.push(`The plan is in the summary of this job, not in a comment: ${error.message}`);
   }
 }
-annotate([...notices.map((notice) => `::notice::${notice}`), ...names.flatMap((name) => textOf(name, 'github').split('\n'))]);
+annotate([
+  ...notices.map((notice) => `::notice::${notice}`),
+  ...names.flatMap((name) => textOf(name, 'github').split('\n')),
+]);
 process.exitCode = exitCode;

@@ -14,16 +14,24 @@ const { env } = process;
  */
 function baseCommit() {
   if (env.CI_MERGE_REQUEST_TARGET_BRANCH_SHA) return env.CI_MERGE_REQUEST_TARGET_BRANCH_SHA;
-  const target = env.CI_MERGE_REQUEST_PROJECT_ID === env.CI_PROJECT_ID ? env.CI_MERGE_REQUEST_TARGET_BRANCH_NAME : undefined;
+  const target =
+    env.CI_MERGE_REQUEST_PROJECT_ID === env.CI_PROJECT_ID ? env.CI_MERGE_REQUEST_TARGET_BRANCH_NAME : undefined;
   const isFetched = target && git('fetch', '--quiet', '--no-tags', 'origin', `refs/heads/${target}`) !== undefined;
   return isFetched ? git('rev-parse', 'FETCH_HEAD') : env.CI_MERGE_REQUEST_DIFF_BASE_SHA || undefined;
 }
 
 const temporary = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const findingsFile = (name) => join(temporary, `${name}.json`);
-const codes = check({ base: baseCommit(), temporary, outputsOf: (name) => [`junit=${name}.xml`, `gitlab=${findingsFile(name)}`] });
+const codes = check({
+  base: baseCommit(),
+  temporary,
+  outputsOf: (name) => [`junit=${name}.xml`, `gitlab=${findingsFile(name)}`],
+});
 // A job has one code quality report.
-const findings = Object.keys(codes).map(findingsFile).filter(existsSync).flatMap((file) => JSON.parse(readFileSync(file, 'utf8')));
+const findings = Object.keys(codes)
+  .map(findingsFile)
+  .filter(existsSync)
+  .flatMap((file) => JSON.parse(readFileSync(file, 'utf8')));
 writeFileSync('code-quality.json', `${JSON.stringify(findings, undefined, 2)}\n`);
 rmSync(temporary, { recursive: true });
 const { exitCode, notices } = outcomeOf(codes);

@@ -47,11 +47,14 @@ function appsToSynthesize(base) {
   // A pull request must not get its code run beside the logins for charts by adding the first app.
   if (base !== undefined && mayFetch(base) && !hasApp(base)) return [];
   const isIn = (folder, path) => !relative(folder, path).startsWith('..');
-  return (git('ls-files', '-z', ':(glob)**/cdk8s.yaml') ?? '').split('\0').filter(Boolean).flatMap((file) => {
-    const [, name = 'dist'] = /^output:[ \t]*["']?([^"'\s#]+)/m.exec(readFileSync(file, 'utf8')) ?? [];
-    const output = join(dirname(file), name);
-    return !existsSync(output) && (isIn(PATH, output) || isIn(output, PATH)) ? [dirname(file)] : [];
-  });
+  return (git('ls-files', '-z', ':(glob)**/cdk8s.yaml') ?? '')
+    .split('\0')
+    .filter(Boolean)
+    .flatMap((file) => {
+      const [, name = 'dist'] = /^output:[ \t]*["']?([^"'\s#]+)/m.exec(readFileSync(file, 'utf8')) ?? [];
+      const output = join(dirname(file), name);
+      return !existsSync(output) && (isIn(PATH, output) || isIn(output, PATH)) ? [dirname(file)] : [];
+    });
 }
 
 /** A failure shows in the reports, which name the app as not synthesized. */
@@ -79,7 +82,10 @@ export function check({ base, temporary, outputsOf }) {
     // `prove` knows no old version, so a pull request would choose the addresses that it contacts.
     const fetch = FETCHES && (name === 'plan' || base === undefined) ? ['--fetch'] : [];
     const options = [...OPTIONS.filter((option) => option !== '--fetch'), ...fetch];
-    const { status, error } = spawnSync(program, [...first, name, ...args, ...options, ...outputs], { stdio: 'inherit', env });
+    const { status, error } = spawnSync(program, [...first, name, ...args, ...options, ...outputs], {
+      stdio: 'inherit',
+      env,
+    });
     if (error) throw error;
     return status;
   };
@@ -87,7 +93,7 @@ export function check({ base, temporary, outputsOf }) {
   apps.forEach(install);
   // `prove` reads the output of the new version. `plan` synthesizes both versions in copies.
   for (const app of apps) runIn(app, 'npx --no-install cdk8s synth --no-check-upgrade');
-  return { ...base !== undefined && { plan: run('plan', base, PATH) }, prove: run('prove', PATH) };
+  return { ...(base !== undefined && { plan: run('plan', base, PATH) }), prove: run('prove', PATH) };
 }
 
 /**
@@ -99,9 +105,11 @@ export function outcomeOf(codes) {
   const open = Object.entries(codes).filter(([, code]) => ![0, 1, 2].includes(code));
   const strict = env.STATEFUL_STRICT === 'true' && all.includes(3) ? 3 : 0;
   return {
-    exitCode: env.STATEFUL_REPORT_ONLY === 'true' ? 0 : all.find((code) => code !== 0 && code !== 3) ?? strict,
-    notices: open.map(([name, code]) => code === 3
-      ? `${name} could not judge everything: its report says what is left out`
-      : `${name} ended with an error of its own, and checked nothing: see its output`),
+    exitCode: env.STATEFUL_REPORT_ONLY === 'true' ? 0 : (all.find((code) => code !== 0 && code !== 3) ?? strict),
+    notices: open.map(([name, code]) =>
+      code === 3
+        ? `${name} could not judge everything: its report says what is left out`
+        : `${name} ended with an error of its own, and checked nothing: see its output`,
+    ),
   };
 }

@@ -15,6 +15,10 @@ if (!existsSync(folder)) {
   execFileSync(process.execPath, [join(here, 'build.mjs'), unfinished], { stdio: 'inherit' });
   if (!existsSync(folder)) renameSync(unfinished, folder);
 }
-const { status } = spawnSync(process.execPath, [join(folder, 'lib', 'cli', 'index.js'), 'prove', ...process.argv.slice(2)], { stdio: 'inherit' });
+const { status } = spawnSync(
+  process.execPath,
+  [join(folder, 'lib', 'cli', 'index.js'), 'prove', ...process.argv.slice(2)],
+  { stdio: 'inherit' },
+);
 // Something that could not be judged does not stop a commit.
-process.exitCode = status === 3 ? 0 : status ?? 1;
+process.exitCode = status === 3 ? 0 : (status ?? 1);

@@ -14,9 +14,17 @@ export function compileKernel(): string {
   const code = compiled();
   const { Module, Instance } = webAssembly();
   const { exports } = new Instance(new Module(code), { env: { memory: openMemory(1) } });
-  const constants = Object.entries(exports).flatMap(([name, exported]) => typeof exported === 'function' ? [] : [`export const ${name} = ${(exported as { value: number }).value};`]);
+  const constants = Object.entries(exports).flatMap(([name, exported]) =>
+    typeof exported === 'function' ? [] : [`export const ${name} = ${(exported as { value: number }).value};`],
+  );
   const text = code.toString('base64').match(new RegExp(`.{1,${LINE - 5}}`, 'g'))!;
-  return ['// Made from kernel/assembly by `npm run generate -- kernel`: change it there.', ...constants, 'export const CODE =', ...text.map((line, n) => `  '${line}'${n === text.length - 1 ? ';' : ' +'}`), ''].join('\n');
+  return [
+    '// Made from kernel/assembly by `npm run generate -- kernel`: change it there.',
+    ...constants,
+    'export const CODE =',
+    ...text.map((line, n) => `  '${line}'${n === text.length - 1 ? ';' : ' +'}`),
+    '',
+  ].join('\n');
 }
 
 function compiled(): Buffer {

@@ -18,17 +18,19 @@ const DIGEST = 'digest-of-the-code';
 const ON_DEMAND = /module\.require\('(\.[^']+)'\)/g;
 const loadAtOnce = {
   name: 'load at once',
-  setup: (build) => build.onLoad({ filter: /[\\/]src[\\/]cli[\\/].*\.ts$/ }, ({ path }) => {
-    const modules = [];
-    const text = readFileSync(path, 'utf8').replace(ON_DEMAND, (_, name) => `onDemand${modules.push(name)}`);
-    const imports = modules.map((name, i) => `import * as onDemand${i + 1} from '${name}';`).join(' ');
-    // esbuild takes a file without exports for a CommonJS module, and puts each module that it imports into a function.
-    return { contents: text.replace(/^(#!.*\n)?/, `$1${imports} export {};`), loader: 'ts' };
-  }),
+  setup: (build) =>
+    build.onLoad({ filter: /[\\/]src[\\/]cli[\\/].*\.ts$/ }, ({ path }) => {
+      const modules = [];
+      const text = readFileSync(path, 'utf8').replace(ON_DEMAND, (_, name) => `onDemand${modules.push(name)}`);
+      const imports = modules.map((name, i) => `import * as onDemand${i + 1} from '${name}';`).join(' ');
+      // esbuild takes a file without exports for a CommonJS module, and puts each module that it imports into a function.
+      return { contents: text.replace(/^(#!.*\n)?/, `$1${imports} export {};`), loader: 'ts' };
+    }),
 };
 
 /** Jest runs code in a `vm` context, where each read of a global is a call into C++. A constant is read in no time. */
-const BOUND_GLOBALS = 'const { Array, Infinity, Int32Array, JSON, Map, Math, Number, Object, Set, String, Uint8Array } = globalThis;';
+const BOUND_GLOBALS =
+  'const { Array, Infinity, Int32Array, JSON, Map, Math, Number, Object, Set, String, Uint8Array } = globalThis;';
 
 /** @type {import('esbuild').BuildOptions} */
 const OPTIONS = {
@@ -51,14 +53,27 @@ async function bundles() {
   const results = await Promise.all([
     // What the command line and the other entry points have in common becomes lib/prover.js. esbuild can only split
     // ES modules.
-    esbuild.build({ ...OPTIONS, entryPoints: ['src/cli/command-line.ts', 'src/library/index.ts'], format: 'esm', splitting: true, chunkNames: 'prover' }),
+    esbuild.build({
+      ...OPTIONS,
+      entryPoints: ['src/cli/command-line.ts', 'src/library/index.ts'],
+      format: 'esm',
+      splitting: true,
+      chunkNames: 'prover',
+    }),
     esbuild.build({ ...OPTIONS, entryPoints: ['src/cli/index.ts'], format: 'cjs' }),
   ]);
-  const files = results.flatMap(({ outputFiles, metafile }) => outputFiles.map(({ path, text }) => {
-    const name = relative(ROOT, path).replaceAll('\\', '/');
-    const { code } = esbuild.transformSync(text, { format: 'cjs', platform: 'node', target: OPTIONS.target, banner: BOUND_GLOBALS });
-    return { name, text: code + notices(Object.keys(metafile.outputs[name].inputs)) };
-  }));
+  const files = results.flatMap(({ outputFiles, metafile }) =>
+    outputFiles.map(({ path, text }) => {
+      const name = relative(ROOT, path).replaceAll('\\', '/');
+      const { code } = esbuild.transformSync(text, {
+        format: 'cjs',
+        platform: 'node',
+        target: OPTIONS.target,
+        banner: BOUND_GLOBALS,
+      });
+      return { name, text: code + notices(Object.keys(metafile.outputs[name].inputs)) };
+    }),
+  );
   const digest = createHash('sha256').update(JSON.stringify(files)).digest('hex');
   return files.map(({ name, text }) => ({ name, text: text.replaceAll(DIGEST, digest) }));
 }
@@ -66,7 +81,10 @@ async function bundles() {
 /** The licences of the dependencies in a bundle, which require their text in every copy. */
 function notices(inputs) {
   const packages = new Set(inputs.flatMap((path) => /^node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(path)?.[1] ?? []));
-  return [...packages].sort().map((name) => `/*! ${name}\n${readFileSync(join(ROOT, 'node_modules', name, 'LICENSE'), 'utf8').trim()}\n*/\n`).join('');
+  return [...packages]
+    .sort()
+    .map((name) => `/*! ${name}\n${readFileSync(join(ROOT, 'node_modules', name, 'LICENSE'), 'utf8').trim()}\n*/\n`)
+    .join('');
 }
 
 /** Removes the modules and types that no entry point of the package loads: the bundles have their code. */
@@ -76,14 +94,17 @@ function removeUnused(folder) {
     if (used.has(file) || !existsSync(file)) return;
     used.add(file);
     const [ending] = /(\.d)?\.m?[jt]s$/.exec(file);
-    for (const [, name] of readFileSync(file, 'utf8').matchAll(/(?:\bfrom |\bimport |\b(?:require|import)\()['"](\.[^'"]*)['"]/g)) {
+    for (const [, name] of readFileSync(file, 'utf8').matchAll(
+      /(?:\bfrom |\bimport |\b(?:require|import)\()['"](\.[^'"]*)['"]/g,
+    )) {
       const target = resolve(dirname(file), name.replace(/\.m?js$/, ''));
       const type = ending.replace('m', '');
       visit(existsSync(target + type) ? target + type : join(target, `index${type}`));
     }
   };
   const lib = join(folder, 'lib');
-  for (const entry of ['index', 'jest/index', 'plugin/index', 'library/index', 'cli/index', 'cli/command-line']) visit(join(lib, `${entry}.js`));
+  for (const entry of ['index', 'jest/index', 'plugin/index', 'library/index', 'cli/index', 'cli/command-line'])
+    visit(join(lib, `${entry}.js`));
   for (const entry of ['index', 'jest/index', 'plugin/index']) visit(join(lib, `${entry}.d.ts`));
   for (const name of readdirSync(lib, { recursive: true })) {
     const file = join(lib, name);

@@ -13,9 +13,10 @@ function withShellcheck(): Record<string, string> {
 
 const CHECKS: Readonly<Record<string, () => void>> = {
   format: () => run(toolProgram('check', 'oxfmt'), ['--check']),
-  lint: () => run(toolProgram('check', 'oxlint'), ['--type-aware', '--report-unused-disable-directives-severity=error'], {
-    OXLINT_TSGOLINT_PATH: toolProgram('check', 'tsgolint'),
-  }),
+  lint: () =>
+    run(toolProgram('check', 'oxlint'), ['--type-aware', '--report-unused-disable-directives-severity=error'], {
+      OXLINT_TSGOLINT_PATH: toolProgram('check', 'tsgolint'),
+    }),
   types() {
     for (const project of ['test', 'web/page', 'web/playground']) {
       run(process.execPath, ['node_modules/typescript-native/bin/tsc', '--noEmit', '-p', project]);
@@ -26,7 +27,12 @@ const CHECKS: Readonly<Record<string, () => void>> = {
     const scripts = repositoryFiles().filter((path) => path.endsWith('.sh') && !path.startsWith('src/'));
     run('shellcheck', ['.ci/run', ...scripts], withShellcheck());
   },
-  sources: () => run(process.execPath, ['projenrc/test.js', ...testMatch(['**/*.check.ts']), '--testTimeout=600000'], withShellcheck()),
+  sources: () =>
+    run(
+      process.execPath,
+      ['projenrc/test.js', ...testMatch(['**/*.check.ts']), '--testTimeout=600000'],
+      withShellcheck(),
+    ),
 };
 
 function passes(name: string): boolean {
@@ -42,7 +48,8 @@ function passes(name: string): boolean {
 
 runMain((given) => {
   const all = Object.keys(CHECKS);
-  if (given.some((name) => !all.includes(name))) throw new Failure(`Name some of these, or none for all: ${all.join(', ')}.`);
+  if (given.some((name) => !all.includes(name)))
+    throw new Failure(`Name some of these, or none for all: ${all.join(', ')}.`);
   // The compiler and the linter read the types of these packages.
   installTools('browser');
   installTools('check');

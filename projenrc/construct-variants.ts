@@ -6,9 +6,21 @@
 import { Chart, Duration, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import {
-  AntiAffinity, Claim, ClaimRetention, type DatabaseEngine, DisruptionBudget, Engine, GoverningService, ReadinessModel,
-  StatefulDatabase, type StatefulDatabaseProps, StatefulWorkload, type StatefulWorkloadProps,
-  UnhealthyPodEvictionPolicy, UpdateStrategy, Zones,
+  AntiAffinity,
+  Claim,
+  ClaimRetention,
+  type DatabaseEngine,
+  DisruptionBudget,
+  Engine,
+  GoverningService,
+  ReadinessModel,
+  StatefulDatabase,
+  type StatefulDatabaseProps,
+  StatefulWorkload,
+  type StatefulWorkloadProps,
+  UnhealthyPodEvictionPolicy,
+  UpdateStrategy,
+  Zones,
 } from '../src';
 
 export interface Variant {
@@ -109,16 +121,19 @@ function synthesized(add: (chart: Chart) => unknown): object[] | undefined {
 /** An engine needs the Secrets, or refuses them. */
 const database = (props: Omit<StatefulDatabaseProps, 'storage'>): object[] | undefined => {
   const all = { storage: Size.gibibytes(10), tlsSecretName: props.engine.supportsTls ? 'tls' : undefined, ...props };
-  return synthesized((chart) => new StatefulDatabase(chart, 'db', { credentialsSecretName: 'passwords', ...all })) ??
-    synthesized((chart) => new StatefulDatabase(chart, 'db', all));
+  return (
+    synthesized((chart) => new StatefulDatabase(chart, 'db', { credentialsSecretName: 'passwords', ...all })) ??
+    synthesized((chart) => new StatefulDatabase(chart, 'db', all))
+  );
 };
 
 function workload(props: StatefulWorkloadProps, hasClaim: boolean): object[] | undefined {
-  const make = (podManagementPolicy?: kplus.PodManagementPolicy): object[] | undefined => synthesized((chart) => {
-    const containers = [{ image: 'example.com/db:1', portNumber: 80 }];
-    const set = new StatefulWorkload(chart, 'db', { containers, podManagementPolicy, ...props });
-    if (hasClaim) set.containers[0].mount('/data', set.addClaim('data', { storage: Size.gibibytes(1) }).volume);
-  });
+  const make = (podManagementPolicy?: kplus.PodManagementPolicy): object[] | undefined =>
+    synthesized((chart) => {
+      const containers = [{ image: 'example.com/db:1', portNumber: 80 }];
+      const set = new StatefulWorkload(chart, 'db', { containers, podManagementPolicy, ...props });
+      if (hasClaim) set.containers[0].mount('/data', set.addClaim('data', { storage: Size.gibibytes(1) }).volume);
+    });
   // Pods that need later ones must start together.
   return make() ?? make(kplus.PodManagementPolicy.PARALLEL);
 }
@@ -132,9 +147,12 @@ const each = (
   choices: Choices,
   make: (props: Choice, replicas: number) => object[] | undefined,
 ): Variant[] =>
-  Object.entries(choices).flatMap(([choice, props]) => replicasFor(props).map((replicas) => (
-    { title: `${construct}, ${choice}, ${replicas}`, objects: () => make(props, replicas) }
-  )));
+  Object.entries(choices).flatMap(([choice, props]) =>
+    replicasFor(props).map((replicas) => ({
+      title: `${construct}, ${choice}, ${replicas}`,
+      objects: () => make(props, replicas),
+    })),
+  );
 
 const DATABASE_CHOICES: Choices = {
   ...CHOICES,
@@ -147,17 +165,22 @@ const BOTH = [true, false];
 
 export const constructVariants = (): Variant[] => [
   ...Object.entries(ENGINES).flatMap(([title, engine]) =>
-    each(title, DATABASE_CHOICES, (props, replicas) => database({ ...props, engine, replicas }))),
+    each(title, DATABASE_CHOICES, (props, replicas) => database({ ...props, engine, replicas })),
+  ),
   ...Object.values(ReadinessModel).flatMap((readinessModel) => [
-    ...BOTH.flatMap((hasClaim) => each(
-      `workload ${hasClaim ? 'with' : 'without'} a claim, ready by ${readinessModel}`,
-      readinessModel === ReadinessModel.SELF ? WORKLOAD_CHOICES : POLICIES,
-      (props, replicas) => workload({ ...props, readinessModel, replicas }, hasClaim),
-    )),
-    ...BOTH.flatMap((needsMajority) => each(
-      `custom ${needsMajority ? 'with' : 'without'} a majority, ready by ${readinessModel}`,
-      POLICIES,
-      (props, replicas) => database({ ...props, engine: custom(readinessModel, needsMajority), replicas }),
-    )),
+    ...BOTH.flatMap((hasClaim) =>
+      each(
+        `workload ${hasClaim ? 'with' : 'without'} a claim, ready by ${readinessModel}`,
+        readinessModel === ReadinessModel.SELF ? WORKLOAD_CHOICES : POLICIES,
+        (props, replicas) => workload({ ...props, readinessModel, replicas }, hasClaim),
+      ),
+    ),
+    ...BOTH.flatMap((needsMajority) =>
+      each(
+        `custom ${needsMajority ? 'with' : 'without'} a majority, ready by ${readinessModel}`,
+        POLICIES,
+        (props, replicas) => database({ ...props, engine: custom(readinessModel, needsMajority), replicas }),
+      ),
+    ),
   ]),
 ];

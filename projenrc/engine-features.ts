@@ -20,9 +20,10 @@ const databaseOf = (engine: Descriptor, chart: Chart, props: Partial<StatefulDat
 const FEATURES: Readonly<Record<string, Use>> = {
   addDatabase: (engine, chart) => databaseOf(engine, chart).addDatabase('stock'),
   databases: (engine, chart) => databaseOf(engine, chart).clientEnvironment('shop'),
-  backup: (engine, chart) => databaseOf(engine, chart, {
-    backup: { schedule: Cron.daily(), claim: PersistentVolumeClaim.fromClaimName(chart, 'Backups', 'backups') },
-  }),
+  backup: (engine, chart) =>
+    databaseOf(engine, chart, {
+      backup: { schedule: Cron.daily(), claim: PersistentVolumeClaim.fromClaimName(chart, 'Backups', 'backups') },
+    }),
   metrics: (engine, chart) => databaseOf(engine, chart, { metrics: true }),
 };
 
@@ -41,7 +42,8 @@ function has(engine: Descriptor, use: Use): boolean {
 export const FEATURE_NAMES: readonly string[] = Object.keys(FEATURES);
 
 /** For each engine a link to its page, and "yes" or "no" for each feature. */
-export const featureRows = (): string[][] => ENGINES.map((engine) => [
-  `[\`Engine.${engine.name}\`](engines/${engine.name === 'elasticsearch' ? 'opensearch' : engine.name}.md)`,
-  ...Object.values(FEATURES).map((use) => has(engine, use) ? 'yes' : 'no'),
-]);
+export const featureRows = (): string[][] =>
+  ENGINES.map((engine) => [
+    `[\`Engine.${engine.name}\`](engines/${engine.name === 'elasticsearch' ? 'opensearch' : engine.name}.md)`,
+    ...Object.values(FEATURES).map((use) => (has(engine, use) ? 'yes' : 'no')),
+  ]);

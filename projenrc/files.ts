@@ -8,15 +8,21 @@ export const read = (path: string): string => readFileSync(join(ROOT, path), 'ut
 
 /** The paths of all files that git does not ignore. */
 export function repositoryFiles(): string[] {
-  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' });
+  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
+    cwd: ROOT,
+    encoding: 'utf8',
+  });
   return listed.split('\0').filter((path) => path !== '' && existsSync(join(ROOT, path)));
 }
 
 /** The files of `npm test` and of the suite `extended` whose source matches, as paths below `test`. */
 export function globsOfTestsWith(source: RegExp): string[] {
-  const paths = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
+  const paths = readdirSync(join(ROOT, 'test'), { recursive: true, encoding: 'utf8' }).map((path) =>
+    path.replaceAll('\\', '/'),
+  );
   return paths.filter((path) => /\.(test|extended)\.ts$/.test(path) && source.test(read(`test/${path}`))).sort();
 }
 
 /** Jest's options for globs below `test`. An option has to follow them, or jest reads the next argument as a glob. */
-export const testMatch = (globs: readonly string[]): string[] => globs.map((glob) => `--testMatch=<rootDir>/test/${glob}`);
+export const testMatch = (globs: readonly string[]): string[] =>
+  globs.map((glob) => `--testMatch=<rootDir>/test/${glob}`);

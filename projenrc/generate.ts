@@ -23,8 +23,9 @@ function main(given: readonly string[]): void {
   const [name, ...args] = given.slice(isCheck ? 1 : 0);
   const usable = GENERATORS.filter((each) => 'files' in each || !isCheck);
   const isDefault = (each: object): boolean => !('isOnRequest' in each) && !(isCheck && 'isSlow' in each);
-  const chosen = usable.filter((each) => name === undefined ? isDefault(each) : each.name === name);
-  if (chosen.length === 0) throw new Failure(`Name one of these, or none for all: ${usable.map((each) => each.name).join(', ')}.`);
+  const chosen = usable.filter((each) => (name === undefined ? isDefault(each) : each.name === name));
+  if (chosen.length === 0)
+    throw new Failure(`Name one of these, or none for all: ${usable.map((each) => each.name).join(', ')}.`);
   const stale: string[] = [];
   for (const generator of chosen) {
     if ('rewrite' in generator) {

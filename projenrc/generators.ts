@@ -42,45 +42,82 @@ function inTemporaryFolder(make: (folder: string) => Files): Files {
 const suitesPage = (): string => withSuitesTable(read('test/README.md'), committedResults(ROOT));
 
 function rewriteResults(): void {
-  collectResults(ROOT, SUITES.map(({ name }) => name));
+  collectResults(
+    ROOT,
+    SUITES.map(({ name }) => name),
+  );
   writeFileSync(join(ROOT, 'test/README.md'), suitesPage());
 }
 
 /** The files of `npx projen`, without its installation of packages. */
-const projectFiles = (): Files => inTemporaryFolder((folder) => {
-  // projen keeps the versions that package.json has.
-  cpSync(join(ROOT, 'package.json'), join(folder, 'package.json'));
-  run('ts-node', ['-T', '-P', 'test/tsconfig.json', '.projenrc.ts'], { PROJEN_DISABLE_POST: 'true', PROJECT_OUTDIR: folder });
-  const written = (path: string): string => readFileSync(join(folder, path), 'utf8');
-  const paths: string[] = ['package.json', '.npmignore', ...JSON.parse(written('.projen/files.json')).files];
-  return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'test/README.md': suitesPage() };
-});
+const projectFiles = (): Files =>
+  inTemporaryFolder((folder) => {
+    // projen keeps the versions that package.json has.
+    cpSync(join(ROOT, 'package.json'), join(folder, 'package.json'));
+    run('ts-node', ['-T', '-P', 'test/tsconfig.json', '.projenrc.ts'], {
+      PROJEN_DISABLE_POST: 'true',
+      PROJECT_OUTDIR: folder,
+    });
+    const written = (path: string): string => readFileSync(join(folder, path), 'utf8');
+    const paths: string[] = ['package.json', '.npmignore', ...JSON.parse(written('.projen/files.json')).files];
+    return { ...Object.fromEntries(paths.map((path) => [path, written(path)])), 'test/README.md': suitesPage() };
+  });
 
-const apiPage = (): Files => inTemporaryFolder((folder) => {
-  // The runner of the suites has just compiled; elsewhere .jsii may be stale.
-  if (process.env.IS_COMPILED === undefined) run('npm', ['run', '-s', 'compile']);
-  if (!existsSync(join(ROOT, '.jsii'))) throw new Failure('There is no .jsii: run `npm run compile`.');
-  run(toolProgram('jsii', 'jsii-docgen'), ['-o', join(folder, 'API.md')]);
-  return { 'API.md': readFileSync(join(folder, 'API.md'), 'utf8') };
-});
+const apiPage = (): Files =>
+  inTemporaryFolder((folder) => {
+    // The runner of the suites has just compiled; elsewhere .jsii may be stale.
+    if (process.env.IS_COMPILED === undefined) run('npm', ['run', '-s', 'compile']);
+    if (!existsSync(join(ROOT, '.jsii'))) throw new Failure('There is no .jsii: run `npm run compile`.');
+    run(toolProgram('jsii', 'jsii-docgen'), ['-o', join(folder, 'API.md')]);
+    return { 'API.md': readFileSync(join(folder, 'API.md'), 'utf8') };
+  });
 
 /** In the order of their dependencies. */
 export const GENERATORS: readonly (Generator | Rewriter)[] = [
   { name: 'results', rewrite: rewriteResults },
   { name: 'project', files: projectFiles },
-  { name: 'kernel', files: () => ({ 'src/cluster/kernel-code.ts': load<typeof import('../kernel/compile')>('../kernel/compile').compileKernel() }) },
-  { name: 'page', files: () => ({ 'src/report/html/page-code.ts': load<typeof import('../web/bundle')>('../web/bundle').bundlePage() }) },
+  {
+    name: 'kernel',
+    files: () => ({
+      'src/cluster/kernel-code.ts': load<typeof import('../kernel/compile')>('../kernel/compile').compileKernel(),
+    }),
+  },
+  {
+    name: 'page',
+    files: () => ({
+      'src/report/html/page-code.ts': load<typeof import('../web/bundle')>('../web/bundle').bundlePage(),
+    }),
+  },
   { name: 'scripts', rewrite: () => run(process.execPath, ['projenrc/embed.js']) },
-  { name: 'known', isSlow: true, files: () => ({ 'src/cache/known-results.ts': load<typeof import('./known-results')>('./known-results').knownResultsCode() }) },
+  {
+    name: 'known',
+    isSlow: true,
+    files: () => ({
+      'src/cache/known-results.ts': load<typeof import('./known-results')>('./known-results').knownResultsCode(),
+    }),
+  },
   {
     name: 'examples',
-    files: () => Object.fromEntries(load<typeof import('../examples/apps')>('../examples/apps').APPS.map(({ name, app }) =>
-      [`examples/${name}/expected.yaml`, app.synthYaml()])),
+    files: () =>
+      Object.fromEntries(
+        load<typeof import('../examples/apps')>('../examples/apps').APPS.map(({ name, app }) => [
+          `examples/${name}/expected.yaml`,
+          app.synthYaml(),
+        ]),
+      ),
   },
-  { name: 'edits', isSlow: true, files: () => ({ 'docs/reference/edits.md': load<typeof import('../test/edits/page')>('../test/edits/page').editsPage() }) },
+  {
+    name: 'edits',
+    isSlow: true,
+    files: () => ({
+      'docs/reference/edits.md': load<typeof import('../test/edits/page')>('../test/edits/page').editsPage(),
+    }),
+  },
   {
     name: 'surface',
-    files: () => ({ 'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n` }),
+    files: () => ({
+      'test/package/surface.txt': `${load<typeof import('../test/package/surface')>('../test/package/surface').surface().join('\n')}\n`,
+    }),
   },
   {
     name: 'record',
@@ -95,8 +132,15 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
   // Expected outputs in test data and pages. `npm test` compares them.
   {
     name: 'answers',
-    rewrite: (args) => run('jest', [...testMatch(globsOfTestsWith(/process\.env\.REWRITE|\/answer'/)), '--ci', ...args], { REWRITE: '1' }),
+    rewrite: (args) =>
+      run('jest', [...testMatch(globsOfTestsWith(/process\.env\.REWRITE|\/answer'/)), '--ci', ...args], {
+        REWRITE: '1',
+      }),
   },
   // Their bytes depend on the browser and the fonts.
-  { name: 'pictures', isOnRequest: true, rewrite: () => run('ts-node', ['-T', '-P', 'test/tsconfig.json', 'web/picture.ts']) },
+  {
+    name: 'pictures',
+    isOnRequest: true,
+    rewrite: () => run('ts-node', ['-T', '-P', 'test/tsconfig.json', 'web/picture.ts']),
+  },
 ];

@@ -1,23 +1,37 @@
 // What npm runs in a clone: `prepublish` after an installation, `prepack` before it packs and `postpack` after that.
 const { execFileSync, execSync } = require('child_process');
-const { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } = require('fs');
+const {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} = require('fs');
 const { join } = require('path');
 require('./embed');
 
 process.chdir(join(__dirname, '..'));
 
 // npm passes its options on to the npm that a script starts, such as --global, --dry-run and --json.
-const inherited = Object.entries(process.env).filter(([name]) => !/^npm_config_(?!registry|cache|userconfig)/i.test(name));
-const npm = (command) => execSync(`npm ${command} --no-audit --no-fund`, { stdio: 'inherit', env: Object.fromEntries(inherited) });
+const inherited = Object.entries(process.env).filter(
+  ([name]) => !/^npm_config_(?!registry|cache|userconfig)/i.test(name),
+);
+const npm = (command) =>
+  execSync(`npm ${command} --no-audit --no-fund`, { stdio: 'inherit', env: Object.fromEntries(inherited) });
 
 // Set in the clone that npm makes to install a package from git.
 const isOnlyPacked = process.env._PACOTE_NO_PREPARE_ !== undefined;
 
 /** The output goes to stderr, because `npm pack` prints its result on stdout. */
-const node = (...args) => execFileSync(process.execPath, args, {
-  stdio: ['ignore', 2, 2],
-  env: { ...process.env, JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: process.versions.node.split('.')[0] },
-});
+const node = (...args) =>
+  execFileSync(process.execPath, args, {
+    stdio: ['ignore', 2, 2],
+    env: { ...process.env, JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: process.versions.node.split('.')[0] },
+  });
 
 const TSC = ['node_modules/typescript-native/bin/tsc', '-p', 'projenrc/tsconfig.lib.json'];
 const JSII = ['node_modules/jsii/bin/jsii', '--silence-warnings=reserved-word'];
@@ -58,7 +72,8 @@ function compileFromGit() {
   const isDeclaration = (path) => path.endsWith('.d.ts') || statSync(path).isDirectory();
   cpSync('lib', join(copy, 'src'), { recursive: true, filter: isDeclaration });
   // The compiler prefers a source to the declarations beside it.
-  for (const path of ['src/index.ts', 'src/constructs', 'package.json', 'README.md']) cpSync(path, join(copy, path), { recursive: true });
+  for (const path of ['src/index.ts', 'src/constructs', 'package.json', 'README.md'])
+    cpSync(path, join(copy, path), { recursive: true });
   const settings = {
     extends: '../../tsconfig.json',
     compilerOptions: { rootDir: 'src', outDir: 'lib', noCheck: true },
@@ -73,7 +88,9 @@ function compileFromGit() {
 
 /** Leaves out of package.json what is of no use without the repository. npm warns of scripts in packages. */
 function publishedManifest() {
-  const { allowScripts, devDependencies, devEngines, overrides, scripts, ...published } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const { allowScripts, devDependencies, devEngines, overrides, scripts, ...published } = JSON.parse(
+    readFileSync('package.json', 'utf8'),
+  );
   writeFileSync('package.json', `${JSON.stringify(published, undefined, 2)}\n`);
 }
 

@@ -53,9 +53,20 @@ const LINTER = {
     // Tests run programs from pages and releases, and sort only to compare.
     {
       files: ['{conformance,test}/**'],
-      rules: { 'typescript/no-implied-eval': 'off', 'typescript/require-array-sort-compare': 'off', 'typescript/no-meaningless-void-operator': 'off' },
+      rules: {
+        'typescript/no-implied-eval': 'off',
+        'typescript/require-array-sort-compare': 'off',
+        'typescript/no-meaningless-void-operator': 'off',
+      },
     },
-    { files: ['**/*.{js,mjs}'], rules: { 'no-undef': 'error', 'typescript/require-array-sort-compare': 'off', 'typescript/no-require-imports': 'off' } },
+    {
+      files: ['**/*.{js,mjs}'],
+      rules: {
+        'no-undef': 'error',
+        'typescript/require-array-sort-compare': 'off',
+        'typescript/no-require-imports': 'off',
+      },
+    },
   ],
 };
 

@@ -16,7 +16,9 @@ const RULES = 'docs/reference/guarantees/README.md';
 
 const code = (text: string): string => `\`${text}\``;
 const table = (head: Row, rows: readonly Row[]): string =>
-  [`| ${head.join(' | ')} |`, `|${'---|'.repeat(head.length)}`, ...rows.map((row) => `| ${row.join(' | ')} |`)].join('\n');
+  [`| ${head.join(' | ')} |`, `|${'---|'.repeat(head.length)}`, ...rows.map((row) => `| ${row.join(' | ')} |`)].join(
+    '\n',
+  );
 
 function commands(): readonly Command[] {
   const root = new Command();
@@ -26,46 +28,65 @@ function commands(): readonly Command[] {
 }
 
 function commandsTable(): string {
-  const rows = commands().map((command) =>
-    [code(`${command.name()} ${command.usage().replace('[options] ', '')}`), command.description()]);
+  const rows = commands().map((command) => [
+    code(`${command.name()} ${command.usage().replace('[options] ', '')}`),
+    command.description(),
+  ]);
   return table(['command', 'what it does'], rows);
 }
 
 /** One table for the options that several commands share, and one for those of each command alone. */
 function optionsTables(): string {
   const all = commands().flatMap((command) =>
-    command.options.map(({ flags, description }) => ({ flags, description, name: command.name() })));
+    command.options.map(({ flags, description }) => ({ flags, description, name: command.name() })),
+  );
   const rows = all.map(({ flags, description }) => {
-    const names = all.filter((each) => each.flags === flags && each.description === description).map(({ name }) => name);
+    const names = all
+      .filter((each) => each.flags === flags && each.description === description)
+      .map(({ name }) => name);
     return [code(flags), names.join(', '), description];
   });
   const shared = [...new Map(rows.filter(([, names]) => names.includes(',')).map((row) => [row.join(), row])).values()];
-  const own = [...new Set(all.map(({ name }) => name))].map((name) => table([`option of ${code(name)}`, 'meaning'],
-    rows.filter(([, names]) => names === name).map(([flags, , description]) => [flags, description])));
+  const own = [...new Set(all.map(({ name }) => name))].map((name) =>
+    table(
+      [`option of ${code(name)}`, 'meaning'],
+      rows.filter(([, names]) => names === name).map(([flags, , description]) => [flags, description]),
+    ),
+  );
   return [table(['option', 'commands', 'meaning'], shared), ...own.filter((text) => text.includes('`--'))].join('\n\n');
 }
 
 function settingsTable(): string {
   type Fields = Readonly<Record<string, { description?: string; items?: { properties?: Fields } }>>;
-  const rowsOf = (fields: Fields, prefix: string): Row[] => Object.entries(fields).flatMap(([name, field]) => [
-    ...field.description === undefined ? [] : [[code(prefix + name), field.description.replaceAll('*', '\\*')]],
-    ...rowsOf(field.items?.properties ?? {}, `${name}[].`),
-  ]);
+  const rowsOf = (fields: Fields, prefix: string): Row[] =>
+    Object.entries(fields).flatMap(([name, field]) => [
+      ...(field.description === undefined ? [] : [[code(prefix + name), field.description.replaceAll('*', '\\*')]]),
+      ...rowsOf(field.items?.properties ?? {}, `${name}[].`),
+    ]);
   return table(['field', 'meaning'], rowsOf(JSON.parse(read('docs/reference/settings.schema.json')).properties, ''));
 }
 
 const scenariosTable = (): string =>
-  table(['scenario', 'what happens'], SCENARIOS.map(({ name, title }) => [code(name), title]));
+  table(
+    ['scenario', 'what happens'],
+    SCENARIOS.map(({ name, title }) => [code(name), title]),
+  );
 
 /** Rules do not declare their severities, so that column is kept. The tests of the rules' pages check it. */
 function rulesTable(): string {
-  const present = read(RULES).split('\n').map((line) => line.split(' | '));
-  return table(['id', 'holds when', 'severity', 'decided'], GUARANTEES.map(({ id, title }) => {
-    const explored = EXPLORED.find((each) => each.id === id);
-    const decided = explored === undefined ? 'read' : `explored${explored.everyReplicaCount ? ', for every replica count' : ''}`;
-    const severities = present.find(([name]) => name.startsWith(`| [${id}]`))?.[2] ?? 'warning';
-    return [`[${id}](${id.replace('/', '-')}.md)`, title, severities, decided];
-  }));
+  const present = read(RULES)
+    .split('\n')
+    .map((line) => line.split(' | '));
+  return table(
+    ['id', 'holds when', 'severity', 'decided'],
+    GUARANTEES.map(({ id, title }) => {
+      const explored = EXPLORED.find((each) => each.id === id);
+      const decided =
+        explored === undefined ? 'read' : `explored${explored.everyReplicaCount ? ', for every replica count' : ''}`;
+      const severities = present.find(([name]) => name.startsWith(`| [${id}]`))?.[2] ?? 'warning';
+      return [`[${id}](${id.replace('/', '-')}.md)`, title, severities, decided];
+    }),
+  );
 }
 
 const TABLES: Readonly<Record<string, () => string>> = {
@@ -78,8 +99,13 @@ const TABLES: Readonly<Record<string, () => string>> = {
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
-export const manualPages = (): Files => Object.fromEntries([COMMAND_LINE, ENGINES, RULES].map((path) => [
-  path,
-  read(path).replace(/(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g, (_, start, name, end) =>
-    `${start}\n${TABLES[name]()}\n${end}`),
-]));
+export const manualPages = (): Files =>
+  Object.fromEntries(
+    [COMMAND_LINE, ENGINES, RULES].map((path) => [
+      path,
+      read(path).replace(
+        /(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g,
+        (_, start, name, end) => `${start}\n${TABLES[name]()}\n${end}`,
+      ),
+    ]),
+  );

@@ -23,9 +23,17 @@ exports.modelDigest = () => {
   const hash = createHash('sha256');
   for (const path of MODEL) {
     const isFile = statSync(join(SRC, path)).isFile();
-    const files = isFile ? [path] : readdirSync(join(SRC, path), { recursive: true, encoding: 'utf8' }).sort().map((name) => join(path, name));
+    const files = isFile
+      ? [path]
+      : readdirSync(join(SRC, path), { recursive: true, encoding: 'utf8' })
+          .sort()
+          .map((name) => join(path, name));
     for (const file of files.filter((name) => name.endsWith('.ts'))) {
-      const { code } = transformSync(readFileSync(join(SRC, file), 'utf8'), { loader: 'ts', format: 'esm', minify: true });
+      const { code } = transformSync(readFileSync(join(SRC, file), 'utf8'), {
+        loader: 'ts',
+        format: 'esm',
+        minify: true,
+      });
       hash.update(code);
     }
   }

@@ -8,7 +8,10 @@ export interface Need {
   readonly conda?: string;
 }
 
-const debian = (name: string, ...programs: string[]): Need => ({ programs: programs.length > 0 ? programs : [name], debian: [name] });
+const debian = (name: string, ...programs: string[]): Need => ({
+  programs: programs.length > 0 ? programs : [name],
+  debian: [name],
+});
 const conda = (spec: string, program: string): Need => ({ programs: [program], conda: spec });
 
 /** The suites install their database servers themselves, with these tools. */
@@ -30,10 +33,24 @@ export const NEEDS = {
   kustomize: conda('kustomize=5.8.1', 'kustomize'),
   micromamba: { programs: ['micromamba'] },
   microsocks: debian('microsocks'),
-  namespaces: { programs: ['unshare', 'nsenter', 'setpriv', 'ip', 'sysctl', 'curl', 'openssl'], debian: ['util-linux', 'iproute2', 'procps', 'curl', 'openssl'] },
+  namespaces: {
+    programs: ['unshare', 'nsenter', 'setpriv', 'ip', 'sysctl', 'curl', 'openssl'],
+    debian: ['util-linux', 'iproute2', 'procps', 'curl', 'openssl'],
+  },
   nodes: {
     programs: [
-      'unshare', 'nsenter', 'setpriv', 'flock', 'ip', 'openssl', 'debootstrap', 'losetup', 'mkfs.ext4', 'micromamba', '/usr/bin/python3', '/dev/loop-control',
+      'unshare',
+      'nsenter',
+      'setpriv',
+      'flock',
+      'ip',
+      'openssl',
+      'debootstrap',
+      'losetup',
+      'mkfs.ext4',
+      'micromamba',
+      '/usr/bin/python3',
+      '/dev/loop-control',
     ],
     debian: ['util-linux', 'iproute2', 'openssl', 'python3', 'debootstrap', 'mount', 'e2fsprogs'],
   },

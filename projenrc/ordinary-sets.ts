@@ -20,8 +20,10 @@ export interface OrdinarySet {
   readonly kubernetes?: string;
 }
 
-const ordinarySet = (fields: Fields): OrdinarySet =>
-  ({ title: JSON.stringify(fields), objects: () => objectsOf(fields) });
+const ordinarySet = (fields: Fields): OrdinarySet => ({
+  title: JSON.stringify(fields),
+  objects: () => objectsOf(fields),
+});
 
 /** The newest version of each behaviour that differs from the default: 1.35 is like 1.34, and older ones like 1.33. */
 const OTHER_VERSIONS = ['1.37', '1.36', '1.33'];
@@ -44,13 +46,26 @@ interface Fields {
 const BOTH = [false, true];
 
 const ORDINARY: Fields = {
-  replicas: 3, claims: 1, isParallel: false, hasBareStrategy: false, hasBudget: false, isApart: false,
+  replicas: 3,
+  claims: 1,
+  isParallel: false,
+  hasBareStrategy: false,
+  hasBudget: false,
+  isApart: false,
 };
 
 const publicSets = (): Fields[] => [
-  ...[3, 1, 2].flatMap((replicas) => [1, 0].flatMap((claims) => BOTH.flatMap((isParallel) =>
-    BOTH.flatMap((hasBareStrategy) => BOTH.flatMap((hasBudget) => BOTH.map((isApart) =>
-      ({ replicas, claims, isParallel, hasBareStrategy, hasBudget, isApart }))))))),
+  ...[3, 1, 2].flatMap((replicas) =>
+    [1, 0].flatMap((claims) =>
+      BOTH.flatMap((isParallel) =>
+        BOTH.flatMap((hasBareStrategy) =>
+          BOTH.flatMap((hasBudget) =>
+            BOTH.map((isApart) => ({ replicas, claims, isParallel, hasBareStrategy, hasBudget, isApart })),
+          ),
+        ),
+      ),
+    ),
+  ),
   ...READINESS_MODELS.map((readiness) => ({ ...ORDINARY, readiness })),
 ];
 
@@ -62,11 +77,24 @@ const RETENTIONS = ['Retain', 'Delete'];
  * budget and partition. So a set of one pod for each combination of the other fields shortens all these proofs.
  */
 const singlePods = (): Fields[] =>
-  [1, 0].flatMap((claims) => BOTH.flatMap((isParallel) => STRATEGIES.flatMap((strategy) =>
-    [0, 10].flatMap((minReadySeconds) => RETENTIONS.flatMap((whenDeleted) => RETENTIONS.map((whenScaled) => {
-      const more = { ...strategy, minReadySeconds, persistentVolumeClaimRetentionPolicy: { whenDeleted, whenScaled } };
-      return { ...ORDINARY, replicas: 1, claims, isParallel, more };
-    }))))));
+  [1, 0].flatMap((claims) =>
+    BOTH.flatMap((isParallel) =>
+      STRATEGIES.flatMap((strategy) =>
+        [0, 10].flatMap((minReadySeconds) =>
+          RETENTIONS.flatMap((whenDeleted) =>
+            RETENTIONS.map((whenScaled) => {
+              const more = {
+                ...strategy,
+                minReadySeconds,
+                persistentVolumeClaimRetentionPolicy: { whenDeleted, whenScaled },
+              };
+              return { ...ORDINARY, replicas: 1, claims, isParallel, more };
+            }),
+          ),
+        ),
+      ),
+    ),
+  );
 
 const LABELS = { app: 'db' };
 const SELECTOR = { matchLabels: LABELS };
@@ -83,13 +111,13 @@ function objectsOf(fields: Fields): object[] {
     serviceName: 'db',
     replicas,
     selector: SELECTOR,
-    ...isParallel ? { podManagementPolicy: 'Parallel' } : {},
-    ...hasBareStrategy ? { updateStrategy: { type: 'RollingUpdate' } } : {},
+    ...(isParallel ? { podManagementPolicy: 'Parallel' } : {}),
+    ...(hasBareStrategy ? { updateStrategy: { type: 'RollingUpdate' } } : {}),
     template: {
       metadata: { labels: LABELS },
-      spec: { containers: [{ name: 'db', image: 'example.com/db:1' }], ...isApart ? { affinity } : {} },
+      spec: { containers: [{ name: 'db', image: 'example.com/db:1' }], ...(isApart ? { affinity } : {}) },
     },
-    ...claims === 0 ? {} : { volumeClaimTemplates: [claim] },
+    ...(claims === 0 ? {} : { volumeClaimTemplates: [claim] }),
     ...more,
   };
   const annotations = readiness === undefined ? {} : { [READINESS_ANNOTATION]: readiness };
@@ -98,6 +126,8 @@ function objectsOf(fields: Fields): object[] {
   return [
     { apiVersion: 'v1', kind: 'Service', metadata: { name: 'db' }, spec: service },
     { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'db', annotations }, spec },
-    ...hasBudget ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'db' }, spec: budget }] : [],
+    ...(hasBudget
+      ? [{ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'db' }, spec: budget }]
+      : []),
   ];
 }

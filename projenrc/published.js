@@ -10,7 +10,8 @@ const [major] = require('../package.json').version.split('.');
 
 for (const page of execFileSync('git', ['ls-files', '-z', '*.md'], { encoding: 'utf8' }).split('\0').slice(0, -1)) {
   const text = readFileSync(page, 'utf8');
-  const published = text.replace(NOT_ON_NPM, '')
+  const published = text
+    .replace(NOT_ON_NPM, '')
     .replaceAll(FROM_GIT, 'npm install cdk8s-stateful')
     .replaceAll(PACKED_FROM_GIT, 'cdk8s-stateful')
     .replaceAll(`${ACTION}main`, `${ACTION}v${major}`);

@@ -14,12 +14,17 @@ import { type Suite, SUITES } from './suites';
 
 /** The part of jest's `--json` that tells which tests ran. */
 export interface JestResults {
-  readonly testResults: readonly { readonly name: string; readonly assertionResults: readonly { readonly status: string }[] }[];
+  readonly testResults: readonly {
+    readonly name: string;
+    readonly assertionResults: readonly { readonly status: string }[];
+  }[];
 }
 
 /** Jest passes if it skips every test. Throws then, and, unless the caller chose tests, if it skipped a whole file. */
 export function requireRun({ testResults }: JestResults, isChosen: boolean): void {
-  const idle = testResults.filter(({ assertionResults }) => !assertionResults.some(({ status }) => status === 'passed'));
+  const idle = testResults.filter(
+    ({ assertionResults }) => !assertionResults.some(({ status }) => status === 'passed'),
+  );
   if (idle.length === testResults.length) throw new Failure('No test ran.');
   if (idle.length > 0 && !isChosen) throw new Failure(`No test ran in ${idle.map(({ name }) => name).join(', ')}.`);
 }
@@ -30,12 +35,24 @@ function runJest(suite: Suite, args: readonly string[], env: Readonly<Record<str
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-suite-'));
   const results = join(folder, 'results.json');
   const choosesTests = args.some((arg) => /^(-t|--testNamePattern)/.test(arg));
-  const [program, ...command] = [...suite.isOffline ? OFFLINE : [], 'jest'];
+  const [program, ...command] = [...(suite.isOffline ? OFFLINE : []), 'jest'];
   try {
-    run(program, [
-      ...command, ...testMatch(suite.files!), '--ci', '--forceExit', `--testTimeout=${(suite.testMinutes ?? 30) * 60_000}`, '--json', `--outputFile=${results}`,
-      ...suite.isParallel ? [] : ['--runInBand'], ...suite.only === undefined || choosesTests ? [] : [`--testNamePattern=${suite.only}`], ...args,
-    ], env);
+    run(
+      program,
+      [
+        ...command,
+        ...testMatch(suite.files!),
+        '--ci',
+        '--forceExit',
+        `--testTimeout=${(suite.testMinutes ?? 30) * 60_000}`,
+        '--json',
+        `--outputFile=${results}`,
+        ...(suite.isParallel ? [] : ['--runInBand']),
+        ...(suite.only === undefined || choosesTests ? [] : [`--testNamePattern=${suite.only}`]),
+        ...args,
+      ],
+      env,
+    );
     requireRun(JSON.parse(readFileSync(results, 'utf8')), choosesTests);
   } finally {
     rmSync(folder, { recursive: true, force: true });
@@ -47,7 +64,9 @@ export function dataFolder(root: string, named: string | undefined): string | un
   if (named) {
     const folder = resolve(root, named);
     if (existsSync(folder)) return folder;
-    throw new Failure(`Nothing ran, because ${DATA_VARIABLE} names ${folder}, which does not exist. Correct the variable, or unset it.`);
+    throw new Failure(
+      `Nothing ran, because ${DATA_VARIABLE} names ${folder}, which does not exist. Correct the variable, or unset it.`,
+    );
   }
   const beside = resolve(root, '../shared');
   return existsSync(join(beside, 'truth/rollouts')) ? beside : undefined;
@@ -57,7 +76,12 @@ export function dataFolder(root: string, named: string | undefined): string | un
 const VARIATIONS = ['DISASTER_MINUTES', 'DISASTER_TLS', 'KUBECONFIG', 'REWRITE'];
 
 /** Why a run is no result of its suite, if it is none. The commits are those of `cleanCommit` at its start and its end. */
-export function whyNoResult(args: readonly string[], env: NodeJS.ProcessEnv, before?: string, after?: string): string | undefined {
+export function whyNoResult(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+  before?: string,
+  after?: string,
+): string | undefined {
   if (args.length > 0) return 'it had arguments';
   const variation = VARIATIONS.find((name) => env[name]);
   if (variation !== undefined) return `${variation} is set`;
@@ -68,7 +92,7 @@ export function whyNoResult(args: readonly string[], env: NodeJS.ProcessEnv, bef
 
 /** Runs a suite. Returns the message of its failure, if it fails. */
 function failureOf(suite: Suite, args: readonly string[]): string | undefined {
-  const env = { ...suite.env, ...suite.isCompiled && { IS_COMPILED: 'true' }, PATH: provide(suite.needs, false) };
+  const env = { ...suite.env, ...(suite.isCompiled && { IS_COMPILED: 'true' }), PATH: provide(suite.needs, false) };
   try {
     for (const command of suite.commands ?? []) run('sh', ['-c', command], env);
     if (suite.files !== undefined) runJest(suite, args, env);
@@ -92,18 +116,23 @@ function runAndRecord(suite: Suite, args: readonly string[], commit: string | un
   const minutes = Number(((Date.now() - start) / 60_000).toFixed(1));
   const result = failure === undefined ? 'passed' : 'failed';
   const reason = whyNoResult(args, process.env, commit, cleanCommit(ROOT));
-  if (reason === undefined) recordResult(ROOT, { suite: suite.name, commit: commit!, date: new Date().toISOString(), result, minutes });
+  if (reason === undefined)
+    recordResult(ROOT, { suite: suite.name, commit: commit!, date: new Date().toISOString(), result, minutes });
   const note = reason === undefined ? '' : `; not recorded, because ${reason}`;
   const title = `${suite.name} (${minutes} min${note})`;
   return { result, line: failure === undefined ? `passed  ${title}` : `FAILED  ${title}: ${failure}` };
 }
 
 export function summaryOf(outcomes: readonly Outcome[], withoutData: readonly string[]): string {
-  const counts = ['passed', 'failed'].map((word) => `${outcomes.filter(({ result }) => result === word).length} ${word}`);
+  const counts = ['passed', 'failed'].map(
+    (word) => `${outcomes.filter(({ result }) => result === word).length} ${word}`,
+  );
   if (withoutData.length > 0) counts.push(`${withoutData.length} not run`);
   return [
     ...outcomes.map(({ line }) => line),
-    ...withoutData.map((name) => `NOT RUN ${name}: no outside data were used. To run it, set ${DATA_VARIABLE} to their folder.`),
+    ...withoutData.map(
+      (name) => `NOT RUN ${name}: no outside data were used. To run it, set ${DATA_VARIABLE} to their folder.`,
+    ),
     `suites: ${counts.join(', ')}`,
   ].join('\n');
 }
@@ -111,19 +140,28 @@ export function summaryOf(outcomes: readonly Outcome[], withoutData: readonly st
 function main(given: readonly string[]): void {
   const mayUseApt = given[0] === '--install';
   const [name, ...args] = given.slice(mayUseApt ? 1 : 0);
-  const chosen = SUITES.filter((suite) => name === 'commit' ? suite.when === 'commit' : suite.name === name);
+  const chosen = SUITES.filter((suite) => (name === 'commit' ? suite.when === 'commit' : suite.name === name));
   if (chosen.length === 0) throw new Failure(`Name a suite: commit, ${SUITES.map((suite) => suite.name).join(', ')}.`);
-  if (args.length > 0 && chosen.some(({ files }) => files === undefined)) throw new Failure(`${name} takes no arguments.`);
+  if (args.length > 0 && chosen.some(({ files }) => files === undefined))
+    throw new Failure(`${name} takes no arguments.`);
   const data = dataFolder(ROOT, process.env[DATA_VARIABLE]);
   if (data !== undefined) process.env[DATA_VARIABLE] = data;
   const withoutData = chosen.filter(({ hasOutsideData }) => hasOutsideData && data === undefined);
   const suites = chosen.filter((suite) => !withoutData.includes(suite));
   const commit = cleanCommit(ROOT);
   // Install everything first, so that a missing tool shows at once. Each suite sees only its own tools.
-  provide(suites.flatMap(({ needs }) => needs), mayUseApt);
+  provide(
+    suites.flatMap(({ needs }) => needs),
+    mayUseApt,
+  );
   if (suites.some(({ isCompiled }) => isCompiled)) run('npm', ['run', '-s', 'compile']);
   const outcomes = suites.map((suite) => runAndRecord(suite, args, commit));
-  console.log(`\n${summaryOf(outcomes, withoutData.map((suite) => suite.name))}`);
+  console.log(
+    `\n${summaryOf(
+      outcomes,
+      withoutData.map((suite) => suite.name),
+    )}`,
+  );
   if (outcomes.length === 0 || outcomes.some(({ result }) => result === 'failed')) process.exitCode = 1;
 }
 

@@ -6,29 +6,43 @@ const FOLDER = join(__dirname, '../src/constructs/engines');
 const INCLUDE = /^( *)#include (\S+)$/;
 
 /** The paths of all files with code for pods, in the folder of the engines. */
-const scriptFiles = () => readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
-  .map((path) => path.replaceAll('\\', '/')).filter((path) => /\.(sh|py|js|sql)$/.test(path)).sort();
+const scriptFiles = () =>
+  readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /\.(sh|py|js|sql)$/.test(path))
+    .sort();
 
 const sourceOf = (path) => readFileSync(join(FOLDER, path), 'utf8');
 
 const resolved = (path, included) => posix.join(posix.dirname(path), included);
 
 const includesOf = (path) =>
-  sourceOf(path).split('\n').flatMap((line) => INCLUDE.exec(line)?.[2] ?? []).map((name) => resolved(path, name));
+  sourceOf(path)
+    .split('\n')
+    .flatMap((line) => INCLUDE.exec(line)?.[2] ?? [])
+    .map((name) => resolved(path, name));
 
 const commentOf = (path) => ({ '.js': '//', '.sql': '--' })[posix.extname(path)] ?? '#';
 
 /** Expands `#include`, and drops comments: all lines that begin like one, also within strings and here-documents. */
 function linesOf(path) {
   const comment = commentOf(path);
-  return sourceOf(path).split('\n').flatMap((line) => {
-    const [, indent, included] = INCLUDE.exec(line) ?? [];
-    if (included === undefined) return line.trimStart().startsWith(comment) ? [] : [line];
-    return textOf(resolved(path, included)).split('\n').map((each) => each && indent + each);
-  });
+  return sourceOf(path)
+    .split('\n')
+    .flatMap((line) => {
+      const [, indent, included] = INCLUDE.exec(line) ?? [];
+      if (included === undefined) return line.trimStart().startsWith(comment) ? [] : [line];
+      return textOf(resolved(path, included))
+        .split('\n')
+        .map((each) => each && indent + each);
+    });
 }
 
-const textOf = (path) => linesOf(path).join('\n').replace(/\n{3,}/g, '\n\n').trim();
+const textOf = (path) =>
+  linesOf(path)
+    .join('\n')
+    .replace(/\n{3,}/g, '\n\n')
+    .trim();
 
 /** The text of each script, by its path. Parts that are only included have no `#!` line. */
 function scriptTexts() {

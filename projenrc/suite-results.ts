@@ -49,7 +49,8 @@ export function recordResult(root: string, result: SuiteResult): void {
 
 /** Copies the latest result of each of these suites into the repository. Commits of other branches do not count. */
 export function collectResults(root: string, suites: readonly string[]): void {
-  const isInHistory = ({ commit }: SuiteResult): boolean => git(root, 'merge-base', '--is-ancestor', commit, 'HEAD') !== undefined;
+  const isInHistory = ({ commit }: SuiteResult): boolean =>
+    git(root, 'merge-base', '--is-ancestor', commit, 'HEAD') !== undefined;
   const results = [...committedResults(root), ...resultsIn(join(root, LOCAL)).filter(isInHistory)];
   results.sort((a, b) => b.date.localeCompare(a.date));
   const latest = suites.flatMap((name) => results.find(({ suite }) => suite === name) ?? []);

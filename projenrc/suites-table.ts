@@ -2,7 +2,8 @@ import type { SuiteResult } from './suite-results';
 import { type Suite, SUITES } from './suites';
 
 const TABLE = /^\| suite \| when \|.*\n(?:\|.*\n)*/m;
-const HEAD = '| suite | when | planned minutes | last whole run | needs | what it checks |\n|---|---|---|---|---|---|\n';
+const HEAD =
+  '| suite | when | planned minutes | last whole run | needs | what it checks |\n|---|---|---|---|---|---|\n';
 
 function cellOf(last: SuiteResult | undefined): string {
   if (last === undefined) return 'never';

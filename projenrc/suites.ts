@@ -133,7 +133,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'tools',
-    checks: '[what Argo CD, Flux and Helm delete and keep](../docs/reference/tools.md), and their pause and resume, on a real control plane',
+    checks:
+      '[what Argo CD, Flux and Helm delete and keep](../docs/reference/tools.md), and their pause and resume, on a real control plane',
     when: 'nightly',
     minutes: 8,
     needs: ['argocd', 'flux', 'go', 'helm', 'helmfile', 'micromamba', 'namespaces', 'redis'],
@@ -160,7 +161,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'start',
-    checks: 'PostgreSQL 17, etcd, NATS, Valkey, ZooKeeper and Kafka start from the manifests on real nodes, and replicate',
+    checks:
+      'PostgreSQL 17, etcd, NATS, Valkey, ZooKeeper and Kafka start from the manifests on real nodes, and replicate',
     when: 'commit',
     minutes: 14,
     needs: ['nodes', 'go', 'java'],
@@ -181,7 +183,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'tutorial',
-    checks: '[the tutorial](../docs/tutorials/first-database.md) in an empty folder, in a project of `cdk8s init`, and on real nodes',
+    checks:
+      '[the tutorial](../docs/tutorials/first-database.md) in an empty folder, in a project of `cdk8s init`, and on real nodes',
     when: 'nightly',
     minutes: 15,
     needs: ['nodes'],
@@ -190,7 +193,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'platforms',
-    checks: "the README's example with npm and pnpm, and all pods of a database [under the restrictions of platforms](../docs/how-to/run-on-your-platform.md), on real nodes",
+    checks:
+      "the README's example with npm and pnpm, and all pods of a database [under the restrictions of platforms](../docs/how-to/run-on-your-platform.md), on real nodes",
     when: 'nightly',
     minutes: 15,
     needs: ['nodes', 'go', 'flux'],
@@ -198,7 +202,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'guides',
-    checks: 'the commands of the guides to passwords, backups and recovery, and the shells of the engines, on real nodes',
+    checks:
+      'the commands of the guides to passwords, backups and recovery, and the shells of the engines, on real nodes',
     when: 'nightly',
     minutes: 10,
     needs: ['nodes', 'go'],
@@ -211,14 +216,59 @@ export const SUITES: readonly Suite[] = [
     minutes: 15,
     needs: ['cvc5', 'gcc', 'helm', 'java', 'python', 'spin', 'z3'],
     isCompiled: true,
-    commands: ['npm run playground', 'npm run package:python', 'npm run generate -- edits', 'npm run bench -- first-answer'],
+    commands: [
+      'npm run playground',
+      'npm run package:python',
+      'npm run generate -- edits',
+      'npm run bench -- first-answer',
+    ],
     files: ['docs/commands.suite.ts'],
   },
-  { name: 'node', checks: 'the package on each supported Node', when: 'nightly', minutes: 5, needs: [], isCompiled: true, files: ['package/node.suite.ts'] },
-  { name: 'plus', checks: 'the constructs with newer peers', when: 'nightly', minutes: 15, needs: [], isCompiled: true, files: ['package/plus.suite.ts'] },
-  { name: 'python', checks: 'the Python package', when: 'nightly', minutes: 5, needs: ['python'], isCompiled: true, files: ['package/python.suite.ts'] },
-  { name: 'java', checks: 'the Java package', when: 'nightly', minutes: 10, needs: ['java'], isCompiled: true, files: ['package/java.suite.ts'] },
-  { name: 'go', checks: 'the Go module', when: 'nightly', minutes: 5, needs: ['go'], isCompiled: true, files: ['package/go.suite.ts'] },
+  {
+    name: 'node',
+    checks: 'the package on each supported Node',
+    when: 'nightly',
+    minutes: 5,
+    needs: [],
+    isCompiled: true,
+    files: ['package/node.suite.ts'],
+  },
+  {
+    name: 'plus',
+    checks: 'the constructs with newer peers',
+    when: 'nightly',
+    minutes: 15,
+    needs: [],
+    isCompiled: true,
+    files: ['package/plus.suite.ts'],
+  },
+  {
+    name: 'python',
+    checks: 'the Python package',
+    when: 'nightly',
+    minutes: 5,
+    needs: ['python'],
+    isCompiled: true,
+    files: ['package/python.suite.ts'],
+  },
+  {
+    name: 'java',
+    checks: 'the Java package',
+    when: 'nightly',
+    minutes: 10,
+    needs: ['java'],
+    isCompiled: true,
+    files: ['package/java.suite.ts'],
+  },
+  {
+    name: 'go',
+    checks: 'the Go module',
+    when: 'nightly',
+    minutes: 5,
+    needs: ['go'],
+    isCompiled: true,
+    files: ['package/go.suite.ts'],
+  },
   {
     name: 'postgresql',
     checks: 'PostgreSQL 15, 17 and 18, on real nodes',
@@ -238,7 +288,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'edits',
-    checks: '[the table of edits](../docs/reference/edits.md) under a writing client, and the usual edits under Argo CD',
+    checks:
+      '[the table of edits](../docs/reference/edits.md) under a writing client, and the usual edits under Argo CD',
     when: 'nightly',
     minutes: 190,
     needs: ['nodes', 'go', 'argocd', 'redis'],
@@ -292,8 +343,22 @@ export const SUITES: readonly Suite[] = [
     testMinutes: 60,
     jobs: 3,
   },
-  { name: 'browser', checks: 'the HTML pages: clicks, keys and accessibility', when: 'nightly', minutes: 4, needs: ['chromium'], files: ['web/*.suite.ts'] },
-  { name: 'outputs', checks: 'SARIF and JUnit reports, in programs that read them', when: 'nightly', minutes: 3, needs: ['python'], files: ['report/ci.suite.ts'] },
+  {
+    name: 'browser',
+    checks: 'the HTML pages: clicks, keys and accessibility',
+    when: 'nightly',
+    minutes: 4,
+    needs: ['chromium'],
+    files: ['web/*.suite.ts'],
+  },
+  {
+    name: 'outputs',
+    checks: 'SARIF and JUnit reports, in programs that read them',
+    when: 'nightly',
+    minutes: 3,
+    needs: ['python'],
+    files: ['report/ci.suite.ts'],
+  },
   {
     name: 'spin',
     checks: 'SPIN and a C program find as many states as the explorer',
@@ -302,6 +367,20 @@ export const SUITES: readonly Suite[] = [
     needs: ['spin', 'gcc'],
     files: ['export/promela.suite.ts', 'prove/benchmark.suite.ts'],
   },
-  { name: 'smt', checks: 'solvers answer the exported queries as expected', when: 'nightly', minutes: 5, needs: ['z3', 'cvc5'], files: ['export/smt.suite.ts'] },
-  { name: 'tla', checks: 'TLC finds the same states and verdicts', when: 'nightly', minutes: 30, needs: ['java'], files: ['export/tla.suite.ts'] },
+  {
+    name: 'smt',
+    checks: 'solvers answer the exported queries as expected',
+    when: 'nightly',
+    minutes: 5,
+    needs: ['z3', 'cvc5'],
+    files: ['export/smt.suite.ts'],
+  },
+  {
+    name: 'tla',
+    checks: 'TLC finds the same states and verdicts',
+    when: 'nightly',
+    minutes: 30,
+    needs: ['java'],
+    files: ['export/tla.suite.ts'],
+  },
 ];

@@ -6,12 +6,24 @@ const { join } = require('path');
 require('./embed');
 
 // The package `typescript`, which ts-node and some tests need, has a `tsc`, too.
-const TSC = ['node_modules/typescript-native/bin/tsc', '-p', 'test', '--noCheck', '--noEmit', 'false', '--declaration', 'false', '--sourceMap'];
+const TSC = [
+  'node_modules/typescript-native/bin/tsc',
+  '-p',
+  'test',
+  '--noCheck',
+  '--noEmit',
+  'false',
+  '--declaration',
+  'false',
+  '--sourceMap',
+];
 const JEST = [
   // The tests allocate much and keep little, so a larger young generation saves collections.
   '--max-semi-space-size=64',
-  'node_modules/jest/bin/jest.js', '--env=<rootDir>/test/jest-environment.js',
-  `--transform=${JSON.stringify({ '\\.tsx?$': '<rootDir>/test/jest-transform.js' })}`, '--ci',
+  'node_modules/jest/bin/jest.js',
+  '--env=<rootDir>/test/jest-environment.js',
+  `--transform=${JSON.stringify({ '\\.tsx?$': '<rootDir>/test/jest-transform.js' })}`,
+  '--ci',
 ];
 
 function succeeds(args, env = {}) {
@@ -20,6 +32,7 @@ function succeeds(args, env = {}) {
 }
 
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-compiled-'));
-const isPassed = succeeds([...TSC, '--outDir', folder]) && succeeds([...JEST, ...process.argv.slice(2)], { PRECOMPILED: folder });
+const isPassed =
+  succeeds([...TSC, '--outDir', folder]) && succeeds([...JEST, ...process.argv.slice(2)], { PRECOMPILED: folder });
 rmSync(folder, { recursive: true, force: true });
 if (!isPassed) process.exitCode = 1;

@@ -21,8 +21,28 @@ vm.compileFunction = (source, parameters, options) => {
 
 /** In a context, each read of a global calls into Node. A lexical variable of the same name is read directly. */
 const BUILT_INS = [
-  'Array', 'ArrayBuffer', 'BigInt', 'Boolean', 'Float64Array', 'Int16Array', 'Int32Array', 'Int8Array', 'JSON', 'Map', 'Math', 'Number', 'Object', 'Reflect',
-  'RegExp', 'Set', 'String', 'Symbol', 'Uint16Array', 'Uint32Array', 'Uint8Array', 'WeakMap',
+  'Array',
+  'ArrayBuffer',
+  'BigInt',
+  'Boolean',
+  'Float64Array',
+  'Int16Array',
+  'Int32Array',
+  'Int8Array',
+  'JSON',
+  'Map',
+  'Math',
+  'Number',
+  'Object',
+  'Reflect',
+  'RegExp',
+  'Set',
+  'String',
+  'Symbol',
+  'Uint16Array',
+  'Uint32Array',
+  'Uint8Array',
+  'WeakMap',
 ];
 
 module.exports = class extends TestEnvironment {

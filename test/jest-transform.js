@@ -5,7 +5,7 @@ const { existsSync, readFileSync, statSync } = require('fs');
 const { join, relative } = require('path');
 
 let fallback;
-const tsJest = () => fallback ??= require('ts-jest').default.createTransformer({ tsconfig: 'test/tsconfig.json' });
+const tsJest = () => (fallback ??= require('ts-jest').default.createTransformer({ tsconfig: 'test/tsconfig.json' }));
 
 function compiledFile(source, path) {
   // Only ts-jest moves `jest.mock` above the imports.
@@ -20,11 +20,18 @@ module.exports = {
   getCacheKey(source, path, options) {
     const file = compiledFile(source, path);
     if (file === undefined) return tsJest().getCacheKey(source, path, options);
-    return createHash('sha1').update(JSON.stringify([path, options.instrument])).update(source).update(readFileSync(file)).digest('hex');
+    return createHash('sha1')
+      .update(JSON.stringify([path, options.instrument]))
+      .update(source)
+      .update(readFileSync(file))
+      .digest('hex');
   },
   process(source, path, options) {
     const file = compiledFile(source, path);
     if (file === undefined) return tsJest().process(source, path, options);
-    return { code: readFileSync(file, 'utf8'), map: { ...JSON.parse(readFileSync(`${file}.map`, 'utf8')), sources: [path] } };
+    return {
+      code: readFileSync(file, 'utf8'),
+      map: { ...JSON.parse(readFileSync(`${file}.map`, 'utf8')), sources: [path] },
+    };
   },
 };

@@ -6,8 +6,9 @@ import { read, repositoryFiles } from '../projenrc/files';
 const FILES = repositoryFiles();
 const { name, dependencies, devDependencies } = JSON.parse(read('package.json'));
 const INSTALLED = [name, ...Object.keys({ ...dependencies, ...devDependencies })];
-const TOOLS = FILES.filter((path) => /^projenrc\/tools\/\w+\/package\.json$/.test(path))
-  .flatMap((path) => Object.keys(JSON.parse(read(path)).dependencies));
+const TOOLS = FILES.filter((path) => /^projenrc\/tools\/\w+\/package\.json$/.test(path)).flatMap((path) =>
+  Object.keys(JSON.parse(read(path)).dependencies),
+);
 
 const LOADERS = ['import', 'require', 'require.resolve', 'module.require', 'jest.requireActual'];
 
@@ -15,8 +16,10 @@ const LOADERS = ['import', 'require', 'require.resolve', 'module.require', 'jest
 function importOf(node: ts.Node, source: ts.SourceFile): { module?: ts.Node; isTypeOnly?: boolean } {
   if (ts.isImportDeclaration(node)) return { module: node.moduleSpecifier, isTypeOnly: node.importClause?.isTypeOnly };
   if (ts.isExportDeclaration(node)) return { module: node.moduleSpecifier, isTypeOnly: node.isTypeOnly };
-  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) return { module: node.argument.literal, isTypeOnly: true };
-  if (ts.isCallExpression(node) && LOADERS.includes(node.expression.getText(source))) return { module: node.arguments[0] };
+  if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument))
+    return { module: node.argument.literal, isTypeOnly: true };
+  if (ts.isCallExpression(node) && LOADERS.includes(node.expression.getText(source)))
+    return { module: node.arguments[0] };
   return {};
 }
 
@@ -32,7 +35,8 @@ function undeclaredIn(path: string, text: string): string[] {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     const { module, isTypeOnly } = importOf(node, source);
-    if (module !== undefined && ts.isStringLiteralLike(module) && !isDeclared(module.text, isTypeOnly)) found.push(module.text);
+    if (module !== undefined && ts.isStringLiteralLike(module) && !isDeclared(module.text, isTypeOnly))
+      found.push(module.text);
     ts.forEachChild(node, visit);
   };
   visit(source);

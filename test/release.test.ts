@@ -14,7 +14,12 @@ test('reports and package.json have the same version', () => expect(TOOL_VERSION
 
 test('after the first release, the pages install from npm', () => {
   const git = (...args: string[]): string => execFileSync('git', args, { cwd: folder(), encoding: 'utf8' });
-  const pages = ['docs/how-to/review-a-change.md', 'README.md', 'docs/how-to/install.md', 'docs/tutorials/first-database.md'];
+  const pages = [
+    'docs/how-to/review-a-change.md',
+    'README.md',
+    'docs/how-to/install.md',
+    'docs/tutorials/first-database.md',
+  ];
   const copies = pages.map((_, n) => join(folder(), `${n}.md`));
   pages.forEach((page, n) => writeFileSync(copies[n], read(page)));
   git('init', '--quiet');
@@ -36,10 +41,11 @@ test('after the first release, the pages install from npm', () => {
 const ALLOWED = ['MIT', 'ISC', 'BSD-2-Clause', 'BSD-3-Clause', 'Apache-2.0', 'PSF-2.0'];
 
 test('every bundled package has a licence that allows redistribution', () => {
-  const licences = (names: readonly string[]): string[][] => names.flatMap((name) => {
-    const own = JSON.parse(read(`node_modules/${name}/package.json`));
-    return [[name, own.license], ...licences(Object.keys(own.dependencies ?? {}))];
-  });
+  const licences = (names: readonly string[]): string[][] =>
+    names.flatMap((name) => {
+      const own = JSON.parse(read(`node_modules/${name}/package.json`));
+      return [[name, own.license], ...licences(Object.keys(own.dependencies ?? {}))];
+    });
   const found = licences(Object.keys(dependencies));
   expect(found.length).toBeGreaterThan(1);
   expect(found.filter(([, licence]) => !ALLOWED.includes(licence))).toEqual([]);

@@ -7,7 +7,19 @@ const SRC = join(ROOT, 'src');
 /** Marks the type `Sentence` (src/manifest/diagnostic.ts). */
 const MARK = 'forPeople';
 /** String methods whose first argument is searched for. */
-const SEARCHES = ['includes', 'startsWith', 'endsWith', 'indexOf', 'lastIndexOf', 'search', 'match', 'matchAll', 'split', 'replace', 'replaceAll'];
+const SEARCHES = [
+  'includes',
+  'startsWith',
+  'endsWith',
+  'indexOf',
+  'lastIndexOf',
+  'search',
+  'match',
+  'matchAll',
+  'split',
+  'replace',
+  'replaceAll',
+];
 const EQUALITY = [ts.SyntaxKind.EqualsEqualsEqualsToken, ts.SyntaxKind.ExclamationEqualsEqualsToken];
 
 /** The expressions in a file that search a message for words. */
@@ -28,12 +40,18 @@ function searches(file: ts.SourceFile, types: ts.TypeChecker): string[] {
 /** The text that an expression searches, and the pattern that it searches for. */
 function searched(node: ts.Node): readonly [text: ts.Expression, pattern: ts.Expression | undefined] | undefined {
   if (ts.isBinaryExpression(node) && EQUALITY.includes(node.operatorToken.kind)) {
-    return ts.isStringLiteralLike(node.left) ? [node.right, node.left] : ts.isStringLiteralLike(node.right) ? [node.left, node.right] : undefined;
+    return ts.isStringLiteralLike(node.left)
+      ? [node.right, node.left]
+      : ts.isStringLiteralLike(node.right)
+        ? [node.left, node.right]
+        : undefined;
   }
   if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return undefined;
   const { name, expression } = node.expression;
   if (SEARCHES.includes(name.text)) return [expression, node.arguments[0]];
-  return ['test', 'exec'].includes(name.text) && node.arguments.length === 1 ? [node.arguments[0], expression] : undefined;
+  return ['test', 'exec'].includes(name.text) && node.arguments.length === 1
+    ? [node.arguments[0], expression]
+    : undefined;
 }
 
 /** Whether an expression is a `Sentence`, or a text that contains one. */
@@ -44,13 +62,15 @@ function isSentence(node: ts.Expression, types: ts.TypeChecker): boolean {
 
 function partsOf(node: ts.Expression): ts.Expression[] {
   if (ts.isTemplateExpression(node)) return node.templateSpans.map(({ expression }) => expression);
-  return ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.PlusToken ? [node.left, node.right] : [];
+  return ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.PlusToken
+    ? [node.left, node.right]
+    : [];
 }
 
 /** The initial value of a constant, or the expression itself. */
 function valueOf(node: ts.Expression, types: ts.TypeChecker): ts.Expression {
   const declaration = ts.isIdentifier(node) ? types.getSymbolAtLocation(node)?.valueDeclaration : undefined;
-  return declaration !== undefined && ts.isVariableDeclaration(declaration) ? declaration.initializer ?? node : node;
+  return declaration !== undefined && ts.isVariableDeclaration(declaration) ? (declaration.initializer ?? node) : node;
 }
 
 /**
@@ -89,13 +109,22 @@ function programOf(options: ts.CompilerOptions, files: readonly string[]): ts.Pr
 }
 
 test('no code searches messages for words', () => {
-  const { options, fileNames } = ts.getParsedCommandLineOfConfigFile(join(ROOT, 'tsconfig.json'), {}, { ...ts.sys, onUnRecoverableConfigFileDiagnostic: () => undefined })!;
+  const { options, fileNames } = ts.getParsedCommandLineOfConfigFile(
+    join(ROOT, 'tsconfig.json'),
+    {},
+    { ...ts.sys, onUnRecoverableConfigFileDiagnostic: () => undefined },
+  )!;
   const program = programOf(options, fileNames);
   const files = program.getSourceFiles().filter(({ fileName }) => !relative(SRC, fileName).startsWith('..'));
   expect(files.length).toBeGreaterThan(500);
   const found = files.flatMap((file) => searches(file, program.getTypeChecker()));
   expect(found.filter((each) => !each.startsWith('src/sample.ts'))).toEqual([]);
   expect(found.map((each) => each.replace(/^\S+ /, ''))).toEqual([
-    "message.includes('gone')", 'message.split(END)', "both.startsWith('it ')", "reason === 'old'", '/gone/.test(message)', 'each.endsWith(`${all.length} gone`)',
+    "message.includes('gone')",
+    'message.split(END)',
+    "both.startsWith('it ')",
+    "reason === 'old'",
+    '/gone/.test(message)',
+    'each.endsWith(`${all.length} gone`)',
   ]);
 });

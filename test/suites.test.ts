@@ -12,7 +12,8 @@ import { withSuitesTable } from '../projenrc/suites-table';
 
 /** Goal: no check is left out of CI, and none passes without running. */
 const FILES = repositoryFiles();
-const matching = (globs: readonly string[]): string[] => FILES.filter(globsToMatcher(globs.map((glob) => `test/${glob}`)));
+const matching = (globs: readonly string[]): string[] =>
+  FILES.filter(globsToMatcher(globs.map((glob) => `test/${glob}`)));
 const filesOf = (suites: readonly Suite[]): string[] => suites.flatMap(({ files = [] }) => matching(files));
 const folder = temporaryFolder();
 
@@ -34,15 +35,22 @@ describe('the table of suites', () => {
   });
 
   test('plans at most an hour for each commit', () => {
-    expect(SUITES.filter(({ when }) => when === 'commit').reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(60);
+    expect(
+      SUITES.filter(({ when }) => when === 'commit').reduce((sum, { minutes }) => sum + minutes, 0),
+    ).toBeLessThanOrEqual(60);
   });
 });
 
 describe('a suite fails', () => {
-  const file = (name: string, ...statuses: string[]) => ({ name, assertionResults: statuses.map((status) => ({ status })) });
+  const file = (name: string, ...statuses: string[]) => ({
+    name,
+    assertionResults: statuses.map((status) => ({ status })),
+  });
 
   test('if a program is missing, and names its package', () => {
-    expect(() => provide(['spin', 'z3'], false, folder())).toThrow('missing: spin, z3. On Debian 12: apt-get install spin z3');
+    expect(() => provide(['spin', 'z3'], false, folder())).toThrow(
+      'missing: spin, z3. On Debian 12: apt-get install spin z3',
+    );
     mkdirSync(join(folder(), 'bin'));
     writeFileSync(join(folder(), 'bin/spin'), '');
     expect(provide(['spin'], false, join(folder(), 'bin'))).toBe(join(folder(), 'bin'));
@@ -61,7 +69,9 @@ describe('a suite fails', () => {
 
 describe('outside data', () => {
   test('are in the folder that is named, which has to exist', () => {
-    expect(() => dataFolder(folder(), 'data')).toThrow(`CDK8S_STATEFUL_TEST_DATA names ${join(folder(), 'data')}, which does not exist`);
+    expect(() => dataFolder(folder(), 'data')).toThrow(
+      `CDK8S_STATEFUL_TEST_DATA names ${join(folder(), 'data')}, which does not exist`,
+    );
     mkdirSync(join(folder(), 'data'));
     expect(dataFolder(folder(), 'data')).toBe(join(folder(), 'data'));
   });
@@ -86,7 +96,8 @@ describe('outside data', () => {
 
 describe('results of suites', () => {
   const SETTINGS = ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', '-c', 'commit.gpgSign=false'];
-  const git = (...args: string[]): string => execFileSync('git', [...SETTINGS, ...args], { cwd: folder(), encoding: 'utf8', stdio: 'pipe' });
+  const git = (...args: string[]): string =>
+    execFileSync('git', [...SETTINGS, ...args], { cwd: folder(), encoding: 'utf8', stdio: 'pipe' });
   let commit: string;
 
   beforeEach(() => {
@@ -120,7 +131,11 @@ describe('results of suites', () => {
     collectResults(folder(), ['spin', 'smt', 'tla']);
     const rows = withSuitesTable('| suite | when |\n', committedResults(folder())).split('\n');
     const cellOf = (name: string): string => rows.find((row) => row.startsWith(`| \`${name}\``))!.split(' | ')[3];
-    expect(['spin', 'smt', 'tla'].map(cellOf)).toEqual([`**failed**, 2026-01-02, ${commit}, 1.5 min`, `passed, 2026-01-03, ${commit}, 3 min`, 'never']);
+    expect(['spin', 'smt', 'tla'].map(cellOf)).toEqual([
+      `**failed**, 2026-01-02, ${commit}, 1.5 min`,
+      `passed, 2026-01-03, ${commit}, 3 min`,
+      'never',
+    ]);
   });
 });
 
@@ -129,9 +144,17 @@ describe('npm scripts', () => {
 
   test('exist if a page names them, and so do suites', () => {
     const pages = FILES.filter((path) => path.endsWith('.md') && path !== 'CHANGELOG.md');
-    const commands = pages.flatMap((page) => [...read(page).matchAll(/npm run (?:-s )?([a-z][\w:-]*)(?: -- (?:--install )?([a-z]+))?/g)].map(([, script, first]) => ({ page, script, first })));
+    const commands = pages.flatMap((page) =>
+      [...read(page).matchAll(/npm run (?:-s )?([a-z][\w:-]*)(?: -- (?:--install )?([a-z]+))?/g)].map(
+        ([, script, first]) => ({ page, script, first }),
+      ),
+    );
     // `synth` is a script of users' projects.
     expect(commands.filter(({ script }) => ![...scripts, 'synth'].includes(script))).toEqual([]);
-    expect(commands.filter(({ script, first }) => script === 'suite' && first !== undefined && !SUITES.some(({ name }) => name === first))).toEqual([]);
+    expect(
+      commands.filter(
+        ({ script, first }) => script === 'suite' && first !== undefined && !SUITES.some(({ name }) => name === first),
+      ),
+    ).toEqual([]);
   });
 });

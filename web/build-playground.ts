@@ -12,7 +12,11 @@ export function buildPlayground(folder: string): void {
   buildSync({
     ...BUNDLED,
     banner: notices('preact', 'js-yaml'),
-    entryPoints: { index: join(SOURCES, 'index.tsx'), worker: join(SOURCES, 'worker.ts'), style: join(SOURCES, 'style.css') },
+    entryPoints: {
+      index: join(SOURCES, 'index.tsx'),
+      worker: join(SOURCES, 'worker.ts'),
+      style: join(SOURCES, 'style.css'),
+    },
     outdir: folder,
   });
   copyFileSync(join(SOURCES, 'index.html'), join(folder, 'index.html'));

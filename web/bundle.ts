@@ -5,10 +5,12 @@ import { buildSync } from 'esbuild';
 
 /** The licences of packages in a bundle, which require their text in every copy. */
 export const notices = (...names: string[]): { readonly js: string } => ({
-  js: names.map((name) => {
-    const licence = readFileSync(join(__dirname, '..', 'node_modules', name, 'LICENSE'), 'utf8');
-    return `/*! ${name}\n${licence.trim()}\n*/`;
-  }).join('\n'),
+  js: names
+    .map((name) => {
+      const licence = readFileSync(join(__dirname, '..', 'node_modules', name, 'LICENSE'), 'utf8');
+      return `/*! ${name}\n${licence.trim()}\n*/`;
+    })
+    .join('\n'),
 });
 
 /** Options for all bundles that run in a browser. */
@@ -31,12 +33,15 @@ export function bundlePage(): string {
     write: false,
     outdir: 'out',
   });
-  const contentOf = (extension: string): string => outputFiles.find(({ path }) => path.endsWith(extension))!.text.trim();
+  const contentOf = (extension: string): string =>
+    outputFiles.find(({ path }) => path.endsWith(extension))!.text.trim();
   const [script, style] = ['.js', '.css'].map(contentOf);
   const digest = (text: string): string => `sha256-${createHash('sha256').update(text).digest('base64')}`;
   const page = { script, style, scriptHash: digest(script), styleHash: digest(style) };
   const quoted = (text: string): string =>
-    `'${JSON.stringify(text).slice(1, -1).replace(/\\(.)|'/g, (found, escaped) => escaped === '"' ? '"' : found === "'" ? "\\'" : found)}'`;
+    `'${JSON.stringify(text)
+      .slice(1, -1)
+      .replace(/\\(.)|'/g, (found, escaped) => (escaped === '"' ? '"' : found === "'" ? "\\'" : found))}'`;
   return [
     '// Made from web/page by `npm run generate -- page`: change it there.',
     'export const PAGE = {',

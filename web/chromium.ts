@@ -6,7 +6,8 @@ import { requireTool } from '../projenrc/tools';
 const NAMES = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /** The path of the installed browser, if any. */
-const CHROMIUM = (process.env.PATH ?? '').split(delimiter)
+const CHROMIUM = (process.env.PATH ?? '')
+  .split(delimiter)
   .flatMap((folder) => NAMES.map((name) => join(folder, name)))
   .find((path) => existsSync(path));
 

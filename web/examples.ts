@@ -7,7 +7,9 @@ const PAGES = join(__dirname, '..', 'docs', 'reference', 'guarantees');
 
 /** The broken manifests of docs/reference/guarantees, with the options of the commands shown there. */
 export const examples = (): Example[] =>
-  readdirSync(PAGES).sort().flatMap((file) => exampleOf(file.replace(/\.md$/, ''), readFileSync(join(PAGES, file), 'utf8')));
+  readdirSync(PAGES)
+    .sort()
+    .flatMap((file) => exampleOf(file.replace(/\.md$/, ''), readFileSync(join(PAGES, file), 'utf8')));
 
 function exampleOf(id: string, page: string): Example[] {
   const [, text] = /^```yaml broken[^\n]*\n([^]*?)^```$/m.exec(page) ?? [];

@@ -48,9 +48,18 @@ async function main(): Promise<void> {
   const content = report();
   mkdirSync(FOLDER, { recursive: true });
   for (const colorScheme of ['light', 'dark'] as const) {
-    const page = await browser.newPage({ colorScheme, viewport: { width: WIDTH, height: 1000 }, deviceScaleFactor: 2, bypassCSP: true });
+    const page = await browser.newPage({
+      colorScheme,
+      viewport: { width: WIDTH, height: 1000 },
+      deviceScaleFactor: 2,
+      bypassCSP: true,
+    });
     await page.setContent(content);
-    await page.addStyleTag({ content: Object.entries(FONTS).map(([place, font]) => `${place} { font-family: '${font}' }`).join('\n') });
+    await page.addStyleTag({
+      content: Object.entries(FONTS)
+        .map(([place, font]) => `${place} { font-family: '${font}' }`)
+        .join('\n'),
+    });
     const png = await shoot(page);
     const blank = await browser.newPage();
     const webp = Buffer.from(await blank.evaluate(toWebp, png.toString('base64')), 'base64');

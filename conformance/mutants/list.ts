@@ -23,12 +23,22 @@ export interface Trial {
 }
 
 export const TRIALS: readonly Trial[] = [
-  { of: 'the controller, by traces', comparison: traces, mutants: [...CONTROLLER, ...STATUS, ...CLAIMS, ...OWNERSHIP, ...REVISIONS, ...SWITCHES] },
+  {
+    of: 'the controller, by traces',
+    comparison: traces,
+    mutants: [...CONTROLLER, ...STATUS, ...CLAIMS, ...OWNERSHIP, ...REVISIONS, ...SWITCHES],
+  },
   { of: 'its events, by rollouts', comparison: rollouts, mutants: EVENT_SWITCHES },
-  { of: 'the admission, by verdicts', comparison: verdicts, mutants: [...SETS, ...PODS, ...OTHER_KINDS, ...WORDS, ...DEFAULTS] },
+  {
+    of: 'the admission, by verdicts',
+    comparison: verdicts,
+    mutants: [...SETS, ...PODS, ...OTHER_KINDS, ...WORDS, ...DEFAULTS],
+  },
 ];
 
 export const WITNESS_FILE = join(__dirname, 'witnesses.json');
 
 /** A recording that detects each mutant, by rule. `npm run conformance -- mutants --update` writes the file. */
-export const WITNESSES: { readonly [rule: string]: string } = existsSync(WITNESS_FILE) ? JSON.parse(readFileSync(WITNESS_FILE, 'utf8')) : {};
+export const WITNESSES: { readonly [rule: string]: string } = existsSync(WITNESS_FILE)
+  ? JSON.parse(readFileSync(WITNESS_FILE, 'utf8'))
+  : {};

@@ -18,7 +18,9 @@ export interface Comparison {
 }
 
 function comparison<Program, Recording>(
-  entry: string, recordings: ReadonlyMap<string, Recording>, differenceOf: (program: Program, recording: Recording) => string | undefined,
+  entry: string,
+  recordings: ReadonlyMap<string, Recording>,
+  differenceOf: (program: Program, recording: Recording) => string | undefined,
 ): Comparison {
   return {
     recordings: [...recordings.keys()],
@@ -29,11 +31,24 @@ function comparison<Program, Recording>(
   };
 }
 
-const filesIn = (folder: string): string[] => readdirSync(join(FOLDER, folder)).sort().map((name) => join(FOLDER, folder, name));
+const filesIn = (folder: string): string[] =>
+  readdirSync(join(FOLDER, folder))
+    .sort()
+    .map((name) => join(FOLDER, folder, name));
 
 /** The recordings that detect the most mutants come first. */
-const FIRST = ['canonical-1.34', 'guards-1.34', 'guards-1.36', 'guards-1.28', 'canonical-1.36', 'canonical-1.28', 'random-1.34', 'random-1.36'];
-const rankOf = (file: string): number => (FIRST.findIndex((name) => file.includes(name)) + FIRST.length + 1) % (FIRST.length + 1);
+const FIRST = [
+  'canonical-1.34',
+  'guards-1.34',
+  'guards-1.36',
+  'guards-1.28',
+  'canonical-1.36',
+  'canonical-1.28',
+  'random-1.34',
+  'random-1.36',
+];
+const rankOf = (file: string): number =>
+  (FIRST.findIndex((name) => file.includes(name)) + FIRST.length + 1) % (FIRST.length + 1);
 
 /** Compares the controller with the committed traces. */
 export function traces(): Comparison {
@@ -47,7 +62,9 @@ export function traces(): Comparison {
 
 /** Compares the controller with its objects and events with the committed stories. */
 export function rollouts(): Comparison {
-  const files = readdirSync(join(FOLDER, 'rollouts')).sort().flatMap((version) => filesIn(join('rollouts', version)));
+  const files = readdirSync(join(FOLDER, 'rollouts'))
+    .sort()
+    .flatMap((version) => filesIn(join('rollouts', version)));
   const recordings = new Map(files.map(readStory).map((story) => [story.name, story]));
   return comparison('conformance/rollouts.ts', recordings, ({ compareStory }: typeof Rollouts, story) => {
     const [difference] = compareStory(story).differences;
@@ -59,15 +76,28 @@ export function rollouts(): Comparison {
 export function verdicts(): Comparison {
   const recorded = readVerdicts(join(FOLDER, 'verdicts'));
   const servers = [...new Set(recorded.map(({ server }) => server))];
-  const recordings = new Map(servers.flatMap((server) => groupsOf(server, recorded.filter((each) => each.server === server))));
-  return comparison('conformance/verdicts.ts', recordings, (program: { compareVerdicts: typeof compareVerdicts }, group) => {
-    const outcome = program.compareVerdicts(group).find(({ differences }) => differences.length > 0);
-    return outcome === undefined ? undefined : outcome.differences[0].aspect;
-  });
+  const recordings = new Map(
+    servers.flatMap((server) =>
+      groupsOf(
+        server,
+        recorded.filter((each) => each.server === server),
+      ),
+    ),
+  );
+  return comparison(
+    'conformance/verdicts.ts',
+    recordings,
+    (program: { compareVerdicts: typeof compareVerdicts }, group) => {
+      const outcome = program.compareVerdicts(group).find(({ differences }) => differences.length > 0);
+      return outcome === undefined ? undefined : outcome.differences[0].aspect;
+    },
+  );
 }
 
 /** Each recording separately, except that the updates of a server stay together, because they need each other's old objects. */
 function groupsOf(server: string, recorded: readonly Recorded[]): [string, Recorded[]][] {
-  const alone = recorded.filter(({ op }) => op !== 'update').map((each): [string, Recorded[]] => [`${server} ${each.id} ${each.what}`, [each]]);
+  const alone = recorded
+    .filter(({ op }) => op !== 'update')
+    .map((each): [string, Recorded[]] => [`${server} ${each.id} ${each.what}`, [each]]);
   return [...alone, [`${server} updates`, recorded.filter(({ op }) => op === 'update')]];
 }

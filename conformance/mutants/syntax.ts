@@ -49,16 +49,19 @@ export function tokensOf(code: string): readonly Token[] {
 
 /** Words such as `get` and `type` are reserved only in some places. */
 const isName = (kind: ts.SyntaxKind): boolean =>
-  kind === SyntaxKind.Identifier || kind > SyntaxKind.LastFutureReservedWord && kind <= SyntaxKind.LastKeyword;
+  kind === SyntaxKind.Identifier || (kind > SyntaxKind.LastFutureReservedWord && kind <= SyntaxKind.LastKeyword);
 
 const ENDS: readonly ts.SyntaxKind[] = [
-  SyntaxKind.CloseParenToken, SyntaxKind.CloseBracketToken, SyntaxKind.CloseBraceToken, SyntaxKind.TemplateTail,
+  SyntaxKind.CloseParenToken,
+  SyntaxKind.CloseBracketToken,
+  SyntaxKind.CloseBraceToken,
+  SyntaxKind.TemplateTail,
   SyntaxKind.ThisKeyword,
 ];
 
 /** After these tokens a slash is a division. Otherwise it starts a regular expression. */
 const endsExpression = (kind: ts.SyntaxKind): boolean =>
-  isName(kind) || kind >= SyntaxKind.FirstLiteralToken && kind <= SyntaxKind.LastLiteralToken || ENDS.includes(kind);
+  isName(kind) || (kind >= SyntaxKind.FirstLiteralToken && kind <= SyntaxKind.LastLiteralToken) || ENDS.includes(kind);
 
 /** A program whose code can be replaced by comparing tokens. */
 export class Program {
@@ -99,7 +102,7 @@ export class Program {
     for (const { text, isName: isAnyName } of wanted) {
       if (found.length > 0 && this.tokens[at]?.isSpare && text !== ',') at++;
       const token = this.tokens[at++];
-      if (token === undefined || token.text !== text && !(isAnyName && token.isName)) return undefined;
+      if (token === undefined || (token.text !== text && !(isAnyName && token.isName))) return undefined;
       found.push(token);
     }
     const [{ start }, { end }] = [found[0], found[found.length - 1]];
@@ -113,7 +116,7 @@ export class Program {
 
 /** The renamed names with their new ones, or undefined if the two pieces of code use names differently. */
 function changedNames(before: readonly Token[], now: readonly Token[]): Map<string, string> | undefined {
-  const names = new Map(before.flatMap(({ text, isName: isAnyName }, n) => isAnyName ? [[text, now[n].text]] : []));
+  const names = new Map(before.flatMap(({ text, isName: isAnyName }, n) => (isAnyName ? [[text, now[n].text]] : [])));
   if (new Set(names.values()).size < names.size) return undefined;
   if (before.some(({ text }, n) => (names.get(text) ?? text) !== now[n].text)) return undefined;
   return new Map([...names].filter(([name, found]) => name !== found));
@@ -121,6 +124,7 @@ function changedNames(before: readonly Token[], now: readonly Token[]): Map<stri
 
 function withNames(code: string, renamed: ReadonlyMap<string, string>): string {
   if (renamed.size === 0) return code;
-  return tokensOf(code).filter(({ text }) => renamed.has(text))
+  return tokensOf(code)
+    .filter(({ text }) => renamed.has(text))
     .reduceRight((done, { text, start, end }) => done.slice(0, start) + renamed.get(text) + done.slice(end), code);
 }

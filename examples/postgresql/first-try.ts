@@ -17,12 +17,16 @@ export class FirstTryChart extends Chart {
     const password = kplus.Secret.fromSecretName(this, 'secret', 'orders-passwords').envValue('password');
     new kplus.StatefulSet(this, 'orders', {
       replicas: 3,
-      containers: [{
-        image: 'postgres:17-trixie',
-        portNumber: 5432,
-        envVariables: { POSTGRES_PASSWORD: password },
-        volumeMounts: [{ path: '/var/lib/postgresql/data', volume: kplus.Volume.fromPersistentVolumeClaim(this, 'volume', claim) }],
-      }],
+      containers: [
+        {
+          image: 'postgres:17-trixie',
+          portNumber: 5432,
+          envVariables: { POSTGRES_PASSWORD: password },
+          volumeMounts: [
+            { path: '/var/lib/postgresql/data', volume: kplus.Volume.fromPersistentVolumeClaim(this, 'volume', claim) },
+          ],
+        },
+      ],
     });
   }
 }

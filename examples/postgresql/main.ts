@@ -12,7 +12,10 @@ export class PostgresqlChart extends Chart {
 
     new StatefulDatabase(this, 'orders', {
       defaults: Defaults.V1_3,
-      engine: Engine.postgresql({ version: '17-trixie', databases: [{ name: 'shop', credentialsSecretName: 'orders-shop' }] }),
+      engine: Engine.postgresql({
+        version: '17-trixie',
+        databases: [{ name: 'shop', credentialsSecretName: 'orders-shop' }],
+      }),
       replicas: 3,
       storage: Size.gibibytes(10),
       credentialsSecretName: 'orders-passwords',

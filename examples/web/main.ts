@@ -41,13 +41,23 @@ export class WebChart extends Chart {
 
     // The governing Service resolves to all pods, also those that are not ready. Clients use this one, which resolves
     // to ready pods only.
-    new Service(this, 'client', { metadata: { name: 'web-client' }, selector: web, ports: [{ port: 80, name: 'web' }] });
+    new Service(this, 'client', {
+      metadata: { name: 'web-client' },
+      selector: web,
+      ports: [{ port: 80, name: 'web' }],
+    });
   }
 }
 
 export const app = new App({ outdir: join(__dirname, 'dist') });
 new WebChart(app, 'web', { service: 'nginx', claim: 'www', storage: Size.gibibytes(1), storageClassName: 'standard' });
 // The same with a larger volume on a faster disk. Both sets are called `web`, so this one needs its own namespace.
-new WebChart(app, 'web-fast', { namespace: 'fast', service: 'nginx-svc', claim: 'data', storage: Size.gibibytes(10), storageClassName: 'fast-ssd' });
+new WebChart(app, 'web-fast', {
+  namespace: 'fast',
+  service: 'nginx-svc',
+  claim: 'data',
+  storage: Size.gibibytes(10),
+  storageClassName: 'fast-ssd',
+});
 
 if (require.main === module) app.synth();

@@ -13,7 +13,11 @@ export class PlainWebChart extends Chart {
     const servers = kplus.Pods.select(this, 'servers', { labels: LABELS });
     const ports = [{ name: 'web', port: 80 }];
     const headless = new kplus.Service(this, 'headless', {
-      metadata: { name: props.service, labels: LABELS }, clusterIP: 'None', publishNotReadyAddresses: true, selector: servers, ports,
+      metadata: { name: props.service, labels: LABELS },
+      clusterIP: 'None',
+      publishNotReadyAddresses: true,
+      selector: servers,
+      ports,
     });
     const web = new kplus.StatefulSet(this, 'web', {
       metadata: { name: 'web', labels: LABELS },
@@ -35,19 +39,24 @@ export class PlainWebChart extends Chart {
       readiness: probe,
       liveness: probe,
       securityContext: { ensureNonRoot: false, readOnlyRootFilesystem: false, allowPrivilegeEscalation: true },
-      resources: { cpu: { request: kplus.Cpu.millis(100) }, memory: { request: Size.mebibytes(64), limit: Size.mebibytes(64) } },
+      resources: {
+        cpu: { request: kplus.Cpu.millis(100) },
+        memory: { request: Size.mebibytes(64), limit: Size.mebibytes(64) },
+      },
     });
     nginx.mount('/usr/share/nginx/html', kplus.Volume.fromEmptyDir(this, 'pages', props.claim));
     ApiObject.of(web).addJsonPatch(
       JsonPatch.remove('/spec/template/spec/volumes/0'),
-      JsonPatch.add('/spec/volumeClaimTemplates', [{
-        metadata: { name: props.claim },
-        spec: {
-          accessModes: ['ReadWriteOnce'],
-          storageClassName: props.storageClassName,
-          resources: { requests: { storage: kplus.k8s.Quantity.fromString(props.storage.asString()) } },
+      JsonPatch.add('/spec/volumeClaimTemplates', [
+        {
+          metadata: { name: props.claim },
+          spec: {
+            accessModes: ['ReadWriteOnce'],
+            storageClassName: props.storageClassName,
+            resources: { requests: { storage: kplus.k8s.Quantity.fromString(props.storage.asString()) } },
+          },
         },
-      }]),
+      ]),
       JsonPatch.add('/spec/template/spec/enableServiceLinks', false),
     );
 

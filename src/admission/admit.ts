@@ -172,12 +172,7 @@ function decodingError(
  * The status belongs to controllers, and the generation counts changes of the spec (PrepareForCreate,
  * PrepareForUpdate).
  */
-function prepared(
-  of: JsonObject,
-  kind: AdmittedKind,
-  profile: Profile,
-  old: JsonObject | undefined,
-): JsonObject {
+function prepared(of: JsonObject, kind: AdmittedKind, profile: Profile, old: JsonObject | undefined): JsonObject {
   const { countsGenerations, apiVersion } = RULES[kind];
   const written = object(of, 'metadata');
   const metadata: Fields = {

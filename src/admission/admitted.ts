@@ -37,12 +37,13 @@ export interface Admitted {
 /** Admits every object. Kinds that are not modelled are returned unchanged. */
 export function admitted(written: WrittenManifests, server: ApiServer): Admitted {
   const refusals: Refusal[] = [];
-  const admitAll = <T>(objects: readonly WrittenObject[]): ManifestObject<T>[] => objects.flatMap((each) => {
-    const { object: kept, errors, warnings } = answerTo(each, server);
-    if (kept !== undefined) return [{ ...each, object: kept as T, warnings }];
-    refusals.push({ object: each, diagnostics: errors });
-    return each.kind === 'StatefulSet' ? [] : [{ ...each, object: decodable(each, server) as T, warnings: [] }];
-  });
+  const admitAll = <T>(objects: readonly WrittenObject[]): ManifestObject<T>[] =>
+    objects.flatMap((each) => {
+      const { object: kept, errors, warnings } = answerTo(each, server);
+      if (kept !== undefined) return [{ ...each, object: kept as T, warnings }];
+      refusals.push({ object: each, diagnostics: errors });
+      return each.kind === 'StatefulSet' ? [] : [{ ...each, object: decodable(each, server) as T, warnings: [] }];
+    });
   const manifests = {
     statefulSets: admitAll(written.statefulSets),
     services: admitAll(written.services),
@@ -95,7 +96,7 @@ function withAdvice(
   create: (where: Location) => Diagnostic,
 ): Diagnostic {
   const advice = adviceOn({ kind, raw, path, value, mistake });
-  return { ...create(at(...path)), ...advice === undefined ? {} : { advice } };
+  return { ...create(at(...path)), ...(advice === undefined ? {} : { advice }) };
 }
 
 function errorsOf(
@@ -110,7 +111,8 @@ function errorsOf(
   const qualified = qualifiedKind(kind);
   // One diagnostic for each distinct cause, because each has its own location.
   return [...distinctCauses(causes)].map(([words, cause]) =>
-    withAdvice(written, cause, pathTo(cause.field), (where) => invalid(qualified, written.name, words, where)));
+    withAdvice(written, cause, pathTo(cause.field), (where) => invalid(qualified, written.name, words, where)),
+  );
 }
 
 function claimTemplatesOf(set: JsonObject): string[] {

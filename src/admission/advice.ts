@@ -24,7 +24,9 @@ export const adviceOn = (refused: RefusedField): string | undefined =>
 function onHidden({ raw, path }: RefusedField): string | undefined {
   const value = path.reduce<Json | undefined>((from, step) => (from as JsonObject | undefined)?.[step], raw);
   const written = [path.at(-1), value].find((each) => typeof each === 'string' && hiddenIn(each) !== undefined);
-  return typeof written === 'string' ? `write ${withoutHidden(written)} without the ${hiddenIn(written)} in it` : undefined;
+  return typeof written === 'string'
+    ? `write ${withoutHidden(written)} without the ${hiddenIn(written)} in it`
+    : undefined;
 }
 
 /** A value with a shell variable: the file is a template for envsubst or a script. */
@@ -35,14 +37,22 @@ const onVariable = ({ value }: RefusedField): string | undefined =>
 
 function onMistake({ kind, raw, path, value, mistake }: RefusedField): string | undefined {
   switch (mistake?.kind) {
-    case 'type': return onType(mistake.name, value, mistake.wanted);
-    case 'quantity': return onQuantity(mistake.name, value);
-    case 'unknown-field': return onUnknown(kind, path);
-    case 'choice': return writeIf(meant(mistake.written, mistake.supported));
-    case 'name': return writeIf(corrected(mistake.name, mistake.rule));
-    case 'volume': return onVolume(raw, mistake.name);
-    case 'selector': return 'give the pods in the template all labels of the selector';
-    default: return undefined;
+    case 'type':
+      return onType(mistake.name, value, mistake.wanted);
+    case 'quantity':
+      return onQuantity(mistake.name, value);
+    case 'unknown-field':
+      return onUnknown(kind, path);
+    case 'choice':
+      return writeIf(meant(mistake.written, mistake.supported));
+    case 'name':
+      return writeIf(corrected(mistake.name, mistake.rule));
+    case 'volume':
+      return onVolume(raw, mistake.name);
+    case 'selector':
+      return 'give the pods in the template all labels of the selector';
+    default:
+      return undefined;
   }
 }
 
@@ -53,7 +63,8 @@ const UNQUOTED: { readonly [type: string]: RegExp } = { int32: /^\d+$/, int64: /
 
 function onType(name: string, value: Json | undefined, wanted: string): string | undefined {
   if (wanted.startsWith('[]') && !Array.isArray(value)) return 'write a list, with a dash before each item';
-  if (typeof value === 'string') return UNQUOTED[wanted]?.test(value) ? `write ${name}: ${value} without quotes` : undefined;
+  if (typeof value === 'string')
+    return UNQUOTED[wanted]?.test(value) ? `write ${name}: ${value} without quotes` : undefined;
   const isScalar = typeof value === 'number' || typeof value === 'boolean';
   return wanted === 'string' && isScalar ? `write quotes around what follows ${name}:` : undefined;
 }
@@ -62,7 +73,9 @@ const UNITS: { readonly [letter: string]: string } = { k: 'Ki', m: 'Mi', g: 'Gi'
 
 function onQuantity(name: string, value: Json | undefined): string {
   const [, number, letter] = /^([\d.]+)([kmgt])i?b?$/i.exec(String(value).replace(/\s/g, '')) ?? [];
-  return number === undefined ? 'write a quantity, such as 500m or 1Gi' : `write ${name}: ${number}${UNITS[letter.toLowerCase()]}`;
+  return number === undefined
+    ? 'write a quantity, such as 500m or 1Gi'
+    : `write ${name}: ${number}${UNITS[letter.toLowerCase()]}`;
 }
 
 /**
@@ -71,7 +84,12 @@ function onQuantity(name: string, value: Json | undefined): string {
  */
 const corrected = (written: string, rule: NameRule): string | undefined =>
   [/[^a-z0-9.]+/g, /[^a-z0-9]+/g]
-    .map((wrong) => written.toLowerCase().replace(wrong, '-').replace(/^[-.]+|[-.]+$/g, ''))
+    .map((wrong) =>
+      written
+        .toLowerCase()
+        .replace(wrong, '-')
+        .replace(/^[-.]+|[-.]+$/g, ''),
+    )
     .find((name) => /^[a-z]/.test(name) && rule(name).length === 0);
 
 function onVolume(raw: JsonObject, name: string): string {
@@ -112,7 +130,10 @@ function ownersOf(kind: string, path: Path): Owner[] {
 function onUnknown(kind: string, path: Path): string {
   const name = String(path.at(-1));
   const owners = ownersOf(kind, path);
-  const above = owners.slice(0, -1).reverse().find(({ fields }) => fields.has(name));
+  const above = owners
+    .slice(0, -1)
+    .reverse()
+    .find(({ fields }) => fields.has(name));
   if (above !== undefined) return `move it to ${above.path === '' ? '' : `${above.path}.`}${name}`;
   const fields = [...(owners.at(-1)?.fields.values() ?? [])];
   const below = fields.find(({ type }) => structOf(type.replace('*', ''))?.has(name));

@@ -26,9 +26,16 @@ export function autoscalerErrors(autoscaler: JsonObject, old: JsonObject | undef
       : []),
     ...metricsOf(spec).flatMap((metric, index) => metricErrors(metric, `spec.metrics[${index}]`)),
     ...(least === 0 && !isFromOutside
-      ? [forbidden('spec.metrics', 'must specify at least one Object or External metric to support scaling to zero replicas')]
+      ? [
+          forbidden(
+            'spec.metrics',
+            'must specify at least one Object or External metric to support scaling to zero replicas',
+          ),
+        ]
       : []),
-    ...['scaleUp', 'scaleDown'].flatMap((way) => rulesErrors(object(object(spec, 'behavior'), way), `spec.behavior.${way}`)),
+    ...['scaleUp', 'scaleDown'].flatMap((way) =>
+      rulesErrors(object(object(spec, 'behavior'), way), `spec.behavior.${way}`),
+    ),
   ];
 }
 
@@ -48,7 +55,11 @@ const nameErrors = (of: JsonObject, at: string, fields: readonly string[], detai
 
 /** The types of metrics with their fields, in the order in which the server looks at them. */
 const SOURCES = new Map([
-  ['Object', 'object'], ['External', 'external'], ['Pods', 'pods'], ['Resource', 'resource'], ['ContainerResource', 'containerResource'],
+  ['Object', 'object'],
+  ['External', 'external'],
+  ['Pods', 'pods'],
+  ['Resource', 'resource'],
+  ['ContainerResource', 'containerResource'],
 ]);
 
 function metricErrors(metric: JsonObject, at: string): FieldError[] {
@@ -78,26 +89,41 @@ function sourceErrors(field: string, source: JsonObject, at: string): FieldError
     const [container, path] = [text(source, 'container'), `${at}.target.averageUtilization`];
     return [
       ...errorIf(text(source, 'name') === '', required(`${at}.name`, 'must specify a resource name')),
-      ...(field === 'resource' ? [] : container === ''
-        ? [required(`${at}.container`, 'must specify a container')]
-        : invalids(`${at}.container`, container, dnsLabel(container))),
+      ...(field === 'resource'
+        ? []
+        : container === ''
+          ? [required(`${at}.container`, 'must specify a container')]
+          : invalids(`${at}.container`, container, dnsLabel(container))),
       ...ofTarget,
-      ...errorIf(!has('averageUtilization') && !has('averageValue'), required(path, 'must set either a target raw value or a target utilization')),
-      ...errorIf(has('averageUtilization') && has('averageValue'),
-        forbidden(`${at}.target.averageValue`, 'may not set both a target raw value and a target utilization')),
+      ...errorIf(
+        !has('averageUtilization') && !has('averageValue'),
+        required(path, 'must set either a target raw value or a target utilization'),
+      ),
+      ...errorIf(
+        has('averageUtilization') && has('averageValue'),
+        forbidden(`${at}.target.averageValue`, 'may not set both a target raw value and a target utilization'),
+      ),
     ];
   }
-  const needed = {
-    object: 'must set either a target value or averageValue',
-    external: 'must set either a target value for metric or a per-pod target',
-  }[field] ?? 'must specify a positive target averageValue';
+  const needed =
+    {
+      object: 'must set either a target value or averageValue',
+      external: 'must set either a target value for metric or a per-pod target',
+    }[field] ?? 'must specify a positive target averageValue';
   return [
-    ...(field === 'object' ? nameErrors(object(source, 'describedObject'), `${at}.describedObject`, ['kind', 'name']) : []),
+    ...(field === 'object'
+      ? nameErrors(object(source, 'describedObject'), `${at}.describedObject`, ['kind', 'name'])
+      : []),
     ...nameErrors(object(source, 'metric'), `${at}.metric`, ['name'], 'must specify a metric name'),
     ...ofTarget,
-    ...errorIf(!has('averageValue') && (field === 'pods' || !has('value')), required(`${at}.target.averageValue`, needed)),
-    ...errorIf(field === 'external' && has('value') && has('averageValue'),
-      forbidden(`${at}.target.value`, 'may not set both a target value for metric and a per-pod target')),
+    ...errorIf(
+      !has('averageValue') && (field === 'pods' || !has('value')),
+      required(`${at}.target.averageValue`, needed),
+    ),
+    ...errorIf(
+      field === 'external' && has('value') && has('averageValue'),
+      forbidden(`${at}.target.value`, 'may not set both a target value for metric and a per-pod target'),
+    ),
   ];
 }
 
@@ -123,11 +149,15 @@ const UNITS = ['Percent', 'Pods'];
 function rulesErrors(rules: JsonObject, at: string): FieldError[] {
   const [window, selection] = [number(rules, 'stabilizationWindowSeconds'), textIf(rules, 'selectPolicy') ?? 'Max'];
   return [
-    ...(window < 0 ? [invalid(`${at}.stabilizationWindowSeconds`, window, 'must be greater than or equal to zero')] : []),
+    ...(window < 0
+      ? [invalid(`${at}.stabilizationWindowSeconds`, window, 'must be greater than or equal to zero')]
+      : []),
     ...atMost(`${at}.stabilizationWindowSeconds`, window, MOST_WINDOW),
     ...(SELECTIONS.includes(selection) ? [] : [notSupported(`${at}.selectPolicy`, selection, SELECTIONS)]),
     // Missing policies get defaults.
-    ...(Array.isArray(rules.policies) && rules.policies.length === 0 ? [required(`${at}.policies`, 'must specify at least one Policy')] : []),
+    ...(Array.isArray(rules.policies) && rules.policies.length === 0
+      ? [required(`${at}.policies`, 'must specify at least one Policy')]
+      : []),
     ...list(rules, 'policies').flatMap((policy, index) => policyErrors(policy, `${at}.policies[${index}]`)),
   ];
 }

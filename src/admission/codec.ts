@@ -26,8 +26,14 @@ const structs = new Map<string, ReadonlyMap<string, Field>>();
 
 export function structOf(name: string): ReadonlyMap<string, Field> | undefined {
   if (structs.size === 0) {
-    for (const line of (STRUCTS + PLAIN_STRUCTS).trim().replace(/\n {4}/g, ' ').split('\n')) {
-      const [struct, ...fields] = line.trim().split(' ').filter((word) => word !== '');
+    for (const line of (STRUCTS + PLAIN_STRUCTS)
+      .trim()
+      .replace(/\n {4}/g, ' ')
+      .split('\n')) {
+      const [struct, ...fields] = line
+        .trim()
+        .split(' ')
+        .filter((word) => word !== '');
       structs.set(struct, new Map(fields.map(parseField).map((field) => [field.name, field])));
     }
   }
@@ -81,7 +87,11 @@ export function decode(value: JsonObject, struct: string, minor: number): Decode
 function sorted(value: Json | undefined): Json | undefined {
   if (Array.isArray(value)) return value.map((item) => sorted(item)!);
   if (!isObject(value)) return value;
-  return Object.fromEntries(Object.keys(value).sort(byCodePoint).map((key) => [key, sorted(value[key])]));
+  return Object.fromEntries(
+    Object.keys(value)
+      .sort(byCodePoint)
+      .map((key) => [key, sorted(value[key])]),
+  );
 }
 
 function decodeAsWritten(value: JsonObject, struct: string, minor: number): Decoded {
@@ -188,8 +198,7 @@ function refuse(value: Json, type: string, { path, name, field, struct }: Positi
   const isNumber = typeof value === 'number' && (type === 'int32' || type === 'int64');
   const found = isNumber ? `number ${value}` : jsonType(value);
   const wanted = goType(type);
-  const message =
-    `json: cannot unmarshal ${found} into Go struct field ${struct.split('/')[0]}.${field} of type ${wanted}`;
+  const message = `json: cannot unmarshal ${found} into Go struct field ${struct.split('/')[0]}.${field} of type ${wanted}`;
   return keepFirst({ field: path, value, mistake: { kind: 'type', name, wanted }, message }, state);
 }
 
@@ -215,13 +224,18 @@ function goType(type: string): string {
 function zero(type: string): Json {
   switch (type.split('=')[0]) {
     case 'string':
-    case 'bytes': return '';
-    case 'bool': return false;
+    case 'bytes':
+      return '';
+    case 'bool':
+      return false;
     case 'int32':
     case 'int64':
-    case 'intOrString': return 0;
-    case 'quantity': return '0';
-    default: return structOf(type) === undefined ? null : {};
+    case 'intOrString':
+      return 0;
+    case 'quantity':
+      return '0';
+    default:
+      return structOf(type) === undefined ? null : {};
   }
 }
 
@@ -255,7 +269,7 @@ export function encode(value: JsonObject, struct: string, writes: Writes): JsonO
 const fieldLists = new Map<string, readonly Field[]>();
 
 function fieldsOf(struct: string): readonly Field[] {
-  const known = fieldLists.get(struct) ?? [...structOf(struct)?.values() ?? []];
+  const known = fieldLists.get(struct) ?? [...(structOf(struct)?.values() ?? [])];
   fieldLists.set(struct, known);
   return known;
 }

@@ -28,7 +28,7 @@ export function base64Error(value: string): string | undefined {
     if (character === '\n' || character === '\r') continue;
     if (character === '=') {
       const rest = value.slice(index).replace(/[\r\n]/g, '');
-      const padding = '='.repeat(4 - digits % 4);
+      const padding = '='.repeat(4 - (digits % 4));
       if (digits % 4 < 2) return at(index);
       if (rest === padding) return undefined;
       return at(rest.startsWith(padding) ? index + padding.length : rest === '=' ? value.length : index);
@@ -36,7 +36,7 @@ export function base64Error(value: string): string | undefined {
     if (!/[A-Za-z0-9+/]/.test(character)) return at(index);
     digits++;
   }
-  return digits % 4 === 0 ? undefined : at(value.length - digits % 4);
+  return digits % 4 === 0 ? undefined : at(value.length - (digits % 4));
 }
 
 const keyErrors = (field: string, entries: Entries): FieldError[] =>
@@ -53,17 +53,21 @@ function frozenErrors(
 ): FieldError[] {
   if (old?.immutable !== true) return [];
   const [before, after] = [old, now].map(contentOf);
-  const changed = Object.keys(after).filter((field) =>
-    !same(Object.fromEntries(before[field]), Object.fromEntries(after[field])));
-  return [...(now.immutable === true ? [] : ['immutable']), ...changed]
-    .map((field) => forbidden(field, 'field is immutable when `immutable` is set', { kind: 'immutable' }));
+  const changed = Object.keys(after).filter(
+    (field) => !same(Object.fromEntries(before[field]), Object.fromEntries(after[field])),
+  );
+  return [...(now.immutable === true ? [] : ['immutable']), ...changed].map((field) =>
+    forbidden(field, 'field is immutable when `immutable` is set', { kind: 'immutable' }),
+  );
 }
 
 export function configMapErrors(config: JsonObject, old: JsonObject | undefined): FieldError[] {
   const contentOf = (of: JsonObject) => ({ data: pairs(of, 'data'), binaryData: decoded(of, 'binaryData') });
   const { data, binaryData } = contentOf(config);
-  const sizes = [...data.map(([, value]) =>
-    new TextEncoder().encode(value).length), ...binaryData.map(([, value]) => value.length)];
+  const sizes = [
+    ...data.map(([, value]) => new TextEncoder().encode(value).length),
+    ...binaryData.map(([, value]) => value.length),
+  ];
   return [
     ...frozenErrors(config, old, contentOf),
     ...keyErrors('data', data),
@@ -76,10 +80,11 @@ export function configMapErrors(config: JsonObject, old: JsonObject | undefined)
 }
 
 /** The server merges `stringData` into `data`. */
-const dataOf = (secret: JsonObject): ReadonlyMap<string, string> => new Map([
-  ...decoded(secret, 'data'),
-  ...pairs(secret, 'stringData').map(([key, value]) => [key, bytesOf(value)] as const),
-]);
+const dataOf = (secret: JsonObject): ReadonlyMap<string, string> =>
+  new Map([
+    ...decoded(secret, 'data'),
+    ...pairs(secret, 'stringData').map(([key, value]) => [key, bytesOf(value)] as const),
+  ]);
 
 const typeOf = (secret: JsonObject): string => text(secret, 'type') || 'Opaque';
 
@@ -89,7 +94,10 @@ export function secretErrors(secret: JsonObject, old: JsonObject | undefined): F
     ...(old !== undefined && typeOf(old) !== type ? [invalid('type', type, IMMUTABLE, { kind: 'immutable' })] : []),
     ...frozenErrors(secret, old, (of) => ({ data: [...dataOf(of)] })),
     ...keyErrors('data', [...data]),
-    ...sizeErrors('data', [...data.values()].map(({ length }) => length)),
+    ...sizeErrors(
+      'data',
+      [...data.values()].map(({ length }) => length),
+    ),
     ...typeErrors(type, data, secret),
   ];
 }

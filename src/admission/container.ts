@@ -54,7 +54,8 @@ export function initContainersErrors(
     if (names.has(name)) errors.push(duplicate(`${at}.name`, name));
     else if (name !== '') names.add(name);
     errors.push(...hostPortErrors([container], path));
-    if (text(container, 'restartPolicy') === 'Always') return [...errors, ...lifecycleErrors(container, at, context.gracePeriod)];
+    if (text(container, 'restartPolicy') === 'Always')
+      return [...errors, ...lifecycleErrors(container, at, context.gracePeriod)];
     for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe']) {
       if (objectIf(container, field) !== undefined) {
         errors.push(forbidden(`${at}.${field}`, 'may not be set for init containers without restartPolicy=Always'));
@@ -145,13 +146,15 @@ function portsErrors(ports: readonly JsonObject[], path: string): FieldError[] {
 /** checkHostPortConflicts. */
 function hostPortErrors(containers: readonly JsonObject[], path: string): FieldError[] {
   const taken = new Set<string>();
-  return containers.flatMap((container, index) => list(container, 'ports').flatMap((port, at) => {
-    if (number(port, 'hostPort') === 0) return [];
-    const key = `${text(port, 'protocol')}/${text(port, 'hostIP')}/${number(port, 'hostPort')}`;
-    if (taken.has(key)) return [duplicate(`${path}[${index}].ports[${at}].hostPort`, key)];
-    taken.add(key);
-    return [];
-  }));
+  return containers.flatMap((container, index) =>
+    list(container, 'ports').flatMap((port, at) => {
+      if (number(port, 'hostPort') === 0) return [];
+      const key = `${text(port, 'protocol')}/${text(port, 'hostIP')}/${number(port, 'hostPort')}`;
+      if (taken.has(key)) return [duplicate(`${path}[${index}].ports[${at}].hostPort`, key)];
+      taken.add(key);
+      return [];
+    }),
+  );
 }
 
 function environmentErrors(variables: readonly JsonObject[], path: string, profile: Profile): FieldError[] {
@@ -208,9 +211,7 @@ function environmentFromErrors(sources: readonly JsonObject[], path: string, pro
       if (reference === undefined) continue;
       count += 1;
       const of = text(reference, 'name');
-      errors.push(
-        ...(of === '' ? [required(`${at}.${name}.name`)] : nameErrors(`${at}.${name}.name`, of, namePrefix)),
-      );
+      errors.push(...(of === '' ? [required(`${at}.${name}.name`)] : nameErrors(`${at}.${name}.name`, of, namePrefix)));
     }
     if (count === 0) errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'));
     if (count > 1) errors.push(invalid(path, '', 'may not have more than one field specified at a time'));

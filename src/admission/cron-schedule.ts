@@ -42,7 +42,8 @@ export function scheduleProblem(written: string): string | undefined {
 
 function descriptorProblem(schedule: string): string | undefined {
   const [, duration] = /^@every (.*)$/s.exec(schedule) ?? [];
-  if (duration === undefined) return DESCRIPTORS.includes(schedule) ? undefined : `unrecognized descriptor: ${schedule}`;
+  if (duration === undefined)
+    return DESCRIPTORS.includes(schedule) ? undefined : `unrecognized descriptor: ${schedule}`;
   return DURATION.test(duration)
     ? undefined
     : `failed to parse duration ${schedule}: time: invalid duration ${JSON.stringify(duration)}`;

@@ -33,20 +33,30 @@ const below = (path: string, name: string): string => (path === '' ? name : `${p
 function errorsOf(value: Json, schema: JsonObject, path: string): FieldError[] {
   if (isPlaceholder(value)) return [];
   const actual = typeOf(value);
-  const types = flag(schema, 'x-kubernetes-int-or-string') ? ['integer', 'string'] : [text(schema, 'type')].filter((type) => type !== '');
+  const types = flag(schema, 'x-kubernetes-int-or-string')
+    ? ['integer', 'string']
+    : [text(schema, 'type')].filter((type) => type !== '');
   if (actual === 'null' && flag(schema, 'nullable')) return [];
   if (types.length > 0 && !types.includes(actual) && !(actual === 'integer' && types.includes('number'))) {
-    return [{ ...invalid(path, actual, `${path} in body must be of type ${types.join(',')}: "${actual}"`), reason: TYPE_INVALID }];
+    return [
+      {
+        ...invalid(path, actual, `${path} in body must be of type ${types.join(',')}: "${actual}"`),
+        reason: TYPE_INVALID,
+      },
+    ];
   }
   const choices = schema.enum;
-  const errors = Array.isArray(choices) && !choices.some((each) => same(each as Json, value))
-    ? [notSupported(path, String(value), choices.map(String))]
-    : [];
+  const errors =
+    Array.isArray(choices) && !choices.some((each) => same(each as Json, value))
+      ? [notSupported(path, String(value), choices.map(String))]
+      : [];
   return [
     ...errors,
     ...valueErrors(value, schema, path),
     ...(isObject(value) ? fieldErrors(value, schema, path) : []),
-    ...(Array.isArray(value) ? value.flatMap((item: Json, index) => errorsOf(item, object(schema, 'items'), `${path}[${index}]`)) : []),
+    ...(Array.isArray(value)
+      ? value.flatMap((item: Json, index) => errorsOf(item, object(schema, 'items'), `${path}[${index}]`))
+      : []),
     ...combinedErrors(value, schema, path),
   ];
 }
@@ -58,8 +68,7 @@ const isMissing = (value: Json | undefined, schema: JsonObject): boolean =>
 
 function fieldErrors(value: JsonObject, schema: JsonObject, path: string): FieldError[] {
   const properties = object(schema, 'properties');
-  const missing = texts(schema, 'required')
-    .filter((name) => isMissing(value[name], object(properties, name)));
+  const missing = texts(schema, 'required').filter((name) => isMissing(value[name], object(properties, name)));
   return [
     ...missing.map((name) => required(below(path, name))),
     ...Object.entries(value).flatMap(([name, item]) => {
@@ -72,8 +81,9 @@ function fieldErrors(value: JsonObject, schema: JsonObject, path: string): Field
 
 /** Limits of numbers, texts and lists. */
 function valueErrors(value: Json, schema: JsonObject, path: string): FieldError[] {
-  const wrong = (detail: string): FieldError[] =>
-    [invalid(path, value as string | number, `${path} in body should ${detail}`)];
+  const wrong = (detail: string): FieldError[] => [
+    invalid(path, value as string | number, `${path} in body should ${detail}`),
+  ];
   const limit = (name: string): number | undefined => numberIf(schema, name);
   if (typeof value === 'number') {
     const [least, most] = [limit('minimum') ?? -Infinity, limit('maximum') ?? Infinity];
@@ -115,7 +125,9 @@ function combinedErrors(value: Json, schema: JsonObject, path: string): FieldErr
   return [
     ...list(schema, 'allOf').flatMap((each) => errorsOf(value, each, path)),
     ...(any.length > 0 && !any.some(fits) ? [must('validate at least one schema (anyOf)')] : []),
-    ...(one.length > 0 && !isOpen && one.filter(fits).length !== 1 ? [must('validate one and only one schema (oneOf)')] : []),
+    ...(one.length > 0 && !isOpen && one.filter(fits).length !== 1
+      ? [must('validate one and only one schema (oneOf)')]
+      : []),
     ...(not !== undefined && !isOpen && fits(not) ? [must('not validate the schema (not)')] : []),
   ];
 }

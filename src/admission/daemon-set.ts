@@ -2,15 +2,18 @@
 import { intOrPercentErrors, overflowErrors } from './budget';
 import type { FieldError } from './field';
 import { invalid, nonNegative, notSupported, required } from './field';
-import {
-  coreMetadataUpdateErrors, finalizersErrors, isSelectorUnusable, metadataErrors, selectorErrors,
-} from './meta';
+import { coreMetadataUpdateErrors, finalizersErrors, isSelectorUnusable, metadataErrors, selectorErrors } from './meta';
 import { dnsSubdomain } from './names';
 import { podTemplateErrors } from './pod';
 import { daemonSetStrategyPrinted, intOrPercentPrinted, selectorPrinted } from './print';
 import type { Profile } from './profile';
 import {
-  changedSelectorErrors, isEmptySelector, isZero, restartErrors, selectsTemplate, unselectedTemplate,
+  changedSelectorErrors,
+  isEmptySelector,
+  isZero,
+  restartErrors,
+  selectsTemplate,
+  unselectedTemplate,
 } from './selection';
 import type { JsonObject } from '../manifest/objects';
 import { fieldOf, number, object, objectIf, text } from '../manifest/values';
@@ -56,11 +59,14 @@ function rollingUpdateErrors(block: JsonObject, path: string): FieldError[] {
   const names = ['maxUnavailable', 'maxSurge'];
   const [unavailable, surge] = names.map((name) => fieldOf(block, name) ?? 0);
   const errors = [intOrPercentErrors, overflowErrors].flatMap((errorsOf) =>
-    names.flatMap((name) => errorsOf(fieldOf(block, name) ?? 0, `${path}.${name}`)));
+    names.flatMap((name) => errorsOf(fieldOf(block, name) ?? 0, `${path}.${name}`)),
+  );
   if (isZero(unavailable) && isZero(surge)) {
     errors.push(required(`${path}.maxUnavailable`, 'cannot be 0 when maxSurge is 0'));
   } else if (!isZero(unavailable) && !isZero(surge)) {
-    errors.push(invalid(`${path}.maxSurge`, intOrPercentPrinted(surge), 'may not be set when maxUnavailable is non-zero'));
+    errors.push(
+      invalid(`${path}.maxSurge`, intOrPercentPrinted(surge), 'may not be set when maxUnavailable is non-zero'),
+    );
   }
   return errors;
 }

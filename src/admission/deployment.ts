@@ -5,15 +5,18 @@
 import { intOrPercentErrors, overflowErrors } from './budget';
 import type { FieldError } from './field';
 import { forbidden, invalid, nonNegative, notSupported, required } from './field';
-import {
-  coreMetadataUpdateErrors, finalizersErrors, isSelectorUnusable, metadataErrors, selectorErrors,
-} from './meta';
+import { coreMetadataUpdateErrors, finalizersErrors, isSelectorUnusable, metadataErrors, selectorErrors } from './meta';
 import { dnsSubdomain } from './names';
 import { podTemplateErrors } from './pod';
 import { deploymentStrategyPrinted, intOrPercentPrinted, selectorPrinted } from './print';
 import type { Profile } from './profile';
 import {
-  changedSelectorErrors, isEmptySelector, isZero, restartErrors, selectsTemplate, unselectedTemplate,
+  changedSelectorErrors,
+  isEmptySelector,
+  isZero,
+  restartErrors,
+  selectsTemplate,
+  unselectedTemplate,
 } from './selection';
 import type { JsonObject } from '../manifest/objects';
 import { fieldOf, number, numberIf, object, objectIf, text } from '../manifest/values';

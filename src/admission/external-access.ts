@@ -17,7 +17,8 @@ const hasNodePorts = (spec: JsonObject): boolean => isLoadBalancer(spec) || text
 /** pkg/api/service/util.go:ExternallyAccessible. */
 const isExternallyAccessible = (spec: JsonObject): boolean =>
   hasNodePorts(spec) || (text(spec, 'type') === 'ClusterIP' && texts(spec, 'externalIPs').length > 0);
-const hasHealthCheckPort = (spec: JsonObject): boolean => isLoadBalancer(spec) && text(spec, 'externalTrafficPolicy') === 'Local';
+const hasHealthCheckPort = (spec: JsonObject): boolean =>
+  isLoadBalancer(spec) && text(spec, 'externalTrafficPolicy') === 'Local';
 
 /** Ranges of addresses that cannot be reached from outside. */
 const SPECIAL: readonly (readonly [RegExp, (ip: string) => string])[] = [
@@ -55,8 +56,12 @@ function rangesErrors(spec: JsonObject, before: JsonObject, { namesWrongRanges }
     const advice = 'must be a list of IP ranges. For example, 10.240.0.0/24,10.250.0.0/24 ';
     return ranges.some(isWrong) ? [...errors, invalid(path, `[${ranges.join(' ')}]`, advice)] : errors;
   }
-  return [...errors, ...ranges.map((range) => range.trim()).flatMap((range, index) =>
-    known.includes(range) ? [] : invalids(`${path}[${index}]`, range, cidr(range)))];
+  return [
+    ...errors,
+    ...ranges
+      .map((range) => range.trim())
+      .flatMap((range, index) => (known.includes(range) ? [] : invalids(`${path}[${index}]`, range, cidr(range)))),
+  ];
 }
 
 function classErrors(spec: JsonObject, { minor }: Profile): FieldError[] {
@@ -94,7 +99,8 @@ export function withAllocated(service: JsonObject, old: JsonObject | undefined):
     if (text(spec, 'clusterIP') === '') kept.clusterIP = text(before, 'clusterIP');
     if (texts(spec, 'clusterIPs').length === 0) kept.clusterIPs = [...texts(before, 'clusterIPs')];
   }
-  if (hasNodePorts(spec) && hasNodePorts(before)) kept.ports = withNodePorts(list(spec, 'ports'), list(before, 'ports'));
+  if (hasNodePorts(spec) && hasNodePorts(before))
+    kept.ports = withNodePorts(list(spec, 'ports'), list(before, 'ports'));
   if (hasHealthCheckPort(spec) && hasHealthCheckPort(before) && number(spec, 'healthCheckNodePort') === 0) {
     kept.healthCheckNodePort = number(before, 'healthCheckNodePort');
   }
@@ -112,8 +118,9 @@ function withNodePorts(ports: readonly JsonObject[], before: readonly JsonObject
 
 /** Fields that only some types of Services have. */
 const TYPE_DEPENDENT: readonly (readonly [name: string, isUsed: (spec: JsonObject) => boolean])[] = [
-  ...['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy']
-    .map((name) => [name, (spec: JsonObject) => text(spec, 'type') !== 'ExternalName'] as const),
+  ...['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy'].map(
+    (name) => [name, (spec: JsonObject) => text(spec, 'type') !== 'ExternalName'] as const,
+  ),
   ['healthCheckNodePort', hasHealthCheckPort],
   ['allocateLoadBalancerNodePorts', isLoadBalancer],
   ['loadBalancerClass', isLoadBalancer],
@@ -127,12 +134,14 @@ const TYPE_DEPENDENT: readonly (readonly [name: string, isUsed: (spec: JsonObjec
 export function withoutFormerFields(service: JsonObject, old: JsonObject | undefined): JsonObject {
   const [spec, before] = [object(service, 'spec'), object(old ?? {}, 'spec')];
   if (old === undefined || text(spec, 'type') === text(before, 'type')) return service;
-  const dropped = TYPE_DEPENDENT
-    .filter(([name, isUsed]) => isUsed(before) && !isUsed(spec) && same(fieldOf(spec, name), fieldOf(before, name)))
-    .map(([name]) => [name, undefined] as const);
+  const dropped = TYPE_DEPENDENT.filter(
+    ([name, isUsed]) => isUsed(before) && !isUsed(spec) && same(fieldOf(spec, name), fieldOf(before, name)),
+  ).map(([name]) => [name, undefined] as const);
   const known = list(before, 'ports').map((port) => number(port, 'nodePort'));
-  const keepsPorts = hasNodePorts(spec) || !hasNodePorts(before)
-    || list(spec, 'ports').some((port) => ![0, ...known].includes(number(port, 'nodePort')));
+  const keepsPorts =
+    hasNodePorts(spec) ||
+    !hasNodePorts(before) ||
+    list(spec, 'ports').some((port) => ![0, ...known].includes(number(port, 'nodePort')));
   const ports = keepsPorts ? {} : { ports: list(spec, 'ports').map((port) => ({ ...port, nodePort: undefined })) };
   return { ...service, spec: { ...spec, ...Object.fromEntries(dropped), ...ports } } as JsonObject;
 }

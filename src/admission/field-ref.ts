@@ -58,8 +58,9 @@ export function fieldRefErrors(
 ): FieldError[] {
   const path = text(of, 'fieldPath');
   if (path === '') return [required(`${at}.fieldPath`)];
-  const inconvertible = (why: string): FieldError[] =>
-    [invalid(`${at}.fieldPath`, path, `error converting fieldPath: ${why}`)];
+  const inconvertible = (why: string): FieldError[] => [
+    invalid(`${at}.fieldPath`, path, `error converting fieldPath: ${why}`),
+  ];
   const version = text(of, 'apiVersion');
   if (version !== 'v1') return inconvertible(`unsupported pod version: ${version}`);
   const subscript = /^(.+?)\['(.*)'\]$/s.exec(path);

@@ -10,10 +10,12 @@ import { object, objectIf, pairs, text, texts } from '../manifest/values';
 type Fill = (of: JsonObject, profile: Profile) => JsonObject;
 
 /** Fills the spec and its pod template. */
-const filledWorkload = (fill: (spec: JsonObject) => JsonObject): Fill => (of, profile) => {
-  const spec = object(of, 'spec');
-  return { ...of, spec: { ...fill(spec), template: filledTemplate(object(spec, 'template'), profile) } };
-};
+const filledWorkload =
+  (fill: (spec: JsonObject) => JsonObject): Fill =>
+  (of, profile) => {
+    const spec = object(of, 'spec');
+    return { ...of, spec: { ...fill(spec), template: filledTemplate(object(spec, 'template'), profile) } };
+  };
 
 export const filledDeployment = filledWorkload((spec) => ({
   ...withPointerDefaults(spec, { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 }),

@@ -29,7 +29,9 @@ export function filledStatefulSet(set: JsonObject, profile: Profile): JsonObject
 }
 
 function filledStatefulSetSpec(written: JsonObject, profile: Profile): JsonObject {
-  const spec = withDefaults(withPointerDefaults(written, { replicas: 1, revisionHistoryLimit: 10 }), { podManagementPolicy: 'OrderedReady' });
+  const spec = withDefaults(withPointerDefaults(written, { replicas: 1, revisionHistoryLimit: 10 }), {
+    podManagementPolicy: 'OrderedReady',
+  });
   const retention = withDefaults(object(spec, 'persistentVolumeClaimRetentionPolicy'), {
     whenDeleted: 'Retain',
     whenScaled: 'Retain',
@@ -135,8 +137,7 @@ function filledContainer(written: JsonObject): JsonObject {
 const REPOSITORY =
   /^(?:(?:[a-zA-Z0-9][-a-zA-Z0-9.]*(?::[0-9]+)?|\[[0-9a-fA-F:]+\](?::[0-9]+)?)\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*$/;
 /** An optional tag and an optional digest at the end of the image. */
-const TAG_AND_DIGEST =
-  /(?::(\w[\w.-]{0,127}))?(@(?:sha256:[0-9a-f]{64}|sha384:[0-9a-f]{96}|sha512:[0-9a-f]{128}))?$/;
+const TAG_AND_DIGEST = /(?::(\w[\w.-]{0,127}))?(@(?:sha256:[0-9a-f]{64}|sha384:[0-9a-f]{96}|sha512:[0-9a-f]{128}))?$/;
 /** The ID of an image, which is not a name. */
 const IDENTIFIER = /^[0-9a-f]{64}$/;
 
@@ -154,7 +155,9 @@ function filledSource(source: JsonObject): JsonObject {
 
 function filledProbe(probe: JsonObject): JsonObject {
   const defaults = { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
-  return within(filledHandler(withDefaults(probe, defaults)), 'grpc', (grpc) => withPointerDefaults(grpc, { service: '' }));
+  return within(filledHandler(withDefaults(probe, defaults)), 'grpc', (grpc) =>
+    withPointerDefaults(grpc, { service: '' }),
+  );
 }
 
 function filledHandler(handler: JsonObject): JsonObject {
@@ -183,7 +186,9 @@ function filledVolume(written: JsonObject): JsonObject {
   volume = within(volume, 'azureDisk', (source) =>
     withPointerDefaults(source, { cachingMode: 'ReadWrite', kind: 'Shared', fsType: 'ext4', readOnly: false }),
   );
-  volume = within(volume, 'scaleIO', (source) => withDefaults(source, { storageMode: 'ThinProvisioned', fsType: 'xfs' }));
+  volume = within(volume, 'scaleIO', (source) =>
+    withDefaults(source, { storageMode: 'ThinProvisioned', fsType: 'xfs' }),
+  );
   volume = within(volume, 'image', (source) =>
     withDefaults(source, { pullPolicy: isLatest(text(source, 'reference')) ? 'Always' : 'IfNotPresent' }),
   );
@@ -193,7 +198,9 @@ function filledVolume(written: JsonObject): JsonObject {
 }
 
 function filledProjection(projection: JsonObject): JsonObject {
-  const withToken = within(projection, 'serviceAccountToken', (token) => withPointerDefaults(token, { expirationSeconds: 3600 }));
+  const withToken = within(projection, 'serviceAccountToken', (token) =>
+    withPointerDefaults(token, { expirationSeconds: 3600 }),
+  );
   return within(withToken, 'downwardAPI', (source) => withinEach(source, 'items', filledSource));
 }
 

@@ -1,7 +1,16 @@
 /** Ingresses: networking/validation/validation.go. */
 import type { FieldError } from './field';
 import { invalid, invalids, notSupported, required } from './field';
-import { dns1035Label, dnsLabel, dnsSubdomain, ipAddress, pathSegment, portName, portNumber, wildcardDomain } from './names';
+import {
+  dns1035Label,
+  dnsLabel,
+  dnsSubdomain,
+  ipAddress,
+  pathSegment,
+  portName,
+  portNumber,
+  wildcardDomain,
+} from './names';
 import type { Profile } from './profile';
 import type { JsonObject } from '../manifest/objects';
 import { list, number, object, objectIf, text, textIf, texts } from '../manifest/values';
@@ -58,11 +67,15 @@ function pathErrors(of: JsonObject, at: string, profile: Profile): FieldError[] 
   const isFree = type === 'ImplementationSpecific';
   const wrong = [
     ...(path.startsWith('/') || (isFree && path === '') ? [] : ['must be an absolute path']),
-    ...(isFree ? [] : ['//', '/./', '/../', '%2f', '%2F']).filter((part) => path.includes(part)).map((part) => `must not contain '${part}'`),
+    ...(isFree ? [] : ['//', '/./', '/../', '%2f', '%2F'])
+      .filter((part) => path.includes(part))
+      .map((part) => `must not contain '${part}'`),
     ...(isFree ? [] : ['/..', '/.']).filter((end) => path.endsWith(end)).map((end) => `cannot end with '${end}'`),
   ];
   return [
-    ...(PATH_TYPES.includes(type) ? invalids(`${at}.path`, path, wrong) : [notSupported(`${at}.pathType`, type, PATH_TYPES)]),
+    ...(PATH_TYPES.includes(type)
+      ? invalids(`${at}.path`, path, wrong)
+      : [notSupported(`${at}.pathType`, type, PATH_TYPES)]),
     ...backendErrors(object(of, 'backend'), `${at}.backend`, profile),
   ];
 }
@@ -82,9 +95,10 @@ function backendErrors(backend: JsonObject, at: string, profile: Profile): Field
 
 function serviceErrors(service: JsonObject, at: string, { relaxedServiceNames }: Profile): FieldError[] {
   const name = text(service, 'name');
-  const errors = name === ''
-    ? [required(`${at}.service.name`)]
-    : invalids(`${at}.service.name`, name, (relaxedServiceNames ? dnsLabel : dns1035Label)(name));
+  const errors =
+    name === ''
+      ? [required(`${at}.service.name`)]
+      : invalids(`${at}.service.name`, name, (relaxedServiceNames ? dnsLabel : dns1035Label)(name));
   const [named, numbered] = [text(object(service, 'port'), 'name'), number(object(service, 'port'), 'number')];
   if (named !== '' && numbered !== 0) return [...errors, invalid(at, '', 'cannot set both port name & port number')];
   if (named !== '') return [...errors, ...invalids(`${at}.service.port.name`, named, portName(named))];

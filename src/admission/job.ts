@@ -54,8 +54,13 @@ function specWithSelectorErrors(spec: JsonObject, profile: Profile): FieldError[
 }
 
 const NUMBERS = [
-  'parallelism', 'completions', 'activeDeadlineSeconds', 'backoffLimit', 'ttlSecondsAfterFinished',
-  'backoffLimitPerIndex', 'maxFailedIndexes',
+  'parallelism',
+  'completions',
+  'activeDeadlineSeconds',
+  'backoffLimit',
+  'ttlSecondsAfterFinished',
+  'backoffLimitPerIndex',
+  'maxFailedIndexes',
 ];
 const MOST_PARALLEL_INDEXES = 100_000;
 
@@ -83,12 +88,12 @@ function indexErrors(spec: JsonObject, path: string): FieldError[] {
         : []),
       ...(parallelism > MOST_PARALLEL_INDEXES
         ? [
-          invalid(
-            `${path}.parallelism`,
-            parallelism,
-            `must be less than or equal to ${MOST_PARALLEL_INDEXES} when completion mode is Indexed`,
-          ),
-        ]
+            invalid(
+              `${path}.parallelism`,
+              parallelism,
+              `must be less than or equal to ${MOST_PARALLEL_INDEXES} when completion mode is Indexed`,
+            ),
+          ]
         : []),
     ];
   }
@@ -112,7 +117,11 @@ function changeErrors(spec: JsonObject, before: JsonObject): FieldError[] {
   const changed = (name: string): boolean => !isEqualField(spec, before, 'JobSpec', name);
   const immutable = (name: string): FieldError[] =>
     changed(name)
-      ? [invalid(`spec.${name}`, { json: json(fieldOf(spec, name)), go: json(fieldOf(spec, name)) }, IMMUTABLE, { kind: 'immutable' })]
+      ? [
+          invalid(`spec.${name}`, { json: json(fieldOf(spec, name)), go: json(fieldOf(spec, name)) }, IMMUTABLE, {
+            kind: 'immutable',
+          }),
+        ]
       : [];
   return [
     ...completionsErrors(spec, before),
@@ -201,7 +210,8 @@ function cronSpecErrors(spec: JsonObject, before: JsonObject | undefined, profil
       ? [{ ...notSupported(`${at}.manualSelector`, '', ['nil', 'false']), value: true }]
       : []),
     ...['successfulJobsHistoryLimit', 'failedJobsHistoryLimit'].flatMap((name) =>
-      nonNegative(`spec.${name}`, number(spec, name))),
+      nonNegative(`spec.${name}`, number(spec, name)),
+    ),
   ];
 }
 
@@ -225,7 +235,9 @@ function timeZoneErrors(zone: string | undefined, before: string | undefined): F
   if (zone === '') return [invalid(path, zone, 'timeZone must be nil or non-empty string')];
   const isWritten = zone.split('/').every((part) => /^(?!\.{1,2}$|-)[A-Za-z.\-_0-9+]{1,14}$/.test(part));
   if (zone.toLowerCase() === 'local') {
-    return [invalid(path, zone, 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones')];
+    return [
+      invalid(path, zone, 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'),
+    ];
   }
   return isWritten ? [] : [invalid(path, zone, `unknown time zone ${zone}`)];
 }

@@ -7,8 +7,14 @@ import { withAllocated, withoutFormerFields } from './external-access';
 import type { FieldError } from './field';
 import { filledClaim, filledPod, filledService, filledStatefulSet, withSources } from './fill';
 import {
-  filledCronJob, filledDaemonSet, filledDeployment, filledJob, filledNamespace, filledPersistentVolume,
-  filledReplicaSet, filledStorageClass,
+  filledCronJob,
+  filledDaemonSet,
+  filledDeployment,
+  filledJob,
+  filledNamespace,
+  filledPersistentVolume,
+  filledReplicaSet,
+  filledStorageClass,
 } from './fill-workloads';
 import { cronJobErrors, cronJobUpdateErrors, jobErrors, jobUpdateErrors } from './job';
 import { coreMetadataUpdateErrors, finalizersErrors, metadataErrors } from './meta';
@@ -28,8 +34,19 @@ import type { JsonObject } from '../manifest/objects';
 import { fieldOf, list, object, texts } from '../manifest/values';
 
 export type AdmittedKind =
-  | 'StatefulSet' | 'Deployment' | 'ReplicaSet' | 'DaemonSet' | 'Job' | 'CronJob' | 'Pod'
-  | 'Service' | 'PersistentVolumeClaim' | 'PersistentVolume' | 'StorageClass' | 'Namespace' | 'PodDisruptionBudget';
+  | 'StatefulSet'
+  | 'Deployment'
+  | 'ReplicaSet'
+  | 'DaemonSet'
+  | 'Job'
+  | 'CronJob'
+  | 'Pod'
+  | 'Service'
+  | 'PersistentVolumeClaim'
+  | 'PersistentVolume'
+  | 'StorageClass'
+  | 'Namespace'
+  | 'PodDisruptionBudget';
 
 /** The settings of the API server that affect a verdict. */
 export interface Surroundings {

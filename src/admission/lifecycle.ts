@@ -62,7 +62,8 @@ function handlerErrors(handler: JsonObject | undefined, at: string, gracePeriod:
 
 function actionErrors(name: string, action: JsonObject, at: string, gracePeriod: number): FieldError[] {
   switch (name) {
-    case 'exec': return texts(action, 'command').length === 0 ? [required(`${at}.command`)] : [];
+    case 'exec':
+      return texts(action, 'command').length === 0 ? [required(`${at}.command`)] : [];
     case 'httpGet': {
       const [path, scheme] = [text(action, 'path'), text(action, 'scheme')];
       const errors = path === '' ? [required(`${at}.path`)] : [];
@@ -75,8 +76,10 @@ function actionErrors(name: string, action: JsonObject, at: string, gracePeriod:
         ),
       ];
     }
-    case 'tcpSocket': return portOrNameErrors(fieldOf(action, 'port'), `${at}.port`);
-    case 'grpc': return portOrNameErrors(number(action, 'port'), `${at}.port`);
+    case 'tcpSocket':
+      return portOrNameErrors(fieldOf(action, 'port'), `${at}.port`);
+    case 'grpc':
+      return portOrNameErrors(number(action, 'port'), `${at}.port`);
     default: {
       const seconds = number(action, 'seconds');
       const isFine = seconds >= 0 && seconds <= gracePeriod;

@@ -21,12 +21,12 @@ export function finalizersErrors(metadata: JsonObject): FieldError[] {
     each.includes('/') || STANDARD_FINALIZERS.has(each)
       ? []
       : [
-        invalid(
-          `metadata.finalizers[${index}]`,
-          each,
-          'name is neither a standard finalizer name nor is it fully qualified',
-        ),
-      ],
+          invalid(
+            `metadata.finalizers[${index}]`,
+            each,
+            'name is neither a standard finalizer name nor is it fully qualified',
+          ),
+        ],
   );
 }
 
@@ -105,7 +105,9 @@ export function coreMetadataUpdateErrors(metadata: JsonObject, old: JsonObject, 
 export function metadataUpdateErrors(metadata: JsonObject, old: JsonObject, profile: Profile): FieldError[] {
   const errors: FieldError[] = [];
   if (objectIf(old, 'deletionTimestamp') !== undefined || text(old, 'deletionTimestamp') !== '') {
-    const added = texts(metadata, 'finalizers').filter((each) => !texts(old, 'finalizers').includes(each)).sort();
+    const added = texts(metadata, 'finalizers')
+      .filter((each) => !texts(old, 'finalizers').includes(each))
+      .sort();
     const addedText = `[]string{${added.map((each) => JSON.stringify(each)).join(', ')}}`;
     const message = `no new finalizers can be added if the object is being deleted, found new finalizers ${addedText}`;
     if (added.length > 0) errors.push(forbidden('metadata.finalizers', message));

@@ -18,18 +18,14 @@ const HEADER = '[-A-Za-z0-9]+';
 const PERCENT = '[0-9]+%';
 
 const ALPHANUMERIC = 'and must start and end with an alphanumeric character';
-const LABEL_ADVICE =
-  `a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', ${ALPHANUMERIC}`;
-const SUBDOMAIN_ADVICE =
-  `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', ${ALPHANUMERIC}`;
-const SEARCHED_ADVICE =
-  `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', ${ALPHANUMERIC}`;
+const LABEL_ADVICE = `a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', ${ALPHANUMERIC}`;
+const SUBDOMAIN_ADVICE = `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', ${ALPHANUMERIC}`;
+const SEARCHED_ADVICE = `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', ${ALPHANUMERIC}`;
 const WILDCARD_ADVICE =
   "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of " +
   "lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character";
 const QUALIFIED_ADVICE = `must consist of alphanumeric characters, '-', '_' or '.', ${ALPHANUMERIC}`;
-const LABEL_VALUE_ADVICE =
-  `a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', ${ALPHANUMERIC}`;
+const LABEL_VALUE_ADVICE = `a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', ${ALPHANUMERIC}`;
 const DNS_1035_ADVICE =
   "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, " +
   'and end with an alphanumeric character';
@@ -62,7 +58,7 @@ const labelAtMost = (length: number, minor: number): string =>
 
 const ASCII = /^[\0-\x7f]*$/;
 const encoder = new TextEncoder();
-const sizeOf = (value: string): number => ASCII.test(value) ? value.length : encoder.encode(value).length;
+const sizeOf = (value: string): number => (ASCII.test(value) ? value.length : encoder.encode(value).length);
 
 export function dnsLabel(value: string): string[] {
   const wrong = sizeOf(value) > 63 ? [atMost(63)] : [];

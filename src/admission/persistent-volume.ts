@@ -19,9 +19,28 @@ import { fieldOf, list, object, objectIf, pairs, text, textIf, texts } from '../
 
 /** In the order of the checks. The first source found is validated; each further one is an error. */
 const SOURCES = [
-  'hostPath', 'gcePersistentDisk', 'awsElasticBlockStore', 'glusterfs', 'flocker', 'nfs', 'rbd', 'quobyte', 'cephfs',
-  'iscsi', 'cinder', 'fc', 'flexVolume', 'azureFile', 'vsphereVolume', 'photonPersistentDisk', 'portworxVolume',
-  'azureDisk', 'scaleIO', 'local', 'storageos', 'csi',
+  'hostPath',
+  'gcePersistentDisk',
+  'awsElasticBlockStore',
+  'glusterfs',
+  'flocker',
+  'nfs',
+  'rbd',
+  'quobyte',
+  'cephfs',
+  'iscsi',
+  'cinder',
+  'fc',
+  'flexVolume',
+  'azureFile',
+  'vsphereVolume',
+  'photonPersistentDisk',
+  'portworxVolume',
+  'azureDisk',
+  'scaleIO',
+  'local',
+  'storageos',
+  'csi',
 ];
 const POLICIES = ['Delete', 'Recycle', 'Retain'];
 
@@ -57,7 +76,8 @@ function capacityErrors(spec: JsonObject): FieldError[] {
     ...capacity.flatMap(([name, size]) =>
       quantityOf(size).nanos > 0n
         ? []
-        : [invalid(`${path}[${name}]`, quantityText(quantityOf(size)), 'must be greater than zero')]),
+        : [invalid(`${path}[${name}]`, quantityText(quantityOf(size)), 'must be greater than zero')],
+    ),
   ];
 }
 
@@ -84,9 +104,12 @@ function sourcesErrors(spec: JsonObject): FieldError[] {
 function sourceErrors(name: string, source: JsonObject): FieldError[] {
   const at = `spec.${name}`;
   switch (name) {
-    case 'hostPath': return hostPathErrors(source, at);
-    case 'local': return hostPathErrors({ path: source.path }, at);
-    case 'nfs': return nfsErrors(source, at);
+    case 'hostPath':
+      return hostPathErrors(source, at);
+    case 'local':
+      return hostPathErrors({ path: source.path }, at);
+    case 'nfs':
+      return nfsErrors(source, at);
     case 'csi': {
       const driver = text(source, 'driver');
       return [
@@ -95,7 +118,8 @@ function sourceErrors(name: string, source: JsonObject): FieldError[] {
         ...missing(source, ['volumeHandle'], at),
       ];
     }
-    default: return [];
+    default:
+      return [];
   }
 }
 
@@ -111,13 +135,13 @@ export function volumeUpdateErrors(volume: JsonObject, old: JsonObject, profile:
     ...all,
     ...(isMoved
       ? [
-        forbiddenChange(
-          'spec.persistentvolumesource is immutable after creation',
-          sourceOf(before, before),
-          sources,
-          'spec.persistentvolumesource',
-        ),
-      ]
+          forbiddenChange(
+            'spec.persistentvolumesource is immutable after creation',
+            sourceOf(before, before),
+            sources,
+            'spec.persistentvolumesource',
+          ),
+        ]
       : []),
     ...(isEqualField(spec, before, 'PersistentVolumeSpec', 'volumeMode')
       ? []
@@ -125,13 +149,13 @@ export function volumeUpdateErrors(volume: JsonObject, old: JsonObject, profile:
     ...(before.nodeAffinity === undefined || isEqual(affinity, before.nodeAffinity, '*VolumeNodeAffinity')
       ? []
       : [
-        invalid(
-          'nodeAffinity',
-          affinityPrinted(object(spec, 'nodeAffinity')),
-          `${IMMUTABLE}, except for updating from beta label to GA`,
-          { kind: 'immutable' },
-        ),
-      ]),
+          invalid(
+            'nodeAffinity',
+            affinityPrinted(object(spec, 'nodeAffinity')),
+            `${IMMUTABLE}, except for updating from beta label to GA`,
+            { kind: 'immutable' },
+          ),
+        ]),
   ];
 }
 

@@ -122,11 +122,11 @@ function addedGatesErrors(spec: JsonObject, before: JsonObject): FieldError[] {
       known.includes(name)
         ? []
         : [
-          forbidden(
-            `spec.schedulingGates[${index}].name`,
-            `only deletion is allowed, but found new scheduling gate '${name}'`,
-          ),
-        ],
+            forbidden(
+              `spec.schedulingGates[${index}].name`,
+              `only deletion is allowed, but found new scheduling gate '${name}'`,
+            ),
+          ],
     );
 }
 
@@ -142,10 +142,7 @@ function changeErrors(pod: JsonObject, old: JsonObject, profile: Profile): Field
   if (isGated) errors.push(...gatedErrors(spec, before));
   const kept = isGated ? withGatedFields(withMutableFields(spec, before), before) : withMutableFields(spec, before);
   if (isEqual(kept, before, 'PodSpec')) return errors;
-  return [
-    ...errors,
-    forbiddenChange(`pod updates may not change fields other than ${EXCEPTIONS}`, before, kept),
-  ];
+  return [...errors, forbiddenChange(`pod updates may not change fields other than ${EXCEPTIONS}`, before, kept)];
 }
 
 /** The new spec with the old values of fields that may change. */

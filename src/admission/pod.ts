@@ -26,7 +26,8 @@ export function podTemplateErrors(template: JsonObject, path: string, profile: P
     ...annotationsErrors(metadata, `${path}.annotations`, profile),
     ...podSpecErrors(object(template, 'spec'), `${path}.spec`, profile),
     ...(list(object(template, 'spec'), 'ephemeralContainers').length > 0
-      ? [forbidden(`${path}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template')] : []),
+      ? [forbidden(`${path}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template')]
+      : []),
   ];
 }
 
@@ -50,8 +51,11 @@ export function metadataAndSpecErrors(pod: JsonObject, profile: Profile): FieldE
     ...metadataErrors(metadata, dnsSubdomain, profile),
     ...finalizersErrors(metadata),
     ...podSpecErrors(spec, 'spec', profile),
-    ...['containers', 'initContainers'].flatMap((name) => list(spec, name).flatMap((container, index) => (
-      imageSpaceErrors(text(container, 'image'), `spec.${name}[${index}].image`)))),
+    ...['containers', 'initContainers'].flatMap((name) =>
+      list(spec, name).flatMap((container, index) =>
+        imageSpaceErrors(text(container, 'image'), `spec.${name}[${index}].image`),
+      ),
+    ),
   ];
 }
 
@@ -98,17 +102,19 @@ function oneOf(value: string, supported: readonly string[], at: string): FieldEr
 
 function hostNetworkErrors(spec: JsonObject, path: string): FieldError[] {
   if (!flag(spec, 'hostNetwork')) return [];
-  return list(spec, 'containers').flatMap((container, at) => list(container, 'ports').flatMap((port, index) => {
-    const hostPort = number(port, 'hostPort');
-    if (hostPort === 0 || hostPort === number(port, 'containerPort')) return [];
-    return [
-      invalid(
-        `${path}.containers[${at}].ports[${index}].hostPort`,
-        hostPort,
-        'must match `containerPort` when `hostNetwork` is true',
-      ),
-    ];
-  }));
+  return list(spec, 'containers').flatMap((container, at) =>
+    list(container, 'ports').flatMap((port, index) => {
+      const hostPort = number(port, 'hostPort');
+      if (hostPort === 0 || hostPort === number(port, 'containerPort')) return [];
+      return [
+        invalid(
+          `${path}.containers[${at}].ports[${index}].hostPort`,
+          hostPort,
+          'must match `containerPort` when `hostNetwork` is true',
+        ),
+      ];
+    }),
+  );
 }
 
 function resolverErrors(spec: JsonObject, at: string, profile: Profile): FieldError[] {
@@ -141,24 +147,38 @@ function searchesErrors(searches: readonly string[], at: string, { relaxedSearch
   if (searches.join(' ').length > 2048) {
     errors.push(invalid(at, printed, 'must not have more than 2048 characters (including spaces) in the search list'));
   }
-  return [...errors, ...searches.flatMap((written, index) => {
-    if (relaxedSearchDomains && written === '.') return [];
-    const domain = written.replace(/\.$/, '');
-    return nameErrors(`${at}[${index}]`, domain, relaxedSearchDomains ? searchDomain : dnsSubdomain);
-  })];
+  return [
+    ...errors,
+    ...searches.flatMap((written, index) => {
+      if (relaxedSearchDomains && written === '.') return [];
+      const domain = written.replace(/\.$/, '');
+      return nameErrors(`${at}[${index}]`, domain, relaxedSearchDomains ? searchDomain : dnsSubdomain);
+    }),
+  ];
 }
 
 function hostUsersErrors(spec: JsonObject, path: string, profile: Profile): FieldError[] {
   if (fieldOf(spec, 'hostUsers') !== false) return [];
   const detail = `when \`${profile.namesGoFields ? 'pod.Spec.HostUsers' : 'hostUsers'}\` is false`;
-  const fields = [['hostNetwork', 'hostNetwork'], ['hostPID', 'HostPID'], ['hostIPC', 'HostIPC']] as const;
-  const errors = fields.filter(([name]) => flag(spec, name)).map(([, goName]) => forbidden(`${path}.${goName}`, detail));
+  const fields = [
+    ['hostNetwork', 'hostNetwork'],
+    ['hostPID', 'HostPID'],
+    ['hostIPC', 'HostIPC'],
+  ] as const;
+  const errors = fields
+    .filter(([name]) => flag(spec, name))
+    .map(([, goName]) => forbidden(`${path}.${goName}`, detail));
   if (!profile.refusesDevicesWithoutHostUsers) return errors;
-  return [...errors, ...['initContainers', 'containers', 'ephemeralContainers'].flatMap((kind) =>
-    list(spec, kind).flatMap((container, index) =>
-      list(container, 'volumeDevices').length === 0
-        ? []
-        : [forbidden(`${path}.${kind}[${index}].volumeDevices`, detail)]))];
+  return [
+    ...errors,
+    ...['initContainers', 'containers', 'ephemeralContainers'].flatMap((kind) =>
+      list(spec, kind).flatMap((container, index) =>
+        list(container, 'volumeDevices').length === 0
+          ? []
+          : [forbidden(`${path}.${kind}[${index}].volumeDevices`, detail)],
+      ),
+    ),
+  ];
 }
 
 /** Names of other objects, and of the host. */

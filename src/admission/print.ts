@@ -38,8 +38,10 @@ export function selectorPrinted(selector: JsonObject): Printed {
     const values = fieldOf(each, 'values') === undefined ? '[]string(nil)' : goTexts(texts(each, 'values'));
     return `v1.LabelSelectorRequirement{Key:${json(text(each, 'key'))}, Operator:${json(text(each, 'operator'))}, Values:${values}}`;
   });
-  const requirements = fieldOf(selector, 'matchExpressions') === undefined
-    ? '[]v1.LabelSelectorRequirement(nil)' : `[]v1.LabelSelectorRequirement{${expressionTexts.join(', ')}}`;
+  const requirements =
+    fieldOf(selector, 'matchExpressions') === undefined
+      ? '[]v1.LabelSelectorRequirement(nil)'
+      : `[]v1.LabelSelectorRequirement{${expressionTexts.join(', ')}}`;
   return {
     json: selectorJson(selector),
     go: `v1.LabelSelector{MatchLabels:${labels}, MatchExpressions:${requirements}}`,
@@ -82,9 +84,9 @@ export function nodeTermsPrinted(terms: readonly JsonObject[]): Exclude<Printed,
   return terms.length === 0
     ? { json: 'null', go: `${type}(nil)` }
     : {
-      json: `[${terms.map(nodeTermJson).join(',')}]`,
-      go: `${type}{${terms.map((term) => `core.NodeSelectorTerm${goNodeTerm(term)}`).join(', ')}}`,
-    };
+        json: `[${terms.map(nodeTermJson).join(',')}]`,
+        go: `${type}{${terms.map((term) => `core.NodeSelectorTerm${goNodeTerm(term)}`).join(', ')}}`,
+      };
 }
 
 function nodeTermJson(term: JsonObject): string {
@@ -146,8 +148,9 @@ export const daemonSetStrategyPrinted = (strategy: JsonObject): Printed =>
 function surgingStrategyPrinted(strategy: JsonObject, struct: string, structOfBlock: string): Printed {
   const block = objectIf(strategy, 'rollingUpdate');
   const type = json(text(strategy, 'type'));
-  const fields = ['MaxUnavailable', 'MaxSurge'].map((name) =>
-    `"${name}":${json(fieldOf(block ?? {}, lowered(name)) ?? 0)}`);
+  const fields = ['MaxUnavailable', 'MaxSurge'].map(
+    (name) => `"${name}":${json(fieldOf(block ?? {}, lowered(name)) ?? 0)}`,
+  );
   return {
     json: `{"Type":${type},"RollingUpdate":${block === undefined ? 'null' : `{${fields.join(',')}}`}}`,
     go: `apps.${struct}{Type:${type}, RollingUpdate:${pointer(block, `apps.${structOfBlock}`)}}`,

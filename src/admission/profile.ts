@@ -146,8 +146,7 @@ export interface Profile {
 /** @param gates feature gates that differ from the defaults of the last patch release */
 export function profileOf(minor: number, gates: Gates = {}): Profile {
   const version = versionIn(`1.${minor}`);
-  const isOn = (gate: string): boolean =>
-    gates[gate] ?? (version !== undefined && isOnByDefault(gate, version));
+  const isOn = (gate: string): boolean => gates[gate] ?? (version !== undefined && isOnByDefault(gate, version));
   return {
     minor,
     valuesAsJson: minor >= 34,

@@ -33,10 +33,15 @@ function ruleErrors(rule: JsonObject, at: string, isNamespaced: boolean): FieldE
     ];
   }
   const printed = { json: JSON.stringify(urls), go: `[]string{${urls.map((url) => JSON.stringify(url)).join(', ')}}` };
-  return [...errors, ...invalids(`${at}.nonResourceURLs`, printed, [
-    ...(isNamespaced ? ['namespaced rules cannot apply to non-resource URLs'] : []),
-    ...(['apiGroups', 'resources', 'resourceNames'].every(lacks) ? [] : ['rules cannot apply to both regular resources and non-resource URLs']),
-  ])];
+  return [
+    ...errors,
+    ...invalids(`${at}.nonResourceURLs`, printed, [
+      ...(isNamespaced ? ['namespaced rules cannot apply to non-resource URLs'] : []),
+      ...(['apiGroups', 'resources', 'resourceNames'].every(lacks)
+        ? []
+        : ['rules cannot apply to both regular resources and non-resource URLs']),
+    ]),
+  ];
 }
 
 function roleOf(binding: JsonObject): { readonly APIGroup: string; readonly Kind: string; readonly Name: string } {
@@ -50,14 +55,20 @@ export function bindingErrors(binding: JsonObject, old: JsonObject | undefined):
   const kinds = isNamespaced ? ['Role', 'ClusterRole'] : ['ClusterRole'];
   const printed = {
     json: JSON.stringify(role),
-    go: `rbac.RoleRef{${Object.entries(role).map(([name, value]) => `${name}:${JSON.stringify(value)}`).join(', ')}}`,
+    go: `rbac.RoleRef{${Object.entries(role)
+      .map(([name, value]) => `${name}:${JSON.stringify(value)}`)
+      .join(', ')}}`,
   };
   return [
     ...(role.APIGroup === GROUP ? [] : [notSupported('roleRef.apiGroup', role.APIGroup, [GROUP])]),
     ...(kinds.includes(role.Kind) ? [] : [notSupported('roleRef.kind', role.Kind, kinds)]),
     ...(role.Name === '' ? [required('roleRef.name')] : invalids('roleRef.name', role.Name, pathSegment(role.Name))),
-    ...list(binding, 'subjects').flatMap((subject, index) => subjectErrors(subject, `subjects[${index}]`, isNamespaced)),
-    ...(old === undefined || same(roleOf(old), role) ? [] : [invalid('roleRef', printed, 'cannot change roleRef', { kind: 'immutable' })]),
+    ...list(binding, 'subjects').flatMap((subject, index) =>
+      subjectErrors(subject, `subjects[${index}]`, isNamespaced),
+    ),
+    ...(old === undefined || same(roleOf(old), role)
+      ? []
+      : [invalid('roleRef', printed, 'cannot change roleRef', { kind: 'immutable' })]),
   ];
 }
 

@@ -27,13 +27,16 @@ function nodeAffinityErrors(affinity: JsonObject | undefined, path: string, prof
   const errors: FieldError[] = [];
   const selector = objectIf(affinity, REQUIRED);
   if (selector !== undefined) errors.push(...nodeSelectorErrors(selector, `${path}.${REQUIRED}`, profile));
-  return [...errors, ...list(affinity, PREFERRED).flatMap((term, index) => {
-    const at = `${path}.${PREFERRED}[${index}]`;
-    return [
-      ...weightErrors(term, at),
-      ...nodeTermErrors(object(term, 'preference'), `${at}.preference`, false, profile),
-    ];
-  })];
+  return [
+    ...errors,
+    ...list(affinity, PREFERRED).flatMap((term, index) => {
+      const at = `${path}.${PREFERRED}[${index}]`;
+      return [
+        ...weightErrors(term, at),
+        ...nodeTermErrors(object(term, 'preference'), `${at}.preference`, false, profile),
+      ];
+    }),
+  ];
 }
 
 export function nodeSelectorErrors(selector: JsonObject, path: string, profile: Profile): FieldError[] {
@@ -97,9 +100,9 @@ function nodeRequirementErrors(
   errors.push(...invalids(`${at}.key`, key, qualifiedName(key, minor)));
   return withValues
     ? [
-      ...errors,
-      ...values.flatMap((value, index) => invalids(`${at}.values[${index}]`, value, labelValue(value, minor))),
-    ]
+        ...errors,
+        ...values.flatMap((value, index) => invalids(`${at}.values[${index}]`, value, labelValue(value, minor))),
+      ]
     : errors;
 }
 

@@ -72,7 +72,9 @@ export function containerSecurityErrors(
 
 /** The internal type has no JSON names, so its Go names are printed. */
 function contextJson(context: JsonObject): string {
-  return `{${Object.keys(FIELDS).map((name) => `"${goName(name)}":${internalJson(name, context)}`).join(',')}}`;
+  return `{${Object.keys(FIELDS)
+    .map((name) => `"${goName(name)}":${internalJson(name, context)}`)
+    .join(',')}}`;
 }
 
 /** Before 1.30 there is no appArmorProfile. */

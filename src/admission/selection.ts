@@ -50,10 +50,7 @@ export function restartErrors(pod: JsonObject, kind: string): FieldError[] {
   const policy = text(pod, 'restartPolicy');
   const errors = policy === 'Always' ? [] : [notSupported(`${path}.restartPolicy`, policy, ['Always'])];
   if (fieldOf(pod, 'activeDeadlineSeconds') === undefined) return errors;
-  return [
-    ...errors,
-    forbidden(`${path}.activeDeadlineSeconds`, `activeDeadlineSeconds in ${kind} is not Supported`),
-  ];
+  return [...errors, forbidden(`${path}.activeDeadlineSeconds`, `activeDeadlineSeconds in ${kind} is not Supported`)];
 }
 
 /** getIntOrPercentValue: a percentage counts as its number, and other text that is no number as 0. */

@@ -80,7 +80,9 @@ function addressChangeErrors(spec: JsonObject, before: JsonObject): FieldError[]
     text(spec, 'type') === 'ExternalName' ||
     text(before, 'type') === 'ExternalName' ||
     (isHeadless(spec) && isHeadless(before))
-  ) {return [];}
+  ) {
+    return [];
+  }
   const [now, then] = [texts(spec, 'clusterIPs'), texts(before, 'clusterIPs')];
   const changed = (index: number): FieldError =>
     invalid(`spec.clusterIPs[${index}]`, textsPrinted(now), 'may not change once set');

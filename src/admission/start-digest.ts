@@ -11,7 +11,8 @@ export function startDigest(pod: JsonObject, fileOf: (configMap: string, key: st
   const configMaps = new Map(list(pod, 'volumes').map((each) => [each.name, text(object(each, 'configMap'), 'name')]));
   const containers = [...list(pod, 'initContainers'), ...list(pod, 'containers')].map((container) => [
     ...FIELDS.map((field) => sorted(container[field])),
-    list(container, 'volumeMounts').filter(({ subPath }) => subPath !== undefined)
+    list(container, 'volumeMounts')
+      .filter(({ subPath }) => subPath !== undefined)
       .map((mount) => fileOf(configMaps.get(mount.name) ?? '', text(mount, 'subPath'))),
   ]);
   return revisionHash(JSON.stringify([sorted(pod.securityContext), containers]));

@@ -8,13 +8,23 @@ import { isEqual, isEqualField } from './equality';
 import type { FieldError, Printed } from './field';
 import { forbidden, invalid, nameErrors, nonNegative, notSupported, required } from './field';
 import {
-  IMMUTABLE, annotationsErrors, coreMetadataUpdateErrors, finalizersErrors, isSelectorUnusable, labelsErrors,
-  metadataErrors, selectorErrors,
+  IMMUTABLE,
+  annotationsErrors,
+  coreMetadataUpdateErrors,
+  finalizersErrors,
+  isSelectorUnusable,
+  labelsErrors,
+  metadataErrors,
+  selectorErrors,
 } from './meta';
 import { dnsLabel } from './names';
 import { podTemplateErrors } from './pod';
 import {
-  claimTemplatesPrinted, intOrPercentPrinted, rollingUpdatePrinted, selectorPrinted, strategyPrinted,
+  claimTemplatesPrinted,
+  intOrPercentPrinted,
+  rollingUpdatePrinted,
+  selectorPrinted,
+  strategyPrinted,
 } from './print';
 import type { Profile } from './profile';
 import { isEmptySelector, restartErrors, selectsTemplate, unselectedTemplate } from './selection';
@@ -84,7 +94,10 @@ function immutableError(spec: JsonObject, before: JsonObject, profile: Profile):
   const frozen = (of: JsonObject): JsonObject =>
     Object.fromEntries(Object.entries(of).filter(([name]) => !mutable.includes(name)));
   if (isEqual(frozen(spec), frozen(before), 'StatefulSetSpec')) return [];
-  const allButLast = mutable.slice(0, -1).map((name) => `'${name}'`).join(', ');
+  const allButLast = mutable
+    .slice(0, -1)
+    .map((name) => `'${name}'`)
+    .join(', ');
   return [
     forbidden(
       'spec',
@@ -214,10 +227,12 @@ function templateErrors(
  * overwritten, so their values in the manifest are not validated.
  */
 function withClaimVolumes(spec: JsonObject, template: JsonObject): JsonObject {
-  const claims = new Map(list(spec, 'volumeClaimTemplates').map((claim) => {
-    const name = text(object(claim, 'metadata'), 'name');
-    return [name, { name, persistentVolumeClaim: { claimName: name } }] as const;
-  }));
+  const claims = new Map(
+    list(spec, 'volumeClaimTemplates').map((claim) => {
+      const name = text(object(claim, 'metadata'), 'name');
+      return [name, { name, persistentVolumeClaim: { claimName: name } }] as const;
+    }),
+  );
   const pod = object(template, 'spec');
   const others = list(pod, 'volumes').filter((volume) => !claims.has(text(volume, 'name')));
   return { ...template, spec: { ...pod, hostname: '', subdomain: '', volumes: [...claims.values(), ...others] } };

@@ -14,7 +14,8 @@ const MODES = ['Immediate', 'WaitForFirstConsumer'];
 export function storageClassErrors(storageClass: JsonObject, profile: Profile): FieldError[] {
   const metadata = { ...object(storageClass, 'metadata'), namespace: undefined };
   const [provisioner, policy, mode] = ['provisioner', 'reclaimPolicy', 'volumeBindingMode'].map((name) =>
-    text(storageClass, name));
+    text(storageClass, name),
+  );
   return [
     ...metadataErrors(metadata, dnsSubdomain, profile),
     ...finalizersErrors(metadata),
@@ -25,7 +26,9 @@ export function storageClassErrors(storageClass: JsonObject, profile: Profile): 
     ...(MODES.includes(mode) ? [] : [notSupported('volumeBindingMode', mode, MODES)]),
     ...list(storageClass, 'allowedTopologies').flatMap((term, index) =>
       list(term, 'matchLabelExpressions').flatMap((each, at) =>
-        topologyErrors(each, `allowedTopologies[${index}].matchLabelExpressions[${at}]`, profile))),
+        topologyErrors(each, `allowedTopologies[${index}].matchLabelExpressions[${at}]`, profile),
+      ),
+    ),
   ];
 }
 
@@ -35,22 +38,20 @@ function topologyErrors(requirement: JsonObject, at: string, { minor }: Profile)
   return [
     ...(values.length === 0 ? [required(`${at}.values`)] : []),
     ...values.flatMap((value, index) =>
-      values.indexOf(value) < index ? [duplicate(`${at}.values[${index}]`, value)] : []),
+      values.indexOf(value) < index ? [duplicate(`${at}.values[${index}]`, value)] : [],
+    ),
     ...invalids(`${at}.key`, key, qualifiedName(key, minor)),
   ];
 }
 
-export function storageClassUpdateErrors(
-  storageClass: JsonObject,
-  old: JsonObject,
-  profile: Profile,
-): FieldError[] {
+export function storageClassUpdateErrors(storageClass: JsonObject, old: JsonObject, profile: Profile): FieldError[] {
   const changed = (name: string): boolean =>
     !isEqual(fieldOf(storageClass, name), fieldOf(old, name), name === 'parameters' ? 'map[]string' : 'string');
   return [
     ...coreMetadataUpdateErrors(object(storageClass, 'metadata'), object(old, 'metadata'), profile),
-    ...['parameters', 'provisioner', 'reclaimPolicy'].filter(changed).map((name) =>
-      forbidden(name, `updates to ${name} are forbidden.`, { kind: 'immutable' })),
+    ...['parameters', 'provisioner', 'reclaimPolicy']
+      .filter(changed)
+      .map((name) => forbidden(name, `updates to ${name} are forbidden.`, { kind: 'immutable' })),
     ...(changed('volumeBindingMode')
       ? [invalid('volumeBindingMode', text(storageClass, 'volumeBindingMode'), IMMUTABLE, { kind: 'immutable' })]
       : []),

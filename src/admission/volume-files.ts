@@ -45,7 +45,7 @@ function itemErrors(item: JsonObject, at: string): FieldError[] {
 /** ValidateLocalNonReservedPath: the kubelet uses names that start with two dots. */
 function fileErrors(path: string, at: string): FieldError[] {
   const isReserved = path.startsWith('..') && !path.startsWith('../');
-  return [...descendingErrors(path, at), ...isReserved ? [invalid(at, path, "must not start with '..'")] : []];
+  return [...descendingErrors(path, at), ...(isReserved ? [invalid(at, path, "must not start with '..'")] : [])];
 }
 
 export function downwardErrors(source: JsonObject, at: string, profile: Profile): FieldError[] {
@@ -99,16 +99,22 @@ function sourceErrors(
   const at = `${volume}.sources[${index}]`;
   const errors = ['secret', 'configMap'].flatMap((kind) => {
     const keys = objectIf(source, kind);
-    return keys === undefined ? [] : [...missing(keys, ['name'], `${at}.${kind}`), ...list(keys, 'items')
-      .flatMap((item, place) => [
-        ...itemErrors(item, `${at}.${kind}.items[${place}]`),
-        ...recordPath(text(item, 'path'), text(keys, 'name')),
-      ])];
+    return keys === undefined
+      ? []
+      : [
+          ...missing(keys, ['name'], `${at}.${kind}`),
+          ...list(keys, 'items').flatMap((item, place) => [
+            ...itemErrors(item, `${at}.${kind}.items[${place}]`),
+            ...recordPath(text(item, 'path'), text(keys, 'name')),
+          ]),
+        ];
   });
-  errors.push(...list(object(source, 'downwardAPI'), 'items').flatMap((file) => [
-    ...downwardFileErrors(file, `${at}.downwardAPI`, profile),
-    ...recordPath(text(file, 'path'), text(file, 'path')),
-  ]));
+  errors.push(
+    ...list(object(source, 'downwardAPI'), 'items').flatMap((file) => [
+      ...downwardFileErrors(file, `${at}.downwardAPI`, profile),
+      ...recordPath(text(file, 'path'), text(file, 'path')),
+    ]),
+  );
   const token = objectIf(source, 'serviceAccountToken');
   if (token !== undefined) errors.push(...tokenErrors(token, `${at}.serviceAccountToken`, volume, profile));
   if (SOURCES.filter((kind) => objectIf(source, kind) !== undefined).length > 1) {
@@ -118,19 +124,16 @@ function sourceErrors(
 }
 
 /** Errors about the path name the volume, not the token, as upstream. */
-function tokenErrors(
-  token: JsonObject,
-  at: string,
-  volume: string,
-  { validatesTokenPaths }: Profile,
-): FieldError[] {
+function tokenErrors(token: JsonObject, at: string, volume: string, { validatesTokenPaths }: Profile): FieldError[] {
   const [seconds, path] = [number(token, 'expirationSeconds'), text(token, 'path')];
   return [
-    ...seconds < TEN_MINUTES
-      ? [invalid(`${at}.expirationSeconds`, seconds, 'may not specify a duration less than 10 minutes')] : [],
-    ...seconds > 2 ** 32
-      ? [invalid(`${at}.expirationSeconds`, seconds, 'may not specify a duration larger than 2^32 seconds')] : [],
-    ...path === '' ? [required(`${volume}.path`)] : [],
-    ...path !== '' && validatesTokenPaths ? fileErrors(path, `${volume}.path`) : [],
+    ...(seconds < TEN_MINUTES
+      ? [invalid(`${at}.expirationSeconds`, seconds, 'may not specify a duration less than 10 minutes')]
+      : []),
+    ...(seconds > 2 ** 32
+      ? [invalid(`${at}.expirationSeconds`, seconds, 'may not specify a duration larger than 2^32 seconds')]
+      : []),
+    ...(path === '' ? [required(`${volume}.path`)] : []),
+    ...(path !== '' && validatesTokenPaths ? fileErrors(path, `${volume}.path`) : []),
   ];
 }

@@ -95,15 +95,24 @@ function ownErrors(name: string, source: JsonObject, at: string, profile: Profil
         ? [forbidden(`${at}.sizeLimit`, 'SizeLimit field must be a valid resource quantity')]
         : [];
     }
-    case 'hostPath': return hostPathErrors(source, at);
-    case 'secret': return [...missing(source, ['secretName'], at), ...keysErrors(source, at)];
-    case 'configMap': return [...missing(source, ['name'], at), ...keysErrors(source, at)];
-    case 'downwardAPI': return downwardErrors(source, at, profile);
-    case 'projected': return projectedErrors(source, at, profile);
-    case 'nfs': return nfsErrors(source, at);
-    case 'persistentVolumeClaim': return missing(source, ['claimName'], at);
-    case 'gcePersistentDisk': return missing(source, ['pdName'], at.replace('gcePersistentDisk', 'persistentDisk'));
-    case 'awsElasticBlockStore': return missing(source, ['volumeID'], at);
+    case 'hostPath':
+      return hostPathErrors(source, at);
+    case 'secret':
+      return [...missing(source, ['secretName'], at), ...keysErrors(source, at)];
+    case 'configMap':
+      return [...missing(source, ['name'], at), ...keysErrors(source, at)];
+    case 'downwardAPI':
+      return downwardErrors(source, at, profile);
+    case 'projected':
+      return projectedErrors(source, at, profile);
+    case 'nfs':
+      return nfsErrors(source, at);
+    case 'persistentVolumeClaim':
+      return missing(source, ['claimName'], at);
+    case 'gcePersistentDisk':
+      return missing(source, ['pdName'], at.replace('gcePersistentDisk', 'persistentDisk'));
+    case 'awsElasticBlockStore':
+      return missing(source, ['volumeID'], at);
     case 'csi': {
       const driver = text(source, 'driver');
       // Until 1.34, an empty name is reported as invalid too.
@@ -113,8 +122,10 @@ function ownErrors(name: string, source: JsonObject, at: string, profile: Profil
         ...nameErrors(`${at}.driver`, driver, (written) => dnsSubdomain(written.toLowerCase())),
       ];
     }
-    case 'ephemeral': return ephemeralErrors(source, at, profile);
-    default: return [];
+    case 'ephemeral':
+      return ephemeralErrors(source, at, profile);
+    default:
+      return [];
   }
 }
 

@@ -59,12 +59,14 @@ export function volumeWarnings(volume: JsonObject): Warning[] {
   const spec = object(volume, 'spec');
   const annotated = pairs(object(volume, 'metadata'), 'annotations').map(([key]) => key);
   return [
-    ...Object.entries(ANNOTATIONS).filter(([key]) => annotated.includes(key))
+    ...Object.entries(ANNOTATIONS)
+      .filter(([key]) => annotated.includes(key))
       .map(([key, problem]) => warningAt(`metadata.annotations[${key}]`, problem)),
     ...(text(spec, 'persistentVolumeReclaimPolicy') === 'Recycle'
       ? [warningAt('spec.persistentVolumeReclaimPolicy', RECYCLE)]
       : []),
-    ...Object.entries(SOURCES).filter(([name]) => objectIf(spec, name) !== undefined)
+    ...Object.entries(SOURCES)
+      .filter(([name]) => objectIf(spec, name) !== undefined)
       .map(([name, problem]) => warningAt(`spec.${name === 'storageos' ? 'storageOS' : name}`, problem)),
   ];
 }

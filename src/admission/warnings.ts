@@ -97,7 +97,12 @@ export function templateWarnings(template: JsonObject, path: string, profile: Pr
     ...portsWarnings(containers),
     ...(profile.warnsOfPortNames ? portNamesWarnings(containers) : []),
     ...((numberIf(spec, 'terminationGracePeriodSeconds') ?? 0) < 0
-      ? [warningAt(`${at}.terminationGracePeriodSeconds`, 'must be >= 0; negative values are invalid and will be treated as 1')]
+      ? [
+          warningAt(
+            `${at}.terminationGracePeriodSeconds`,
+            'must be >= 0; negative values are invalid and will be treated as 1',
+          ),
+        ]
       : []),
     ...affinityWarnings(object(spec, 'affinity'), `${at}.affinity`),
   ];
@@ -122,8 +127,9 @@ type Placed = readonly [container: JsonObject, path: string];
 
 /** In the order of pods.VisitContainersWithPath. */
 function allContainers(spec: JsonObject, path: string): Placed[] {
-  return ['initContainers', 'containers', 'ephemeralContainers']
-    .flatMap((name) => list(spec, name).map((container, index) => [container, `${path}.${name}[${index}]`] as const));
+  return ['initContainers', 'containers', 'ephemeralContainers'].flatMap((name) =>
+    list(spec, name).map((container, index) => [container, `${path}.${name}[${index}]`] as const),
+  );
 }
 
 function schedulingWarnings(spec: JsonObject, at: string): Warning[] {
@@ -157,7 +163,8 @@ function listWarnings(spec: JsonObject, at: string): Warning[] {
     const seen = new Set<string>();
     list(spec, name).forEach((item, index) => {
       const value = text(item, field);
-      if (seen.has(value)) warnings.push(warningAt(`${at}.${name}[${index}].${field}`, `duplicate ${field} ${quoted(value)}`));
+      if (seen.has(value))
+        warnings.push(warningAt(`${at}.${name}[${index}].${field}`, `duplicate ${field} ${quoted(value)}`));
       seen.add(value);
     });
   };
@@ -173,8 +180,11 @@ function listWarnings(spec: JsonObject, at: string): Warning[] {
 
 function containerWarnings(container: JsonObject, at: string, { warnsOfDroppedVariables }: Profile): Warning[] {
   const resources = object(container, 'resources');
-  const warnings = ['memory', 'ephemeral-storage'].flatMap((name) => ['limits', 'requests']
-    .flatMap((kind) => fractionWarnings(object(resources, kind), name, `${at}.resources.${kind}`)));
+  const warnings = ['memory', 'ephemeral-storage'].flatMap((name) =>
+    ['limits', 'requests'].flatMap((kind) =>
+      fractionWarnings(object(resources, kind), name, `${at}.resources.${kind}`),
+    ),
+  );
   const seen = new Set<string>();
   list(container, 'env').forEach((variable, index) => {
     const name = text(variable, 'name');
@@ -195,7 +205,10 @@ function containerWarnings(container: JsonObject, at: string, { warnsOfDroppedVa
   return warnings;
 }
 
-interface PlacedPort { readonly port: JsonObject; readonly path: string }
+interface PlacedPort {
+  readonly port: JsonObject;
+  readonly path: string;
+}
 
 function portsWarnings(containers: readonly Placed[]): Warning[] {
   const all = new Map<string, PlacedPort[]>();
@@ -223,7 +236,8 @@ function goPort(port: JsonObject): string {
 function portWarning(port: JsonObject, path: string, other: PlacedPort): Warning[] {
   const [ip, otherIp] = [text(port, 'hostIP'), text(other.port, 'hostIP')];
   const [hostPort, otherPort] = [number(port, 'hostPort'), number(other.port, 'hostPort')];
-  if (ip === otherIp && hostPort === otherPort) return [warningAt(path, `duplicate port definition with ${other.path}`)];
+  if (ip === otherIp && hostPort === otherPort)
+    return [warningAt(path, `duplicate port definition with ${other.path}`)];
   if (hostPort === 0 || otherPort === 0) return [warningAt(path, `overlapping port definition with ${other.path}`)];
   const isAmbiguous = hostPort === otherPort && (ip === '') !== (otherIp === '');
   return isAmbiguous ? [warningAt(path, `dangerously ambiguous port definition with ${other.path}`)] : [];
@@ -231,18 +245,20 @@ function portWarning(port: JsonObject, path: string, other: PlacedPort): Warning
 
 function portNamesWarnings(containers: readonly Placed[]): Warning[] {
   const taken = new Map<string, string>();
-  return containers.flatMap(([container, at]) => list(container, 'ports').flatMap((port, index) => {
-    const [name, path] = [text(port, 'name'), `${at}.ports[${index}]`];
-    const other = taken.get(name);
-    if (name !== '' && other === undefined) taken.set(name, path);
-    if (name === '' || other === undefined) return [];
-    return [
-      warningAt(
-        path,
-        `duplicate port name ${quoted(name)} with ${other}, services and probes that select ports by name will use ${other}`,
-      ),
-    ];
-  }));
+  return containers.flatMap(([container, at]) =>
+    list(container, 'ports').flatMap((port, index) => {
+      const [name, path] = [text(port, 'name'), `${at}.ports[${index}]`];
+      const other = taken.get(name);
+      if (name !== '' && other === undefined) taken.set(name, path);
+      if (name === '' || other === undefined) return [];
+      return [
+        warningAt(
+          path,
+          `duplicate port name ${quoted(name)} with ${other}, services and probes that select ports by name will use ${other}`,
+        ),
+      ];
+    }),
+  );
 }
 
 function affinityWarnings(affinity: JsonObject, at: string): Warning[] {
@@ -310,7 +326,7 @@ function overlapWarnings(volumes: readonly JsonObject[]): Warning[] {
         const of = objectIf(volume, source)!;
         return overlaps(volume, name(of), pathsOf(of, ''));
       }),
-      ...projected === undefined ? [] : projectedWarnings(volume, list(projected, 'sources')),
+      ...(projected === undefined ? [] : projectedWarnings(volume, list(projected, 'sources'))),
     ];
   });
 }
@@ -350,10 +366,13 @@ function virtualPath(written: string, from: string): VirtualPath {
 
 function overlaps(volume: JsonObject, source: string, paths: readonly VirtualPath[]): Warning[] {
   const isIn = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);
-  return paths.flatMap(({ path, description }, index) => paths.slice(0, index)
-    .filter((other) => path !== '' && other.path !== '' && (isIn(path, other.path) || isIn(other.path, path)))
-    .map((other) => ({
-      field: '',
-      message: `volume ${quoted(text(volume, 'name'))} (${source}): overlapping paths: ${description} with ${other.description}`,
-    })));
+  return paths.flatMap(({ path, description }, index) =>
+    paths
+      .slice(0, index)
+      .filter((other) => path !== '' && other.path !== '' && (isIn(path, other.path) || isIn(other.path, path)))
+      .map((other) => ({
+        field: '',
+        message: `volume ${quoted(text(volume, 'name'))} (${source}): overlapping paths: ${description} with ${other.description}`,
+      })),
+  );
 }

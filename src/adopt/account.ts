@@ -55,7 +55,11 @@ export class Account {
   public note(object: WrittenObject, field: string, fate: Fate, words = '', path: Path = []): void {
     // Several sets may mount one file.
     this.notes.set(`${titleOf(object)} ${field} ${fate}`, {
-      object: titleOf(object), field, fate, words, where: object.at(...path),
+      object: titleOf(object),
+      field,
+      fate,
+      words,
+      where: object.at(...path),
     });
   }
 
@@ -67,7 +71,12 @@ export class Account {
 }
 
 function walk(
-  object: WrittenObject, value: Json, path: Path, field: string, marks?: Marks, inherited?: Marks['mark'],
+  object: WrittenObject,
+  value: Json,
+  path: Path,
+  field: string,
+  marks?: Marks,
+  inherited?: Marks['mark'],
 ): Entry[] {
   const mark = marks?.mark ?? inherited;
   if (marks === undefined || marks.below.size === 0 || typeof value !== 'object' || value === null) {
@@ -79,10 +88,11 @@ function walk(
     ? value.map((item, index) => [index, item, `[${keyOf(item) ?? index}]`] as const)
     : Object.entries(value).map(([key, item]) => [key, item, `.${key}`] as const);
   return children.flatMap(([key, item, suffix]) =>
-    item === undefined ? [] : walk(object, item, [...path, key], field + suffix, marks.below.get(key), mark));
+    item === undefined ? [] : walk(object, item, [...path, key], field + suffix, marks.below.get(key), mark),
+  );
 }
 
 function keyOf(item: Json): string | undefined {
-  const key = isObject(item) ? item.mountPath ?? item.name : undefined;
+  const key = isObject(item) ? (item.mountPath ?? item.name) : undefined;
   return typeof key === 'string' ? key : undefined;
 }

@@ -77,7 +77,8 @@ export class ChartWorkload {
   /** The literal value of the first of these variables that has one. Marks nothing. */
   public peek(...names: string[]): string | undefined {
     const variables = [...list(this.container, 'env')].reverse();
-    return names.map((name) => textIf(variables.find((each) => each.name === name) ?? {}, 'value'))
+    return names
+      .map((name) => textIf(variables.find((each) => each.name === name) ?? {}, 'value'))
       .find((value) => value !== undefined);
   }
 
@@ -100,11 +101,13 @@ export class ChartWorkload {
 
   /** Marks the init containers and other containers whose name matches, and returns them. */
   public containers(names: RegExp, fate: Fate, words = ''): JsonObject[] {
-    return ['initContainers', 'containers'].flatMap((field) => list(this.pod, field).filter((each, index) => {
-      const matches = each !== this.container && names.test(text(each, 'name'));
-      if (matches) this.account.mark(this.set, [...POD, field, index], fate, words);
-      return matches;
-    }));
+    return ['initContainers', 'containers'].flatMap((field) =>
+      list(this.pod, field).filter((each, index) => {
+        const matches = each !== this.container && names.test(text(each, 'name'));
+        if (matches) this.account.mark(this.set, [...POD, field, index], fate, words);
+        return matches;
+      }),
+    );
   }
 
   /** The Secret behind the first of these variables, or behind the file in NAME_FILE. Marks them as taken over. */
@@ -113,9 +116,12 @@ export class ChartWorkload {
       const variable = list(this.container, 'env').find((each) => each.name === name) ?? {};
       const reference = object(object(variable, 'valueFrom'), 'secretKeyRef');
       const file = this.peek(`${name}_FILE`);
-      const found = reference.key === undefined
-        ? file === undefined ? undefined : this.secretAt(file)
-        : { secret: text(reference, 'name'), key: text(reference, 'key') };
+      const found =
+        reference.key === undefined
+          ? file === undefined
+            ? undefined
+            : this.secretAt(file)
+          : { secret: text(reference, 'name'), key: text(reference, 'key') };
       if (found === undefined) continue;
       this.variables(new RegExp(`${name}(?:_FILE)?`), 'taken');
       return found;
@@ -138,16 +144,19 @@ export class ChartWorkload {
 
   /** The same for a volume that only another container of the pod mounts. */
   public fileOfVolume(volume: string, key: string): MountedFile | undefined {
-    const name = text(object(list(this.pod, 'volumes').find((each) => each.name === volume) ?? {}, 'configMap'),
-      'name');
+    const name = text(
+      object(list(this.pod, 'volumes').find((each) => each.name === volume) ?? {}, 'configMap'),
+      'name',
+    );
     return name === '' ? undefined : this.fileOf({ name, key }, key);
   }
 
   /** The files of the ConfigMaps that are mounted in this folder. Empty for one that is not in the input. */
   public filesIn(folder: string): MountedFile[] {
     const { volume } = this.mountAt(`${folder}/any`) ?? { volume: {} };
-    const keys = Object.keys(object(this.find('ConfigMap', text(object(volume, 'configMap'), 'name'))?.raw ?? {},
-      'data'));
+    const keys = Object.keys(
+      object(this.find('ConfigMap', text(object(volume, 'configMap'), 'name'))?.raw ?? {}, 'data'),
+    );
     return keys.sort().flatMap((key) => this.file(`${folder}/${key}`) ?? []);
   }
 
@@ -179,17 +188,18 @@ export class ChartWorkload {
   }
 
   private sourceAt(
-    path: string, kind: 'secret' | 'configMap',
+    path: string,
+    kind: 'secret' | 'configMap',
   ): { name: string; key: string; mount: number } | undefined {
     const mount = this.mountAt(path);
     if (mount === undefined) return undefined;
     const sources = [mount.volume, ...list(object(mount.volume, 'projected'), 'sources')]
-      .filter((each) => each[kind] !== undefined).map((each) => object(each, kind));
+      .filter((each) => each[kind] !== undefined)
+      .map((each) => object(each, kind));
     for (const source of sources) {
       const items = list(source, 'items');
-      const key = items.length === 0
-        ? mount.within
-        : text(items.find((each) => each.path === mount.within) ?? {}, 'key');
+      const key =
+        items.length === 0 ? mount.within : text(items.find((each) => each.path === mount.within) ?? {}, 'key');
       if (key !== '') return { name: text(source, 'secretName') || text(source, 'name'), key, mount: mount.index };
     }
     return undefined;

@@ -5,16 +5,20 @@
 
 /** A value in a program. Fields that are undefined are left out. */
 export type Value = string | number | boolean | null | undefined | Code | readonly Value[] | Props;
-export interface Props { readonly [name: string]: Value }
+export interface Props {
+  readonly [name: string]: Value;
+}
 
 /** A value that is not a literal. */
 export class Code {
-  constructor(public readonly node:
-  | { readonly kind: 'name'; readonly path: string }
-  | { readonly kind: 'call' | 'new'; readonly path: string; readonly args: readonly Value[] }
-  | { readonly kind: 'method'; readonly of: Code; readonly name: string; readonly args: readonly Value[] }
-  | { readonly kind: 'octal'; readonly value: number }
-  | { readonly kind: 'comment'; readonly words: string; readonly value: Value }) {}
+  constructor(
+    public readonly node:
+      | { readonly kind: 'name'; readonly path: string }
+      | { readonly kind: 'call' | 'new'; readonly path: string; readonly args: readonly Value[] }
+      | { readonly kind: 'method'; readonly of: Code; readonly name: string; readonly args: readonly Value[] }
+      | { readonly kind: 'octal'; readonly value: number }
+      | { readonly kind: 'comment'; readonly words: string; readonly value: Value },
+  ) {}
 }
 
 /**

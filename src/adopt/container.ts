@@ -18,18 +18,30 @@ export function containerProps(container: JsonObject, pod: JsonObject, existing:
     command: nonEmpty(texts(container, 'command')),
     args: nonEmpty(texts(container, 'args')),
     workingDir: textIf(container, 'workingDir'),
-    ports: nonEmpty(list(container, 'ports').filter((port) => distinctPorts(pod).includes(port)).map((port) => ({
-      name: textIf(port, 'name'),
-      number: numberIf(port, 'containerPort'),
-      protocol: member('kplus.Protocol', port.protocol),
-      hostPort: numberIf(port, 'hostPort'),
-    }))),
-    envVariables: unlessEmpty(Object.fromEntries(list(container, 'env')
-      .map((each) => [text(each, 'name'), variable(each, existing)]))),
-    envFrom: nonEmpty(list(container, 'envFrom').map((each) => each.secretRef === undefined
-      ? call('kplus.Env.fromConfigMap', existing('ConfigMap', text(object(each, 'configMapRef'), 'name')),
-        textIf(each, 'prefix'))
-      : call('kplus.Env.fromSecret', existing('Secret', text(object(each, 'secretRef'), 'name'))))),
+    ports: nonEmpty(
+      list(container, 'ports')
+        .filter((port) => distinctPorts(pod).includes(port))
+        .map((port) => ({
+          name: textIf(port, 'name'),
+          number: numberIf(port, 'containerPort'),
+          protocol: member('kplus.Protocol', port.protocol),
+          hostPort: numberIf(port, 'hostPort'),
+        })),
+    ),
+    envVariables: unlessEmpty(
+      Object.fromEntries(list(container, 'env').map((each) => [text(each, 'name'), variable(each, existing)])),
+    ),
+    envFrom: nonEmpty(
+      list(container, 'envFrom').map((each) =>
+        each.secretRef === undefined
+          ? call(
+              'kplus.Env.fromConfigMap',
+              existing('ConfigMap', text(object(each, 'configMapRef'), 'name')),
+              textIf(each, 'prefix'),
+            )
+          : call('kplus.Env.fromSecret', existing('Secret', text(object(each, 'secretRef'), 'name'))),
+      ),
+    ),
     resources: resources(container),
     securityContext: securityContext(object(container, 'securityContext')),
     startup: probe(container, 'startupProbe'),
@@ -43,16 +55,25 @@ export function containerProps(container: JsonObject, pod: JsonObject, existing:
 }
 
 /** The constructs refuse a second port with the same number or name, which Kubernetes accepts. */
-export const distinctPorts = (pod: JsonObject): JsonObject[] => ['containers', 'initContainers']
-  .flatMap((field) => list(pod, field))
-  .flatMap((container) => list(container, 'ports'))
-  .filter((port, index, all) => all.findIndex((each) =>
-    each.containerPort === port.containerPort || port.name !== undefined && each.name === port.name) === index);
+export const distinctPorts = (pod: JsonObject): JsonObject[] =>
+  ['containers', 'initContainers']
+    .flatMap((field) => list(pod, field))
+    .flatMap((container) => list(container, 'ports'))
+    .filter(
+      (port, index, all) =>
+        all.findIndex(
+          (each) => each.containerPort === port.containerPort || (port.name !== undefined && each.name === port.name),
+        ) === index,
+    );
 
 const FIELDS = new Map([
-  ['metadata.name', 'POD_NAME'], ['metadata.namespace', 'POD_NAMESPACE'], ['metadata.uid', 'POD_UID'],
+  ['metadata.name', 'POD_NAME'],
+  ['metadata.namespace', 'POD_NAMESPACE'],
+  ['metadata.uid', 'POD_UID'],
   ['status.podIP', 'POD_IP'],
-  ['status.podIPs', 'POD_IPS'], ['status.hostIP', 'NODE_IP'], ['spec.nodeName', 'NODE_NAME'],
+  ['status.podIPs', 'POD_IPS'],
+  ['status.hostIP', 'NODE_IP'],
+  ['spec.nodeName', 'NODE_NAME'],
   ['spec.serviceAccountName', 'SERVICE_ACCOUNT_NAME'],
 ]);
 
@@ -62,12 +83,19 @@ function variable(written: JsonObject, existing: Existing): Code {
   const [secret, configMap] = [objectIf(from, 'secretKeyRef'), objectIf(from, 'configMapKeyRef')];
   const options = unlessEmpty({ optional: (secret ?? configMap)?.optional as Value });
   if (secret) {
-    return call('kplus.EnvValue.fromSecretValue',
-      { secret: existing('Secret', text(secret, 'name')), key: text(secret, 'key') }, options);
+    return call(
+      'kplus.EnvValue.fromSecretValue',
+      { secret: existing('Secret', text(secret, 'name')), key: text(secret, 'key') },
+      options,
+    );
   }
   if (configMap) {
-    return call('kplus.EnvValue.fromConfigMap', existing('ConfigMap', text(configMap, 'name')), text(configMap, 'key'),
-      options);
+    return call(
+      'kplus.EnvValue.fromConfigMap',
+      existing('ConfigMap', text(configMap, 'name')),
+      text(configMap, 'key'),
+      options,
+    );
   }
   const field = member('kplus.EnvFieldPaths', FIELDS.get(text(object(from, 'fieldRef'), 'fieldPath')));
   return field ? call('kplus.EnvValue.fromFieldRef', field) : call('kplus.EnvValue.fromValue', text(written, 'value'));
@@ -119,29 +147,39 @@ function action(type: string, container: JsonObject, written: JsonObject, option
     : call(`${type}.fromTcpSocket`, { port, ...options });
 }
 
-export const mountOptions = (mount: JsonObject): Props | undefined => unlessEmpty({
-  subPath: textIf(mount, 'subPath'),
-  subPathExpr: textIf(mount, 'subPathExpr'),
-  readOnly: mount.readOnly as Value,
-  propagation: member('kplus.MountPropagation', mount.mountPropagation),
-});
+export const mountOptions = (mount: JsonObject): Props | undefined =>
+  unlessEmpty({
+    subPath: textIf(mount, 'subPath'),
+    subPathExpr: textIf(mount, 'subPathExpr'),
+    readOnly: mount.readOnly as Value,
+    propagation: member('kplus.MountPropagation', mount.mountPropagation),
+  });
 
 /** A kind of volume without a property is an empty folder here, until its patch replaces the source. */
 export function volumeCode(volume: JsonObject, id: string, existing: Existing): Code {
   const name = text(volume, 'name');
-  const mode = (value: Json | undefined): Value => typeof value === 'number' ? octal(value) : undefined;
+  const mode = (value: Json | undefined): Value => (typeof value === 'number' ? octal(value) : undefined);
   const files = (source: JsonObject): Props => ({
     name,
     defaultMode: mode(source.defaultMode),
     optional: source.optional as Value,
-    items: unlessEmpty(Object.fromEntries(list(source, 'items')
-      .map((item) => [text(item, 'key'), { path: text(item, 'path'), mode: mode(item.mode) }]))),
+    items: unlessEmpty(
+      Object.fromEntries(
+        list(source, 'items').map((item) => [text(item, 'key'), { path: text(item, 'path'), mode: mode(item.mode) }]),
+      ),
+    ),
   });
-  const [configMap, secret, claim, hostPath] =
-    ['configMap', 'secret', 'persistentVolumeClaim', 'hostPath'].map((kind) => objectIf(volume, kind));
+  const [configMap, secret, claim, hostPath] = ['configMap', 'secret', 'persistentVolumeClaim', 'hostPath'].map(
+    (kind) => objectIf(volume, kind),
+  );
   if (configMap) {
-    return call('kplus.Volume.fromConfigMap', CHART, id, existing('ConfigMap', text(configMap, 'name')),
-      files(configMap));
+    return call(
+      'kplus.Volume.fromConfigMap',
+      CHART,
+      id,
+      existing('ConfigMap', text(configMap, 'name')),
+      files(configMap),
+    );
   }
   if (secret) {
     return call('kplus.Volume.fromSecret', CHART, id, existing('Secret', text(secret, 'secretName')), files(secret));
@@ -149,17 +187,25 @@ export function volumeCode(volume: JsonObject, id: string, existing: Existing): 
   if (claim) {
     const known = call('kplus.PersistentVolumeClaim.fromClaimName', CHART, `${id}-claim`, text(claim, 'claimName'));
     return call('kplus.Volume.fromPersistentVolumeClaim', CHART, id, known, {
-      name, readOnly: claim.readOnly as Value,
+      name,
+      readOnly: claim.readOnly as Value,
     });
   }
   if (hostPath) {
     return call('kplus.Volume.fromHostPath', CHART, id, name, {
-      path: text(hostPath, 'path'), type: member('kplus.HostPathVolumeType', hostPath.type),
+      path: text(hostPath, 'path'),
+      type: member('kplus.HostPathVolumeType', hostPath.type),
     });
   }
   const { medium, sizeLimit } = object(volume, 'emptyDir');
-  return call('kplus.Volume.fromEmptyDir', CHART, id, name, unlessEmpty({
-    medium: medium === 'Memory' ? member('kplus.EmptyDirMedium', medium) : undefined,
-    sizeLimit: /^\d+[MG]i$/.test(String(sizeLimit)) ? size(sizeLimit) : undefined,
-  }));
+  return call(
+    'kplus.Volume.fromEmptyDir',
+    CHART,
+    id,
+    name,
+    unlessEmpty({
+      medium: medium === 'Memory' ? member('kplus.EmptyDirMedium', medium) : undefined,
+      sizeLimit: /^\d+[MG]i$/.test(String(sizeLimit)) ? size(sizeLimit) : undefined,
+    }),
+  );
 }

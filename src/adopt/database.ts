@@ -8,7 +8,15 @@ import { isOfOwner, OWNER_IS_GONE, withoutOwner } from './owner';
 import { type Patch, patchStatement } from './patches';
 import { without } from './plain';
 import {
-  antiAffinity, disruptionBudget, placement, resources, seconds, size, tolerations, topologySpread, updateStrategy,
+  antiAffinity,
+  disruptionBudget,
+  placement,
+  resources,
+  seconds,
+  size,
+  tolerations,
+  topologySpread,
+  updateStrategy,
   withOwnAntiAffinity,
 } from './properties';
 import type { Release } from './release';
@@ -26,7 +34,10 @@ const OWN = 'the construct has its own';
 const PATCHED = ['nodeSelector', 'schedulerName', 'runtimeClassName', 'hostAliases', 'dnsConfig', 'dnsPolicy'];
 
 export function database(
-  release: Release, servers: readonly ChartWorkload[], asDatabase: AsDatabase, synthesize: Synthesize,
+  release: Release,
+  servers: readonly ChartWorkload[],
+  asDatabase: AsDatabase,
+  synthesize: Synthesize,
 ): Written {
   const { primary } = asDatabase;
   const { spec, set } = primary;
@@ -36,9 +47,11 @@ export function database(
   noteStorage(primary, storage);
   noteRequiredAntiAffinity(primary, asDatabase.replicas);
   if (storage.template === undefined && asDatabase.replicas > 1) {
-    throw new CannotAdopt(`StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, `
-      + 'but in one set either every server has a claim from a template, or none. '
-      + 'Adopt the release without its replicas');
+    throw new CannotAdopt(
+      `StatefulSet ${primary.name} has the existing claim ${storage.claims[0]} and replicas, ` +
+        'but in one set either every server has a claim from a template, or none. ' +
+        'Adopt the release without its replicas',
+    );
   }
   const selector = objectIf(object(spec, 'selector'), 'matchLabels');
   const budget = budgetOf(set.raw, release.objects) ?? budgetOfPods(primary);
@@ -62,9 +75,8 @@ export function database(
     tlsSecretKeys: certificate?.renamed && certificate.keys,
     resources: resources(primary.container),
     updateStrategy: updateStrategy(spec),
-    terminationGracePeriod: number(pod, 'terminationGracePeriodSeconds') > 300
-      ? seconds(pod.terminationGracePeriodSeconds)
-      : undefined,
+    terminationGracePeriod:
+      number(pod, 'terminationGracePeriodSeconds') > 300 ? seconds(pod.terminationGracePeriodSeconds) : undefined,
     disruptionBudget: budget && disruptionBudget(budget.raw),
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.NONE'),
     ...placement(spec, pod, primary.name),
@@ -83,7 +95,7 @@ export function database(
   for (const server of servers) accountFor(server, asDatabase);
   return {
     statements: [{ constant: rest.length > 0 ? 'database' : undefined, code }, ...rest],
-    taken: [...services.taken, ...budget ? [budget] : []],
+    taken: [...services.taken, ...(budget ? [budget] : [])],
   };
 }
 
@@ -93,11 +105,20 @@ export const placedPod = ({ spec, pod, namespace }: ChartWorkload): JsonObject =
 
 function noteStorage({ account, set }: ChartWorkload, { spec, claims: [claim], isForOnePod }: Storage): void {
   if (spec === undefined) {
-    account.note(set, `claim ${claim}`, 'open', 'the input lacks it, so the size of the claim in the program is a '
-      + `guess. Correct storage, or add the output of kubectl get pvc ${claim} -o yaml to the input`);
+    account.note(
+      set,
+      `claim ${claim}`,
+      'open',
+      'the input lacks it, so the size of the claim in the program is a ' +
+        `guess. Correct storage, or add the output of kubectl get pvc ${claim} -o yaml to the input`,
+    );
   } else if (isForOnePod) {
-    account.note(set, `claim ${claim}`, 'open', 'with ReadWriteOncePod, no pod can try the volume before writes stop. '
-      + 'Try the steps on a copy of it');
+    account.note(
+      set,
+      `claim ${claim}`,
+      'open',
+      'with ReadWriteOncePod, no pod can try the volume before writes stop. ' + 'Try the steps on a copy of it',
+    );
   }
 }
 
@@ -105,24 +126,40 @@ function noteStorage({ account, set }: ChartWorkload, { spec, claims: [claim], i
 function noteRequiredAntiAffinity({ account, set, pod, replicas: own }: ChartWorkload, replicas: number): void {
   const terms = object(object(pod, 'affinity'), 'podAntiAffinity');
   if (replicas === own || terms.requiredDuringSchedulingIgnoredDuringExecution === undefined) return;
-  account.mark(set, [...POD, 'affinity', 'podAntiAffinity'], 'open', `the ${replicas} servers are one set now, so it `
-    + 'keeps all of them apart. With fewer nodes or zones than that, write AntiAffinity.PREFERRED');
+  account.mark(
+    set,
+    [...POD, 'affinity', 'podAntiAffinity'],
+    'open',
+    `the ${replicas} servers are one set now, so it ` +
+      'keeps all of them apart. With fewer nodes or zones than that, write AntiAffinity.PREFERRED',
+  );
 }
 
 /** With another fsGroup, the kubelet would change the group of all files on the claim, also outside of the subPath. */
 function subPathPatches(
-  primary: ChartWorkload, { name: volume, subPath }: Storage, synthesize: () => JsonObject[],
+  primary: ChartWorkload,
+  { name: volume, subPath }: Storage,
+  synthesize: () => JsonObject[],
 ): Patch[] {
   if (subPath === undefined) return [];
   const pod = podOf(synthesize().find(({ kind }) => kind === 'StatefulSet')!);
   const [old, now] = [primary.pod, pod].map((each) => object(each, 'securityContext').fsGroup);
   return [
-    ...['initContainers', 'containers'].flatMap((field) => list(pod, field).flatMap((container, index) =>
-      list(container, 'volumeMounts').flatMap((mount, at) => mount.name !== volume ? [] : [{
-        path: [...POD, field, index, 'volumeMounts', at, 'subPath'],
-        value: mount.subPath === undefined ? subPath : `${subPath}/${mount.subPath}`,
-      }]))),
-    ...old === now ? [] : [{ path: [...POD, 'securityContext', 'fsGroup'], value: old }],
+    ...['initContainers', 'containers'].flatMap((field) =>
+      list(pod, field).flatMap((container, index) =>
+        list(container, 'volumeMounts').flatMap((mount, at) =>
+          mount.name !== volume
+            ? []
+            : [
+                {
+                  path: [...POD, field, index, 'volumeMounts', at, 'subPath'],
+                  value: mount.subPath === undefined ? subPath : `${subPath}/${mount.subPath}`,
+                },
+              ],
+        ),
+      ),
+    ),
+    ...(old === now ? [] : [{ path: [...POD, 'securityContext', 'fsGroup'], value: old }]),
   ];
 }
 
@@ -130,9 +167,13 @@ function subPathPatches(
  * A budget with fewer labels than the selector of the set. Beside one of the construct, it would forbid every eviction.
  */
 const budgetOfPods = ({ set, objects }: ChartWorkload): WrittenObject | undefined =>
-  objects.find(({ kind, name: own, raw }) =>
-    kind === 'PodDisruptionBudget' && own === set.name && disruptionBudget(raw) !== undefined
-      && selects(object(object(raw, 'spec'), 'selector') as LabelSelector, podLabelsOf(set.raw)));
+  objects.find(
+    ({ kind, name: own, raw }) =>
+      kind === 'PodDisruptionBudget' &&
+      own === set.name &&
+      disruptionBudget(raw) !== undefined &&
+      selects(object(object(raw, 'spec'), 'selector') as LabelSelector, podLabelsOf(set.raw)),
+  );
 
 /** @returns the Secret, its key for each wanted one, and those of them that have another name */
 function inOneSecret(
@@ -141,8 +182,10 @@ function inOneSecret(
   if (keys === undefined) return undefined;
   const secrets = [...new Set(Object.values(keys).map(({ secret }) => secret))];
   if (secrets.length > 1) {
-    throw new CannotAdopt(`the servers read from the Secrets ${secrets.join(' and ')}, and the construct from one. `
-      + 'Put the keys into one Secret first');
+    throw new CannotAdopt(
+      `the servers read from the Secrets ${secrets.join(' and ')}, and the construct from one. ` +
+        'Put the keys into one Secret first',
+    );
   }
   const all = Object.entries(keys).map(([wanted, { key }]) => [wanted, key]);
   const renamed = unlessEmpty(Object.fromEntries(all.filter(([wanted, key]) => wanted !== key)));
@@ -151,12 +194,19 @@ function inOneSecret(
 
 /** @param isWanted by the key of an annotation */
 export function annotations(
-  { set, spec }: ChartWorkload, isWanted: (key: string) => boolean = () => true,
+  { set, spec }: ChartWorkload,
+  isWanted: (key: string) => boolean = () => true,
 ): Statement[] {
-  return ([['metadata', set.raw], ['podMetadata', object(spec, 'template')]] as const).flatMap(([member, owner]) =>
+  return (
+    [
+      ['metadata', set.raw],
+      ['podMetadata', object(spec, 'template')],
+    ] as const
+  ).flatMap(([member, owner]) =>
     Object.entries(withoutOwner(object(object(owner, 'metadata'), 'annotations')))
       .filter(([key, value]) => isWanted(key) && !isOfOldPod(key, value))
-      .map(([key, value]) => ({ code: call(`database.workload.${member}.addAnnotation`, key, value as Value) })));
+      .map(([key, value]) => ({ code: call(`database.workload.${member}.addAnnotation`, key, value as Value) })),
+  );
 }
 
 export function podPatches(server: ChartWorkload): Patch[] {
@@ -165,14 +215,16 @@ export function podPatches(server: ChartWorkload): Patch[] {
   const zone = server.take('TZ');
   const affinity = object(pod, 'affinity');
   const hasProperty = antiAffinity(spec, pod) !== undefined;
-  const terms = hasProperty && affinity.podAntiAffinity
-    ? ['nodeAffinity', 'podAffinity'].map((field) => ({ path: [...POD, 'affinity', field], value: affinity[field] }))
-    : [{ path: [...POD, 'affinity'], value: pod.affinity }];
+  const terms =
+    hasProperty && affinity.podAntiAffinity
+      ? ['nodeAffinity', 'podAffinity'].map((field) => ({ path: [...POD, 'affinity', field], value: affinity[field] }))
+      : [{ path: [...POD, 'affinity'], value: pod.affinity }];
   return [
     ...PATCHED.map((field) => ({ path: [...POD, field], value: pod[field] })),
     ...terms,
     {
-      path: [...POD, 'containers', 0, 'env', '-'], value: zone === undefined ? undefined : { name: 'TZ', value: zone },
+      path: [...POD, 'containers', 0, 'env', '-'],
+      value: zone === undefined ? undefined : { name: 'TZ', value: zone },
     },
     {
       path: [...POD, 'topologySpreadConstraints'],
@@ -183,7 +235,8 @@ export function podPatches(server: ChartWorkload): Patch[] {
 
 /** Marks what `database` has taken over or replaced. The marks of the engine come first, and count. */
 export function accountFor(
-  server: ChartWorkload, { primary, dataPath }: Pick<AsDatabase, 'primary' | 'dataPath'>,
+  server: ChartWorkload,
+  { primary, dataPath }: Pick<AsDatabase, 'primary' | 'dataPath'>,
 ): void {
   const { set, account, spec, pod } = server;
   const replaced = (path: Path, words: string): void => account.mark(set, path, 'replaced', words);
@@ -193,14 +246,19 @@ export function accountFor(
     const isSame = same(own[path.at(-1)!], first[path.at(-1)!]);
     account.mark(set, path, isSame ? 'taken' : 'open', isSame ? '' : `${other}: check that it fits these servers, too`);
   };
-  const ofPrimary = (path: Path): void => server === primary ? taken(path) : replaced(path, other);
+  const ofPrimary = (path: Path): void => (server === primary ? taken(path) : replaced(path, other));
 
   for (const path of [['apiVersion'], ['kind'], ['metadata', 'namespace'], ['spec', 'replicas']]) taken(path);
-  for (const path of [['metadata', 'name'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName']]) {
+  for (const path of [
+    ['metadata', 'name'],
+    ['spec', 'selector', 'matchLabels'],
+    ['spec', 'serviceName'],
+  ]) {
     ofPrimary(path);
   }
   for (const [owner, path] of [
-    [set.raw, ['metadata']], [object(spec, 'template'), ['spec', 'template', 'metadata']],
+    [set.raw, ['metadata']],
+    [object(spec, 'template'), ['spec', 'template', 'metadata']],
   ] as const) {
     for (const field of ['labels', 'annotations']) {
       for (const key of Object.keys(object(object(owner, 'metadata'), field))) {
@@ -213,24 +271,38 @@ export function accountFor(
   replaced(['spec', 'template', 'metadata', 'name'], 'it has no effect');
   taken(['spec', 'updateStrategy'], spec, primary.spec);
   replaced(['spec', 'podManagementPolicy'], OWN);
-  account.mark(set, ['spec', 'persistentVolumeClaimRetentionPolicy'], 'open',
-    'a rollback would delete the claims. After the last step, write persistentVolumeClaimRetentionPolicy');
+  account.mark(
+    set,
+    ['spec', 'persistentVolumeClaimRetentionPolicy'],
+    'open',
+    'a rollback would delete the claims. After the last step, write persistentVolumeClaimRetentionPolicy',
+  );
   for (const field of [...PATCHED, 'tolerations', 'priorityClassName', 'imagePullSecrets']) {
     taken([...POD, field], pod, primary.pod);
   }
   for (const field of ['affinity', 'topologySpreadConstraints', 'serviceAccountName']) ofPrimary([...POD, field]);
   for (const field of [
-    'securityContext', 'terminationGracePeriodSeconds', 'automountServiceAccountToken', 'enableServiceLinks',
+    'securityContext',
+    'terminationGracePeriodSeconds',
+    'automountServiceAccountToken',
+    'enableServiceLinks',
   ]) {
     replaced([...POD, field], OWN);
   }
   for (const field of ['sysctls', 'supplementalGroups', 'seLinuxOptions']) {
-    account.mark(set, [...POD, 'securityContext', field], 'open',
-      'if the new servers need it, add it with a JSON patch');
+    account.mark(
+      set,
+      [...POD, 'securityContext', field],
+      'open',
+      'if the new servers need it, add it with a JSON patch',
+    );
   }
   accountForContainer(server, primary);
-  server.containers(/^(?:init-chmod-data|volume-permissions)$/, 'replaced',
-    'a step gives the files to the user of the new servers');
+  server.containers(
+    /^(?:init-chmod-data|volume-permissions)$/,
+    'replaced',
+    'a step gives the files to the user of the new servers',
+  );
   server.containers(/./, 'open', 'add it with database.workload.addContainer or addInitContainer');
   replaced([...POD, 'volumes'], 'see the mounts of the volumes');
 
@@ -243,31 +315,51 @@ export function accountFor(
       return account.mark(set, path, 'open', 'add it with database.workload.addClaim');
     }
     if (server !== primary) return replaced(path, other);
-    for (const field of [['metadata', 'name'], ['spec', 'resources'], ['spec', 'storageClassName']]) {
+    for (const field of [
+      ['metadata', 'name'],
+      ['spec', 'resources'],
+      ['spec', 'storageClassName'],
+    ]) {
       taken([...path, ...field]);
     }
     replaced([...path, 'metadata', 'labels'], 'existing claims keep them');
     if (same(object(template, 'spec').accessModes, ['ReadWriteOnce'])) taken([...path, 'spec', 'accessModes']);
-    return account.mark(set, path, 'open',
-      'existing claims keep it. For the claims of new servers, add it with a JSON patch');
+    return account.mark(
+      set,
+      path,
+      'open',
+      'existing claims keep it. For the claims of new servers, add it with a JSON patch',
+    );
   });
 }
 
 function accountForContainer(server: ChartWorkload, primary: ChartWorkload): void {
   for (const field of [
-    'name', 'image', 'imagePullPolicy', 'securityContext', 'ports', 'startupProbe', 'livenessProbe', 'readinessProbe',
+    'name',
+    'image',
+    'imagePullPolicy',
+    'securityContext',
+    'ports',
+    'startupProbe',
+    'livenessProbe',
+    'readinessProbe',
   ]) {
     server.mark([field], 'replaced', OWN);
   }
   const [own, first] = [server, primary].map(({ container }) => object(container, 'resources'));
   if (!same(own, first)) {
-    server.mark(['resources'], 'open',
-      `all servers get the resources of ${primary.name}: check that they fit these, too`);
+    server.mark(
+      ['resources'],
+      'open',
+      `all servers get the resources of ${primary.name}: check that they fit these, too`,
+    );
   }
   for (const field of ['requests', 'limits']) {
     for (const key of same(own, first) ? Object.keys(object(own, field)) : []) {
-      const isTaken = key === 'cpu' || key === 'memory'
-        || key === 'ephemeral-storage' && /^\d+[GT]i$/.test(text(object(own, field), key));
+      const isTaken =
+        key === 'cpu' ||
+        key === 'memory' ||
+        (key === 'ephemeral-storage' && /^\d+[GT]i$/.test(text(object(own, field), key)));
       if (isTaken) server.mark(['resources', field, key], 'taken');
       if (!isTaken && key === 'ephemeral-storage' && field === 'requests') {
         server.mark(['resources', field, key], 'replaced', 'cdk8s-plus writes only whole gibibytes');
@@ -275,13 +367,20 @@ function accountForContainer(server: ChartWorkload, primary: ChartWorkload): voi
     }
   }
   server.variables(/BITNAMI_DEBUG|OPENSSL_FIPS/, 'replaced', 'only the images of Bitnami read it');
-  server.variables(/.*/, 'open',
-    'the new servers do not get it. If they need it, use an option of the engine, or add it to their container');
-  server.mark(['envFrom'], 'open',
-    'its variables were not read. If they configure the server, use options of the engine');
+  server.variables(
+    /.*/,
+    'open',
+    'the new servers do not get it. If they need it, use an option of the engine, or add it to their container',
+  );
+  server.mark(
+    ['envFrom'],
+    'open',
+    'its variables were not read. If they configure the server, use options of the engine',
+  );
   list(server.container, 'volumeMounts').forEach((mount, index) => {
-    const isScratch = list(server.pod, 'volumes')
-      .some((volume) => volume.name === mount.name && volume.emptyDir !== undefined);
+    const isScratch = list(server.pod, 'volumes').some(
+      (volume) => volume.name === mount.name && volume.emptyDir !== undefined,
+    );
     if (isScratch) server.mark(['volumeMounts', index], 'replaced', OWN);
   });
 }

@@ -23,7 +23,9 @@ export const emptyDatabaseName = ({ name: old }: ChartWorkload): string =>
   `${old.slice(0, MAX_NAME - 5).replace(/-+$/, '')}-next`;
 
 export function emptyDatabase(
-  release: Release, servers: readonly ChartWorkload[], result: AsEmptyDatabase,
+  release: Release,
+  servers: readonly ChartWorkload[],
+  result: AsEmptyDatabase,
 ): Statement[] {
   const { primary, dataPath } = result;
   const { spec, set } = primary;
@@ -37,9 +39,9 @@ export function emptyDatabase(
     storage: size(object(object(claim, 'resources'), 'requests').storage ?? '8Gi'),
     storageClassName: textIf(claim, 'storageClassName'),
     // With the labels of the old selector, the old Services would lead to the empty servers.
-    labels: unlessEmpty(without(withoutOwner(podLabelsOf(set.raw)), [
-      ...selector, 'app', 'app.kubernetes.io/part-of',
-    ])) as Value,
+    labels: unlessEmpty(
+      without(withoutOwner(podLabelsOf(set.raw)), [...selector, 'app', 'app.kubernetes.io/part-of']),
+    ) as Value,
     resources: resources(primary.container),
     updateStrategy: updateStrategy(spec),
     antiAffinity: antiAffinity(spec, pod) ?? name('AntiAffinity.PREFERRED'),
@@ -48,14 +50,16 @@ export function emptyDatabase(
     ...result.props,
   };
   // These name the old pods, and their ports.
-  const patches = podPatches(primary)
-    .filter(({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$/.test(String(key))));
+  const patches = podPatches(primary).filter(
+    ({ path }) => !path.some((key) => /^(?:affinity|topologySpreadConstraints)$/.test(String(key))),
+  );
   const { nodeAffinity } = object(pod, 'affinity');
   const rest = [
     ...annotations(primary, (key) => !key.startsWith('prometheus.io/')),
     ...tolerations('database.workload', pod),
     ...patchStatement(call('ApiObject.of', name('database')), [
-      ...patches, ...nodeAffinity ? [{ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity }] : [],
+      ...patches,
+      ...(nodeAffinity ? [{ path: [...POD, 'affinity', 'nodeAffinity'], value: nodeAffinity }] : []),
     ]),
   ];
   for (const server of servers) accountForNames(server, id, server === primary, dataPath);
@@ -63,12 +67,17 @@ export function emptyDatabase(
   const services = release.objects.filter((each) => servers.some((server) => selectsPodsOf(each, server.set.raw)));
   for (const service of services) {
     const isOpen = object(service.raw, 'spec').type !== undefined;
-    release.account.mark(service, [], isOpen ? 'open' : 'replaced',
-      'it stays with the old servers. Clients of the new ones use the Services of '
-        + `${id}${isOpen ? ': set their type in clientServices' : ''}`);
+    release.account.mark(
+      service,
+      [],
+      isOpen ? 'open' : 'replaced',
+      'it stays with the old servers. Clients of the new ones use the Services of ' +
+        `${id}${isOpen ? ': set their type in clientServices' : ''}`,
+    );
   }
   return [
-    { constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, props) }, ...rest,
+    { constant: rest.length > 0 ? 'database' : undefined, code: create('StatefulDatabase', CHART, id, props) },
+    ...rest,
   ];
 }
 
@@ -77,19 +86,30 @@ function accountForNames(server: ChartWorkload, id: string, isPrimary: boolean, 
   const { set, account, spec, pod } = server;
   const selector = Object.keys(object(object(spec, 'selector'), 'matchLabels'));
   const own = [
-    ['metadata', 'name'], ['spec', 'selector'], ['spec', 'selector', 'matchLabels'], ['spec', 'serviceName'],
+    ['metadata', 'name'],
+    ['spec', 'selector'],
+    ['spec', 'selector', 'matchLabels'],
+    ['spec', 'serviceName'],
     [...POD, 'serviceAccountName'],
-    ...selector.flatMap((key) => [['metadata', 'labels', key], ['spec', 'template', 'metadata', 'labels', key]]),
+    ...selector.flatMap((key) => [
+      ['metadata', 'labels', key],
+      ['spec', 'template', 'metadata', 'labels', key],
+    ]),
   ];
   for (const path of own) {
     account.mark(set, path, 'replaced', `${id} has its own, so that it can run beside the release`);
   }
   const mount = server.mountAt(dataPath);
   if (mount) server.mark(['volumeMounts', mount.index], 'replaced', `${id} has claims of its own`);
-  for (const key of Object.keys(object(object(object(spec, 'template'), 'metadata'), 'annotations'))
-    .filter((each) => each.startsWith('prometheus.io/'))) {
-    account.mark(set, ['spec', 'template', 'metadata', 'annotations', key], 'open',
-      `let Prometheus read the Service ${id}-metrics`);
+  for (const key of Object.keys(object(object(object(spec, 'template'), 'metadata'), 'annotations')).filter((each) =>
+    each.startsWith('prometheus.io/'),
+  )) {
+    account.mark(
+      set,
+      ['spec', 'template', 'metadata', 'annotations', key],
+      'open',
+      `let Prometheus read the Service ${id}-metrics`,
+    );
   }
   if (!isPrimary) return;
   const others = 'it refers to the old pods. Write it for the new ones';

@@ -17,8 +17,9 @@ export function evaluate(program: Program, library: Library): JsonObject[] {
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map(valueOf);
     if (!(value instanceof Code)) {
-      return Object.fromEntries(Object.entries(value)
-        .flatMap(([key, item]) => item === undefined ? [] : [[key, valueOf(item)]]));
+      return Object.fromEntries(
+        Object.entries(value).flatMap(([key, item]) => (item === undefined ? [] : [[key, valueOf(item)]])),
+      );
     }
     const { node } = value;
     if (node.kind === 'octal' || node.kind === 'comment') return valueOf(node.value);

@@ -26,19 +26,26 @@ const PLACEHOLDER = 'dW5yZWFk';
 const DERIVED = ['Pod', 'ControllerRevision', 'Endpoints', 'EndpointSlice', 'Event', 'ReplicaSet'];
 
 /** Also the Jobs of a CronJob, and the records of Helm. */
-const isDerived = (each: WrittenObject): boolean => DERIVED.includes(each.kind) || labelsOf(each).owner === 'helm'
-  || each.kind === 'Job' && list(object(each.raw, 'metadata'), 'ownerReferences').length > 0;
+const isDerived = (each: WrittenObject): boolean =>
+  DERIVED.includes(each.kind) ||
+  labelsOf(each).owner === 'helm' ||
+  (each.kind === 'Job' && list(object(each.raw, 'metadata'), 'ownerReferences').length > 0);
 
 /** @throws CannotAdopt unless the choice leads to one release */
 export function releaseIn(input: readonly WrittenObject[], choice: Choice): Release {
-  const written = new Map(input.filter((each) => !isDerived(each))
-    .map((each) => [cleaned(each, choice.namespace), each]));
+  const written = new Map(
+    input.filter((each) => !isDerived(each)).map((each) => [cleaned(each, choice.namespace), each]),
+  );
   const all = [...written.keys()];
   // Only a live object has a uid.
   const ownerOfSet = (set: WrittenObject): Owner | undefined =>
     ownerOf(set, object(written.get(set)!.raw, 'metadata').uid !== undefined);
-  const groups = new Map(all.filter(isSet).sort((a, b) => a.name < b.name ? -1 : 1)
-    .map((set) => [set, groupOf(set, ownerOfSet(set))]));
+  const groups = new Map(
+    all
+      .filter(isSet)
+      .sort((a, b) => (a.name < b.name ? -1 : 1))
+      .map((set) => [set, groupOf(set, ownerOfSet(set))]),
+  );
   const chosen = chosenOf(groups, choice.set, all);
   const [first] = chosen;
   for (const set of chosen) requireNoOwner(written.get(set)!);
@@ -55,7 +62,9 @@ export function releaseIn(input: readonly WrittenObject[], choice: Choice): Rele
 
 /** @throws CannotAdopt unless the sets with this name, or all sets, are of one group */
 function chosenOf(
-  groups: ReadonlyMap<WrittenObject, string>, wanted: string | undefined, all: readonly WrittenObject[],
+  groups: ReadonlyMap<WrittenObject, string>,
+  wanted: string | undefined,
+  all: readonly WrittenObject[],
 ): WrittenObject[] {
   const sets = [...groups.keys()];
   const isWanted = ({ name, namespace }: WrittenObject): boolean =>
@@ -66,12 +75,16 @@ function chosenOf(
   if (chosen.length === 0) {
     const server = all.find((each) => each.kind === 'Deployment' && isWanted(each) && serverIn(each) !== undefined);
     if (server !== undefined) {
-      throw new CannotAdopt(`the input has no StatefulSet for the server of Deployment ${server.name}, and this `
-        + 'engine has no migration from a Deployment. Deploy a StatefulDatabase under another name, and copy the data');
+      throw new CannotAdopt(
+        `the input has no StatefulSet for the server of Deployment ${server.name}, and this ` +
+          'engine has no migration from a Deployment. Deploy a StatefulDatabase under another name, and copy the data',
+      );
     }
-    throw new CannotAdopt(sets.length === 0
-      ? 'the input has no StatefulSet'
-      : `the input has no StatefulSet ${wanted}. It has ${names(sets)}`);
+    throw new CannotAdopt(
+      sets.length === 0
+        ? 'the input has no StatefulSet'
+        : `the input has no StatefulSet ${wanted}. It has ${names(sets)}`,
+    );
   }
   const firsts = [...groupedBy(chosen, (set) => groups.get(set)!).values()].map(([set]) => set);
   if (firsts.length === 1) return chosen;
@@ -85,8 +98,10 @@ function chosenOf(
 function requireNoOwner({ raw, name }: WrittenObject): void {
   const [owner] = list(object(raw, 'metadata'), 'ownerReferences');
   if (owner === undefined) return;
-  throw new CannotAdopt(`StatefulSet ${name} belongs to ${text(owner, 'kind')} ${text(owner, 'name')}, whose operator `
-    + 'would undo each change. Remove that object first, as its operator describes, or choose another set with --set');
+  throw new CannotAdopt(
+    `StatefulSet ${name} belongs to ${text(owner, 'kind')} ${text(owner, 'name')}, whose operator ` +
+      'would undo each change. Remove that object first, as its operator describes, or choose another set with --set',
+  );
 }
 
 function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject {
@@ -97,9 +112,8 @@ function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject
   const keys = (field: string): JsonObject =>
     Object.fromEntries(Object.keys(object(raw, field)).map((key) => [key, PLACEHOLDER]));
   const metadata = { ...object(raw, 'metadata'), annotations: ownerMarks(raw) };
-  const kept = kind === 'Secret'
-    ? { apiVersion, kind, metadata, data: { ...keys('data'), ...keys('stringData') } }
-    : raw;
+  const kept =
+    kind === 'Secret' ? { apiVersion, kind, metadata, data: { ...keys('data'), ...keys('stringData') } } : raw;
   return { apiVersion, kind, name, namespace, raw: kept, at: (...path) => each.at(...path) };
 }
 
@@ -107,13 +121,17 @@ function cleaned(each: WrittenObject, otherwise = each.namespace): WrittenObject
 const ownerMarks = (raw: JsonObject): JsonObject =>
   Object.fromEntries(Object.entries(object(object(raw, 'metadata'), 'annotations')).filter(([key]) => isOfOwner(key)));
 
-const isSet = (each: WrittenObject): boolean => each.apiVersion === 'apps/v1'
-  && (each.kind === 'StatefulSet' || each.kind === 'Deployment' && serverIn(each)?.adopter.hasDeployments === true);
+const isSet = (each: WrittenObject): boolean =>
+  each.apiVersion === 'apps/v1' &&
+  (each.kind === 'StatefulSet' || (each.kind === 'Deployment' && serverIn(each)?.adopter.hasDeployments === true));
 
 function serverIn(set: WrittenObject): { adopter: Adopter; index: number } | undefined {
   return list(podOf(set.raw), 'containers').flatMap((container, index) =>
-    ADOPTERS.filter(({ images }) => images.includes(bitnamiName(container) ?? ''))
-      .map((adopter) => ({ adopter, index })))[0];
+    ADOPTERS.filter(({ images }) => images.includes(bitnamiName(container) ?? '')).map((adopter) => ({
+      adopter,
+      index,
+    })),
+  )[0];
 }
 
 /** The sets of one chart of Bitnami are adopted together, and so are the other sets of one owner in a namespace. */

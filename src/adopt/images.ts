@@ -21,8 +21,11 @@ function pullable(image: string): string {
 
 export function withPullableImages(raw: JsonObject): JsonObject {
   const containers = containersOf(raw);
-  return JSON.parse(JSON.stringify(raw, (_key, value) =>
-    containers.includes(value) ? { ...value, image: pullable(text(value, 'image')) } : value));
+  return JSON.parse(
+    JSON.stringify(raw, (_key, value) =>
+      containers.includes(value) ? { ...value, image: pullable(text(value, 'image')) } : value,
+    ),
+  );
 }
 
 const LOST = 'it is gone from docker.io/bitnami, and bitnamilegacy lacks the tags of Debian 10 and older';
@@ -31,7 +34,8 @@ const PUSH = 'Push the copy of a node to a registry of yours';
 function eachImage(set: WrittenObject, visit: (image: string, path: Path, field: string) => void): void {
   for (const field of FIELDS) {
     list(podSpecOf(set.raw), field).forEach((each, index) =>
-      visit(text(each, 'image'), [...POD, field, index, 'image'], `${field}[${text(each, 'name')}].image`));
+      visit(text(each, 'image'), [...POD, field, index, 'image'], `${field}[${text(each, 'name')}].image`),
+    );
   }
 }
 
@@ -40,11 +44,23 @@ export function noteImagesOfWayBack({ sets, account }: Release): void {
   for (const set of sets) {
     eachImage(set, (image, path, field) => {
       if (isMissingInLegacy(image)) {
-        account.note(set, field, 'open', `a rollback needs it, but ${LOST}. ${PUSH}, and name it in back.yaml and `
-          + 'images.yaml. Until then, step 1 fails', path);
+        account.note(
+          set,
+          field,
+          'open',
+          `a rollback needs it, but ${LOST}. ${PUSH}, and name it in back.yaml and ` +
+            'images.yaml. Until then, step 1 fails',
+          path,
+        );
       } else if (/^(?:latest)?$/.test(tagOf(image)) && !image.includes('@')) {
-        account.note(set, field, 'open', 'a rollback would pull whatever latest is by then. Write the imageID from '
-          + 'the status of the running pod into back.yaml and images.yaml', path);
+        account.note(
+          set,
+          field,
+          'open',
+          'a rollback would pull whatever latest is by then. Write the imageID from ' +
+            'the status of the running pod into back.yaml and images.yaml',
+          path,
+        );
       }
     });
   }
@@ -58,8 +74,12 @@ export function noteWithdrawnImages({ sets, account }: Release): void {
       const remedy = isMissingInLegacy(image)
         ? `${LOST}. ${PUSH}`
         : `${withdrawalOf(image)!.why}. After the steps, write ${pullable(image)}`;
-      account.mark(set, path, 'open',
-        `the steps restart no pod, but the image cannot be pulled for the next one: ${remedy}`);
+      account.mark(
+        set,
+        path,
+        'open',
+        `the steps restart no pod, but the image cannot be pulled for the next one: ${remedy}`,
+      );
     });
   }
 }

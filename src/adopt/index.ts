@@ -113,7 +113,7 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   // The set that follows a Deployment has no old namesake, and Argo CD may track it by its labels.
   const replacing = written.filter((each) => isOld(each) || sets.includes(each));
   const references = replacing.map((each) => referenceTo(each, namespace));
-  const committed = [manifest, ...kept.length > 0 ? [KEPT] : []];
+  const committed = [manifest, ...(kept.length > 0 ? [KEPT] : [])];
   const handover = handoverOf(release, parts, references, translation.unused, committed);
   const migration: Migration = {
     ...translation,
@@ -132,8 +132,10 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
   noteLostMetadata(release, translation.taken, written);
   noteAutoscalers(release, sets);
   const back = backObjects(release, old);
-  const inNamespace = ({ raw, namespace: own }: WrittenObject): JsonObject =>
-    ({ ...raw, metadata: { ...object(raw, 'metadata'), namespace: own } });
+  const inNamespace = ({ raw, namespace: own }: WrittenObject): JsonObject => ({
+    ...raw,
+    metadata: { ...object(raw, 'metadata'), namespace: own },
+  });
   const staying = needed.map(inNamespace);
   const sides = { old: release.bitnami ? old.map(inNamespace) : back, new: written, back, staying };
   const judged = judge(migration, sides, judgeEnd(handover, replacing, options), options);
@@ -152,20 +154,24 @@ export function adopt(objects: readonly WrittenObject[], library: Library, optio
       way: migrationSteps(migration).map(adoptionStep),
       back: rollbackSteps(migration).map(adoptionStep),
       backLoses: migration.steps.backLoses,
-      leftovers: [...leftovers, ...foreignLeftovers(release, parts), ...translation.unused.map((claim) => ({
-        object: titleOf({ kind: 'PersistentVolumeClaim', name: claim }),
-        isNeeded: false,
-        words: 'the copy of an old replica',
-      }))],
+      leftovers: [
+        ...leftovers,
+        ...foreignLeftovers(release, parts),
+        ...translation.unused.map((claim) => ({
+          object: titleOf({ kind: 'PersistentVolumeClaim', name: claim }),
+          isNeeded: false,
+          words: 'the copy of an old replica',
+        })),
+      ],
       judgement,
       notTried: translation.notTried,
       exitCode: judgement.failures.length > 0 ? EXIT.failed : translation.notTried ? EXIT.inconclusive : EXIT.passed,
     },
     files: {
-      ...options.yaml ? {} : { [PROGRAM]: typescript(program) },
+      ...(options.yaml ? {} : { [PROGRAM]: typescript(program) }),
       [migration.manifest]: yaml(written),
       [FILES.back]: yaml(back),
-      ...kept.length > 0 ? { [KEPT]: yaml(kept) } : {},
+      ...(kept.length > 0 ? { [KEPT]: yaml(kept) } : {}),
       [OWNER_SCRIPT]: ownerScript(handover),
       ...podFiles(translation, written, back),
       ...migration.steps.files,
@@ -181,16 +187,21 @@ const manifestOf = (name: string, options: AdoptOptions): string => `${options.y
 
 /** The result for an engine without a migration: a database, and no steps. */
 function beside(
-  release: Release, program: Program, ownMeans: string, library: Library, options: AdoptOptions,
+  release: Release,
+  program: Program,
+  ownMeans: string,
+  library: Library,
+  options: AdoptOptions,
 ): Adopted {
   const written = synthesized(program, library);
   const manifest = manifestOf(program.name, options);
   const { others, rest } = partsOf(release, [], []);
   const { owner } = release;
   const removal = owner?.tool === 'Helm' ? '`helm uninstall`' : 'The removal of the release';
-  const advice = rest.length === 0 || owner === undefined
-    ? `${removal} deletes these objects, and leaves the claims of the sets' templates`
-    : `But ${ownerTitle(owner)} also has ${titleOf(rest[0])}, so do not remove it: switch off only these servers`;
+  const advice =
+    rest.length === 0 || owner === undefined
+      ? `${removal} deletes these objects, and leaves the claims of the sets' templates`
+      : `But ${ownerTitle(owner)} also has ${titleOf(rest[0])}, so do not remove it: switch off only these servers`;
   const words = `the new database does not need it. ${advice}`;
   return {
     adoption: {
@@ -205,12 +216,11 @@ function beside(
       way: [],
       back: [],
       ownMeans,
-      leftovers: [...release.sets, ...others]
-        .map((each) => ({ object: titleOf(each), isNeeded: false, words })),
+      leftovers: [...release.sets, ...others].map((each) => ({ object: titleOf(each), isNeeded: false, words })),
       judgement: judgeAlone(written, manifest, options),
       exitCode: EXIT.inconclusive,
     },
-    files: { ...options.yaml ? {} : { [PROGRAM]: typescript(program) }, [manifest]: yaml(written) },
+    files: { ...(options.yaml ? {} : { [PROGRAM]: typescript(program) }), [manifest]: yaml(written) },
   };
 }
 
@@ -218,8 +228,10 @@ function synthesized(program: Program, library: Library): JsonObject[] {
   try {
     return evaluate(program, library);
   } catch (error) {
-    const reason = (error as Error).message.replace(/^Validation failed with the following errors:/, '')
-      .replace(/\s+/g, ' ').trim();
+    const reason = (error as Error).message
+      .replace(/^Validation failed with the following errors:/, '')
+      .replace(/\s+/g, ' ')
+      .trim();
     throw new CannotAdopt(`the construct refuses this set, so correct it first: ${reason}`);
   }
 }

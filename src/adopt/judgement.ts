@@ -37,7 +37,8 @@ const isSet = ({ kind }: JsonObject): boolean => kind === 'StatefulSet';
 export function judge(migration: Migration, sides: Sides, end: Answer, where: ClusterOptions): Judgement {
   // A step adds these passwords. The value is `random` in base64.
   const staying = sides.staying.map((each) => {
-    const keys = migration.generated.filter(({ secret }) => each.kind === 'Secret' && secret === nameOf(each))
+    const keys = migration.generated
+      .filter(({ secret }) => each.kind === 'Secret' && secret === nameOf(each))
       .map(({ key }) => [key, 'cmFuZG9t']);
     return keys.length === 0 ? each : { ...each, data: { ...object(each, 'data'), ...Object.fromEntries(keys) } };
   });
@@ -65,17 +66,20 @@ function proved(read: ReadResult, manifest: string, where: ClusterOptions): Judg
   const report = prove({ ...read, files: 1 }, where);
   const cells = report.sets.flatMap((set) => set.cells);
   const count = cells.filter(({ verdict }) => verdict === 'PROVED').length;
-  const errors = [...report.sets.flatMap((set) => set.diagnostics), ...cells.flatMap((cell) => cell.diagnostic ?? [])]
-    .filter(({ severity }) => severity === 'error');
+  const errors = [
+    ...report.sets.flatMap((set) => set.diagnostics),
+    ...cells.flatMap((cell) => cell.diagnostic ?? []),
+  ].filter(({ severity }) => severity === 'error');
   return {
     holds: report.exitCode === 0 ? [`prove: the new manifest passes, with ${plural(count, 'proof')}.`] : [],
     failures: [],
-    findings: report.exitCode === 0
-      ? []
-      : [
-        ...new Set(errors.map(({ rule, message }) => `${rule}: ${message}`)),
-        `For the details: npx cdk8s-stateful prove ${manifest}`,
-      ],
+    findings:
+      report.exitCode === 0
+        ? []
+        : [
+            ...new Set(errors.map(({ rule, message }) => `${rule}: ${message}`)),
+            `For the details: npx cdk8s-stateful prove ${manifest}`,
+          ],
   };
 }
 
@@ -84,15 +88,23 @@ export type Answer = Pick<Judgement, 'holds' | 'failures'>;
 
 const refusals = ({ sets, objects }: Plan): string[] =>
   [...sets.map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects].flatMap(({ kind, name, errors }) =>
-    errors.map((error) => `The API server refuses ${kind} ${name}: ${errorText(error)}`));
+    errors.map((error) => `The API server refuses ${kind} ${name}: ${errorText(error)}`),
+  );
 
-const unsettled = ({ sets }: Plan): string[] => sets.filter(({ end }) => end === 'stuck')
-  .map(({ name, notReady }) => `StatefulSet ${name} gets stuck: ${inProse(notReady)} would not be ready.`);
+const unsettled = ({ sets }: Plan): string[] =>
+  sets
+    .filter(({ end }) => end === 'stuck')
+    .map(({ name, notReady }) => `StatefulSet ${name} gets stuck: ${inProse(notReady)} would not be ready.`);
 
 /** The consequences that fail a plan, apart from refusals. */
-export const failuresOf = (planned: Plan): string[] => affectedBy(planned)
-  .flatMap(({ name, consequences }) => consequences.filter((each) => failsRun(each) && each.rule !== 'rejected')
-    .map(({ headline, details }) => `${headline} ${name}: ${details.map(({ lines }) => lines.join(', ')).join('; ')}`));
+export const failuresOf = (planned: Plan): string[] =>
+  affectedBy(planned).flatMap(({ name, consequences }) =>
+    consequences
+      .filter((each) => failsRun(each) && each.rule !== 'rejected')
+      .map(
+        ({ headline, details }) => `${headline} ${name}: ${details.map(({ lines }) => lines.join(', ')).join('; ')}`,
+      ),
+  );
 
 function rolling({ hasTrial }: Migration, sides: Sides, between: Between): Answer {
   const [forth, back] = [between(sides.old, sides.new), between(sides.new, sides.back)];
@@ -100,11 +112,11 @@ function rolling({ hasTrial }: Migration, sides: Sides, between: Between): Answe
   const failures = [
     ...[forth, back].flatMap(refusals),
     ...failuresOf(forth),
-    ...hasTrial || restarted.length === 0 ? [] : [`${inProse(restarted)} would restart, although the images stay.`],
+    ...(hasTrial || restarted.length === 0 ? [] : [`${inProse(restarted)} would restart, although the images stay.`]),
   ];
   const pods = restarted.length === 0 ? 'no pod restarts' : `${plural(restarted.length, 'pod')} will restart`;
-  const holds = `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no claim is deleted, `
-    + `and ${pods}.`;
+  const holds =
+    `plan: Kubernetes ${forth.kubernetes} accepts the change and its reversal, no claim is deleted, ` + `and ${pods}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }
 
@@ -112,22 +124,25 @@ function replacing(migration: Migration, sides: Sides, between: Between): Answer
   const others = (objects: readonly JsonObject[]): JsonObject[] => objects.filter((each) => !isSet(each));
   // A step of the migration removes this policy first.
   const retaining = sides.old.map((each) =>
-    isSet(each) ? { ...each, spec: without(object(each, 'spec'), ['persistentVolumeClaimRetentionPolicy']) } : each);
+    isSet(each) ? { ...each, spec: without(object(each, 'spec'), ['persistentVolumeClaimRetentionPolicy']) } : each,
+  );
   const stops = [between(retaining, others(sides.old)), between(sides.new, others(sides.new))];
   const [forth, back] = [between(others(sides.old), sides.new), between(others(sides.new), sides.back)];
   const deleted = stops.flatMap(({ sets }) => sets.flatMap(({ claims }) => claims.deleted));
   const mounted = [
     ...forth.sets.flatMap(({ claims }) => claims.created),
-    ...JSON.stringify(migration.new).match(/(?<="claimName":")[^"]+/g) ?? [],
+    ...(JSON.stringify(migration.new).match(/(?<="claimName":")[^"]+/g) ?? []),
   ];
   const failures = [
     ...[forth, back].flatMap(refusals),
     ...unsettled(forth),
     ...deleted.map((claim) => `The claim ${claim} would be deleted with its set.`),
-    ...migration.claims.filter((claim) => !mounted.includes(claim))
+    ...migration.claims
+      .filter((claim) => !mounted.includes(claim))
       .map((claim) => `No new pod would mount the claim ${claim}.`),
   ];
-  const holds = `plan: deleting the sets deletes no claim, Kubernetes ${forth.kubernetes} accepts the objects of both `
-    + `directions, and the new pods mount ${inProse(migration.claims)}.`;
+  const holds =
+    `plan: deleting the sets deletes no claim, Kubernetes ${forth.kubernetes} accepts the objects of both ` +
+    `directions, and the new pods mount ${inProse(migration.claims)}.`;
   return { holds: failures.length > 0 ? [] : [holds], failures };
 }

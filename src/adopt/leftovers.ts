@@ -38,8 +38,12 @@ function appliesTo({ kind, raw, namespace }: WrittenObject, set: WrittenObject):
   if (kind === 'Service') return maySelect(selector, set);
   if (kind === 'NetworkPolicy') return selects(object(spec, 'podSelector') as LabelSelector, labels);
   if (kind === 'PodDisruptionBudget') return spec.selector !== undefined && selects(selector as LabelSelector, labels);
-  return target.kind === set.kind && target.name === set.name || list(raw, 'subjects')
-    .some((each) => each.kind === 'ServiceAccount' && each.name === podOf(set.raw).serviceAccountName);
+  return (
+    (target.kind === set.kind && target.name === set.name) ||
+    list(raw, 'subjects').some(
+      (each) => each.kind === 'ServiceAccount' && each.name === podOf(set.raw).serviceAccountName,
+    )
+  );
 }
 
 /** Whether an object is of the same release, Application or Kustomization as the sets. */
@@ -54,40 +58,64 @@ function isMate(each: WrittenObject, { owner, sets: [set] }: Release): boolean {
 
 /** Another workload, or the Service of one that the input lacks. */
 const isOfOtherPods = (each: WrittenObject, { sets }: Release): boolean =>
-  ['Deployment', 'DaemonSet', 'StatefulSet'].includes(each.kind) || each.kind === 'Service'
-    && objectIf(object(each.raw, 'spec'), 'selector') !== undefined && !sets.some((set) => appliesTo(each, set));
+  ['Deployment', 'DaemonSet', 'StatefulSet'].includes(each.kind) ||
+  (each.kind === 'Service' &&
+    objectIf(object(each.raw, 'spec'), 'selector') !== undefined &&
+    !sets.some((set) => appliesTo(each, set)));
 
 /** Hooks exist only while Helm works. The controller makes the claims of a template. */
 function isTransient(each: WrittenObject, { all }: Release): boolean {
   if (annotationsOf(each)['helm.sh/hook'] !== undefined) return true;
-  return each.kind === 'PersistentVolumeClaim' && all.some(({ raw, name }) =>
-    list(object(raw, 'spec'), 'volumeClaimTemplates')
-      .some((template) => each.name.replace(/-\d+$/, '') === `${nameOf(template)}-${name}`));
+  return (
+    each.kind === 'PersistentVolumeClaim' &&
+    all.some(({ raw, name }) =>
+      list(object(raw, 'spec'), 'volumeClaimTemplates').some(
+        (template) => each.name.replace(/-\d+$/, '') === `${nameOf(template)}-${name}`,
+      ),
+    )
+  );
 }
 
 /** @returns whether an object of the release is a part of the database, by its labels and its selector */
 function databaseTest(release: Release, mates: readonly WrittenObject[]): (each: WrittenObject) => boolean {
-  const { sets, sets: [set], owner, bitnami } = release;
+  const {
+    sets,
+    sets: [set],
+    owner,
+    bitnami,
+  } = release;
   const isOfChart = (each: WrittenObject): boolean => chartOf(each) === chartOf(set);
   // Bitnami's charts have Deployments of their own, such as exporters.
-  const application = mates.filter((each) => (chartOf(each) ?? chartOf(set)) !== chartOf(set)
-    || isOfOtherPods(each, release) && !(bitnami && isOfChart(each) && nameLabelOf(each) === nameLabelOf(set)));
+  const application = mates.filter(
+    (each) =>
+      (chartOf(each) ?? chartOf(set)) !== chartOf(set) ||
+      (isOfOtherPods(each, release) && !(bitnami && isOfChart(each) && nameLabelOf(each) === nameLabelOf(set))),
+  );
   // A Kustomization may apply anything.
   const isOneUnit = owner?.tool !== 'Flux Kustomization' || chartOf(set) !== undefined;
   if (application.length === 0 && isOneUnit) return () => true;
   const hasOwnChart = chartOf(set) !== undefined && !application.some(isOfChart);
   const component = (each: WrittenObject): unknown =>
     labelsOf(each)['app.kubernetes.io/component'] ?? labelsOf(each).component;
-  return (each) => !application.includes(each) && (hasOwnChart && isOfChart(each) || sets.some((own) =>
-    each.kind !== 'NetworkPolicy' && appliesTo(each, own)
-      || nameLabelOf(own) !== undefined && nameLabelOf(each) === nameLabelOf(own)
-        && component(each) === component(own)));
+  return (each) =>
+    !application.includes(each) &&
+    ((hasOwnChart && isOfChart(each)) ||
+      sets.some(
+        (own) =>
+          (each.kind !== 'NetworkPolicy' && appliesTo(each, own)) ||
+          (nameLabelOf(own) !== undefined &&
+            nameLabelOf(each) === nameLabelOf(own) &&
+            component(each) === component(own)),
+      ));
 }
 
 /** A custom resource, such as an ExternalSecret, that takes this Secret along when it is deleted. */
 const writes = (each: WrittenObject, { kind, name, namespace }: Reference): boolean =>
-  kind === 'Secret' && /Secret|^Certificate$/.test(each.kind) && each.kind !== 'Secret' && each.namespace === namespace
-    && secretOf(each) === name;
+  kind === 'Secret' &&
+  /Secret|^Certificate$/.test(each.kind) &&
+  each.kind !== 'Secret' &&
+  each.namespace === namespace &&
+  secretOf(each) === name;
 
 /**
  * @param taken the old objects that the program replaces
@@ -101,9 +129,9 @@ export function partsOf(release: Release, taken: readonly WrittenObject[], writt
   const unowned = candidates.filter((each) => !mates.includes(each) && markedOwnerOf(each) === undefined);
   const own = [
     ...mates.filter(isOfDatabase),
-    ...instanceOf(sets[0]) === undefined
+    ...(instanceOf(sets[0]) === undefined
       ? unowned.filter((each) => instanceOf(each) === undefined && sets.some((set) => appliesTo(each, set)))
-      : [],
+      : []),
   ];
   const direct = distinct([
     ...sets.flatMap(({ raw }) => namedBy(raw, namespace)),
@@ -112,8 +140,9 @@ export function partsOf(release: Release, taken: readonly WrittenObject[], writt
   ]).filter((each) => !written.some((raw) => raw.kind === each.kind && nameOf(raw) === each.name));
   const named = [...direct, ...mates.filter((each) => direct.some((secret) => writes(each, secret)))];
   // An object of the application's own chart stays there, also if the database names it.
-  const moves = (each: WrittenObject): boolean => isAmong(each, named)
-    && (mates.includes(each) ? (chartOf(each) ?? chartOf(sets[0])) === chartOf(sets[0]) : unowned.includes(each));
+  const moves = (each: WrittenObject): boolean =>
+    isAmong(each, named) &&
+    (mates.includes(each) ? (chartOf(each) ?? chartOf(sets[0])) === chartOf(sets[0]) : unowned.includes(each));
   const others = candidates.filter((each) => own.includes(each) || moves(each));
   return { others, rest: mates.filter((each) => !others.includes(each)), named };
 }
@@ -121,8 +150,7 @@ export function partsOf(release: Release, taken: readonly WrittenObject[], writt
 /** @param sets the new sets */
 export function leftoverOf(each: WrittenObject, release: Release, parts: Parts, sets: readonly JsonObject[]): Leftover {
   const leftover = (isNeeded: boolean, words: string): Leftover => ({ object: titleOf(each), isNeeded, words });
-  const isNamedBy = (raw: JsonObject): boolean =>
-    isAmong(each, namedBy(raw, release.namespace));
+  const isNamedBy = (raw: JsonObject): boolean => isAmong(each, namedBy(raw, release.namespace));
   if (sets.some(isNamedBy)) return leftover(true, 'the new pods use it');
   const user = [...parts.others, ...parts.rest].find(({ raw }) => isNamedBy(raw));
   if (user !== undefined) return leftover(true, `${titleOf(user)} uses it`);
@@ -142,15 +170,16 @@ export function leftoverOf(each: WrittenObject, release: Release, parts: Parts, 
 }
 
 /** The objects that the pods name and that do not move: the input lacks them, or they stay with their owner. */
-export const foreignLeftovers = ({ all }: Release, { named, others }: Parts): Leftover[] => named
-  .filter((each) => !each.isOptional && !isAmong(each, others))
-  .map((each) => ({
-    object: titleOf(each),
-    isNeeded: true,
-    words: isAmong(each, all)
-      ? 'pods use it, and it stays with its owner'
-      : 'pods use it, and the input lacks it. If the old owner made it, keep a copy',
-  }));
+export const foreignLeftovers = ({ all }: Release, { named, others }: Parts): Leftover[] =>
+  named
+    .filter((each) => !each.isOptional && !isAmong(each, others))
+    .map((each) => ({
+      object: titleOf(each),
+      isNeeded: true,
+      words: isAmong(each, all)
+        ? 'pods use it, and it stays with its owner'
+        : 'pods use it, and the input lacks it. If the old owner made it, keep a copy',
+    }));
 
 /**
  * Objects that the input lacks, and that the steps would break or overwrite.
@@ -161,9 +190,12 @@ export function missingIn(release: Release, added: readonly JsonObject[]): strin
   if (release.bitnami === undefined) return [];
   const named = release.sets.flatMap(({ raw }) => namedBy(raw, release.namespace)).map(titleOf);
   const missing = [
-    ...release.objects.some(({ kind }) => kind === 'Service') ? [] : ['Service'],
+    ...(release.objects.some(({ kind }) => kind === 'Service') ? [] : ['Service']),
     ...added.map((each) => `${each.kind} ${nameOf(each)}`).filter((title) => named.includes(title)),
   ];
-  return missing.map((what) => `The input has no ${what}, so the steps could neither keep nor restore it. `
-    + `Run adopt again with the whole release: helm get manifest RELEASE, or ${LIVE_INPUT}`);
+  return missing.map(
+    (what) =>
+      `The input has no ${what}, so the steps could neither keep nor restore it. ` +
+      `Run adopt again with the whole release: helm get manifest RELEASE, or ${LIVE_INPUT}`,
+  );
 }

@@ -51,19 +51,24 @@ export interface Migration {
 }
 
 export function migrationSteps(migration: Migration): Step[] {
-  const { steps: { forth }, handover, tried, hasTrial } = migration;
+  const {
+    steps: { forth },
+    handover,
+    tried,
+    hasTrial,
+  } = migration;
   const words = `While the old servers run, try ${inProse(['that the new image runs', ...tried])}.`;
   return [
     identity(migration),
     ownerCheck(handover),
-    ...forth.checks ?? [],
-    ...hasTrial ? [{ words, commands: [`sh ${FILES.run} ${FILES.trial}`] }] : [],
+    ...(forth.checks ?? []),
+    ...(hasTrial ? [{ words, commands: [`sh ${FILES.run} ${FILES.trial}`] }] : []),
     ...pause(handover),
     preparation(migration),
-    ...migration.isRolling
+    ...(migration.isRolling
       ? rolling(migration, migration.manifest, migration.new)
-      : replacing(migration, forth, migration.old, migration.new, migration.manifest, FILES.move),
-    ...forth.proof ? [forth.proof] : [],
+      : replacing(migration, forth, migration.old, migration.new, migration.manifest, FILES.move)),
+    ...(forth.proof ? [forth.proof] : []),
     ...lettingGo(handover),
   ];
 }
@@ -73,17 +78,19 @@ export function rollbackSteps(migration: Migration): Step[] {
   const added = migration.added.map((each) => resourceOf(referenceTo(each, migration.namespace)));
   return [
     pauseAgain,
-    ...back.checks ?? [],
-    ...migration.isRolling
+    ...(back.checks ?? []),
+    ...(migration.isRolling
       ? rolling(migration, FILES.back, [...migration.old].reverse())
-      : replacing(migration, back, migration.new, migration.old, FILES.back, FILES.moveBack),
-    ...back.proof ? [back.proof] : [],
-    ...added.length === 0
+      : replacing(migration, back, migration.new, migration.old, FILES.back, FILES.moveBack)),
+    ...(back.proof ? [back.proof] : []),
+    ...(added.length === 0
       ? []
-      : [{
-        words: 'Delete the objects that only the new servers needed.',
-        commands: [kubectlIn(migration, `delete ${added.join(' ')} --ignore-not-found`)],
-      }],
+      : [
+          {
+            words: 'Delete the objects that only the new servers needed.',
+            commands: [kubectlIn(migration, `delete ${added.join(' ')} --ignore-not-found`)],
+          },
+        ]),
     ...givingBack(migration.handover, migration.hasTrial),
   ];
 }
@@ -101,8 +108,9 @@ function podsOf(set: JsonObject): string[] {
   return Array.from({ length: numberIf(spec, 'replicas') ?? 1 }, (_, index) => `${nameOf(set)}-${first + index}`);
 }
 
-const PULLS = ', and can pull the new and the old images: a rollback needs the old ones. If the official image lacks '
-  + 'this patch release, the next one will do: write it into all files of the folder';
+const PULLS =
+  ', and can pull the new and the old images: a rollback needs the old ones. If the official image lacks ' +
+  'this patch release, the next one will do: write it into all files of the folder';
 
 /** The input may be older than the cluster, or rendered with other values. */
 function identity(migration: Migration): Step {
@@ -111,43 +119,53 @@ function identity(migration: Migration): Step {
     const images = list(podOf(set), 'containers').map((each) => text(each, 'image'));
     // Without replicas in the manifest, an autoscaler may have set them.
     const [path, value] = spec.replicas === undefined ? ['', ''] : ['{.spec.replicas} ', `${spec.replicas} `];
-    const get = kubectlIn(migration, `get ${titleOf(set)} -o`
-      + ` 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`);
+    const get = kubectlIn(
+      migration,
+      `get ${titleOf(set)} -o` + ` 'jsonpath=${path}{.spec.template.spec.containers[*].image}'`,
+    );
     // The rollback names the images where they can still be pulled.
     const moved = images.some((each) => each.includes('bitnami/')) ? ' | sed s/bitnamilegacy/bitnami/g' : '';
     const expected = shellWord(value + images.join(' ').replaceAll(moved ? 'bitnamilegacy' : '\0', 'bitnami'));
     return orSay(`test "$(${get}${moved})" = ${expected}`, `${nameOf(set)} is not as in the input.`);
   });
   return {
-    words: `Check that the cluster has the replicas and images of the input${migration.hasTrial ? PULLS : ''}. `
-      + 'Then make a backup.',
+    words:
+      `Check that the cluster has the replicas and images of the input${migration.hasTrial ? PULLS : ''}. ` +
+      'Then make a backup.',
     commands: [
       ...same,
-      ...migration.claims.length === 0
+      ...(migration.claims.length === 0
         ? []
-        : [kubectlIn(migration, `get pvc ${migration.claims.map(shellWord).join(' ')}`)],
-      ...migration.hasTrial ? [`sh ${FILES.run} ${FILES.images} --pull`] : [],
+        : [kubectlIn(migration, `get pvc ${migration.claims.map(shellWord).join(' ')}`)]),
+      ...(migration.hasTrial ? [`sh ${FILES.run} ${FILES.images} --pull`] : []),
     ],
   };
 }
 
 function preparation(migration: Migration): Step {
   const passwords = migration.generated.map(({ secret, key }) => {
-    const get = kubectlIn(migration, `get secret ${shellWord(secret)} -o`
-      + ` ${shellWord(`go-template={{if not (index .data "${key}")}}missing{{end}}`)}`);
+    const get = kubectlIn(
+      migration,
+      `get secret ${shellWord(secret)} -o` +
+        ` ${shellWord(`go-template={{if not (index .data "${key}")}}missing{{end}}`)}`,
+    );
     const patch = kubectlIn(migration, `patch secret ${shellWord(secret)} --patch-file /dev/stdin`);
-    return `{ test "$(${get})" != missing || printf ${shellWord(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1`
-      + ` /dev/urandom | tr -d ' \\n')" | ${patch}; }`;
+    return (
+      `{ test "$(${get})" != missing || printf ${shellWord(`stringData: {${key}: "%s"}`)} "$(od -An -N24 -tx1` +
+      ` /dev/urandom | tr -d ' \\n')" | ${patch}; }`
+    );
   });
-  const added = migration.generated.map(({ secret, key }) => ` Add a random ${key} to the Secret ${secret},`
-    + ' unless it has one. If an operator writes that Secret, add it at the source.').join('');
+  const added = migration.generated
+    .map(
+      ({ secret, key }) =>
+        ` Add a random ${key} to the Secret ${secret},` +
+        ' unless it has one. If an operator writes that Secret, add it at the source.',
+    )
+    .join('');
   return {
-    words: 'Record the old objects as applied, so that `kubectl apply` replaces their fields.'
-      + ` No pod restarts.${added}`,
-    commands: [
-      kubectlIn(migration, `apply set-last-applied --create-annotation -f ${FILES.back}`),
-      ...passwords,
-    ],
+    words:
+      'Record the old objects as applied, so that `kubectl apply` replaces their fields.' + ` No pod restarts.${added}`,
+    commands: [kubectlIn(migration, `apply set-last-applied --create-annotation -f ${FILES.back}`), ...passwords],
   };
 }
 
@@ -155,8 +173,11 @@ function ready(migration: Migration, set: JsonObject): string {
   const spec = object(set, 'spec');
   // `rollout status` refuses this strategy.
   return object(spec, 'updateStrategy').type === 'OnDelete'
-    ? kubectlIn(migration, `wait statefulset ${shellWord(nameOf(set))}`
-      + ` '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`)
+    ? kubectlIn(
+        migration,
+        `wait statefulset ${shellWord(nameOf(set))}` +
+          ` '--for=jsonpath={.status.availableReplicas}=${podsOf(set).length}' --timeout=1h`,
+      )
     : kubectlIn(migration, `rollout status ${titleOf(set)}`);
 }
 
@@ -168,26 +189,34 @@ function rolling(migration: Migration, file: string, sets: readonly JsonObject[]
     const templates = (command: string): string => `$(${command} -o 'jsonpath={..spec.template}')`;
     const live = templates(kubectlIn(migration, `get -f ${file} --ignore-not-found`));
     const restarts = 'The pods would restart: their template is not that of the input, or the program has changed it.';
-    return [{
-      words: 'Apply the objects. No pod restarts: the step ends at once if a pod template would change.',
-      commands: [
-        ...paused,
-        `live=${live}`,
-        orSay(`test "${templates(`${apply} --dry-run=server`)}" = "$live"`, restarts),
-        apply,
-      ],
-    }];
+    return [
+      {
+        words: 'Apply the objects. No pod restarts: the step ends at once if a pod template would change.',
+        commands: [
+          ...paused,
+          `live=${live}`,
+          orSay(`test "${templates(`${apply} --dry-run=server`)}" = "$live"`, restarts),
+          apply,
+        ],
+      },
+    ];
   }
   const order = sets.length > 1 ? ' One set follows the other, so that only one server is down at a time.' : '';
-  return [{
-    words: 'Apply the objects. The pods are replaced one by one, and a single server is away until it is '
-      + `ready again.${order}`,
-    commands: [...paused, ...sets.flatMap((set, index) => [
-      index === sets.length - 1 ? apply : `${apply} -l ${shellWord(allBut(sets.slice(index + 1), sets))}`,
-      ...isBack ? unblock(migration, set) : [],
-      ready(migration, set),
-    ])],
-  }];
+  return [
+    {
+      words:
+        'Apply the objects. The pods are replaced one by one, and a single server is away until it is ' +
+        `ready again.${order}`,
+      commands: [
+        ...paused,
+        ...sets.flatMap((set, index) => [
+          index === sets.length - 1 ? apply : `${apply} -l ${shellWord(allBut(sets.slice(index + 1), sets))}`,
+          ...(isBack ? unblock(migration, set) : []),
+          ready(migration, set),
+        ]),
+      ],
+    },
+  ];
 }
 
 export const selectorOf = (set: JsonObject): JsonObject =>
@@ -197,11 +226,14 @@ export const selectorOf = (set: JsonObject): JsonObject =>
 function allBut(later: readonly JsonObject[], sets: readonly JsonObject[]): string {
   const valuesOf = (some: readonly JsonObject[], key: string): string[] =>
     some.map((set) => text(selectorOf(set), key));
-  const key = Object.keys(selectorOf(later[0])).find((each) =>
-    new Set(valuesOf(sets, each)).size === sets.length && !valuesOf(later, each).includes(''));
+  const key = Object.keys(selectorOf(later[0])).find(
+    (each) => new Set(valuesOf(sets, each)).size === sets.length && !valuesOf(later, each).includes(''),
+  );
   if (key !== undefined) return `${key} notin (${valuesOf(later, key).join()})`;
-  throw new CannotAdopt(`no label of their selectors tells ${inProse(sets.map(nameOf))} apart, so the steps cannot `
-    + 'replace one after the other. Deploy a StatefulDatabase under another name, and copy the data');
+  throw new CannotAdopt(
+    `no label of their selectors tells ${inProse(sets.map(nameOf))} apart, so the steps cannot ` +
+      'replace one after the other. Deploy a StatefulDatabase under another name, and copy the data',
+  );
 }
 
 /**
@@ -210,17 +242,19 @@ function allBut(later: readonly JsonObject[], sets: readonly JsonObject[]): stri
  */
 function unblock(migration: Migration, set: JsonObject): string[] {
   const field = (path: string): string => `$(${kubectlIn(migration, `get ${titleOf(set)} -o 'jsonpath={${path}}'`)})`;
-  const selector = '"statefulset.kubernetes.io/pod-name in'
-    + ` (${podsOf(set).join()}),controller-revision-hash!=$revision"`;
-  const states = '\'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}'
-    + ' {.metadata.name}{"\\n"}{end}\'';
+  const selector =
+    '"statefulset.kubernetes.io/pod-name in' + ` (${podsOf(set).join()}),controller-revision-hash!=$revision"`;
+  const states =
+    '\'jsonpath={range .items[*]}{.status.conditions[?(@.type=="Ready")].status}' + ' {.metadata.name}{"\\n"}{end}\'';
   return [
-    kubectlIn(migration, `wait ${titleOf(set)}`
-      + ` "--for=jsonpath={.status.observedGeneration}=${field('.metadata.generation')}"`),
+    kubectlIn(
+      migration,
+      `wait ${titleOf(set)}` + ` "--for=jsonpath={.status.observedGeneration}=${field('.metadata.generation')}"`,
+    ),
     `revision=${field('.status.updateRevision')}`,
     `stuck=$(${kubectlIn(migration, `get pod -l ${selector} -o ${states}`)} | sed '/^True/d; s/.* //')`,
-    '{ test -z "$stuck" || echo "$stuck" | xargs'
-      + ` ${kubectlIn(migration, 'delete pod --ignore-not-found --wait=false')}; }`,
+    '{ test -z "$stuck" || echo "$stuck" | xargs' +
+      ` ${kubectlIn(migration, 'delete pod --ignore-not-found --wait=false')}; }`,
   ];
 }
 
@@ -236,51 +270,59 @@ function replacing(
   const gone = (seconds: number): string =>
     kubectlIn(migration, `wait pod ${pods.map(shellWord).join(' ')} --for=delete --timeout=${seconds}s`);
   const deployments = migration.old.filter(isDeployment);
-  const sets =
-    [...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values()];
+  const sets = [
+    ...new Map([...from, ...to].filter((set) => !isDeployment(set)).map((set) => [nameOf(set), set])).values(),
+  ];
   // A replica that has never started has no claim.
-  const claims = [...migration.claims, ...migration.unused].map(shellWord).join(' ')
-    + (migration.unused.length > 0 ? ' --ignore-not-found' : '');
+  const claims =
+    [...migration.claims, ...migration.unused].map(shellWord).join(' ') +
+    (migration.unused.length > 0 ? ' --ignore-not-found' : '');
   const owners = kubectlIn(migration, `get pvc ${claims} -o 'jsonpath={..ownerReferences[*].kind}'`);
   const deleting = from.filter((set) => object(set, 'spec').persistentVolumeClaimRetentionPolicy !== undefined);
   const retain = '\'{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain","whenScaled":"Retain"}}}\'';
   return [
-    ...deleting.length === 0 ? [] : [{
-      words: 'Keep the claims when their set is deleted. The controller then removes itself as their owner.',
-      commands: [
-        kubectlIn(migration, `patch statefulset ${names(deleting)} -p ${retain}`),
-        `until test -z "$(${owners})"; do sleep 1; done`,
-      ],
-    }],
+    ...(deleting.length === 0
+      ? []
+      : [
+          {
+            words: 'Keep the claims when their set is deleted. The controller then removes itself as their owner.',
+            commands: [
+              kubectlIn(migration, `patch statefulset ${names(deleting)} -p ${retain}`),
+              `until test -z "$(${owners})"; do sleep 1; done`,
+            ],
+          },
+        ]),
     {
       words: 'Stop the servers, and delete their sets. The claims stay: the step ends at once if one has an owner.',
       writes: 'stop',
       commands: [
-        ...file === FILES.back ? [] : stillPaused(migration.handover),
+        ...(file === FILES.back ? [] : stillPaused(migration.handover)),
         `owners=$(${owners})`,
         orSay('test -z "$owners"', 'A claim has an owner.'),
-        ...direction.beforeStop ?? [],
+        ...(direction.beforeStop ?? []),
         kubectlIn(migration, `delete statefulset ${names(sets)} --ignore-not-found`),
         // The names of its pods are not known, so the Deployment itself has to wait for them.
-        ...deployments.map((each) => kubectlIn(migration, `delete ${titleOf(each)} --ignore-not-found`
-          + ' --cascade=foreground')),
-        ...direction.whileStopping ?? [],
+        ...deployments.map((each) =>
+          kubectlIn(migration, `delete ${titleOf(each)} --ignore-not-found` + ' --cascade=foreground'),
+        ),
+        ...(direction.whileStopping ?? []),
         gone(600),
       ],
     },
-    ...direction.move ? [{ words: direction.move.words, commands: [gone(0), `sh ${FILES.run} ${moveFile}`] }] : [],
+    ...(direction.move ? [{ words: direction.move.words, commands: [gone(0), `sh ${FILES.run} ${moveFile}`] }] : []),
     {
       words: 'Start the servers on the same claims. Clients can write as soon as the first is ready.',
       writes: 'resume',
       commands: [
-        kubectlIn(migration, `apply -f ${file}`), ...direction.afterStart ? [] : to.map((set) => ready(migration, set)),
+        kubectlIn(migration, `apply -f ${file}`),
+        ...(direction.afterStart ? [] : to.map((set) => ready(migration, set))),
       ],
     },
-    ...direction.afterStart
+    ...(direction.afterStart
       ? [
-        ...direction.afterStart,
-        { words: 'Wait until all servers are ready.', commands: to.map((set) => ready(migration, set)) },
-      ]
-      : [],
+          ...direction.afterStart,
+          { words: 'Wait until all servers are ready.', commands: to.map((set) => ready(migration, set)) },
+        ]
+      : []),
   ];
 }

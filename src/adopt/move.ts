@@ -58,8 +58,10 @@ export const ROOT = {
 export function helperPod(server: ChartWorkload, name: string, spec: JsonObject, labels: JsonObject = {}): JsonObject {
   const { nodeSelector, tolerations, imagePullSecrets, serviceAccountName, priorityClassName } = server.pod;
   const { nodeAffinity } = object(server.pod, 'affinity');
-  const { seLinuxOptions } =
-    { ...object(server.pod, 'securityContext'), ...object(server.container, 'securityContext') };
+  const { seLinuxOptions } = {
+    ...object(server.pod, 'securityContext'),
+    ...object(server.container, 'securityContext'),
+  };
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -88,24 +90,35 @@ export function helperPod(server: ChartWorkload, name: string, spec: JsonObject,
 
 /** The container and the volume of a script that works as root on a claim. See `Move`. */
 export const onVolume = (
-  { claims, subPath, within }: Storage, ordinal: number, script: string, image: string,
+  { claims, subPath, within }: Storage,
+  ordinal: number,
+  script: string,
+  image: string,
 ): { containers: JsonObject[]; volumes: JsonObject[] } => ({
-  containers: [{
-    name: 'adopt',
-    image,
-    // Kubernetes would replace `$$` and `$(NAME)`.
-    command: ['sh', '-euc', script.replace(/\$(?=\$|\([A-Z_]+\))/g, '$$$$')],
-    env: [{ name: 'ORDINAL', value: String(ordinal) }, { name: 'DATA', value: `/volume/${within}`.replace(/\/$/, '') }],
-    securityContext: ROOT,
-    volumeMounts: [{ name: 'volume', mountPath: '/volume', subPath }],
-  }],
+  containers: [
+    {
+      name: 'adopt',
+      image,
+      // Kubernetes would replace `$$` and `$(NAME)`.
+      command: ['sh', '-euc', script.replace(/\$(?=\$|\([A-Z_]+\))/g, '$$$$')],
+      env: [
+        { name: 'ORDINAL', value: String(ordinal) },
+        { name: 'DATA', value: `/volume/${within}`.replace(/\/$/, '') },
+      ],
+      securityContext: ROOT,
+      volumeMounts: [{ name: 'volume', mountPath: '/volume', subPath }],
+    },
+  ],
   volumes: [{ name: 'volume', persistentVolumeClaim: { claimName: claims[ordinal] } }],
 });
 
 /** Both directions use the same names, so that one ends an interrupted pod of the other. */
 export const movePods = (server: ChartWorkload, storage: Storage, move: Move, image: string): JsonObject[] =>
   storage.claims.map((_claim, ordinal) => {
-    const { containers: [container], volumes } = onVolume(storage, ordinal, move.script, image);
+    const {
+      containers: [container],
+      volumes,
+    } = onVolume(storage, ordinal, move.script, image);
     const resources = without(object(server.container, 'resources'), ['claims']);
     return helperPod(server, `${server.name}-move-${ordinal}`, { containers: [{ ...container, resources }], volumes });
   });

@@ -9,7 +9,9 @@ import { list, object, podOf, text } from '../manifest/values';
 
 /** The constructs write their own metadata on a governing Service and a budget. */
 export function noteLostMetadata(
-  { account }: Release, taken: readonly WrittenObject[], written: readonly JsonObject[],
+  { account }: Release,
+  taken: readonly WrittenObject[],
+  written: readonly JsonObject[],
 ): void {
   for (const old of taken) {
     const successor = written.find((each) => each.kind === old.kind && nameOf(each) === old.name) ?? {};
@@ -42,8 +44,9 @@ export function noteAutoscalers({ objects, sets: old, account }: Release, sets: 
 export function noteOtherServices({ sets, account }: Release, others: readonly WrittenObject[]): void {
   for (const service of others.filter(({ kind }) => kind === 'Service')) {
     if (!sets.some((set) => maySelect(object(object(service.raw, 'spec'), 'selector'), set))) continue;
-    const words = 'it selects single pods, and stays as it is. Check that the new pods have these labels, '
-      + 'and write its targetPort as a number';
+    const words =
+      'it selects single pods, and stays as it is. Check that the new pods have these labels, ' +
+      'and write its targetPort as a number';
     account.note(service, 'spec.selector', 'open', words, ['spec', 'selector']);
   }
 }
@@ -65,11 +68,19 @@ export const isOfOldPod = (key: string, value: Json | undefined): boolean =>
 /** Call it before the engine marks the annotations as taken. */
 export function noteHooks({ sets, account }: Release): void {
   for (const set of sets) {
-    for (const path of [['metadata', 'annotations'], ['spec', 'template', 'metadata', 'annotations']]) {
+    for (const path of [
+      ['metadata', 'annotations'],
+      ['spec', 'template', 'metadata', 'annotations'],
+    ]) {
       const found = Object.entries(path.reduce(object, set.raw)).filter(([key, value]) => isOfOldPod(key, value));
       for (const [key] of found) {
-        account.mark(set, [...path, key], 'open', 'it is written for the programs, paths and containers of the old '
-          + 'pods, so it is left out, and backups run without it. Write it for the new pods');
+        account.mark(
+          set,
+          [...path, key],
+          'open',
+          'it is written for the programs, paths and containers of the old ' +
+            'pods, so it is left out, and backups run without it. Write it for the new pods',
+        );
       }
     }
   }
@@ -81,9 +92,12 @@ const BACKUP_VOLUMES = 'backup.velero.io/backup-volumes';
 export function noteBackupVolumes({ sets, account }: Release, written: readonly JsonObject[]): void {
   for (const set of written) {
     const spec = object(set, 'spec');
-    const volumes =
-      [...list(podOf(set), 'volumes').map(({ name }) => name), ...list(spec, 'volumeClaimTemplates').map(nameOf)];
-    const lost = text(object(object(object(spec, 'template'), 'metadata'), 'annotations'), BACKUP_VOLUMES).split(',')
+    const volumes = [
+      ...list(podOf(set), 'volumes').map(({ name }) => name),
+      ...list(spec, 'volumeClaimTemplates').map(nameOf),
+    ];
+    const lost = text(object(object(object(spec, 'template'), 'metadata'), 'annotations'), BACKUP_VOLUMES)
+      .split(',')
       .filter((name) => name !== '' && !volumes.includes(name.trim()));
     const old = sets.find(({ name }) => name === nameOf(set))!;
     if (lost.length === 0) continue;
@@ -98,8 +112,13 @@ export function noteEmptyDirs({ sets, account }: Release): void {
     if (volumes.some((each) => each.persistentVolumeClaim ?? each.hostPath ?? each.nfs)) continue;
     volumes.forEach((volume, index) => {
       if (volume.emptyDir === undefined) return;
-      account.mark(set, [...POD, 'volumes', index], 'open', 'its files are not on a claim, and end with the pod. The '
-        + 'steps restart no pod, but your next change of the pods does: if it has data, copy them to a claim first');
+      account.mark(
+        set,
+        [...POD, 'volumes', index],
+        'open',
+        'its files are not on a claim, and end with the pod. The ' +
+          'steps restart no pod, but your next change of the pods does: if it has data, copy them to a claim first',
+      );
     });
   }
 }

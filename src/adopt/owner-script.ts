@@ -137,18 +137,30 @@ function prefixOf({ sets: [set] }: Release): string {
 function otherOwners({ owner, sets }: Release): string {
   const unexpected = OWNER_MARKS.slice(0, owner && OWNER_MARKS.findIndex(({ tool }) => tool === owner.tool));
   const path = unexpected.map(({ field, key }) => `{.metadata.${field}.${key.replaceAll('.', '\\.')}}`).join('');
-  return path === '' ? '' : sets.map((set) => `
+  return path === ''
+    ? ''
+    : sets
+        .map(
+          (set) => `
   other=$(${kubectlIn(set, `get ${resourceOf(set)} -o ${shellWord(`jsonpath=${path}`)}`)})
   [ -z "$other" ] || fail "Helm, Flux or Argo CD deploys the sets as $other, and the input does not show that." \\
-    "Run adopt again with: $live"`).join('');
+    "Run adopt again with: $live"`,
+        )
+        .join('');
 }
 
 /** Lines that fail unless the objects exist, and are not being deleted. */
 function existing(objects: readonly Reference[]): string {
-  const required = groupedBy(objects.filter(({ isOptional }) => !isOptional), ({ namespace }) => namespace);
-  return [...required.values()].map((group) => `
+  const required = groupedBy(
+    objects.filter(({ isOptional }) => !isOptional),
+    ({ namespace }) => namespace,
+  );
+  return [...required.values()]
+    .map(
+      (group) => `
   ending=$(${kubectlIn(group[0], `get ${group.map(resourceOf).join(' ')} -o 'jsonpath={..deletionTimestamp}'`)})
-  [ -z "$ending" ] || fail 'An object that has to stay is being deleted. Restart no pod before you have saved it.'`)
+  [ -z "$ending" ] || fail 'An object that has to stay is being deleted. Restart no pod before you have saved it.'`,
+    )
     .join('');
 }
 
@@ -158,7 +170,9 @@ export function ownerScript({ release, isAlone, marked }: Handover): string {
   const old = marked.filter((each) => each.kind !== 'StatefulSet' || isAmong(each, all));
   const prefix = isAlone ? '/' : `/${prefixOf(release)}`;
   const known = [...new Set([...all, ...marked].map(idOf))].filter((each) => each.includes(prefix));
-  const asking = owner && String.raw`owner=${shellWord(ownerTitle(owner))}
+  const asking =
+    owner &&
+    String.raw`owner=${shellWord(ownerTitle(owner))}
 sets=${shellWord(sets.map(idOf).join('\n'))}
 known=${shellWord(known.join('\n'))}
 ${functionsOf(owner)}

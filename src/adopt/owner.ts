@@ -36,7 +36,7 @@ export function markedOwnerOf(each: WrittenObject): Owner | undefined {
     return { tool, name, namespace };
   }
   const namespace = textIf(fields[field], key.replace(/name$/, 'namespace')) ?? each.namespace;
-  const release = tool === 'Flux Kustomization' ? undefined : instanceOf(each) ?? value;
+  const release = tool === 'Flux Kustomization' ? undefined : (instanceOf(each) ?? value);
   return { tool, name: value, namespace, release };
 }
 
@@ -50,15 +50,19 @@ export const isOfChart = (each: WrittenObject): boolean =>
 export function ownerOf(set: WrittenObject, isLive: boolean): Owner | undefined {
   const name = instanceOf(set);
   const isRendered = !isLive && name !== undefined && isOfChart(set);
-  return markedOwnerOf(set)
-    ?? (isRendered ? { tool: 'Helm', name, namespace: set.namespace, release: name } : undefined);
+  return (
+    markedOwnerOf(set) ?? (isRendered ? { tool: 'Helm', name, namespace: set.namespace, release: name } : undefined)
+  );
 }
 
 export const isSameOwner = (a: Owner | undefined, b: Owner | undefined): boolean =>
   a?.tool === b?.tool && a?.name === b?.name && a?.namespace === b?.namespace;
 
 const KINDS = {
-  'Helm': 'release', 'Flux HelmRelease': 'HelmRelease', 'Flux Kustomization': 'Kustomization', 'Argo CD': 'Application',
+  'Helm': 'release',
+  'Flux HelmRelease': 'HelmRelease',
+  'Flux Kustomization': 'Kustomization',
+  'Argo CD': 'Application',
 };
 
 /** Such as `the HelmRelease shop`. */

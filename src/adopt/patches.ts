@@ -18,18 +18,22 @@ export const add = (path: Patch['path'], value: Value): Code => call('JsonPatch.
 
 /** @param target an ApiObject */
 export function patchStatement(target: Code, patches: readonly Patch[], comment?: string): Statement[] {
-  const codes = patches.map(({ path, value }) => value === undefined
-    ? call('JsonPatch.remove', pointer(path))
-    // In a list, `add` would insert.
-    : call(typeof path.at(-1) === 'number' ? 'JsonPatch.replace' : 'JsonPatch.add', pointer(path), value as Value));
+  const codes = patches.map(({ path, value }) =>
+    value === undefined
+      ? call('JsonPatch.remove', pointer(path))
+      : // In a list, `add` would insert.
+        call(typeof path.at(-1) === 'number' ? 'JsonPatch.replace' : 'JsonPatch.add', pointer(path), value as Value),
+  );
   return codes.length === 0 ? [] : [{ code: method(target, 'addJsonPatch', ...codes), comment }];
 }
 
 /** The differences of the specs that change what the object does. */
 export const patchesBetween = (got: JsonObject, wanted: JsonObject): Patch[] =>
-  differences(comparable(got), comparable(wanted), ['spec'], plain(wanted).spec).filter(({ path, value }) =>
-    // cdk8s-plus names the namespace of the set in a term of an affinity, which is what a term without one means.
-    !(value === undefined && path.at(-1) === 'namespaces' && path.includes('podAntiAffinity')));
+  differences(comparable(got), comparable(wanted), ['spec'], plain(wanted).spec).filter(
+    ({ path, value }) =>
+      // cdk8s-plus names the namespace of the set in a term of an affinity, which is what a term without one means.
+      !(value === undefined && path.at(-1) === 'namespaces' && path.includes('podAntiAffinity')),
+  );
 
 /** The spec, with one spelling for values that the constructs spell in another way than people do. */
 function comparable(raw: JsonObject): JsonObject {
@@ -62,44 +66,58 @@ export const portNumber = (container: JsonObject, port: Json | undefined): Json 
   list(container, 'ports').find(({ name }) => name !== undefined && name === port)?.containerPort ?? port;
 
 function withPortNumbers(container: JsonObject): JsonObject {
-  const numbered = (value: Json | undefined): Json | undefined => !isObject(value)
-    ? value
-    : Object.fromEntries(Object.entries(value)
-      .map(([key, item]) => [key, key === 'port' ? portNumber(container, item) : numbered(item)]));
+  const numbered = (value: Json | undefined): Json | undefined =>
+    !isObject(value)
+      ? value
+      : Object.fromEntries(
+          Object.entries(value).map(([key, item]) => [
+            key,
+            key === 'port' ? portNumber(container, item) : numbered(item),
+          ]),
+        );
   return numbered(container) as JsonObject;
 }
 
 /** @param written `wanted` as it is to be written */
 function differences(
-  got: Json | undefined, wanted: Json | undefined, path: Patch['path'], written: Json | undefined,
+  got: Json | undefined,
+  wanted: Json | undefined,
+  path: Patch['path'],
+  written: Json | undefined,
 ): Patch[] {
   if (isObject(got) && isObject(wanted)) {
-    return [...new Set([...Object.keys(wanted), ...Object.keys(got)])]
-      .flatMap((key) =>
-        differences(got[key], wanted[key], [...path, key], isObject(written) ? written[key] : undefined));
+    return [...new Set([...Object.keys(wanted), ...Object.keys(got)])].flatMap((key) =>
+      differences(got[key], wanted[key], [...path, key], isObject(written) ? written[key] : undefined),
+    );
   }
   if (Array.isArray(got) && Array.isArray(wanted) && Array.isArray(written)) {
     // cdk8s-plus sorts the files of a volume.
-    if (path.at(-1) === 'items' && got.length === wanted.length
-      && wanted.every((item) => got.some((each) => same(each, item)))) return [];
+    if (
+      path.at(-1) === 'items' &&
+      got.length === wanted.length &&
+      wanted.every((item) => got.some((each) => same(each, item)))
+    )
+      return [];
     const places = placesOf(got, wanted, path.at(-1) === 'volumes');
     if (places !== undefined) {
-      return wanted.flatMap((item, index) => places[index] < 0
-        ? [{ path: [...path, '-'], value: written[index] }]
-        : differences(got[places[index]], item, [...path, places[index]], written[index]));
+      return wanted.flatMap((item, index) =>
+        places[index] < 0
+          ? [{ path: [...path, '-'], value: written[index] }]
+          : differences(got[places[index]], item, [...path, places[index]], written[index]),
+      );
     }
   }
   return isSame(got, wanted, path) ? [] : [{ path, value: wanted === undefined ? undefined : written }];
 }
 
 const nameOf = (item: Json): Json | undefined =>
-  isObject(item) ? item.name ?? object(item, 'metadata').name : undefined;
+  isObject(item) ? (item.name ?? object(item, 'metadata').name) : undefined;
 
 /** For each wanted item, its index in `got`, or -1 if it can be appended. Undefined if the list has to be replaced. */
 function placesOf(got: readonly Json[], wanted: readonly Json[], inAnyOrder: boolean): number[] | undefined {
-  const places = wanted.map((item, index) => inAnyOrder
-    ? got.findIndex((each) => nameOf(each) === nameOf(item))
-    : index < got.length ? index : -1);
+  const places = wanted.map((item, index) =>
+    inAnyOrder ? got.findIndex((each) => nameOf(each) === nameOf(item)) : index < got.length ? index : -1,
+  );
   const found = places.filter((place) => place >= 0);
   const areNamesakes = places.every((place, index) => place < 0 || nameOf(got[place]) === nameOf(wanted[index]));
   return new Set(found).size === got.length && areNamesakes ? places : undefined;

@@ -7,7 +7,13 @@ import { parseQuantity, quantityText } from '../manifest/quantity';
 import { object, text } from '../manifest/values';
 
 const ADDED_METADATA = [
-  'uid', 'resourceVersion', 'generation', 'creationTimestamp', 'managedFields', 'selfLink', 'finalizers',
+  'uid',
+  'resourceVersion',
+  'generation',
+  'creationTimestamp',
+  'managedFields',
+  'selfLink',
+  'finalizers',
   'ownerReferences',
 ];
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -21,8 +27,13 @@ const DEFAULTS: { readonly [parent: string]: { readonly [field: string]: Json } 
     tty: false,
     workingDir: '',
   };
-  const probe =
-    { initialDelaySeconds: 0, timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
+  const probe = {
+    initialDelaySeconds: 0,
+    timeoutSeconds: 1,
+    periodSeconds: 10,
+    successThreshold: 1,
+    failureThreshold: 3,
+  };
   const files = { defaultMode: 0o644, optional: false };
   return {
     spec: {
@@ -77,7 +88,10 @@ const DEFAULTS: { readonly [parent: string]: { readonly [field: string]: Json } 
     downwardAPI: files,
     tolerations: { operator: 'Equal' },
     securityContext: {
-      fsGroupChangePolicy: 'Always', privileged: false, readOnlyRootFilesystem: false, procMount: 'Default',
+      fsGroupChangePolicy: 'Always',
+      privileged: false,
+      readOnlyRootFilesystem: false,
+      procMount: 'Default',
     },
   };
 })();
@@ -94,10 +108,15 @@ export function plain(raw: JsonObject): JsonObject {
   if (!['StatefulSet', 'Deployment', 'Service'].includes(text(raw, 'kind'))) return { ...rest, metadata };
   const spec = object(raw, 'spec');
   // Only a live object has a uid. In a manifest, an address is the choice of its author.
-  const assigned = object(raw, 'metadata').uid === undefined
-    ? []
-    : ['clusterIPs', 'healthCheckNodePort', ...spec.clusterIP === 'None' ? [] : ['clusterIP'],
-      ...spec.ipFamilyPolicy === 'SingleStack' ? ['ipFamilies'] : []];
+  const assigned =
+    object(raw, 'metadata').uid === undefined
+      ? []
+      : [
+          'clusterIPs',
+          'healthCheckNodePort',
+          ...(spec.clusterIP === 'None' ? [] : ['clusterIP']),
+          ...(spec.ipFamilyPolicy === 'SingleStack' ? ['ipFamilies'] : []),
+        ];
   return { ...rest, metadata, spec: pruned(without(spec, assigned), 'spec') ?? {} };
 }
 
@@ -106,14 +125,14 @@ export const without = (of: JsonObject, keys: readonly string[]): JsonObject =>
 
 function pruned(value: Json | undefined, name: string): Json | undefined {
   if (Array.isArray(value)) {
-    return value.length === 0 ? undefined : value.map((item) => isObject(item) ? pruned(item, name) ?? {} : item);
+    return value.length === 0 ? undefined : value.map((item) => (isObject(item) ? (pruned(item, name) ?? {}) : item));
   }
   if (!isObject(value)) return value ?? undefined;
   const fields = Object.entries(MAPS.includes(name) ? value : withoutImplied(value, name)).flatMap(([key, item]) => {
     const kept = name === 'requests' || name === 'limits' ? quantity(item) : pruned(item, key);
-    return kept === undefined || Object.hasOwn(DEFAULTS, name) && DEFAULTS[name][key] === kept ? [] : [[key, kept]];
+    return kept === undefined || (Object.hasOwn(DEFAULTS, name) && DEFAULTS[name][key] === kept) ? [] : [[key, kept]];
   });
-  return fields.length > 0 || MAY_BE_EMPTY.includes(name) ? Object.fromEntries(fields) as JsonObject : undefined;
+  return fields.length > 0 || MAY_BE_EMPTY.includes(name) ? (Object.fromEntries(fields) as JsonObject) : undefined;
 }
 
 /** Removes defaults that depend on other fields. */
@@ -122,7 +141,8 @@ function withoutImplied(value: JsonObject, name: string): JsonObject {
   if (name === 'ports' && value.targetPort === value.port) return without(value, ['targetPort']);
   if (name === 'spec' && value.serviceAccount !== undefined) {
     return {
-      ...without(value, ['serviceAccount']), serviceAccountName: value.serviceAccountName ?? value.serviceAccount,
+      ...without(value, ['serviceAccount']),
+      serviceAccountName: value.serviceAccountName ?? value.serviceAccount,
     };
   }
   if (value.imagePullPolicy === undefined) return value;
@@ -133,5 +153,5 @@ function withoutImplied(value: JsonObject, name: string): JsonObject {
 
 function quantity(value: Json | undefined): Json | undefined {
   const parsed = typeof value === 'string' || typeof value === 'number' ? parseQuantity(String(value)) : '';
-  return typeof parsed === 'string' ? value ?? undefined : quantityText(parsed);
+  return typeof parsed === 'string' ? (value ?? undefined) : quantityText(parsed);
 }

@@ -15,8 +15,11 @@ import { list, number, numberIf, object, podOf, texts } from '../manifest/values
 export function keptPolicies({ objects, sets, account }: Release): Written {
   const taken = objects.filter(({ kind, raw }) => {
     const selector = object(object(raw, 'spec'), 'podSelector');
-    return kind === 'NetworkPolicy' && sets.some((set) => selects(selector as LabelSelector, podLabelsOf(set.raw)))
-      && Object.keys(object(selector, 'matchLabels')).some(isOfOwner);
+    return (
+      kind === 'NetworkPolicy' &&
+      sets.some((set) => selects(selector as LabelSelector, podLabelsOf(set.raw))) &&
+      Object.keys(object(selector, 'matchLabels')).some(isOfOwner)
+    );
   });
   const statements = taken.map((policy) => {
     account.mark(policy, ['spec', 'podSelector'], 'replaced', 'it selects the new pods, which lack the labels of Helm');
@@ -37,14 +40,25 @@ export const MEMBERS_SUFFIX = '-members';
 
 /** The ports at which the servers of a set talk to each other. */
 export const memberPorts = (set: JsonObject): JsonObject[] =>
-  list(podOf(set), 'containers').flatMap((each) => list(each, 'ports')).filter(({ name }) => name !== 'metrics');
+  list(podOf(set), 'containers')
+    .flatMap((each) => list(each, 'ports'))
+    .filter(({ name }) => name !== 'metrics');
 
-const DNS = [{ port: 53, protocol: 'UDP' }, { port: 53, protocol: 'TCP' }];
+const DNS = [
+  { port: 53, protocol: 'UDP' },
+  { port: 53, protocol: 'TCP' },
+];
 
 const hasPort = (rule: JsonObject, { name, containerPort, protocol = 'TCP' }: JsonObject): boolean =>
-  list(rule, 'ports').length === 0 || list(rule, 'ports').some((each) => (each.protocol ?? 'TCP') === protocol
-    && (each.port === undefined || each.port === containerPort || each.port === name
-      || number(each, 'port') <= Number(containerPort) && Number(containerPort) <= number(each, 'endPort')));
+  list(rule, 'ports').length === 0 ||
+  list(rule, 'ports').some(
+    (each) =>
+      (each.protocol ?? 'TCP') === protocol &&
+      (each.port === undefined ||
+        each.port === containerPort ||
+        each.port === name ||
+        (number(each, 'port') <= Number(containerPort) && Number(containerPort) <= number(each, 'endPort'))),
+  );
 
 /**
  * The new standbys have the labels of the primary, whose policy may know only the old ones. Policies add up, so one
@@ -55,20 +69,27 @@ const hasPort = (rule: JsonObject, { name, containerPort, protocol = 'TCP' }: Js
  * @param morePorts those that no container declares
  */
 export function memberPolicy(
-  set: JsonObject, policies: readonly JsonObject[], namespace: string, morePorts: readonly number[] = [],
+  set: JsonObject,
+  policies: readonly JsonObject[],
+  namespace: string,
+  morePorts: readonly number[] = [],
 ): Statement[] {
   if ((numberIf(object(set, 'spec'), 'replicas') ?? 1) < 2) return [];
   const labels = podLabelsOf(set);
-  const specs = policies.map((each) => object(each, 'spec'))
+  const specs = policies
+    .map((each) => object(each, 'spec'))
     .filter((spec) => selects(object(spec, 'podSelector') as LabelSelector, labels));
-  const isMember = (peer: JsonObject): boolean => peer.ipBlock === undefined
-    && selects(object(peer, 'podSelector') as LabelSelector, labels)
-    && selects(object(peer, 'namespaceSelector') as LabelSelector, { 'kubernetes.io/metadata.name': namespace });
+  const isMember = (peer: JsonObject): boolean =>
+    peer.ipBlock === undefined &&
+    selects(object(peer, 'podSelector') as LabelSelector, labels) &&
+    selects(object(peer, 'namespaceSelector') as LabelSelector, { 'kubernetes.io/metadata.name': namespace });
   const rulesOf = (type: 'Ingress' | 'Egress'): JsonObject[] | undefined => {
     const field = type.toLowerCase();
-    const restricting = specs.filter((spec) => spec.policyTypes === undefined
-      ? type === 'Ingress' || list(spec, field).length > 0
-      : texts(spec, 'policyTypes').includes(type));
+    const restricting = specs.filter((spec) =>
+      spec.policyTypes === undefined
+        ? type === 'Ingress' || list(spec, field).length > 0
+        : texts(spec, 'policyTypes').includes(type),
+    );
     return restricting.length === 0 ? undefined : restricting.flatMap((spec) => list(spec, field));
   };
   const wanted = [...memberPorts(set), ...morePorts.map((containerPort) => ({ containerPort }))];
@@ -81,7 +102,7 @@ export function memberPolicy(
   };
   const resolves = rulesOf('Egress')?.some((rule) => hasPort(rule, { containerPort: 53, protocol: 'UDP' })) ?? true;
   const ingress = opening(rulesOf('Ingress'), 'from');
-  const egress = [...opening(rulesOf('Egress'), 'to'), ...resolves ? [] : [{ ports: DNS }]];
+  const egress = [...opening(rulesOf('Egress'), 'to'), ...(resolves ? [] : [{ ports: DNS }])];
   const directions = Object.entries({ Ingress: ingress, Egress: egress }).filter(([, rules]) => rules.length > 0);
   if (directions.length === 0) return [];
   const spec = {

@@ -6,14 +6,20 @@ import { parseQuantity } from '../manifest/quantity';
 import { list, numberIf, object, objectIf, same, text, textIf, texts } from '../manifest/values';
 
 /** `kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH` for `OnRootMismatch`. */
-export const member = (enumeration: string, value: Json | undefined): Code | undefined => typeof value !== 'string'
-  ? undefined
-  : name(`${enumeration}.${value.replace(/([a-z])([A-Z])/g, '$1_$2').replace(/\W/g, '_').toUpperCase()}`);
+export const member = (enumeration: string, value: Json | undefined): Code | undefined =>
+  typeof value !== 'string'
+    ? undefined
+    : name(
+        `${enumeration}.${value
+          .replace(/([a-z])([A-Z])/g, '$1_$2')
+          .replace(/\W/g, '_')
+          .toUpperCase()}`,
+      );
 
 export const seconds = (value: Json | undefined): Code | undefined =>
   typeof value === 'number' && value > 0 ? call('Duration.seconds', value) : undefined;
 
-export const nonEmpty = <T>(items: readonly T[]): readonly T[] | undefined => items.length > 0 ? items : undefined;
+export const nonEmpty = <T>(items: readonly T[]): readonly T[] | undefined => (items.length > 0 ? items : undefined);
 
 const NANOS = 1_000_000_000n;
 const nanosOf = (value: Json | undefined): bigint | undefined => {
@@ -53,7 +59,9 @@ export function resources(container: JsonObject): Props | undefined {
     return nanos === undefined ? undefined : size(`${Math.ceil(Number(nanos / NANOS) / 2 ** 20)}Mi`);
   };
   return unlessEmpty({
-    cpu: both('cpu', cpu), memory: both('memory', mebibytes), ephemeralStorage: both('ephemeral-storage', gibibytes),
+    cpu: both('cpu', cpu),
+    memory: both('memory', mebibytes),
+    ephemeralStorage: both('ephemeral-storage', gibibytes),
   });
 }
 
@@ -67,10 +75,12 @@ function percentOrAbsolute(value: Json | undefined): Code | undefined {
 export function disruptionBudget(budget: JsonObject): Code | undefined {
   const spec = object(budget, 'spec');
   const limit = ['maxUnavailable', 'minAvailable'].find((each) => (spec[each] ?? undefined) !== undefined);
-  return limit === undefined ? undefined : call(`DisruptionBudget.${limit}`, percentOrAbsolute(spec[limit]), {
-    name: text(object(budget, 'metadata'), 'name'),
-    unhealthyPodEvictionPolicy: member('UnhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy),
-  });
+  return limit === undefined
+    ? undefined
+    : call(`DisruptionBudget.${limit}`, percentOrAbsolute(spec[limit]), {
+        name: text(object(budget, 'metadata'), 'name'),
+        unhealthyPodEvictionPolicy: member('UnhealthyPodEvictionPolicy', spec.unhealthyPodEvictionPolicy),
+      });
 }
 
 export function updateStrategy(spec: JsonObject): Code | undefined {
@@ -82,7 +92,8 @@ export function updateStrategy(spec: JsonObject): Code | undefined {
 }
 
 const TOPOLOGIES = new Map([
-  ['kubernetes.io/hostname', 'HOSTNAME'], ['topology.kubernetes.io/zone', 'ZONE'],
+  ['kubernetes.io/hostname', 'HOSTNAME'],
+  ['topology.kubernetes.io/zone', 'ZONE'],
   ['topology.kubernetes.io/region', 'REGION'],
 ]);
 
@@ -101,8 +112,10 @@ export function withOwnAntiAffinity(spec: JsonObject, pod: JsonObject, namespace
   const { namespaces = [namespace], ...term } = objectIf(written, 'podAffinityTerm') ?? written;
   if (!same(namespaces, [namespace])) return pod;
   const selectors = [object(spec, 'selector'), object(term, 'labelSelector')];
-  const [own, named] = selectors
-    .map((each) => ({ ...each, matchLabels: without(object(each, 'matchLabels'), UNSTEADY) }));
+  const [own, named] = selectors.map((each) => ({
+    ...each,
+    matchLabels: without(object(each, 'matchLabels'), UNSTEADY),
+  }));
   const isPreferred = written.podAffinityTerm !== undefined;
   const isOfOthers = new Set(selectors.flatMap((each) => object(each, 'matchLabels')[UNSTEADY[0]] ?? [])).size > 1;
   const changed = isPreferred && same(own, named) && !isOfOthers ? { ...term, labelSelector: spec.selector } : term;
@@ -115,8 +128,10 @@ export function antiAffinity(spec: JsonObject, pod: JsonObject): Code | undefine
   const terms = object(object(pod, 'affinity'), 'podAntiAffinity');
   const all = [
     ...list(terms, 'requiredDuringSchedulingIgnoredDuringExecution').map((term) => ({ term, weight: undefined })),
-    ...list(terms, 'preferredDuringSchedulingIgnoredDuringExecution')
-      .map((each) => ({ term: object(each, 'podAffinityTerm'), weight: numberIf(each, 'weight') })),
+    ...list(terms, 'preferredDuringSchedulingIgnoredDuringExecution').map((each) => ({
+      term: object(each, 'podAffinityTerm'),
+      weight: numberIf(each, 'weight'),
+    })),
   ];
   if (all.length === 0) return name('AntiAffinity.NONE');
   const [{ term, weight }] = all;
@@ -132,16 +147,17 @@ export function antiAffinity(spec: JsonObject, pod: JsonObject): Code | undefine
 export function topologySpread(spec: JsonObject, pod: JsonObject): readonly Props[] | undefined {
   const constraints = list(pod, 'topologySpreadConstraints');
   if (constraints.some((each) => !same(each.labelSelector, spec.selector) || each.matchLabelKeys)) return undefined;
-  return nonEmpty(constraints.map((each) => ({
-    topology: topology(text(each, 'topologyKey')),
-    maxSkew: each.maxSkew === 1 ? undefined : numberIf(each, 'maxSkew'),
-    whenUnsatisfiable: each.whenUnsatisfiable === 'DoNotSchedule'
-      ? undefined
-      : member('WhenUnsatisfiable', each.whenUnsatisfiable),
-    minDomains: numberIf(each, 'minDomains'),
-    nodeAffinityPolicy: member('NodeInclusionPolicy', each.nodeAffinityPolicy),
-    nodeTaintsPolicy: member('NodeInclusionPolicy', each.nodeTaintsPolicy),
-  })));
+  return nonEmpty(
+    constraints.map((each) => ({
+      topology: topology(text(each, 'topologyKey')),
+      maxSkew: each.maxSkew === 1 ? undefined : numberIf(each, 'maxSkew'),
+      whenUnsatisfiable:
+        each.whenUnsatisfiable === 'DoNotSchedule' ? undefined : member('WhenUnsatisfiable', each.whenUnsatisfiable),
+      minDomains: numberIf(each, 'minDomains'),
+      nodeAffinityPolicy: member('NodeInclusionPolicy', each.nodeAffinityPolicy),
+      nodeTaintsPolicy: member('NodeInclusionPolicy', each.nodeTaintsPolicy),
+    })),
+  );
 }
 
 /** The properties that StatefulWorkload and StatefulDatabase take alike. */
@@ -149,26 +165,35 @@ export const placement = (spec: JsonObject, pod: JsonObject, id: string): Props 
   topologySpreadConstraints: topologySpread(spec, pod),
   priorityClassName: textIf(pod, 'priorityClassName'),
   imagePullSecretNames: nonEmpty(list(pod, 'imagePullSecrets').map((each) => text(each, 'name'))),
-  serviceAccount: pod.serviceAccountName === undefined
-    ? undefined
-    : call('kplus.ServiceAccount.fromServiceAccountName', CHART, `${id}-account`, text(pod, 'serviceAccountName')),
+  serviceAccount:
+    pod.serviceAccountName === undefined
+      ? undefined
+      : call('kplus.ServiceAccount.fromServiceAccountName', CHART, `${id}-account`, text(pod, 'serviceAccountName')),
 });
 
-export const tolerations = (workload: string, pod: JsonObject): Statement[] => list(pod, 'tolerations').map((each) => {
-  const options = unlessEmpty({
-    effect: member('kplus.TaintEffect', each.effect || undefined), evictAfter: seconds(each.tolerationSeconds),
+export const tolerations = (workload: string, pod: JsonObject): Statement[] =>
+  list(pod, 'tolerations').map((each) => {
+    const options = unlessEmpty({
+      effect: member('kplus.TaintEffect', each.effect || undefined),
+      evictAfter: seconds(each.tolerationSeconds),
+    });
+    const query =
+      each.operator !== 'Exists'
+        ? call('kplus.NodeTaintQuery.is', text(each, 'key'), text(each, 'value'), options)
+        : each.key
+          ? call('kplus.NodeTaintQuery.exists', text(each, 'key'), options)
+          : call('kplus.NodeTaintQuery.any');
+    return { code: call(`${workload}.scheduling.tolerate`, call('kplus.Node.tainted', query)) };
   });
-  const query = each.operator !== 'Exists'
-    ? call('kplus.NodeTaintQuery.is', text(each, 'key'), text(each, 'value'), options)
-    : each.key ? call('kplus.NodeTaintQuery.exists', text(each, 'key'), options) : call('kplus.NodeTaintQuery.any');
-  return { code: call(`${workload}.scheduling.tolerate`, call('kplus.Node.tainted', query)) };
-});
 
 export function seccompProfile(context: JsonObject): Props | undefined {
   const profile = objectIf(context, 'seccompProfile');
-  return profile && {
-    type: member('kplus.SeccompProfileType', profile.type), localhostProfile: textIf(profile, 'localhostProfile'),
-  };
+  return (
+    profile && {
+      type: member('kplus.SeccompProfileType', profile.type),
+      localhostProfile: textIf(profile, 'localhostProfile'),
+    }
+  );
 }
 
 export function claimOptions(template: JsonObject): Props {
@@ -177,9 +202,10 @@ export function claimOptions(template: JsonObject): Props {
   return {
     storage: size(object(object(spec, 'resources'), 'requests').storage),
     storageClassName: textIf(spec, 'storageClassName'),
-    accessModes: modes.join() === 'ReadWriteOnce'
-      ? undefined
-      : nonEmpty(modes.map((each) => member('kplus.PersistentVolumeAccessMode', each))),
+    accessModes:
+      modes.join() === 'ReadWriteOnce'
+        ? undefined
+        : nonEmpty(modes.map((each) => member('kplus.PersistentVolumeAccessMode', each))),
     volumeMode: member('kplus.PersistentVolumeMode', spec.volumeMode),
     labels: objectIf(metadata, 'labels') as Value,
     annotations: objectIf(metadata, 'annotations') as Value,

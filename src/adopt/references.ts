@@ -26,14 +26,18 @@ export function distinct(references: readonly Reference[]): Reference[] {
   return [...found.values()];
 }
 
-export const referenceTo = (raw: JsonObject, namespace: string): Reference =>
-  ({ apiVersion: text(raw, 'apiVersion'), kind: text(raw, 'kind'), name: nameOf(raw), namespace });
+export const referenceTo = (raw: JsonObject, namespace: string): Reference => ({
+  apiVersion: text(raw, 'apiVersion'),
+  kind: text(raw, 'kind'),
+  name: nameOf(raw),
+  namespace,
+});
 
 /** Such as `networkpolicy/db` or `servicemonitor.monitoring.coreos.com/db`. */
 export function resourceOf({ apiVersion, kind, name }: Reference): string {
   const [group, version] = apiVersion.split('/');
-  const isKnown = version === undefined || ['apps', 'autoscaling', 'batch', 'policy'].includes(group)
-    || group.endsWith('.k8s.io');
+  const isKnown =
+    version === undefined || ['apps', 'autoscaling', 'batch', 'policy'].includes(group) || group.endsWith('.k8s.io');
   return shellWord(`${kind.toLowerCase()}${isKnown ? '' : `.${group}`}/${name}`);
 }
 
@@ -58,9 +62,9 @@ export function namedBy(raw: JsonObject, namespace: string): Reference[] {
       ...core('Secret', object(object(each, 'csi'), 'nodePublishSecretRef').name),
       ...core('Secret', object(each, 'azureFile').secretName),
     ]),
-    ...account === 'default' ? [] : core('ServiceAccount', account),
-    ...role.kind === 'Role'
+    ...(account === 'default' ? [] : core('ServiceAccount', account)),
+    ...(role.kind === 'Role'
       ? [{ apiVersion: text(raw, 'apiVersion'), kind: 'Role', name: text(role, 'name'), namespace }]
-      : [],
+      : []),
   ];
 }

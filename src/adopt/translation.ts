@@ -45,12 +45,19 @@ export interface Beside extends Pick<Written, 'statements'> {
 
 /** @throws CannotAdopt */
 export function translate(release: Release, synthesize: Synthesize, where: ClusterOptions): Translation | Beside {
-  const { refusals: [refusal] } = admitted({
-    ...emptyLists(), statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet'),
-  }, whereOf(where).kubernetes);
+  const {
+    refusals: [refusal],
+  } = admitted(
+    {
+      ...emptyLists(),
+      statefulSets: release.sets.filter(({ kind }) => kind === 'StatefulSet'),
+    },
+    whereOf(where).kubernetes,
+  );
   if (refusal) {
-    throw new CannotAdopt(`no cluster runs StatefulSet ${refusal.object.name} as it is written: `
-      + `${refusal.diagnostics[0].message}`);
+    throw new CannotAdopt(
+      `no cluster runs StatefulSet ${refusal.object.name} as it is written: ` + `${refusal.diagnostics[0].message}`,
+    );
   }
   if (release.bitnami === undefined) return unchanged(release, synthesize, whereOf(where).kubernetes.version);
   const { adopter, servers } = release.bitnami;
@@ -63,9 +70,8 @@ export function translate(release: Release, synthesize: Synthesize, where: Clust
       ownMeans: result.ownMeans,
     };
   }
-  const translation = 'sets' in result
-    ? rewritten(release, result, synthesize)
-    : merged(release, servers, result, synthesize);
+  const translation =
+    'sets' in result ? rewritten(release, result, synthesize) : merged(release, servers, result, synthesize);
   noteImagesOfWayBack(release);
   const policies = keptPolicies(release);
   for (const each of policies.taken) markWhole(release.account, each);
@@ -83,15 +89,24 @@ export function translate(release: Release, synthesize: Synthesize, where: Clust
 /** The pods keep their template to the byte, so that none restarts. */
 function unchanged(release: Release, synthesize: Synthesize, version: string): Translation {
   const { sets, account } = release;
-  const { constants, taken, statements } = workloads(sets.map(({ raw }) => raw), release, [], synthesize);
+  const { constants, taken, statements } = workloads(
+    sets.map(({ raw }) => raw),
+    release,
+    [],
+    synthesize,
+  );
   const synthesized = synthesize(statements);
   const spellings = sets.flatMap((set, index) => {
     const got = synthesized.find((each) => each.kind === 'StatefulSet' && nameOf(each) === set.name)!;
     const patches = spellingPatches(got, release.templateOf(set), version);
-    return patches.length === 0 ? [] : [{
-      comment: 'These patches only keep the pods from restarting. Delete them with your next change of the pods.',
-      code: method(call('ApiObject.of', named(constants[index])), 'addJsonPatch', ...patches),
-    }];
+    return patches.length === 0
+      ? []
+      : [
+          {
+            comment: 'These patches only keep the pods from restarting. Delete them with your next change of the pods.',
+            code: method(call('ApiObject.of', named(constants[index])), 'addJsonPatch', ...patches),
+          },
+        ];
   });
   noteWithdrawnImages(release);
   noteEmptyDirs(release);
@@ -99,14 +114,22 @@ function unchanged(release: Release, synthesize: Synthesize, version: string): T
     for (const field of ['initContainers', 'containers']) {
       list(podOf(set.raw), field).forEach((container, index) => {
         if (bitnamiName(container) !== undefined && text(container, 'image').includes('bitnami')) {
-          account.mark(set, [...POD, field, index, 'image'], 'open',
-            'the image of Bitnami stays: there is no migration from it to an official image');
+          account.mark(
+            set,
+            [...POD, field, index, 'image'],
+            'open',
+            'the image of Bitnami stays: there is no migration from it to an official image',
+          );
         }
         list(container, 'env').forEach((each, at) => {
           if (!isLiteralSecret(text(each, 'name'), text(each, 'value'))) return;
-          account.mark(set, [...POD, field, index, 'env', at], 'open',
-            'its value is written in the program and its manifests: after the steps, and before you commit them, '
-            + 'move it to a Secret');
+          account.mark(
+            set,
+            [...POD, field, index, 'env', at],
+            'open',
+            'its value is written in the program and its manifests: after the steps, and before you commit them, ' +
+              'move it to a Secret',
+          );
         });
       });
     }
@@ -150,10 +173,11 @@ function rewritten(release: Release, asWorkload: AsWorkload, synthesize: Synthes
   for (const each of written.taken) markWhole(release.account, each);
   // A set without a claim, such as that of an arbiter, has no data.
   const moved = asWorkload.sets.flatMap(({ server }, index) => {
-    const storage = index === asWorkload.sets.length - 1
-      && !asWorkload.sets.some((each) => storageIf(each.server, asWorkload.dataPath))
-      ? storageOf(server, asWorkload.dataPath)
-      : storageIf(server, asWorkload.dataPath);
+    const storage =
+      index === asWorkload.sets.length - 1 &&
+      !asWorkload.sets.some((each) => storageIf(each.server, asWorkload.dataPath))
+        ? storageOf(server, asWorkload.dataPath)
+        : storageIf(server, asWorkload.dataPath);
     return storage ? [{ server, storage }] : [];
   });
   return {
@@ -173,7 +197,7 @@ function rewritten(release: Release, asWorkload: AsWorkload, synthesize: Synthes
 
 /** Marks the fields of the old set that the new one has, too. Items of lists are paired by their path or name. */
 function markEqual(server: ChartWorkload, old: Json | undefined, written: Json | undefined, path: Path): void {
-  const keyOf = (item: Json): Json | undefined => isObject(item) ? item.mountPath ?? item.name : undefined;
+  const keyOf = (item: Json): Json | undefined => (isObject(item) ? (item.mountPath ?? item.name) : undefined);
   if (same(old, written)) {
     server.account.mark(server.set, path, 'taken');
   } else if (isObject(old) && isObject(written)) {
@@ -181,19 +205,28 @@ function markEqual(server: ChartWorkload, old: Json | undefined, written: Json |
   } else if (Array.isArray(old) && Array.isArray(written)) {
     old.forEach((item, index) => {
       if (keyOf(item) !== undefined) {
-        markEqual(server, item, written.find((each) => keyOf(each) === keyOf(item)), [...path, index]);
+        markEqual(
+          server,
+          item,
+          written.find((each) => keyOf(each) === keyOf(item)),
+          [...path, index],
+        );
       }
     });
   }
 }
 
 function merged(
-  release: Release, servers: readonly ChartWorkload[], asDatabase: AsDatabase, synthesize: Synthesize,
+  release: Release,
+  servers: readonly ChartWorkload[],
+  asDatabase: AsDatabase,
+  synthesize: Synthesize,
 ): Translation {
   const { primary, dataPath, credentials = {} } = asDatabase;
   if (primary.replicas === 0 || primary.spec.ordinals !== undefined) {
-    throw new CannotAdopt(`StatefulSet ${primary.name} has no pod ${primary.name}-0, and the steps ask that server. `
-      + 'Start it first');
+    throw new CannotAdopt(
+      `StatefulSet ${primary.name} has no pod ${primary.name}-0, and the steps ask that server. ` + 'Start it first',
+    );
   }
   const written = database(release, servers, asDatabase, synthesize);
   for (const each of written.taken) markWhole(release.account, each);

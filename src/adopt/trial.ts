@@ -60,7 +60,11 @@ echo 'The volume lets root move files and change their owner.'`;
 
 /** Shows that the new image runs, and that the pods of the move are admitted and can work on the first claim. */
 export function trialPod(server: ChartWorkload, storage: Storage, image: string, steps: EngineSteps): JsonObject {
-  const { forth: { move }, back, trial = ['sh', '-c', 'echo The image runs.'] } = steps;
+  const {
+    forth: { move },
+    back,
+    trial = ['sh', '-c', 'echo The image runs.'],
+  } = steps;
   const name = `${server.name}-trial`;
   const { limits } = object(server.container, 'resources');
   const resources = { requests: REQUESTS, limits };
@@ -70,8 +74,11 @@ export function trialPod(server: ChartWorkload, storage: Storage, image: string,
       containers: [{ name: 'adopt', image, command: [...trial], securityContext, resources }],
     });
   }
-  const script = [volumeScript([move.owner, back.move!.owner]), ...move.trial ? [move.trial.script] : []].join('\n');
-  const { containers: [container], volumes } = onVolume(storage, 0, script, image);
+  const script = [volumeScript([move.owner, back.move!.owner]), ...(move.trial ? [move.trial.script] : [])].join('\n');
+  const {
+    containers: [container],
+    volumes,
+  } = onVolume(storage, 0, script, image);
   const term = {
     topologyKey: 'kubernetes.io/hostname',
     labelSelector: { matchLabels: { 'statefulset.kubernetes.io/pod-name': server.pods[0] } },
@@ -99,23 +106,35 @@ export function networkTrial(server: ChartWorkload, set: JsonObject, written: re
   const isApart = 'requiredDuringSchedulingIgnoredDuringExecution' in terms;
   if (number(object(set, 'spec'), 'replicas') < 2 || port === undefined || service === undefined || isApart) return [];
   const host = object(service.raw, 'spec').clusterIP === 'None' ? `${server.pods[0]}.${service.name}` : service.name;
-  const script = 'for try in 1 2 3 4 5; do if timeout 5 bash -c \': < "/dev/tcp/$HOST/$PORT"\'; then '
-    + 'echo "New servers can reach $HOST."; exit; fi; sleep 2; done; '
-    + 'echo "A pod with the labels of the new servers cannot reach $HOST at port $PORT. Allow that first." >&2; exit 1';
+  const script =
+    'for try in 1 2 3 4 5; do if timeout 5 bash -c \': < "/dev/tcp/$HOST/$PORT"\'; then ' +
+    'echo "New servers can reach $HOST."; exit; fi; sleep 2; done; ' +
+    'echo "A pod with the labels of the new servers cannot reach $HOST at port $PORT. Allow that first." >&2; exit 1';
   const name = `${server.name}-network`;
-  const pod = helperPod(server, name, {
-    containers: [{
-      name: 'adopt',
-      image: text(list(podOf(set), 'containers')[0], 'image'),
-      command: ['bash', '-c', script],
-      env: [{ name: 'HOST', value: host }, { name: 'PORT', value: String(port) }],
-      securityContext: NOBODY,
-      resources: SMALL,
-    }],
-    // It never becomes ready, so the Services for clients do not lead to it.
-    readinessGates: [{ conditionType: 'cdk8s-stateful/never' }],
-  }, podLabelsOf(set));
-  const policies = written
-    .filter((each) => each.kind === 'NetworkPolicy' && nameOf(each) === nameOf(set) + MEMBERS_SUFFIX);
+  const pod = helperPod(
+    server,
+    name,
+    {
+      containers: [
+        {
+          name: 'adopt',
+          image: text(list(podOf(set), 'containers')[0], 'image'),
+          command: ['bash', '-c', script],
+          env: [
+            { name: 'HOST', value: host },
+            { name: 'PORT', value: String(port) },
+          ],
+          securityContext: NOBODY,
+          resources: SMALL,
+        },
+      ],
+      // It never becomes ready, so the Services for clients do not lead to it.
+      readinessGates: [{ conditionType: 'cdk8s-stateful/never' }],
+    },
+    podLabelsOf(set),
+  );
+  const policies = written.filter(
+    (each) => each.kind === 'NetworkPolicy' && nameOf(each) === nameOf(set) + MEMBERS_SUFFIX,
+  );
   return [...policies.map((each) => ({ ...each, metadata: { name, namespace: server.namespace } })), pod];
 }

@@ -16,15 +16,18 @@ export function typescript(program: Program): string {
   const options = program.namespace === undefined ? '' : `, { namespace: ${string(program.namespace)} }`;
   const isLong = (text = ''): boolean => text.includes('\n');
   return [
-    importOf(names.filter((each) => OF_CDK8S.includes(each)), 'cdk8s'),
-    ...used.has('kplus') ? ['import * as kplus from \'cdk8s-plus-28\';'] : [],
+    importOf(
+      names.filter((each) => OF_CDK8S.includes(each)),
+      'cdk8s',
+    ),
+    ...(used.has('kplus') ? ["import * as kplus from 'cdk8s-plus-28';"] : []),
     importOf(own, 'cdk8s-stateful'),
     importOf(['Construct'], 'constructs'),
     '',
     `export class ${className} extends Chart {`,
     '  constructor(scope: Construct, id: string) {',
     `    super(scope, id${options});`,
-    ...body.flatMap((text, index) => index === 0 || isLong(text) || isLong(body[index - 1]) ? ['', text] : [text]),
+    ...body.flatMap((text, index) => (index === 0 || isLong(text) || isLong(body[index - 1]) ? ['', text] : [text])),
     '  }',
     '}',
     '',
@@ -36,9 +39,11 @@ export function typescript(program: Program): string {
 }
 
 /** `shopPostgresql` for `shop-postgresql`. */
-export const identifier = (words: string): string => words
-  .replace(/[^A-Za-z0-9]+(.?)/g, (_, next: string) => next.toUpperCase())
-  .replace(/^[A-Z]/, (first) => first.toLowerCase()).replace(/^(?=\d|$)/, 'the');
+export const identifier = (words: string): string =>
+  words
+    .replace(/[^A-Za-z0-9]+(.?)/g, (_, next: string) => next.toUpperCase())
+    .replace(/^[A-Z]/, (first) => first.toLowerCase())
+    .replace(/^(?=\d|$)/, 'the');
 
 function importOf(names: readonly string[], module: string): string {
   const line = `import { ${names.join(', ')} } from '${module}';`;
@@ -53,7 +58,8 @@ function statement({ constant, code, comment }: Statement, used: Set<string>): s
 
 /** Names from a manifest may have line breaks, which would end the comment. */
 function commentLines(words: string | undefined, indent: string): string {
-  const lines = words?.replace(/[\s\p{Cc}]+/gu, ' ')
+  const lines = words
+    ?.replace(/[\s\p{Cc}]+/gu, ' ')
     .match(new RegExp(`\\S.{0,${WIDTH - indent.length - 4}}(?= |$)|\\S+`, 'g'));
   return (lines ?? []).map((line) => `${indent}// ${line}\n`).join('');
 }
@@ -68,11 +74,13 @@ function written(value: Value, indent: string, taken: number, used: Set<string>)
     const items = (value as readonly Value[]).map((item) => written(item, inner, 0, used));
     return enclosed('[', items, ']', indent, taken);
   }
-  const fields = Object.entries(value as Props).filter(([, item]) => item !== undefined).map(([key, item]) => {
-    const lead = `${propertyName(key)}: `;
-    const words = item instanceof Code && item.node.kind === 'comment' ? item.node.words : undefined;
-    return `${commentLines(words, inner)}${inner}${lead}${written(item, inner, lead.length, used)}`.trimStart();
-  });
+  const fields = Object.entries(value as Props)
+    .filter(([, item]) => item !== undefined)
+    .map(([key, item]) => {
+      const lead = `${propertyName(key)}: `;
+      const words = item instanceof Code && item.node.kind === 'comment' ? item.node.words : undefined;
+      return `${commentLines(words, inner)}${inner}${lead}${written(item, inner, lead.length, used)}`.trimStart();
+    });
   return fields.length === 0 ? '{}' : enclosed('{ ', fields, ' }', indent, taken);
 }
 
@@ -91,9 +99,10 @@ function expression({ node }: Code, indent: string, taken: number, used: Set<str
   if (node.kind === 'comment') return written(node.value, indent, taken, used);
   if (node.kind !== 'method') used.add(node.path.split('.')[0]);
   if (node.kind === 'name') return node.path;
-  const callee = node.kind === 'method'
-    ? `${expression(node.of, indent, taken, used)}.${node.name}`
-    : `${node.kind === 'new' ? 'new ' : ''}${node.path}`;
+  const callee =
+    node.kind === 'method'
+      ? `${expression(node.of, indent, taken, used)}.${node.name}`
+      : `${node.kind === 'new' ? 'new ' : ''}${node.path}`;
   const args = node.args.slice(0, node.args.map((each) => each !== undefined).lastIndexOf(true) + 1);
   const before = callee.includes('\n')
     ? callee.length - callee.lastIndexOf('\n') - indent.length
@@ -101,13 +110,25 @@ function expression({ node }: Code, indent: string, taken: number, used: Set<str
   // An object or a list at the end stays on the line of the call, as people write it.
   const last = args.at(-1);
   if (typeof last === 'object' && last !== null && !(last instanceof Code)) {
-    const first = args.slice(0, -1).map((each) => `${written(each, indent, before, used)}, `).join('');
+    const first = args
+      .slice(0, -1)
+      .map((each) => `${written(each, indent, before, used)}, `)
+      .join('');
     const columns = first.includes('\n')
       ? first.length - first.lastIndexOf('\n') - indent.length
       : before + first.length;
     if (indent.length + columns < WIDTH - 2) return `${callee}(${first}${written(last, indent, columns + 2, used)})`;
   }
-  return callee + enclosed('(', args.map((each) => written(each, indent + INDENT, 0, used)), ')', indent, before);
+  return (
+    callee +
+    enclosed(
+      '(',
+      args.map((each) => written(each, indent + INDENT, 0, used)),
+      ')',
+      indent,
+      before,
+    )
+  );
 }
 
 /** Characters that an editor hides or changes. */
@@ -118,7 +139,7 @@ const escaped = (character: string): string => `\\u{${character.codePointAt(0)!.
 function string(text: string): string {
   if (text.trimEnd().includes('\n')) {
     const quoted = text.replace(/[\\`]|\$(?=\{)/g, '\\$&');
-    return `\`${quoted.replace(HIDDEN, (each) => '\n\t'.includes(each) ? each : escaped(each))}\``;
+    return `\`${quoted.replace(HIDDEN, (each) => ('\n\t'.includes(each) ? each : escaped(each)))}\``;
   }
-  return `'${text.replace(/[\\']/g, '\\$&').replace(HIDDEN, (each) => each === '\n' ? '\\n' : escaped(each))}'`;
+  return `'${text.replace(/[\\']/g, '\\$&').replace(HIDDEN, (each) => (each === '\n' ? '\\n' : escaped(each)))}'`;
 }

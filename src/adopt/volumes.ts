@@ -27,10 +27,16 @@ export function storageIf(server: ChartWorkload, dataPath: string): Storage | un
   const { name, volume, index } = mount;
   const written = list(server.container, 'volumeMounts')[index];
   if (written.subPathExpr) {
-    throw new CannotAdopt(`${server.name} has its data in a subPathExpr, whose folder the steps cannot know. `
-      + 'Write that folder as subPath first');
+    throw new CannotAdopt(
+      `${server.name} has its data in a subPathExpr, whose folder the steps cannot know. ` +
+        'Write that folder as subPath first',
+    );
   }
-  const subPath = text(written, 'subPath').split('/').filter((part) => part !== '').join('/') || undefined;
+  const subPath =
+    text(written, 'subPath')
+      .split('/')
+      .filter((part) => part !== '')
+      .join('/') || undefined;
   const within = mount.within.slice(subPath?.length).replace(/^\//, '');
   const template = list(server.spec, 'volumeClaimTemplates').find((each) => object(each, 'metadata').name === name);
   const claim = text(object(volume, 'persistentVolumeClaim'), 'claimName');
@@ -45,7 +51,9 @@ export function storageIf(server: ChartWorkload, dataPath: string): Storage | un
 export function storageOf(server: ChartWorkload, dataPath: string): Storage {
   const storage = storageIf(server, dataPath);
   if (storage !== undefined) return storage;
-  throw new CannotAdopt(`${dataPath} of StatefulSet ${server.name} is not on a claim, so its data end with its pods, `
-    + 'and no step may stop them. Deploy a StatefulDatabase under another name, and copy the data with the tools of '
-    + 'the database');
+  throw new CannotAdopt(
+    `${dataPath} of StatefulSet ${server.name} is not on a claim, so its data end with its pods, ` +
+      'and no step may stop them. Deploy a StatefulDatabase under another name, and copy the data with the tools of ' +
+      'the database',
+  );
 }

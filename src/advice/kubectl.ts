@@ -1,7 +1,9 @@
 /** The `kubectl` commands that reports advise. */
 
 /** A set, or any other object in a namespace. */
-export interface InNamespace { readonly namespace: string }
+export interface InNamespace {
+  readonly namespace: string;
+}
 
 /** For nodes, volumes and other objects without a namespace. */
 export const CLUSTER: InNamespace = { namespace: 'default' };
@@ -14,9 +16,9 @@ type Arguments = string | readonly string[];
 
 /** Quotes an argument for a POSIX shell (Shell Command Language, 2.2 Quoting). */
 export const shellWord = (word: string): string =>
-  (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, '\'\\\'\'')}'`);
+  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`;
 
-const shellCode = (args: Arguments): string => typeof args === 'string' ? args : args.map(shellWord).join(' ');
+const shellCode = (args: Arguments): string => (typeof args === 'string' ? args : args.map(shellWord).join(' '));
 
 /** The namespace option of a command; empty for the default namespace. */
 export const namespaceOption = ({ namespace }: InNamespace): string =>

@@ -30,7 +30,8 @@ export function loadCompiled(file: string, folder: string, use: string): void {
     const module = { exports: {} };
     loaded.set(path, module);
     const others = createRequire(path);
-    const require = (name: string): unknown => name.endsWith('.js') ? load(resolve(dirname(path), name)) : others(name);
+    const require = (name: string): unknown =>
+      name.endsWith('.js') ? load(resolve(dirname(path), name)) : others(name);
     scriptOf(path, folder, use).runInThisContext()(module.exports, require, module, path, dirname(path));
     return module.exports;
   };
@@ -44,11 +45,13 @@ function scriptOf(path: string, folder: string, use: string): Script {
   const cachedData = readCode(entry);
   const script = new Script(`(function (exports, require, module, __filename, __dirname) {${text}\n})`, {
     filename: path,
-    ...cachedData === undefined ? {} : { cachedData },
+    ...(cachedData === undefined ? {} : { cachedData }),
   });
   if (cachedData === undefined || script.cachedDataRejected) {
     // At the end, when all functions that the command needs are compiled. After a usage error, they are not.
-    process.on('exit', (code) => { if (code !== EXIT.unreadable) writeCode(entry, folder, script.createCachedData()); });
+    process.on('exit', (code) => {
+      if (code !== EXIT.unreadable) writeCode(entry, folder, script.createCachedData());
+    });
   }
   return script;
 }

@@ -47,7 +47,9 @@ export function codeDigest(folders: readonly string[], modules: readonly string[
   const ending = extname(__filename);
   for (const folder of folders) {
     const root = join(__dirname, '..', folder);
-    const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) => extname(file) === ending && !file.endsWith('.d.ts')).sort();
+    const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
+      .filter((file) => extname(file) === ending && !file.endsWith('.d.ts'))
+      .sort();
     for (const file of files) hash.update(file).update(readFileSync(join(root, file)));
   }
   for (const name of modules) hash.update(name).update(readFileSync(require.resolve(name)));

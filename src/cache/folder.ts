@@ -48,7 +48,9 @@ export function cacheFolderIn(
 function refuseOtherFiles(folder: string): void {
   const [first] = isOurs(folder) ? [] : readdirSync(folder).sort();
   if (first === undefined || isOurs(folder)) return;
-  throw new UsageError(`--cache ${folder}: it holds other files, such as ${first}: name a folder for the cache alone, such as ${join(folder, '.cdk8s-stateful')}`);
+  throw new UsageError(
+    `--cache ${folder}: it holds other files, such as ${first}: name a folder for the cache alone, such as ${join(folder, '.cdk8s-stateful')}`,
+  );
 }
 
 function isOurs(folder: string): boolean {

@@ -26,10 +26,12 @@ export function keepWithin(folders: readonly string[], isEntry: RegExp, maxBytes
 }
 
 function entriesIn(folder: string, isEntry: RegExp): { file: string; bytes: number; time: number }[] {
-  return namesIn(folder).filter((name) => isEntry.test(name)).flatMap((name) => {
-    const stats = statSync(join(folder, name), { throwIfNoEntry: false });
-    return stats === undefined ? [] : [{ file: join(folder, name), bytes: stats.size, time: stats.mtimeMs }];
-  });
+  return namesIn(folder)
+    .filter((name) => isEntry.test(name))
+    .flatMap((name) => {
+      const stats = statSync(join(folder, name), { throwIfNoEntry: false });
+      return stats === undefined ? [] : [{ file: join(folder, name), bytes: stats.size, time: stats.mtimeMs }];
+    });
 }
 
 /** Empty where the folder does not exist or is removed meanwhile. */

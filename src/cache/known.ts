@@ -45,7 +45,8 @@ export function unpacked(packing: string): Results {
 
 /** The results of ordinary sets, which come with the package. None if another model than this one made them. */
 const results = once((): Results =>
-  typeof MODEL_DIGEST === 'string' && MODEL_DIGEST === MODEL ? unpacked(RESULTS) : new Map());
+  typeof MODEL_DIGEST === 'string' && MODEL_DIGEST === MODEL ? unpacked(RESULTS) : new Map(),
+);
 
 const resultOf = (key: string): string | undefined => results().get(digestOf(key));
 
@@ -56,8 +57,10 @@ export function knownOutcome(shape: string): Outcome | undefined {
 }
 
 /** The same for other results. Those that are not known are recalled in this way. */
-export const recallKnown = (recall: Recall = (_, make) => make()): Recall =>
-  (key, make) => resultOf(key) ?? recall(key, make);
+export const recallKnown =
+  (recall: Recall = (_, make) => make()): Recall =>
+  (key, make) =>
+    resultOf(key) ?? recall(key, make);
 
 /** Explores what does not come with the package. For proofs within a synthesis, which write no cache. */
 export const KNOWING: Explorer = {

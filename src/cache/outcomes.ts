@@ -58,7 +58,13 @@ export function openCache(folder: string, maxBytes = MAX_CACHE_BYTES): OutcomeCa
     close: () => {
       if (!written) return;
       written = false;
-      keepWithin(namesIn(folder).filter((name) => /^[0-9a-f]{2}$/.test(name)).map((name) => join(folder, name)), ENTRY, maxBytes);
+      keepWithin(
+        namesIn(folder)
+          .filter((name) => /^[0-9a-f]{2}$/.test(name))
+          .map((name) => join(folder, name)),
+        ENTRY,
+        maxBytes,
+      );
     },
   };
 }

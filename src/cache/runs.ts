@@ -23,9 +23,24 @@ export interface RunCache {
 const FORMAT = 1;
 /** The folders of code that decide the output of a run. A test compares them with the imports. */
 export const CODE = [
-  'admission', 'advice', 'base', 'cache', 'cli', 'cluster', 'diagnose', 'environment', 'images', 'input',
-  'kubernetes', 'manifest',
-  'operators', 'plan', 'prove', 'report', 'subject', 'verify',
+  'admission',
+  'advice',
+  'base',
+  'cache',
+  'cli',
+  'cluster',
+  'diagnose',
+  'environment',
+  'images',
+  'input',
+  'kubernetes',
+  'manifest',
+  'operators',
+  'plan',
+  'prove',
+  'report',
+  'subject',
+  'verify',
 ];
 /** Dependencies that decide it too: the YAML parser. */
 const MODULES = ['js-yaml'];
@@ -49,8 +64,11 @@ export function openRuns(folder: string, maxBytes: number): RunCache {
 
 function cachedRunIn(text: string | undefined): CachedRun | undefined {
   try {
-    const run = text === undefined ? {} : JSON.parse(inflateRawSync(Buffer.from(text, 'base64')).toString('utf8')) as Partial<CachedRun>;
-    return run.texts === undefined ? undefined : run as CachedRun;
+    const run =
+      text === undefined
+        ? {}
+        : (JSON.parse(inflateRawSync(Buffer.from(text, 'base64')).toString('utf8')) as Partial<CachedRun>);
+    return run.texts === undefined ? undefined : (run as CachedRun);
   } catch {
     return undefined;
   }

@@ -47,14 +47,18 @@ export function adoptCommand(paths: readonly string[], flags: AdoptFlags, termin
   const { adoption, files } = adopted(objectsOf(input), { ...where, set, namespace, yaml });
   // The name that `helm template` makes up.
   if (flags.release === undefined && /^release-name(?:-|$)/.test(adoption.name)) {
-    throw new UsageError('the chart is rendered without the name of its release, which is part of the names of its '
-      + 'claims: add --release NAME, or give the name to helm template');
+    throw new UsageError(
+      'the chart is rendered without the name of its release, which is part of the names of its ' +
+        'claims: add --release NAME, or give the name to helm template',
+    );
   }
   const folder = flags.out ?? `adopt-${adoption.name}`;
   writeFolder(folder, files);
-  writeOutputs(outputs, terminal, ({ format, file }) => format === 'json'
-    ? `${safeJson(JSON.stringify(adoption, undefined, 2))}\n`
-    : adoptionText(adoption, { folder, files, verbose, palette: file === undefined ? terminal.palette : PLAIN }));
+  writeOutputs(outputs, terminal, ({ format, file }) =>
+    format === 'json'
+      ? `${safeJson(JSON.stringify(adoption, undefined, 2))}\n`
+      : adoptionText(adoption, { folder, files, verbose, palette: file === undefined ? terminal.palette : PLAIN }),
+  );
   return adoption.exitCode;
 }
 
@@ -67,8 +71,10 @@ function objectsOf({ manifests, diagnostics, units = [] }: ProveInput): WrittenO
   }
   const withSets = units.filter((each) => each.manifests.statefulSets.length > 0);
   if (withSets.length > 1) {
-    throw new UsageError(`${withSets.length} units have StatefulSets, such as ${withSets[0].unit} and `
-      + `${withSets[1].unit}: name the one that runs`);
+    throw new UsageError(
+      `${withSets.length} units have StatefulSets, such as ${withSets[0].unit} and ` +
+        `${withSets[1].unit}: name the one that runs`,
+    );
   }
   return Object.values<readonly WrittenObject[]>(withSets[0]?.manifests ?? manifests).flat();
 }
@@ -87,8 +93,9 @@ function writeFolder(folder: string, files: Adopted['files']): void {
   try {
     const changed = all.find(({ path, text }) => existsSync(path) && readFileSync(path, 'utf8') !== text);
     if (changed) {
-      throw new UsageError(`${changed.path} exists with other contents, so nothing was written: `
-        + 'name another folder with --out');
+      throw new UsageError(
+        `${changed.path} exists with other contents, so nothing was written: ` + 'name another folder with --out',
+      );
     }
     for (const { path } of all) mkdirSync(dirname(path), { recursive: true });
   } catch (error) {

@@ -17,8 +17,12 @@ const MEBIBYTE = 2 ** 20;
 
 export function boundsIn(flags: BoundFlags, machine: Machine): Bounds {
   return {
-    deadline: flags.timeout === undefined ? Infinity : machine.now() + 1000 * wholeNumber('--timeout', flags.timeout, 1),
-    memory: flags.maxMemory === undefined ? SHARE * machine.memory : MEBIBYTE * wholeNumber('--max-memory', flags.maxMemory, 1),
+    deadline:
+      flags.timeout === undefined ? Infinity : machine.now() + 1000 * wholeNumber('--timeout', flags.timeout, 1),
+    memory:
+      flags.maxMemory === undefined
+        ? SHARE * machine.memory
+        : MEBIBYTE * wholeNumber('--max-memory', flags.maxMemory, 1),
   };
 }
 
@@ -36,9 +40,14 @@ export function memoryWarning(flags: BoundFlags, machine: Machine): string | und
   const used = machine.memoryUsed();
   if (used <= memory / 2) return noAddressSpace();
   const mebibytes = (bytes: number): number => Math.round(bytes / MEBIBYTE);
-  const bound = flags.maxMemory === undefined ? `three quarters of the available memory (${mebibytes(memory)} MiB) leave` : `--max-memory ${flags.maxMemory} leaves`;
-  return `${bound} no memory for states: the process itself takes ${mebibytes(used)} MiB, and explorations stop at half of the limit. Answers that are not cached are BOUNDED. `
-    + `Write --max-memory ${mebibytes(STEP * Math.ceil(2 * (used + ORDINARY_SCENARIO) / STEP))} or more`;
+  const bound =
+    flags.maxMemory === undefined
+      ? `three quarters of the available memory (${mebibytes(memory)} MiB) leave`
+      : `--max-memory ${flags.maxMemory} leaves`;
+  return (
+    `${bound} no memory for states: the process itself takes ${mebibytes(used)} MiB, and explorations stop at half of the limit. Answers that are not cached are BOUNDED. ` +
+    `Write --max-memory ${mebibytes(STEP * Math.ceil((2 * (used + ORDINARY_SCENARIO)) / STEP))} or more`
+  );
 }
 
 function noAddressSpace(): string | undefined {
@@ -58,7 +67,10 @@ const MEMORY_EVERY = 20;
  * Explorations call this often, to learn whether to stop. They stop at half of the memory, because the analysis of a
  * complete graph takes about as much again.
  */
-export function stopAt({ deadline, memory }: Bounds, { now, memoryUsed, interrupted }: Pick<Machine, 'now' | 'memoryUsed' | 'interrupted'>): Stop {
+export function stopAt(
+  { deadline, memory }: Bounds,
+  { now, memoryUsed, interrupted }: Pick<Machine, 'now' | 'memoryUsed' | 'interrupted'>,
+): Stop {
   let looked = -Infinity;
   let full = false;
   return () => {

@@ -28,7 +28,9 @@ export function certificateFile(content: Uint8Array): Uint8Array {
   const compressed = gzipSync(content, { level: 9 });
   compressed[SYSTEM] = UNKNOWN_SYSTEM;
   if (content.length > MAX_CONTENT_BYTES || compressed.length > MAX_CERTIFICATE_BYTES) {
-    throw new UsageError('the certificate is larger than verify would read: name fewer files, or ask for some scenarios only, with --scenario');
+    throw new UsageError(
+      'the certificate is larger than verify would read: name fewer files, or ask for some scenarios only, with --scenario',
+    );
   }
   return Buffer.concat([Buffer.from(`${MAGIC} ${CERTIFICATE_VERSION}\nsha256 ${sha256(content)}\n`), compressed]);
 }
@@ -39,12 +41,15 @@ export function certificateContent(path: string, file: Uint8Array): Uint8Array {
   const first = FIRST_LINE.exec(head);
   if (first === null) throw new UsageError(`${path} is not a certificate: prove --certificate FILE writes one`);
   if (Number(first[1]) !== CERTIFICATE_VERSION) {
-    throw new UsageError(`${path} is a certificate of format ${first[1]}, and this release reads format ${CERTIFICATE_VERSION}: verify it with the release that wrote it`);
+    throw new UsageError(
+      `${path} is a certificate of format ${first[1]}, and this release reads format ${CERTIFICATE_VERSION}: verify it with the release that wrote it`,
+    );
   }
   const second = SECOND_LINE.exec(head.slice(first[0].length));
   if (second === null) throw new UsageError(`${path} cannot be read as a certificate: its second line is not a digest`);
   const content = unpacked(path, file.subarray(first[0].length + second[0].length));
-  if (sha256(content) !== second[1]) throw new UsageError(`${path} was changed after it was written: its content does not match its digest`);
+  if (sha256(content) !== second[1])
+    throw new UsageError(`${path} was changed after it was written: its content does not match its digest`);
   return content;
 }
 
@@ -52,7 +57,10 @@ function unpacked(path: string, compressed: Uint8Array): Uint8Array {
   try {
     return gunzipSync(compressed, { maxOutputLength: MAX_CONTENT_BYTES });
   } catch (error) {
-    const why = (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE' ? `it unpacks to more than ${MAX_CONTENT_BYTES} bytes` : 'it is cut off or was changed';
+    const why =
+      (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'
+        ? `it unpacks to more than ${MAX_CONTENT_BYTES} bytes`
+        : 'it is cut off or was changed';
     throw new UsageError(`${path} cannot be read as a certificate: ${why}`);
   }
 }

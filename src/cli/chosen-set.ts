@@ -14,7 +14,9 @@ function chosenUnit(input: ProveInput, name: string | undefined, within: string 
     throw new UsageError(`--in ${within}: no such unit has ${name ?? 'a set'}: ${known}`);
   }
   if (having.length > 1) {
-    throw new UsageError(`${name ?? 'a set'} is applied in ${having.length} places: give one of them as the path: ${having.map(({ unit }) => unit).join(', ')}`);
+    throw new UsageError(
+      `${name ?? 'a set'} is applied in ${having.length} places: give one of them as the path: ${having.map(({ unit }) => unit).join(', ')}`,
+    );
   }
   return having.length === 0 ? input : { ...others, manifests: having[0].manifests };
 }
@@ -26,7 +28,10 @@ function chosenUnit(input: ProveInput, name: string | undefined, within: string 
 export function chosenSet(read: ProveInput, name: string | undefined, within?: string): ProveInput {
   const input = chosenUnit(read, name, within);
   const unreadable = input.diagnostics.find((diagnostic) => diagnostic.severity === 'error');
-  if (unreadable) throw new UsageError(`${unreadable.where ? `${unreadable.where.file}:${unreadable.where.line}: ` : ''}${unreadable.message}. Run prove to see all of it`);
+  if (unreadable)
+    throw new UsageError(
+      `${unreadable.where ? `${unreadable.where.file}:${unreadable.where.line}: ` : ''}${unreadable.message}. Run prove to see all of it`,
+    );
   const sets = input.manifests.statefulSets;
   const meant = theOne(setsNamed(sets, name), 'with --set');
   const others = [...input.manifests.others, ...sets.filter((set) => set !== meant)];

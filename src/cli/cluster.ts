@@ -16,7 +16,7 @@ export interface ClusterFlags {
 
 /** Reads `--cluster`, `--kubernetes` and `--feature-gates`, and reports errors in them before any manifest is read. */
 export function clusterOptions({ cluster, ...flags }: ClusterFlags): ClusterOptions {
-  const options = { ...kubernetesOptions(flags), ...cluster === undefined ? {} : { cluster: readFile(cluster) } };
+  const options = { ...kubernetesOptions(flags), ...(cluster === undefined ? {} : { cluster: readFile(cluster) }) };
   whereOf(options);
   return options;
 }
@@ -32,7 +32,10 @@ const BOOLEANS: ReadonlyMap<string, boolean> = new Map([
  * (component-base/cli/flag/map_string_bool.go:Set): the last value of a repeated gate counts.
  */
 function kubernetesOptions({ kubernetes, featureGates }: ClusterFlags): KubernetesOptions {
-  const pairs = (featureGates ?? []).flatMap((value) => value.split(',')).filter((pair) => pair.trim() !== '').map(parsePair);
+  const pairs = (featureGates ?? [])
+    .flatMap((value) => value.split(','))
+    .filter((pair) => pair.trim() !== '')
+    .map(parsePair);
   return {
     ...(kubernetes === undefined ? {} : { kubernetes }),
     ...(featureGates === undefined ? {} : { featureGates: Object.fromEntries(pairs) }),
@@ -42,7 +45,9 @@ function kubernetesOptions({ kubernetes, featureGates }: ClusterFlags): Kubernet
 function parsePair(pair: string): [gate: string, value: boolean] {
   const [, gate, text] = /^([^=]*)(?:=(.*))?$/s.exec(pair)!;
   if (text === undefined) {
-    throw new UsageError(`--feature-gates ${pair.trim()} names no value: write ${pair.trim()}=true or ${pair.trim()}=false`);
+    throw new UsageError(
+      `--feature-gates ${pair.trim()} names no value: write ${pair.trim()}=true or ${pair.trim()}=false`,
+    );
   }
   const value = BOOLEANS.get(text.trim());
   if (value === undefined) {

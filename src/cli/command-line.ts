@@ -13,5 +13,6 @@ if (isMainThread) {
   runInMainThread(processStreams());
 } else {
   const data = workerData as HelperData | ProofThreadData;
-  if ('port' in data) helpToProve(data); else proveInThread(data);
+  if ('port' in data) helpToProve(data);
+  else proveInThread(data);
 }

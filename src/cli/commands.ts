@@ -47,9 +47,11 @@ const outputHelp = (formats: readonly string[], example: string): string =>
 const REPORT_OUTPUT = outputHelp(REPORT_FORMATS, 'sarif=report.sarif');
 
 function addProve(root: Command, { core, terminal, end }: Invocation): void {
-  withUnitOptions(configure(root.command('prove'), terminal)
-    .description('prove or refute the guarantees of every StatefulSet in the manifests')
-    .argument('<path...>', PATHS))
+  withUnitOptions(
+    configure(root.command('prove'), terminal)
+      .description('prove or refute the guarantees of every StatefulSet in the manifests')
+      .argument('<path...>', PATHS),
+  )
     .option('--output <format>', REPORT_OUTPUT, collect)
     .option('--scenario <name>', 'only this scenario (repeatable)', collect)
     .option('--guarantee <id>', 'only this guarantee (repeatable)', collect)
@@ -60,35 +62,63 @@ function addProve(root: Command, { core, terminal, end }: Invocation): void {
     .option('--max-memory <MiB>', 'the memory limit of the run (default: three quarters of the available memory)')
     .option('--timeout <seconds>', 'the time limit of the run; answers that are missing by then are BOUNDED')
     .option('--workers <number>', 'the number of threads (default: one for each processor, in long runs)')
-    .option('--cache <folder>', 'keep results in this folder, and reuse those of earlier runs (default: in the user\'s cache folder; none in CI)')
+    .option(
+      '--cache <folder>',
+      "keep results in this folder, and reuse those of earlier runs (default: in the user's cache folder; none in CI)",
+    )
     .option('--no-cache', 'neither read nor write a cache')
     .option('--shard <i/n>', 'prove only the i-th of n parts; `merge` combines their reports')
-    .option('--fail-on <what>', 'which findings fail the run: avoidable (default), those that a change of the manifest would avoid; or all from a severity up: error, limit, question, warning')
+    .option(
+      '--fail-on <what>',
+      'which findings fail the run: avoidable (default), those that a change of the manifest would avoid; or all from a severity up: error, limit, question, warning',
+    )
     .option('--verbose', 'list every guarantee, scenario and state count')
     .option('--runbook', 'list the incidents that no manifest prevents, with the commands for them')
-    .addHelpText('after', () => `\n${help.UNITS}\n${names('Scenarios', core().scenarios.map((each) => [each.name, each.title]))}`
-      + `\n${names('Guarantees', core().guarantees.map((each) => [each.id, each.title]))}\n${help.PROVE_EXIT_CODES}`)
+    .addHelpText(
+      'after',
+      () =>
+        `\n${help.UNITS}\n${names(
+          'Scenarios',
+          core().scenarios.map((each) => [each.name, each.title]),
+        )}` +
+        `\n${names(
+          'Guarantees',
+          core().guarantees.map((each) => [each.id, each.title]),
+        )}\n${help.PROVE_EXIT_CODES}`,
+    )
     .action((paths: string[], flags: ProveFlags) =>
-      end(load.prove().proveCommand(paths, withSettings(flags, paths, terminal), core(), terminal)));
+      end(load.prove().proveCommand(paths, withSettings(flags, paths, terminal), core(), terminal)),
+    );
 }
 
 function addPlan(root: Command, { terminal, end }: Invocation): void {
-  withUnitOptions(configure(root.command('plan'), terminal)
-    .description('show what a change does to running StatefulSets: what is rejected, which pods restart, which data are lost')
-    .argument('<old>', 'the manifests in use, or a commit such as main')
-    .argument('[new]', 'the new manifests; after a commit, the folder to compare (default: the whole repository)'))
-    .option('--accept <id=reason>', 'accept a consequence and say why: quorum=REASON, or etcd/quorum=REASON for one set (repeatable)', collect)
+  withUnitOptions(
+    configure(root.command('plan'), terminal)
+      .description(
+        'show what a change does to running StatefulSets: what is rejected, which pods restart, which data are lost',
+      )
+      .argument('<old>', 'the manifests in use, or a commit such as main')
+      .argument('[new]', 'the new manifests; after a commit, the folder to compare (default: the whole repository)'),
+  )
+    .option(
+      '--accept <id=reason>',
+      'accept a consequence and say why: quorum=REASON, or etcd/quorum=REASON for one set (repeatable)',
+      collect,
+    )
     .option('--output <format>', REPORT_OUTPUT, collect)
     .addHelpText('after', () => `\n${help.PLAN_EXIT_CODES}`)
-    .action((old: string, written: string | undefined, flags: PlanFlags) => (
-      end(load.plan().planCommand(old, written, withSettings(flags, [old, written ?? '.'], terminal), terminal))
-    ));
+    .action((old: string, written: string | undefined, flags: PlanFlags) =>
+      end(load.plan().planCommand(old, written, withSettings(flags, [old, written ?? '.'], terminal), terminal)),
+    );
 }
 
 function addDiagnose(root: Command, { terminal, end }: Invocation): void {
-  withClusterOptions(configure(root.command('diagnose'), terminal)
-    .description('show why a rollout is stuck, and which commands repair it')
-    .argument('[path...]', 'output of kubectl get or describe, or an error (default: standard input)'), `that of the nodes, or ${KUBERNETES}`)
+  withClusterOptions(
+    configure(root.command('diagnose'), terminal)
+      .description('show why a rollout is stuck, and which commands repair it')
+      .argument('[path...]', 'output of kubectl get or describe, or an error (default: standard input)'),
+    `that of the nodes, or ${KUBERNETES}`,
+  )
     .option('--output <format>', outputHelp(DIAGNOSE_FORMATS, 'json=diagnosis.json'), collect)
     .option('--then <path>', 'apply these manifests to the live objects first, and show what happens then')
     .addHelpText('after', () => `\n${help.DIAGNOSE_EXAMPLE}\n${help.DIAGNOSE_EXIT_CODES}`)
@@ -96,14 +126,19 @@ function addDiagnose(root: Command, { terminal, end }: Invocation): void {
 }
 
 function addAdopt(root: Command, { terminal, end }: Invocation): void {
-  withUnitOptions(configure(root.command('adopt'), terminal)
-    .description('write a running release or StatefulSet as a construct, with the steps that keep its data')
-    .argument('[path...]', 'output of helm get manifest or kubectl get, manifests, or a chart (default: standard input)')
-    .option('--out <folder>', 'the folder for the program and the files of the steps (default: adopt-NAME)')
-    .option('--yaml', 'write only manifests, and no TypeScript')
-    .option('--set <name>', 'the StatefulSet, as name or namespace/name (default: those of the only release)')
-    .option('--release <name>', 'for a chart: the name of its release')
-    .option('--namespace <name>', 'the namespace of a chart, and of objects that name none (default: default)'))
+  withUnitOptions(
+    configure(root.command('adopt'), terminal)
+      .description('write a running release or StatefulSet as a construct, with the steps that keep its data')
+      .argument(
+        '[path...]',
+        'output of helm get manifest or kubectl get, manifests, or a chart (default: standard input)',
+      )
+      .option('--out <folder>', 'the folder for the program and the files of the steps (default: adopt-NAME)')
+      .option('--yaml', 'write only manifests, and no TypeScript')
+      .option('--set <name>', 'the StatefulSet, as name or namespace/name (default: those of the only release)')
+      .option('--release <name>', 'for a chart: the name of its release')
+      .option('--namespace <name>', 'the namespace of a chart, and of objects that name none (default: default)'),
+  )
     .option('--output <format>', outputHelp(ADOPT_FORMATS, 'json=adoption.json'), collect)
     .option('--verbose', 'list every field that is taken over or replaced')
     .addHelpText('after', () => `\n${help.ADOPT_EXAMPLE}\n${help.ADOPT_EXIT_CODES}`)
@@ -111,33 +146,61 @@ function addAdopt(root: Command, { terminal, end }: Invocation): void {
 }
 
 function addReplay(root: Command, { core, terminal, end }: Invocation): void {
-  withUnitOptions(configure(root.command('replay'), terminal)
-    .description('show the pods, events, claims and rollout status of a scenario without faults, or of a counterexample')
-    .argument('<path...>', PATHS)
-    .option('--scenario <name>', 'the scenario')
-    .option('--token <token>', 'instead of a scenario: the counterexample with this token, as a report prints it'))
+  withUnitOptions(
+    configure(root.command('replay'), terminal)
+      .description(
+        'show the pods, events, claims and rollout status of a scenario without faults, or of a counterexample',
+      )
+      .argument('<path...>', PATHS)
+      .option('--scenario <name>', 'the scenario')
+      .option('--token <token>', 'instead of a scenario: the counterexample with this token, as a report prints it'),
+  )
     .option('--set <name>', 'the StatefulSet, as name or namespace/name (default: the only one)')
     .option('--in <unit>', 'the unit of the set, as a report names it (default: the only one that has the set)')
-    .option('--image <image>', 'the image that the scenario rolls out (default: the image of the manifest with a new tag)')
+    .option(
+      '--image <image>',
+      'the image that the scenario rolls out (default: the image of the manifest with a new tag)',
+    )
     .option('--output <format>', outputHelp(REPLAY_FORMATS, 'json=report.json'), collect)
-    .addHelpText('after', () => `\n${names('Scenarios', [...core().scenarios, ...core().replays].map((each) => [each.name, each.title]))}`)
+    .addHelpText(
+      'after',
+      () =>
+        `\n${names(
+          'Scenarios',
+          [...core().scenarios, ...core().replays].map((each) => [each.name, each.title]),
+        )}`,
+    )
     .action((paths: string[], flags: ReplayFlags) =>
-      end(load.replay().replayCommand(paths, withSettings(flags, paths, terminal), core(), terminal)));
+      end(load.replay().replayCommand(paths, withSettings(flags, paths, terminal), core(), terminal)),
+    );
 }
 
 function addExport(root: Command, { core, terminal, version, end }: Invocation): void {
-  withUnitOptions(configure(root.command('export'), terminal)
-    .description('write one set in one scenario as a model for another model checker')
-    .argument('<path...>', PATHS))
+  withUnitOptions(
+    configure(root.command('export'), terminal)
+      .description('write one set in one scenario as a model for another model checker')
+      .argument('<path...>', PATHS),
+  )
     .option('--set <name>', 'the StatefulSet, as name or namespace/name (default: the only one)')
     .option('--scenario <name>', 'the scenario (default: bootstrap)')
     .option('--faults <number>', 'the most faults in one run (default: 1)')
     .option('--promela <file>', 'write a model for SPIN, - for standard output')
     .option('--tla <file>', 'write FILE.tla for TLC, and its configuration FILE.cfg')
-    .option('--smt <file>', 'write proofs for every replica count, scenario and number of faults, for z3 and cvc5, - for standard output')
-    .addHelpText('after', () => `\n${names('Scenarios', core().exploredScenarios.map((each) => [each.name, each.title]))}`)
+    .option(
+      '--smt <file>',
+      'write proofs for every replica count, scenario and number of faults, for z3 and cvc5, - for standard output',
+    )
+    .addHelpText(
+      'after',
+      () =>
+        `\n${names(
+          'Scenarios',
+          core().exploredScenarios.map((each) => [each.name, each.title]),
+        )}`,
+    )
     .action((paths: string[], flags: ExportFlags) =>
-      end(load.export().exportCommand(paths, withSettings(flags, paths, terminal), core(), terminal, version)));
+      end(load.export().exportCommand(paths, withSettings(flags, paths, terminal), core(), terminal, version)),
+    );
 }
 
 function addVerify(root: Command, { terminal, end }: Invocation): void {
@@ -179,18 +242,33 @@ export const COMMANDS = [
 /** Adds the options of every command that reads manifests. */
 const withUnitOptions = (command: Command): Command =>
   withClusterOptions(command)
-    .option('--unit <path[=values,...]>', 'treat this folder as one unit, applied together; for a chart, add values files (repeatable)', collect)
-    .option('--fetch', 'pull charts and remote bases from the network;'
-      + ' `plan` contacts only addresses that the old version names')
-    .option('--no-render', 'run neither kustomize, helm nor helmfile, nor cdk8s apps for `plan`;'
-      + ' the report names the folders that need them');
+    .option(
+      '--unit <path[=values,...]>',
+      'treat this folder as one unit, applied together; for a chart, add values files (repeatable)',
+      collect,
+    )
+    .option(
+      '--fetch',
+      'pull charts and remote bases from the network;' + ' `plan` contacts only addresses that the old version names',
+    )
+    .option(
+      '--no-render',
+      'run neither kustomize, helm nor helmfile, nor cdk8s apps for `plan`;' +
+        ' the report names the folders that need them',
+    );
 
 /** Adds the options of every command that models the cluster. */
 function withClusterOptions(command: Command, defaultVersion: string = KUBERNETES): Command {
   return command
-    .option('--kubernetes <version>', `the version of the cluster: 1.35.4, or 1.35 for its last known patch (default: ${defaultVersion})`)
+    .option(
+      '--kubernetes <version>',
+      `the version of the cluster: 1.35.4, or 1.35 for its last known patch (default: ${defaultVersion})`,
+    )
     .option('--feature-gates <gates>', 'feature gates of the cluster: X=true,Y=false (repeatable)', collect)
-    .option('--cluster <file>', 'a cluster profile: nodes, storage classes, volumes, version (default: whatever the manifests need)');
+    .option(
+      '--cluster <file>',
+      'a cluster profile: nodes, storage classes, volumes, version (default: whatever the manifests need)',
+    );
 }
 
 const withSettings = <F extends SettingsFlags>(flags: F, paths: readonly string[], terminal: Terminal): F =>

@@ -12,6 +12,8 @@ export function loadConstructs(): Library {
     return { ...load('cdk8s'), ...load('../index'), kplus: load('../constructs/kplus') };
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'MODULE_NOT_FOUND') throw error;
-    throw new UsageError('adopt runs the constructs, and their peer dependencies are missing: npm install cdk8s cdk8s-plus-28 constructs');
+    throw new UsageError(
+      'adopt runs the constructs, and their peer dependencies are missing: npm install cdk8s cdk8s-plus-28 constructs',
+    );
   }
 }

@@ -24,7 +24,9 @@ const isPipe = (path: string): boolean => path === '-' || /^\/(?:dev|proc\/self)
 export function diagnoseCommand(paths: readonly string[], flags: DiagnoseFlags, terminal: Terminal): number {
   const outputs = parseOutputs(flags.output ?? [], DIAGNOSE_FORMATS);
   const where = clusterOptions(flags);
-  if (paths.length === 0 && terminal.isTyped) {throw new UsageError(`there is no input: pipe it in, as in ${DIAGNOSE_PIPE}`);}
+  if (paths.length === 0 && terminal.isTyped) {
+    throw new UsageError(`there is no input: pipe it in, as in ${DIAGNOSE_PIPE}`);
+  }
   const files = filesAt(paths.length === 0 ? ['-'] : paths, terminal);
   const then = flags.then === undefined ? undefined : filesAt([flags.then], terminal);
   checkOutputs(outputs, [...pathsOf(files), ...(then === undefined ? [] : pathsOf(then))]);

@@ -23,16 +23,28 @@ function page(rule: string, core: Core): string {
   if (image !== undefined) return image;
   const [first, ...more] = ids.includes(rule) ? [] : rulesFor(rule);
   if (first !== undefined) {
-    const others = more.length === 0 ? '' : `\nThe same message can have another cause: cdk8s-stateful explain ${more.join(', or ')}\n`;
+    const others =
+      more.length === 0
+        ? ''
+        : `\nThe same message can have another cause: cdk8s-stateful explain ${more.join(', or ')}\n`;
     return `${page(first, core)}${others}`;
   }
   if (/\s/.test(rule)) {
-    throw new UsageError('no page is known for this message. Paste the line that says why, such as one of kubectl describe pod; all pages: cdk8s-stateful explain');
+    throw new UsageError(
+      'no page is known for this message. Paste the line that says why, such as one of kubectl describe pod; all pages: cdk8s-stateful explain',
+    );
   }
   if (rule.includes(':') && isValidReference(rule)) {
-    throw new UsageError(`nothing is known about the image ${rule}. Known servers: ${ENGINES.map(({ name }) => name).sort().join(', ')}`);
+    throw new UsageError(
+      `nothing is known about the image ${rule}. Known servers: ${ENGINES.map(({ name }) => name)
+        .sort()
+        .join(', ')}`,
+    );
   }
-  if (!ids.includes(rule)) throw new UsageError(`unknown rule ${rule}; the nearest are ${nearest(rule, ids).join(', ')}. All of them: cdk8s-stateful explain`);
+  if (!ids.includes(rule))
+    throw new UsageError(
+      `unknown rule ${rule}; the nearest are ${nearest(rule, ids).join(', ')}. All of them: cdk8s-stateful explain`,
+    );
   return readFileSync(join(PAGES, `${rule.replace('/', '-')}.md`), 'utf8');
 }
 
@@ -68,39 +80,81 @@ export const MESSAGES: readonly (readonly [message: RegExp, rules: readonly stri
   [/EvictedByVPA/i, ['hygiene/vertical-autoscaler']],
   // The scheduler (pkg/scheduler/framework/plugins, ErrReason*).
   [/unbound immediate PersistentVolumeClaims/i, ['storage/binds', 'hygiene/storage-class']],
-  [/volume node affinity conflict|find available persistent volumes to bind/i, ['storage/binds', 'placement/schedulable']],
-  [/waiting for first consumer|no persistent volumes available for this claim|waiting for a volume to be created/i, ['storage/binds']],
+  [
+    /volume node affinity conflict|find available persistent volumes to bind/i,
+    ['storage/binds', 'placement/schedulable'],
+  ],
+  [
+    /waiting for first consumer|no persistent volumes available for this claim|waiting for a volume to be created/i,
+    ['storage/binds'],
+  ],
   [/storageclass\S* "?[^"]*"? not found|ProvisioningFailed/i, ['hygiene/storage-class', 'storage/binds']],
   [/persistentvolumeclaim "?[^"\s]*"? (?:not found|is being deleted)/i, ['rollout/converges', 'storage/kept']],
-  [/didn't match pod (?:anti-)?affinity|satisfy existing pods anti-affinity|pod topology spread/i, ['placement/schedulable', 'hygiene/anti-affinity']],
-  [/untolerated taint|node affinity\/selector|Insufficient \S+|Too many pods|nodes are available|FailedScheduling/i, ['placement/schedulable']],
+  [
+    /didn't match pod (?:anti-)?affinity|satisfy existing pods anti-affinity|pod topology spread/i,
+    ['placement/schedulable', 'hygiene/anti-affinity'],
+  ],
+  [
+    /untolerated taint|node affinity\/selector|Insufficient \S+|Too many pods|nodes are available|FailedScheduling/i,
+    ['placement/schedulable'],
+  ],
   // Volumes (attach-detach controller, kubelet).
-  [/Multi-Attach error|already (?:exclusively )?(?:attached|used by pod)|FailedAttachVolume/i, ['storage/single-writer', 'hygiene/shared-claim']],
+  [
+    /Multi-Attach error|already (?:exclusively )?(?:attached|used by pod)|FailedAttachVolume/i,
+    ['storage/single-writer', 'hygiene/shared-claim'],
+  ],
   // Evictions (registry/core/pod/rest/eviction.go).
   [/more than one PodDisruptionBudget/i, ['hygiene/disruption-budget']],
   [/violate the pod's disruption budget|cannot evict pod/i, ['availability/drainable', 'hygiene/disruption-budget']],
   // The API server and its admission plugins.
-  [/updates to statefulset spec for fields other than/i, ['hygiene/claim-labels', 'hygiene/selector-labels', 'rollout/admitted']],
+  [
+    /updates to statefulset spec for fields other than/i,
+    ['hygiene/claim-labels', 'hygiene/selector-labels', 'rollout/admitted'],
+  ],
   [/violates PodSecurity/i, ['hygiene/pod-security']],
   [/exceeded quota|failed quota/i, ['hygiene/quota']],
   [/(?:minimum|maximum) \S+ usage per|limit to request ratio/i, ['hygiene/limit-range']],
-  [/serviceaccount "?[^"]*"? not found|looking up service account|no PriorityClass with name/i, ['hygiene/named-objects']],
+  [
+    /serviceaccount "?[^"]*"? not found|looking up service account|no PriorityClass with name/i,
+    ['hygiene/named-objects'],
+  ],
   [/must be no more than 63 (?:characters|bytes)/i, ['hygiene/name-length', 'rollout/admitted']],
   // The kubelet.
-  [/couldn't find key|CreateContainerConfigError|references non-existent|(?:secret|configmap) "[^"]*" not found/i, ['hygiene/config-keys']],
+  [
+    /couldn't find key|CreateContainerConfigError|references non-existent|(?:secret|configmap) "[^"]*" not found/i,
+    ['hygiene/config-keys'],
+  ],
   [/lost\+found|exists but is not empty|permission denied/i, ['hygiene/new-volume', 'hygiene/data-path']],
   [/read-only file system/i, ['hygiene/read-only-root', 'hygiene/rewritten-files']],
-  [/ErrImagePull|ImagePullBackOff|pulling image|failed to pull/i, ['rollout/recovers', 'hygiene/image-tag', 'hygiene/image-registry']],
-  [/liveness probe failed|failed liveness probe|failed startup probe/i, ['hygiene/liveness-probe', 'hygiene/recovery-time']],
+  [
+    /ErrImagePull|ImagePullBackOff|pulling image|failed to pull/i,
+    ['rollout/recovers', 'hygiene/image-tag', 'hygiene/image-registry'],
+  ],
+  [
+    /liveness probe failed|failed liveness probe|failed startup probe/i,
+    ['hygiene/liveness-probe', 'hygiene/recovery-time'],
+  ],
   [/readiness probe failed|startup probe failed/i, ['boot/completes', 'hygiene/readiness-probe']],
   [/port is deprecated|tcp:\/\/\d+\.\d+\.\d+\.\d+:\d+/i, ['hygiene/service-links']],
-  [/no such host|NXDOMAIN|can't find|name or service not known|not resolve|name resolution|unknown ?host/i, ['network/peers', 'hygiene/peer-names', 'hygiene/dns-policy', 'network/governing-service']],
+  [
+    /no such host|NXDOMAIN|can't find|name or service not known|not resolve|name resolution|unknown ?host/i,
+    ['network/peers', 'hygiene/peer-names', 'hygiene/dns-policy', 'network/governing-service'],
+  ],
   [/connection timed out|i\/o timeout|no route to host/i, ['hygiene/network-policy', 'network/peers']],
-  [/CrashLoopBackOff|restarting failed container/i, ['rollout/recovers', 'hygiene/new-volume', 'hygiene/recovery-time']],
+  [
+    /CrashLoopBackOff|restarting failed container/i,
+    ['rollout/recovers', 'hygiene/new-volume', 'hygiene/recovery-time'],
+  ],
   // kubectl rollout status (kubectl/pkg/polymorphichelpers/rollout_status.go).
   [/partitioned roll ?out to finish/i, ['hygiene/partition', 'rollout/converges']],
   [/waiting for \d+ pods to be ready|rolling update to complete/i, ['rollout/converges', 'boot/completes']],
-  [/NodeNotReady|node\.kubernetes\.io\/(?:unreachable|not-ready)|node is not ready/i, ['identity/at-most-one', 'rollout/converges']],
+  [
+    /NodeNotReady|node\.kubernetes\.io\/(?:unreachable|not-ready)|node is not ready/i,
+    ['identity/at-most-one', 'rollout/converges'],
+  ],
   // Pods that the API server refused, and resources that it does not serve.
-  [/FailedCreate|in StatefulSet \S+ failed|StatefulSet\S* "[^"]*" is invalid|no matches for kind/i, ['rollout/admitted']],
+  [
+    /FailedCreate|in StatefulSet \S+ failed|StatefulSet\S* "[^"]*" is invalid|no matches for kind/i,
+    ['rollout/admitted'],
+  ],
 ];

@@ -41,7 +41,7 @@ export function explorerFor(flags: ExplorerFlags, machine: Machine): RunExplorer
   let isWhole = true;
   return {
     recall: recallKnown(cache?.recall),
-    ...cache === undefined ? {} : { runs: cache.runs },
+    ...(cache === undefined ? {} : { runs: cache.runs }),
     expect: (expected) => {
       const shapes = new Map(expected.map((shape) => [shapeText(shape), shape]));
       work.share(new Map([...shapes].filter(([key]) => read(key) === undefined)));
@@ -54,7 +54,8 @@ export function explorerFor(flags: ExplorerFlags, machine: Machine): RunExplorer
         return known;
       }
       const { outcome, whole } = work.explore(key, shape, stop, onProgress);
-      if (whole) cache?.write(key, outcome); else isWhole = false;
+      if (whole) cache?.write(key, outcome);
+      else isWhole = false;
       return outcome;
     },
     stop: stopAt(bounds, machine),

@@ -33,17 +33,23 @@ export function exportCommand(
   version: string,
 ): number {
   const [format, file] = targetOf(flags);
-  if (flags.scenario !== undefined) knownNames('scenario', core.exploredScenarios.map(({ name }) => name), [flags.scenario]);
+  if (flags.scenario !== undefined)
+    knownNames(
+      'scenario',
+      core.exploredScenarios.map(({ name }) => name),
+      [flags.scenario],
+    );
   const where = clusterOptions(flags);
   const faults = flags.faults === undefined ? {} : { faults: wholeNumber('--faults', flags.faults, 0) };
   const { input, paths: read } = readInput(paths, terminal, readingOf(flags, where, terminal));
   const aboutAny = format === 'smt' ? '--smt' : flags.scenario === EVERY_COUNT ? EVERY_COUNT : undefined;
-  if (aboutAny !== undefined && flags.faults !== undefined) throw new UsageError(`${aboutAny} is about any number of faults: leave --faults out`);
+  if (aboutAny !== undefined && flags.faults !== undefined)
+    throw new UsageError(`${aboutAny} is about any number of faults: leave --faults out`);
   const scenario = flags.scenario ?? (format === 'smt' ? EVERY_COUNT : undefined);
   const explored = core.exploredProblem(chosenSet(input, flags.set), {
     ...where,
     ...faults,
-    ...scenario === undefined ? {} : { scenario },
+    ...(scenario === undefined ? {} : { scenario }),
   });
   const name = file === STANDARD_OUTPUT ? NAMELESS : basename(file, extname(file));
   write(EXPORTERS[format]({ ...explored, version, name }), format, file, read, terminal);
@@ -70,12 +76,21 @@ function write(
   terminal: Terminal,
 ): void {
   if (file === STANDARD_OUTPUT) {
-    if (beside !== undefined) throw new UsageError(`--${format} writes two files, so it needs a name: --${format} ${NAMELESS}.${format}`);
+    if (beside !== undefined)
+      throw new UsageError(`--${format} writes two files, so it needs a name: --${format} ${NAMELESS}.${format}`);
     terminal.out(text);
     return;
   }
-  if (beside !== undefined && extname(file) !== `.${format}`) throw new UsageError(`other tools look for the model in a file whose name ends in .${format}: write --${format} ${basename(file, extname(file))}.${format}`);
-  const files = [{ file, text }, ...beside === undefined ? [] : [{ file: join(dirname(file), `${basename(file, extname(file))}${beside.ending}`), text: beside.text }]];
+  if (beside !== undefined && extname(file) !== `.${format}`)
+    throw new UsageError(
+      `other tools look for the model in a file whose name ends in .${format}: write --${format} ${basename(file, extname(file))}.${format}`,
+    );
+  const files = [
+    { file, text },
+    ...(beside === undefined
+      ? []
+      : [{ file: join(dirname(file), `${basename(file, extname(file))}${beside.ending}`), text: beside.text }]),
+  ];
   checkOutputs(files, read);
   for (const each of files) refuseUnwritable(each.file);
   for (const each of files) writeFile(each.file, each.text);

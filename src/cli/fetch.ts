@@ -14,6 +14,6 @@ export function fetchOptions({ environment = {}, progress }: Terminal, cache?: s
   return {
     logins: loginsIn(environment[CREDENTIALS]),
     progress,
-    ...folder !== undefined && { store: openFetched(folder) },
+    ...(folder !== undefined && { store: openFetched(folder) }),
   };
 }

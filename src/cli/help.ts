@@ -11,7 +11,9 @@ export const UNITS = `Manifests that are applied together are proved together, a
 type Meanings = { readonly [code in keyof typeof EXIT]?: string };
 
 const exitCodes = (meanings: Meanings): string => {
-  const lines = Object.entries(meanings).map(([code, meaning]) => `  ${String(EXIT[code as keyof Meanings]).padEnd(4)}${meaning}\n`);
+  const lines = Object.entries(meanings).map(
+    ([code, meaning]) => `  ${String(EXIT[code as keyof Meanings]).padEnd(4)}${meaning}\n`,
+  );
   return `Exit codes:\n${lines.join('')}`;
 };
 

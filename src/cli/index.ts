@@ -14,7 +14,9 @@ const [command, ...rest] = process.argv.slice(2);
 const isCompiled = extname(__filename) === '.js';
 
 if (rest.length === 0 && (command === '--version' || command === '-V')) {
-  const { version } = JSON.parse(readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8')) as { version: string };
+  const { version } = JSON.parse(readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8')) as {
+    version: string;
+  };
   process.stdout.write(`${version}\n`);
 } else if (isMainThread && isCompiled && needsRestart()) {
   restartWithinLimit();

@@ -13,7 +13,11 @@ import { diskFrom } from '../input/disk';
 import { type InputFile, type InputFiles, readFiles, type Unread } from '../input/files';
 import { realPath } from '../input/real-path';
 import {
-  foldersUpFrom, isRepository, mayBeRendered, readRepository, type RepositoryOptions,
+  foldersUpFrom,
+  isRepository,
+  mayBeRendered,
+  readRepository,
+  type RepositoryOptions,
 } from '../input/repository';
 import type { Chosen } from '../input/units/chosen';
 import { fetchedCharts } from '../input/units/fetched-charts';
@@ -75,7 +79,9 @@ export interface Reading extends Pick<RepositoryOptions, 'fetch' | 'progress'> {
  * In CI the setting `fetch` does not count: the file can be that of a pull request, which would choose all addresses.
  */
 export function readingOf(
-  flags: SettingsFlags & Pick<ExplorerFlags, 'cache'>, where: ClusterOptions, terminal: Terminal,
+  flags: SettingsFlags & Pick<ExplorerFlags, 'cache'>,
+  where: ClusterOptions,
+  terminal: Terminal,
 ): Reading {
   const { render, unit, settings, fetch = settings?.fetch && !isCi(terminal.environment ?? {}) } = flags;
   return {
@@ -84,7 +90,7 @@ export function readingOf(
     unit,
     settings,
     progress: terminal.progress,
-    ...fetch && { fetch: fetchOptions(terminal, flags.cache) },
+    ...(fetch && { fetch: fetchOptions(terminal, flags.cache) }),
   };
 }
 
@@ -101,12 +107,15 @@ export function parseFiles(
   { where, render = true, unit = [], release, mayLackSets = false, fetch, progress }: Reading,
 ): CommandInput {
   const chosen = unit.map((each) => chosenAt(each, named, diskFrom()));
-  const { kubernetes: { version }, profile: cluster } = whereOf(where);
+  const {
+    kubernetes: { version },
+    profile: cluster,
+  } = whereOf(where);
   const read = readRepository(named, files, { kubernetes: version, renders: render, chosen, release, fetch, progress });
   const minor = /^v?1\.(\d+)/.exec(where.kubernetes ?? cluster?.kubernetes ?? '')?.[1];
   const units: ReadUnit[] = read.units
     .map((each) => withSuccessors(each, minor === undefined ? undefined : Number(minor)))
-    .map((each) => named.some(isRepository) ? withUnrelatedAsWarnings(each) : each);
+    .map((each) => (named.some(isRepository) ? withUnrelatedAsWarnings(each) : each));
   const leftOut = [...read.leftOut, ...madeElsewhere(files, fetch !== undefined && render)];
   const input = combined({ ...read, units, leftOut }, files.length, unread, named);
   // Most repositories have no set. In a file, a pipe or a folder of rendered manifests, one is expected.
@@ -114,7 +123,7 @@ export function parseFiles(
   if (!mayLackSets && !isRepositoryPart && !mayBeRendered(files) && leftOut.length === 0) refuseWithoutSet(input);
   const constructed = metadata.reduce((known, file) => withConstructsIn(file, known), input);
   const paths = [...pathsOf({ files, profile }), ...chosen.flatMap(({ values }) => values)];
-  const dependent = units.flatMap(({ unit: name, needsOthers }) => needsOthers && name !== undefined ? name : []);
+  const dependent = units.flatMap(({ unit: name, needsOthers }) => (needsOthers && name !== undefined ? name : []));
   return { input: constructed, source: sourceOf(allOf({ files, profile })), paths, chosen, dependent };
 }
 
@@ -124,8 +133,8 @@ function refuseWithoutSet(input: ProveInput): void {
   const nothing = nothingToProve(input);
   if (nothing === undefined) return;
   throw new UsageError(
-    `${nothing} in ${counted(input.files, 'file')}.`
-      + ' Name the folder that `cdk8s synth`, `helm template` or `kustomize build` wrote',
+    `${nothing} in ${counted(input.files, 'file')}.` +
+      ' Name the folder that `cdk8s synth`, `helm template` or `kustomize build` wrote',
   );
 }
 
@@ -137,17 +146,22 @@ function madeElsewhere(files: readonly InputFile[], isFetched: boolean): Diagnos
   const apps = appsIn({ names, declarations }).filter((app) => !hasManifests(app, names) && !existsSync(app.output));
   return [
     ...apps.map(({ file, folder }) => notSynthesized(file, folder)),
-    ...isFetched ? [] : [fetchedCharts(texts) ?? []].flat(),
+    ...(isFetched ? [] : [fetchedCharts(texts) ?? []].flat()),
   ];
 }
 
 /** Combines the units. If the user named a single unit, a file of it that cannot be read is an error. */
 function combined(
-  { units, leftOut, passedOver }: ReadUnits, files: number, unread: readonly Unread[], paths: readonly string[],
+  { units, leftOut, passedOver }: ReadUnits,
+  files: number,
+  unread: readonly Unread[],
+  paths: readonly string[],
 ): ProveInput {
-  const named = units.flatMap(({ unit, manifests, aside, hasChartDefaults }) => (
-    unit === undefined ? [] : [{ unit, manifests, ...aside && { aside }, ...hasChartDefaults && { hasChartDefaults } }]
-  ));
+  const named = units.flatMap(({ unit, manifests, aside, hasChartDefaults }) =>
+    unit === undefined
+      ? []
+      : [{ unit, manifests, ...(aside && { aside }), ...(hasChartDefaults && { hasChartDefaults }) }],
+  );
   const isOne = named.length < units.length && !paths.some(isRepository);
   if (isOne && unread.length > 0) throw new UsageError(unread[0].message);
   const all = [...leftOut, ...unread.map(notRead), ...units.flatMap(({ diagnostics }) => diagnostics)];
@@ -158,7 +172,7 @@ function combined(
     objects: units.reduce((sum, { objects }) => sum + objects, 0),
     passedOver,
     mayBeEmpty: true,
-    ...named.length === 0 ? {} : { units: named },
+    ...(named.length === 0 ? {} : { units: named }),
   };
 }
 

@@ -20,6 +20,7 @@ export function mergeCommand(paths: readonly string[], flags: MergeFlags, termin
   checkOutputs(outputs, paths);
   const report = merge(paths.map((path) => reportIn(readFile(path, MAX_REPORT_BYTES))));
   writeOutputs(outputs, terminal, ({ format, file }) =>
-    renderReport(report, format, { palette: file === undefined ? terminal.palette : PLAIN }));
+    renderReport(report, format, { palette: file === undefined ? terminal.palette : PLAIN }),
+  );
   return report.exitCode;
 }

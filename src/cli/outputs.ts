@@ -34,7 +34,8 @@ export function parseOutputs<F extends string>(values: readonly string[], format
 export function parseOutputs(values: readonly string[], formats: readonly string[] = FORMATS): Output<string>[] {
   const outputs = values.map((value) => parseOutput(value, formats));
   const standard = outputs.filter((output) => output.file === undefined);
-  if (standard.length > 1) throw new UsageError('standard output takes one format: give the others a file, such as --output json=report.json');
+  if (standard.length > 1)
+    throw new UsageError('standard output takes one format: give the others a file, such as --output json=report.json');
   return standard.length === 1 ? outputs : [{ format: formats[0] }, ...outputs];
 }
 
@@ -52,10 +53,14 @@ export function checkOutputs(outputs: readonly Pick<Output, 'file'>[], inputs: r
   const written = new Set<string>();
   for (const { file } of outputs) {
     if (file === undefined) continue;
-    if (file === '-') throw new UsageError('- is not a file: leave the file out to write to standard output, or write ./- for a file of that name');
+    if (file === '-')
+      throw new UsageError(
+        '- is not a file: leave the file out to write to standard output, or write ./- for a file of that name',
+      );
     const path = realPath(file);
     if (read().has(path)) throw new UsageError(`${file} is read by this run, so nothing is written over it`);
-    if (written.has(path)) throw new UsageError(`${file} is named twice, and would hold only what is written last: name another file`);
+    if (written.has(path))
+      throw new UsageError(`${file} is named twice, and would hold only what is written last: name another file`);
     written.add(path);
   }
 }
@@ -77,9 +82,9 @@ export function writeOutputs<F extends string>(
     file: output.file,
     pieces: inPieces(atWidth(output.file === undefined ? presentWidth() : WIDTH, () => render(output))),
   }));
-  const unwritten = rendered.flatMap(({ file, pieces }) => (
-    file === undefined ? [] : failureOf(() => writeFile(file, pieces))
-  ));
+  const unwritten = rendered.flatMap(({ file, pieces }) =>
+    file === undefined ? [] : failureOf(() => writeFile(file, pieces)),
+  );
   for (const { file, pieces } of rendered) if (file === undefined) for (const piece of pieces) terminal.out(piece);
   const all = [...failures, ...unwritten];
   if (all.length > 0) throw new UsageError(all.join('; '));
@@ -97,4 +102,4 @@ export function failureOf(write: () => void): string[] {
 }
 
 /** Strings are wrapped, because iterating over one gives its characters. */
-const inPieces = (text: string | Iterable<string>): Iterable<string> => typeof text === 'string' ? [text] : text;
+const inPieces = (text: string | Iterable<string>): Iterable<string> => (typeof text === 'string' ? [text] : text);

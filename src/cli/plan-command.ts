@@ -26,12 +26,13 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
   const accept = (flags.accept ?? []).map(parseAcceptance);
   const where = clusterOptions(flags);
   return withMerge(first, second, { flags, where, terminal }, ({ units, paths, ...merge }) => {
-    checkOutputs(outputs, [...paths, ...flags.settings === undefined ? [] : [flags.settings.path]]);
+    checkOutputs(outputs, [...paths, ...(flags.settings === undefined ? [] : [flags.settings.path])]);
     const { accept: inSettings = [], expired } = judgementFor(flags.settings, {
       command: 'plan',
       paths: second === undefined ? [first, '.'] : [first, second],
       objects: units.flatMap(({ old, new: written }) =>
-        [old, written].flatMap(({ manifests }) => Object.values<readonly WrittenObject[]>(manifests).flat())),
+        [old, written].flatMap(({ manifests }) => Object.values<readonly WrittenObject[]>(manifests).flat()),
+      ),
     });
     const judged = planOfUnits(units, { ...where, ...merge, accept: [...accept, ...inSettings.map(withPlanId)] });
     const plan = { ...judged, diagnostics: [...withoutRepeated(judged.diagnostics), ...expired] };
@@ -46,8 +47,11 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
 }
 
 /** An acceptance of the settings file, such as `plan/quorum` for `prod/etcd`, under its id in `--accept`. */
-const withPlanId = ({ rule, set, reason, where }: AcceptedRule): Acceptance =>
-  ({ id: [...set === undefined ? [] : [set], rule.slice('plan/'.length)].join('/'), reason, where });
+const withPlanId = ({ rule, set, reason, where }: AcceptedRule): Acceptance => ({
+  id: [...(set === undefined ? [] : [set]), rule.slice('plan/'.length)].join('/'),
+  reason,
+  where,
+});
 
 function parseAcceptance(value: string): Acceptance {
   const [, id, reason] = /^([^=]+)=(.*\S.*)$/s.exec(value) ?? [];

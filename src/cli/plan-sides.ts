@@ -18,7 +18,10 @@ interface Request {
 
 /** Reads two files or folders; or a commit, and the part of the repository that is compared with it. */
 export function withMerge<T>(
-  first: string, second: string | undefined, { flags, where, terminal }: Request, use: (merge: Merge) => T,
+  first: string,
+  second: string | undefined,
+  { flags, where, terminal }: Request,
+  use: (merge: Merge) => T,
 ): T {
   const { render: renders = true, unit = [], settings } = flags;
   const finding = { stdin: terminal.stdin, isIgnored: ignoredBy(settings) };
@@ -31,7 +34,7 @@ export function withMerge<T>(
       kubernetes: whereOf(where).kubernetes.version,
       renders,
       progress: terminal.progress,
-      ...fetches && { fetch: fetchOptions(terminal) },
+      ...(fetches && { fetch: fetchOptions(terminal) }),
     });
     return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }));
   };

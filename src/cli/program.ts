@@ -18,7 +18,14 @@ const ISSUES = 'https://github.com/cdk8s-stateful/cdk8s-stateful/issues';
 export function run(args: readonly string[], core: () => Core, terminal: Terminal, version: string): number {
   try {
     let exitCode: number = EXIT.passed;
-    const invocation = { core, terminal, version, end: (code: number) => { exitCode = code; } };
+    const invocation = {
+      core,
+      terminal,
+      version,
+      end: (code: number) => {
+        exitCode = code;
+      },
+    };
     atWidth(terminal.columns ?? WIDTH, () => program(invocation).parse(args, { from: 'user' }));
     return exitCode;
   } catch (error) {
@@ -39,7 +46,9 @@ function printError(error: unknown, terminal: Terminal): number {
     return EXIT.inconclusive;
   }
   const message = visible(error instanceof Error ? error.message : String(error));
-  terminal.error(`cdk8s-stateful failed, and that is its own fault, not the manifest's: ${message}\nPlease report it, with the manifest if you can: ${ISSUES}\n`);
+  terminal.error(
+    `cdk8s-stateful failed, and that is its own fault, not the manifest's: ${message}\nPlease report it, with the manifest if you can: ${ISSUES}\n`,
+  );
   if (terminal.debug && error instanceof Error) terminal.error(`${error.stack}\n`);
   return EXIT.internal;
 }
@@ -66,7 +75,8 @@ function refuseRepeatedOptions(command: Command): void {
       const name = option.attributeName();
       const before = given.get(name);
       const now = value === undefined ? option.flags : `${option.long} ${value}`;
-      if (before !== undefined && (option.required || before !== now)) throw new UsageError(`${before} and ${now} are both given, and only one of them can count: leave one out`);
+      if (before !== undefined && (option.required || before !== now))
+        throw new UsageError(`${before} and ${now} are both given, and only one of them can count: leave one out`);
       given.set(name, now);
     });
   }

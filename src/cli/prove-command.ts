@@ -96,7 +96,9 @@ function readManifests({ paths, flags, reading, outputs, files, stale }: Request
   const read = judged(parseFiles(files, reading), paths, flags, stale);
   const { units = [] } = read.input;
   if (certificate !== undefined && units.length > 1) {
-    throw new UsageError(`--certificate is about one unit, and there are ${units.length}: name one, such as ${units[0].unit}`);
+    throw new UsageError(
+      `--certificate is about one unit, and there are ${units.length}: name one, such as ${units[0].unit}`,
+    );
   }
   const written = certificate === undefined ? outputs : [...outputs, { file: certificate }];
   checkOutputs(written, [...read.paths, ...settingsPath(flags)]);
@@ -114,11 +116,13 @@ function prove(read: ReadManifests, request: Request, core: Core, terminal: Term
   const run: RunOptions = {
     ...judgedOptions,
     ...exploredBy(explorer),
-    ...shard === undefined ? {} : { shard: { ...shard, run: runDigest(read, judgedOptions) } },
+    ...(shard === undefined ? {} : { shard: { ...shard, run: runDigest(read, judgedOptions) } }),
   };
-  const proof = withProgress(terminal, (onProgress) => flags.certificate === undefined
-    ? { report: core.prove(read.input, { ...run, onProgress }), answers: [] }
-    : core.proveWithAnswers(read.input, { ...run, onProgress }));
+  const proof = withProgress(terminal, (onProgress) =>
+    flags.certificate === undefined
+      ? { report: core.prove(read.input, { ...run, onProgress }), answers: [] }
+      : core.proveWithAnswers(read.input, { ...run, onProgress }),
+  );
   explorer?.close();
   return proof;
 }
@@ -126,32 +130,41 @@ function prove(read: ReadManifests, request: Request, core: Core, terminal: Term
 function writeReport({ report, answers }: Proof, read: ReadManifests, request: Request, terminal: Terminal): number {
   const { paths, flags, options, outputs, explorer, runs } = request;
   const { certificate } = flags;
-  const failures = certificate === undefined ? [] : failureOf(() => {
-    const content = { report, answers, manifests: read.input.manifests, faults: faultsIn(options.faults) };
-    writeFile(certificate, certificateFile(certificateOf(content, sha256)));
-  });
+  const failures =
+    certificate === undefined
+      ? []
+      : failureOf(() => {
+          const content = { report, answers, manifests: read.input.manifests, faults: faultsIn(options.faults) };
+          writeFile(certificate, certificateFile(certificateOf(content, sha256)));
+        });
   const recorder = runs !== undefined && explorer?.isWhole() ? recorderOf(outputs) : undefined;
-  writeOutputs(outputs, terminal, (output) => {
-    const rendered = output.format === 'json'
-      ? sealedParts(report)
-      : renderReport(report, output.format, {
-        source: read.source,
-        failOn: options.failOn,
-        replay: (unit) => replayCommandOf({ paths, unit, chosen: read.chosen, dependent: read.dependent }, flags),
-        palette: output.file === undefined ? terminal.palette : PLAIN,
-        verbose: flags.verbose === true,
-        runbook: flags.runbook === true,
-        isRepository: paths.some(isRepository),
-      });
-    return recorder?.record(output, rendered) ?? rendered;
-  }, failures);
+  writeOutputs(
+    outputs,
+    terminal,
+    (output) => {
+      const rendered =
+        output.format === 'json'
+          ? sealedParts(report)
+          : renderReport(report, output.format, {
+              source: read.source,
+              failOn: options.failOn,
+              replay: (unit) => replayCommandOf({ paths, unit, chosen: read.chosen, dependent: read.dependent }, flags),
+              palette: output.file === undefined ? terminal.palette : PLAIN,
+              verbose: flags.verbose === true,
+              runbook: flags.runbook === true,
+              isRepository: paths.some(isRepository),
+            });
+      return recorder?.record(output, rendered) ?? rendered;
+    },
+    failures,
+  );
   if (runs !== undefined) recorder?.keep(runs.cache, runs.key, report);
   printStatistics(report, explorer?.statistics().cached ?? 0, explorer, terminal);
   return report.exitCode;
 }
 
 /** No output may overwrite the settings file. */
-const settingsPath = ({ settings }: ProveFlags): string[] => settings === undefined ? [] : [settings.path];
+const settingsPath = ({ settings }: ProveFlags): string[] => (settings === undefined ? [] : [settings.path]);
 
 const exploredBy = (explorer: RunExplorer | undefined): Pick<RunOptions, 'stop' | 'explorer'> =>
   explorer === undefined ? {} : { stop: explorer.stop, explorer };
@@ -159,7 +172,11 @@ const exploredBy = (explorer: RunExplorer | undefined): Pick<RunOptions, 'stop' 
 /** Adds what the settings file says: how findings are judged, and warnings of acceptances that have expired. */
 function judged(read: CommandInput, paths: readonly string[], { settings }: ProveFlags, stale: readonly Diagnostic[]) {
   const { input } = read;
-  const { expired, ...judgement } = judgementFor(settings, { command: 'prove', paths, objects: input.manifests.statefulSets });
+  const { expired, ...judgement } = judgementFor(settings, {
+    command: 'prove',
+    paths,
+    objects: input.manifests.statefulSets,
+  });
   return { ...read, input: { ...input, diagnostics: [...stale, ...input.diagnostics, ...expired] }, judgement };
 }
 
@@ -172,7 +189,9 @@ function compareVersions(
 ): number {
   const { kubernetes, output, certificate, shard, ...rest } = flags;
   if (output !== undefined || certificate !== undefined || shard !== undefined) {
-    throw new UsageError(`--kubernetes ${kubernetes} compares versions in text: leave out --output, --certificate and --shard, or name one version`);
+    throw new UsageError(
+      `--kubernetes ${kubernetes} compares versions in text: leave out --output, --certificate and --shard, or name one version`,
+    );
   }
   const options = proveOptions(rest, core);
   const explorer = terminal.machine && explorerFor(rest, terminal.machine);
@@ -181,7 +200,8 @@ function compareVersions(
   const read = parseFiles(files, reading);
   const { input, judgement } = judged(read, paths, flags, staleOutputs(pathsOf(files)));
   const upgrade = withProgress(terminal, (onProgress) =>
-    upgradeOf(kubernetes, input, { ...options, ...judgement, onProgress, ...exploredBy(explorer) }, core.prove));
+    upgradeOf(kubernetes, input, { ...options, ...judgement, onProgress, ...exploredBy(explorer) }, core.prove),
+  );
   explorer?.close();
   terminal.out(upgradeText(upgrade));
   return upgrade.report.exitCode;
@@ -196,7 +216,9 @@ function printStatistics(
 ): void {
   if (terminal.progress === undefined || explorer === undefined) return;
   const { seconds } = explorer.statistics();
-  terminal.error(`${counted(shapes + hits, 'question')}, ${counted(shapes, 'shape')}, ${thousands(cached)} of them known from earlier runs, in ${seconds.toFixed(1)} s\n`);
+  terminal.error(
+    `${counted(shapes + hits, 'question')}, ${counted(shapes, 'shape')}, ${thousands(cached)} of them known from earlier runs, in ${seconds.toFixed(1)} s\n`,
+  );
 }
 
 /** Shows the progress, and clears the line at the end. */

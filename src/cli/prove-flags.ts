@@ -42,19 +42,24 @@ export function replayCommandOf(
 ): string {
   const own = chosen.find((each) => unitName(each) === unit);
   const within = unit !== undefined && own === undefined && dependent.includes(unit) ? unit : undefined;
-  const folder = within === undefined ? own?.folder ?? unit : undefined;
-  const units = chosen.filter((each) => (
-    each === own || folder === undefined || each.folder !== folder && isBelow(folder, each.folder)
-  ));
-  return ['npx', 'cdk8s-stateful', 'replay', ...[
-    ...folder === undefined ? paths : [folder],
-    ...units.flatMap(({ written }) => ['--unit', written]),
-    ...within === undefined ? [] : ['--in', within],
-    ...fetch ? ['--fetch'] : [],
-    ...kubernetes === undefined ? [] : ['--kubernetes', kubernetes],
-    ...featureGates.flatMap((gates) => ['--feature-gates', gates]),
-    ...cluster === undefined ? [] : ['--cluster', cluster],
-  ].map(shellWord)].join(' ');
+  const folder = within === undefined ? (own?.folder ?? unit) : undefined;
+  const units = chosen.filter(
+    (each) => each === own || folder === undefined || (each.folder !== folder && isBelow(folder, each.folder)),
+  );
+  return [
+    'npx',
+    'cdk8s-stateful',
+    'replay',
+    ...[
+      ...(folder === undefined ? paths : [folder]),
+      ...units.flatMap(({ written }) => ['--unit', written]),
+      ...(within === undefined ? [] : ['--in', within]),
+      ...(fetch ? ['--fetch'] : []),
+      ...(kubernetes === undefined ? [] : ['--kubernetes', kubernetes]),
+      ...featureGates.flatMap((gates) => ['--feature-gates', gates]),
+      ...(cluster === undefined ? [] : ['--cluster', cluster]),
+    ].map(shellWord),
+  ].join(' ');
 }
 
 export function proveOptions(flags: ProveFlags, core: Core): ProveOptions {
@@ -62,8 +67,24 @@ export function proveOptions(flags: ProveFlags, core: Core): ProveOptions {
   return {
     failOn,
     ...clusterOptions(flags),
-    ...(flags.scenario ? { scenarios: knownNames('scenario', core.scenarios.map(({ name }) => name), flags.scenario) } : {}),
-    ...(flags.guarantee ? { guarantees: knownNames('guarantee', core.guarantees.map(({ id }) => id), flags.guarantee) } : {}),
+    ...(flags.scenario
+      ? {
+          scenarios: knownNames(
+            'scenario',
+            core.scenarios.map(({ name }) => name),
+            flags.scenario,
+          ),
+        }
+      : {}),
+    ...(flags.guarantee
+      ? {
+          guarantees: knownNames(
+            'guarantee',
+            core.guarantees.map(({ id }) => id),
+            flags.guarantee,
+          ),
+        }
+      : {}),
     ...(flags.faults === undefined ? {} : { faults: wholeNumber('--faults', flags.faults, 0) }),
     ...(flags.reductions === false ? { reductions: false } : {}),
     ...(flags.maxStates === undefined ? {} : { maxStates: wholeNumber('--max-states', flags.maxStates, 1) }),

@@ -49,7 +49,11 @@ export function replayCommand(paths: readonly string[], flags: ReplayFlags, core
     return replayed.counterexample === undefined ? EXIT.inconclusive : EXIT.passed;
   }
   const timeline = core.replay(chosen, { ...where, ...request });
-  write(() => versionedJson(timeline), () => timelineView(timeline), (palette) => timelineText(timeline, palette));
+  write(
+    () => versionedJson(timeline),
+    () => timelineView(timeline),
+    (palette) => timelineText(timeline, palette),
+  );
   return EXIT.passed;
 }
 
@@ -59,13 +63,19 @@ function requestOf(
   core: Core,
 ): { scenario: string; image?: string } | { token: string } {
   if (image === '') throw new UsageError('--image is empty');
-  if (scenario !== undefined && token !== undefined) throw new UsageError('a token has its own scenario: write --scenario or --token, not both');
+  if (scenario !== undefined && token !== undefined)
+    throw new UsageError('a token has its own scenario: write --scenario or --token, not both');
   if (token !== undefined) {
     if (image !== undefined) throw new UsageError('a token has its own images: leave --image out');
     core.readToken(token);
     return { token };
   }
-  if (scenario === undefined) throw new UsageError('nothing to replay: name a scenario with --scenario, or a counterexample with --token');
-  knownNames('scenario', [...core.scenarios, ...core.replays].map(({ name }) => name), [scenario]);
-  return { scenario, ...image === undefined ? {} : { image } };
+  if (scenario === undefined)
+    throw new UsageError('nothing to replay: name a scenario with --scenario, or a counterexample with --token');
+  knownNames(
+    'scenario',
+    [...core.scenarios, ...core.replays].map(({ name }) => name),
+    [scenario],
+  );
+  return { scenario, ...(image === undefined ? {} : { image }) };
 }

@@ -11,7 +11,9 @@ export function runInThread(
   streams: Streams,
   threads: Pick<Machine, 'interrupted' | 'processors' | 'startHelpers'>,
 ): number {
-  const { version } = JSON.parse(readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8')) as { version: string };
+  const { version } = JSON.parse(readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8')) as {
+    version: string;
+  };
   const core = () => (module.require('./core') as typeof import('./core')).CORE;
   const folder = cacheFolder(process.env);
   const machine: Machine = {
@@ -19,7 +21,7 @@ export function runInThread(
     memoryUsed: process.memoryUsage.rss,
     memory: availableMemory(),
     openCache,
-    ...folder === undefined ? {} : { cacheFolder: folder },
+    ...(folder === undefined ? {} : { cacheFolder: folder }),
     ...threads,
   };
   return run(process.argv.slice(2), core, { ...terminalOn(streams), machine }, version);

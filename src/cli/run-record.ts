@@ -21,9 +21,11 @@ export interface RunRequest {
  */
 export function runKeyOf({ paths, flags, outputs, palette }: RunRequest, { files, metadata, profile }: Files): string {
   const { workers, cache, timeout, maxMemory, output, ...others } = flags;
-  const all = [...files, ...metadata, ...profile === undefined ? [] : [profile]];
+  const all = [...files, ...metadata, ...(profile === undefined ? [] : [profile])];
   const read = all.map(({ path, bytes }) => [path, sha256(bytes)]);
-  const colours = [palette.strong, palette.faint, palette.good, palette.bad, palette.doubtful].map((paint) => paint(''));
+  const colours = [palette.strong, palette.faint, palette.good, palette.bad, palette.doubtful].map((paint) =>
+    paint(''),
+  );
   const formats = outputs.map(({ format, file }) => [format, file === undefined]);
   const places = [paths, paths.map(isRepository), paths.map(pathsFromRoot())];
   return JSON.stringify([places, others, formats, colours, presentWidth(), files.length, metadata.length, read]);
@@ -49,7 +51,8 @@ export function recorderOf(outputs: readonly Output[], most = MAX_KEPT) {
       }
     },
     keep: (runs: RunCache, key: string, { exitCode, shapes, hits }: Omit<CachedRun, 'texts'>) => {
-      if (length <= most) runs.write(key, { exitCode, shapes, hits, texts: [...pieces.values()].map((each) => each.join('')) });
+      if (length <= most)
+        runs.write(key, { exitCode, shapes, hits, texts: [...pieces.values()].map((each) => each.join('')) });
     },
   };
 }

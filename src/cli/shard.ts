@@ -11,7 +11,9 @@ export const MOST_SHARDS = 1000;
 export function parseShard(value: string): Pick<Shard, 'number' | 'of'> {
   const [, number, of] = (/^(\d{1,4})\/(\d{1,4})$/.exec(value) ?? []).map(Number);
   if (number === undefined || number < 1 || number > of || of > MOST_SHARDS) {
-    throw new UsageError(`--shard takes the number of this shard and how many there are, such as 1/3, up to ${MOST_SHARDS}, not ${value}`);
+    throw new UsageError(
+      `--shard takes the number of this shard and how many there are, such as 1/3, up to ${MOST_SHARDS}, not ${value}`,
+    );
   }
   return { number, of };
 }

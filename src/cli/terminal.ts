@@ -48,8 +48,8 @@ export function processStreams(): Streams {
   return {
     colours: process.stdout.isTTY && !NO_COLOR && !isDumb,
     // A terminal that does not know its width says 0.
-    ...process.stdout.isTTY && process.stdout.columns > 0 ? { columns: process.stdout.columns } : {},
-    ...process.stderr.isTTY && !CI && !isDumb ? { progressColumns: process.stderr.columns || 80 } : {},
+    ...(process.stdout.isTTY && process.stdout.columns > 0 ? { columns: process.stdout.columns } : {}),
+    ...(process.stderr.isTTY && !CI && !isDumb ? { progressColumns: process.stderr.columns || 80 } : {}),
   };
 }
 
@@ -60,10 +60,10 @@ export function terminalOn({ colours, columns, progressColumns }: Streams): Term
     stdin: () => readToEnd(0, 'standard input'),
     isTyped: isatty(0),
     palette: colours ? COLOURS : PLAIN,
-    ...columns === undefined ? {} : { columns },
-    ...progressColumns === undefined
+    ...(columns === undefined ? {} : { columns }),
+    ...(progressColumns === undefined
       ? {}
-      : { progress: (line: string) => writeNow(overwriting(line, progressColumns - 1)) },
+      : { progress: (line: string) => writeNow(overwriting(line, progressColumns - 1)) }),
     environment: process.env,
     debug: Boolean(process.env.DEBUG),
     today: () => new Date().toISOString().slice(0, 'yyyy-mm-dd'.length),

@@ -13,13 +13,18 @@ const NO_ANSWER: Answer = { isProved: false, texts: [] };
 
 /** Undefined stands for a guarantee that is not decided. */
 function answersOf(set: SetReport): ReadonlyMap<string, Answer | undefined> {
-  return new Map(byGuarantee(set).map(({ guarantee, label, cells }) => {
-    if (cells.some(({ verdict }) => verdict === 'BOUNDED')) return [guarantee, undefined];
-    const messages = cells.flatMap(({ diagnostic }) => diagnostic === undefined ? [] : [diagnostic.message]);
-    return [guarantee, messages.length === 0
-      ? { isProved: label === 'PROVED', texts: [label] }
-      : { isProved: false, texts: [...new Set(messages)] }];
-  }));
+  return new Map(
+    byGuarantee(set).map(({ guarantee, label, cells }) => {
+      if (cells.some(({ verdict }) => verdict === 'BOUNDED')) return [guarantee, undefined];
+      const messages = cells.flatMap(({ diagnostic }) => (diagnostic === undefined ? [] : [diagnostic.message]));
+      return [
+        guarantee,
+        messages.length === 0
+          ? { isProved: label === 'PROVED', texts: [label] }
+          : { isProved: false, texts: [...new Set(messages)] },
+      ];
+    }),
+  );
 }
 
 const whyNotPromised = ({ internal }: SetReport, guarantee: string): string | undefined =>
@@ -49,7 +54,10 @@ function differenceIn(
   const wasRefused = was === NO_ANSWER && whyNotPromised(before, guarantee) === undefined;
   const appeared = is.isProved && wasRefused ? [] : is.texts.filter((text) => !was.texts.includes(text));
   const gone = was.isProved && appeared.length > 0 ? [] : was.texts.filter((text) => !is.texts.includes(text));
-  return [...appeared.map((text) => `new: ${guarantee}: ${text}`), ...gone.map((text) => `gone: ${guarantee}: ${text}`)];
+  return [
+    ...appeared.map((text) => `new: ${guarantee}: ${text}`),
+    ...gone.map((text) => `gone: ${guarantee}: ${text}`),
+  ];
 }
 
 export function differenceOf(before: SetReport, after: SetReport): Difference {
@@ -58,7 +66,8 @@ export function differenceOf(before: SetReport, after: SetReport): Difference {
   const isUndecided = (guarantee: string): boolean =>
     [was, is].some((answers) => answers.has(guarantee) && answers.get(guarantee) === undefined);
   return {
-    texts: guarantees.filter((guarantee) => !isUndecided(guarantee))
+    texts: guarantees
+      .filter((guarantee) => !isUndecided(guarantee))
       .flatMap((guarantee) => differenceIn(guarantee, before, after, was.get(guarantee), is.get(guarantee))),
     undecided: guarantees.filter(isUndecided),
   };

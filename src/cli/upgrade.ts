@@ -21,9 +21,13 @@ export const isRange = (text: string): boolean => RANGE.test(text);
 export function versionsIn(range: string): Version[] {
   const [first, last] = (RANGE.exec(range) ?? []).slice(1).map(versionIn);
   if (first === undefined || last === undefined || first.minor >= last.minor) {
-    throw new RequestError(`--kubernetes ${range} is not a range of versions: write the older one first, such as 1.33..1.37`);
+    throw new RequestError(
+      `--kubernetes ${range} is not a range of versions: write the older one first, such as 1.33..1.37`,
+    );
   }
-  const between = Array.from({ length: last.minor - first.minor - 1 }, (_, n) => versionIn(`1.${first.minor + 1 + n}`)!);
+  const between = Array.from({ length: last.minor - first.minor - 1 }, (_, n) =>
+    versionIn(`1.${first.minor + 1 + n}`)!,
+  );
   return [first, ...between, last];
 }
 
@@ -47,13 +51,17 @@ const nameOf = ({ namespace, name }: Pick<SetReport, 'namespace' | 'name'>): str
 
 /** The options for one version, without the gates that cannot be set there. */
 function optionsFor(version: Version, options: RunOptions): RunOptions {
-  const gates = Object.entries(options.featureGates ?? {})
-    .filter(([gate, value]) => gateProblem(gate, value, version) === undefined);
+  const gates = Object.entries(options.featureGates ?? {}).filter(
+    ([gate, value]) => gateProblem(gate, value, version) === undefined,
+  );
   return { ...options, kubernetes: versionText(version), featureGates: Object.fromEntries(gates) };
 }
 
 export function upgradeOf(
-  range: string, input: ProveInput, options: RunOptions, prove: (input: ProveInput, options: RunOptions) => Report,
+  range: string,
+  input: ProveInput,
+  options: RunOptions,
+  prove: (input: ProveInput, options: RunOptions) => Report,
 ): Upgrade {
   const versions = versionsIn(range);
   const reports = versions.map((version) => prove(input, optionsFor(version, options)));
@@ -84,22 +92,38 @@ export function upgradeOf(
  */
 function rolledOut({ manifests }: ProveInput, before: Version, after: Version, { featureGates }: RunOptions): Change[] {
   if (profileOf(versionText(after), featureGates).comparesRevisionsByMeaning) return [];
-  return manifests.statefulSets.filter(({ raw }) => {
-    const template = object(object(raw, 'spec'), 'template');
-    return revisionData(versionText(before), template) !== revisionData(versionText(after), template);
-  }).map((set) => ({
-    set: nameOf(set), since: versionText(after), text: 'the upgrade alone replaces every pod: the same template has another revision here (kubernetes#134773)',
-  }));
+  return manifests.statefulSets
+    .filter(({ raw }) => {
+      const template = object(object(raw, 'spec'), 'template');
+      return revisionData(versionText(before), template) !== revisionData(versionText(after), template);
+    })
+    .map((set) => ({
+      set: nameOf(set),
+      since: versionText(after),
+      text: 'the upgrade alone replaces every pod: the same template has another revision here (kubernetes#134773)',
+    }));
 }
 
 export function upgradeText({ versions, changes, undecided }: Upgrade): string {
   const range = `Kubernetes ${versions[0]} to ${versions[versions.length - 1]}`;
-  const open = undecided.length === 0 ? [] : wrap(
-    `not compared, as not every version decides it: ${undecided.join(', ')}; allow more states, memory or time (--max-states, --max-memory, --timeout)`,
-    '', '  ');
-  const rest = changes.length + undecided.length === 0 ? `the same in all ${versions.length} minor versions` : 'all else is the same';
+  const open =
+    undecided.length === 0
+      ? []
+      : wrap(
+          `not compared, as not every version decides it: ${undecided.join(', ')}; allow more states, memory or time (--max-states, --max-memory, --timeout)`,
+          '',
+          '  ',
+        );
+  const rest =
+    changes.length + undecided.length === 0
+      ? `the same in all ${versions.length} minor versions`
+      : 'all else is the same';
   const sets = [...new Set(changes.map(({ set }) => set))];
-  const lines = sets.flatMap((name) => [`StatefulSet ${visible(name)}`, ...changes.filter(({ set }) => set === name)
-    .flatMap(({ since, text }) => wrap(`from ${since}  ${visible(text)}`, '  ', '    '))]);
-  return join([...lines, ...lines.length === 0 ? [] : [''], ...open, `${range}: ${rest}.`]);
+  const lines = sets.flatMap((name) => [
+    `StatefulSet ${visible(name)}`,
+    ...changes
+      .filter(({ set }) => set === name)
+      .flatMap(({ since, text }) => wrap(`from ${since}  ${visible(text)}`, '  ', '    ')),
+  ]);
+  return join([...lines, ...(lines.length === 0 ? [] : ['']), ...open, `${range}: ${rest}.`]);
 }

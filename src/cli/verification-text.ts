@@ -8,15 +8,29 @@ import type { Found, Verification, VerifiedClaim } from '../verify';
 export function verificationText(file: string, verification: Verification): string {
   const { certificate, claims, otherwise, unclaimed, exitCode } = harmless(verification);
   const { tool, kubernetes, featureGates, faults, sets } = certificate;
-  const gates = Object.entries(featureGates).map(([gate, value]) => ` ${gate}=${value}`).join('');
+  const gates = Object.entries(featureGates)
+    .map(([gate, value]) => ` ${gate}=${value}`)
+    .join('');
   return join([
     `Certificate ${harmless(file)}`,
-    ...wrap(`written by ${tool}, for Kubernetes ${kubernetes}${gates}, ${faults === 0 ? 'no fault' : `at most ${counted(faults, 'fault')}`} in a run`, '  '),
+    ...wrap(
+      `written by ${tool}, for Kubernetes ${kubernetes}${gates}, ${faults === 0 ? 'no fault' : `at most ${counted(faults, 'fault')}`} in a run`,
+      '  ',
+    ),
     ...sets.flatMap(({ namespace, name, fields }, set) => [
       '',
       `StatefulSet ${namespace}/${name}`,
-      ...wrap(Object.entries(fields).filter(([, value]) => value !== null).map(([field, value]) => `${field}: ${value}`).join(', '), '  '),
-      ...linesOf(claims.filter((claim) => claim.set === set), fields.replicas),
+      ...wrap(
+        Object.entries(fields)
+          .filter(([, value]) => value !== null)
+          .map(([field, value]) => `${field}: ${value}`)
+          .join(', '),
+        '  ',
+      ),
+      ...linesOf(
+        claims.filter((claim) => claim.set === set),
+        fields.replicas,
+      ),
     ]),
     '',
     ...wrap(ON_TRUST, ''),
@@ -27,16 +41,25 @@ export function verificationText(file: string, verification: Verification): stri
   ]);
 }
 
-const ON_TRUST = 'Taken from the certificate without a check: what pods need to become ready, whose names resolve, what a PodDisruptionBudget allows, '
-  + 'where pods and volumes can be, and that fewer replicas, nodes or claims stand for more, also for every replica count.';
+const ON_TRUST =
+  'Taken from the certificate without a check: what pods need to become ready, whose names resolve, what a PodDisruptionBudget allows, ' +
+  'where pods and volumes can be, and that fewer replicas, nodes or claims stand for more, also for every replica count.';
 
 function comparison(otherwise: readonly string[] | undefined): string[] {
-  if (otherwise === undefined) return wrap('Not compared with any manifests: name them after the file to check that the certificate is about them.', '');
+  if (otherwise === undefined)
+    return wrap(
+      'Not compared with any manifests: name them after the file to check that the certificate is about them.',
+      '',
+    );
   if (otherwise.length === 0) return ['The certificate is about these manifests.'];
   return ['The certificate is about other manifests:', ...otherwise.flatMap((what) => wrap(what, '  '))];
 }
 
-const WORDS: { readonly [Each in Found]: string } = { 'verified': 'verified', 'wrong': 'WRONG', 'not verified': 'not verified' };
+const WORDS: { readonly [Each in Found]: string } = {
+  'verified': 'verified',
+  'wrong': 'WRONG',
+  'not verified': 'not verified',
+};
 const WORD_WIDTH = 14;
 const VERDICT_WIDTH = 9;
 const GUARANTEE_WIDTH = 26;
@@ -45,13 +68,15 @@ function linesOf(claims: readonly VerifiedClaim[], replicas: number): string[] {
   const groups = new Map<string, VerifiedClaim[]>();
   for (const claim of claims) {
     const key = JSON.stringify([claim.found, claim.verdict, claim.guarantee, claim.why]);
-    groups.set(key, [...groups.get(key) ?? [], claim]);
+    groups.set(key, [...(groups.get(key) ?? []), claim]);
   }
   return [...groups.values()].flatMap((group) => {
     const [{ found, verdict, guarantee, why }] = group;
     const lead = `  ${WORDS[found].padEnd(WORD_WIDTH)}${verdict.padEnd(VERDICT_WIDTH)}${guarantee.padEnd(GUARANTEE_WIDTH)}`;
     // If something is wrong, name the scenarios one by one.
-    return found === 'verified' ? wrap(extents(group, replicas), lead) : wrap(`${group.map(({ scenario }) => scenario).join(', ')}: ${why}`, lead);
+    return found === 'verified'
+      ? wrap(extents(group, replicas), lead)
+      : wrap(`${group.map(({ scenario }) => scenario).join(', ')}: ${why}`, lead);
   });
 }
 
@@ -65,12 +90,19 @@ function extents(group: readonly VerifiedClaim[], own: number): string {
   const most = ({ replicas = own }: VerifiedClaim): number => replicas;
   const counts = [...new Set(scenarios.map(most))].sort((a, b) => b - a);
   const groups = [window, ...counts.map((count) => scenarios.filter((claim) => most(claim) === count))];
-  return groups.filter(({ length }) => length > 0).map((claims) => {
-    const [name, ...more] = new Set(claims.map(({ scenario }) => scenario));
-    const extent = counted(claims.reduce((total, claim) => total + claim.extent, 0), claims[0].verdict === 'PROVED' ? 'state' : 'step');
-    const of = claims === window || most(claims[0]) === own ? '' : ` of ${most(claims[0])} of ${counted(own, 'replica')}`;
-    return `${more.length === 0 ? name : counted(1 + more.length, 'scenario')} (${extent}${of})`;
-  }).join(', ');
+  return groups
+    .filter(({ length }) => length > 0)
+    .map((claims) => {
+      const [name, ...more] = new Set(claims.map(({ scenario }) => scenario));
+      const extent = counted(
+        claims.reduce((total, claim) => total + claim.extent, 0),
+        claims[0].verdict === 'PROVED' ? 'state' : 'step',
+      );
+      const of =
+        claims === window || most(claims[0]) === own ? '' : ` of ${most(claims[0])} of ${counted(own, 'replica')}`;
+      return `${more.length === 0 ? name : counted(1 + more.length, 'scenario')} (${extent}${of})`;
+    })
+    .join(', ');
 }
 
 function conclusion(claims: readonly VerifiedClaim[], exitCode: number): string {
@@ -78,8 +110,11 @@ function conclusion(claims: readonly VerifiedClaim[], exitCode: number): string 
   if (exitCode === 0) return `Exit 0: every statement holds (${counted(claims.length, 'statement')}).`;
   const of = `of ${counted(claims.length, 'statement')}`;
   if (claims.length === 0 && exitCode === 3) return 'Exit 3: the certificate states nothing, so nothing is verified.';
-  if (exitCode === 3 && count('not verified') === '0') return `Exit 3: every statement holds (${counted(claims.length, 'statement')}), but there is none about some sets.`;
-  if (exitCode === 3) return `Exit 3: nothing is wrong, but not everything could be verified (not verified: ${count('not verified')} ${of}).`;
-  if (claims.some(({ found }) => found === 'wrong')) return `Exit 1: the certificate does not hold (wrong: ${count('wrong')} ${of}).`;
+  if (exitCode === 3 && count('not verified') === '0')
+    return `Exit 3: every statement holds (${counted(claims.length, 'statement')}), but there is none about some sets.`;
+  if (exitCode === 3)
+    return `Exit 3: nothing is wrong, but not everything could be verified (not verified: ${count('not verified')} ${of}).`;
+  if (claims.some(({ found }) => found === 'wrong'))
+    return `Exit 1: the certificate does not hold (wrong: ${count('wrong')} ${of}).`;
   return `Exit 1: the certificate is about other manifests, and shows nothing about these (verified about others: ${count('verified')} ${of}).`;
 }

@@ -16,9 +16,14 @@ export function verifyCommand(file: string, paths: readonly string[], terminal: 
 }
 
 function manifestsIn(paths: readonly string[], terminal: Terminal): WrittenManifests {
-  const { input: { manifests, diagnostics } } = readInput(paths, terminal, { where: {} });
+  const {
+    input: { manifests, diagnostics },
+  } = readInput(paths, terminal, { where: {} });
   const unreadable = diagnostics.find(({ severity }) => severity === 'error');
-  if (unreadable !== undefined) throw new UsageError(`${unreadable.where ? `${unreadable.where.file}:${unreadable.where.line}: ` : ''}${unreadable.message}`);
+  if (unreadable !== undefined)
+    throw new UsageError(
+      `${unreadable.where ? `${unreadable.where.file}:${unreadable.where.line}: ` : ''}${unreadable.message}`,
+    );
   return manifests;
 }
 
@@ -26,7 +31,8 @@ function verified(file: string, content: Uint8Array, manifests: WrittenManifests
   try {
     return verify(content, sha256, manifests);
   } catch (error) {
-    if (error instanceof BrokenCertificate) throw new UsageError(`${file} cannot be read as a certificate: ${error.message}`);
+    if (error instanceof BrokenCertificate)
+      throw new UsageError(`${file} cannot be read as a certificate: ${error.message}`);
     throw error;
   }
 }

@@ -13,7 +13,8 @@ export function writeFile(path: string, content: string | Uint8Array | Iterable<
   parentPort?.postMessage(begun);
   try {
     writeFileSync(temporary, '', { flag: 'wx' });
-    for (const piece of typeof content === 'string' || content instanceof Uint8Array ? [content] : content) appendFileSync(temporary, piece);
+    for (const piece of typeof content === 'string' || content instanceof Uint8Array ? [content] : content)
+      appendFileSync(temporary, piece);
     renameSync(temporary, path);
   } catch (error) {
     rmSync(temporary, { force: true });
@@ -25,7 +26,8 @@ export function writeFile(path: string, content: string | Uint8Array | Iterable<
 export function refuseUnwritable(path: string): void {
   try {
     const existing = lstatSync(path, { throwIfNoEntry: false });
-    if (existing && !existing.isFile()) throw new UsageError(`${path} is not a regular file, so nothing is written over it`);
+    if (existing && !existing.isFile())
+      throw new UsageError(`${path} is not a regular file, so nothing is written over it`);
     accessSync(dirname(path), constants.W_OK + constants.X_OK);
   } catch (error) {
     throw error instanceof UsageError ? error : new UsageError(`${path} cannot be written: ${reason(error)}`);

@@ -4,7 +4,16 @@ import { claimed, isMember, listed, placeOfPod, podAt, problem, world } from './
 import { setMayAdopt } from './revisions';
 import { answer, get, now, put } from './row';
 import {
-  ADOPT_POD, type Answer, CONFLICT, DONE, ERROR, GO, INVALID, NOT_FOUND, type Outcome, RELEASE_POD,
+  ADOPT_POD,
+  type Answer,
+  CONFLICT,
+  DONE,
+  ERROR,
+  GO,
+  INVALID,
+  NOT_FOUND,
+  type Outcome,
+  RELEASE_POD,
 } from './write';
 
 /**

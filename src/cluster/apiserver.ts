@@ -4,8 +4,19 @@ import { problem, references, world } from './module-state';
 import { answer, detail, get, note, now, put } from './row';
 import { catchUp, followsAtOnce, showClaim, showPod, shownOwner } from './show';
 import {
-  ALREADY_EXISTS, type Answer, CONFLICT, CREATE_CLAIM, CREATE_POD, DELETE_POD, DONE, INVALID, NOT_FOUND, UPDATE_CLAIM,
-  UPDATE_STATUS, plannedAnswer, writeOf,
+  ALREADY_EXISTS,
+  type Answer,
+  CONFLICT,
+  CREATE_CLAIM,
+  CREATE_POD,
+  DELETE_POD,
+  DONE,
+  INVALID,
+  NOT_FOUND,
+  UPDATE_CLAIM,
+  UPDATE_STATUS,
+  plannedAnswer,
+  writeOf,
 } from './write';
 
 /**
@@ -55,11 +66,11 @@ export function createPod(p: number, template: number): Answer {
 const NEW_UID = 0xffff;
 
 /** The owner of a claim whose pod is removed now: a cache that lags still shows the pod. */
-const justGone = (): number => problem.staleCaches === 1 ? f.OWNER_UNSEEN : f.OWNER_GONE;
+const justGone = (): number => (problem.staleCaches === 1 ? f.OWNER_UNSEEN : f.OWNER_GONE);
 
 /** Lets the process of a pod run on after its object is deleted. */
 function leaveProcess(p: number): void {
-  put(f.leftover(p), problem.nodes === 0 ? 1 : now(f.leftover(p)) | 1 << now(f.node(p)) - 1);
+  put(f.leftover(p), problem.nodes === 0 ? 1 : now(f.leftover(p)) | (1 << (now(f.node(p)) - 1)));
 }
 
 /** Removes the pod object. References to it become references to a pod that is gone. */
@@ -113,18 +124,20 @@ export function forceDeletePod(p: number): void {
 }
 
 /** Whether the controller's copy of the set is current: compared field by field, as narrow rows have no versions. */
-export const setIsFresh = (): boolean => get(f.VIEW_REPLICAS) === get(f.REPLICAS)
-  && get(f.VIEW_PARTITION) === get(f.PARTITION)
-  && get(f.VIEW_TEMPLATE) === get(f.TEMPLATE)
-  && get(f.VIEW_ON_DELETE) === get(f.ON_DELETE)
-  && get(f.VIEW_NO_ROLLING_UPDATE_BLOCK) === get(f.NO_ROLLING_UPDATE_BLOCK)
-  && get(f.VIEW_CURRENT_REVISION) === get(f.CURRENT_REVISION)
-  && get(f.VIEW_CURRENT_REPLICAS) === get(f.CURRENT_REPLICAS);
+export const setIsFresh = (): boolean =>
+  get(f.VIEW_REPLICAS) === get(f.REPLICAS) &&
+  get(f.VIEW_PARTITION) === get(f.PARTITION) &&
+  get(f.VIEW_TEMPLATE) === get(f.TEMPLATE) &&
+  get(f.VIEW_ON_DELETE) === get(f.ON_DELETE) &&
+  get(f.VIEW_NO_ROLLING_UPDATE_BLOCK) === get(f.NO_ROLLING_UPDATE_BLOCK) &&
+  get(f.VIEW_CURRENT_REVISION) === get(f.CURRENT_REVISION) &&
+  get(f.VIEW_CURRENT_REPLICAS) === get(f.CURRENT_REPLICAS);
 
 /** Whether the cache shows a claim as it is, if the cache of claims may lag. */
-export const claimIsFresh = (k: number): boolean => now(f.viewClaim(k)) === now(f.claim(k))
-  && now(f.viewClaimDeleting(k)) === now(f.claimDeleting(k))
-  && now(f.viewClaimOwner(k)) === shownOwner(k);
+export const claimIsFresh = (k: number): boolean =>
+  now(f.viewClaim(k)) === now(f.claim(k)) &&
+  now(f.viewClaimDeleting(k)) === now(f.claimDeleting(k)) &&
+  now(f.viewClaimOwner(k)) === shownOwner(k);
 
 function claimChanged(k: number): void {
   if (problem.staleClaims) put(f.UNSEEN_CLAIMS, 1);

@@ -37,7 +37,9 @@ export function refreshClaim(k: number): void {
   // `claimIsFresh` is also asked during a sync, so it reads the successor.
   begin();
   if (claimIsFresh(k) && get(f.UNSEEN_CLAIMS) === 0) return;
-  showClaimOf(k); put(f.UNSEEN_CLAIMS, 0); end(label(CACHE, k, SHOWS_CLAIM));
+  showClaimOf(k);
+  put(f.UNSEEN_CLAIMS, 0);
+  end(label(CACHE, k, SHOWS_CLAIM));
 }
 
 /** The controller's cache catches up with the set. */

@@ -22,13 +22,12 @@ export const MAX_UID = (1 << UID_BITS) - 1;
  *
  * @param pod the number of the pod, if it names one
  */
-export const referenceOf = (names: number, pod: number, uid: number, controller: number, blocks: number): number => (
-  names | controller << 2 | blocks << 3 | pod << 4 | uid << 12
-);
+export const referenceOf = (names: number, pod: number, uid: number, controller: number, blocks: number): number =>
+  names | (controller << 2) | (blocks << 3) | (pod << 4) | (uid << 12);
 export const namesOf = (reference: number): number => reference & 3;
-export const isController = (reference: number): boolean => (reference >>> 2 & 1) === 1;
-export const blocksDeletion = (reference: number): boolean => (reference >>> 3 & 1) === 1;
-export const podOfReference = (reference: number): number => reference >>> 4 & 0xff;
+export const isController = (reference: number): boolean => ((reference >>> 2) & 1) === 1;
+export const blocksDeletion = (reference: number): boolean => ((reference >>> 3) & 1) === 1;
+export const podOfReference = (reference: number): number => (reference >>> 4) & 0xff;
 export const uidOf = (reference: number): number => reference >>> 12;
 
 const namesSet = (reference: number): boolean => namesOf(reference) === NAMES_SET;

@@ -1,13 +1,31 @@
 import { createClaim, updateClaimOwner, updateClaimReferences } from './apiserver';
 import {
-  deletesWhenScaled, hasStalePod, hasUnexpectedController, referencesAreUpToDate, wantedOwner,
+  deletesWhenScaled,
+  hasStalePod,
+  hasUnexpectedController,
+  referencesAreUpToDate,
+  wantedOwner,
 } from './claim-references';
 import * as f from './fields';
 import { creationOrder, ordinalOf, problem } from './module-state';
 import { get, note, now, recordEvent } from './row';
 import {
-  ALREADY_EXISTS, CLAIM_CREATED, CLAIM_IS_BEING_DELETED, CLAIM_NOT_CREATED, CONFLICT, CONFLICTING_CONTROLLER, CUT,
-  DONE, ERROR, GO, type Outcome, POD_NOT_UPDATED, RETRY, eventOf, mayWrite, writeOf,
+  ALREADY_EXISTS,
+  CLAIM_CREATED,
+  CLAIM_IS_BEING_DELETED,
+  CLAIM_NOT_CREATED,
+  CONFLICT,
+  CONFLICTING_CONTROLLER,
+  CUT,
+  DONE,
+  ERROR,
+  GO,
+  type Outcome,
+  POD_NOT_UPDATED,
+  RETRY,
+  eventOf,
+  mayWrite,
+  writeOf,
 } from './write';
 
 /**
@@ -36,7 +54,7 @@ function ownerIsUpToDate(k: number, p: number, uid: number, condemned: boolean):
   return (
     owner === f.OWNER_GONE ||
     // The cache of claims is ahead of the cache of pods: the owner is a pod that the controller does not see yet.
-    problem.staleClaims === 1 && owner === f.OWNER_POD && get(f.viewPhase(p)) === f.ABSENT ||
+    (problem.staleClaims === 1 && owner === f.OWNER_POD && get(f.viewPhase(p)) === f.ABSENT) ||
     owner === f.OWNER_EARLIER_SET ||
     (owner === f.OWNER_UNSEEN ? f.OWNER_POD : owner) === wantedOwner(condemned)
   );

@@ -13,7 +13,10 @@ function isOwnerGone(k: number): boolean {
 }
 
 function deleteClaim(k: number): void {
-  begin(); put(f.claimDeleting(k), 1); put(f.collecting(k), 0); end(label(COLLECTOR, k, COLLECTS_CLAIM));
+  begin();
+  put(f.claimDeleting(k), 1);
+  put(f.collecting(k), 0);
+  end(label(COLLECTOR, k, COLLECTS_CLAIM));
 }
 
 /**
@@ -30,11 +33,15 @@ export function collectClaim(k: number): void {
   }
   if (get(f.collecting(k)) === 0) {
     if (!isOwnerGone(k)) return;
-    begin(); put(f.collecting(k), 1); end(label(COLLECTOR, k, LOOKS_AT_CLAIM));
+    begin();
+    put(f.collecting(k), 1);
+    end(label(COLLECTOR, k, LOOKS_AT_CLAIM));
   } else if (isOwnerGone(k) || problem.collectorChecksVersion === 0) {
     deleteClaim(k);
   } else {
-    begin(); put(f.collecting(k), 0); end(label(COLLECTOR, k, LOOKS_AT_CLAIM));
+    begin();
+    put(f.collecting(k), 0);
+    end(label(COLLECTOR, k, LOOKS_AT_CLAIM));
   }
 }
 
@@ -43,7 +50,9 @@ export function collectPod(i: number): void {
   if (get(f.phase(i)) === f.ABSENT || get(f.deleting(i)) === 1) return;
   const owner = get(f.podOwner(i));
   if (owner !== f.OF_AN_EARLIER_SET && !(owner === f.OF_THE_SET && get(f.SET_DELETING) === 1)) return;
-  begin(); deletePod(i); end(label(COLLECTOR, i, COLLECTS_POD));
+  begin();
+  deletePod(i);
+  end(label(COLLECTOR, i, COLLECTS_POD));
 }
 
 /** Removes a set that is deleted in the foreground once it owns nothing any more (processDeletingDependentsItem). */
@@ -55,5 +64,9 @@ export function collectSet(): void {
   for (let k = 0; k < problem.slots * problem.claims; k++) {
     if (get(f.claimOwner(k)) === f.OWNER_SET && get(f.claim(k)) !== f.CLAIM_ABSENT) return;
   }
-  begin(); put(f.SET_DELETING, 0); put(f.SET_GONE, 1); wake(); end(label(COLLECTOR, 0, COLLECTS_SET));
+  begin();
+  put(f.SET_DELETING, 0);
+  put(f.SET_GONE, 1);
+  wake();
+  end(label(COLLECTOR, 0, COLLECTS_SET));
 }

@@ -3,7 +3,12 @@ import * as f from './fields';
 import { DRAINED, EVICTION, label } from './label';
 import { problem } from './module-state';
 import {
-  MAX_UNAVAILABLE, MAX_UNAVAILABLE_PERCENT, MIN_AVAILABLE, MIN_AVAILABLE_PERCENT, NO_BUDGET, type Problem,
+  MAX_UNAVAILABLE,
+  MAX_UNAVAILABLE_PERCENT,
+  MIN_AVAILABLE,
+  MIN_AVAILABLE_PERCENT,
+  NO_BUDGET,
+  type Problem,
   SEVERAL_BUDGETS,
 } from './problem';
 import { begin, end, get, put } from './row';
@@ -26,11 +31,16 @@ export function desiredHealthy(
   { budget, budgetAmount: amount }: Pick<Problem, 'budget' | 'budgetAmount'> = problem,
 ): number {
   switch (budget) {
-    case MIN_AVAILABLE: return amount;
-    case MAX_UNAVAILABLE: return Math.max(0, replicas - amount);
-    case MIN_AVAILABLE_PERCENT: return Math.ceil((amount * replicas) / 100);
-    case MAX_UNAVAILABLE_PERCENT: return Math.max(0, replicas - Math.ceil((amount * replicas) / 100));
-    default: return 0;
+    case MIN_AVAILABLE:
+      return amount;
+    case MAX_UNAVAILABLE:
+      return Math.max(0, replicas - amount);
+    case MIN_AVAILABLE_PERCENT:
+      return Math.ceil((amount * replicas) / 100);
+    case MAX_UNAVAILABLE_PERCENT:
+      return Math.max(0, replicas - Math.ceil((amount * replicas) / 100));
+    default:
+      return 0;
   }
 }
 
@@ -53,8 +63,12 @@ export function drain(): void {
     if (get(f.node(i)) !== n + 1 || get(f.phase(i)) === f.ABSENT) continue;
     isEmpty = false;
     if (get(f.deleting(i)) === 1 || !mayEvict(i)) continue;
-    begin(); deletePod(i); end(label(EVICTION, i, n));
+    begin();
+    deletePod(i);
+    end(label(EVICTION, i, n));
   }
   if (!isEmpty) return;
-  begin(); put(f.DRAINING, 0); end(label(DRAINED, n, 0));
+  begin();
+  put(f.DRAINING, 0);
+  end(label(DRAINED, n, 0));
 }

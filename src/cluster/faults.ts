@@ -3,7 +3,13 @@ import { scheduleAtOnce } from './chains';
 import * as f from './fields';
 import { isReachable, rememberPeers } from './kubelet';
 import {
-  FAULT_CRASHED, FAULT_DELETED, FAULT_FAILED, FAULT_INTERRUPTED, FAULT_REFUSED, FAULT_UNREADY, label,
+  FAULT_CRASHED,
+  FAULT_DELETED,
+  FAULT_FAILED,
+  FAULT_INTERRUPTED,
+  FAULT_REFUSED,
+  FAULT_UNREADY,
+  label,
 } from './label';
 import { problem } from './module-state';
 import { begin, end, get, put, write } from './row';
@@ -23,19 +29,34 @@ export function podFaults(i: number): void {
   const left = get(f.FAULTS);
   if (left === 0 || get(f.phase(i)) === f.ABSENT || get(f.deleting(i)) === 1) return;
   if (isReachable(i)) kubeletFaults(i, left);
-  begin(); deletePod(i); spend(left); end(label(FAULT_DELETED, i, 0));
+  begin();
+  deletePod(i);
+  spend(left);
+  end(label(FAULT_DELETED, i, 0));
 }
 
 function kubeletFaults(i: number, left: number): void {
   const at = get(f.phase(i));
   if (get(f.ready(i)) === 1) {
-    begin(); notReady(i); spend(left); end(label(FAULT_UNREADY, i, 0));
+    begin();
+    notReady(i);
+    spend(left);
+    end(label(FAULT_UNREADY, i, 0));
     // A crash restarts the container in the same pod. The API shows the same as after a failed probe, but a member may
     // need its peers to start again.
-    begin(); rememberPeers(i); notReady(i); spend(left); end(label(FAULT_CRASHED, i, 0));
+    begin();
+    rememberPeers(i);
+    notReady(i);
+    spend(left);
+    end(label(FAULT_CRASHED, i, 0));
   }
   if (at === f.RUNNING || at === f.SCHEDULED) {
-    begin(); rememberPeers(i); put(f.phase(i), f.FAILED); notReady(i); spend(left); end(label(FAULT_FAILED, i, 0));
+    begin();
+    rememberPeers(i);
+    put(f.phase(i), f.FAILED);
+    notReady(i);
+    spend(left);
+    end(label(FAULT_FAILED, i, 0));
   }
 }
 
@@ -47,7 +68,12 @@ export function interruptedSyncs(total: number): void {
   const left = get(f.FAULTS);
   if (left === 0) return;
   for (let made = 1; made < total; made++) {
-    begin(); sync(made); put(f.QUEUED, 1); spend(left); scheduleAtOnce(); end(label(FAULT_INTERRUPTED, 0, made));
+    begin();
+    sync(made);
+    put(f.QUEUED, 1);
+    spend(left);
+    scheduleAtOnce();
+    end(label(FAULT_INTERRUPTED, 0, made));
   }
 }
 

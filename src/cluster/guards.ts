@@ -1,7 +1,13 @@
 import { MAX_SLOTS } from './fields';
 import { ANYWHERE, BY_NODE, type Placement } from './placement';
 import {
-  EDIT_DRAIN_ANY_NODE, MAX_UNAVAILABLE, NAMES_PUBLISHED, NO_BUDGET, READY_MAJORITY, READY_SELF, type Problem,
+  EDIT_DRAIN_ANY_NODE,
+  MAX_UNAVAILABLE,
+  NAMES_PUBLISHED,
+  NO_BUDGET,
+  READY_MAJORITY,
+  READY_SELF,
+  type Problem,
 } from './problem';
 
 /**
@@ -46,7 +52,7 @@ export interface Guard {
 const rolls = ({ templates, onDelete, recreates }: Problem): boolean => templates > 1 && !onDelete && !recreates;
 /** Whether a write of a sync can fail: by a fault, a stale cache, or a claim that is being deleted. */
 const canFail = ({ faults, staleCaches, claims, whenScaledDelete, freeEdits }: Problem): boolean =>
-  faults > 0 || staleCaches || claims > 0 && (whenScaledDelete || !freeEdits);
+  faults > 0 || staleCaches || (claims > 0 && (whenScaledDelete || !freeEdits));
 
 /** Two nodes that differ, so that exchanging their names changes the run. */
 const TWO_NODES: Placement = { ...ANYWHERE, zones: [0, 1], eligible: 3, room: [MAX_SLOTS, MAX_SLOTS], places: [3] };
@@ -221,4 +227,4 @@ export const othersIn = (problem: Problem): Guard[] =>
  * such a guard remains (`othersIn`), the result proves nothing for more ordinals.
  */
 export const overApproximated = (problem: Problem): Problem =>
-  othersIn(problem).reduce((less, { dropped }) => dropped === undefined ? less : dropped(less), problem);
+  othersIn(problem).reduce((less, { dropped }) => (dropped === undefined ? less : dropped(less)), problem);

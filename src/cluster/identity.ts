@@ -5,8 +5,20 @@ import { attempt, copy, isRegular, world } from './module-state';
 import { answer, get, now, put, recordEvent } from './row';
 import { catchUp } from './show';
 import {
-  type Answer, CONFLICT, CUT, DONE, ERROR, GO, INVALID, NOT_FOUND, type Outcome, POD_NOT_UPDATED, POD_UPDATED, RETRY,
-  UPDATE_POD, eventOf,
+  type Answer,
+  CONFLICT,
+  CUT,
+  DONE,
+  ERROR,
+  GO,
+  INVALID,
+  NOT_FOUND,
+  type Outcome,
+  POD_NOT_UPDATED,
+  POD_UPDATED,
+  RETRY,
+  UPDATE_POD,
+  eventOf,
 } from './write';
 
 /**
@@ -85,7 +97,10 @@ function repair(i: number): Outcome {
   attempt.consistent = true;
   if (isRegular[copy.pod] === 0 || copy.unnamed === 1) {
     // A pod `web-01` is sent as `web-1`, which is another object, or does not exist.
-    if (isRegular[copy.pod] === 0) { copy.pod = i; copy.version = NO_VERSION; }
+    if (isRegular[copy.pod] === 0) {
+      copy.pod = i;
+      copy.version = NO_VERSION;
+    }
     copy.unnamed = 0;
     attempt.consistent = false;
   }
@@ -102,7 +117,8 @@ function repair(i: number): Outcome {
 
 /** @param p the pod at place i, or NOBODY for the one that the sync has just created */
 export function updateStatefulPod(i: number, p: number): Outcome {
-  if (p === f.NOBODY) holdNew(i); else hold(p);
+  if (p === f.NOBODY) holdNew(i);
+  else hold(p);
   let sent = false;
   for (let tried = 0; tried < TRIES; tried++) {
     const right = repair(i);

@@ -30,14 +30,7 @@ export function addDependences(group: number, rows: Int32Array, offset: number):
 }
 
 /** The same for some of its successors, and what decided them. Returns whether any of it is new. */
-function addPart(
-  part: number,
-  read: Int32Array,
-  rows: Int32Array,
-  offset: number,
-  from: number,
-  to: number,
-): boolean {
+function addPart(part: number, read: Int32Array, rows: Int32Array, offset: number, from: number, to: number): boolean {
   const words = rowWords();
   const output = successorRows();
   let isNew = false;

@@ -3,7 +3,13 @@ import * as f from './fields';
 import { KUBELET_READY, KUBELET_REAP, KUBELET_START, KUBELET_STOP, KUBELET_UNREADY, TIME, label } from './label';
 import { isBroken, problem } from './module-state';
 import {
-  NAMES_PUBLISHED, NAMES_WHEN_READY, READY_MAJORITY, READY_NEVER, READY_ORDINAL_0, READY_PEERS, READY_PREDECESSOR,
+  NAMES_PUBLISHED,
+  NAMES_WHEN_READY,
+  READY_MAJORITY,
+  READY_NEVER,
+  READY_ORDINAL_0,
+  READY_PEERS,
+  READY_PREDECESSOR,
   READY_SELF,
 } from './problem';
 import { begin, end, get, put } from './row';
@@ -39,7 +45,7 @@ function hasMajority(i: number, names: boolean): boolean {
 
 function hasPeersOfLastRun(i: number, names: boolean): boolean {
   const needed = get(f.peersOfLastRun(i));
-  for (let j = 0; j < problem.slots; j++) if ((needed >>> j & 1) === 1 && !isPeerOf(i, j, names)) return false;
+  for (let j = 0; j < problem.slots; j++) if (((needed >>> j) & 1) === 1 && !isPeerOf(i, j, names)) return false;
   return true;
 }
 
@@ -51,13 +57,20 @@ function hasPeersOfLastRun(i: number, names: boolean): boolean {
  */
 export function canBeReady(i: number, names: boolean): boolean {
   switch (problem.readiness) {
-    case READY_SELF: return true;
-    case READY_ORDINAL_0: return i === 0 || (get(f.ready(0)) === 1 && (!names || resolves(0)));
-    case READY_PREDECESSOR: return i === 0 || get(f.ready(i - 1)) === 1 && (!names || resolves(i - 1));
-    case READY_MAJORITY: return hasMajority(i, names);
-    case READY_PEERS: return hasPeersOfLastRun(i, names);
-    case READY_NEVER: return false;
-    default: return true;
+    case READY_SELF:
+      return true;
+    case READY_ORDINAL_0:
+      return i === 0 || (get(f.ready(0)) === 1 && (!names || resolves(0)));
+    case READY_PREDECESSOR:
+      return i === 0 || (get(f.ready(i - 1)) === 1 && (!names || resolves(i - 1)));
+    case READY_MAJORITY:
+      return hasMajority(i, names);
+    case READY_PEERS:
+      return hasPeersOfLastRun(i, names);
+    case READY_NEVER:
+      return false;
+    default:
+      return true;
   }
 }
 
@@ -79,18 +92,25 @@ function reap(i: number): void {
   const left = get(f.leftover(i));
   if (left === 0) return;
   if (problem.nodes === 0) {
-    begin(); put(f.leftover(i), 0); end(label(KUBELET_REAP, i, 0));
+    begin();
+    put(f.leftover(i), 0);
+    end(label(KUBELET_REAP, i, 0));
     return;
   }
   for (let n = 0; n < problem.nodes; n++) {
-    if ((left >>> n & 1) === 0 || get(f.nodeState(n)) !== f.NODE_READY) continue;
-    begin(); put(f.leftover(i), left & ~(1 << n)); end(label(KUBELET_REAP, i, n + 1));
+    if (((left >>> n) & 1) === 0 || get(f.nodeState(n)) !== f.NODE_READY) continue;
+    begin();
+    put(f.leftover(i), left & ~(1 << n));
+    end(label(KUBELET_REAP, i, n + 1));
   }
 }
 
 /** The object is removed only after the process has ended (status_manager.go:canBeDeleted). */
 function stop(i: number): void {
-  begin(); rememberPeers(i); removePod(i); end(label(KUBELET_STOP, i, 0));
+  begin();
+  rememberPeers(i);
+  removePod(i);
+  end(label(KUBELET_STOP, i, 0));
 }
 
 function start(i: number): void {
@@ -121,16 +141,27 @@ function syncPod(i: number): void {
   } else if (at === f.SCHEDULED && !isBroken(get(f.revision(i)))) {
     start(i);
   } else if (at === f.RUNNING && get(f.ready(i)) === 0 && canBeReady(i, true)) {
-    begin(); put(f.ready(i), 1); put(f.peersOfLastRun(i), 0); wake(); end(label(KUBELET_READY, i, 0));
+    begin();
+    put(f.ready(i), 1);
+    put(f.peersOfLastRun(i), 0);
+    wake();
+    end(label(KUBELET_READY, i, 0));
   } else if (problem.readiness === READY_MAJORITY && get(f.ready(i)) === 1 && !canBeReady(i, true)) {
     // A probe that needs a quorum fails when the quorum is lost. The other models need other members only to start.
-    begin(); put(f.ready(i), 0); put(f.available(i), 0); wake(); end(label(KUBELET_UNREADY, i, 0));
+    begin();
+    put(f.ready(i), 0);
+    put(f.available(i), 0);
+    wake();
+    end(label(KUBELET_UNREADY, i, 0));
   }
 }
 
 /** minReadySeconds pass; the controller has set a timer for that. */
 export function time(i: number): void {
   if (get(f.ready(i)) === 1 && get(f.available(i)) === 0) {
-    begin(); put(f.available(i), 1); wake(); end(label(TIME, i, 0));
+    begin();
+    put(f.available(i), 1);
+    wake();
+    end(label(TIME, i, 0));
   }
 }

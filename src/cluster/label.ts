@@ -62,9 +62,9 @@ export const FAULT_REFUSED = 28;
  * @param object the ordinal, or the index of the claim or of the edit.
  * @param choice distinguishes steps of the same actor and object.
  */
-export const label = (actor: number, object: number, choice: number): number => actor | object << 8 | choice << 16;
+export const label = (actor: number, object: number, choice: number): number => actor | (object << 8) | (choice << 16);
 export const actorOf = (step: number): number => step & 0xff;
-export const objectOf = (step: number): number => step >>> 8 & 0xff;
+export const objectOf = (step: number): number => (step >>> 8) & 0xff;
 export const choiceOf = (step: number): number => step >>> 16;
 /** The actor of a step with its object, without the choice. Weak fairness applies to each of these pairs. */
 export const takerOf = (step: number): number => step & 0xffff;
@@ -73,7 +73,7 @@ export const takerOf = (step: number): number => step & 0xffff;
  * Whether steps of this actor must happen eventually if they stay possible (weak fairness). That is everything that
  * Kubernetes does by itself; users and faults may stop.
  */
-export const isFair = (actor: number): boolean => (FAIR >>> actor & 1) === 1;
+export const isFair = (actor: number): boolean => ((FAIR >>> actor) & 1) === 1;
 /** The fair actors, as bits. */
 export const fairActors = (): number => FAIR;
 
@@ -99,13 +99,19 @@ const FAIR = [
 ].reduce((bits, actor) => bits | (1 << actor), 0);
 
 /** Whether steps of this actor count against the remaining faults. */
-export const isFault = (actor: number): boolean => (FAULTS >>> actor & 1) === 1;
+export const isFault = (actor: number): boolean => ((FAULTS >>> actor) & 1) === 1;
 /** The actors of faults, as bits. */
 export const faultActors = (): number => FAULTS;
 
 const FAULTS = [
-  FAULT_UNREADY, FAULT_FAILED, FAULT_DELETED, FAULT_INTERRUPTED, FAULT_NODE_LOST, FAULT_CRASHED, FAULT_REFUSED,
-].reduce((bits, actor) => bits | 1 << actor, 0);
+  FAULT_UNREADY,
+  FAULT_FAILED,
+  FAULT_DELETED,
+  FAULT_INTERRUPTED,
+  FAULT_NODE_LOST,
+  FAULT_CRASHED,
+  FAULT_REFUSED,
+].reduce((bits, actor) => bits | (1 << actor), 0);
 
 /** Whether the controller took this step, whole or cut short. */
 export const isSync = (step: number): boolean => {

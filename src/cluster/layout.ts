@@ -1,7 +1,15 @@
 import * as f from './fields';
 import {
-  EDIT_DELETE_ANY_CLAIM, EDIT_DELETE_SET, EDIT_DRAIN_ANY_NODE, EDIT_ON_DELETE, EDIT_PARTITION, EDIT_REPLICAS,
-  EDIT_REUSE_VOLUMES, EDIT_WHEN_DELETED, EDIT_WHEN_SCALED, READY_PEERS,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_SET,
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_ON_DELETE,
+  EDIT_PARTITION,
+  EDIT_REPLICAS,
+  EDIT_REUSE_VOLUMES,
+  EDIT_WHEN_DELETED,
+  EDIT_WHEN_SCALED,
+  READY_PEERS,
 } from './problem';
 import type { Problem } from './problem';
 import { mergesBudgets } from './reductions';
@@ -25,9 +33,9 @@ export interface Layout {
 const BUNDLE_BITS = 9;
 
 /** A span is a run of bits in a row, packed into one number. */
-export const spanOf = (word: number, shift: number, mask: number): number => word | shift << 8 | mask << 13;
+export const spanOf = (word: number, shift: number, mask: number): number => word | (shift << 8) | (mask << 13);
 export const wordOf = (span: number): number => span & 0xff;
-export const shiftOf = (span: number): number => span >>> 8 & 0x1f;
+export const shiftOf = (span: number): number => (span >>> 8) & 0x1f;
 export const maskOf = (span: number): number => span >>> 13;
 
 /** The highest number that a revision can have in a replay. */
@@ -58,21 +66,34 @@ function allocator(): Allocator {
   // The fields of the present object that are looked up together.
   let bundled: number[] = [];
   let bundleBegins = 0;
-  const newBundle = (): void => { bundled = []; };
+  const newBundle = (): void => {
+    bundled = [];
+  };
   const variable = (field: number, largest: number): void => {
     const width = 32 - Math.clz32(largest);
-    if (bit + width > 32) { word++; bit = 0; newBundle(); }
-    if (bundled.length === 0 || bit + width - bundleBegins > BUNDLE_BITS) { bundled = []; bundleBegins = bit; }
-    if (width > BUNDLE_BITS) newBundle(); else bundled.push(field);
+    if (bit + width > 32) {
+      word++;
+      bit = 0;
+      newBundle();
+    }
+    if (bundled.length === 0 || bit + width - bundleBegins > BUNDLE_BITS) {
+      bundled = [];
+      bundleBegins = bit;
+    }
+    if (width > BUNDLE_BITS) newBundle();
+    else bundled.push(field);
     for (const each of bundled) table.bundle[each] = spanOf(word, bundleBegins, 2 ** (bit + width - bundleBegins) - 1);
     table.word[field] = word;
     table.shift[field] = bit;
     table.mask[field] = (1 << width) - 1;
     bit += width;
   };
-  const constant = (field: number, value: number): void => { table.base[field] = value; };
+  const constant = (field: number, value: number): void => {
+    table.base[field] = value;
+  };
   const field: Allocator['field'] = (id, varies, largest, value) => {
-    if (varies) variable(id, largest); else constant(id, value);
+    if (varies) variable(id, largest);
+    else constant(id, value);
   };
   const single: Allocator['single'] = (id, varies, largest, value) => {
     newBundle();
@@ -102,8 +123,8 @@ interface Changes {
 function changesIn(problem: Problem): Changes {
   const scripted = (kind: number): boolean => problem.edits.some((edit) => edit.kind === kind);
   const edits = (kind: number): boolean => problem.freeEdits || scripted(kind);
-  const policyDeletes = problem.whenScaledDelete || problem.whenDeletedDelete || scripted(EDIT_WHEN_SCALED)
-    || scripted(EDIT_WHEN_DELETED);
+  const policyDeletes =
+    problem.whenScaledDelete || problem.whenDeletedDelete || scripted(EDIT_WHEN_SCALED) || scripted(EDIT_WHEN_DELETED);
   return {
     scripted,
     rolls: problem.templates > 1,
@@ -154,14 +175,20 @@ function allocateSet({ single, constant, alias }: Allocator, problem: Problem, c
 
 /** The pods with their claims. */
 function allocatePods({ newBundle, variable, field, alias }: Allocator, problem: Problem, changes: Changes): void {
-  const { slots, claims, staleCaches, placement: { places, singleNode } } = problem;
+  const {
+    slots,
+    claims,
+    staleCaches,
+    placement: { places, singleNode },
+  } = problem;
   const { rolls, deletesSet, policyDeletes, deletesClaims, nodes } = changes;
   const largestOwner = deletesSet ? f.OWNER_EARLIER_SET : staleCaches ? f.OWNER_UNSEEN : f.OWNER_GONE;
   for (let i = 0; i < slots; i++) {
     newBundle();
     variable(f.phase(i), f.UNKNOWN);
     variable(f.ready(i), 1);
-    if (problem.minReady) variable(f.available(i), 1); else alias(f.available(i), f.ready(i));
+    if (problem.minReady) variable(f.available(i), 1);
+    else alias(f.available(i), f.ready(i));
     variable(f.deleting(i), 1);
     field(f.revision(i), rolls, problem.templates - 1, 0);
     field(f.leftover(i), problem.leftovers, nodes > 0 ? (1 << nodes) - 1 : 1, 0);
@@ -183,7 +210,10 @@ function allocatePods({ newBundle, variable, field, alias }: Allocator, problem:
 
 /** The nodes, and the volumes that exist before the set. */
 function allocateNodes({ single }: Allocator, problem: Problem, { scripted, deletesClaims, nodes }: Changes): void {
-  const { slots, placement: { places, staticVolumes } } = problem;
+  const {
+    slots,
+    placement: { places, staticVolumes },
+  } = problem;
   for (let n = 0; n < nodes; n++) single(f.nodeState(n), problem.nodeFaults, f.NODE_GONE, f.NODE_READY);
   single(f.DRAINING, scripted(EDIT_DRAIN_ANY_NODE), nodes, 0);
   for (let p = 0; p < places.length; p++) {
@@ -204,7 +234,8 @@ const VIEWS_OF_SET: readonly (readonly [view: number, of: number])[] = [
 
 /** A view gets the bits of the field that it shows, unless it can lag and the field can vary. */
 function allocateView({ alias, variable, largestOf }: Allocator, lags: boolean, id: number, of: number): void {
-  if (!lags || largestOf(of) === 0) alias(id, of); else variable(id, largestOf(of));
+  if (!lags || largestOf(of) === 0) alias(id, of);
+  else variable(id, largestOf(of));
 }
 
 /** The controller's cache. */
@@ -221,7 +252,8 @@ function allocateViews(allocated: Allocator, problem: Problem): void {
     newBundle();
     view(f.viewPhase(i), f.phase(i));
     view(f.viewReady(i), f.ready(i));
-    if (minReady) view(f.viewAvailable(i), f.available(i)); else alias(f.viewAvailable(i), f.viewReady(i));
+    if (minReady) view(f.viewAvailable(i), f.available(i));
+    else alias(f.viewAvailable(i), f.viewReady(i));
     view(f.viewDeleting(i), f.deleting(i));
     view(f.viewRevision(i), f.revision(i));
     field(f.unseenPod(i), waits, 1, 0);
@@ -230,10 +262,7 @@ function allocateViews(allocated: Allocator, problem: Problem): void {
   allocateViewsOfClaims(allocated, problem);
 }
 
-function allocateViewsOfClaims(
-  allocated: Allocator,
-  { slots, claims, staleClaims, waitsForOwnWrites }: Problem,
-): void {
+function allocateViewsOfClaims(allocated: Allocator, { slots, claims, staleClaims, waitsForOwnWrites }: Problem): void {
   for (let k = 0; k < slots * claims; k++) {
     allocated.newBundle();
     allocateView(allocated, staleClaims, f.viewClaim(k), f.claim(k));
@@ -247,8 +276,10 @@ function allocateViewsOfClaims(
 export function layoutOf(problem: Problem): Layout {
   const { slots, claims } = problem;
   if (slots > f.MAX_SLOTS || slots * claims > f.STRIDE) {
-    throw new RangeError(`a problem of ${slots} ordinals with ${claims} claims each is larger than the ${f.MAX_SLOTS} `
-      + `ordinals and ${f.STRIDE} claims that a row can hold`);
+    throw new RangeError(
+      `a problem of ${slots} ordinals with ${claims} claims each is larger than the ${f.MAX_SLOTS} ` +
+        `ordinals and ${f.STRIDE} claims that a row can hold`,
+    );
   }
   const allocated = allocator();
   const changes = changesIn(problem);

@@ -1,15 +1,42 @@
 import { addDependences, dependOnAll, forgetDependences } from './independence';
 import { type Kernel, kernel, numbers } from './kernel';
 import {
-  ASKS, DONE, ENDS, HEAP, LABELS, LEAVES, LEAVES_ROOM, MOST_GROUPS, MOST_PLACES, ROOTS, SHORTCUTS, SHORTCUTS_OF,
-  SHORTCUTS_ROOM, SHOWS, STOPPED, SUCCESSORS, TREES, TREES_ROOM,
+  ASKS,
+  DONE,
+  ENDS,
+  HEAP,
+  LABELS,
+  LEAVES,
+  LEAVES_ROOM,
+  MOST_GROUPS,
+  MOST_PLACES,
+  ROOTS,
+  SHORTCUTS,
+  SHORTCUTS_OF,
+  SHORTCUTS_ROOM,
+  SHOWS,
+  STOPPED,
+  SUCCESSORS,
+  TREES,
+  TREES_ROOM,
 } from './kernel-code';
 import { actorOf } from './label';
 import { maskOf, shiftOf, wordOf } from './layout';
 import type { Model } from './model';
 import { LEARNABLE_WORDS, cursor, firstSteps, problem } from './module-state';
 import {
-  capacity, clear, keep, read, rowWords, select, spanRead, spansReadBy, successorLabels, successorRows, successors, use,
+  capacity,
+  clear,
+  keep,
+  read,
+  rowWords,
+  select,
+  spanRead,
+  spansReadBy,
+  successorLabels,
+  successorRows,
+  successors,
+  use,
 } from './row';
 import { initialStates, stepsOfGroup } from './step';
 
@@ -62,7 +89,9 @@ const NEVER = 0x3fffffff;
 let waitingCount = 0;
 export const waiting = (): number => waitingCount;
 /** For successors that the caller has written there itself. */
-export const setWaiting = (count: number): void => { waitingCount = count; };
+export const setWaiting = (count: number): void => {
+  waitingCount = count;
+};
 /** The number of steps of the states that were expanded last, with the skipped ones. */
 let stepCount = 0;
 export const stepsTaken = (): number => stepCount;
@@ -182,7 +211,7 @@ export function takeSteps(
 }
 
 /** Whether an actor is among these. */
-const isAmong = (actorBits: number, label: number): boolean => (actorBits >>> actorOf(label) & 1) === 1;
+const isAmong = (actorBits: number, label: number): boolean => ((actorBits >>> actorOf(label)) & 1) === 1;
 
 /** Shows the successors of row.ts to an observer. */
 function showSteps(state: number, only: number, observe: Observer): void {
@@ -274,7 +303,7 @@ function learn(group: number, only: number, steps: () => void): boolean {
       memory[TREE + treeEnd] = span;
       treeEnd += 2 + maskOf(span);
     }
-    parent = TREE + memory[parent] + 1 + (rows[offset + wordOf(span)] >>> shiftOf(span) & maskOf(span));
+    parent = TREE + memory[parent] + 1 + ((rows[offset + wordOf(span)] >>> shiftOf(span)) & maskOf(span));
   }
   memory[parent] = -leaf;
   if (spanCount === 0 && successors() === 0) memory[(SHORTCUTS_OF >> 2) + group * ENTRY] = NO_STEPS;
@@ -353,7 +382,7 @@ function writeEntry(entry: number, first: number, count: number): void {
     const span = shortcutSpans[first + n];
     memory[entry + MASKS + n] = maskOf(span) << bit;
     memory[entry + WORDS + n] = 4 * wordOf(span);
-    memory[entry + ROTATIONS + n] = shiftOf(span) + (rowWords() === 2 ? 32 * wordOf(span) : 0) - bit & 63;
+    memory[entry + ROTATIONS + n] = (shiftOf(span) + (rowWords() === 2 ? 32 * wordOf(span) : 0) - bit) & 63;
     bit += widthOf(span);
   }
 }

@@ -1,8 +1,21 @@
 import { layoutOf } from './layout';
 import type { Layout } from './layout';
 import {
-  claimed, editArgument, editKind, groupKind, groupObject, kindOfNode, nodesOfPlace, podAt, problem, roomOn,
-  spreadCounted, spreadDomain, spreadMinDomains, spreadSkew, zoneOf,
+  claimed,
+  editArgument,
+  editKind,
+  groupKind,
+  groupObject,
+  kindOfNode,
+  nodesOfPlace,
+  podAt,
+  problem,
+  roomOn,
+  spreadCounted,
+  spreadDomain,
+  spreadMinDomains,
+  spreadSkew,
+  zoneOf,
 } from './module-state';
 import { MAX_NODES, MAX_PLACES, MAX_SPREADS } from './placement';
 import type { Placement } from './placement';
@@ -53,9 +66,14 @@ export function setConstants(chosen: Problem): void {
   problem.negativeHistoryLimitPanics = 0;
   // The set has claimed every pod, and each is at the place of its number.
   claimed.fill(1);
-  podAt.forEach((_, i) => { podAt[i] = i; });
+  podAt.forEach((_, i) => {
+    podAt[i] = i;
+  });
   problem.edits = chosen.edits.length;
-  chosen.edits.forEach(({ kind, argument }, index) => { editKind[index] = kind; editArgument[index] = argument; });
+  chosen.edits.forEach(({ kind, argument }, index) => {
+    editKind[index] = kind;
+    editArgument[index] = argument;
+  });
   listGroups();
 }
 

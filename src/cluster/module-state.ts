@@ -2,7 +2,13 @@ import { FIELDS, MAX_REFERENCES, MAX_SLOTS, STRIDE } from './fields';
 import type { Layout } from './layout';
 import { MAX_NODES, MAX_PLACES, MAX_SPREADS } from './placement';
 import {
-  NAMES_PUBLISHED, NO_BUDGET, READY_SELF, type Budget, type Names, type Problem, type ReadinessModel,
+  NAMES_PUBLISHED,
+  NO_BUDGET,
+  READY_SELF,
+  type Budget,
+  type Names,
+  type Problem,
+  type ReadinessModel,
 } from './problem';
 import { SYNC_SWITCHES, type SyncSwitches } from './profile';
 
@@ -94,7 +100,7 @@ export const problem = {
 };
 
 /** Pods of a broken template never run. */
-export const isBroken = (template: number): boolean => (problem.brokenTemplates >>> template & 1) === 1;
+export const isBroken = (template: number): boolean => ((problem.brokenTemplates >>> template) & 1) === 1;
 
 export const zoneOf = new Int32Array(MAX_NODES);
 export const roomOn = new Int32Array(MAX_NODES);

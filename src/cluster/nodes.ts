@@ -16,7 +16,10 @@ const podIsOn = (i: number, n: number): boolean => get(f.node(i)) === n + 1 && g
 function loseNode(n: number): void {
   const left = get(f.FAULTS);
   if (left === 0 || get(f.nodeState(n)) !== f.NODE_READY || !isFirstOfItsKind(n)) return;
-  begin(); put(f.nodeState(n), f.NODE_SILENT); put(f.FAULTS, left - 1); end(label(FAULT_NODE_LOST, n, 0));
+  begin();
+  put(f.nodeState(n), f.NODE_SILENT);
+  put(f.FAULTS, left - 1);
+  end(label(FAULT_NODE_LOST, n, 0));
 }
 
 /**
@@ -25,7 +28,9 @@ function loseNode(n: number): void {
 function returnNode(n: number): void {
   const state = get(f.nodeState(n));
   if (state === f.NODE_READY || state === f.NODE_GONE) return;
-  begin(); put(f.nodeState(n), f.NODE_READY); end(label(NODE_RETURNED, n, 0));
+  begin();
+  put(f.nodeState(n), f.NODE_READY);
+  end(label(NODE_RETURNED, n, 0));
 }
 
 /**
@@ -55,7 +60,9 @@ function evictTainted(n: number): void {
   if (state === f.NODE_UNREACHABLE && problem.toleratesUnreachable) return;
   for (let i = 0; i < problem.slots; i++) {
     if (!podIsOn(i, n) || get(f.deleting(i)) === 1) continue;
-    begin(); deletePod(i); end(label(TAINT_EVICTION, i, n));
+    begin();
+    deletePod(i);
+    end(label(TAINT_EVICTION, i, n));
   }
 }
 
@@ -68,7 +75,9 @@ function collectPods(n: number): void {
   if (state !== f.NODE_GONE && state !== f.NODE_OUT_OF_SERVICE) return;
   for (let i = 0; i < problem.slots; i++) {
     if (!podIsOn(i, n) || (state === f.NODE_OUT_OF_SERVICE && get(f.deleting(i)) === 0)) continue;
-    begin(); forceDeletePod(i); end(label(POD_COLLECTOR, i, n));
+    begin();
+    forceDeletePod(i);
+    end(label(POD_COLLECTOR, i, n));
   }
 }
 

@@ -115,7 +115,10 @@ export type EditKind =
   | typeof EDIT_REUSE_VOLUMES
   | typeof EDIT_TOGETHER;
 
-export interface Edit { readonly kind: EditKind; readonly argument: number }
+export interface Edit {
+  readonly kind: EditKind;
+  readonly argument: number;
+}
 
 /**
  * One problem to explore: everything in the manifest and the scenario that affects behaviour, as small integers. Names,

@@ -120,7 +120,12 @@ const otherSwitches = ({ minor }: Version, isOn: IsOn) => ({
 });
 
 /** The first patch release of a minor version that does not panic. */
-const PANIC_FIXED: ReadonlyMap<number, number> = new Map([[29, 13], [30, 9], [31, 5], [32, 1]]);
+const PANIC_FIXED: ReadonlyMap<number, number> = new Map([
+  [29, 13],
+  [30, 9],
+  [31, 5],
+  [32, 1],
+]);
 
 export type StepSwitches = Readonly<ReturnType<typeof stepSwitches>>;
 type RecordedSwitches = Readonly<ReturnType<typeof recordedSwitches>>;

@@ -24,7 +24,10 @@ export const ALL_REDUCTIONS = MERGE_VIEWS | SCHEDULE_AT_ONCE | MERGE_NODES | MER
 export const NO_REDUCTIONS = 0;
 
 const CHANGES_CLAIMS: readonly EditKind[] = [
-  EDIT_DELETE_ANY_CLAIM, EDIT_DELETE_SET, EDIT_WHEN_DELETED, EDIT_WHEN_SCALED,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_SET,
+  EDIT_WHEN_DELETED,
+  EDIT_WHEN_SCALED,
 ];
 
 const asks = ({ reductions }: Problem, reduction: number): boolean => (reductions & reduction) !== 0;
@@ -58,8 +61,13 @@ export const schedulesAtOnce = (problem: Problem): boolean =>
  * Whether START_AT_ONCE applies. It does not for guarantees about processes and volumes, which judge the starts of
  * containers; nor if the readiness of a member depends on which others run.
  */
-export const startsAtOnce = (problem: Problem): boolean => asks(problem, START_AT_ONCE) && schedulesAtOnce(problem)
-  && problem.claims === 0 && !problem.leftovers && !problem.noGracePeriod && problem.readiness === READY_SELF;
+export const startsAtOnce = (problem: Problem): boolean =>
+  asks(problem, START_AT_ONCE) &&
+  schedulesAtOnce(problem) &&
+  problem.claims === 0 &&
+  !problem.leftovers &&
+  !problem.noGracePeriod &&
+  problem.readiness === READY_SELF;
 
 export const mergesBudgets = (problem: Problem): boolean => asks(problem, MERGE_BUDGETS) && problem.faults > 0;
 

@@ -1,13 +1,33 @@
 import { receive } from './apiserver';
 import * as f from './fields';
 import {
-  adoptionOrder, claimed, found, meaningOf, problem, revisionList, revisionNamed, revisionNumbers, syncing, world,
+  adoptionOrder,
+  claimed,
+  found,
+  meaningOf,
+  problem,
+  revisionList,
+  revisionNamed,
+  revisionNumbers,
+  syncing,
+  world,
 } from './module-state';
 import { answer, detail, get, now, put } from './row';
 import { followsAtOnce, showRevision } from './show';
 import {
-  ADOPT_REVISION, ALREADY_EXISTS, type Answer, CONFLICT, CREATE_REVISION, DELETE_REVISION, DONE, ERROR, GO, NOT_FOUND,
-  type Outcome, PANIC, UPDATE_REVISION,
+  ADOPT_REVISION,
+  ALREADY_EXISTS,
+  type Answer,
+  CONFLICT,
+  CREATE_REVISION,
+  DELETE_REVISION,
+  DONE,
+  ERROR,
+  GO,
+  NOT_FOUND,
+  type Outcome,
+  PANIC,
+  UPDATE_REVISION,
 } from './write';
 
 /**
@@ -17,8 +37,8 @@ import {
  * status and the spec.
  */
 
-const wantedBytes = (): number => problem.wide ? world.wantedBytes : get(f.VIEW_TEMPLATE);
-const revisions = (): number => problem.wide ? world.revisions : problem.templates;
+const wantedBytes = (): number => (problem.wide ? world.wantedBytes : get(f.VIEW_TEMPLATE));
+const revisions = (): number => (problem.wide ? world.revisions : problem.templates);
 
 /** Whether the cache shows a revision, the selector matches it, and no other owner has it (ListControllerRevisions). */
 function isListed(r: number): boolean {

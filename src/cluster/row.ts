@@ -56,13 +56,13 @@ export function read(model: Model, rows: Int32Array, offset: number): void {
 /** A field of the state that the step starts from. */
 export function get(field: number): number {
   if (learning.isOn) noteRead(field);
-  return (cursor.source[cursor.sourceOffset + word[field]] >>> shift[field]) & mask[field] | base[field];
+  return ((cursor.source[cursor.sourceOffset + word[field]] >>> shift[field]) & mask[field]) | base[field];
 }
 
 /** A field of the successor that is being written: the present content of the API server. */
 export function now(field: number): number {
   if (learning.isOn && !isSet(field)) noteRead(field);
-  return (output[cursor.outputOffset + word[field]] >>> shift[field]) & mask[field] | base[field];
+  return ((output[cursor.outputOffset + word[field]] >>> shift[field]) & mask[field]) | base[field];
 }
 
 /** Writes a field of the successor. A field without bits keeps its value. */
@@ -71,7 +71,7 @@ export function put(field: number, value: number): void {
   const bits = mask[field];
   const by = shift[field];
   if (learning.isOn) noteSet(field);
-  output[at] = output[at] & ~(bits << by) | (value & bits) << by;
+  output[at] = (output[at] & ~(bits << by)) | ((value & bits) << by);
 }
 
 /** Begins a successor as a copy of the state. */
@@ -110,7 +110,7 @@ function noteRead(field: number): void {
   readSpans[learning.count++] = span;
 }
 
-const isSet = (field: number): boolean => (setBits[word[field]] & mask[field] << shift[field]) !== 0;
+const isSet = (field: number): boolean => (setBits[word[field]] & (mask[field] << shift[field])) !== 0;
 
 function noteSet(field: number): void {
   noteRead(field);
@@ -164,7 +164,7 @@ export function select(index: number): void {
 export function changes(field: number): boolean {
   const { source, sourceOffset, outputOffset } = cursor;
   const difference = source[sourceOffset + word[field]] ^ output[outputOffset + word[field]];
-  return (difference >>> shift[field] & mask[field]) !== 0;
+  return ((difference >>> shift[field]) & mask[field]) !== 0;
 }
 
 /** Records one write to the API server. */
@@ -207,9 +207,11 @@ export const rowWords = (): number => cursor.words;
 export const successors = (): number => cursor.count;
 export const successorRows = (): Int32Array => output;
 export const successorLabels = (): Int32Array => labels;
-export const clear = (): void => { cursor.count = 0; };
+export const clear = (): void => {
+  cursor.count = 0;
+};
 
 /** A field of any row of a layout: for properties, tests and decoding, which look at rows from outside a step. */
 export function fieldOf(layout: Layout, rows: Int32Array, offset: number, field: number): number {
-  return (rows[offset + layout.word[field]] >>> layout.shift[field]) & layout.mask[field] | layout.base[field];
+  return ((rows[offset + layout.word[field]] >>> layout.shift[field]) & layout.mask[field]) | layout.base[field];
 }

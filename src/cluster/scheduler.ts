@@ -2,7 +2,15 @@ import { wake } from './apiserver';
 import * as f from './fields';
 import { SCHEDULER, label } from './label';
 import {
-  kindOfNode, nodesOfPlace, problem, roomOn, spreadCounted, spreadDomain, spreadMinDomains, spreadSkew, zoneOf,
+  kindOfNode,
+  nodesOfPlace,
+  problem,
+  roomOn,
+  spreadCounted,
+  spreadDomain,
+  spreadMinDomains,
+  spreadSkew,
+  zoneOf,
 } from './module-state';
 import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD, BY_NODE, BY_ZONE } from './placement';
 import { begin, end, get, put } from './row';
@@ -32,7 +40,7 @@ export function podsOn(n: number): number {
  * (interpodaffinity/filtering.go:satisfyPodAntiAffinity).
  */
 export function isApart(i: number, n: number, domain: number): boolean {
-  if ((problem.apart >>> domain & 1) === 0) return true;
+  if (((problem.apart >>> domain) & 1) === 0) return true;
   for (let j = 0; j < problem.slots; j++) {
     if (j !== i && get(f.node(j)) > 0 && areTogether(domain, get(f.node(j)) - 1, n)) return false;
   }
@@ -91,7 +99,7 @@ function isFree(place: number): boolean {
   return true;
 }
 
-const reaches = (place: number, n: number): boolean => (nodesOfPlace[place] >>> n & 1) === 1;
+const reaches = (place: number, n: number): boolean => ((nodesOfPlace[place] >>> n) & 1) === 1;
 
 /**
  * The first place that node n reaches and that has a free volume, or -1. Places that reach the same nodes are alike.
@@ -116,9 +124,12 @@ export function isVolumeLeft(): boolean {
 export function claimAllows(k: number, n: number): boolean {
   if (get(f.claimDeleting(k)) === 1) return false;
   switch (get(f.claim(k))) {
-    case f.CLAIM_BOUND: return reaches(get(f.volume(k)) - 1, n);
-    case f.CLAIM_PENDING: return problem.binding === BINDS_WITH_POD && placeFor(n) >= 0;
-    default: return false;
+    case f.CLAIM_BOUND:
+      return reaches(get(f.volume(k)) - 1, n);
+    case f.CLAIM_PENDING:
+      return problem.binding === BINDS_WITH_POD && placeFor(n) >= 0;
+    default:
+      return false;
   }
 }
 
@@ -182,12 +193,17 @@ export function schedule(i: number): void {
   if (get(f.phase(i)) !== f.PENDING) return;
   if (problem.nodes === 0) {
     if (!claimsAreBound(i)) return;
-    begin(); put(f.phase(i), f.SCHEDULED); wake(); end(label(SCHEDULER, i, 0));
+    begin();
+    put(f.phase(i), f.SCHEDULED);
+    wake();
+    end(label(SCHEDULER, i, 0));
     return;
   }
   for (let n = 0; n < problem.nodes; n++) {
     if (!isFeasible(i, n) || !isFirstOfItsKind(n)) continue;
-    begin(); assign(i, n); end(label(SCHEDULER, i, n + 1));
+    begin();
+    assign(i, n);
+    end(label(SCHEDULER, i, n + 1));
   }
 }
 

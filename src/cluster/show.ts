@@ -36,7 +36,7 @@ export function showPod(p: number): void {
 function showMerged(p: number): void {
   const at = now(f.phase(p));
   const isGoing = now(f.deleting(p));
-  const isUp = 1 - isGoing & now(f.ready(p));
+  const isUp = (1 - isGoing) & now(f.ready(p));
   put(
     f.viewPhase(p),
     at === f.ABSENT ? f.ABSENT : isGoing || isUp ? f.RUNNING : at === f.FAILED ? f.FAILED : f.PENDING,

@@ -1,7 +1,12 @@
 import { adoptOrphans, claimPods } from './adoption';
 import { createPod, deletePod } from './apiserver';
 import {
-  NO_UID, claimsMatchPolicy, createMissingClaims, hasStaleClaim, repeatClaimOwners, updateClaimOwners,
+  NO_UID,
+  claimsMatchPolicy,
+  createMissingClaims,
+  hasStaleClaim,
+  repeatClaimOwners,
+  updateClaimOwners,
   updateClaimOwnersOrFail,
 } from './claims';
 import * as f from './fields';
@@ -11,8 +16,23 @@ import { adoptOrphanRevisions, findRevisions, truncateHistory } from './revision
 import { get, put, recordEvent } from './row';
 import { isReady, isSteady, recreates, secondsUntilCheck, writeStatus } from './status';
 import {
-  ALREADY_EXISTS, type Answer, CUT, DONE, ERROR, EXIT, GO, NOT_FOUND, type Outcome, PANIC, POD_CREATED, POD_DELETED,
-  POD_NOT_CREATED, POD_NOT_DELETED, RETRY, eventOf, mayWrite,
+  ALREADY_EXISTS,
+  type Answer,
+  CUT,
+  DONE,
+  ERROR,
+  EXIT,
+  GO,
+  NOT_FOUND,
+  type Outcome,
+  PANIC,
+  POD_CREATED,
+  POD_DELETED,
+  POD_NOT_CREATED,
+  POD_NOT_DELETED,
+  RETRY,
+  eventOf,
+  mayWrite,
 } from './write';
 
 /**
@@ -69,7 +89,7 @@ function createStatefulPod(i: number): Outcome {
 
 function deleteStatefulPod(p: number): Answer {
   const answered = deletePod(p);
-  const done = answered === DONE || answered === NOT_FOUND && problem.deleteOfMissingPodIsDone === 1;
+  const done = answered === DONE || (answered === NOT_FOUND && problem.deleteOfMissingPodIsDone === 1);
   recordEvent(eventOf(done ? POD_DELETED : POD_NOT_DELETED, p));
   return done ? DONE : answered;
 }

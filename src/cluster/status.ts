@@ -4,7 +4,17 @@ import { claimed, found, podAt, problem, status, syncing, world } from './module
 import { answer, detail, get, now, put } from './row';
 import { followsAtOnce } from './show';
 import {
-  type Answer, CONFLICT, CUT, DONE, ERROR, GO, INVALID, NOT_FOUND, type Outcome, UPDATE_STATUS, mayWrite,
+  type Answer,
+  CONFLICT,
+  CUT,
+  DONE,
+  ERROR,
+  GO,
+  INVALID,
+  NOT_FOUND,
+  type Outcome,
+  UPDATE_STATUS,
+  mayWrite,
 } from './write';
 
 /**
@@ -82,15 +92,17 @@ export function writeStatus(): Outcome {
 /** Whether the status differs from the one in the cache (inconsistentStatus). collisionCount alone does not count. */
 function differs(): boolean {
   const { replicas, ready, available, current, updated, currentRevision } = status;
-  return get(f.VIEW_GENERATION) > get(f.VIEW_OBSERVED_GENERATION)
-    || replicas !== get(f.VIEW_STATUS_REPLICAS)
-    || current !== get(f.VIEW_CURRENT_REPLICAS)
-    || ready !== get(f.VIEW_STATUS_READY)
-    || updated !== get(f.VIEW_STATUS_UPDATED)
-    || available !== get(f.VIEW_STATUS_AVAILABLE)
-    || currentRevision !== get(f.VIEW_CURRENT_REVISION)
-    || found.update !== get(f.VIEW_STATUS_UPDATE_REVISION)
-    || syncing.progress !== get(f.VIEW_PROGRESSING);
+  return (
+    get(f.VIEW_GENERATION) > get(f.VIEW_OBSERVED_GENERATION) ||
+    replicas !== get(f.VIEW_STATUS_REPLICAS) ||
+    current !== get(f.VIEW_CURRENT_REPLICAS) ||
+    ready !== get(f.VIEW_STATUS_READY) ||
+    updated !== get(f.VIEW_STATUS_UPDATED) ||
+    available !== get(f.VIEW_STATUS_AVAILABLE) ||
+    currentRevision !== get(f.VIEW_CURRENT_REVISION) ||
+    found.update !== get(f.VIEW_STATUS_UPDATE_REVISION) ||
+    syncing.progress !== get(f.VIEW_PROGRESSING)
+  );
 }
 
 /**

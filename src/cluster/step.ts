@@ -7,15 +7,39 @@ import * as f from './fields';
 import { kubelet, time } from './kubelet';
 import { CONTROLLER, FAULT_DELETED, MISSES_REVISION, POD_HAS_CHANGED, RESYNC, STATUS_CONFLICTS, label } from './label';
 import {
-  AUTOSCALE, CLAIMS_AND_PLACE, CONTROLLER_STEPS, DRAIN, FREE_EDITS, type Model, NODE_STEPS, ORDINAL, PLACING, POD_STEPS,
-  REFRESH_SET, SCRIPTED_EDIT, SET_COLLECTION,
+  AUTOSCALE,
+  CLAIMS_AND_PLACE,
+  CONTROLLER_STEPS,
+  DRAIN,
+  FREE_EDITS,
+  type Model,
+  NODE_STEPS,
+  ORDINAL,
+  PLACING,
+  POD_STEPS,
+  REFRESH_SET,
+  SCRIPTED_EDIT,
+  SET_COLLECTION,
 } from './model';
 import { groupKind, groupObject, problem } from './module-state';
 import { nodeSteps } from './nodes';
 import { BINDS_AT_ONCE } from './placement';
 import type { Problem } from './problem';
 import {
-  begin, beginFaults, capacity, clear, end, get, now, put, read, successorRows, successors, unchanged, write, writes,
+  begin,
+  beginFaults,
+  capacity,
+  clear,
+  end,
+  get,
+  now,
+  put,
+  read,
+  successorRows,
+  successors,
+  unchanged,
+  write,
+  writes,
 } from './row';
 import { assign, isFeasible, isFirstOfItsKind, schedule } from './scheduler';
 import { sync } from './statefulset';
@@ -65,7 +89,10 @@ function behindOtherCaches(total: number, queued: boolean): void {
   const actor = queued ? CONTROLLER : RESYNC;
   for (let made = 1; made < total; made++) {
     if (kindOf(write(made - 1)) !== UPDATE_CLAIM) continue;
-    begin(); sync(made); put(f.QUEUED, 1); end(label(actor, 0, POD_HAS_CHANGED + made));
+    begin();
+    sync(made);
+    put(f.QUEUED, 1);
+    end(label(actor, 0, POD_HAS_CHANGED + made));
   }
   if (get(f.VIEW_CURRENT_REVISION) === get(f.VIEW_TEMPLATE)) return;
   begin();
@@ -92,25 +119,54 @@ function placingSteps(): void {
 function reschedule(i: number): void {
   const left = get(f.FAULTS);
   if (left === 0) return;
-  begin(); put(f.phase(i), f.PENDING); put(f.node(i), 0); put(f.FAULTS, left - 1); end(label(FAULT_DELETED, i, 0));
+  begin();
+  put(f.phase(i), f.PENDING);
+  put(f.node(i), 0);
+  put(f.FAULTS, left - 1);
+  end(label(FAULT_DELETED, i, 0));
 }
 
 /** Writes the successors to which the steps of one group lead. */
 export function stepsOfGroup(group: number): void {
   const object = groupObject[group];
   switch (groupKind[group]) {
-    case PLACING: placingSteps(); break;
-    case CONTROLLER_STEPS: controller(); break;
-    case REFRESH_SET: refreshSet(); break;
-    case ORDINAL: claimsAndPlace(object); podSteps(object); break;
-    case CLAIMS_AND_PLACE: claimsAndPlace(object); break;
-    case POD_STEPS: podSteps(object); break;
-    case NODE_STEPS: nodeSteps(object); break;
-    case DRAIN: drain(); break;
-    case SET_COLLECTION: collectSet(); break;
-    case SCRIPTED_EDIT: scriptedEdit(); break;
-    case FREE_EDITS: freeEdits(); break;
-    case AUTOSCALE: autoscale(); break;
+    case PLACING:
+      placingSteps();
+      break;
+    case CONTROLLER_STEPS:
+      controller();
+      break;
+    case REFRESH_SET:
+      refreshSet();
+      break;
+    case ORDINAL:
+      claimsAndPlace(object);
+      podSteps(object);
+      break;
+    case CLAIMS_AND_PLACE:
+      claimsAndPlace(object);
+      break;
+    case POD_STEPS:
+      podSteps(object);
+      break;
+    case NODE_STEPS:
+      nodeSteps(object);
+      break;
+    case DRAIN:
+      drain();
+      break;
+    case SET_COLLECTION:
+      collectSet();
+      break;
+    case SCRIPTED_EDIT:
+      scriptedEdit();
+      break;
+    case FREE_EDITS:
+      freeEdits();
+      break;
+    case AUTOSCALE:
+      autoscale();
+      break;
   }
 }
 
@@ -189,7 +245,8 @@ function placeVolume(k: number): void {
   if (problem.binding === BINDS_AT_ONCE) {
     bindClaim(k);
   } else {
-    begin(); end(0);
+    begin();
+    end(0);
   }
 }
 
@@ -197,7 +254,11 @@ function placeVolume(k: number): void {
 function placeOrdinal(chosen: Problem, i: number): void {
   for (let n = 0; n < problem.nodes; n++) {
     if (!isFeasible(i, n) || !isFirstOfItsKind(n)) continue;
-    begin(); assign(i, n); settleOrdinal(chosen, i); put(f.QUEUED, 0); end(0);
+    begin();
+    assign(i, n);
+    settleOrdinal(chosen, i);
+    put(f.QUEUED, 0);
+    end(0);
   }
 }
 

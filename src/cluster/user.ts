@@ -4,28 +4,78 @@ import { isReachable } from './kubelet';
 import { AUTOSCALER, USER, label } from './label';
 import { editArgument, editKind, problem } from './module-state';
 import {
-  CASCADE_FOREGROUND, CASCADE_ORPHAN, EDIT_COMPLETE, EDIT_CREATE_SET, EDIT_DELETE_ALL_PODS, EDIT_DELETE_ANY_CLAIM,
-  EDIT_DELETE_ANY_POD, EDIT_DELETE_LOST_NODE, EDIT_DELETE_POD, EDIT_DELETE_SET, EDIT_DRAIN_ANY_NODE,
-  EDIT_FORCE_DELETE_ANY_POD, EDIT_LOSE_ANY_NODE, EDIT_ON_DELETE, EDIT_PARTITION, EDIT_REPLICAS, EDIT_REUSE_VOLUMES,
-  EDIT_TAINT_LOST_NODE, EDIT_TEMPLATE, EDIT_TOGETHER, EDIT_WHEN_DELETED, EDIT_WHEN_SCALED,
+  CASCADE_FOREGROUND,
+  CASCADE_ORPHAN,
+  EDIT_COMPLETE,
+  EDIT_CREATE_SET,
+  EDIT_DELETE_ALL_PODS,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_ANY_POD,
+  EDIT_DELETE_LOST_NODE,
+  EDIT_DELETE_POD,
+  EDIT_DELETE_SET,
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_FORCE_DELETE_ANY_POD,
+  EDIT_LOSE_ANY_NODE,
+  EDIT_ON_DELETE,
+  EDIT_PARTITION,
+  EDIT_REPLICAS,
+  EDIT_REUSE_VOLUMES,
+  EDIT_TAINT_LOST_NODE,
+  EDIT_TEMPLATE,
+  EDIT_TOGETHER,
+  EDIT_WHEN_DELETED,
+  EDIT_WHEN_SCALED,
 } from './problem';
 import { begin, end, get, put, unchanged } from './row';
 import { isFirstOfItsKind } from './scheduler';
 
 function apply(kind: number, argument: number): void {
   switch (kind) {
-    case EDIT_REPLICAS: put(f.REPLICAS, argument); wake(); break;
-    case EDIT_TEMPLATE: put(f.TEMPLATE, argument); wake(); break;
-    case EDIT_PARTITION: put(f.PARTITION, argument); put(f.NO_ROLLING_UPDATE_BLOCK, 0); wake(); break;
-    case EDIT_ON_DELETE: put(f.ON_DELETE, argument); wake(); break;
-    case EDIT_WHEN_SCALED: put(f.WHEN_SCALED, argument); wake(); break;
-    case EDIT_WHEN_DELETED: put(f.WHEN_DELETED, argument); wake(); break;
-    case EDIT_COMPLETE: put(f.CURRENT_REVISION, get(f.TEMPLATE)); wake(); break;
-    case EDIT_DELETE_POD: deletePod(argument); break;
-    case EDIT_DELETE_ALL_PODS: for (let i = 0; i < problem.slots; i++) deletePod(i); break;
-    case EDIT_DELETE_SET: deleteSet(argument); break;
-    case EDIT_CREATE_SET: createSet(); break;
-    case EDIT_REUSE_VOLUMES: for (let place = 0; place < problem.places; place++) put(f.released(place), 0); break;
+    case EDIT_REPLICAS:
+      put(f.REPLICAS, argument);
+      wake();
+      break;
+    case EDIT_TEMPLATE:
+      put(f.TEMPLATE, argument);
+      wake();
+      break;
+    case EDIT_PARTITION:
+      put(f.PARTITION, argument);
+      put(f.NO_ROLLING_UPDATE_BLOCK, 0);
+      wake();
+      break;
+    case EDIT_ON_DELETE:
+      put(f.ON_DELETE, argument);
+      wake();
+      break;
+    case EDIT_WHEN_SCALED:
+      put(f.WHEN_SCALED, argument);
+      wake();
+      break;
+    case EDIT_WHEN_DELETED:
+      put(f.WHEN_DELETED, argument);
+      wake();
+      break;
+    case EDIT_COMPLETE:
+      put(f.CURRENT_REVISION, get(f.TEMPLATE));
+      wake();
+      break;
+    case EDIT_DELETE_POD:
+      deletePod(argument);
+      break;
+    case EDIT_DELETE_ALL_PODS:
+      for (let i = 0; i < problem.slots; i++) deletePod(i);
+      break;
+    case EDIT_DELETE_SET:
+      deleteSet(argument);
+      break;
+    case EDIT_CREATE_SET:
+      createSet();
+      break;
+    case EDIT_REUSE_VOLUMES:
+      for (let place = 0; place < problem.places; place++) put(f.released(place), 0);
+      break;
   }
 }
 
@@ -138,11 +188,17 @@ export function scriptedEdit(): void {
   if (kind === EDIT_TOGETHER) return editsTogether(next);
   const choices = choicesOf(kind);
   if (choices === 0 && canEdit(kind, 0)) {
-    begin(); apply(kind, editArgument[next]); put(f.EDIT, next + 1); end(label(USER, next, 0));
+    begin();
+    apply(kind, editArgument[next]);
+    put(f.EDIT, next + 1);
+    end(label(USER, next, 0));
   }
   for (let object = 0; object < choices; object++) {
     if (!canEdit(kind, object)) continue;
-    begin(); applyTo(kind, object); put(f.EDIT, next + 1); end(label(USER, next, object));
+    begin();
+    applyTo(kind, object);
+    put(f.EDIT, next + 1);
+    end(label(USER, next, object));
   }
 }
 
@@ -162,7 +218,10 @@ function editsTogether(next: number): void {
 export function autoscale(): void {
   for (let replicas = problem.autoscalesFrom; replicas <= problem.autoscalesTo; replicas++) {
     if (replicas === get(f.REPLICAS)) continue;
-    begin(); put(f.REPLICAS, replicas); wake(); end(label(AUTOSCALER, replicas, 0));
+    begin();
+    put(f.REPLICAS, replicas);
+    wake();
+    end(label(AUTOSCALER, replicas, 0));
   }
 }
 

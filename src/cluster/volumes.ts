@@ -14,13 +14,19 @@ import { canBindAt } from './scheduler';
 export function bindClaim(k: number): void {
   if (get(f.claim(k)) !== f.CLAIM_PENDING || get(f.claimDeleting(k)) === 1) return;
   if (problem.nodes === 0) {
-    begin(); put(f.claim(k), f.CLAIM_BOUND); scheduleAtOnce(); end(label(VOLUMES, k, 0));
+    begin();
+    put(f.claim(k), f.CLAIM_BOUND);
+    scheduleAtOnce();
+    end(label(VOLUMES, k, 0));
     return;
   }
   if (problem.binding === BINDS_WITH_POD) return;
   for (let place = 0; place < problem.places; place++) {
     if (!canBindAt(place) || hasTwinBefore(place)) continue;
-    begin(); put(f.claim(k), f.CLAIM_BOUND); put(f.volume(k), place + 1); end(label(VOLUMES, k, place + 1));
+    begin();
+    put(f.claim(k), f.CLAIM_BOUND);
+    put(f.volume(k), place + 1);
+    end(label(VOLUMES, k, place + 1));
   }
 }
 
@@ -37,13 +43,15 @@ function hasTwinBefore(place: number): boolean {
  */
 export function protectClaim(i: number, k: number): void {
   if (get(f.claim(k)) === f.CLAIM_ABSENT || get(f.claimDeleting(k)) === 0 || get(f.phase(i)) > f.PENDING) return;
-  begin(); removeClaim(k); end(label(PROTECTION, k, 0));
+  begin();
+  removeClaim(k);
+  end(label(PROTECTION, k, 0));
 }
 
 const runsOn = (i: number, n: number): boolean => get(f.node(i)) === n + 1 && get(f.phase(i)) === f.RUNNING;
 
 /** Whether the volume is mounted on a node: a process of the ordinal's present pod or of an earlier one runs there. */
-const isMountedOn = (i: number, n: number): boolean => runsOn(i, n) || (get(f.leftover(i)) >>> n & 1) === 1;
+const isMountedOn = (i: number, n: number): boolean => runsOn(i, n) || ((get(f.leftover(i)) >>> n) & 1) === 1;
 
 /**
  * Whether a node can mount the volume: it is attached there or nowhere, or the kubelet of the other node has unmounted
@@ -64,5 +72,7 @@ export function canAttach(i: number, n: number): boolean {
 export function forceDetach(i: number): void {
   const at = get(f.attached(i));
   if (at === 0 || get(f.node(i)) === at || get(f.nodeState(at - 1)) < f.NODE_UNREACHABLE) return;
-  begin(); put(f.attached(i), 0); end(label(FORCE_DETACH, i, at));
+  begin();
+  put(f.attached(i), 0);
+  end(label(FORCE_DETACH, i, at));
 }

@@ -31,7 +31,7 @@ export interface Wakes {
 }
 
 const NO_WAKES: Wakes = { now: 0, after: 0 };
-const once = (wakes: boolean): Wakes => wakes ? { now: 1, after: 0 } : NO_WAKES;
+const once = (wakes: boolean): Wakes => (wakes ? { now: 1, after: 0 } : NO_WAKES);
 
 /**
  * Whether the owner's UID is that of the set in the cache, not of an earlier set of that name (resolveControllerRef).

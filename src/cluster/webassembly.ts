@@ -54,8 +54,8 @@ export function openMemory(pages: number): WebAssemblyMemory {
     }
   }
   throw new NoAddressSpace(
-    'nothing can be explored with so little address space: node reserves up to 10 GB of it without using them,'
-      + ' so raise the limit (ulimit -v unlimited); ' +
+    'nothing can be explored with so little address space: node reserves up to 10 GB of it without using them,' +
+      ' so raise the limit (ulimit -v unlimited); ' +
       'what a run uses is bounded by --max-memory',
   );
 }

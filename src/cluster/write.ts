@@ -25,7 +25,7 @@ export const UPDATE_POD = 12;
 export const ADOPT_REVISION = 13;
 
 /** @param object the number of the pod, claim or revision; 0 for the status */
-export const writeOf = (kind: number, object: number): number => kind << 8 | object;
+export const writeOf = (kind: number, object: number): number => (kind << 8) | object;
 export const kindOf = (write: number): number => write >>> 8;
 export const objectOfWrite = (write: number): number => write & 0xff;
 
@@ -119,7 +119,7 @@ export const CLAIM_NOT_CREATED = 7;
 export const CONFLICTING_CONTROLLER = 8;
 
 /** @param object the number of the pod or claim */
-export const eventOf = (kind: number, object: number): number => kind << 8 | object;
+export const eventOf = (kind: number, object: number): number => (kind << 8) | object;
 export const kindOfEvent = (event: number): number => event >>> 8;
 export const objectOfEvent = (event: number): number => event & 0xff;
 

@@ -16,7 +16,10 @@ export class Assertions {
     return new Assertions(chart, chart.toJson());
   }
 
-  private constructor(private readonly chart: Chart, private readonly objects: readonly any[]) {}
+  private constructor(
+    private readonly chart: Chart,
+    private readonly objects: readonly any[],
+  ) {}
 
   /**
    * Asserts that the chart has this many objects of a kind.
@@ -67,7 +70,7 @@ export class Assertions {
   }
 
   private named(kind: string): string[] {
-    return this.objects.filter(object => object.kind === kind).map(object => object.metadata?.name);
+    return this.objects.filter((object) => object.kind === kind).map((object) => object.metadata?.name);
   }
 }
 

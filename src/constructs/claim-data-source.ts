@@ -40,5 +40,6 @@ export class ClaimDataSource {
     /** The name of the object. */
     public readonly name: string,
     /** The API group of the object. Undefined for the core group. */
-    public readonly apiGroup?: string) {}
+    public readonly apiGroup?: string,
+  ) {}
 }

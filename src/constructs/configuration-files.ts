@@ -19,7 +19,9 @@ export function checksum(configMaps: readonly kplus.ConfigMap[]): string {
 }
 
 export const checksumOfFiles = (files: Record<string, string>): string =>
-  createHash('sha256').update(JSON.stringify(sorted(files))).digest('hex');
+  createHash('sha256')
+    .update(JSON.stringify(sorted(files)))
+    .digest('hex');
 
 /** Sort the keys, so that their order does not change the hash. */
 function sorted(data: Record<string, string>): string[][] {

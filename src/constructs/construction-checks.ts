@@ -89,7 +89,7 @@ function requireNames(where: IConstruct, props: StatefulWorkloadProps): void {
     );
   }
   // cdk8s-plus drops labels if all values are empty: utils.ts:undefinedIfEmpty.
-  if (props.matchLabels && Object.values(props.matchLabels).every(value => value === '')) {
+  if (props.matchLabels && Object.values(props.matchLabels).every((value) => value === '')) {
     refuse(
       where,
       'none of the matchLabels has a value',

@@ -52,5 +52,6 @@ export class GoverningService {
     /** The name of the Service, unless it is the default. Empty for `none()`. */
     public readonly name: string | undefined,
     /** Whether DNS has the addresses of pods that are not ready. */
-    public readonly publishNotReadyAddresses: boolean) {}
+    public readonly publishNotReadyAddresses: boolean,
+  ) {}
 }

@@ -11,9 +11,15 @@ const KEPT = { ...ARGO_IGNORES, ...KEEP_MARKS.argo, ...KEEP_MARKS.helm, ...KEEP_
 
 /** @returns the claims, which have to be applied before the set: its controller would create them in the old size */
 export function grownClaims(
-  workload: kplus.Workload, template: VolumeClaimTemplate, replicas: number | undefined, start = 0,
+  workload: kplus.Workload,
+  template: VolumeClaimTemplate,
+  replicas: number | undefined,
+  start = 0,
 ): ApiObject[] {
-  const { matchLabels, metadata: { namespace } } = workload;
+  const {
+    matchLabels,
+    metadata: { namespace },
+  } = workload;
   const storage = template._grownStorage;
   if (storage === undefined) return [];
   if (replicas === undefined) {
@@ -25,17 +31,19 @@ export function grownClaims(
     );
   }
   const { metadata, spec } = template._toJson();
-  return Array.from({ length: replicas }, (_, index) => start + index).map((ordinal) => plainObject(
-    template,
-    String(ordinal),
-    'v1',
-    'PersistentVolumeClaim',
-    {
-      name: `${template.name}-${workload.name}-${ordinal}`,
-      namespace,
-      labels: { ...metadata.labels, ...matchLabels },
-      annotations: { ...metadata.annotations, ...KEPT },
-    },
-    () => ({ ...spec, resources: { requests: { storage: storage.asString() } } }),
-  ));
+  return Array.from({ length: replicas }, (_, index) => start + index).map((ordinal) =>
+    plainObject(
+      template,
+      String(ordinal),
+      'v1',
+      'PersistentVolumeClaim',
+      {
+        name: `${template.name}-${workload.name}-${ordinal}`,
+        namespace,
+        labels: { ...metadata.labels, ...matchLabels },
+        annotations: { ...metadata.annotations, ...KEPT },
+      },
+      () => ({ ...spec, resources: { requests: { storage: storage.asString() } } }),
+    ),
+  );
 }

@@ -68,26 +68,28 @@ function invalidPort({ container, port }: DeclaredPort): Mistake[] {
 /** The API server accepts both: it compares only the ports of one container. */
 function conflictingPorts({ container, port }: DeclaredPort, earlier: readonly DeclaredPort[]): Mistake[] {
   const protocolOf = ({ protocol = kplus.Protocol.TCP }: kplus.ContainerPort) => protocol;
-  const same = earlier.find(other => other.port.number === port.number && protocolOf(other.port) === protocolOf(port));
-  const namesake = earlier.find(other => port.name !== undefined && other.port.name === port.name);
+  const same = earlier.find(
+    (other) => other.port.number === port.number && protocolOf(other.port) === protocolOf(port),
+  );
+  const namesake = earlier.find((other) => port.name !== undefined && other.port.name === port.name);
   return [
     ...(same
       ? [
-        mistake(
-          `containers '${same.container.name}' and '${container.name}' both listen on port ${port.number}`,
-          'the containers of a pod share its address, so the second to start fails',
-          'Give one of them another port',
-        ),
-      ]
+          mistake(
+            `containers '${same.container.name}' and '${container.name}' both listen on port ${port.number}`,
+            'the containers of a pod share its address, so the second to start fails',
+            'Give one of them another port',
+          ),
+        ]
       : []),
     ...(namesake
       ? [
-        mistake(
-          `containers '${namesake.container.name}' and '${container.name}' both have a port named '${port.name}'`,
-          'the API server refuses a Service with two ports of one name',
-          'Give one of them another name',
-        ),
-      ]
+          mistake(
+            `containers '${namesake.container.name}' and '${container.name}' both have a port named '${port.name}'`,
+            'the API server refuses a Service with two ports of one name',
+            'Give one of them another name',
+          ),
+        ]
       : []),
   ];
 }
@@ -132,12 +134,12 @@ function wrongProbe(name: string, probe: kplus.k8s.Probe | undefined, needsOneSu
     ),
     ...(needsOneSuccess && successThreshold > 1
       ? [
-        mistake(
-          `${name} has successThreshold ${successThreshold}`,
-          'the API server accepts only 1, since one success is enough',
-          'Leave it out',
-        ),
-      ]
+          mistake(
+            `${name} has successThreshold ${successThreshold}`,
+            'the API server accepts only 1, since one success is enough',
+            'Leave it out',
+          ),
+        ]
       : []),
   ];
 }

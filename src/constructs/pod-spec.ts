@@ -17,7 +17,7 @@ export interface PodSource {
 /** Adds the fields that cdk8s-plus lacks, and removes defaults that the user did not write. */
 export function podSpec(pod: kplus.k8s.PodSpec, source: PodSource): kplus.k8s.PodSpec {
   const { props, claims } = source;
-  const volumes = pod.volumes?.filter(volume => !claims.some(claim => claim.name === volume.name));
+  const volumes = pod.volumes?.filter((volume) => !claims.some((claim) => claim.name === volume.name));
   return {
     ...pod,
     containers: withDetails(pod.containers, source.containers, source),

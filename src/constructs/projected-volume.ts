@@ -7,7 +7,10 @@ import * as kplus from './kplus';
  * @param sources is called at synthesis
  */
 export function projectedVolume(
-  scope: Construct, id: string, name: string, sources: () => kplus.k8s.VolumeProjection[],
+  scope: Construct,
+  id: string,
+  name: string,
+  sources: () => kplus.k8s.VolumeProjection[],
 ): kplus.Volume {
   const volume = kplus.Volume.fromEmptyDir(scope, id, name);
   volume._toKube = () => ({ name, projected: { sources: sources() } });

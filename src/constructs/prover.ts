@@ -17,7 +17,7 @@ export function failuresOf(charts: readonly Chart[], files: library.SynthesizedF
   const { kubernetes, ...rest } = options;
   return loadProver().failuresOf(charts, files, {
     ...rest,
-    ...kubernetes === undefined ? {} : { kubernetes: kubernetes.version, featureGates: kubernetes.featureGates },
+    ...(kubernetes === undefined ? {} : { kubernetes: kubernetes.version, featureGates: kubernetes.featureGates }),
   });
 }
 

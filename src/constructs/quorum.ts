@@ -38,6 +38,6 @@ export function requireQuorum(where: Construct, engine: string, { replicas, disr
 function leastAvailable(budget: DisruptionBudget | undefined, replicas: number): number {
   if (budget?.value === undefined) return replicas;
   const { value } = budget.value;
-  const count = typeof value === 'number' ? value : Math.ceil(Number.parseInt(value, 10) * replicas / 100);
+  const count = typeof value === 'number' ? value : Math.ceil((Number.parseInt(value, 10) * replicas) / 100);
   return budget.limit === 'maxUnavailable' ? replicas - count : count;
 }

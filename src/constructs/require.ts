@@ -37,7 +37,12 @@ export function requireName(where: IConstruct, field: string, value: string | un
 export function checkSecretName(where: IConstruct, field: string, value: string | undefined): void {
   const error = nameError(value, dnsSubdomain);
   if (error === undefined) return;
-  warn(where, `${field} is '${value}'`, `no Secret can have that name: ${error}`, 'Write a name that follows this rule');
+  warn(
+    where,
+    `${field} is '${value}'`,
+    `no Secret can have that name: ${error}`,
+    'Write a name that follows this rule',
+  );
 }
 
 /** Skips a Lazy value, which is known only at synthesis. */
@@ -53,7 +58,7 @@ export const ANY_MINOR = 34;
 /** @throws if the API server refuses one of the labels */
 export function requireLabels(where: IConstruct, field: string, labels: { [key: string]: string } = {}): void {
   for (const [key, value] of Object.entries(labels)) {
-    requireName(where, `a key of ${field}`, key, name => qualifiedName(name, ANY_MINOR));
-    requireName(where, `${field}['${key}']`, value, text => labelValue(text, ANY_MINOR));
+    requireName(where, `a key of ${field}`, key, (name) => qualifiedName(name, ANY_MINOR));
+    requireName(where, `${field}['${key}']`, value, (text) => labelValue(text, ANY_MINOR));
   }
 }

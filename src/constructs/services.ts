@@ -116,7 +116,7 @@ export function metricsService(scope: Construct, workload: kplus.Workload, port:
 
 function servicePorts(ports: kplus.ContainerPort[]): kplus.k8s.ServicePort[] | undefined {
   if (ports.length === 0) return undefined;
-  return ports.map(port => ({
+  return ports.map((port) => ({
     // A Service with several ports has to name each of them.
     name: port.name ?? (ports.length > 1 ? `port-${port.number}` : undefined),
     port: port.number,

@@ -199,11 +199,12 @@ export class StatefulDatabase extends Construct {
   public addService(name: string, options: NamedServiceOptions): ApiObject {
     requireName(this, 'the name of a Service', name, dns1035Label);
     const like = options.like === undefined ? undefined : this.serviceOfEngine(options.like);
-    const namesake = this.node.children.filter(ApiObject.isApiObject)
+    const namesake = this.node.children
+      .filter(ApiObject.isApiObject)
       .find((each) => each.kind === 'Service' && each.name === name);
     if (namesake) this.node.tryRemoveChild(namesake.node.id);
     const labels = { ...this.props.labels, ...options.labels };
-    this.certificateNames.push(...this.certificateNames.includes(name) || name.endsWith('-metrics') ? [] : [name]);
+    this.certificateNames.push(...(this.certificateNames.includes(name) || name.endsWith('-metrics') ? [] : [name]));
     return namedService(this, `NamedService-${name}`, name, this.workload, like, { ...options, labels });
   }
 
@@ -235,8 +236,10 @@ export class StatefulDatabase extends Construct {
       name,
       replicas: props.replicas,
       service: props.service,
-      matchLabels: props.matchLabels
-        ?? { 'app.kubernetes.io/name': engine.applicationName, 'app.kubernetes.io/instance': name },
+      matchLabels: props.matchLabels ?? {
+        'app.kubernetes.io/name': engine.applicationName,
+        'app.kubernetes.io/instance': name,
+      },
       podMetadata: { labels: props.labels },
       podManagementPolicy: props.podManagementPolicy ?? policyFor(engine.readinessModel),
       persistentVolumeClaimRetentionPolicy: props.persistentVolumeClaimRetentionPolicy,
@@ -257,23 +260,28 @@ export class StatefulDatabase extends Construct {
   /** The engine has made its claim templates in the initial size. */
   private growData(): void {
     const { claimName = 'data', storage } = this.props;
-    const template = this.workload._claimTemplates.find(({ name }) => name === claimName) ?? refuse(
-      this,
-      `there is initialStorage, and no claim template '${claimName}'`,
-      'no claim would grow',
-      'Leave initialStorage out. To grow an existing claim, change that claim',
-    );
+    const template =
+      this.workload._claimTemplates.find(({ name }) => name === claimName) ??
+      refuse(
+        this,
+        `there is initialStorage, and no claim template '${claimName}'`,
+        'no claim would grow',
+        'Leave initialStorage out. To grow an existing claim, change that claim',
+      );
     template._growTo(storage);
     this.workload._addGrownClaims(template);
   }
 
   private serviceOfEngine(name: string): ClientService {
     const services = this.props.engine.clientServices(this.request);
-    return services.find((each) => each.name === name) ?? refuse(
-      this,
-      `the engine ${this.props.engine.applicationName} has no Service '${name}'`,
-      'clients could not resolve the name',
-      `Write one of ${services.map((each) => each.name).join(', ')}`,
+    return (
+      services.find((each) => each.name === name) ??
+      refuse(
+        this,
+        `the engine ${this.props.engine.applicationName} has no Service '${name}'`,
+        'clients could not resolve the name',
+        `Write one of ${services.map((each) => each.name).join(', ')}`,
+      )
     );
   }
 

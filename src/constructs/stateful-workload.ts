@@ -110,10 +110,18 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
     this._accountSources = () => [];
     this.replicas = props.replicas;
     this.serviceName = props.service?.name ?? `${name}-headless`;
-    this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'StatefulSet',
-      { ...props.metadata, name, labels: { ...matchLabels, ...props.metadata?.labels } }, () => this._toKube());
+    this.apiObject = plainObject(
+      this,
+      'Resource',
+      'apps/v1',
+      'StatefulSet',
+      { ...props.metadata, name, labels: { ...matchLabels, ...props.metadata?.labels } },
+      () => this._toKube(),
+    );
     this.podLabels = new ApiObjectMetadataDefinition({
-      ...props.podMetadata, labels: { ...matchLabels, ...props.podMetadata?.labels }, apiObject: this.apiObject,
+      ...props.podMetadata,
+      labels: { ...matchLabels, ...props.podMetadata?.labels },
+      apiObject: this.apiObject,
     });
     this.select(kplus.LabelSelector.of({ labels: matchLabels }));
     if (props.readinessModel) this.metadata.addAnnotation(READINESS_ANNOTATION, props.readinessModel);
@@ -165,10 +173,13 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       );
     }
     const props = this.restricted(container);
-    return this.recordSecurityContext(super.addContainer({
-      ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot),
-      startup: patientStartup(container),
-    }), props);
+    return this.recordSecurityContext(
+      super.addContainer({
+        ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot),
+        startup: patientStartup(container),
+      }),
+      props,
+    );
   }
 
   /**
@@ -226,12 +237,15 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       'there it would be an init container that never ends, and the pod would never start',
     );
     const props = this.restricted(container);
-    return this.recordSecurityContext(super.addInitContainer({
-      ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot),
-      name,
-      startup: patientStartup(container),
-      restartPolicy: kplus.ContainerRestartPolicy.ALWAYS,
-    }), props);
+    return this.recordSecurityContext(
+      super.addInitContainer({
+        ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot),
+        name,
+        startup: patientStartup(container),
+        restartPolicy: kplus.ContainerRestartPolicy.ALWAYS,
+      }),
+      props,
+    );
   }
 
   /**
@@ -245,7 +259,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
    * @throws if a claim of that name exists
    */
   public addClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
-    const template = this.createClaim(name === 'data' ? this._dataClaimName ?? name : name, options);
+    const template = this.createClaim(name === 'data' ? (this._dataClaimName ?? name) : name, options);
     this._addGrownClaims(template);
     return template;
   }
@@ -336,7 +350,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
       );
     }
     this.acceptances.set(rule, reason.trim());
-    this.metadata.addAnnotation(ACCEPT_ANNOTATION, [...this.acceptances].map(entry => entry.join(': ')).join('\n'));
+    this.metadata.addAnnotation(ACCEPT_ANNOTATION, [...this.acceptances].map((entry) => entry.join(': ')).join('\n'));
   }
 
   /**
@@ -425,7 +439,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   private createClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
-    if (this.claimTemplates.some(template => template.name === name)) {
+    if (this.claimTemplates.some((template) => template.name === name)) {
       refuse(
         this,
         `there are two claims named '${name}'`,
@@ -503,7 +517,7 @@ export class StatefulWorkload extends kplus.Workload implements kplus.IScalable 
   }
 
   private requireFreeName(name: string): void {
-    if (![...this.containers, ...this.initContainers].some(container => container.name === name)) return;
+    if (![...this.containers, ...this.initContainers].some((container) => container.name === name)) return;
     refuse(
       this,
       `there are two containers named '${name}'`,

@@ -5,10 +5,15 @@ import { FinishedWorkload, Mistake, acceptableMistake, allContainers, mistake } 
 import { VolumeClaimTemplate } from './volume-claim-template';
 
 export function unmountedClaims(finished: FinishedWorkload): Mistake[] {
-  return finished.claims.filter(claim => !claim._isUsedBy(allContainers(finished))).map(claim => mistake(
-    `claim '${claim.name}' is mounted by no container`,
-    'every pod would get storage that nobody uses, while its data goes to the container and is lost with it',
-    `${claim.isDevice ? 'Attach' : 'Mount'} what addClaim returned, as in ${usageOf(claim)}, or remove the claim`));
+  return finished.claims
+    .filter((claim) => !claim._isUsedBy(allContainers(finished)))
+    .map((claim) =>
+      mistake(
+        `claim '${claim.name}' is mounted by no container`,
+        'every pod would get storage that nobody uses, while its data goes to the container and is lost with it',
+        `${claim.isDevice ? 'Attach' : 'Mount'} what addClaim returned, as in ${usageOf(claim)}, or remove the claim`,
+      ),
+    );
 }
 
 /** The code by which a container gets the claim. */
@@ -76,8 +81,8 @@ export function doubleMounts(finished: FinishedWorkload): Mistake[] {
 /** A claim that is not part of the set, mounted by all of its pods although only one node can mount it. */
 export function sharedClaims(finished: FinishedWorkload): Mistake[] {
   const { workload, replicas = 1, hasAutoscaler } = finished;
-  const names = volumesOf(finished).flatMap(volume => volume._toKube().persistentVolumeClaim?.claimName ?? []);
-  if (names.length === 0 || replicas < 2 && !hasAutoscaler || staysOnOneNode(workload)) return [];
+  const names = volumesOf(finished).flatMap((volume) => volume._toKube().persistentVolumeClaim?.claimName ?? []);
+  if (names.length === 0 || (replicas < 2 && !hasAutoscaler) || staysOnOneNode(workload)) return [];
   return names
     .filter((name) => claimsNamed(workload, name).some(isForOneNode))
     .map((name) =>
@@ -98,12 +103,12 @@ function staysOnOneNode(workload: kplus.Workload): boolean {
 
 function claimsNamed(workload: kplus.Workload, name: string): ApiObject[] {
   const objects = Chart.of(workload).node.findAll().filter(ApiObject.isApiObject);
-  return objects.filter(object => object.kind === 'PersistentVolumeClaim' && object.name === name);
+  return objects.filter((object) => object.kind === 'PersistentVolumeClaim' && object.name === name);
 }
 
 function isForOneNode(claim: ApiObject): boolean {
   const modes: string[] = claim.toJson().spec?.accessModes ?? [];
-  return modes.every(mode => mode.startsWith('ReadWriteOnce'));
+  return modes.every((mode) => mode.startsWith('ReadWriteOnce'));
 }
 
 export function autoscaledData({ hasAutoscaler, props, claims }: FinishedWorkload): Mistake[] {

@@ -5,14 +5,30 @@ import { FinishedWorkload, Mistake, acceptableMistake, allContainers, mistake } 
 import { missingContainers, unmatchedLabels, wrongContainers, wrongPorts } from './pod-checks';
 import { ReadinessModel } from './readiness-model';
 import {
-  autoscaledData, doubleMounts, mountedDevices, replacedVolumes, sharedClaims, unmountedClaims,
+  autoscaledData,
+  doubleMounts,
+  mountedDevices,
+  replacedVolumes,
+  sharedClaims,
+  unmountedClaims,
 } from './storage-checks';
 import { isLiteralSecret } from '../prove/rules/literal-secret';
 
 const CHECKS: readonly ((finished: FinishedWorkload) => readonly Mistake[])[] = [
-  missingContainers, unmatchedLabels, wrongPorts, wrongContainers,
-  unmountedClaims, mountedDevices, replacedVolumes, doubleMounts, sharedClaims, autoscaledData,
-  deadlockedStart, literalSecrets, blockedDrains, namesakes,
+  missingContainers,
+  unmatchedLabels,
+  wrongPorts,
+  wrongContainers,
+  unmountedClaims,
+  mountedDevices,
+  replacedVolumes,
+  doubleMounts,
+  sharedClaims,
+  autoscaledData,
+  deadlockedStart,
+  literalSecrets,
+  blockedDrains,
+  namesakes,
 ];
 
 /**
@@ -21,7 +37,7 @@ const CHECKS: readonly ((finished: FinishedWorkload) => readonly Mistake[])[] = 
  * @param accepted the ids of accepted rules
  */
 export function synthesisErrors(finished: FinishedWorkload, accepted: readonly string[]): string[] {
-  const mistakes = CHECKS.flatMap(check => check(finished));
+  const mistakes = CHECKS.flatMap((check) => check(finished));
   return mistakes.filter(({ rule }) => rule === undefined || !accepted.includes(rule)).map(({ message }) => message);
 }
 
@@ -32,18 +48,24 @@ export function synthesisErrors(finished: FinishedWorkload, accepted: readonly s
 function deadlockedStart({ replicas = 1, props }: FinishedWorkload): Mistake[] {
   const { readinessModel, podManagementPolicy } = props;
   if (podManagementPolicy === kplus.PodManagementPolicy.PARALLEL || replicas < 2) return [];
-  const deadlock = (rule: string, wrong: string): Mistake => acceptableMistake(
-    rule,
-    wrong,
-    'the controller creates a pod only when all before it are ready, so the first waits for pods that wait for it',
-    'Write podManagementPolicy: PodManagementPolicy.PARALLEL, which cannot be changed later',
-  );
+  const deadlock = (rule: string, wrong: string): Mistake =>
+    acceptableMistake(
+      rule,
+      wrong,
+      'the controller creates a pod only when all before it are ready, so the first waits for pods that wait for it',
+      'Write podManagementPolicy: PodManagementPolicy.PARALLEL, which cannot be changed later',
+    );
   switch (readinessModel) {
     case ReadinessModel.MAJORITY:
-      return [deadlock('boot/completes', `${replicas} replicas that are ready only with a majority never start in order`)];
+      return [
+        deadlock('boot/completes', `${replicas} replicas that are ready only with a majority never start in order`),
+      ];
     case ReadinessModel.PEERS_OF_LAST_RUN:
       return [
-        deadlock('boot/restarts', `${replicas} replicas that wait for the peers of their last run never restart in order`),
+        deadlock(
+          'boot/restarts',
+          `${replicas} replicas that wait for the peers of their last run never restart in order`,
+        ),
       ];
     default:
       return [];
@@ -83,12 +105,15 @@ const workloadsOfChart = new WeakMap<Chart, kplus.Workload[]>();
 /** Includes a workload in the search for two of one name. */
 export function register(workload: kplus.Workload): void {
   const chart = Chart.of(workload);
-  workloadsOfChart.set(chart, [...workloadsOfChart.get(chart) ?? [], workload]);
+  workloadsOfChart.set(chart, [...(workloadsOfChart.get(chart) ?? []), workload]);
 }
 
 /** Names have no hash that depends on the path, so two sets of a chart can have the same name by mistake. */
 function namesakes({ workload }: FinishedWorkload): Mistake[] {
-  const { name, metadata: { namespace } } = workload;
+  const {
+    name,
+    metadata: { namespace },
+  } = workload;
   return (workloadsOfChart.get(Chart.of(workload)) ?? [])
     .filter((other) => other !== workload && other.name === name && other.metadata.namespace === namespace)
     .filter(isInTree)
@@ -104,5 +129,5 @@ function namesakes({ workload }: FinishedWorkload): Mistake[] {
 /** `tryRemoveChild` leaves `node.scope` set, so check that the parent still has the child. */
 function isInTree(construct: IConstruct): boolean {
   const { scope, id } = construct.node;
-  return scope === undefined || scope.node.tryFindChild(id) === construct && isInTree(scope);
+  return scope === undefined || (scope.node.tryFindChild(id) === construct && isInTree(scope));
 }

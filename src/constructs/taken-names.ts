@@ -10,14 +10,17 @@ export function requireFreeNames(scope: Construct): void {
 }
 
 function collisions(own: ApiObject): string[] {
-  return AppIndex.of(own).objectsNamed(own.name)
+  return AppIndex.of(own)
+    .objectsNamed(own.name)
     .filter((other) => other !== own && other.chart === own.chart && other.kind === own.kind)
     .filter((other) => renderedId(other) === renderedId(own))
-    .map((other) => explain(
-      `${other.node.path} is a ${own.kind} named '${own.name}' as well`,
-      'the one that is applied last would replace the other',
-      'Give that one another name',
-    ));
+    .map((other) =>
+      explain(
+        `${other.node.path} is a ${own.kind} named '${own.name}' as well`,
+        'the one that is applied last would replace the other',
+        'Give that one another name',
+      ),
+    );
 }
 
 /** A JSON patch may have renamed or moved the object. */

@@ -60,38 +60,39 @@ export class Task extends kplus.AbstractPod {
       securityContext: { fsGroupChangePolicy: kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH, ...props.securityContext },
     });
     const containers = props.containers.map((container) =>
-      withoutStatelessDefaults({ name: props.role, ...container }, props.securityContext.ensureNonRoot ?? true));
+      withoutStatelessDefaults({ name: props.role, ...container }, props.securityContext.ensureNonRoot ?? true),
+    );
     for (const container of containers.slice(0, -1)) this.addInitContainer(container);
     this.addContainer(containers[containers.length - 1]);
     const labels = taskLabels(workload, props.role);
     const metadata = { namespace: workload.metadata.namespace, labels };
     this.apiObject = schedule
       ? plainObject(
-        this,
-        'Resource',
-        'batch/v1',
-        'CronJob',
-        { ...metadata, name: this.cronJobName(workload.name, schedule) },
-        () =>
-          kplus.k8s.KubeCronJob.manifest({
-            spec: {
-              schedule: schedule.cron.expressionString,
-              suspend: schedule.suspend || undefined,
-              concurrencyPolicy: 'Forbid',
-              // Without a deadline, the controller gives up after 100 missed schedules.
-              startingDeadlineSeconds: 3600,
-              jobTemplate: { metadata: { labels }, spec: this.jobSpec() },
-            },
-          }).spec,
-      )
+          this,
+          'Resource',
+          'batch/v1',
+          'CronJob',
+          { ...metadata, name: this.cronJobName(workload.name, schedule) },
+          () =>
+            kplus.k8s.KubeCronJob.manifest({
+              spec: {
+                schedule: schedule.cron.expressionString,
+                suspend: schedule.suspend || undefined,
+                concurrencyPolicy: 'Forbid',
+                // Without a deadline, the controller gives up after 100 missed schedules.
+                startingDeadlineSeconds: 3600,
+                jobTemplate: { metadata: { labels }, spec: this.jobSpec() },
+              },
+            }).spec,
+        )
       : plainObject(
-        this,
-        'Resource',
-        'batch/v1',
-        'Job',
-        { ...metadata, name: this.requireName(`${workload.name}-${props.role}-${this.checksum()}`, MAX_JOB_NAME) },
-        () => kplus.k8s.KubeJob.manifest({ spec: this.jobSpec() }).spec,
-      );
+          this,
+          'Resource',
+          'batch/v1',
+          'Job',
+          { ...metadata, name: this.requireName(`${workload.name}-${props.role}-${this.checksum()}`, MAX_JOB_NAME) },
+          () => kplus.k8s.KubeJob.manifest({ spec: this.jobSpec() }).spec,
+        );
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
   }
 

@@ -45,7 +45,8 @@ export class UpdateStrategy {
     /** The name in the API: `RollingUpdate` or `OnDelete`. */
     public readonly type: string,
     /** Options of a rolling update. Empty for OnDelete. */
-    public readonly options: RollingUpdateOptions) {}
+    public readonly options: RollingUpdateOptions,
+  ) {}
 
   /** @internal */
   public _toKube(): kplus.k8s.StatefulSetUpdateStrategy {

@@ -215,12 +215,12 @@ export class VolumeClaimTemplate extends Construct implements kplus.IStorage {
 
   /** @internal */
   public _isUsedBy(containers: readonly kplus.Container[]): boolean {
-    return containers.some(container => this.attachments.has(container) || this._isMountedBy(container));
+    return containers.some((container) => this.attachments.has(container) || this._isMountedBy(container));
   }
 
   /** @internal */
   public _isMountedBy(container: kplus.Container): boolean {
-    return container.mounts.some(mount => mount.volume === this.volume);
+    return container.mounts.some((mount) => mount.volume === this.volume);
   }
 
   /** @internal */

@@ -10,9 +10,13 @@ export function selectorOf({ matchLabels, matchExpressions }: kplus.Workload): k
 
 function expressionOf({ key, operator, values = [] }: kplus.LabelSelectorRequirement): kplus.LabelExpression {
   switch (operator) {
-    case 'In': return kplus.LabelExpression.in(key, values);
-    case 'NotIn': return kplus.LabelExpression.notIn(key, values);
-    case 'Exists': return kplus.LabelExpression.exists(key);
-    default: return kplus.LabelExpression.doesNotExist(key);
+    case 'In':
+      return kplus.LabelExpression.in(key, values);
+    case 'NotIn':
+      return kplus.LabelExpression.notIn(key, values);
+    case 'Exists':
+      return kplus.LabelExpression.exists(key);
+    default:
+      return kplus.LabelExpression.doesNotExist(key);
   }
 }

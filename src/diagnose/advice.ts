@@ -45,9 +45,9 @@ export function templateChange(workload: Workload, { words, command, cost, conta
   const isTyped = command && !operator && !isSketch && !isInjected && ROLLING_KINDS.includes(kind);
   const step: Step = isTyped
     ? {
-      commands: [kubectl(workload, command(targetOf(workload)))],
-      cost: [cost ?? [], restartsText(workload)].flat().join('; '),
-    }
+        commands: [kubectl(workload, command(targetOf(workload)))],
+        cost: [cost ?? [], restartsText(workload)].flat().join('; '),
+      }
     : { words: inWords(workload, isInjected ? `${words}, which a webhook injects` : words) };
   return { steps: [step], changes: 'template' };
 }
@@ -62,8 +62,9 @@ export function inWords({ operator, kind, name, namespace, isSketch }: Workload,
 }
 
 /** The arguments for a strategic merge patch of the pod template. */
-export const templatePatch = (spec: object) => (target: string): string[] =>
-  ['patch', target, '-p', JSON.stringify({ spec: { template: { spec } } })];
+export const templatePatch =
+  (spec: object) =>
+  (target: string): string[] => ['patch', target, '-p', JSON.stringify({ spec: { template: { spec } } })];
 
 export function containerPatch({ pod }: ExistingPod, { name }: LiveContainer, fields: object) {
   const isInit = list(specOf(pod), 'initContainers').some((each) => each.name === name);

@@ -109,9 +109,7 @@ export function scaledToZero(live: LiveObjects, workload: Workload): Findings | 
     why: scaler?.instead === undefined ? writerOf(workload) : [],
     evidence: scaler?.evidence ?? [],
     steps: [
-      instead === undefined && !workload.isSketch
-        ? scale
-        : { words: instead ?? 'more replicas, if that is not meant' },
+      instead === undefined && !workload.isSketch ? scale : { words: instead ?? 'more replicas, if that is not meant' },
     ],
   };
 }

@@ -8,8 +8,8 @@ import { fieldOf } from '../cluster/row';
 
 export const fieldsOf =
   ({ model }: Pick<Situation, 'model'>, row: Int32Array) =>
-    (field: number): number =>
-      fieldOf(model.layout, row, 0, field);
+  (field: number): number =>
+    fieldOf(model.layout, row, 0, field);
 type Fields = ReturnType<typeof fieldsOf>;
 
 const isHealthy = (value: Fields, i: number): boolean =>

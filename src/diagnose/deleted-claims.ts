@@ -99,8 +99,9 @@ function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods
     const volumes = [...new Set(deleted.map(({ volume }) => volume))].join(', ');
     return [
       {
-        words: `before the next restart: ${pause}stop the pod, take the uid out of the claimRef of ${volumes},`
-          + ' and create the claim again',
+        words:
+          `before the next restart: ${pause}stop the pod, take the uid out of the claimRef of ${volumes},` +
+          ' and create the claim again',
       },
     ];
   }
@@ -118,10 +119,14 @@ function restoreSteps(workload: Workload, deleted: readonly DeletedClaim[], pods
       },
       podDeletion(workload, pod, `${pod} is down until the set is applied again`),
       {
-        commands: [kubectl(
-          { namespace },
-          ['wait', '--for=delete', ...claims.map((claim) => `pvc/${claim.name}`), '--timeout=10m'],
-        )],
+        commands: [
+          kubectl({ namespace }, [
+            'wait',
+            '--for=delete',
+            ...claims.map((claim) => `pvc/${claim.name}`),
+            '--timeout=10m',
+          ]),
+        ],
       },
       ...claims.map(({ volume }) => rebinding(volume)),
       { words: `apply ${name} again` },

@@ -38,8 +38,9 @@ const heldUpdate: Hold = (set, situation, future, isGoal) => {
   if (operator !== undefined) {
     const steps = [
       {
-        words: `see the status of ${operator.title}, and the log of its operator,`
-          + ' which replaces the pods in its own order',
+        words:
+          `see the status of ${operator.title}, and the log of its operator,` +
+          ' which replaces the pods in its own order',
       },
     ];
     return { ...known, why: [why], steps };

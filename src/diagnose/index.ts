@@ -73,7 +73,12 @@ export function diagnose(input: DiagnoseInput, { then, clock, ...options }: Diag
   });
   const { lines = [], unread = [] } = input;
   const answers = answersTo(lines, new Set(diagnosed.map(({ found }) => found.state)));
-  const rest = unexplained(live, diagnosed, unread, [...all, ...answers].flatMap(({ evidence }) => evidence));
+  const rest = unexplained(
+    live,
+    diagnosed,
+    unread,
+    [...all, ...answers].flatMap(({ evidence }) => evidence),
+  );
   const sets = all
     .filter(({ kind }) => kind === 'StatefulSet')
     .map(({ kind: _, ...set }): SetDiagnosis => ({ proof: { states: 0, everyOrder: false }, ...set }));

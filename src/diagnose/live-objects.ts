@@ -38,7 +38,11 @@ export function liveObjectsOf(
   const byNamespace = groupedBy(all, ({ kind, namespace }) => `${kind} ${namespace}`);
   const byName = groupedBy(all, ({ kind, name }) => `${kind} ${name}`);
   return {
-    ...presentOf(all.map(({ raw }) => raw), clock, takenAt),
+    ...presentOf(
+      all.map(({ raw }) => raw),
+      clock,
+      takenAt,
+    ),
     manifests,
     custom: written.others.filter((each) => !isOwn(each)),
     ofKind: (kind, namespace) =>

@@ -56,7 +56,8 @@ const ANY_CLUSTER = clusterOf(undefined, NO_OBJECTS);
 
 /** Pods by their namespace and their name without its ordinal. */
 const members = perObject((live: LiveObjects) =>
-  groupedBy(live.ofKind('Pod'), ({ namespace, name }) => `${namespace} ${name.replace(/-\d+$/, '')}`));
+  groupedBy(live.ofKind('Pod'), ({ namespace, name }) => `${namespace} ${name.replace(/-\d+$/, '')}`),
+);
 
 export function liveSetOf(set: ManifestObject<StatefulSet>, live: LiveObjects, kubernetes: Kubernetes): LiveSet {
   const subject = subjectOf(set, kubernetes, live.manifests, ANY_CLUSTER);
@@ -68,7 +69,12 @@ export function liveSetOf(set: ManifestObject<StatefulSet>, live: LiveObjects, k
   const relevant = (members(live).get(`${set.namespace} ${set.name}`) ?? [])
     .map(({ raw }) => raw)
     .filter((pod) => isRelevant(known, pod));
-  const workload = workloadOf(live, set, set.at(), relevant.filter((pod) => isOurs(known, livePod(pod))));
+  const workload = workloadOf(
+    live,
+    set,
+    set.at(),
+    relevant.filter((pod) => isOurs(known, livePod(pod))),
+  );
   const revisions = revisionsOf(live, workload);
   return {
     ...known,
@@ -105,8 +111,10 @@ export function isOurs(set: Known, { owners, labels }: LivePod): boolean {
 /** The revision of the present spec, which the controller has not reported yet: it will find this one or create it. */
 function revisionOfSpec(set: JsonObject, revisions: readonly Revision[], version: string): string {
   const data = JSON.parse(revisionData(version, object(specOf(set), 'template'))) as JsonObject;
-  return revisions.find((revision) => same(object(revision.object, 'data'), data))?.name ??
-    revisionName(version, set, number(object(set, 'status'), 'collisionCount'));
+  return (
+    revisions.find((revision) => same(object(revision.object, 'data'), data))?.name ??
+    revisionName(version, set, number(object(set, 'status'), 'collisionCount'))
+  );
 }
 
 /**

@@ -99,10 +99,11 @@ const MESSAGES: readonly Message[] = [
     answer: () => ({
       state: 'STUCK',
       what: 'has no revision that helm could upgrade: its first installation failed or was interrupted',
-      steps: [{
-        words: 'uninstall the release and install it again;'
-        + ' that deletes the claims that the chart itself has',
-      }],
+      steps: [
+        {
+          words: 'uninstall the release and install it again;' + ' that deletes the claims that the chart itself has',
+        },
+      ],
     }),
   },
   {

@@ -145,7 +145,8 @@ function ownerOfPod(set: LiveSet, pod: LivePod): number {
 /** The model has one claim for each ordinal: the claim that delays the pod most stands for all. */
 function claimFields(set: LiveSet, pod: string, place: number): Field[] {
   const states = set.subject.claims.map(({ name }) =>
-    claimState(set, pod, set.live.find('PersistentVolumeClaim', claimNameOf(name, pod), set.subject.namespace)));
+    claimState(set, pod, set.live.find('PersistentVolumeClaim', claimNameOf(name, pod), set.subject.namespace)),
+  );
   const slowest = states.reduce((worst, each) => (delayOf(each) > delayOf(worst) ? each : worst));
   return [
     [f.claim(place), slowest.phase],

@@ -19,7 +19,10 @@ const TOKEN =
  */
 function changesIn(message: string): Change[] {
   const difference = /(?:core\.\w+\{|@@ ).*/s.exec(message)?.[0] ?? '';
-  const plain = difference.replace(/\\+(?:[nt]|u00a0)/g, ' ').replace(/\\+"/g, '"').replace(/@@.*?@@/g, '');
+  const plain = difference
+    .replace(/\\+(?:[nt]|u00a0)/g, ' ')
+    .replace(/\\+"/g, '"')
+    .replace(/@@.*?@@/g, '');
   const changes = new Map<string, Change>();
   let enclosing: string | undefined;
   for (const [, mark, own, text, nothing, opened] of plain.matchAll(TOKEN)) {
@@ -96,8 +99,9 @@ export const refusedSet = (name: string, namespace: string, field?: string): Fin
   ],
   steps: [
     {
-      words: `${field ? '' : 'find the field with cdk8s-stateful plan OLD NEW, and '}take that change back if`
-        + ' it is not meant',
+      words:
+        `${field ? '' : 'find the field with cdk8s-stateful plan OLD NEW, and '}take that change back if` +
+        ' it is not meant',
     },
     {
       first: 'if it is meant, make sure that the selector and the names of the claim templates stay the same',

@@ -126,13 +126,13 @@ function nextEdit(set: LiveSet, situation: Situation, row: Int32Array): Edit | u
     return value(f.ON_DELETE) === 1
       ? deletionOf(set, situation, row, place)
       : withPartition(
-        set,
-        0,
-        restartsText({
-          ...set.workload,
-          pods: set.workload.pods.filter((pod) => situation.model.pods.indexOf(nameOf(pod)) < value(f.PARTITION)),
-        }),
-      );
+          set,
+          0,
+          restartsText({
+            ...set.workload,
+            pods: set.workload.pods.filter((pod) => situation.model.pods.indexOf(nameOf(pod)) < value(f.PARTITION)),
+          }),
+        );
   }
   if (value(f.phase(place)) !== f.RUNNING) return value(f.QUEUED) === 0 ? wakeController(set) : undefined;
   const { parallel, readiness } = situation.model.problem;

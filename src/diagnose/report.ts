@@ -74,7 +74,7 @@ export interface WorkloadDiagnosis extends Omit<SetDiagnosis, 'proof'> {
 
 /** The part of a diagnosis that says how a workload is. */
 export type Findings = Pick<SetDiagnosis, 'state' | 'what'> &
-Partial<Pick<SetDiagnosis, 'why' | 'evidence' | 'proof'>> & { readonly steps?: readonly Step[] };
+  Partial<Pick<SetDiagnosis, 'why' | 'evidence' | 'proof'>> & { readonly steps?: readonly Step[] };
 
 export const repairSteps = (steps: readonly Step[] = []): RepairStep[] =>
   steps.map(({ first, words, commands, cost }) => ({

@@ -75,9 +75,9 @@ export function setDiagnosis(set: LiveSet): Findings | undefined {
     proof,
     ...(scaledToZero(live, workload) ??
       held(set, { ...situation, rows: future.ends }, future, isGoal) ?? {
-      state: 'SETTLED',
-      what: `has all of its pods ready: ${set.subject.replicas}`,
-    }),
+        state: 'SETTLED',
+        what: `has all of its pods ready: ${set.subject.replicas}`,
+      }),
   };
 }
 

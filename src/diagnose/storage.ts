@@ -14,7 +14,9 @@ export const claimsOfPod = ({ live, workload, claims }: PodContext): JsonObject[
 export const volumeNameOf = (claim: JsonObject): string => text(specOf(claim), 'volumeName');
 
 export const volumesOfPod = (context: PodContext): JsonObject[] =>
-  claimsOfPod(context).map((claim) => context.live.find('PersistentVolume', volumeNameOf(claim))).filter(isObject);
+  claimsOfPod(context)
+    .map((claim) => context.live.find('PersistentVolume', volumeNameOf(claim)))
+    .filter(isObject);
 
 /** The terms of a volume's node affinity. Empty if every node reaches it. */
 export const reachOf = (volume: JsonObject): readonly JsonObject[] =>
@@ -33,8 +35,11 @@ export const asClusterNode = (node: JsonObject): ClusterNode => ({
 
 /** The nodes of the input on which all bound volumes of the pod can be used. */
 export function nodesReaching(context: PodContext): JsonObject[] {
-  const reaches = volumesOfPod(context).map(reachOf).filter((terms) => terms.length > 0);
-  return context.live.ofKind('Node')
+  const reaches = volumesOfPod(context)
+    .map(reachOf)
+    .filter((terms) => terms.length > 0);
+  return context.live
+    .ofKind('Node')
     .map(({ raw }) => raw)
     .filter((node) => reaches.every((terms) => matchesTerms(terms, asClusterNode(node))));
 }

@@ -23,7 +23,11 @@ export function secondsIn(time: string): number {
   );
 }
 
-const UNITS = [['day', 86400], ['hour', 3600], ['minute', 60]] as const;
+const UNITS = [
+  ['day', 86400],
+  ['hour', 3600],
+  ['minute', 60],
+] as const;
 
 /** `40 minutes`: in the largest unit of which there are at least two. */
 export function durationText(seconds: number): string {

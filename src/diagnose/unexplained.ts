@@ -43,7 +43,12 @@ export function unexplained(
   const isShown = ({ message }: Quotation): boolean =>
     message !== '' && (messages.has(message) || answered.some((each) => each.message.endsWith(message)));
   const all = [...warnings(live, isTroubled), ...statuses(live, diagnosed, isTroubled), ...troubleIn(lines)];
-  const distinct = [...groupedBy(all.filter((each) => !isShown(each)), keyOfQuotation).values()].map(([one]) => one);
+  const distinct = [
+    ...groupedBy(
+      all.filter((each) => !isShown(each)),
+      keyOfQuotation,
+    ).values(),
+  ].map(([one]) => one);
   if (distinct.length === 0) return [];
   const count = distinct.length === 1 ? 'a warning or error' : `${distinct.length} warnings or errors`;
   const more = distinct.length - MOST_QUOTATIONS;
@@ -70,7 +75,12 @@ const keyOfQuotation = ({ reason, message }: Quotation): string => `${reason} ${
 
 /** The lines that mean nothing to `diagnose`, and have no word of a warning or an error. */
 export const unreadIn = (lines: readonly PastedLine[]): Unread[] =>
-  [...groupedBy(lines.filter((line) => !isTrouble(line.text)), ({ where }) => where.file).values()].map((own) => ({
+  [
+    ...groupedBy(
+      lines.filter((line) => !isTrouble(line.text)),
+      ({ where }) => where.file,
+    ).values(),
+  ].map((own) => ({
     where: own[0].where,
     lines: own.length,
   }));
@@ -147,8 +157,14 @@ const MANY_RESTARTS = 5;
 
 /** A container that keeps crashing is ready for a while in between. */
 function restartsOf({ now, applied }: LiveObjects, pod: JsonObject): Problem | undefined {
-  const { restarts } = liveContainers(pod).find((each) => each.isReady && !each.isInit &&
-    each.restarts >= MANY_RESTARTS && now - seconds(each.ended ?? {}, 'finishedAt') < PATIENCE) ?? {};
+  const { restarts } =
+    liveContainers(pod).find(
+      (each) =>
+        each.isReady &&
+        !each.isInit &&
+        each.restarts >= MANY_RESTARTS &&
+        now - seconds(each.ended ?? {}, 'finishedAt') < PATIENCE,
+    ) ?? {};
   return restarts === undefined || applied.length > 0
     ? undefined
     : { reason: 'Restarted', message: `it is ready, but has just restarted, and ${restarts} times in all` };

@@ -92,12 +92,12 @@ function countsOf({ kind, object: whole }: Workload): Counts | undefined {
   const [wanted, existing, ready, updated] =
     kind === 'DaemonSet'
       ? ['desiredNumberScheduled', 'currentNumberScheduled', 'numberReady', 'updatedNumberScheduled'].map((field) =>
-        number(status, field),
-      )
+          number(status, field),
+        )
       : [
-        numberIf(specOf(whole), 'replicas') ?? 1,
-        ...['replicas', 'readyReplicas', 'updatedReplicas'].map((field) => number(status, field)),
-      ];
+          numberIf(specOf(whole), 'replicas') ?? 1,
+          ...['replicas', 'readyReplicas', 'updatedReplicas'].map((field) => number(status, field)),
+        ];
   return { wanted, existing, ready, updated };
 }
 
@@ -122,8 +122,8 @@ function failedCreation(live: LiveObjects, workload: Workload): Evidence | undef
   const events =
     kind === 'Deployment'
       ? eventsOfNamespace(live, namespace).filter(
-        ({ about }) => about.kind === 'ReplicaSet' && workloadOfEvent(about).name === name,
-      )
+          ({ about }) => about.kind === 'ReplicaSet' && workloadOfEvent(about).name === name,
+        )
       : eventsAbout(live, workload, whole);
   const failure = events.find(({ reason }) => reason === 'FailedCreate');
   const isOver = events.some(({ reason, last }) => reason === 'SuccessfulCreate' && last > (failure?.last ?? 0));

@@ -1,10 +1,23 @@
 import {
-  BINDING_MODES, ClusterProfile, HOSTNAME, Labels, NO_PROVISIONER, OLD_ZONE, ProfileStorageClass, RECLAIM_POLICIES,
-  Taint, ZONE, namesOf,
+  BINDING_MODES,
+  ClusterProfile,
+  HOSTNAME,
+  Labels,
+  NO_PROVISIONER,
+  OLD_ZONE,
+  ProfileStorageClass,
+  RECLAIM_POLICIES,
+  Taint,
+  ZONE,
+  namesOf,
 } from './profile';
 import { provisionerOf } from './provisioners';
 import type {
-  JsonObject, ManifestObject, Manifests, StorageClass as StorageClassObject, WrittenObject,
+  JsonObject,
+  ManifestObject,
+  Manifests,
+  StorageClass as StorageClassObject,
+  WrittenObject,
 } from '../manifest/objects';
 import type { Quantity } from '../manifest/quantity';
 import { quantityOf } from '../manifest/quantity';
@@ -81,19 +94,22 @@ export function clusterOf(profile: ClusterProfile | undefined, manifests: Manife
   const given = (kind: string, apiVersion: string) =>
     manifests.others.filter((each) => each.kind === kind && each.apiVersion === apiVersion);
   const nodes = withOthers(nodesOf(profile), given('Node', 'v1').map(nodeIn));
-  const isOpenShift = manifests.others.some(({ apiVersion }) => /\.openshift\.io\//.test(apiVersion)) ||
+  const isOpenShift =
+    manifests.others.some(({ apiVersion }) => /\.openshift\.io\//.test(apiVersion)) ||
     given('Namespace', 'v1').some(({ raw }) => text(object(object(raw, 'metadata'), 'annotations'), UID_RANGE) !== '');
-  const runtimes = given('Node', 'v1')
-    .map(({ raw }) => text(object(object(raw, 'status'), 'nodeInfo'), 'containerRuntimeVersion'));
+  const runtimes = given('Node', 'v1').map(({ raw }) =>
+    text(object(object(raw, 'status'), 'nodeInfo'), 'containerRuntimeVersion'),
+  );
   return {
     isOpenShift,
-    hasCriO: isOpenShift || runtimes.length > 0 && runtimes.every((runtime) => runtime.startsWith('cri-o:')),
-    ...nodes.length === 0 ? {} : { nodes },
+    hasCriO: isOpenShift || (runtimes.length > 0 && runtimes.every((runtime) => runtime.startsWith('cri-o:'))),
+    ...(nodes.length === 0 ? {} : { nodes }),
     storageClasses: withOthers(classesOf(profile), manifests.storageClasses.map(classIn)),
     volumes: withOthers(volumesOf(profile), given('PersistentVolume', 'v1').map(volumeIn)),
     assumesStorage: profile?.storageClasses === undefined && profile?.volumes === undefined,
     namespaces: Object.fromEntries(given('Namespace', 'v1').map(({ name, raw }) => [name, labelsOf(raw)])),
-    claims: manifests.claims.filter((claim) => !isLikeTemplate(claim, manifests))
+    claims: manifests.claims
+      .filter((claim) => !isLikeTemplate(claim, manifests))
       .map(({ namespace, name }) => `${namespace}/${name}`),
   };
 }
@@ -175,14 +191,18 @@ type Reach = Pick<StorageClass, 'topologyKeys' | 'attachRequired' | 'accessModes
  */
 function reachOf(name: string | undefined): Reach {
   const {
-    topologyKeys = [ZONE], attachRequired = true, accessModes, sharesBlocks, expands,
+    topologyKeys = [ZONE],
+    attachRequired = true,
+    accessModes,
+    sharesBlocks,
+    expands,
   } = provisionerOf(name) ?? {};
   return {
     topologyKeys,
     attachRequired,
-    ...accessModes === undefined ? {} : { accessModes },
-    ...sharesBlocks === undefined ? {} : { sharesBlocks },
-    ...expands === undefined ? {} : { expands },
+    ...(accessModes === undefined ? {} : { accessModes }),
+    ...(sharesBlocks === undefined ? {} : { sharesBlocks }),
+    ...(expands === undefined ? {} : { expands }),
   };
 }
 
@@ -200,9 +220,9 @@ function classIn({
     volumeBindingMode: BINDING_MODES.find((mode) => mode === volumeBindingMode) ?? 'Immediate',
     reclaimPolicy: RECLAIM_POLICIES.find((policy) => policy === reclaimPolicy) ?? 'Delete',
     ...reachOf(provisioner),
-    ...fileSystem === undefined ? {} : { fileSystem },
+    ...(fileSystem === undefined ? {} : { fileSystem }),
     // storage/persistentvolume/resize: the admission plugin refuses a larger claim of any other class.
-    ...flag(raw, 'allowVolumeExpansion') ? {} : { expands: false },
+    ...(flag(raw, 'allowVolumeExpansion') ? {} : { expands: false }),
     allowedTopologies: list(raw, 'allowedTopologies').map((term) =>
       Object.fromEntries(
         list(term, 'matchLabelExpressions').map((expression) => [text(expression, 'key'), texts(expression, 'values')]),
@@ -236,8 +256,8 @@ function volumeIn({ name, raw }: WrittenObject): Volume {
     accessModes: texts(spec, 'accessModes'),
     volumeMode: text(spec, 'volumeMode') || 'Filesystem',
     persistentVolumeReclaimPolicy: text(spec, 'persistentVolumeReclaimPolicy') || 'Retain',
-    ...claim === undefined ? {} : { claim: `${text(claim, 'namespace') || 'default'}/${text(claim, 'name')}` },
-    ...terms === undefined ? {} : { nodeSelectorTerms: terms },
+    ...(claim === undefined ? {} : { claim: `${text(claim, 'namespace') || 'default'}/${text(claim, 'name')}` }),
+    ...(terms === undefined ? {} : { nodeSelectorTerms: terms }),
   };
 }
 

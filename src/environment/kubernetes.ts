@@ -67,9 +67,11 @@ export function kubernetesOf({ kubernetes = KUBERNETES, featureGates = {} }: Kub
   for (const [gate, value] of Object.entries(featureGates)) {
     const problem = gateProblem(gate, value, known);
     if (problem === undefined) continue;
-    throw new RequestError(KNOWN_GATES.includes(gate)
-      ? `${problem}, in Kubernetes ${version}; those that can be set there are ${Object.keys(defaults).join(', ')}`
-      : `${problem}; known are ${KNOWN_GATES.join(', ')}`);
+    throw new RequestError(
+      KNOWN_GATES.includes(gate)
+        ? `${problem}, in Kubernetes ${version}; those that can be set there are ${Object.keys(defaults).join(', ')}`
+        : `${problem}; known are ${KNOWN_GATES.join(', ')}`,
+    );
   }
   const changed = Object.entries(featureGates).filter(([gate, value]) => gate in defaults && defaults[gate] !== value);
   return {

@@ -5,7 +5,11 @@ import { versionIn } from '../kubernetes/version';
  * pod in one sync, and have an older logic for the owner references of claims (diffs of pkg/controller/statefulset
  * between the patch releases).
  */
-const MODELLED_FROM: ReadonlyMap<number, number> = new Map([[28, 13], [29, 8], [30, 4]]);
+const MODELLED_FROM: ReadonlyMap<number, number> = new Map([
+  [28, 13],
+  [29, 8],
+  [30, 4],
+]);
 
 /** A note on a patch release that differs slightly from the modelled one. */
 export function patchNote(version: string): string | undefined {

@@ -8,7 +8,20 @@ import type { Gates } from '../kubernetes/gates';
 import { type At, readConfiguration } from '../manifest/configuration';
 import type { Diagnostic } from '../manifest/diagnostic';
 import {
-  Field, Path, Read, Reading, absent, flagOf, listOf, mapOf, oneOf, optional, quantityIn, record, required, validText,
+  Field,
+  Path,
+  Read,
+  Reading,
+  absent,
+  flagOf,
+  listOf,
+  mapOf,
+  oneOf,
+  optional,
+  quantityIn,
+  record,
+  required,
+  validText,
   wholeNumberOf,
 } from '../manifest/fields';
 import type { Quantity } from '../manifest/quantity';
@@ -41,7 +54,9 @@ export interface Taint {
   readonly effect: string;
 }
 
-export interface Labels { readonly [key: string]: string }
+export interface Labels {
+  readonly [key: string]: string;
+}
 
 export interface ProfileNode {
   readonly name: string;
@@ -58,8 +73,8 @@ export interface ProfileStorageClass {
   readonly default: boolean;
   /** `kubernetes.io/no-provisioner` where volumes are not provisioned. Undefined means any provisioner. */
   readonly provisioner?: string;
-  readonly volumeBindingMode: typeof BINDING_MODES[number];
-  readonly reclaimPolicy: typeof RECLAIM_POLICIES[number];
+  readonly volumeBindingMode: (typeof BINDING_MODES)[number];
+  readonly reclaimPolicy: (typeof RECLAIM_POLICIES)[number];
   /** The access modes of its volumes. Undefined means all. */
   readonly accessModes?: readonly string[];
   /**
@@ -109,13 +124,20 @@ const LABEL_VERSION = 34;
 const labelKey = (key: string): string[] => qualifiedName(key, LABEL_VERSION);
 const zoneOf = (what: string): Read<string> =>
   validText(`the zone of ${what}`, (zone) => (zone === '' ? ['it is empty'] : labelValue(zone, LABEL_VERSION)));
-const labels = mapOf('labels', labelKey, validText('the value of a label', (value) => labelValue(value, LABEL_VERSION)));
+const labels = mapOf(
+  'labels',
+  labelKey,
+  validText('the value of a label', (value) => labelValue(value, LABEL_VERSION)),
+);
 const accessModes = listOf('access modes', ACCESS_MODES.length, oneOf('the access mode', ACCESS_MODES));
 const count: Field<number | undefined> = absent(wholeNumberOf('count', 1, MAX_VOLUMES));
 
 const taint: Read<Taint> = record('a taint', {
   key: required(validText('the key of a taint', labelKey)),
-  value: optional(validText('the value of a taint', (value) => labelValue(value, LABEL_VERSION)), ''),
+  value: optional(
+    validText('the value of a taint', (value) => labelValue(value, LABEL_VERSION)),
+    '',
+  ),
   effect: required(oneOf('the effect of a taint', EFFECTS)),
 });
 
@@ -133,8 +155,8 @@ const storageClass: Read<ProfileStorageClass> = record('a storage class', {
   default: optional(flagOf('default'), false),
   provisioner: absent(validText('the provisioner')),
   // The defaults of the API server (storage/v1/defaults.go:SetDefaults_StorageClass).
-  volumeBindingMode: optional<typeof BINDING_MODES[number]>(oneOf('volumeBindingMode', BINDING_MODES), 'Immediate'),
-  reclaimPolicy: optional<typeof RECLAIM_POLICIES[number]>(oneOf('reclaimPolicy', RECLAIM_POLICIES), 'Delete'),
+  volumeBindingMode: optional<(typeof BINDING_MODES)[number]>(oneOf('volumeBindingMode', BINDING_MODES), 'Immediate'),
+  reclaimPolicy: optional<(typeof RECLAIM_POLICIES)[number]>(oneOf('reclaimPolicy', RECLAIM_POLICIES), 'Delete'),
   accessModes: absent(accessModes),
   topologyKeys: absent(listOf('topology keys', MAX_TAINTS, validText('the topology key', labelKey))),
   zones: absent(listOf('zones', MAX_NODES, zoneOf('a storage class'))),
@@ -144,7 +166,10 @@ const storageClass: Read<ProfileStorageClass> = record('a storage class', {
 const volume: Read<ProfileVolume> = record('a volume', {
   name: required(nameOf('a volume')),
   count,
-  storageClassName: optional(validText('storageClassName', (name) => name === '' ? [] : dnsSubdomain(name)), ''),
+  storageClassName: optional(
+    validText('storageClassName', (name) => (name === '' ? [] : dnsSubdomain(name))),
+    '',
+  ),
   capacity: required(quantityIn('the capacity of a volume')),
   accessModes: required(accessModes),
   volumeMode: optional<string>(oneOf('volumeMode', VOLUME_MODES), 'Filesystem'),

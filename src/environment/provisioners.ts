@@ -68,8 +68,13 @@ const PROVISIONERS: readonly Provisioner[] = [
   // On the nodes' own disks.
   disk(/^(?:local\.csi\.openebs\.io|zfs\.csi\.openebs\.io|topolvm\.(?:io|cybozu\.com))$/, [HOSTNAME]),
 
-  disk(/^(?:ebs\.csi\.aws\.com|ebs\.csi\.eks\.amazonaws\.com|kubernetes\.io\/aws-ebs)$/, [ZONE], { sharesBlocks: true }),
-  disk(/^(?:pd\.csi\.storage\.gke\.io|kubernetes\.io\/gce-pd)$/, [ZONE], { accessModes: ONE_WRITER, sharesBlocks: true }),
+  disk(/^(?:ebs\.csi\.aws\.com|ebs\.csi\.eks\.amazonaws\.com|kubernetes\.io\/aws-ebs)$/, [ZONE], {
+    sharesBlocks: true,
+  }),
+  disk(/^(?:pd\.csi\.storage\.gke\.io|kubernetes\.io\/gce-pd)$/, [ZONE], {
+    accessModes: ONE_WRITER,
+    sharesBlocks: true,
+  }),
   disk(/^(?:disk\.csi\.azure\.com|kubernetes\.io\/azure-disk)$/, [ZONE], { sharesBlocks: true }),
   disk(/^(?:cinder\.csi\.openstack\.org|kubernetes\.io\/cinder)$/, [ZONE], { sharesBlocks: true }),
   disk(/^csi\.hetzner\.cloud$/, [REGION]),

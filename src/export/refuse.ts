@@ -20,12 +20,10 @@ const WRITTEN_SWITCHES: readonly (keyof StepSwitches)[] = [
   'completesEveryUpdate',
   'collectorChecksVersion',
 ];
-const NEW_SWITCHES = STEP_SWITCHES.filter((name) => !WRITTEN_SWITCHES.includes(name)).map(
-  (name): Uncovered => [
-    (problem) => problem[name],
-    `no export covers ${name}, which is new in this version of Kubernetes: name an older one with --kubernetes`,
-  ],
-);
+const NEW_SWITCHES = STEP_SWITCHES.filter((name) => !WRITTEN_SWITCHES.includes(name)).map((name): Uncovered => [
+  (problem) => problem[name],
+  `no export covers ${name}, which is new in this version of Kubernetes: name an older one with --kubernetes`,
+]);
 
 /** Throws a RequestError that names all parts of the problem that the format does not cover. */
 export function refuse(format: string, problem: Problem, uncovered: readonly Uncovered[]): void {

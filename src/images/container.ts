@@ -5,10 +5,11 @@ import type { Container } from '../manifest/objects';
 export const commandLine = ({ command = [], args = [] }: Container): string => [...command, ...args].join(' ');
 
 /** The text for a `Condition`, from the container alone. */
-export const containerText = (container: Container): string => [
-  `${container.image ?? ''} ${commandLine(container).replaceAll('\n', ' ')}`,
-  ...(container.env ?? []).flatMap(({ name, value = '', valueFrom }) => valueFrom ? [] : `${name}=${value}`),
-].join('\n');
+export const containerText = (container: Container): string =>
+  [
+    `${container.image ?? ''} ${commandLine(container).replaceAll('\n', ' ')}`,
+    ...(container.env ?? []).flatMap(({ name, value = '', valueFrom }) => (valueFrom ? [] : `${name}=${value}`)),
+  ].join('\n');
 
 /**
  * The first program: the `entry point` of the image, the `server` without the entry point, or a `script`, which stands
@@ -20,12 +21,12 @@ const ENTRY_POINT = /^(?:docker-)?entrypoint\.sh$/;
 const SCRIPT = /^(?:(?:ba|da|a|z)?sh|env|sleep|tail|.*\.(?:sh|py))$/;
 
 export function startOf({ command = [], args = [] }: Container, engine: Engine | undefined): Start {
-  const words = [...command, ...args].map((word) => word.startsWith('-') ? word : word.split('/').at(-1)!);
+  const words = [...command, ...args].map((word) => (word.startsWith('-') ? word : word.split('/').at(-1)!));
   const isNamed = ENTRY_POINT.test(words[0] ?? '');
   const [first = '-'] = isNamed ? words.slice(1) : words;
-  const isServer = [...engine?.programs ?? [], ...engine?.imageNames ?? []].includes(first);
+  const isServer = [...(engine?.programs ?? []), ...(engine?.imageNames ?? [])].includes(first);
   if (command.length > 0 && !isNamed) return isServer ? 'server' : 'script';
   // Without a list of programs, another word is taken for a subcommand or a file: `server`, `redis.conf`.
-  const isOther = SCRIPT.test(first) || engine?.programs !== undefined && !/^-|\.conf$/.test(first);
+  const isOther = SCRIPT.test(first) || (engine?.programs !== undefined && !/^-|\.conf$/.test(first));
   return isServer || !isOther ? 'entry point' : 'script';
 }

@@ -11,7 +11,10 @@ import { perObject } from '../manifest/per-object';
 
 /** Without empty parts and dots. `/var/run` is a link to `/run` in all usual images. */
 const normalized = (path: string): string =>
-  `/${path.split('/').filter((part) => part !== '' && part !== '.').join('/')}`;
+  `/${path
+    .split('/')
+    .filter((part) => part !== '' && part !== '.')
+    .join('/')}`;
 const comparable = (path: string): string => `${normalized(path)}/`.replace(/^\/var(?=\/run\/)|^\/(?=\/)/, '');
 
 /** Whether a path is a folder or below it. */
@@ -31,7 +34,7 @@ export const imageFactsOf = perObject((container: Container): ImageFacts | undef
   const changes = valuesSince(facts.since ?? {}, release);
   const merged: ImageFacts = Object.assign({}, facts, ...changes.map(({ value }) => value));
   // `latest` names no version: take the newest one that the table knows.
-  const [major] = release[0] === Infinity ? changes.at(-1)?.release ?? [] : release;
+  const [major] = release[0] === Infinity ? (changes.at(-1)?.release ?? []) : release;
   const workingDir = container.workingDir ?? merged.workingDir;
   const pathOf = ({ path }: DataFolder): string => resolved(path.replace('{major}', String(major)), workingDir);
   return { ...merged, workingDir, folders: merged.folders.map((folder) => ({ ...folder, path: pathOf(folder) })) };
@@ -53,22 +56,24 @@ export function dataFoldersOf(container: Container, settings: Settings): FoundFo
   const facts = imageFactsOf(container);
   if (facts === undefined) return [];
   const start = startOf(container, engineOf(container));
-  const isScripted = start === 'script' || start === 'server' && facts.entryPointDecides === true;
+  const isScripted = start === 'script' || (start === 'server' && facts.entryPointDecides === true);
   const configuration = configurationOf(container, facts, settings);
-  return facts.folders.flatMap((folder): FoundFolder[] => {
-    const argument = folder.argument?.exec(settings.command)?.[1];
-    const setting = settingOf(settings, folder.movedBy);
-    if (setting === undefined && argument === undefined) {
-      const mayBeMoved = !settings.hasAllConfigMaps && (folder.movedBy ?? []).some(isVariable);
-      if (folder.path === '' || mayBeMoved || configuration === 'unread') return [];
-      return [{ ...defaultOf(folder, settings), isAssumed: isScripted || configuration === 'read' }];
-    }
-    const path = pathIn(setting === undefined ? argument : setting.value, facts.workingDir);
-    // In a script, an option of one letter may belong to any command.
-    const isOption = (setting?.in ?? 'options') === 'options' && !(start === 'script' && setting?.name.length === 2);
-    const isAssumed = !isOption && (isScripted || setting?.in === 'variables' && configuration !== 'none');
-    return path === undefined ? [] : [{ ...folder, path, toMove: undefined, isAssumed }];
-  }).filter((folder) => !folder.isAssumed || !pointsElsewhere(container, settings, folder));
+  return facts.folders
+    .flatMap((folder): FoundFolder[] => {
+      const argument = folder.argument?.exec(settings.command)?.[1];
+      const setting = settingOf(settings, folder.movedBy);
+      if (setting === undefined && argument === undefined) {
+        const mayBeMoved = !settings.hasAllConfigMaps && (folder.movedBy ?? []).some(isVariable);
+        if (folder.path === '' || mayBeMoved || configuration === 'unread') return [];
+        return [{ ...defaultOf(folder, settings), isAssumed: isScripted || configuration === 'read' }];
+      }
+      const path = pathIn(setting === undefined ? argument : setting.value, facts.workingDir);
+      // In a script, an option of one letter may belong to any command.
+      const isOption = (setting?.in ?? 'options') === 'options' && !(start === 'script' && setting?.name.length === 2);
+      const isAssumed = !isOption && (isScripted || (setting?.in === 'variables' && configuration !== 'none'));
+      return path === undefined ? [] : [{ ...folder, path, toMove: undefined, isAssumed }];
+    })
+    .filter((folder) => !folder.isAssumed || !pointsElsewhere(container, settings, folder));
 }
 
 const isVariable = (name: string): boolean => /^[A-Z]|^path\./.test(name);

@@ -124,10 +124,11 @@ interface Needs {
   /** Settings above which it outgrows the 64 MiB that a container has in /dev/shm. */
   readonly sharedMemory?: Fact & Condition & { readonly above: readonly MemoryLevel[]; readonly why: string };
   /** The least `vm.max_map_count` of the node, and the variable with which any value will do. */
-  readonly mapCount?: Fact & Condition & {
-    readonly least: number;
-    readonly instead: { readonly name: string; readonly value: string };
-  };
+  readonly mapCount?: Fact &
+    Condition & {
+      readonly least: number;
+      readonly instead: { readonly name: string; readonly value: string };
+    };
   /** Commands that need more than a second to start. */
   readonly slowCommands?: Fact & { readonly names: readonly string[]; readonly why: string };
   readonly ipv6?: Ipv6;
@@ -181,7 +182,9 @@ export interface MemorySetting extends Fact {
   readonly isHeap?: true;
 }
 
-export interface MemoryLevel extends Pick<MemorySetting, 'settings' | 'unit'> { readonly value: string }
+export interface MemoryLevel extends Pick<MemorySetting, 'settings' | 'unit'> {
+  readonly value: string;
+}
 
 /** How the server is told to listen on IPv6. */
 export interface Ipv6 extends Fact {

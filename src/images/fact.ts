@@ -6,7 +6,9 @@ export interface Fact {
 }
 
 /** Values by the first release that they hold for: `{ 0: 'a', '8.1': 'b' }` is `a` up to 8.0, and `b` from 8.1 on. */
-export interface SinceRelease<T> { readonly [release: string]: T }
+export interface SinceRelease<T> {
+  readonly [release: string]: T;
+}
 
 /**
  * Names for one setting, such as `['--dbpath', 'storage.dbPath']`. A name with a dash in front is an option; any other

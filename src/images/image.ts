@@ -46,12 +46,13 @@ export interface VersionFacts {
     readonly error: string;
   };
   /** The server keeps its data in a subfolder with its own name, so it starts empty under another name. */
-  readonly folderPerName?: Fact & Condition & {
-    /** The variables with the name. A name without `@` gets the host name of the pod. */
-    readonly variables: readonly string[];
-    /** The name without them. Absent if it has the host name. */
-    readonly unset?: string;
-  };
+  readonly folderPerName?: Fact &
+    Condition & {
+      /** The variables with the name. A name without `@` gets the host name of the pod. */
+      readonly variables: readonly string[];
+      /** The name without them. Absent if it has the host name. */
+      readonly unset?: string;
+    };
   /** The data folder of older versions. The server does not start if a volume is mounted there. */
   readonly refuses?: string;
   /** Why images of other makers do not start on its data. */

@@ -15,7 +15,9 @@ export { type Engine, ENGINES };
 export const engineOf = perObject((container: Container): Engine | undefined => {
   const { image = '' } = container;
   const repository = repositoryOf(image);
-  return ENGINES.find(({ recognizedBy }) => recognizedBy?.test(containerText(container))) ??
+  return (
+    ENGINES.find(({ recognizedBy }) => recognizedBy?.test(containerText(container))) ??
     ENGINES.find(({ imageNames }) => isImageOf(image, imageNames)) ??
-    ENGINES.find(({ images = [] }) => images.some((each) => each.repository.test(repository)));
+    ENGINES.find(({ images = [] }) => images.some((each) => each.repository.test(repository)))
+  );
 });

@@ -30,12 +30,12 @@ const FOR_TOOLS = /CLIENT|TOOL(?!_OPTIONS)|CLI_/;
 /** The last option wins, and `-Xmx` over a percentage. Lines that are comments do not count. */
 function javaHeap({ command, variables, files }: Settings, limit: number): Allocation[] {
   const lines = [...files.values()].flatMap((file) => file.split('\n').filter((line) => /^\s*-X/.test(line)));
-  const options = [...variables].flatMap(([name, value = '']) => FOR_TOOLS.test(name) ? [] : value);
+  const options = [...variables].flatMap(([name, value = '']) => (FOR_TOOLS.test(name) ? [] : value));
   const text = [...lines, ...options, command].join(' ');
   const size = [...text.matchAll(/-Xmx(\d+[kmgt]?)\b/gi)].at(-1);
   if (size !== undefined) return [{ written: size[0], bytes: bytesOf(size[1]) ?? 0, isHeap: true }];
   const share = [...text.matchAll(/-XX:MaxRAMPercentage=(\d+(?:\.\d+)?)/g)].at(-1);
-  return share === undefined ? [] : [{ written: share[0], bytes: limit * Number(share[1]) / 100, isHeap: true }];
+  return share === undefined ? [] : [{ written: share[0], bytes: (limit * Number(share[1])) / 100, isHeap: true }];
 }
 
 /**
@@ -50,10 +50,10 @@ export function allocationsOf(
 ): Allocation[] {
   const own = (engine?.memory ?? []).flatMap((row) => allocated(settings, row));
   const usual = engine?.defaultHeap;
-  const unset = usual === undefined || !hasDefaults || settings.variables.has(usual.variable) ||
-    !holds(usual, settings.everything)
-    ? []
-    : [{ written: `-Xmx${usual.size}, the default of ${usual.variable}`, bytes: bytesOf(usual.size)!, isHeap: true }];
+  const unset =
+    usual === undefined || !hasDefaults || settings.variables.has(usual.variable) || !holds(usual, settings.everything)
+      ? []
+      : [{ written: `-Xmx${usual.size}, the default of ${usual.variable}`, bytes: bytesOf(usual.size)!, isHeap: true }];
   const heaps = [...javaHeap(settings, limit), ...own.filter(({ isHeap }) => isHeap), ...unset];
   return [...heaps.slice(0, 1), ...own.filter(({ isHeap }) => !isHeap)];
 }
@@ -61,4 +61,7 @@ export function allocationsOf(
 /** The settings that are above their level, as the manifest has them. */
 export const settingsAbove = (settings: Settings, levels: readonly MemoryLevel[]): string[] =>
   levels.flatMap((level) =>
-    allocated(settings, level).filter(({ bytes }) => bytes > bytesOf(level.value)!).map(({ written }) => written));
+    allocated(settings, level)
+      .filter(({ bytes }) => bytes > bytesOf(level.value)!)
+      .map(({ written }) => written),
+  );

@@ -26,20 +26,31 @@ function parse(image: string): Reference {
   const first = name.slice(0, Math.max(0, name.indexOf('/')));
   const host = /[.:]/.test(first) || first === 'localhost' || first !== first.toLowerCase() ? first : '';
   const [path, ...tags] = name.slice(host === '' ? 0 : host.length + 1).split(':');
-  return { host, path, tags, ...digest === undefined ? {} : { digest } };
+  return { host, path, tags, ...(digest === undefined ? {} : { digest }) };
 }
 
 /** Whether a node can pull the image. The pods of an invalid reference end with `InvalidImageName`. */
 export function isValidReference(image: string): boolean {
   if (image.length > MAX_LENGTH) return false;
   const { host, path, tags, digest } = parse(image);
-  return (host === '' || HOST.test(host)) && path.split('/').every((part) => PART.test(part)) && path.length <= 255
-    && tags.length <= 1 && tags.every((tag) => TAG.test(tag)) && (digest === undefined || DIGEST.test(digest));
+  return (
+    (host === '' || HOST.test(host)) &&
+    path.split('/').every((part) => PART.test(part)) &&
+    path.length <= 255 &&
+    tags.length <= 1 &&
+    tags.every((tag) => TAG.test(tag)) &&
+    (digest === undefined || DIGEST.test(digest))
+  );
 }
 
 /** Repairs common mistakes: `https://` in front, invalid characters, capital letters and a second tag. */
 export function correctedReference(image: string): string | undefined {
-  const { host, path, tags: [tag], digest } = parse(image.replace(/^\w+:\/\//, '').replace(/[^\w./:@[\]-]/g, ''));
+  const {
+    host,
+    path,
+    tags: [tag],
+    digest,
+  } = parse(image.replace(/^\w+:\/\//, '').replace(/[^\w./:@[\]-]/g, ''));
   const corrected = `${host === '' ? '' : `${host}/`}${path.toLowerCase()}${tag ? `:${tag}` : ''}${digest === undefined ? '' : `@${digest}`}`;
   return isValidReference(corrected) ? corrected : undefined;
 }
@@ -53,7 +64,7 @@ const lastPartOf = (image: string): string => image.split('@')[0].split('/').at(
  */
 export const isImageOf = (image: string, names: readonly string[]): boolean => {
   const name = lastPartOf(image).toLowerCase();
-  return names.some((each) => name === each || /[-_.]$/.test(name.slice(0, -each.length)) && name.endsWith(each));
+  return names.some((each) => name === each || (/[-_.]$/.test(name.slice(0, -each.length)) && name.endsWith(each)));
 };
 
 /**

@@ -41,9 +41,10 @@ const WITHDRAWALS: readonly Withdrawal[] = [
 ];
 
 /** Bitnami did not copy the tags of old distributions to `bitnamilegacy`: bitnami/containers#86251. */
-export const isMissingInLegacy = (image: string): boolean => registryOf(image) === 'docker.io'
-  && /^bitnami(?:legacy)?\//.test(repositoryOf(image))
-  && /-(?:debian-(?:8|9|10)|centos-7|ol-7)(?:-|$)/.test(tagOf(image));
+export const isMissingInLegacy = (image: string): boolean =>
+  registryOf(image) === 'docker.io' &&
+  /^bitnami(?:legacy)?\//.test(repositoryOf(image)) &&
+  /-(?:debian-(?:8|9|10)|centos-7|ol-7)(?:-|$)/.test(tagOf(image));
 
 /** Why an image cannot be pulled, and the same image where it can. Undefined if nothing is known against it. */
 export function withdrawalOf(image: string): (Withdrawal & { readonly instead: string }) | undefined {

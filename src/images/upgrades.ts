@@ -59,8 +59,10 @@ const RESTORE = 'keep the version, or restore a backup that the older version ma
 export function removedSettings(from: string, to: string): RemovedSetting[] {
   const [before, after] = [from, to].map(versionOf);
   if (before === undefined || after === undefined) return [];
-  return (engineOf({ name: '', image: to })?.removedSettings ?? []).filter(({ since, image }) =>
-    (image?.test(to) ?? true) && compared(before, parsed(since)) < 0 && compared(after, parsed(since)) >= 0);
+  return (engineOf({ name: '', image: to })?.removedSettings ?? []).filter(
+    ({ since, image }) =>
+      (image?.test(to) ?? true) && compared(before, parsed(since)) < 0 && compared(after, parsed(since)) >= 0,
+  );
 }
 
 /** The command that must have ended the last upgrade before this one begins. */

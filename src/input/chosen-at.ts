@@ -18,14 +18,21 @@ export function chosenAt(written: string, paths: readonly string[], { kindAt }: 
     throw refused(written, `there is no folder ${folder}`, 'write its path as seen from here');
   }
   if (isFile(folder)) throw refused(written, `${folder} is a file`, `name its folder: --unit ${posix.dirname(folder)}`);
-  const named = paths.filter((path) => kindAt(path) !== undefined)
+  const named = paths
+    .filter((path) => kindAt(path) !== undefined)
     .find((path) => isInside(resolve(path), resolve(folder)));
   if (named === undefined) {
-    throw refused(written, `${folder} is not among what is read`, `have it read too, or choose a folder in ${paths.join(' or ')}`);
+    throw refused(
+      written,
+      `${folder} is not among what is read`,
+      `have it read too, or choose a folder in ${paths.join(' or ')}`,
+    );
   }
   for (const file of values.filter((each) => !isFile(each))) {
     const beside = posix.join(folder, file);
-    const instead = isFile(beside) ? `write its path as seen from here: ${beside}` : 'write the path of a values file as seen from here';
+    const instead = isFile(beside)
+      ? `write its path as seen from here: ${beside}`
+      : 'write the path of a values file as seen from here';
     throw refused(written, `there is no file ${file}`, instead);
   }
   return { ...chosen, folder: joined(withSlashes(named), withSlashes(relative(resolve(named), resolve(folder)))) };

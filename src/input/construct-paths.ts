@@ -14,7 +14,9 @@ export interface ConstructMetadata {
 
 export function parseConstructMetadata(text: string): ConstructMetadata {
   const resources = Object.entries<{ path?: unknown }>(JSON.parse(text).resources);
-  return Object.fromEntries(resources.flatMap(([name, { path }]) => typeof path === 'string' ? [[name, { path }]] : []));
+  return Object.fromEntries(
+    resources.flatMap(([name, { path }]) => (typeof path === 'string' ? [[name, { path }]] : [])),
+  );
 }
 
 /**
@@ -25,7 +27,7 @@ export function constructPaths(metadata: ConstructMetadata, manifests: WrittenMa
   const paths = new Map(Object.entries(metadata));
   const uses = new Map<string, number>();
   for (const object of Object.values(manifests).flat()) uses.set(object.name, (uses.get(object.name) ?? 0) + 1);
-  return (object) => uses.get(object.name) === 1 ? paths.get(object.name)?.path : undefined;
+  return (object) => (uses.get(object.name) === 1 ? paths.get(object.name)?.path : undefined);
 }
 
 /** Adds the construct to every location. */

@@ -19,7 +19,7 @@ export interface Disk {
 
 /** @param base the folder that relative paths start from */
 export const diskFrom = (base = '.'): Disk => ({
-  kindAt: cached((path) => ifPossible(() => statSync(resolve(base, path)).isDirectory() ? 'folder' : 'file')),
+  kindAt: cached((path) => ifPossible(() => (statSync(resolve(base, path)).isDirectory() ? 'folder' : 'file'))),
   namesIn: (folder) => ifPossible(() => readdirSync(resolve(base, folder)).sort()) ?? [],
   bytesAt: cached((path) => ifPossible(() => readFile(resolve(base, path), LIMITS.bytesPerFile).bytes)),
   realPathOf: cached((path) => realPath(resolve(base, path))),
@@ -40,7 +40,9 @@ function ifPossible<T>(read: () => T): T | undefined {
  * @param allowed files that the user named, which may lie anywhere
  */
 export function filesOn(
-  disk: Disk, repository: string, allowed: readonly string[] = [],
+  disk: Disk,
+  repository: string,
+  allowed: readonly string[] = [],
 ): Omit<RepositoryFiles, 'textAt'> {
   const { kindAt, namesIn, realPathOf } = disk;
   const root = realPathOf(repository);

@@ -1,5 +1,14 @@
 import {
-  type Dirent, type Stats, closeSync, constants, existsSync, fstatSync, lstatSync, openSync, readdirSync, readSync,
+  type Dirent,
+  type Stats,
+  closeSync,
+  constants,
+  existsSync,
+  fstatSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readSync,
   realpathSync,
 } from 'fs';
 import { basename, join, relative, sep } from 'path';
@@ -76,17 +85,24 @@ export function readFiles(
 ): InputFiles {
   const { isIgnored = () => false, ...limits } = { ...READ_LIMITS, ...options };
   const unread: Unread[] = [];
-  const walked = paths.flatMap((path) => (
-    path === STANDARD_INPUT ? [{ path, real: path }] : find(path, { unread, isIgnored })
-  ));
+  const walked = paths.flatMap((path) =>
+    path === STANDARD_INPUT ? [{ path, real: path }] : find(path, { unread, isIgnored }),
+  );
   const found = withoutRepeated(walked).map(({ path }) => path);
-  if (found.length > limits.files) throw new UsageError(`there are ${found.length} files, and at most ${limits.files} are read: name a smaller folder, or list folders under ignore in ${SETTINGS_FILE}`);
+  if (found.length > limits.files)
+    throw new UsageError(
+      `there are ${found.length} files, and at most ${limits.files} are read: name a smaller folder, or list folders under ignore in ${SETTINGS_FILE}`,
+    );
   let total = 0;
   const files = found.flatMap((path): InputFile[] => {
-    const file = path === STANDARD_INPUT ? { path: '<stdin>', bytes: stdin() } : readFound(path, limits, paths.includes(path) ? undefined : unread);
-    if (file === undefined || !isMetadata(path) && !paths.includes(path) && !isManifest(file)) return [];
+    const file =
+      path === STANDARD_INPUT
+        ? { path: '<stdin>', bytes: stdin() }
+        : readFound(path, limits, paths.includes(path) ? undefined : unread);
+    if (file === undefined || (!isMetadata(path) && !paths.includes(path) && !isManifest(file))) return [];
     total += file.bytes.length;
-    if (total > limits.totalBytes) throw new UsageError(`the files have more than ${limits.totalBytes} bytes together: name a smaller folder`);
+    if (total > limits.totalBytes)
+      throw new UsageError(`the files have more than ${limits.totalBytes} bytes together: name a smaller folder`);
     return [file];
   });
   return {
@@ -110,7 +126,10 @@ function readFound(path: string, limits: ReadLimits, unread: Unread[] | undefine
 /** Reads a file that the user named and that is not a manifest, such as a certificate. */
 export function readFile(path: string, limit: number = LIMITS.bytesPerDocument): InputFile {
   if (path === '') throw new UsageError('a path is empty');
-  if (path === STANDARD_INPUT) throw new UsageError('only manifests can come from standard input: save this one as a file, and write its name instead of -');
+  if (path === STANDARD_INPUT)
+    throw new UsageError(
+      'only manifests can come from standard input: save this one as a file, and write its name instead of -',
+    );
   return { path, bytes: readRegular(path, limit) };
 }
 
@@ -120,7 +139,9 @@ export function readFile(path: string, limit: number = LIMITS.bytesPerDocument):
  * @param namesAt lists a folder
  */
 export function foundAmong(
-  files: readonly InputFile[], folder: string, isIgnored: ReadOptions['isIgnored'],
+  files: readonly InputFile[],
+  folder: string,
+  isIgnored: ReadOptions['isIgnored'],
   namesAt: (path: string) => readonly string[],
 ): InputFile[] {
   return files.filter((file) => {
@@ -134,10 +155,15 @@ export function foundAmong(
 }
 
 const isSkipped = (
-  folder: string, name: string, beside: () => readonly string[], isIgnored: ReadOptions['isIgnored'],
+  folder: string,
+  name: string,
+  beside: () => readonly string[],
+  isIgnored: ReadOptions['isIgnored'],
 ): boolean =>
-  name === 'vendor' && VENDORING.some((each) => beside().includes(each))
-  || name.startsWith('.') || IGNORED.includes(name) || isIgnored(join(folder, name));
+  (name === 'vendor' && VENDORING.some((each) => beside().includes(each))) ||
+  name.startsWith('.') ||
+  IGNORED.includes(name) ||
+  isIgnored(join(folder, name));
 
 /** JSON in a folder is a manifest only if it has an apiVersion: package.json is not. */
 function isManifest({ path, bytes }: InputFile): boolean {
@@ -162,7 +188,8 @@ function find(path: string, { unread, isIgnored }: Pick<Walk, 'unread' | 'isIgno
   if (!stat(path, real).isDirectory()) return [{ path, real }];
   const found = walk(path, real, { root: real, walked: new Set(), unread, isIgnored });
   // A repository may have no manifests yet. For another folder, the path is more likely wrong.
-  const isEmpty = unread.length === 0 && found.every((file) => isMetadata(file.path)) && !existsSync(join(real, '.git'));
+  const isEmpty =
+    unread.length === 0 && found.every((file) => isMetadata(file.path)) && !existsSync(join(real, '.git'));
   if (isEmpty) throw new NothingToRead(`${path} holds no *.yaml, *.yml or *.json`);
   return found;
 }
@@ -176,7 +203,7 @@ interface Walk extends Pick<ReadOptions, 'isIgnored'> {
 function walk(folder: string, real: string, tree: Walk): Found[] {
   if (tree.walked.has(real)) return [];
   tree.walked.add(real);
-  const entries = entriesIn(folder, real).sort((a, b) => a.name < b.name ? -1 : 1);
+  const entries = entriesIn(folder, real).sort((a, b) => (a.name < b.name ? -1 : 1));
   return entries.flatMap((entry) => {
     const { name } = entry;
     if (isSkipped(folder, name, () => entries.map((each) => each.name), tree.isIgnored)) return [];
@@ -198,7 +225,13 @@ function follow(path: string, tree: Walk): Found[] {
   if (!folder && !MANIFEST.test(basename(path))) return [];
   const isInside = real !== undefined && (real === root || real.startsWith(root.endsWith(sep) ? root : root + sep));
   if (isInside) return folder ? walk(path, real, tree) : [{ path, real }];
-  unread.push({ path, message: real === undefined ? `${path} is a link to nothing` : `${path} is a link that leads out of the folder: name what it points to` });
+  unread.push({
+    path,
+    message:
+      real === undefined
+        ? `${path} is a link to nothing`
+        : `${path} is a link that leads out of the folder: name what it points to`,
+  });
   return [];
 }
 

@@ -42,6 +42,10 @@ function linesOf(bytes: Uint8Array): readonly string[] | undefined {
 
 /** A message if there is no StatefulSet, and no finding that explains why, such as unreadable input. */
 export function nothingToProve({ manifests, diagnostics, objects }: ReadResult): string | undefined {
-  if (manifests.statefulSets.length > 0 || diagnostics.some(({ rule, severity }) => severity === 'error' || rule === NOT_RENDERED)) return undefined;
+  if (
+    manifests.statefulSets.length > 0 ||
+    diagnostics.some(({ rule, severity }) => severity === 'error' || rule === NOT_RENDERED)
+  )
+    return undefined;
   return `there is nothing to prove: no StatefulSet${objects === 0 ? '' : ` among ${counted(objects, 'object')}`}`;
 }

@@ -45,7 +45,9 @@ export interface RepositoryOptions extends MeansOptions, Pick<Surroundings, 'rel
 
 /** Groups the files of the named folders into units that are applied together, rendered with the installed tools. */
 export function readRepository(
-  paths: readonly string[], files: readonly InputFile[], options: RepositoryOptions,
+  paths: readonly string[],
+  files: readonly InputFile[],
+  options: RepositoryOptions,
 ): ReadUnits {
   const { chosen = [], release } = options;
   const around = { ...surroundingsOf(paths, diskFrom(), chosen), ...meansFor(paths, options), isOnDisk: true, release };
@@ -57,25 +59,34 @@ export const withSlashedPaths = (files: readonly InputFile[]): InputFile[] =>
 
 /** The repository of the named folders, with its files on this disk. */
 export function surroundingsOf(
-  paths: readonly string[], disk: Disk, chosen: readonly Chosen[],
+  paths: readonly string[],
+  disk: Disk,
+  chosen: readonly Chosen[],
 ): Omit<Surroundings, keyof Means> {
   const folders = paths.filter((path) => existsSync(path) || disk.kindAt(path) !== undefined);
   const repository = repositoryOf(folders[0] ?? '.');
   return {
-    ...filesOn(disk, repository, chosen.flatMap((each) => each.values)),
+    ...filesOn(
+      disk,
+      repository,
+      chosen.flatMap((each) => each.values),
+    ),
     named: paths.map((path) => posix.normalize(withSlashes(path)).replace(/(.)\/$/, '$1')),
     repository,
     isWhole: folders.some(isRepository),
-    remotes: once(() => isRepository(repository) ? remotesOf(repository) : []),
+    remotes: once(() => (isRepository(repository) ? remotesOf(repository) : [])),
   };
 }
 
 /** Whether other programs may render some of these files, so that the files alone do not determine the objects. */
 export const mayBeRendered = (files: readonly InputFile[]): boolean =>
-  withSlashedPaths(files).some(({ path, bytes }) => (
-    isKustomizationFile(path) || isChartFile(path) || /toolkit\.fluxcd\.io\/|repoURL/.test(textOf(bytes))
-      || isHelmfile(path, textOf(bytes))
-  ));
+  withSlashedPaths(files).some(
+    ({ path, bytes }) =>
+      isKustomizationFile(path) ||
+      isChartFile(path) ||
+      /toolkit\.fluxcd\.io\/|repoURL/.test(textOf(bytes)) ||
+      isHelmfile(path, textOf(bytes)),
+  );
 
 /** The folder and those above it, up to the root of the git repository, or of the file system where there is none. */
 export function* foldersUpFrom(folder: string): Generator<string> {

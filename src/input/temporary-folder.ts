@@ -24,7 +24,11 @@ process.stdin.resume().on('close', () => {
 /** Gives a function a temporary folder, which is removed at its end, and also if this process is ended. */
 export function inTemporaryFolder<T>(use: (folder: string) => T): T {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'cdk8s-stateful-')));
-  const cleaner = spawn(process.execPath, ['-e', CLEANER, folder], { detached: true, stdio: ['pipe', 'ignore', 'ignore'], windowsHide: true });
+  const cleaner = spawn(process.execPath, ['-e', CLEANER, folder], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+    windowsHide: true,
+  });
   cleaner.unref();
   try {
     return use(folder);

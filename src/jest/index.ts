@@ -17,7 +17,13 @@ import type { PlanOptions } from '../plan';
 import type { ProveOptions, TokenOptions } from '../prove';
 
 export {
-  type Provable, scriptSerializer, timeline, timelineSerializer, toBeProved, toBeRefutedBy, toChangeNothing,
+  type Provable,
+  scriptSerializer,
+  timeline,
+  timelineSerializer,
+  toBeProved,
+  toBeRefutedBy,
+  toChangeNothing,
   toUpgradeSafelyFrom,
 } from '../library';
 export type { PlanOptions } from '../plan';

@@ -58,10 +58,12 @@ export const isOnByDefault = (gate: string, version: Version): boolean => stageO
 
 /** The defaults of a version. Gates that are locked on or removed cannot be set, and are left out. */
 export function defaultGates(version: Version): Gates {
-  return Object.fromEntries(KNOWN_GATES.flatMap((gate) => {
-    const stage = stageOf(gate, version);
-    return stage === 'on' || stage === 'off' ? [[gate, stage === 'on']] : [];
-  }));
+  return Object.fromEntries(
+    KNOWN_GATES.flatMap((gate) => {
+      const stage = stageOf(gate, version);
+      return stage === 'on' || stage === 'off' ? [[gate, stage === 'on']] : [];
+    }),
+  );
 }
 
 /**
@@ -72,8 +74,11 @@ export function gateProblem(gate: string, value: boolean, version: Version): str
   if (!Object.hasOwn(CHANGES, gate)) return `unrecognized feature gate: ${gate}`;
   switch (stageOf(gate, version)) {
     case undefined:
-    case 'removed': return `unrecognized feature gate: ${gate}`;
-    case 'locked on': return value ? undefined : `cannot set feature gate ${gate} to false, feature is locked to true`;
-    default: return undefined;
+    case 'removed':
+      return `unrecognized feature gate: ${gate}`;
+    case 'locked on':
+      return value ? undefined : `cannot set feature gate ${gate} to false, feature is locked to true`;
+    default:
+      return undefined;
   }
 }

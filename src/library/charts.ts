@@ -21,7 +21,10 @@ export function readProvable(provable: Provable): Input {
 /** The same for manifests that need not have a StatefulSet. */
 export function readManifestsOf(provable: Provable): Input {
   const chart = isChart(provable) ? provable : undefined;
-  const file = { path: chart ? `${chart.node.id}.k8s.yaml` : 'manifests.yaml', bytes: new TextEncoder().encode(yamlOf(provable)) };
+  const file = {
+    path: chart ? `${chart.node.id}.k8s.yaml` : 'manifests.yaml',
+    bytes: new TextEncoder().encode(yamlOf(provable)),
+  };
   return inputFrom([file], chart ? [() => pathsIn([chart])] : []);
 }
 
@@ -44,5 +47,9 @@ export function pathsIn(charts: readonly Chart[]): ConstructPath {
 }
 
 function isSame(made: ApiObject, object: WrittenObject): boolean {
-  return made.kind === object.kind && made.name === object.name && (made.metadata.namespace ?? 'default') === object.namespace;
+  return (
+    made.kind === object.kind &&
+    made.name === object.name &&
+    (made.metadata.namespace ?? 'default') === object.namespace
+  );
 }

@@ -78,17 +78,20 @@ export function toChangeNothing(
   since: Provable,
   options: ClusterOptions = {},
 ): { pass: boolean; message: () => string } {
-  const [old, written] = withInertErrors(() => [since, received].map((each) => {
-    const { input } = readManifestsOf(each);
-    const mistake = input.diagnostics.find(({ severity }) => severity === 'error');
-    if (mistake !== undefined) throw new Error(`${mistake.where?.file}:${mistake.where?.line}: ${mistake.message}`);
-    if (input.objects === 0) throw new Error('there is nothing to compare: the manifests have no object');
-    return input;
-  }));
+  const [old, written] = withInertErrors(() =>
+    [since, received].map((each) => {
+      const { input } = readManifestsOf(each);
+      const mistake = input.diagnostics.find(({ severity }) => severity === 'error');
+      if (mistake !== undefined) throw new Error(`${mistake.where?.file}:${mistake.where?.line}: ${mistake.message}`);
+      if (input.objects === 0) throw new Error('there is nothing to compare: the manifests have no object');
+      return input;
+    }),
+  );
   const changes = withInertErrors(() => changesBetween(yamlOf(since), yamlOf(received), options));
-  const message = (): string => changes.length === 0
-    ? 'expected a change of behaviour, and the API server stores every object as before'
-    : `${join(changes.map(safe))}\nexpected no change of behaviour\n\n${planText(plan(old, written, options, REMEMBERING))}`;
+  const message = (): string =>
+    changes.length === 0
+      ? 'expected a change of behaviour, and the API server stores every object as before'
+      : `${join(changes.map(safe))}\nexpected no change of behaviour\n\n${planText(plan(old, written, options, REMEMBERING))}`;
   return { pass: changes.length === 0, message };
 }
 

@@ -36,7 +36,10 @@ const VALID: { readonly [name in keyof StatefulValidationProperties]-?: Rule } =
   failOn: [(value) => FAIL_ON.some((each) => each === value), `one of ${FAIL_ON.join(', ')}`],
   scenarios: [(value) => Array.isArray(value) && value.every((each) => typeof each === 'string'), 'a list of names'],
   faults: [(value) => Number.isSafeInteger(value) && Number(value) >= 0, 'a whole number from 0 on'],
-  kubernetes: [(value) => typeof value === 'string', 'a version in quotes, such as "1.35": without them, YAML reads a number'],
+  kubernetes: [
+    (value) => typeof value === 'string',
+    'a version in quotes, such as "1.35": without them, YAML reads a number',
+  ],
   featureGates: [
     (value) => isObject(value) && Object.values(value).every((each) => typeof each === 'boolean'),
     'a map from names to true or false',
@@ -47,7 +50,8 @@ const VALID: { readonly [name in keyof StatefulValidationProperties]-?: Rule } =
 /** @throws if a property is unknown or has a wrong value: they come from YAML, so the compiler has not checked them */
 export function checkedProperties(properties: StatefulValidationProperties): CheckedProperties {
   for (const [name, value] of Object.entries(properties)) {
-    if (!Object.hasOwn(VALID, name)) throw new Error(`unknown property ${name}; known are ${Object.keys(VALID).join(', ')}`);
+    if (!Object.hasOwn(VALID, name))
+      throw new Error(`unknown property ${name}; known are ${Object.keys(VALID).join(', ')}`);
     const [isValid, description] = VALID[name as keyof StatefulValidationProperties];
     if (value !== undefined && !isValid(value)) {
       throw new Error(`the property ${name} is ${JSON.stringify(value)}: write ${description}`);
@@ -56,4 +60,5 @@ export function checkedProperties(properties: StatefulValidationProperties): Che
   return { ...properties, failOn: properties.failOn ?? 'avoidable' };
 }
 
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -11,13 +11,19 @@ import { plan, type PlanInput, type SetPlan } from '../plan';
  * replaced for them.
  */
 const DESCRIPTIONS: readonly string[] = [
-  'app.kubernetes.io/version', 'helm.sh/chart', 'chart', 'kubernetes.io/description', 'kubernetes.io/change-cause',
+  'app.kubernetes.io/version',
+  'helm.sh/chart',
+  'chart',
+  'kubernetes.io/description',
+  'kubernetes.io/change-cause',
 ];
 
 function withoutDescriptions(whole: JsonObject): JsonObject {
   const { labels: _labels, annotations: _annotations, ...metadata } = object(whole, 'metadata');
   const kept = ['labels', 'annotations'].flatMap((field) => {
-    const entries = Object.entries(object(object(whole, 'metadata'), field)).filter(([key]) => !DESCRIPTIONS.includes(key));
+    const entries = Object.entries(object(object(whole, 'metadata'), field)).filter(
+      ([key]) => !DESCRIPTIONS.includes(key),
+    );
     return entries.length === 0 ? [] : [[field, Object.fromEntries(entries)]];
   });
   return { ...whole, metadata: { ...metadata, ...Object.fromEntries(kept) } };
@@ -25,7 +31,9 @@ function withoutDescriptions(whole: JsonObject): JsonObject {
 
 /** The objects of valid manifests, without the labels and annotations that only describe them. */
 function behaviourIn(yaml: string): PlanInput {
-  const text = objectsIn(yaml).map((each) => JSON.stringify(withoutDescriptions(each))).join('\n---\n');
+  const text = objectsIn(yaml)
+    .map((each) => JSON.stringify(withoutDescriptions(each)))
+    .join('\n---\n');
   return inputFrom([{ path: 'manifests.yaml', bytes: new TextEncoder().encode(`---\n${text}\n`) }]).input;
 }
 
@@ -36,15 +44,19 @@ export function changesBetween(oldYaml: string, newYaml: string, options: Cluste
   const [old, written] = [oldYaml, newYaml].map(behaviourIn);
   const { sets, objects } = plan(old, written, options, REMEMBERING);
   const metadataIn = ({ manifests }: PlanInput, set: SetPlan): Json => {
-    const { raw = {} } = manifests.statefulSets
-      .find(({ namespace, name }) => namespace === set.namespace && name === set.name) ?? {};
+    const { raw = {} } =
+      manifests.statefulSets.find(({ namespace, name }) => namespace === set.namespace && name === set.name) ?? {};
     return { ...object(raw, 'metadata'), namespace: set.namespace };
   };
   // kubectl reports every set with claim templates as configured, even if the API server stores it as it was.
-  const isChanged = (set: SetPlan): boolean => set.outcome !== 'configured'
-    || set.changes.length + set.consequences.length > 0 || !same(metadataIn(old, set), metadataIn(written, set));
-  return [...sets.filter(isChanged).map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects]
-    .flatMap(({ kind, namespace, name, outcome }) => (
-      outcome === 'unchanged' ? [] : `${kind} ${['default', ''].includes(namespace) ? '' : `${namespace}/`}${name} ${VERBS[outcome]}`
-    ));
+  const isChanged = (set: SetPlan): boolean =>
+    set.outcome !== 'configured' ||
+    set.changes.length + set.consequences.length > 0 ||
+    !same(metadataIn(old, set), metadataIn(written, set));
+  return [...sets.filter(isChanged).map((set) => ({ ...set, kind: 'StatefulSet' })), ...objects].flatMap(
+    ({ kind, namespace, name, outcome }) =>
+      outcome === 'unchanged'
+        ? []
+        : `${kind} ${['default', ''].includes(namespace) ? '' : `${namespace}/`}${name} ${VERBS[outcome]}`,
+  );
 }

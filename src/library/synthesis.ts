@@ -8,7 +8,9 @@ import { type ProveOptions, RequestError, prove } from '../prove';
 import { text } from '../report/text';
 
 /** The contents of the files that `app.synth()` writes, by file name. */
-export interface SynthesizedFiles { readonly [path: string]: string }
+export interface SynthesizedFiles {
+  readonly [path: string]: string;
+}
 
 /** Options of a proof, with the path of the cluster profile in place of its contents. */
 export interface SynthesisOptions extends Omit<ProveOptions, 'cluster'> {

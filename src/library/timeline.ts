@@ -11,9 +11,11 @@ import { SNAPSHOT_START, timelineSnapshot } from '../report/timeline-snapshot';
  * @param options the cluster
  */
 export function timeline(provable: Provable, scenario: string, set?: string, options: ClusterOptions = {}): string {
-  return withInertErrors(() => timelineSnapshot(
-    replay(readProvable(provable).input, { ...options, scenario, ...(set === undefined ? {} : { set }) }),
-  ));
+  return withInertErrors(() =>
+    timelineSnapshot(
+      replay(readProvable(provable).input, { ...options, scenario, ...(set === undefined ? {} : { set }) }),
+    ),
+  );
 }
 
 /** Prints timelines without quotes and escapes, which would make a hundred lines hard to read. */

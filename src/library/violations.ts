@@ -36,9 +36,7 @@ function violation({ diagnostic, cell }: Finding, resourceName: string, set?: Se
     recommendation:
       diagnostic.reason === undefined ? diagnostic.message : `${diagnostic.message}: ${diagnostic.reason}`,
     fix: diagnostic.advice ?? cell?.counterexample?.remedy ?? 'see the rule in the documentation',
-    violatingResources: [
-      { resourceName, locations: where ? [place(where)] : [], manifestPath: where?.file ?? '' },
-    ],
+    violatingResources: [{ resourceName, locations: where ? [place(where)] : [], manifestPath: where?.file ?? '' }],
   };
 }
 

@@ -28,7 +28,8 @@ export interface ConfigurationKind<T extends object> {
 }
 
 export type Configuration<T extends object> =
-  { readonly value: T; readonly at: At } | { readonly mistakes: readonly Diagnostic[] };
+  | { readonly value: T; readonly at: At }
+  | { readonly mistakes: readonly Diagnostic[] };
 
 /** Returns the whole file, or only its mistakes: with half of the settings, results would be wrong. Never throws. */
 export function readConfiguration<T extends object>(
@@ -36,8 +37,9 @@ export function readConfiguration<T extends object>(
   kind: ConfigurationKind<T>,
 ): Configuration<T> {
   const start = { file: path, line: 1, column: 1 };
-  const wrong = (where: Location, message: string, advice: string): Configuration<T> =>
-    ({ mistakes: [mistakeIn(kind, where, message, advice)] });
+  const wrong = (where: Location, message: string, advice: string): Configuration<T> => ({
+    mistakes: [mistakeIn(kind, where, message, advice)],
+  });
   if (bytes.length > LIMITS.bytesPerDocument) {
     return { mistakes: [tooMuch(`the file is larger than ${LIMITS.bytesPerDocument} bytes`, start)] };
   }

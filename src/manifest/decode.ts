@@ -31,7 +31,10 @@ type Draft = Range &
     | { readonly kind: 'list'; readonly items: Draft[] }
     | ScalarValue
   );
-interface DraftEntry { readonly key: ScalarValue & Range; readonly value: Draft }
+interface DraftEntry {
+  readonly key: ScalarValue & Range;
+  readonly value: Draft;
+}
 
 interface State {
   readonly limits: Limits;
@@ -80,11 +83,16 @@ function rangeOf({ start, end }: Range): Range {
 /** Copies each field by name, because spreading objects of different shapes takes longer than all other work here. */
 function placed(value: ScalarValue, { start, end }: Range): ScalarValue & Range {
   switch (value.kind) {
-    case 'null': return { kind: value.kind, start, end };
-    case 'boolean': return { kind: value.kind, value: value.value, start, end };
-    case 'integer': return { kind: value.kind, digits: value.digits, unsigned: value.unsigned, start, end };
-    case 'float': return { kind: value.kind, value: value.value, start, end };
-    case 'string': return { kind: value.kind, value: value.value, start, end };
+    case 'null':
+      return { kind: value.kind, start, end };
+    case 'boolean':
+      return { kind: value.kind, value: value.value, start, end };
+    case 'integer':
+      return { kind: value.kind, digits: value.digits, unsigned: value.unsigned, start, end };
+    case 'float':
+      return { kind: value.kind, value: value.value, start, end };
+    case 'string':
+      return { kind: value.kind, value: value.value, start, end };
   }
 }
 
@@ -181,19 +189,27 @@ function set(entries: Map<string, DraftEntry>, key: ScalarValue & Range, value: 
 /** Keys are equal as in a Go map: by type and value, and NaN never equals itself. */
 function keyIdentity(key: ScalarValue, size: number): string {
   switch (key.kind) {
-    case 'null': return 'null';
-    case 'integer': return `${key.unsigned ? 'unsigned' : 'integer'} ${key.digits}`;
-    case 'float': return Number.isNaN(key.value) ? `nan ${size}` : `float ${key.value}`;
-    default: return `${key.kind} ${key.value}`;
+    case 'null':
+      return 'null';
+    case 'integer':
+      return `${key.unsigned ? 'unsigned' : 'integer'} ${key.digits}`;
+    case 'float':
+      return Number.isNaN(key.value) ? `nan ${size}` : `float ${key.value}`;
+    default:
+      return `${key.kind} ${key.value}`;
   }
 }
 
 function keyText(key: ScalarValue): string {
   switch (key.kind) {
-    case 'null': return 'null';
-    case 'integer': return key.digits;
-    case 'string': return JSON.stringify(key.value);
-    default: return String(key.value);
+    case 'null':
+      return 'null';
+    case 'integer':
+      return key.digits;
+    case 'string':
+      return JSON.stringify(key.value);
+    default:
+      return String(key.value);
   }
 }
 
@@ -230,8 +246,10 @@ function mergeOne(entries: Map<string, DraftEntry>, source: Syntax, state: State
  */
 function finish(value: Draft): Node {
   switch (value.kind) {
-    case 'draft': return { kind: 'mapping', entries: finishEntries(value.entries), start: value.start, end: value.end };
-    case 'list': return { kind: 'sequence', items: value.items.map(finish), start: value.start, end: value.end };
+    case 'draft':
+      return { kind: 'mapping', entries: finishEntries(value.entries), start: value.start, end: value.end };
+    case 'list':
+      return { kind: 'sequence', items: value.items.map(finish), start: value.start, end: value.end };
     case 'float':
       if (!Number.isFinite(value.value)) {
         throw failure({
@@ -242,7 +260,8 @@ function finish(value: Draft): Node {
         });
       }
       return value;
-    default: return value;
+    default:
+      return value;
   }
 }
 
@@ -256,13 +275,17 @@ function finishEntries(entries: Map<string, DraftEntry>): MappingNode['entries']
 
 function keyName(key: ScalarValue & Range): string {
   switch (key.kind) {
-    case 'string': return key.value;
-    case 'boolean': return String(key.value);
-    case 'float': return float32Text(key.value);
+    case 'string':
+      return key.value;
+    case 'boolean':
+      return String(key.value);
+    case 'float':
+      return float32Text(key.value);
     case 'integer':
       if (key.unsigned) throw unsupportedKey(key);
       return key.digits;
-    default: throw unsupportedKey(key);
+    default:
+      throw unsupportedKey(key);
   }
 }
 

@@ -54,7 +54,8 @@ export function* cut(bytes: Uint8Array): Generator<DocumentPlace | BadSeparator>
     if (next - line >= '---'.length && bytes[line] === DASH && bytes[line + 1] === DASH && bytes[line + 2] === DASH) {
       yield { kind: 'document', ...document, end: line };
       const found = new TextDecoder().decode(bytes.subarray(line + '---'.length, next)).trim();
-      if (found !== '' && !found.startsWith('#')) yield { kind: 'separator', found, start: line, column: 0, linesBefore };
+      if (found !== '' && !found.startsWith('#'))
+        yield { kind: 'separator', found, start: line, column: 0, linesBefore };
       document = { start: next, column: 0, linesBefore: linesBefore + 1 };
     }
     line = next;
@@ -64,9 +65,11 @@ export function* cut(bytes: Uint8Array): Generator<DocumentPlace | BadSeparator>
 
 /** The documents with their texts, for files other than manifests. */
 export const documentsIn = (bytes: Uint8Array): { readonly place: DocumentPlace; readonly text: string }[] =>
-  [...cut(bytes)].flatMap((place) => place.kind === 'document'
-    ? [{ place, text: new TextDecoder().decode(bytes.subarray(place.start, place.end)) }]
-    : []);
+  [...cut(bytes)].flatMap((place) =>
+    place.kind === 'document'
+      ? [{ place, text: new TextDecoder().decode(bytes.subarray(place.start, place.end)) }]
+      : [],
+  );
 
 /** A loop, because Buffer.indexOf takes three times as long for short lines. */
 function nextLine(bytes: Uint8Array, from: number): number {

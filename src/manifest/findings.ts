@@ -67,9 +67,13 @@ export function textAfterEnd(where: Location): Diagnostic {
 }
 
 export function appliedInPart(where: Location): Diagnostic {
-  return error('unread', where, 'kubectl applies nothing from here on: the file is UTF-16',
+  return error(
+    'unread',
+    where,
+    'kubectl applies nothing from here on: the file is UTF-16',
     'it does not find the ends of documents in such a file, and ignores all but the first silently',
-    'save it as UTF-8, in PowerShell with | Out-File -Encoding utf8 FILE instead of > FILE');
+    'save it as UTF-8, in PowerShell with | Out-File -Encoding utf8 FILE instead of > FILE',
+  );
 }
 
 export function duplicateKey(message: string, where: Location): Diagnostic {
@@ -83,13 +87,23 @@ export function duplicateKey(message: string, where: Location): Diagnostic {
 }
 
 export function template(where: Location): Diagnostic {
-  return error('template', where, 'this is a template, not a manifest', 'the values that replace {{ }} decide what is deployed',
-    'render the chart first, for example: helm template RELEASE CHART > manifests.yaml');
+  return error(
+    'template',
+    where,
+    'this is a template, not a manifest',
+    'the values that replace {{ }} decide what is deployed',
+    'render the chart first, for example: helm template RELEASE CHART > manifests.yaml',
+  );
 }
 
 export function notAnObject(found: string, where: Location): Diagnostic {
-  return error('not-an-object', where, `not a Kubernetes object: ${found}`, 'every object has an apiVersion and a kind',
-    'write apiVersion and kind, or leave the file out');
+  return error(
+    'not-an-object',
+    where,
+    `not a Kubernetes object: ${found}`,
+    'every object has an apiVersion and a kind',
+    'write apiVersion and kind, or leave the file out',
+  );
 }
 
 export function removedApi(
@@ -130,13 +144,21 @@ export function generatedName(kind: string, where: Location): Diagnostic {
 }
 
 export function unknownKind({ apiVersion, kind }: Type, { meant, known = [] }: Mistake, where: Location): Diagnostic {
-  const corrections = meant === undefined ? [`one of its kinds: ${known.join(', ')}`] : [
-    ...meant.apiVersion === apiVersion ? [] : [`apiVersion: ${meant.apiVersion}`],
-    ...meant.kind === kind ? [] : [`kind: ${meant.kind}`],
-  ];
+  const corrections =
+    meant === undefined
+      ? [`one of its kinds: ${known.join(', ')}`]
+      : [
+          ...(meant.apiVersion === apiVersion ? [] : [`apiVersion: ${meant.apiVersion}`]),
+          ...(meant.kind === kind ? [] : [`kind: ${meant.kind}`]),
+        ];
   const message = `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}`;
-  return error('unknown-kind', where, message,
-    'Kubernetes refuses the object, so nothing of it is checked here', `write ${corrections.join(' and ')}`);
+  return error(
+    'unknown-kind',
+    where,
+    message,
+    'Kubernetes refuses the object, so nothing of it is checked here',
+    `write ${corrections.join(' and ')}`,
+  );
 }
 
 /** @param message the API server's own words */

@@ -7,8 +7,9 @@ export const NO_OBJECTS: Manifests = emptyLists();
 
 /** The objects of each namespace. */
 const byNamespace = perObject((manifests: Manifests): ReadonlyMap<string, Manifests> => {
-  const lists = Object.entries<readonly WrittenObject[]>({ ...manifests })
-    .map(([list, objects]) => [list, groupedBy(objects, ({ namespace }) => namespace)] as const);
+  const lists = Object.entries<readonly WrittenObject[]>({ ...manifests }).map(
+    ([list, objects]) => [list, groupedBy(objects, ({ namespace }) => namespace)] as const,
+  );
   const namespaces = new Set(lists.flatMap(([, groups]) => [...groups.keys()]));
   const inOne = (namespace: string) =>
     Object.fromEntries(lists.map(([list, groups]) => [list, groups.get(namespace) ?? []])) as unknown as Manifests;
@@ -24,5 +25,5 @@ export const nearby = (manifests: Manifests, namespace: string): Manifests =>
   byNamespace(manifests).get(namespace) ?? NO_OBJECTS;
 
 /** The objects of a kind without a list of its own, such as `v1 LimitRange`. They are found once, not for each set. */
-export const ofKind = (type: string): (manifests: Manifests) => readonly WrittenObject[] =>
+export const ofKind = (type: string): ((manifests: Manifests) => readonly WrittenObject[]) =>
   perObject(({ others }: Manifests) => others.filter(({ apiVersion, kind }) => `${apiVersion} ${kind}` === type));

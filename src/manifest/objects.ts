@@ -2,7 +2,9 @@ import type { Diagnostic, Location } from './diagnostic';
 
 /** A plain JSON value, as Kubernetes reads YAML. Maps are made by emptyObject. */
 export type Json = null | boolean | number | string | Json[] | JsonObject;
-export interface JsonObject { readonly [key: string]: Json | undefined }
+export interface JsonObject {
+  readonly [key: string]: Json | undefined;
+}
 
 const NO_FIELDS = Object.freeze(Object.create(null) as object);
 
@@ -179,7 +181,10 @@ export interface Service {
   };
 }
 
-export interface PersistentVolumeClaim { readonly metadata: ObjectMeta; readonly spec: PersistentVolumeClaimSpec }
+export interface PersistentVolumeClaim {
+  readonly metadata: ObjectMeta;
+  readonly spec: PersistentVolumeClaimSpec;
+}
 
 export interface StorageClass {
   readonly metadata: ObjectMeta;

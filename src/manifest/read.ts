@@ -84,10 +84,16 @@ export function readManifests(files: readonly ManifestFile[], limits: Limits = L
     bytes += file.bytes.length;
     const start = { file: file.path, line: 1, column: 1 };
     if (bytes > limits.totalBytes) {
-      state.diagnostics.push(findings.tooMuch(`the files together are larger than ${limits.totalBytes} bytes: nothing is read from here on`, start));
+      state.diagnostics.push(
+        findings.tooMuch(
+          `the files together are larger than ${limits.totalBytes} bytes: nothing is read from here on`,
+          start,
+        ),
+      );
       break;
     }
-    if (file.bytes.length > limits.bytesPerFile) state.diagnostics.push(findings.tooMuch(`the file is larger than ${limits.bytesPerFile} bytes`, start));
+    if (file.bytes.length > limits.bytesPerFile)
+      state.diagnostics.push(findings.tooMuch(`the file is larger than ${limits.bytesPerFile} bytes`, start));
     else readFile(file, state);
   }
   const { manifests, diagnostics, removed, repeated, objects } = state;
@@ -109,7 +115,8 @@ function readUtf16({ path, bytes }: ManifestFile, state: State): void {
   }
   const { text } = decoded;
   const end = firstDocument(text).length;
-  if (/^(?!---|\.\.\.|[ \t\r]*(?:#|$))/m.test(text.slice(end))) state.diagnostics.push(findings.appliedInPart(locator(path, text)(end)));
+  if (/^(?!---|\.\.\.|[ \t\r]*(?:#|$))/m.test(text.slice(end)))
+    state.diagnostics.push(findings.appliedInPart(locator(path, text)(end)));
   readUtf8({ path, bytes: new TextEncoder().encode(text) }, state);
 }
 
@@ -177,7 +184,8 @@ function readPiece(opened: Opened, state: State): void {
 
 /** An empty document is ignored, but an empty item of a list is a mistake. */
 function refuseEmptyItem({ document, found, locationOf }: Opened): void {
-  if (document.column > 0) found.push(findings.notAnObject(`this is ${typeName(null)}`, locationOf(document, document.start)));
+  if (document.column > 0)
+    found.push(findings.notAnObject(`this is ${typeName(null)}`, locationOf(document, document.start)));
 }
 
 /** Handles a document that need not be parsed. Returns false for others. */
@@ -257,10 +265,15 @@ function readObject(found: Found, state: State): void {
   const removal = removalOf(apiVersion, kind);
   if (removal !== undefined) {
     const selector = missingSelector(kind, raw);
-    const more = selector === undefined ? '' : `, and selector: ${JSON.stringify(selector).replace(/"([\w./-]+)":/g, '$1: ').replaceAll(',', ', ')}`;
+    const more =
+      selector === undefined
+        ? ''
+        : `, and selector: ${JSON.stringify(selector)
+            .replace(/"([\w./-]+)":/g, '$1: ')
+            .replaceAll(',', ', ')}`;
     const diagnostic = findings.removedApi(apiVersion, kind, removal.since, removal.instead, at('apiVersion'), more);
     state.diagnostics.push(diagnostic);
-    const spec = selector === undefined ? {} : { spec: { ...raw.spec as JsonObject, selector } };
+    const spec = selector === undefined ? {} : { spec: { ...(raw.spec as JsonObject), selector } };
     const successor = { ...withInherited({ apiVersion: removal.instead }, raw), ...spec };
     const served = { ...found, apiVersion: removal.instead, raw: successor };
     state.removed.push({ object: objectOf(served), apiVersion, since: removal.since, diagnostic });
@@ -268,14 +281,17 @@ function readObject(found: Found, state: State): void {
   }
   const mistake = mistakeIn(found);
   if (mistake !== undefined) {
-    state.diagnostics.push(findings.unknownKind(found, mistake, at(mistake.meant?.kind === kind ? 'apiVersion' : 'kind')));
+    state.diagnostics.push(
+      findings.unknownKind(found, mistake, at(mistake.meant?.kind === kind ? 'apiVersion' : 'kind')),
+    );
     return;
   }
   const list = listOf(apiVersion, kind);
   const metadata = isObject(raw.metadata) ? raw.metadata : {};
   const object = objectOf(found);
   // If metadata is not a mapping, admission refuses the object.
-  if (list !== undefined && object.name === '' && (raw.metadata ?? metadata) === metadata) state.diagnostics.push(withoutName(found, metadata, at));
+  if (list !== undefined && object.name === '' && (raw.metadata ?? metadata) === metadata)
+    state.diagnostics.push(withoutName(found, metadata, at));
   else add(object, list ?? 'others', state);
 }
 
@@ -299,7 +315,12 @@ function nameText(name: Json | undefined): string {
 
 function withoutName({ apiVersion, kind }: Found, metadata: JsonObject, at: WrittenObject['at']): Diagnostic {
   if (metadata.generateName) return findings.generatedName(kind, at('metadata', 'generateName'));
-  return findings.invalid(qualified(apiVersion, kind), '', 'metadata.name: Required value: name or generateName is required', at('metadata', 'name'));
+  return findings.invalid(
+    qualified(apiVersion, kind),
+    '',
+    'metadata.name: Required value: name or generateName is required',
+    at('metadata', 'name'),
+  );
 }
 
 /** `StatefulSet.apps`, as the API server calls it. */

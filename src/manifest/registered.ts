@@ -6,47 +6,76 @@ export interface Type {
   readonly kind: string;
 }
 
-const KINDS: ReadonlyMap<string, readonly string[]> = new Map(Object.entries({
-  'apps/v1': ['ControllerRevision', 'DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'],
-  'v1': [
-    'Binding', 'ComponentStatus', 'ConfigMap', 'Endpoints', 'Event', 'LimitRange', 'List', 'Namespace', 'Node',
-    'PersistentVolume', 'PersistentVolumeClaim', 'Pod', 'PodTemplate', 'ReplicationController', 'ResourceQuota',
-    'Secret', 'Service', 'ServiceAccount',
-  ],
-  'batch/v1': ['CronJob', 'Job'],
-  'autoscaling/v2': ['HorizontalPodAutoscaler'],
-  'autoscaling/v1': ['HorizontalPodAutoscaler', 'Scale'],
-  'policy/v1': ['Eviction', 'PodDisruptionBudget'],
-  'storage.k8s.io/v1': [
-    'CSIDriver', 'CSINode', 'CSIStorageCapacity', 'StorageClass', 'VolumeAttachment', 'VolumeAttributesClass',
-  ],
-  'networking.k8s.io/v1': ['Ingress', 'IngressClass', 'IPAddress', 'NetworkPolicy', 'ServiceCIDR'],
-  'scheduling.k8s.io/v1': ['PriorityClass'],
-  'events.k8s.io/v1': ['Event'],
-}));
+const KINDS: ReadonlyMap<string, readonly string[]> = new Map(
+  Object.entries({
+    'apps/v1': ['ControllerRevision', 'DaemonSet', 'Deployment', 'ReplicaSet', 'StatefulSet'],
+    'v1': [
+      'Binding',
+      'ComponentStatus',
+      'ConfigMap',
+      'Endpoints',
+      'Event',
+      'LimitRange',
+      'List',
+      'Namespace',
+      'Node',
+      'PersistentVolume',
+      'PersistentVolumeClaim',
+      'Pod',
+      'PodTemplate',
+      'ReplicationController',
+      'ResourceQuota',
+      'Secret',
+      'Service',
+      'ServiceAccount',
+    ],
+    'batch/v1': ['CronJob', 'Job'],
+    'autoscaling/v2': ['HorizontalPodAutoscaler'],
+    'autoscaling/v1': ['HorizontalPodAutoscaler', 'Scale'],
+    'policy/v1': ['Eviction', 'PodDisruptionBudget'],
+    'storage.k8s.io/v1': [
+      'CSIDriver',
+      'CSINode',
+      'CSIStorageCapacity',
+      'StorageClass',
+      'VolumeAttachment',
+      'VolumeAttributesClass',
+    ],
+    'networking.k8s.io/v1': ['Ingress', 'IngressClass', 'IPAddress', 'NetworkPolicy', 'ServiceCIDR'],
+    'scheduling.k8s.io/v1': ['PriorityClass'],
+    'events.k8s.io/v1': ['Event'],
+  }),
+);
 
 /** Short names, which kubectl accepts on its command line, but no API server in a manifest. */
-const SHORT_NAMES: ReadonlyMap<string, string> = new Map(Object.entries({
-  cm: 'ConfigMap',
-  hpa: 'HorizontalPodAutoscaler',
-  netpol: 'NetworkPolicy',
-  pdb: 'PodDisruptionBudget',
-  pvc: 'PersistentVolumeClaim',
-  sc: 'StorageClass',
-  sts: 'StatefulSet',
-  svc: 'Service',
-}));
+const SHORT_NAMES: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    cm: 'ConfigMap',
+    hpa: 'HorizontalPodAutoscaler',
+    netpol: 'NetworkPolicy',
+    pdb: 'PodDisruptionBudget',
+    pvc: 'PersistentVolumeClaim',
+    sc: 'StorageClass',
+    sts: 'StatefulSet',
+    svc: 'Service',
+  }),
+);
 
-const TYPES: readonly Type[] = [...KINDS]
-  .flatMap(([apiVersion, kinds]) => kinds.map((kind) => ({ apiVersion, kind })));
+const TYPES: readonly Type[] = [...KINDS].flatMap(([apiVersion, kinds]) => kinds.map((kind) => ({ apiVersion, kind })));
 
 /** As `kubectl api-resources` would name them: `policy/v1/PodDisruptionBudget`. */
 export const SERVED: readonly string[] = TYPES.map(({ apiVersion, kind }) => `${apiVersion}/${kind}`);
 
 /** Removed versions, whose kinds are not listed here. */
 const FORMER = [
-  'extensions/v1beta1', 'apps/v1beta1', 'apps/v1beta2', 'batch/v1beta1', 'batch/v2alpha1', 'policy/v1beta1',
-  'autoscaling/v2beta1', 'autoscaling/v2beta2',
+  'extensions/v1beta1',
+  'apps/v1beta1',
+  'apps/v1beta2',
+  'batch/v1beta1',
+  'batch/v2alpha1',
+  'policy/v1beta1',
+  'autoscaling/v2beta1',
+  'autoscaling/v2beta2',
 ];
 
 /** Stable versions of groups that only Kubernetes' own projects may use (KEP 2337). */

@@ -112,10 +112,14 @@ function sixtyFourBits(sign: string, prefix: '' | '0b' | '0o' | '0x', digits: st
 
 function tagName(value: ScalarValue): string {
   switch (value.kind) {
-    case 'boolean': return 'bool';
-    case 'integer': return 'int';
-    case 'string': return 'str';
-    default: return value.kind;
+    case 'boolean':
+      return 'bool';
+    case 'integer':
+      return 'int';
+    case 'string':
+      return 'str';
+    default:
+      return value.kind;
   }
 }
 

@@ -2,7 +2,12 @@ import type { HorizontalPodAutoscaler, ManifestObject, WrittenObject } from './o
 
 /** Whether an autoscaler scales a StatefulSet. One without the target's apiVersion is taken to mean it. */
 export const scales = (
-  { namespace, object: { spec: { scaleTargetRef: target } } }: ManifestObject<HorizontalPodAutoscaler>,
+  {
+    namespace,
+    object: {
+      spec: { scaleTargetRef: target },
+    },
+  }: ManifestObject<HorizontalPodAutoscaler>,
   set: Pick<WrittenObject, 'namespace' | 'name'>,
 ): boolean =>
   namespace === set.namespace &&

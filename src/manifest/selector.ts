@@ -24,7 +24,7 @@ export function serviceSelects(selector: { readonly [key: string]: string } | un
 
 /** The selector of a Service as a LabelSelector. */
 export const serviceSelector = (selector: { readonly [key: string]: string } | undefined): LabelSelector | undefined =>
-  (selector === undefined || Object.keys(selector).length === 0 ? undefined : { matchLabels: selector });
+  selector === undefined || Object.keys(selector).length === 0 ? undefined : { matchLabels: selector };
 
 function containsAll(labels: Labels, wanted: { readonly [key: string]: string }): boolean {
   return Object.entries(wanted).every(([key, value]) => label(labels, key) === value);

@@ -15,7 +15,9 @@ export interface SyncStep {
   readonly hook?: readonly [annotation: string, value: string];
 }
 
-interface Phases { readonly [hook: string]: SyncStep['phase'] }
+interface Phases {
+  readonly [hook: string]: SyncStep['phase'];
+}
 
 const helmPhases = (event: string): Phases => ({ [`pre-${event}`]: -1, [`post-${event}`]: 1 });
 
@@ -28,7 +30,9 @@ function stepOf(of: WrittenObject, hooks: readonly string[], phases: Phases, wav
   const weight = annotation === HELM_HOOK ? text(annotations, WEIGHT) : '';
   const wave = Number.parseInt((waveKey && text(annotations, waveKey)) || weight, 10) || 0;
   if (annotation === undefined) return { phase: 0, wave };
-  const value = text(annotations, annotation).split(',').map((each) => each.trim())
+  const value = text(annotations, annotation)
+    .split(',')
+    .map((each) => each.trim())
     .find((each) => Object.hasOwn(phases, each));
   return value === undefined ? undefined : { phase: phases[value], wave, hook: [annotation, value] };
 }

@@ -20,9 +20,19 @@ export interface ScalarSyntax extends Place {
   /** Whether the text decides the type, as for `5` without quotes and tag. */
   readonly implicit: boolean;
 }
-export interface SequenceSyntax extends Place { readonly kind: 'sequence'; readonly items: Syntax[] }
-export interface MappingSyntax extends Place { readonly kind: 'mapping'; readonly items: Syntax[] }
-export interface AliasSyntax extends Place { readonly kind: 'alias'; readonly name: string; readonly target: Syntax }
+export interface SequenceSyntax extends Place {
+  readonly kind: 'sequence';
+  readonly items: Syntax[];
+}
+export interface MappingSyntax extends Place {
+  readonly kind: 'mapping';
+  readonly items: Syntax[];
+}
+export interface AliasSyntax extends Place {
+  readonly kind: 'alias';
+  readonly name: string;
+  readonly target: Syntax;
+}
 export type Syntax = ScalarSyntax | SequenceSyntax | MappingSyntax | AliasSyntax;
 
 /** The original text between two offsets. Present if separators were replaced by line feeds (separators.ts). */
@@ -134,7 +144,10 @@ function beforeEmptyKey(root: Syntax | undefined): Syntax | undefined {
     : root;
 }
 
-interface Anchored { readonly anchorStart: number; readonly anchorEnd: number }
+interface Anchored {
+  readonly anchorStart: number;
+  readonly anchorEnd: number;
+}
 
 /** The start of a node, including its anchor and tag. */
 function startOf(event: ScalarEvent | SequenceEvent | MappingEvent, start: number): number {
@@ -182,7 +195,12 @@ function isBlockScalar(event: ScalarEvent): boolean {
 }
 
 function scalarSyntax(
-  text: string, event: ScalarEvent, handles: Map<string, string>, cursor: number, limits: Limits, written?: Written,
+  text: string,
+  event: ScalarEvent,
+  handles: Map<string, string>,
+  cursor: number,
+  limits: Limits,
+  written?: Written,
 ): ScalarSyntax {
   const { start, end } = scalarPlace(text, event, cursor);
   if (end - start > limits.scalarLength) {
@@ -209,7 +227,9 @@ function scalarText(text: string, event: ScalarEvent, written?: Written): string
     event.style === SCALAR_STYLE.PLAIN &&
     text[event.valueEnd] === ':' &&
     /^[,}]/.test(text.charAt(event.valueEnd + 1))
-  ) {return `${value}:`;}
+  ) {
+    return `${value}:`;
+  }
   // A block that ends with the file, without a line break, has no line break to keep
   // (scannerc.go:yaml_parser_scan_block_scalar).
   const isCutShort =
@@ -299,10 +319,15 @@ function endOfCollection(text: string, collection: SequenceSyntax | MappingSynta
 }
 
 function tagHandles(directives: readonly DocumentDirective[]): Map<string, string> {
-  const handles = new Map([['!', '!'], ['!!', 'tag:yaml.org,2002:']]);
+  const handles = new Map([
+    ['!', '!'],
+    ['!!', 'tag:yaml.org,2002:'],
+  ]);
   for (const directive of directives) {
     // js-yaml takes any 1.x; libyaml only 1.1 (parserc.go:yaml_parser_process_directives).
-    if (directive.kind === 'tag') {handles.set(directive.handle, directive.prefix);} else if (directive.version !== '1.1') {
+    if (directive.kind === 'tag') {
+      handles.set(directive.handle, directive.prefix);
+    } else if (directive.version !== '1.1') {
       throw failure({
         name: 'syntax',
         message: 'found incompatible YAML document',

@@ -39,8 +39,10 @@ export function refuseTabs(text: string, start: number, end: number, isKeyPossib
       case '?':
         mayBeKey = true;
         break;
-      case ' ': break;
-      default: mayBeKey = false;
+      case ' ':
+        break;
+      default:
+        mayBeKey = false;
     }
   }
 }

@@ -21,11 +21,16 @@ export function claimsFrom(set: WrittenObject, template: JsonObject): (claim: st
   return (claim) => claim.startsWith(prefix) && CLAIM_NAME.exec(claim)?.[1] === prefix;
 }
 
-const byPrefix = perObject((sets: readonly WrittenObject[]) => new Map(sets.flatMap((set) => (
-  list(object(set.raw, 'spec'), 'volumeClaimTemplates').map((template): [string, Omit<TemplateClaim, 'ordinal'>] => (
-    [prefixOf(set, template), { set, template }]
-  ))
-))));
+const byPrefix = perObject(
+  (sets: readonly WrittenObject[]) =>
+    new Map(
+      sets.flatMap((set) =>
+        list(object(set.raw, 'spec'), 'volumeClaimTemplates').map(
+          (template): [string, Omit<TemplateClaim, 'ordinal'>] => [prefixOf(set, template), { set, template }],
+        ),
+      ),
+    ),
+);
 
 export function templateOfClaim(claim: WrittenObject, sets: readonly WrittenObject[]): TemplateClaim | undefined {
   const [, prefix, ordinal] = CLAIM_NAME.exec(`${claim.namespace}/${claim.name}`) ?? [];

@@ -1,7 +1,8 @@
 /** Bytes to text, offsets in it to lines and columns, and the order of texts. */
 
 export type Decoded =
-  { readonly text: string } | { readonly problem: string; readonly offset: number; readonly advice: string };
+  | { readonly text: string }
+  | { readonly problem: string; readonly offset: number; readonly advice: string };
 
 /**
  * Decodes what go-yaml reads: UTF-8 with or without a byte order mark, and UTF-16 with one

@@ -27,9 +27,11 @@ export function unreadObject(
     kind,
     name,
     namespace: namespace || 'default',
-    ...hasTemplate ? {} : { hasTemplate },
+    ...(hasTemplate ? {} : { hasTemplate }),
     source: { bytes: file.bytes.subarray(document.start, document.end), column: document.column },
-    get raw() { return raw(); },
+    get raw() {
+      return raw();
+    },
     at: (...path) => {
       const isName = path.length === 2 && path[0] === 'metadata' && path[1] === 'name';
       if (isName && nameStart !== undefined) return file.locationOf(document, nameStart);

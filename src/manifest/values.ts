@@ -43,7 +43,8 @@ export function object(of: JsonObject, name: string): JsonObject {
 }
 
 /** The pod spec in a workload's template. */
-export const podOf = (workload: JsonObject = NOTHING): JsonObject => object(object(object(workload, 'spec'), 'template'), 'spec');
+export const podOf = (workload: JsonObject = NOTHING): JsonObject =>
+  object(object(object(workload, 'spec'), 'template'), 'spec');
 
 export function list(of: JsonObject, name: string): readonly JsonObject[] {
   const value = of[name];

@@ -23,16 +23,20 @@ export function changesOf(resource: Rows, before: JsonObject, after: JsonObject)
   const [old, now] = [before, after].map((each) => withDefaults(resource, each));
   const patterns = resource.fields.flatMap((rule) => rule.paths.map((path) => ({ rule, pattern: segmentsOf(path) })));
   const matches = new Map<string, Match>();
-  const unknown = changedPaths(old, now).filter((changed) => !patterns.some(({ rule, pattern }, index) => {
-    if (pattern.length > changed.length || pattern.some((key, at) => key !== '*' && key !== changed[at])) return false;
-    const path = changed.slice(0, pattern.length);
-    const key = JSON.stringify([index, path]);
-    if (matches.has(key)) return true;
-    const change = { path, from: valueAt(old, path), to: valueAt(now, path), old, new: now };
-    if (rule.when?.(change) === false) return false;
-    matches.set(key, { rule, change });
-    return true;
-  }));
+  const unknown = changedPaths(old, now).filter(
+    (changed) =>
+      !patterns.some(({ rule, pattern }, index) => {
+        if (pattern.length > changed.length || pattern.some((key, at) => key !== '*' && key !== changed[at]))
+          return false;
+        const path = changed.slice(0, pattern.length);
+        const key = JSON.stringify([index, path]);
+        if (matches.has(key)) return true;
+        const change = { path, from: valueAt(old, path), to: valueAt(now, path), old, new: now };
+        if (rule.when?.(change) === false) return false;
+        matches.set(key, { rule, change });
+        return true;
+      }),
+  );
   const placeOf = ({ rule }: Match): number => resource.fields.indexOf(rule);
   return { matches: [...matches.values()].sort((a, b) => placeOf(a) - placeOf(b)), unknown };
 }
@@ -51,7 +55,7 @@ function withValue(object: JsonObject, [key, ...rest]: Path, value: Json): JsonO
 
 /** The fields that a manifest can set. Another version of the API is the same object. */
 const settable = ({ apiVersion: _version, status: _status, metadata, ...rest }: JsonObject): JsonObject => {
-  const { labels, annotations, finalizers, ownerReferences } = isObject(metadata) ? metadata : {} as JsonObject;
+  const { labels, annotations, finalizers, ownerReferences } = isObject(metadata) ? metadata : ({} as JsonObject);
   return { ...rest, metadata: { labels, annotations, finalizers, ownerReferences } };
 };
 
@@ -63,8 +67,9 @@ function changedBelow(before: Json | undefined, after: Json | undefined, path: P
   if (isSame(before, after, path)) return [];
   const [left, right] = [before, after].map((value) => childrenOf(value ?? {}));
   if (left === undefined || right === undefined) return [path];
-  const found = [...new Set([...left.keys(), ...right.keys()])]
-    .flatMap((key) => changedBelow(left.get(key), right.get(key), [...path, key]));
+  const found = [...new Set([...left.keys(), ...right.keys()])].flatMap((key) =>
+    changedBelow(left.get(key), right.get(key), [...path, key]),
+  );
   // Otherwise the order of a list differs, or an empty map is added or removed.
   return found.length > 0 || path[0] === 'metadata' || (isObject(before) && isObject(after)) ? found : [path];
 }

@@ -19,7 +19,7 @@ export function childrenOf(value: Json | undefined): ReadonlyMap<string, Json | 
 }
 
 function keyOfItem(item: Json): string {
-  const key = isObject(item) ? item.name ?? item.id ?? valueAt(item, 'metadata.name') : undefined;
+  const key = isObject(item) ? (item.name ?? item.id ?? valueAt(item, 'metadata.name')) : undefined;
   return typeof key === 'string' || typeof key === 'number' ? String(key) : '';
 }
 
@@ -64,4 +64,7 @@ export const isSameSize = ({ from, to }: FieldChange): boolean => compareSizes(t
 
 /** `['spec.a', 'spec.b']` for `below('spec', 'a b')`. */
 export const below = (parent: string, names: string): string[] =>
-  names.trim().split(/\s+/).map((name) => `${parent}.${name}`);
+  names
+    .trim()
+    .split(/\s+/)
+    .map((name) => `${parent}.${name}`);

@@ -21,7 +21,13 @@ import { object, textIf } from '../manifest/values';
 import { readYaml } from '../manifest/yaml';
 
 export const RESOURCES: readonly Resource[] = [
-  ...CLOUDNATIVE_PG, ...STRIMZI_KAFKA, ...ECK, ...PROMETHEUS_OPERATOR, ...ROOK, ...GRAFANA, ...KSERVE,
+  ...CLOUDNATIVE_PG,
+  ...STRIMZI_KAFKA,
+  ...ECK,
+  ...PROMETHEUS_OPERATOR,
+  ...ROOK,
+  ...GRAFANA,
+  ...KSERVE,
   ...ACTIONS_RUNNERS,
 ];
 

@@ -31,13 +31,15 @@ export function accepted(
     const [first] = found;
     return first === undefined
       ? verdict
-      : { ...verdict, accepted: first.reason, ...first.where === undefined ? {} : { acceptedAt: first.where } };
+      : { ...verdict, accepted: first.reason, ...(first.where === undefined ? {} : { acceptedAt: first.where }) };
   };
   const all = {
     sets: sets.map((set) => ({ ...set, consequences: set.consequences.map((each) => judged(set, each)) })),
-    objects: objects.map((object) => object.consequences === undefined
-      ? object
-      : { ...object, consequences: object.consequences.map((each) => judged(object, each)) }),
+    objects: objects.map((object) =>
+      object.consequences === undefined
+        ? object
+        : { ...object, consequences: object.consequences.map((each) => judged(object, each)) },
+    ),
   };
   const unused = acceptances.filter((each) => !used.has(each));
   const misspelt = unused.find(({ where }) => where === undefined);
@@ -48,7 +50,7 @@ export function accepted(
 function warningOf({ id, where }: Acceptance): Diagnostic {
   const names = id.split('/');
   const set = names.slice(0, -1).join('/');
-  return unusedAcceptance({ rule: `plan/${names.at(-1)}`, ...set === '' ? {} : { set }, where: where! });
+  return unusedAcceptance({ rule: `plan/${names.at(-1)}`, ...(set === '' ? {} : { set }), where: where! });
 }
 
 function matchesNothing({ id }: Acceptance, affected: readonly Affected[]): RequestError {

@@ -64,7 +64,8 @@ function sameSteps(old: Timeline, written: Timeline): number {
 /** Masks revision names and images: they always differ and are not a change of behaviour. */
 const masked = (action: string, { revisions }: Snapshot): string =>
   revisions.reduce(
-    (words, { name, image, revision }) => words.replaceAll(name, `revision ${revision}`).replaceAll(image, `image ${revision}`),
+    (words, { name, image, revision }) =>
+      words.replaceAll(name, `revision ${revision}`).replaceAll(image, `image ${revision}`),
     action,
   );
 

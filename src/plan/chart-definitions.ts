@@ -34,7 +34,9 @@ const specOf = ({ raw }: WrittenObject): JsonObject => object(raw, 'spec');
 
 /** @param isElsewhere whether other manifests of the repository have the definition, too */
 export function chartDefinitions(
-  old: Read, written: Read, isElsewhere: (definition: WrittenObject) => boolean,
+  old: Read,
+  written: Read,
+  isElsewhere: (definition: WrittenObject) => boolean,
 ): ChartDefinitions {
   const { applier, crds = [] } = written;
   const policy = applier && policyOf(applier, old.applier === undefined);
@@ -64,16 +66,18 @@ function lostVersion(old: WrittenObject | undefined, written: WrittenObject): Ob
     detail('sync', 'the upgrade fails before Flux changes any object of the release'),
     detail('instead', `first upgrade to a chart that has both versions, and migrate the objects stored as ${stored}`),
   ];
-  return [{
-    kind: written.kind,
-    name: written.name,
-    namespace: written.namespace,
-    outcome: 'refused',
-    errors: [{ field: 'status.storedVersions', reason: 'FieldValueInvalid', message }],
-    where: written.at(),
-    changes: [`version ${stored} removed`],
-    consequences: [{ rule: 'rejected', headline: 'REJECTED', fails: true, details }],
-  }];
+  return [
+    {
+      kind: written.kind,
+      name: written.name,
+      namespace: written.namespace,
+      outcome: 'refused',
+      errors: [{ field: 'status.storedVersions', reason: 'FieldValueInvalid', message }],
+      where: written.at(),
+      changes: [`version ${stored} removed`],
+      consequences: [{ rule: 'rejected', headline: 'REJECTED', fails: true, details }],
+    },
+  ];
 }
 
 const defines = (definition: WrittenObject, { apiVersion, kind }: WrittenObject): boolean =>
@@ -81,7 +85,10 @@ const defines = (definition: WrittenObject, { apiVersion, kind }: WrittenObject)
 
 /** One row for all definitions, because a chart changes many of them at once. */
 function leftBehind(
-  applier: Applier, outdated: readonly WrittenObject[], missing: readonly WrittenObject[], { manifests }: Read,
+  applier: Applier,
+  outdated: readonly WrittenObject[],
+  missing: readonly WrittenObject[],
+  { manifests }: Read,
 ): ObjectPlan {
   const [first, ...others] = [...missing, ...outdated];
   const orphan = manifests.others.find((each) => missing.some((definition) => defines(definition, each)));
@@ -91,9 +98,12 @@ function leftBehind(
   const details = [
     ...(message === undefined ? [] : [detail('error', message)]),
     detail('effect', `${effect}, so the cluster lacks ${missing.length > 0 ? 'new kinds and fields' : 'new fields'}`),
-    detail('instead', isFlux
-      ? `write upgrade.crds: CreateReplace in HelmRelease ${text(object(applier.object, 'metadata'), 'name')}`
-      : 'first give the output of helm show crds to kubectl apply --server-side'),
+    detail(
+      'instead',
+      isFlux
+        ? `write upgrade.crds: CreateReplace in HelmRelease ${text(object(applier.object, 'metadata'), 'name')}`
+        : 'first give the output of helm show crds to kubectl apply --server-side',
+    ),
   ];
   return {
     kind: first.kind,
@@ -103,8 +113,10 @@ function leftBehind(
     errors: message === undefined ? [] : [{ field: 'kind', reason: 'NotFound', message }],
     where: applier.where,
     changes: [others.length === 0 ? 'not applied' : `not applied, like ${plural(others.length, 'other')}`],
-    consequences: [message === undefined
-      ? { rule: 'waiting', headline: 'WAITS', fails: false, details }
-      : { rule: 'rejected', headline: 'REJECTED', fails: true, details }],
+    consequences: [
+      message === undefined
+        ? { rule: 'waiting', headline: 'WAITS', fails: false, details }
+        : { rule: 'rejected', headline: 'REJECTED', fails: true, details },
+    ],
   };
 }

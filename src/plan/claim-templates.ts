@@ -25,15 +25,20 @@ export const sizeOf = (template: JsonObject): string =>
   String(object(object(object(template, 'spec'), 'resources'), 'requests').storage ?? 0);
 
 const templatesOf = ({ manifest: { raw } }: Subject): ReadonlyMap<string, JsonObject> =>
-  new Map(list(object(raw, 'spec'), 'volumeClaimTemplates').map((each) => [text(object(each, 'metadata'), 'name'), each]));
+  new Map(
+    list(object(raw, 'spec'), 'volumeClaimTemplates').map((each) => [text(object(each, 'metadata'), 'name'), each]),
+  );
 
-const withoutSize = ({ metadata, ...template }: JsonObject): JsonObject =>
-  ({ metadata, spec: { ...object(template, 'spec'), resources: {} } });
+const withoutSize = ({ metadata, ...template }: JsonObject): JsonObject => ({
+  metadata,
+  spec: { ...object(template, 'spec'), resources: {} },
+});
 
 export function templateChanges(old: Subject, wanted: Subject): TemplateChanges {
   const [before, after] = [old, wanted].map(templatesOf);
   const kept = [...after].flatMap(([name, now]) =>
-    (before.has(name) ? [{ name, old: before.get(name)!, new: now }] : []));
+    before.has(name) ? [{ name, old: before.get(name)!, new: now }] : [],
+  );
   const growth = (each: KeptTemplate): bigint =>
     quantityOf(sizeOf(each.new)).nanos - quantityOf(sizeOf(each.old)).nanos;
   return {

@@ -27,15 +27,19 @@ const FIELDS = new Map<string, Pick<Reference, 'kind' | 'as'>>([
 export function configReferences(pod: JsonObject): Reference[] {
   const { volumes: _, ...others } = pod;
   const mounts = ['initContainers', 'containers'].flatMap((field) =>
-    list(pod, field).flatMap((container) => list(container, 'volumeMounts')));
+    list(pod, field).flatMap((container) => list(container, 'volumeMounts')),
+  );
   return [
     ...referencesIn(others),
     ...list(pod, 'volumes').flatMap((volume) => {
-      const paths = mounts.filter((mount) =>
-        text(mount, 'name') === text(volume, 'name')).map((mount) => text(mount, 'subPath'));
+      const paths = mounts
+        .filter((mount) => text(mount, 'name') === text(volume, 'name'))
+        .map((mount) => text(mount, 'subPath'));
       // The kubelet skips volumes that no container mounts.
       if (paths.length === 0) return [];
-      return referencesIn(volume).map((reference) => (paths.includes('') ? reference : onlyPaths(reference, volume, paths)));
+      return referencesIn(volume).map((reference) =>
+        paths.includes('') ? reference : onlyPaths(reference, volume, paths),
+      );
     }),
   ];
 }

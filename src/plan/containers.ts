@@ -25,16 +25,21 @@ export function pairedContainers({ old, new: wanted, surroundings }: Sides): Con
   const [olds, news] = [old, wanted].map(({ manifest }) => manifest.object.spec.template.spec.containers);
   return news.flatMap((after) => {
     const engine = engineOf(after);
-    const before = olds.find(({ name }) => name === after.name) ??
+    const before =
+      olds.find(({ name }) => name === after.name) ??
       olds.find((each) => engine !== undefined && engineOf(each) === engine);
     if (before === undefined) return [];
-    const read = (container: Container, { manifest: set }: Subject, manifests: Manifests) => () =>
-      settingsOf(container, { set, manifests });
-    return [{
-      before,
-      after,
-      from: read(before, old, surroundings.before),
-      to: read(after, wanted, surroundings.after),
-    }];
+    const read =
+      (container: Container, { manifest: set }: Subject, manifests: Manifests) =>
+      () =>
+        settingsOf(container, { set, manifests });
+    return [
+      {
+        before,
+        after,
+        from: read(before, old, surroundings.before),
+        to: read(after, wanted, surroundings.after),
+      },
+    ];
   });
 }

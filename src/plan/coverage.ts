@@ -32,7 +32,12 @@ function hasUnknownReader({ old, new: written, outcome }: Applied, results: read
 }
 
 /** The texts in the `spec` of the objects. Definitions are long, and name no ConfigMap. */
-const namesIn = perObject((results: readonly Applied[]): ReadonlySet<string> => new Set(
-  results.map(latestOf).filter((each) => !isDefinition(each))
-    .flatMap(({ raw }) => JSON.stringify(raw.spec ?? null).match(/[a-z\d][a-z\d.-]*/g) ?? []),
-));
+const namesIn = perObject(
+  (results: readonly Applied[]): ReadonlySet<string> =>
+    new Set(
+      results
+        .map(latestOf)
+        .filter((each) => !isDefinition(each))
+        .flatMap(({ raw }) => JSON.stringify(raw.spec ?? null).match(/[a-z\d][a-z\d.-]*/g) ?? []),
+    ),
+);

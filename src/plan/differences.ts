@@ -134,8 +134,9 @@ export const isOfPods = ({ path }: Difference): boolean => path[0] === 'spec' &&
 function withoutVersionLabels(differences: readonly Difference[]): Difference[] {
   const ofPods = differences.filter(isOfPods);
   const reason = ofPods.every(isVersionLabel) ? ofPods[0] : undefined;
-  return differences.filter((each) =>
-    each === reason || !isVersionLabel(each) || !(isOfPods(each) || each.path[0] === 'metadata'));
+  return differences.filter(
+    (each) => each === reason || !isVersionLabel(each) || !(isOfPods(each) || each.path[0] === 'metadata'),
+  );
 }
 
 /** The changes in words, the most important first, without repetitions. */

@@ -20,9 +20,13 @@ const identityOf = ({ kind, namespace, name }: WrittenObject): string =>
 
 /** Each generated object that replaces another one. */
 const renamedIn = perObject((results: readonly Applied[]): readonly Renamed[] => {
-  const isGenerated = ({ kind, name }: WrittenObject): boolean => /^(?:ConfigMap|Secret)$/.test(kind) && HASH.test(name);
-  const created = new Map(results.flatMap(({ new: written, outcome }) =>
-    outcome === 'created' && isGenerated(written!) ? [[identityOf(written!), written!] as const] : []));
+  const isGenerated = ({ kind, name }: WrittenObject): boolean =>
+    /^(?:ConfigMap|Secret)$/.test(kind) && HASH.test(name);
+  const created = new Map(
+    results.flatMap(({ new: written, outcome }) =>
+      outcome === 'created' && isGenerated(written!) ? [[identityOf(written!), written!] as const] : [],
+    ),
+  );
   return results.flatMap(({ old, outcome }) => {
     const written = outcome === 'left' && isGenerated(old!) ? created.get(identityOf(old!)) : undefined;
     return written === undefined ? [] : [{ old: old!, new: written }];
@@ -39,13 +43,16 @@ export function withoutGenerated(
   const rest = differences.filter(({ from, to }) => {
     const before = JSON.stringify(from ?? null);
     const named = renamed.filter(({ old }) => before.includes(JSON.stringify(old.name)));
-    const after = named.reduce((text, { old, new: written }) =>
-      text.replaceAll(JSON.stringify(old.name), JSON.stringify(written.name)), before);
+    const after = named.reduce(
+      (text, { old, new: written }) => text.replaceAll(JSON.stringify(old.name), JSON.stringify(written.name)),
+      before,
+    );
     if (named.length === 0 || after !== JSON.stringify(to ?? null)) return true;
     for (const each of named) used.add(each);
     return false;
   });
-  const files = [...used].map(({ old, new: written }) =>
-    `${changedKeys(old, written).join(', ')} of ${old.kind} ${old.name.replace(HASH, '')}`);
+  const files = [...used].map(
+    ({ old, new: written }) => `${changedKeys(old, written).join(', ')} of ${old.kind} ${old.name.replace(HASH, '')}`,
+  );
   return { rest, files };
 }

@@ -101,30 +101,43 @@ export const plan = (old: PlanInput, written: PlanInput, options: PlanOptions = 
 
 /** Throws a RequestError for an acceptance that matches nothing, and for an invalid cluster. */
 export function planOfUnits(
-  units: readonly PlanUnit[], options: RepositoryPlanOptions = {}, explorer = EXPLORER,
+  units: readonly PlanUnit[],
+  options: RepositoryPlanOptions = {},
+  explorer = EXPLORER,
 ): Plan {
   const { kubernetes, profile, diagnostics } = whereOf(options);
   const explorations = explorationsBy(explorer, () => undefined);
   const otherUnitsOf = otherUnitsIn(units, options.untouched);
-  const others = [...units.map((unit) =>
-    unit.new), ...units.map((unit) => unit.old)].flatMap(({ manifests }) => manifests.others);
+  const others = [...units.map((unit) => unit.new), ...units.map((unit) => unit.old)].flatMap(
+    ({ manifests }) => manifests.others,
+  );
   const definitions = definitionsIn(others, options.definitions);
   const isDefined = (each: WrittenObject): boolean =>
     definitions(definedGroup(each)).some(({ name }) => name === each.name);
   const ofCharts = units.map((unit) => chartDefinitions(unit.old, unit.new, isDefined));
-  const schemas = schemasIn(definitionsIn(ofCharts.flatMap(({ inCluster }) => inCluster), definitions));
+  const schemas = schemasIn(
+    definitionsIn(
+      ofCharts.flatMap(({ inCluster }) => inCluster),
+      definitions,
+    ),
+  );
   const planned = units.map((unit) =>
-    unitPlan(unit, { ...kubernetes, schemas }, profile, explorations, otherUnitsOf(unit)));
+    unitPlan(unit, { ...kubernetes, schemas }, profile, explorations, otherUnitsOf(unit)),
+  );
   const { files = [], notChecked = [], isFollowed } = options.account ?? {};
   const withUnits = (plans: readonly ObjectPlan[]): ObjectPlan[] =>
-    plans.map(({ unchecked, hasSchema, ...rest }, at) => unchecked && isFollowed?.(rest) ? rest : plans[at]);
+    plans.map(({ unchecked, hasSchema, ...rest }, at) => (unchecked && isFollowed?.(rest) ? rest : plans[at]));
   const { sets, objects, unused } = accepted(
     {
       sets: planned.flatMap((each) => each.sets),
       objects: [
         ...withUnits(planned.flatMap((each) => each.objects)),
-        ...units.flatMap(({ name, new: written }, at) => [...refusedRelease(written), ...ofCharts[at].rows]
-          .map((each) => ({ ...name !== undefined && { unit: name }, ...each }))),
+        ...units.flatMap(({ name, new: written }, at) =>
+          [...refusedRelease(written), ...ofCharts[at].rows].map((each) => ({
+            ...(name !== undefined && { unit: name }),
+            ...each,
+          })),
+        ),
       ],
     },
     options.accept ?? [],
@@ -140,8 +153,8 @@ export function planOfUnits(
     sets,
     objects,
     coverage: { checked: sets.length + objects.length - unchecked, unchecked },
-    ...files.length > 0 && { files },
-    ...notChecked.length > 0 && { notChecked },
+    ...(files.length > 0 && { files }),
+    ...(notChecked.length > 0 && { notChecked }),
     diagnostics: [...diagnostics, ...unread, ...unused],
     exitCode: exitCodeOf(
       sets,
@@ -175,7 +188,8 @@ function unitPlan(
   const storage = storageOf(sync);
   const surroundings = { kubernetes, cluster, before, after, results, pruned: storage.pruned, sync, otherUnits };
   const oversized = results.filter(isSet).flatMap((each) => tooManyReplicas(each) ?? []);
-  const changes = results.filter((each) => isSet(each) && tooManyReplicas(each) === undefined)
+  const changes = results
+    .filter((each) => isSet(each) && tooManyReplicas(each) === undefined)
     .map((each) => setChangeOf(each, surroundings, explorations));
   const inUnit = unit.name === undefined ? {} : { unit: unit.name };
   return {
@@ -183,11 +197,16 @@ function unitPlan(
       const clash = nameClash(change.applied, unit.old, unit.new);
       return { ...inUnit, ...setPlan(change, clash ? [clash] : consequencesOf(change)) };
     }),
-    objects: results.filter((each) => !isSet(each)).map((each) => {
-      const planned = objectPlan({ applied: each, storage, surroundings }, stepsForObject(each, changes, surroundings));
-      const clash = nameClash(each, unit.old, unit.new);
-      return { ...inUnit, ...clash ? withNameClash(planned, each.new!, clash) : planned };
-    }),
+    objects: results
+      .filter((each) => !isSet(each))
+      .map((each) => {
+        const planned = objectPlan(
+          { applied: each, storage, surroundings },
+          stepsForObject(each, changes, surroundings),
+        );
+        const clash = nameClash(each, unit.old, unit.new);
+        return { ...inUnit, ...(clash ? withNameClash(planned, each.new!, clash) : planned) };
+      }),
     diagnostics: [...diagnostics, ...oversized],
     isWhole: oversized.length === 0 && changes.every((change) => change.kind === 'absent' || change.run !== undefined),
   };
@@ -271,7 +290,12 @@ function laterPlan(change: UpdatedSet): Pick<SetPlan, 'afterSteps'> {
 }
 
 function ranPlan(change: Exclude<SetChange, AbsentSet>, run: Run): RunPlan {
-  const { name, applied: { before, after }, new: wanted, surroundings } = change;
+  const {
+    name,
+    applied: { before, after },
+    new: wanted,
+    surroundings,
+  } = change;
   const { version } = surroundings.kubernetes;
   const pod = (ordinal: number): string => `${name}-${ordinal}`;
   const update = revisionName(version, after!);

@@ -11,25 +11,44 @@ import { changedPaths } from '../operators/changes';
 /** Any other key may be an instruction to a controller, so that its effect is not known. */
 const DESCRIPTIVE: { readonly [map: string]: readonly string[] | undefined } = {
   labels: [
-    'helm.sh/chart', 'chart', 'app.kubernetes.io/version', 'version', 'heritage', 'app.kubernetes.io/managed-by',
+    'helm.sh/chart',
+    'chart',
+    'app.kubernetes.io/version',
+    'version',
+    'heritage',
+    'app.kubernetes.io/managed-by',
   ],
   annotations: [
-    'helm.sh/chart', 'app.kubernetes.io/version', 'kubernetes.io/description', 'description',
-    'controller-gen.kubebuilder.io/version', 'operator.prometheus.io/version',
+    'helm.sh/chart',
+    'app.kubernetes.io/version',
+    'kubernetes.io/description',
+    'description',
+    'controller-gen.kubebuilder.io/version',
+    'operator.prometheus.io/version',
   ],
 };
 
 /** Whether the field is such a key, and no custom resource of the unit selects objects by it. */
 export const isDescriptive = ([first, map, key]: readonly string[], results: readonly Applied[]): boolean =>
-  first === 'metadata' && DESCRIPTIVE[map]?.includes(key) === true &&
+  first === 'metadata' &&
+  DESCRIPTIVE[map]?.includes(key) === true &&
   !(map === 'labels' && selectedIn(results).has(key));
 
 export const changesOnlyDescription = ({ old, new: written }: Applied, results: readonly Applied[]): boolean =>
-  old !== undefined && written !== undefined && old.apiVersion === written.apiVersion &&
+  old !== undefined &&
+  written !== undefined &&
+  old.apiVersion === written.apiVersion &&
   changedPaths(old.raw, written.raw).every((path) => isDescriptive(path, results));
 
-const selectedIn = perObject((results: readonly Applied[]) =>
-  new Set(results.map(latestOf).filter((each) => !isOwn(each)).flatMap(({ raw }) => selectedKeys(raw.spec))));
+const selectedIn = perObject(
+  (results: readonly Applied[]) =>
+    new Set(
+      results
+        .map(latestOf)
+        .filter((each) => !isOwn(each))
+        .flatMap(({ raw }) => selectedKeys(raw.spec)),
+    ),
+);
 
 function selectedKeys(value: Json | undefined): string[] {
   if (Array.isArray(value)) return value.flatMap(selectedKeys);
@@ -37,7 +56,9 @@ function selectedKeys(value: Json | undefined): string[] {
   return [
     ...Object.keys(object(value, 'matchLabels')),
     ...list(value, 'matchExpressions').map((each) => text(each, 'key')),
-    ...Object.entries(value).flatMap(([name, each]) =>
-      [...(/selector$/i.test(name) && isObject(each) ? Object.keys(each) : []), ...selectedKeys(each)]),
+    ...Object.entries(value).flatMap(([name, each]) => [
+      ...(/selector$/i.test(name) && isObject(each) ? Object.keys(each) : []),
+      ...selectedKeys(each),
+    ]),
   ];
 }

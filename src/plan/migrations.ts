@@ -15,10 +15,12 @@ const keyWrittenBy = (job: WrittenObject | undefined): string =>
   text(object(object(job?.raw ?? {}, 'metadata'), 'annotations'), MIGRATION_ANNOTATION);
 
 function needs(workload: WrittenObject | undefined, key: string): boolean {
-  return workload !== undefined && configReferences(podSpecOf(workload.kind, workload.raw))
-    .some(({ kind, name, required = [] }) => (
-      kind === 'ConfigMap' && required.some((each) => `${name}/${each}` === key)
-    ));
+  return (
+    workload !== undefined &&
+    configReferences(podSpecOf(workload.kind, workload.raw)).some(
+      ({ kind, name, required = [] }) => kind === 'ConfigMap' && required.some((each) => `${name}/${each}` === key),
+    )
+  );
 }
 
 /** Pods that needed the key before do not wait: it is there already. */
@@ -69,7 +71,10 @@ export function lateMigration(job: Applied, results: readonly Applied[]): Conseq
     headline: 'BREAKS',
     fails: true,
     details: [
-      detail('order', `the new pods of ${titlesOf(waiting)} start before the migration: its image was changed after synthesis, so they wait for a key that exists already`),
+      detail(
+        'order',
+        `the new pods of ${titlesOf(waiting)} start before the migration: its image was changed after synthesis, so they wait for a key that exists already`,
+      ),
       detail('instead', 'write the tag in the cdk8s app, for the workloads and for addMigration, and synthesize again'),
     ],
   };

@@ -31,14 +31,19 @@ export function nameClash({ new: written, outcome }: Applied, before: Read, afte
     headline: outcome === 'refused' ? 'REJECTED' : 'BREAKS',
     fails: true,
     details: [
-      detail('twice', `the new manifests have two different objects ${written.kind} ${written.name}: one replaces the other, or is refused`),
+      detail(
+        'twice',
+        `the new manifests have two different objects ${written.kind} ${written.name}: one replaces the other, or is refused`,
+      ),
       detail('instead', 'give one of them another name, and keep the one that runs'),
     ],
   };
 }
 
 export function withNameClash(
-  { instead: _, ...plan }: ObjectPlan, written: WrittenObject, clash: Consequence,
+  { instead: _, ...plan }: ObjectPlan,
+  written: WrittenObject,
+  clash: Consequence,
 ): ObjectPlan {
   return { ...plan, where: written.at(), changes: [], consequences: [clash] };
 }

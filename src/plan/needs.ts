@@ -43,7 +43,8 @@ export function missingConfiguration(templates: Templates, surroundings: Surroun
   const gone = neededBy(template)
     .filter(({ kind, name }) => isGone(surroundings, kind, namespace, name))
     .map(({ kind, name }) => `${kind} ${name}`);
-  const keys = referencesOf(template).filter(({ isOptional }) => !isOptional)
+  const keys = referencesOf(template)
+    .filter(({ isOptional }) => !isOptional)
     .flatMap((reference) => missingKeys(reference, templates, surroundings));
   if (gone.length + keys.length === 0) return undefined;
   return {
@@ -60,8 +61,10 @@ export function missingConfiguration(templates: Templates, surroundings: Surroun
 function isGone({ results, pruned }: Surroundings, kind: string, namespace: string, name: string): boolean {
   const found = named(results, kind, namespace, name);
   if (found?.outcome !== 'left' || !pruned.isPruned(found)) return false;
-  return kind !== 'Secret' ||
-    !allIn(results, namespace, [CUSTOM]).some((each) => each.new !== undefined && secretOf(each.new) === name);
+  return (
+    kind !== 'Secret' ||
+    !allIn(results, namespace, [CUSTOM]).some((each) => each.new !== undefined && secretOf(each.new) === name)
+  );
 }
 
 /**
@@ -69,7 +72,12 @@ function isGone({ results, pruned }: Surroundings, kind: string, namespace: stri
  */
 export function secretOf({ raw, name }: WrittenObject): string {
   const spec = object(raw, 'spec');
-  return text(spec, 'secretName') || text(object(spec, 'target'), 'name') || text(object(spec, 'destination'), 'name') || name;
+  return (
+    text(spec, 'secretName') ||
+    text(object(spec, 'target'), 'name') ||
+    text(object(spec, 'destination'), 'name') ||
+    name
+  );
 }
 
 function missingKeys(
@@ -81,8 +89,9 @@ function missingKeys(
   if (found?.new === undefined) return [];
   const [before, after] = [found.old && valuesOf(found.old), valuesOf(found.new)];
   const wasRequired = (key: string): boolean =>
-    referencesOf(templates.old)
-      .some((each) => each.kind === kind && each.name === name && each.required?.includes(key));
+    referencesOf(templates.old).some(
+      (each) => each.kind === kind && each.name === name && each.required?.includes(key),
+    );
   // Something else fills an empty object, and has added keys that pods could read although no manifest had them.
   const isMissing = (key: string): boolean =>
     !after.has(key) && (before?.has(key) === true || (after.size > 0 && !wasRequired(key)));
@@ -108,15 +117,16 @@ export function changedConfiguration(readers: Readers, { results }: Surroundings
   const { namespace, pod, rolls, restart, annotations } = readers;
   const references = configReferences(pod);
   const live = text(annotations, APPLIED_LIVE_ANNOTATION).split(',');
-  const changed = [...new Set(references.flatMap(({ kind, name }) => named(results, kind, namespace, name) ?? []))]
-    .flatMap(({ old, new: written, outcome }) => {
-      if (outcome !== 'configured') return [];
-      const read = references.filter(({ kind, name }) => kind === old!.kind && name === old!.name);
-      const keys = changedKeys(old!, written!).filter((key) => isKeyRead(key, read));
-      const isStale = read.some((each) => each.as === 'variables' && keys.some((key) => isKeyRead(key, [each])));
-      const isLive = keys.every((key) => !isStale && live.includes(old!.name) || live.includes(`${old!.name}/${key}`));
-      return keys.length === 0 ? [] : [{ what: `${listed(keys)} of ${old!.kind} ${old!.name}`, isStale, isLive }];
-    });
+  const changed = [
+    ...new Set(references.flatMap(({ kind, name }) => named(results, kind, namespace, name) ?? [])),
+  ].flatMap(({ old, new: written, outcome }) => {
+    if (outcome !== 'configured') return [];
+    const read = references.filter(({ kind, name }) => kind === old!.kind && name === old!.name);
+    const keys = changedKeys(old!, written!).filter((key) => isKeyRead(key, read));
+    const isStale = read.some((each) => each.as === 'variables' && keys.some((key) => isKeyRead(key, [each])));
+    const isLive = keys.every((key) => (!isStale && live.includes(old!.name)) || live.includes(`${old!.name}/${key}`));
+    return keys.length === 0 ? [] : [{ what: `${listed(keys)} of ${old!.kind} ${old!.name}`, isStale, isLive }];
+  });
   if (changed.length === 0) return undefined;
   const isReloaded = Object.entries(annotations).some(([name, value]) => RELOADER.test(name) && value !== 'false');
   const running = changed.some(({ isStale }) => isStale)
@@ -126,7 +136,9 @@ export function changedConfiguration(readers: Readers, { results }: Surroundings
   const unrolled = isLive ? 'the running servers apply that within two minutes' : running;
   const effect = rolls
     ? 'each pod reads the new values when it restarts'
-    : isReloaded && !isLive ? 'an annotation asks Reloader to restart the pods' : unrolled;
+    : isReloaded && !isLive
+      ? 'an annotation asks Reloader to restart the pods'
+      : unrolled;
   return {
     rule: 'configuration',
     headline: 'CHANGES',
@@ -135,7 +147,7 @@ export function changedConfiguration(readers: Readers, { results }: Surroundings
       detail('config', `${listed(changed.map(({ what }) => what))}: ${effect}`),
       ...(rolls || isReloaded || isLive || restart.length === 0 ? [] : [recipe('to apply', restart)]),
     ],
-    ...isLive && ENGINE_ANNOTATION in annotations && { internal: { isKnown: true } },
+    ...(isLive && ENGINE_ANNOTATION in annotations && { internal: { isKnown: true } }),
   };
 }
 
@@ -148,12 +160,13 @@ export function laterWave(
   if (!templates.starts) return undefined;
   const pod = object(templates.new, 'spec');
   const claims = list(pod, 'volumes').map((volume) => text(object(volume, 'persistentVolumeClaim'), 'claimName'));
-  const late = [...neededBy(templates.new), ...claims.map((name) => ({ kind: 'PersistentVolumeClaim', name }))]
-    .flatMap(({ kind, name }) => {
+  const late = [...neededBy(templates.new), ...claims.map((name) => ({ kind: 'PersistentVolumeClaim', name }))].flatMap(
+    ({ kind, name }) => {
       const found = named(results, kind, templates.namespace, name);
       const wait = found?.outcome === 'created' ? waitOf(written, found.new!, sync.appliers) : undefined;
       return wait === undefined ? [] : [{ ...wait, title: `${kind} ${name}` }];
-    });
+    },
+  );
   if (late.length === 0) return undefined;
   const [{ actor, isOfWaves }] = late;
   const titles = listed([...new Set(late.map(({ title }) => title))]);
@@ -163,9 +176,12 @@ export function laterWave(
     fails: true,
     details: [
       detail('stuck', `${actor} creates ${titles} only once the pods are healthy, and they wait for that`),
-      detail('instead', isOfWaves
-        ? `write a lower sync-wave there than in the ${written.kind}`
-        : `make that a hook that runs before the ${written.kind} is applied`),
+      detail(
+        'instead',
+        isOfWaves
+          ? `write a lower sync-wave there than in the ${written.kind}`
+          : `make that a hook that runs before the ${written.kind} is applied`,
+      ),
     ],
   };
 }

@@ -16,15 +16,23 @@ export const CUSTOM = '';
 const kindOf = (written: WrittenObject): string => (isOwn(written) ? written.kind : CUSTOM);
 
 const byKind = perObject((results: Results) =>
-  groupedBy(results, (each) => `${kindOf(latestOf(each))} ${latestOf(each).namespace}`));
+  groupedBy(results, (each) => `${kindOf(latestOf(each))} ${latestOf(each).namespace}`),
+);
 
 const changedByKind = perObject((results: Results) => byKind(results.filter(({ outcome }) => outcome !== 'unchanged')));
 
-const byName = perObject((results: Results) => new Map(results.flatMap((each) => {
-  const written = latestOf(each);
-  // The namespace in the manifest of an object without one means nothing.
-  return [written.namespace, ''].map((namespace) => [`${kindOf(written)} ${namespace} ${written.name}`, each] as const);
-})));
+const byName = perObject(
+  (results: Results) =>
+    new Map(
+      results.flatMap((each) => {
+        const written = latestOf(each);
+        // The namespace in the manifest of an object without one means nothing.
+        return [written.namespace, ''].map(
+          (namespace) => [`${kindOf(written)} ${namespace} ${written.name}`, each] as const,
+        );
+      }),
+    ),
+);
 
 export const allIn = (results: Results, namespace: string, kinds: readonly string[]): Applied[] =>
   kinds.flatMap((kind) => byKind(results).get(`${kind} ${namespace}`) ?? []);
@@ -39,4 +47,4 @@ export const named = (results: Results, kind: string, namespace: string, name: s
 
 /** The manifest behind the object in the cluster after the change. A refused object stays as it was. */
 export const inEffect = ({ old, new: written, outcome }: Applied): WrittenObject | undefined =>
-  outcome === 'refused' ? old : written ?? old;
+  outcome === 'refused' ? old : (written ?? old);

@@ -84,7 +84,8 @@ function refusedByScheduler(set: Subject, explorations: Explorations): Reason | 
     .flatMap(({ verdict, diagnostic }) =>
       verdict === 'REFUTED' && diagnostic !== undefined
         ? [{ why: diagnostic.reason ?? diagnostic.message, instead: diagnostic.advice ?? '' }]
-        : [])[0];
+        : [],
+    )[0];
 }
 
 /** Existing volumes stay in their zone, or on their node, and the pods may not run there any more. */
@@ -99,8 +100,9 @@ function outOfReach(old: Subject, wanted: Subject): Reason | undefined {
     namesAsked(asJson(manifest.object.spec.template.spec), label === ZONE ? [ZONE, OLD_ZONE] : [HOSTNAME]);
   // The names of assumed nodes mean something only if the manifest has them.
   if (!wanted.hasKnownNodes && [old, wanted].some((set) => asksFor(set).length === 0)) return undefined;
-  const [before, after] = [old, wanted].map((set) =>
-    new Set(nodesWithRoom(set).flatMap(({ labels: known }) => known[label] ?? [])));
+  const [before, after] = [old, wanted].map(
+    (set) => new Set(nodesWithRoom(set).flatMap(({ labels: known }) => known[label] ?? [])),
+  );
   const lost = [...before].filter((name) => !after.has(name));
   if (lost.length === 0 || after.size === 0) return undefined;
   const where = `${label === ZONE ? 'zone' : 'node'} ${lost.join(' or ')}`;

@@ -32,27 +32,46 @@ export function otherUnitsIn(
   untouched: (kind: string) => readonly WrittenObject[] = () => [],
 ): (unit: Unit) => OtherUnits {
   const latest = latestIn(units.map((unit) => ({ old: unit.old.applier, new: unit.new.applier })));
-  const gainers = once(() => groupedBy(units.flatMap((unit) => {
-    const before = new Set(objectsOf(unit.old).map(identityOf));
-    return objectsOf(unit.new).map(identityOf).filter((key) => !before.has(key)).map((key) => ({ key, unit }));
-  }), ({ key }) => key));
-  const byKind = (side: 'old' | 'new'): (unit: Unit, kind: string) => WrittenObject[] => {
-    const all = once(() => groupedBy(
-      units.flatMap((unit) => objectsOf(unit[side]).map((written) => ({ unit, written }))),
-      ({ written }) => written.kind,
-    ));
+  const gainers = once(() =>
+    groupedBy(
+      units.flatMap((unit) => {
+        const before = new Set(objectsOf(unit.old).map(identityOf));
+        return objectsOf(unit.new)
+          .map(identityOf)
+          .filter((key) => !before.has(key))
+          .map((key) => ({ key, unit }));
+      }),
+      ({ key }) => key,
+    ),
+  );
+  const byKind = (side: 'old' | 'new'): ((unit: Unit, kind: string) => WrittenObject[]) => {
+    const all = once(() =>
+      groupedBy(
+        units.flatMap((unit) => objectsOf(unit[side]).map((written) => ({ unit, written }))),
+        ({ written }) => written.kind,
+      ),
+    );
     return (unit, kind) => [
       ...(all().get(kind) ?? []).filter((each) => isBeside(each.unit, unit)).map(({ written }) => written),
       ...untouched(kind),
     ];
   };
   const [before, after] = [byKind('old'), byKind('new')];
-  const appliers = once(() => new Set(units.flatMap(({ old: { applier } }) => [applier, applier?.parent])
-    .flatMap((each) => (each === undefined ? [] : [namedBy(each.object)]))
-    .map(({ kind, name }) => `${kind} ${name}`)));
+  const appliers = once(
+    () =>
+      new Set(
+        units
+          .flatMap(({ old: { applier } }) => [applier, applier?.parent])
+          .flatMap((each) => (each === undefined ? [] : [namedBy(each.object)]))
+          .map(({ kind, name }) => `${kind} ${name}`),
+      ),
+  );
   return (unit) => ({
     latest,
-    isElsewhere: (written) => gainers().get(identityOf(written))?.some((each) => isBeside(each.unit, unit)) ?? false,
+    isElsewhere: (written) =>
+      gainers()
+        .get(identityOf(written))
+        ?.some((each) => isBeside(each.unit, unit)) ?? false,
     before: (kind) => before(unit, kind),
     after: (kind) => after(unit, kind),
     hasUnit: ({ kind, name }) => appliers().has(`${kind} ${name}`),

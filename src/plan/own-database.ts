@@ -2,7 +2,10 @@
 import { releasedAnnotations } from './released-databases';
 import { versionOf } from '../images/reference';
 import {
-  CERTIFICATES_VOLUME, ENGINE_ANNOTATION, LEAVING_ANNOTATION, UPGRADE_ANNOTATION,
+  CERTIFICATES_VOLUME,
+  ENGINE_ANNOTATION,
+  LEAVING_ANNOTATION,
+  UPGRADE_ANNOTATION,
 } from '../manifest/annotations';
 import type { JsonObject } from '../manifest/objects';
 import { object, textIf } from '../manifest/values';
@@ -26,7 +29,7 @@ export const switchesCertificates = ({ old, new: wanted }: Edit): boolean =>
 /** Whether the members beyond a lower number of replicas leave their cluster without a step by hand. */
 export function shrinksTo(set: Subject, from: number, to: number): boolean {
   const leaving = textIf(annotationsOf(set), LEAVING_ANNOTATION);
-  return to > 0 && to < from && (leaving === 'any' || leaving === 'minority' && 2 * to > from);
+  return to > 0 && to < from && (leaving === 'any' || (leaving === 'minority' && 2 * to > from));
 }
 
 /** Whether the pods of a set upgrade the data that a server of this image has written. */

@@ -27,8 +27,11 @@ export function pairedUnits(old: readonly UnitSide[], written: readonly UnitSide
     .filter((after) => !pairs.has(after) && renamed.length > 0)
     .flatMap((after) => {
       const own = objectsOf(after);
-      return renamed.map(({ before, objects }) =>
-        ({ before, after, shared: own.filter((each) => objects.has(each)).length }));
+      return renamed.map(({ before, objects }) => ({
+        before,
+        after,
+        shared: own.filter((each) => objects.has(each)).length,
+      }));
     })
     .filter((each) => each.shared > 0)
     .sort((a, b) => b.shared - a.shared)

@@ -131,8 +131,7 @@ const broken = (model: Moment, change: Change): number[] =>
 
 const isGone = (model: Moment, row: Int32Array, i: number): boolean => valueOf(model, row, f.phase(i)) === f.ABSENT;
 
-const valueOf = ({ layout }: Model, row: Int32Array, field: number): number =>
-  fieldOf(layout, row, 0, field);
+const valueOf = ({ layout }: Model, row: Int32Array, field: number): number => fieldOf(layout, row, 0, field);
 
 const hasClaim = (model: Moment, row: Int32Array, i: number): boolean =>
   model.problem.claims > 0 && valueOf(model, row, f.claim(i * model.problem.claims)) !== f.CLAIM_ABSENT;
@@ -210,8 +209,10 @@ function settle(
     [SCHEDULER, KUBELET_START].includes(actorOf(label)) && unplaced.includes(model.places[objectOf(label)]);
   for (let steps = 0, hasFailed = false; steps < MOST_STEPS; steps++) {
     // A sync that changes nothing has failed. It is retried once something else has changed.
-    const next = nextRow(model, (label) =>
-      isFair(actorOf(label)) && !isPending(label) && !(hasFailed && actorOf(label) === CONTROLLER));
+    const next = nextRow(
+      model,
+      (label) => isFair(actorOf(label)) && !isPending(label) && !(hasFailed && actorOf(label) === CONTROLLER),
+    );
     if (next === undefined) break;
     const { row, places } = model;
     const isGoing = (at: Int32Array, i: number): boolean =>

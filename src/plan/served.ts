@@ -54,13 +54,17 @@ export function served(old: Read, written: Read): Served {
 }
 
 /** Mistakes that make a whole document or file unreadable. */
-const UNREADABLE = ['syntax', 'encoding', 'limit', 'unread', 'not-an-object', 'template'].map((name) => `manifest/${name}`);
+const UNREADABLE = ['syntax', 'encoding', 'limit', 'unread', 'not-an-object', 'template'].map(
+  (name) => `manifest/${name}`,
+);
 
 /** Questions about old manifests that cannot be read. If the new ones have the same mistake, it is reported there. */
 const unreadBefore = (old: readonly Diagnostic[], written: readonly Diagnostic[]): Diagnostic[] =>
   old
-    .filter(({ rule, message }) =>
-      UNREADABLE.includes(rule) && !written.some((each) => each.rule === rule && each.message === message))
+    .filter(
+      ({ rule, message }) =>
+        UNREADABLE.includes(rule) && !written.some((each) => each.rule === rule && each.message === message),
+    )
     .map((each) => ({
       ...each,
       rule: NOT_RENDERED,

@@ -174,8 +174,10 @@ function remade({ run: _, ...kept }: Kept, requested: Subject, explorations: Exp
   // The model has no pods that lack a claim. The user replaces them from the lowest ordinal up (recipes/set.ts).
   const adopted = ordinalsOf(requested).filter((ordinal) => hasOrdinal(kept.old, ordinal));
   const first = (ordinals: readonly number[]): number[] => [...new Set([...adopted, ...ordinals])];
-  const byHand =
-    { ...later, run: { ...later.run, deleted: first(later.run.deleted), created: first(later.run.created) } };
+  const byHand = {
+    ...later,
+    run: { ...later.run, deleted: first(later.run.deleted), created: first(later.run.created) },
+  };
   const noNode = noNodeFor(byHand, byHand.run, explorations);
   return { ...byHand, ...(noNode && { noNode, run: endingAt(noNode, byHand.run) }), kind: 'updated', isByHand: true };
 }
@@ -239,7 +241,8 @@ function changeOf(old: Subject | undefined, wanted: Subject, { before, after }: 
 
 /** The template as the controller compares it, byte by byte. */
 const templateData = perObject(({ manifest, kubernetes }: Subject): string =>
-  revisionData(kubernetes.version, object(object(manifest.raw, 'spec'), 'template')));
+  revisionData(kubernetes.version, object(object(manifest.raw, 'spec'), 'template')),
+);
 
 /** Ordinals with claims among the old objects, as in output of `kubectl get statefulset,pvc -o yaml`. */
 function claimedOrdinals({ name, claims: [template] }: Subject, { claims }: Manifests): number[] {

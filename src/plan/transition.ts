@@ -146,7 +146,10 @@ export function transitionVerdicts({ old, new: wanted, rolls, isRefused }: Sides
   const decided = (isRefused ? recreation : applyAndRevert)(oldSpec, newSpec, rolls).flatMap(decide);
   const isRefuted = ({ cell: { verdict } }: Decision): boolean => verdict === 'REFUTED';
   const ordinary = decided.some(isRefuted) ? [oldSpec, newSpec].map(ordinaryRollout) : [];
-  const anyway = ordinary.flatMap(decide).filter(isRefuted).map(({ cell: { guarantee } }) => guarantee);
+  const anyway = ordinary
+    .flatMap(decide)
+    .filter(isRefuted)
+    .map(({ cell: { guarantee } }) => guarantee);
   const isOurs = (each: Decision): boolean => !isRefuted(each) || !anyway.includes(each.cell.guarantee);
   return decided.filter(isOurs).map((each) => renderCell(set, each, query));
 }

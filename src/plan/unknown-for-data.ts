@@ -31,7 +31,9 @@ function sideOf(kind: string, workload: JsonObject): Side {
   const pod = podSpecOf(kind, workload);
   const templates = list(object(workload, 'spec'), 'volumeClaimTemplates');
   const sources = new Map<string, Json>([
-    ...list(pod, 'volumes').filter(isLastingSource).map(({ name, ...source }) => [String(name), source] as const),
+    ...list(pod, 'volumes')
+      .filter(isLastingSource)
+      .map(({ name, ...source }) => [String(name), source] as const),
     ...templates.map((template) => text(object(template, 'metadata'), 'name')).map((name) => [name, name] as const),
   ]);
   return { pod, sources, writers: containersOf(pod).filter((each) => mountsOf(each, sources).length > 0) };
@@ -62,21 +64,27 @@ function changesOf(name: string, from: Side, to: Side): string[] {
   const [old, now] = [from, to].map(({ pod }) => containersOf(pod).find((each) => text(each, 'name') === name));
   if (old === undefined || now === undefined) return ['containers'];
   const identity = ({ pod }: Side, container: JsonObject): JsonObject => {
-    const { runAsUser, runAsGroup, fsGroup } =
-      { ...object(pod, 'securityContext'), ...object(container, 'securityContext') };
+    const { runAsUser, runAsGroup, fsGroup } = {
+      ...object(pod, 'securityContext'),
+      ...object(container, 'securityContext'),
+    };
     return { runAsUser, runAsGroup, fsGroup };
   };
   const [was, is] = [identity(from, old), identity(to, now)];
   const mayLackAccess = was.runAsUser !== is.runAsUser && is.runAsUser !== 0 && is.fsGroup === undefined;
   return [
-    ...isKnownUpgrade(text(old, 'image'), text(now, 'image')) ? [] : ['image'],
-    ...Object.keys(FIELDS).filter((field) => differ(old[field], now[field])).map((field) => FIELDS[field]),
-    ...differ(mountsOf(old, from.sources), mountsOf(now, to.sources)) ? ['mounts'] : [],
-    ...differ(was, is) ? [mayLackAccess ? 'user, who may not own the files' : 'user'] : [],
+    ...(isKnownUpgrade(text(old, 'image'), text(now, 'image')) ? [] : ['image']),
+    ...Object.keys(FIELDS)
+      .filter((field) => differ(old[field], now[field]))
+      .map((field) => FIELDS[field]),
+    ...(differ(mountsOf(old, from.sources), mountsOf(now, to.sources)) ? ['mounts'] : []),
+    ...(differ(was, is) ? [mayLackAccess ? 'user, who may not own the files' : 'user'] : []),
   ];
 }
 
 /** The rule `engine-version` judges other versions of the same image, if the server has rules for upgrades. */
-const isKnownUpgrade = (old: string, image: string): boolean => old === image ||
-  engineOf({ name: '', image })?.upgrades !== undefined && repositoryOf(old) === repositoryOf(image) &&
-  [old, image].every((each) => versionOf(each) !== undefined);
+const isKnownUpgrade = (old: string, image: string): boolean =>
+  old === image ||
+  (engineOf({ name: '', image })?.upgrades !== undefined &&
+    repositoryOf(old) === repositoryOf(image) &&
+    [old, image].every((each) => versionOf(each) !== undefined));

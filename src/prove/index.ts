@@ -19,7 +19,13 @@ import { GUARANTEES as EXPLORED } from './question/guarantees';
 import { SCENARIOS } from './question/scenarios';
 import { REPLAYS } from './replay/replays';
 import {
-  MOST_CLAIMS, MOST_SETS, type Report, type SetReport, type Shard, type ShardReport, type Stopped,
+  MOST_CLAIMS,
+  MOST_SETS,
+  type Report,
+  type SetReport,
+  type Shard,
+  type ShardReport,
+  type Stopped,
 } from './report';
 import { STATIC_RULES } from './rules';
 import { MistakesError, RequestError, faultsIn, knownNames } from '../base/request';
@@ -143,10 +149,14 @@ interface AcceptedSet extends InUnit {
   readonly hasChartDefaults: boolean;
 }
 
-interface RefusedSet extends InUnit { readonly refusal: Refusal }
+interface RefusedSet extends InUnit {
+  readonly refusal: Refusal;
+}
 
 /** The unit as a field of the set's report, absent if the input is a single unit. */
-interface InUnit { readonly unit: Pick<SetReport, 'unit' | 'aside'> }
+interface InUnit {
+  readonly unit: Pick<SetReport, 'unit' | 'aside'>;
+}
 
 /** Step 1: the API server defaults and validates the objects of each unit. */
 function admitUnits({ manifests, units }: ProveInput, where: Where): Admission {
@@ -163,18 +173,21 @@ function admitUnit(
   { kubernetes, profile }: Where,
 ): Admission {
   const { manifests, refusals } = admitted(written, kubernetes);
-  const unit = name === undefined ? {} : { unit: name, ...aside && { aside } };
+  const unit = name === undefined ? {} : { unit: name, ...(aside && { aside }) };
   const isSet = ({ object }: Refusal) => written.statefulSets.includes(object);
   const subjects = subjectsOf(manifests, kubernetes, clusterOf(profile, manifests));
   return {
     accepted: subjects.map((subject) => ({ subject, manifests, unit, hasChartDefaults: hasChartDefaults === true })),
     refused: refusals.filter(isSet).map((refusal) => ({ refusal, unit })),
-    diagnostics: aside !== undefined ? [] : [
-      ...refusals.filter((refusal) => !isSet(refusal)).flatMap((refusal) => refusal.diagnostics),
-      ...[...manifests.services, ...manifests.claims, ...manifests.disruptionBudgets].flatMap(
-        ({ warnings }) => warnings,
-      ),
-    ],
+    diagnostics:
+      aside !== undefined
+        ? []
+        : [
+            ...refusals.filter((refusal) => !isSet(refusal)).flatMap((refusal) => refusal.diagnostics),
+            ...[...manifests.services, ...manifests.claims, ...manifests.disruptionBudgets].flatMap(
+              ({ warnings }) => warnings,
+            ),
+          ],
   };
 }
 
@@ -202,10 +215,12 @@ function proveShard({ accepted, refused }: Admission, query: RunQuery, options: 
   const isHere = shard === undefined ? () => true : isInShard(shard, [...shapes, ...refused.map(() => [])]);
   explorer.expect?.([...new Set(shapes.filter((_, place) => isHere(place)))].flat());
 
-  const proved = accepted.filter((_, place) => isHere(place)).map(({ subject, manifests, unit, hasChartDefaults }) => {
-    const { report, ...evidence } = proveSet(subject, manifests, query, kinds, options);
-    return { subject, report: { ...hasChartDefaults ? withoutAmounts(report) : report, ...unit }, ...evidence };
-  });
+  const proved = accepted
+    .filter((_, place) => isHere(place))
+    .map(({ subject, manifests, unit, hasChartDefaults }) => {
+      const { report, ...evidence } = proveSet(subject, manifests, query, kinds, options);
+      return { subject, report: { ...(hasChartDefaults ? withoutAmounts(report) : report), ...unit }, ...evidence };
+    });
   return {
     places: [...accepted, ...refused].map((_, place) => place).filter(isHere),
     shapes: explorations.shapes(),
@@ -220,7 +235,9 @@ function proveShard({ accepted, refused }: Admission, query: RunQuery, options: 
 /** Charts leave cpu and memory to their users, as the values of `helm create` do. */
 const withoutAmounts = (report: SetReport): SetReport => ({
   ...report,
-  diagnostics: report.diagnostics.filter(({ rule, severity }) => rule !== 'hygiene/resources' || severity !== 'warning'),
+  diagnostics: report.diagnostics.filter(
+    ({ rule, severity }) => rule !== 'hygiene/resources' || severity !== 'warning',
+  ),
 });
 
 const claimsOf = ({ manifest, replicas }: Subject): number =>
@@ -237,13 +254,17 @@ function reportOn(
   const total = accepted.length + allRefused.length;
   const version = kubernetesText(kubernetes.version, kubernetes.changed);
   const sets = [...reports, ...refused.map(({ refusal, unit }) => ({ ...refusedSet(refusal, version), ...unit }))];
-  const unused = unusedAcceptances(accept, needed, refused.map(({ refusal }) => refusal.object));
+  const unused = unusedAcceptances(
+    accept,
+    needed,
+    refused.map(({ refusal }) => refusal.object),
+  );
   const diagnostics = [
     ...contradictions,
     ...input.diagnostics,
     ...refusals,
     // `merge` knows which acceptances no shard needed.
-    ...shard === undefined ? unused : [],
+    ...(shard === undefined ? unused : []),
   ];
   const exitCode = exitCodeOf(diagnostics, sets, failOn);
   const lacksSet = total === 0 && input.mayBeEmpty !== true && exitCode === EXIT.passed;
@@ -252,14 +273,16 @@ function reportOn(
     tool: { name: 'cdk8s-stateful', version: TOOL_VERSION },
     kubernetes: kubernetes.version,
     featureGates: kubernetes.changed,
-    ...notes.length === 0 ? {} : { notes },
+    ...(notes.length === 0 ? {} : { notes }),
     files: input.files,
-    ...input.passedOver ? { passedOver: input.passedOver } : {},
+    ...(input.passedOver ? { passedOver: input.passedOver } : {}),
     objects: input.objects,
     ...statisticsOf(shapes, questions - shapes.length),
-    ...shard === undefined ? {} : {
-      shard: { ...shard, failOn, sets: total, places, ...unused.length === 0 ? {} : { unused }, shapes },
-    },
+    ...(shard === undefined
+      ? {}
+      : {
+          shard: { ...shard, failOn, sets: total, places, ...(unused.length === 0 ? {} : { unused }), shapes },
+        }),
     sets,
     diagnostics,
     // A shard may have no sets, if there are fewer kinds than shards. The others report on the input.

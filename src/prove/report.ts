@@ -74,13 +74,16 @@ interface CommonFields<V extends Verdict> {
 
 /** Fields that only some cells have. The others declare them absent, so that any cell can be asked for them. */
 type OwnField = 'exploration' | 'bounded' | 'counterexample' | 'diagnostic' | 'everySet' | keyof Accepted;
-type CellOf<V extends Verdict, Own> =
-  CommonFields<V> & Own & { readonly [field in Exclude<OwnField, keyof Own>]?: undefined };
+type CellOf<V extends Verdict, Own> = CommonFields<V> &
+  Own & { readonly [field in Exclude<OwnField, keyof Own>]?: undefined };
 
-export type ProvedCell = CellOf<'PROVED', {
-  /** Absent for a static rule, which is decided by reading the manifests. */
-  readonly exploration?: Exploration;
-}>;
+export type ProvedCell = CellOf<
+  'PROVED',
+  {
+    /** Absent for a static rule, which is decided by reading the manifests. */
+    readonly exploration?: Exploration;
+  }
+>;
 
 export interface Accepted {
   /** The author's reason for accepting the finding. */
@@ -94,31 +97,40 @@ export type RefutedCell = RefutedByReading | RefutedByRun;
 /** Refuted by a static rule, without a run to show. */
 export type RefutedByReading = CellOf<'REFUTED', Partial<Accepted> & { readonly diagnostic: Diagnostic }>;
 
-export type RefutedByRun = CellOf<'REFUTED', Partial<Accepted> & {
-  readonly exploration: Exploration;
-  /** Present if fewer replicas were explored than the set has, as in a BoundedCell. */
-  readonly bounded?: Sentence;
-  readonly counterexample: Counterexample;
-  readonly diagnostic: Diagnostic;
-  /** Every set of this kind has this limit, whatever its manifest. */
-  readonly everySet?: true;
-}>;
+export type RefutedByRun = CellOf<
+  'REFUTED',
+  Partial<Accepted> & {
+    readonly exploration: Exploration;
+    /** Present if fewer replicas were explored than the set has, as in a BoundedCell. */
+    readonly bounded?: Sentence;
+    readonly counterexample: Counterexample;
+    readonly diagnostic: Diagnostic;
+    /** Every set of this kind has this limit, whatever its manifest. */
+    readonly everySet?: true;
+  }
+>;
 
-export type BoundedCell = CellOf<'BOUNDED', {
-  readonly exploration: Exploration;
-  /** A limit besides the number of states, such as that fewer replicas were explored. */
-  readonly bounded?: Sentence;
-  /** For texts only: see `INTERNAL` in report/json.ts. */
-  readonly internal?: {
-    /** Fewer replicas were explored, because all of them need more memory than the run may take. */
-    readonly outOfMemory: true;
-  };
-}>;
+export type BoundedCell = CellOf<
+  'BOUNDED',
+  {
+    readonly exploration: Exploration;
+    /** A limit besides the number of states, such as that fewer replicas were explored. */
+    readonly bounded?: Sentence;
+    /** For texts only: see `INTERNAL` in report/json.ts. */
+    readonly internal?: {
+      /** Fewer replicas were explored, because all of them need more memory than the run may take. */
+      readonly outOfMemory: true;
+    };
+  }
+>;
 
-export type VacuousCell = CellOf<'VACUOUS', {
-  /** Absent if no scenario tests the guarantee. */
-  readonly exploration?: Exploration;
-}>;
+export type VacuousCell = CellOf<
+  'VACUOUS',
+  {
+    /** Absent if no scenario tests the guarantee. */
+    readonly exploration?: Exploration;
+  }
+>;
 
 export type NotModelledCell = CellOf<'NOT MODELLED', object>;
 

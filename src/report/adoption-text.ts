@@ -27,29 +27,55 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
   const { judgement, notTried, ownMeans, way, back } = adoption;
   const program = (files[PROGRAM] ?? '').split('\n').slice(0, -1);
   return join([
-    ...paragraph(`${summary(adoption)} Nothing in the cluster was read or changed. Written to ${folder}: `
-      + `${Object.keys(files).join(', ')}.`, ''),
-    ...section('DO NOT TAKE THE STEPS', judgement.failures.flatMap((each) => paragraph(each))),
-    ...section('NOT TRIED', notTried === undefined
-      ? []
-      : paragraph(`These steps have not been run for ${notTried}. Try them on a copy first.`)),
-    ...section('NO MIGRATION IN PLACE',
-      ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this release. ${ownMeans}`)),
+    ...paragraph(
+      `${summary(adoption)} Nothing in the cluster was read or changed. Written to ${folder}: ` +
+        `${Object.keys(files).join(', ')}.`,
+      '',
+    ),
+    ...section(
+      'DO NOT TAKE THE STEPS',
+      judgement.failures.flatMap((each) => paragraph(each)),
+    ),
+    ...section(
+      'NOT TRIED',
+      notTried === undefined
+        ? []
+        : paragraph(`These steps have not been run for ${notTried}. Try them on a copy first.`),
+    ),
+    ...section(
+      'NO MIGRATION IN PLACE',
+      ownMeans === undefined ? [] : paragraph(`There are no steps to the same claims for this release. ${ownMeans}`),
+    ),
     ...section(PROGRAM, program.length > MOST_LINES ? [] : program.map((line) => `  ${visible(line)}`)),
-    ...section('Not taken over: decide before the first step',
-      entries(adoption.account.filter(({ fate }) => fate === 'open'))),
+    ...section(
+      'Not taken over: decide before the first step',
+      entries(adoption.account.filter(({ fate }) => fate === 'open')),
+    ),
     ...section('Taken over', account(adoption, options)),
-    ...section('Steps', way.length === 0 ? [] : [
-      ...paragraph(`Type the steps in the folder (cd ${shellWord(folder)}). Go on only if a step says that it is done. `
-        + 'A step that was interrupted can be typed '
-        + `again.${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`),
-      ...steps(way, '', palette),
-    ]),
-    ...section('Rollback', back.length === 0 ? [] : [
-      ...paragraph('From any step, also after the last.'
-        + (adoption.backLoses ? ` It loses ${adoption.backLoses}.` : '')),
-      ...steps(back, 'B', palette),
-    ]),
+    ...section(
+      'Steps',
+      way.length === 0
+        ? []
+        : [
+            ...paragraph(
+              `Type the steps in the folder (cd ${shellWord(folder)}). Go on only if a step says that it is done. ` +
+                'A step that was interrupted can be typed ' +
+                `again.${program.length > 0 ? ` If you change ${PROGRAM}, run it to write ${adoption.manifest} anew.` : ''}`,
+            ),
+            ...steps(way, '', palette),
+          ],
+    ),
+    ...section(
+      'Rollback',
+      back.length === 0
+        ? []
+        : [
+            ...paragraph(
+              'From any step, also after the last.' + (adoption.backLoses ? ` It loses ${adoption.backLoses}.` : ''),
+            ),
+            ...steps(back, 'B', palette),
+          ],
+    ),
     ...section('What stays behind', leftovers(adoption, KEPT in files)),
     ...section('What was checked', [
       ...[...judgement.holds, ...judgement.findings].flatMap((each) => paragraph(each, '  ', '    ')),
@@ -61,9 +87,12 @@ export function adoptionText(adoption: Adoption, options: AdoptionOptions): stri
 function summary({ sets, name, construct, namespace, ownMeans }: Adoption): string {
   const old = `${inProse(sets)} in namespace ${namespace}`;
   if (ownMeans !== undefined) return `The StatefulDatabase ${name} gets the settings of ${old}, but not the data.`;
-  const result = construct === 'StatefulDatabase'
-    ? `the StatefulDatabase ${name}`
-    : sets.length === 1 ? 'a StatefulWorkload' : 'StatefulWorkloads';
+  const result =
+    construct === 'StatefulDatabase'
+      ? `the StatefulDatabase ${name}`
+      : sets.length === 1
+        ? 'a StatefulWorkload'
+        : 'StatefulWorkloads';
   return `${old} ${sets.length === 1 ? 'becomes' : 'become'} ${result}.`;
 }
 
@@ -71,17 +100,20 @@ function summary({ sets, name, construct, namespace, ownMeans }: Adoption): stri
 function entries(all: readonly Entry[]): string[] {
   return [...groupedBy(all, ({ words }) => words).values()].flatMap((group) => [
     ...[...groupedBy(group, ({ object }) => object).values()].flatMap((fields) =>
-      paragraph(`${fields[0].object}: ${fields.map(({ field }) => field || 'all fields').join(', ')}`, '  ', '    ')),
-    ...group[0].words === '' ? [] : paragraph(group[0].words, '      -> '),
+      paragraph(`${fields[0].object}: ${fields.map(({ field }) => field || 'all fields').join(', ')}`, '  ', '    '),
+    ),
+    ...(group[0].words === '' ? [] : paragraph(group[0].words, '      -> ')),
   ]);
 }
 
 function account({ account: all }: Adoption, { verbose }: AdoptionOptions): string[] {
   const [taken, replaced] = ['taken', 'replaced'].map((wanted) => all.filter(({ fate }) => fate === wanted));
   if (verbose) return entries([...taken, ...replaced]);
-  return paragraph(`${counted(taken.length, 'setting')} as ${taken.length === 1 ? 'it is' : 'they are'}, `
-    + `and ${replaced.length} that the construct or the new image has in its own way, such as probes and folders. `
-    + '--verbose lists them.');
+  return paragraph(
+    `${counted(taken.length, 'setting')} as ${taken.length === 1 ? 'it is' : 'they are'}, ` +
+      `and ${replaced.length} that the construct or the new image has in its own way, such as probes and folders. ` +
+      '--verbose lists them.',
+  );
 }
 
 /** Commands are not wrapped, so that they can be pasted. */
@@ -92,25 +124,30 @@ function steps(all: readonly AdoptionStep[], prefix: string, palette: Palette): 
     return [
       '',
       ...paragraph(words, lead),
-      ...writes === undefined
+      ...(writes === undefined
         ? []
-        : [indent + palette.doubtful(writes === 'stop' ? 'WRITES STOP HERE' : 'WRITES RESUME HERE')],
+        : [indent + palette.doubtful(writes === 'stop' ? 'WRITES STOP HERE' : 'WRITES RESUME HERE')]),
       ...commands.map((each) => `${indent}  ${visible(each)} &&`),
-      ...commands.length === 0 ? [] : [`${indent}  echo Step ${prefix}${index + 1} is done.`],
+      ...(commands.length === 0 ? [] : [`${indent}  echo Step ${prefix}${index + 1} is done.`]),
     ];
   });
 }
 
 function leftovers({ leftovers: all }: Adoption, hasFile: boolean): string[] {
   const lines = (isNeeded: boolean): string[] =>
-    [...groupedBy(all.filter((each) => each.isNeeded === isNeeded), ({ words }) => words).values()]
-      .flatMap((group) =>
-        paragraph(`${group.map(({ object }) => object).join(', ')}: ${group[0].words}`, '    ', '      '));
+    [
+      ...groupedBy(
+        all.filter((each) => each.isNeeded === isNeeded),
+        ({ words }) => words,
+      ).values(),
+    ].flatMap((group) =>
+      paragraph(`${group.map(({ object }) => object).join(', ')}: ${group[0].words}`, '    ', '      '),
+    );
   const [needed, unneeded] = [lines(true), lines(false)];
   return [
-    ...needed.length === 0
+    ...(needed.length === 0
       ? []
-      : [`  Keep${hasFile ? ` (${KEPT} has all but the Secrets, for your repository)` : ''}:`, ...needed],
-    ...unneeded.length === 0 ? [] : ['  Delete once you no longer need a rollback:', ...unneeded],
+      : [`  Keep${hasFile ? ` (${KEPT} has all but the Secrets, for your repository)` : ''}:`, ...needed]),
+    ...(unneeded.length === 0 ? [] : ['  Delete once you no longer need a rollback:', ...unneeded]),
   ];
 }

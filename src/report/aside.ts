@@ -12,7 +12,12 @@ const WHERE: { readonly [aside in Aside]: string } = {
 
 /** The sets that nothing applies: their number, and the command that shows the findings of one. */
 export function asideText(sets: readonly SetReport[], failOn: FailOn): string[] {
-  return [...groupedBy(sets.filter(({ aside }) => aside !== undefined), ({ aside }) => aside!)].flatMap(([, all]) => {
+  return [
+    ...groupedBy(
+      sets.filter(({ aside }) => aside !== undefined),
+      ({ aside }) => aside!,
+    ),
+  ].flatMap(([, all]) => {
     const failing = all.filter((set) => outcomeOf(set, failOn).failing.length > 0);
     const [{ unit = '.' }] = [...failing, ...all];
     const count = `${counted(all.length, 'StatefulSet')} ${WHERE[all[0].aside!]}`;

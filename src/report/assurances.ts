@@ -8,26 +8,28 @@ type Sets = readonly SetReport[];
 export function assurances(sets: Sets): string {
   const open = sets.filter(({ internal }) => internal?.notDecided !== undefined);
   return [
-    ...open.length === 0 ? aboutStart(sets) : [aboutPlacement(open)],
+    ...(open.length === 0 ? aboutStart(sets) : [aboutPlacement(open)]),
     ...aboutVolumes(sets),
-    ...areProved(sets, 'availability/quorum') ? ['Updates and drains leave a majority running.'] : [],
-    ...open.length === 0 && areProved(sets, 'availability/drainable') ? ['Every node can be drained.'] : [],
+    ...(areProved(sets, 'availability/quorum') ? ['Updates and drains leave a majority running.'] : []),
+    ...(open.length === 0 && areProved(sets, 'availability/drainable') ? ['Every node can be drained.'] : []),
   ].join(' ');
 }
 
 /** Limits that every set has do not count against a guarantee. */
 const areProved = (sets: Sets, ...guarantees: readonly string[]): boolean =>
-  sets.every(({ cells }) => guarantees.every((guarantee) => {
-    const all = cells.filter((cell) => cell.guarantee === guarantee);
-    return all.length > 0 && all.every(({ verdict, everySet }) => verdict === 'PROVED' || everySet === true);
-  }));
+  sets.every(({ cells }) =>
+    guarantees.every((guarantee) => {
+      const all = cells.filter((cell) => cell.guarantee === guarantee);
+      return all.length > 0 && all.every(({ verdict, everySet }) => verdict === 'PROVED' || everySet === true);
+    }),
+  );
 
 const named = (sets: Sets): string =>
   `${sets[0].name}${sets.some(({ name }) => name !== sets[0].name) ? ' and others' : ''}`;
 
 const aboutPlacement = (sets: Sets): string =>
-  `The proofs of scheduling and drains of ${named(sets)} leave out`
-    + ` ${sets.length > 1 ? 'fields, such as ' : ''}${sets[0].internal!.notDecided!.join('; ')}.`;
+  `The proofs of scheduling and drains of ${named(sets)} leave out` +
+  ` ${sets.length > 1 ? 'fields, such as ' : ''}${sets[0].internal!.notDecided!.join('; ')}.`;
 
 const keepData = (sets: Sets): boolean =>
   sets.every(({ internal }) => internal?.data === 'no loss found' || internal?.data === 'unknown program');
@@ -40,9 +42,10 @@ function aboutStart(sets: Sets): string[] {
   if (sets.some(({ internal }) => internal?.preconditionsMet === undefined)) return [proved];
   const started = [...new Set(sets.flatMap(({ internal }) => internal!.started ?? []))];
   const others = sets.filter(({ internal }) => internal!.started === undefined);
-  const tested = `${inProse(started)} ${started.length > 1 ? 'have' : 'has'} started from this construct in the tests`
-    + ' of cdk8s-stateful: on real nodes, with a stand-in for the image, and without your options.';
-  return [proved, ...started.length > 0 ? [tested] : [], ...aboutPrograms(others, started.length > 0)];
+  const tested =
+    `${inProse(started)} ${started.length > 1 ? 'have' : 'has'} started from this construct in the tests` +
+    ' of cdk8s-stateful: on real nodes, with a stand-in for the image, and without your options.';
+  return [proved, ...(started.length > 0 ? [tested] : []), ...aboutPrograms(others, started.length > 0)];
 }
 
 function aboutPrograms(sets: Sets, areOthers: boolean): string[] {
@@ -58,8 +61,7 @@ function aboutPrograms(sets: Sets, areOthers: boolean): string[] {
 function aboutVolumes(sets: Sets): string[] {
   const unknown = sets.filter(({ internal }) => internal?.data === 'not known');
   if (unknown.length > 0) {
-    return [`Whether the data of ${named(unknown)} are on a volume that outlives the pod`
-    + ' is not known.'];
+    return [`Whether the data of ${named(unknown)} are on a volume that outlives the pod` + ' is not known.'];
   }
   if (!keepData(sets) || !areProved(sets, 'storage/sticky', 'storage/kept')) return [];
   const isOpen = sets.some(({ internal }) => internal?.data === 'unknown program');

@@ -50,24 +50,24 @@ export function failure(
     ...(where === undefined
       ? []
       : [
-        `    at       ${place(where)}`,
-        ...codeWindow(where, source, palette)
-          .slice(1, 3)
-          .map((line) => `             ${line}`),
-      ]),
+          `    at       ${place(where)}`,
+          ...codeWindow(where, source, palette)
+            .slice(1, 3)
+            .map((line) => `             ${line}`),
+        ]),
     ...(reason === undefined ? [] : row('why', reason)),
     ...(run === undefined
       ? []
       : [
-        '    example',
-        ...steps(run.timeline, palette),
-        ...(run.kubectlSays === undefined ? [] : row('kubectl', `prints "${run.kubectlSays}"`)),
-        ...(run.remedy === undefined ? [] : row('repair', run.remedy)),
-        // Not wrapped, so that it can be copied.
-        ...(run.token === undefined
-          ? []
-          : [`    replay   ${replay === undefined ? run.token : `${replay} --token ${run.token}`}`]),
-      ]),
+          '    example',
+          ...steps(run.timeline, palette),
+          ...(run.kubectlSays === undefined ? [] : row('kubectl', `prints "${run.kubectlSays}"`)),
+          ...(run.remedy === undefined ? [] : row('repair', run.remedy)),
+          // Not wrapped, so that it can be copied.
+          ...(run.token === undefined
+            ? []
+            : [`    replay   ${replay === undefined ? run.token : `${replay} --token ${run.token}`}`]),
+        ]),
     `    rule     ${rule}`,
   ];
 }

@@ -81,7 +81,12 @@ export function inWords({ message, advice, where }: Diagnostic): Sentence {
 const rulesOf = (same: readonly Finding[]): string => same.map(({ diagnostic }) => diagnostic.rule).join(', ');
 
 function headline(same: readonly Finding[], palette: Palette): string[] {
-  const [{ label, diagnostic: { severity, message } }] = same;
+  const [
+    {
+      label,
+      diagnostic: { severity, message },
+    },
+  ] = same;
   const [first, ...rest] = wrap(message, `${label === 'ACCEPTED' ? 'accepted' : severity}[${rulesOf(same)}]: `, '  ');
   const head = first.indexOf(']') + 1;
   return [

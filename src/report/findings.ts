@@ -4,7 +4,15 @@ import type { Diagnostic, FailOn } from '../manifest/diagnostic';
 import { groupedBy } from '../manifest/grouped';
 import { perObject } from '../manifest/per-object';
 import { stepsOf } from '../prove/counterexample/lazy-counterexample';
-import { EVERY_COUNT, type Accepted, type Cell, type InvalidCell, type RefutedByRun, type RefutedCell, type SetReport } from '../prove/report';
+import {
+  EVERY_COUNT,
+  type Accepted,
+  type Cell,
+  type InvalidCell,
+  type RefutedByRun,
+  type RefutedCell,
+  type SetReport,
+} from '../prove/report';
 
 /** One mistake, reported once, however many scenarios show it. */
 export interface Finding extends Partial<Accepted> {
@@ -18,7 +26,7 @@ export interface Finding extends Partial<Accepted> {
 
 /** The findings of a set, by rule and message. Several parts of a report need them, so they are computed once. */
 export const findings = perObject((set: SetReport): readonly Finding[] => {
-  const found = set.cells.flatMap((each) => each.verdict === 'REFUTED' || each.verdict === 'INVALID' ? [each] : []);
+  const found = set.cells.flatMap((each) => (each.verdict === 'REFUTED' || each.verdict === 'INVALID' ? [each] : []));
   const groups = groupedBy(found, (cell) => {
     const { rule, message } = cell.diagnostic;
     return JSON.stringify([label(cell), rule, message]);
@@ -30,13 +38,17 @@ export const findings = perObject((set: SetReport): readonly Finding[] => {
     return {
       label: label(cell),
       diagnostic: cell.diagnostic,
-      ...cell.verdict === 'REFUTED' && cell.counterexample !== undefined ? { cell } : {},
+      ...(cell.verdict === 'REFUTED' && cell.counterexample !== undefined ? { cell } : {}),
       alsoIn: [...new Set(others.map((other) => other.scenario))],
-      ...cell.verdict === 'REFUTED' ? acceptanceOf(cell) : {},
+      ...(cell.verdict === 'REFUTED' ? acceptanceOf(cell) : {}),
     };
   });
-  const accepted = (set.accepted ?? []).map((diagnostic): Finding =>
-    ({ label: 'ACCEPTED', diagnostic, alsoIn: [], ...acceptanceOf(diagnostic) }));
+  const accepted = (set.accepted ?? []).map((diagnostic): Finding => ({
+    label: 'ACCEPTED',
+    diagnostic,
+    alsoIn: [],
+    ...acceptanceOf(diagnostic),
+  }));
   return [...fromCells, ...set.diagnostics.map(findingOf), ...accepted];
 });
 
@@ -53,10 +65,21 @@ export function fails(finding: Finding, failOn: FailOn): boolean {
 
 /** Rules whose suggestions are about good form: by themselves, they cost neither data nor service. */
 const FORMAL: readonly string[] = [
-  'network/governing-service', 'rollout/converges', 'rollout/recovers', 'rollout/admitted', 'hygiene/resources',
-  'hygiene/image-tag', 'hygiene/literal-secret', 'hygiene/readiness-probe', 'hygiene/liveness-probe',
-  'hygiene/recovery-time', 'hygiene/anti-affinity', 'hygiene/disruption-budget', 'hygiene/claim-labels',
-  'hygiene/overwritten-fields', 'hygiene/storage-class',
+  'network/governing-service',
+  'rollout/converges',
+  'rollout/recovers',
+  'rollout/admitted',
+  'hygiene/resources',
+  'hygiene/image-tag',
+  'hygiene/literal-secret',
+  'hygiene/readiness-probe',
+  'hygiene/liveness-probe',
+  'hygiene/recovery-time',
+  'hygiene/anti-affinity',
+  'hygiene/disruption-budget',
+  'hygiene/claim-labels',
+  'hygiene/overwritten-fields',
+  'hygiene/storage-class',
 ];
 
 export const isFormal = ({ diagnostic: { rule, severity } }: Finding): boolean =>

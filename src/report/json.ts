@@ -29,7 +29,7 @@ export function* jsonParts({ sets, ...others }: Report): Generator<string> {
   for (const [i, set] of sets.entries()) {
     // In a large report each set is one line: indentation would be half of the bytes.
     const written = shortened === undefined ? toJson(set) : toJson({ ...set, cells: shortened(set, i) }, 0);
-    yield`${i === 0 ? '' : ','}\n    ${written.trimEnd().replaceAll('\n', '\n    ')}`;
+    yield `${i === 0 ? '' : ','}\n    ${written.trimEnd().replaceAll('\n', '\n    ')}`;
   }
   yield `\n  ]${around.slice(at + empty.length)}`;
 }
@@ -38,7 +38,7 @@ export function* jsonParts({ sets, ...others }: Report): Generator<string> {
 export const versionedJson = (record: object): string => stableJson({ formatVersion: '1.0', ...record });
 
 export const stableJson = (value: unknown, indentation = 2): string =>
-  toText(value, (key, part) => key === INTERNAL ? undefined : sorted(part), indentation);
+  toText(value, (key, part) => (key === INTERNAL ? undefined : sorted(part)), indentation);
 
 const wholeJson = (value: unknown, indentation = 2): string => toText(value, (_key, part) => sorted(part), indentation);
 
@@ -47,5 +47,5 @@ const toText = (value: unknown, replacer: (key: string, part: unknown) => unknow
 
 function sorted(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => a < b ? -1 : 1));
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -57,7 +57,12 @@ export function table(heading: readonly string[], rows: readonly (readonly strin
   const all = [heading, ...rows];
   const widths = heading.map((_, column) => Math.max(...all.map((row) => row[column].length)));
   return all.flatMap((row) => {
-    const lead = indent + row.slice(0, -1).map((cell, column) => `${cell.padEnd(widths[column])}  `).join('');
+    const lead =
+      indent +
+      row
+        .slice(0, -1)
+        .map((cell, column) => `${cell.padEnd(widths[column])}  `)
+        .join('');
     return wrap(row[row.length - 1], lead);
   });
 }

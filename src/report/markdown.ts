@@ -22,7 +22,9 @@ export function comment({ title, heading, rows, sections, end }: Comment): strin
   const lines = [
     `### ${title}`,
     '',
-    ...(rows.length === 0 ? [] : [cells(heading), cells(heading.map(() => '---')), ...rows.slice(0, MOST_ROWS).map(cells)]),
+    ...(rows.length === 0
+      ? []
+      : [cells(heading), cells(heading.map(() => '---')), ...rows.slice(0, MOST_ROWS).map(cells)]),
     ...(more > 0 ? [`\n${more} more are in the log of this job.`] : []),
     '',
   ];
@@ -36,16 +38,25 @@ export function comment({ title, heading, rows, sections, end }: Comment): strin
     shown.push(section);
   }
   const left = sections.length - shown.length;
-  return inert([
-    ...lines,
-    ...shown,
-    ...(left === 0 ? [] : [`The details of ${left} more are in the log of this job.\n`]),
-    last,
-  ].join('\n'));
+  return inert(
+    [
+      ...lines,
+      ...shown,
+      ...(left === 0 ? [] : [`The details of ${left} more are in the log of this job.\n`]),
+      last,
+    ].join('\n'),
+  );
 }
 
 export const folded = (summary: string, lines: readonly string[], isOpen: boolean): string =>
-  [`<details${isOpen ? ' open' : ''}><summary>${plainText(summary)}</summary>`, '', ...lines, '', '</details>', ''].join('\n');
+  [
+    `<details${isOpen ? ' open' : ''}><summary>${plainText(summary)}</summary>`,
+    '',
+    ...lines,
+    '',
+    '</details>',
+    '',
+  ].join('\n');
 
 /** Escapes everything that Markdown, HTML or GitHub would interpret: tags, links, emphasis, mentions, references. */
 export const plainText = (text: string): string =>

@@ -35,7 +35,11 @@ function worstOf(cells: readonly Cell[]): Label {
 }
 
 /** A guarantee with its answers. */
-interface Row { readonly guarantee: string; readonly label: Label; readonly cells: readonly Cell[] }
+interface Row {
+  readonly guarantee: string;
+  readonly label: Label;
+  readonly cells: readonly Cell[];
+}
 
 /**
  * The cells of each guarantee, in the order in which the guarantees first appear. The matrix and the summary need them,
@@ -126,14 +130,17 @@ function whyNotProved(worst: Label, cells: readonly Cell[]): string {
 const NAMED = 3;
 
 function scenarioNames(cells: readonly Cell[]): string {
-  const names = cells.slice(0, NAMED).map((cell) => cell.scenario).join(', ');
+  const names = cells
+    .slice(0, NAMED)
+    .map((cell) => cell.scenario)
+    .join(', ');
   return cells.length > NAMED ? `${names} and ${cells.length - NAMED} more` : names;
 }
 
 /** Groups the scenarios with the same reason. */
 function byReason(cells: readonly Cell[], reason: (cell: Cell) => string): string {
   const groups = new Map<string, Cell[]>();
-  for (const cell of cells) groups.set(reason(cell), [...groups.get(reason(cell)) ?? [], cell]);
+  for (const cell of cells) groups.set(reason(cell), [...(groups.get(reason(cell)) ?? []), cell]);
   return [...groups].map(([words, same]) => `${scenarioNames(same)}: ${words}, not a proof`).join('; ');
 }
 
@@ -188,11 +195,14 @@ function evidence(set: SetReport): string[] {
     for (const { name, reached } of witnesses) if (!guarantees.has(name)) (reached ? happened : never).add(name);
   }
   for (const name of happened) never.delete(name);
-  return wrap([
-    frontierWords(set, proved),
-    ...(happened.size > 0 ? [`seen on the way: ${[...happened].map(withoutKind).join(', ')}`] : []),
-    ...(never.size > 0 ? [`never seen: ${[...never].map(withoutKind).join(', ')}`] : []),
-  ].join('; '), '  ');
+  return wrap(
+    [
+      frontierWords(set, proved),
+      ...(happened.size > 0 ? [`seen on the way: ${[...happened].map(withoutKind).join(', ')}`] : []),
+      ...(never.size > 0 ? [`never seen: ${[...never].map(withoutKind).join(', ')}`] : []),
+    ].join('; '),
+    '  ',
+  );
 }
 
 /** `pod failed` for `fault: pod failed`. */

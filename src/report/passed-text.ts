@@ -27,15 +27,15 @@ export function passedText(
   { statesFormal }: { readonly statesFormal: boolean },
 ): string[] {
   const all = answers.flatMap(({ members }) => members);
-  const suggestions = all.flatMap(({ set, outcome }) => (
-    outcome.suggestions.map((finding) => ({ finding, set: set.name }))
-  ));
+  const suggestions = all.flatMap(({ set, outcome }) =>
+    outcome.suggestions.map((finding) => ({ finding, set: set.name })),
+  );
   const rules = [...groupedBy(suggestions, ({ finding }) => finding.diagnostic.rule)];
   const formal = rules.filter(([, found]) => !statesFormal && found.every(({ finding }) => isFormal(finding)));
   const aboutData = rules.filter(([, found]) => found.some(({ finding }) => isAboutLostData(finding)));
-  const accepted = all.flatMap(({ outcome }) => outcome.accepted.map((each) => (
-    `accepted: ${each.diagnostic.message}, because ${each.accepted}`
-  )));
+  const accepted = all.flatMap(({ outcome }) =>
+    outcome.accepted.map((each) => `accepted: ${each.diagnostic.message}, because ${each.accepted}`),
+  );
   const remarks = groupedBy(
     all.flatMap(({ set }) => (set.remarks ?? []).map((text) => ({ text, set }))),
     ({ text }) => text,
@@ -46,12 +46,18 @@ export function passedText(
     head.replace('PASSED', palette.good),
     ...names,
     ...aboutData.flatMap(([, found]) => wrap(suggestionText(found), '  - ', '    ')),
-    ...common === '' ? [] : wrap(common, '  '),
+    ...(common === '' ? [] : wrap(common, '  ')),
     ...[
       ...rules.filter((rule) => ![...formal, ...aboutData].includes(rule)).map(([, found]) => suggestionText(found)),
       ...new Set(accepted),
-      ...[...remarks].map(([text, found]) => `${listed(found.map(({ set }) => nameOf(set)), 2)}: ${text}`),
-      ...formal.length === 0 ? [] : [`smaller suggestions, in --verbose: ${formal.map(([rule]) => rule).join(', ')}`],
+      ...[...remarks].map(
+        ([text, found]) =>
+          `${listed(
+            found.map(({ set }) => nameOf(set)),
+            2,
+          )}: ${text}`,
+      ),
+      ...(formal.length === 0 ? [] : [`smaller suggestions, in --verbose: ${formal.map(([rule]) => rule).join(', ')}`]),
     ].flatMap((line) => wrap(line, '  - ', '    ')),
     '',
   ];

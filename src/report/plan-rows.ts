@@ -22,7 +22,7 @@ export function rowsOf(affected: readonly Affected[]): Affected[] {
     seen.set(inUnit, count);
     return `${count} ${change}`;
   });
-  const rows = [...groups.values()].flatMap((alike) => alike.length === 1 ? alike : together(alike));
+  const rows = [...groups.values()].flatMap((alike) => (alike.length === 1 ? alike : together(alike)));
   // The consequences after the steps of an object follow its row.
   const later = groupedBy(rows.filter(isLater), keyOf);
   const now = rows.filter((row) => !isLater(row));
@@ -36,8 +36,12 @@ export function rowsOf(affected: readonly Affected[]): Affected[] {
 export const isLater = ({ consequences: [first] }: Affected): boolean => first.afterSteps === true;
 
 /** The same for all rows of an object. */
-export const keyOf = ({ kind, unit, namespace, name }: Pick<Affected, 'kind' | 'unit' | 'namespace' | 'name'>): string =>
-  JSON.stringify([kind, unit, namespace, name]);
+export const keyOf = ({
+  kind,
+  unit,
+  namespace,
+  name,
+}: Pick<Affected, 'kind' | 'unit' | 'namespace' | 'name'>): string => JSON.stringify([kind, unit, namespace, name]);
 
 /** Equal for objects that differ only in their unit, name, namespace and number of pods. */
 const changeOf = (each: Affected): string => {
@@ -47,7 +51,9 @@ const changeOf = (each: Affected): string => {
 };
 
 const withoutNames = (of: Affected, value: unknown): string =>
-  JSON.stringify(value).replaceAll(of.name, 'NAME').replaceAll(namespaceOption(of) || ' -n default', '');
+  JSON.stringify(value)
+    .replaceAll(of.name, 'NAME')
+    .replaceAll(namespaceOption(of) || ' -n default', '');
 
 const linesIn = ({ consequences }: Affected): Detail[] => consequences.flatMap(({ details }) => details);
 
@@ -56,17 +62,23 @@ function together(alike: readonly Affected[]): Affected[] {
   const byDetails = groupedBy(alike, (each) => withoutNames(each, linesIn(each)));
   const [shown] = [...byDetails.values()].reduce((most, each) => (each.length > most.length ? each : most));
   const known = linesIn(shown).map((each) => withoutNames(shown, each));
-  const others = alike.filter((each) => each !== shown).map((each) => ({
-    each,
-    other: linesIn(each).filter((line) => !known.includes(withoutNames(each, line))),
-  }));
+  const others = alike
+    .filter((each) => each !== shown)
+    .map((each) => ({
+      each,
+      other: linesIn(each).filter((line) => !known.includes(withoutNames(each, line))),
+    }));
   const [same, different] = [true, false].map((isSame) =>
-    others.filter(({ other }) => (other.length === 0) === isSame));
+    others.filter(({ other }) => (other.length === 0) === isSame),
+  );
   // Steps that differ need a row of their own.
   const [inline, apart] = [true, false].map((fits) =>
-    different.filter(({ other }) => other.every(({ lines }) => lines.length === 1) === fits));
+    different.filter(({ other }) => other.every(({ lines }) => lines.length === 1) === fits),
+  );
   const details: Detail[] = [
-    ...(same.length === 0 ? [] : [{ label: 'also in', lines: [same.map(({ each }) => placeOf(each, shown)).join(', ')] }]),
+    ...(same.length === 0
+      ? []
+      : [{ label: 'also in', lines: [same.map(({ each }) => placeOf(each, shown)).join(', ')] }]),
     ...inline.map(({ each, other }) => ({
       label: 'also in',
       lines: [`${placeOf(each, shown)}: ${other.map(({ label, lines }) => `${label} ${lines[0]}`).join('; ')}`],
@@ -83,6 +95,9 @@ function together(alike: readonly Affected[]): Affected[] {
 /** With what differs in the commands, which are shown for one of them. */
 function placeOf({ unit = '', name, namespace }: Affected, shown: Affected): string {
   const hasCommands = linesIn(shown).some(({ commands }) => commands !== undefined);
-  const own = [...(name === shown.name ? [] : [name]), ...(hasCommands && namespace !== shown.namespace ? [`-n ${namespace}`] : [])];
+  const own = [
+    ...(name === shown.name ? [] : [name]),
+    ...(hasCommands && namespace !== shown.namespace ? [`-n ${namespace}`] : []),
+  ];
   return own.length === 0 ? unit : `${unit} (${own.join(' ')})`;
 }

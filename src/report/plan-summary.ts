@@ -21,9 +21,12 @@ export function planSummary(plan: Plan, palette: Palette): string[] {
   const paint = exitColour(exitCode, palette);
   const isLong = counts.length + end.length + 2 > presentWidth();
   return [
-    ...[...checkedText(plan), ...notCheckedLines(plan), ...unknownDataText(plan)].flatMap((line) => wrap(line, ''))
+    ...[...checkedText(plan), ...notCheckedLines(plan), ...unknownDataText(plan)]
+      .flatMap((line) => wrap(line, ''))
       .map(palette.faint),
-    ...(counts === '' || isLong ? [...(counts === '' ? [] : wrap(counts, '')), paint(end)] : [`${counts}  ${paint(end)}`]),
+    ...(counts === '' || isLong
+      ? [...(counts === '' ? [] : wrap(counts, '')), paint(end)]
+      : [`${counts}  ${paint(end)}`]),
   ];
 }
 
@@ -31,7 +34,13 @@ const meaningOf = (plan: Plan): string =>
   plan.exitCode === EXIT.passed ? passedText(plan) : (MEANING[plan.exitCode] ?? nextStep(plan));
 
 function passedText(plan: Plan): string {
-  const { sets, objects, files = [], notChecked = [], coverage: { checked } } = plan;
+  const {
+    sets,
+    objects,
+    files = [],
+    notChecked = [],
+    coverage: { checked },
+  } = plan;
   const isWhole = plan.coverage.unchecked + notChecked.length === 0;
   const consequences = affectedBy(plan).flatMap((each) => each.consequences);
   if (consequences.some(({ accepted }) => accepted !== undefined)) return 'every consequence that fails is accepted';
@@ -41,17 +50,19 @@ function passedText(plan: Plan): string {
       : `no unit reads the ${counted(files.length, 'changed file')}`;
   }
   // The API server can store an equal set in other words, which lists no change.
-  const isChanged = sets.some(({ changes, outcome }) => changes.length > 0 || outcome === 'created' || outcome === 'left') ||
+  const isChanged =
+    sets.some(({ changes, outcome }) => changes.length > 0 || outcome === 'created' || outcome === 'left') ||
     objects.some(({ outcome, unchecked: isOther = false }) => !isOther && outcome !== 'unchanged');
   if (!isChanged && !isWhole && consequences.length === 0) return 'the effects of what is not checked are not known';
   if (!isChanged && consequences.length === 0) return `nothing changes (${counted(checked, 'object')} checked)`;
   // The manifests do not show what is on another volume, what else is in a Namespace, or who prunes.
-  const isOpen = consequences.some(({ rule }) => rule === 'new-volume' || rule === 'data-loss') ||
-    withUnknownData(plan).length > 0;
+  const isOpen =
+    consequences.some(({ rule }) => rule === 'new-volume' || rule === 'data-loss') || withUnknownData(plan).length > 0;
   const mayStick = consequences.some(({ rule }) => rule === 'stuck' || rule === 'platform');
   const effects = ['is refused', ...(mayStick ? [] : ['gets stuck']), ...(isOpen ? [] : ['loses data'])];
-  const result = `nothing ${[effects.slice(0, -1).join(', '), effects.at(-1)].filter((part) =>
-    part !== '').join(' or ')}`;
+  const result = `nothing ${[effects.slice(0, -1).join(', '), effects.at(-1)]
+    .filter((part) => part !== '')
+    .join(' or ')}`;
   return !isWhole
     ? `in the ${counted(checked, 'object')} checked, ${result}`
     : `${result} (${counted(checked, 'object')} checked)`;
@@ -59,8 +70,13 @@ function passedText(plan: Plan): string {
 
 /** Each consequence that fails is accepted on its own. */
 function nextStep(plan: Plan): string {
-  const names = [...new Set(affectedBy(plan).flatMap(({ name, consequences }) =>
-    consequences.filter(failsRun).map(({ rule }) => `${name}/${rule}`)))];
+  const names = [
+    ...new Set(
+      affectedBy(plan).flatMap(({ name, consequences }) =>
+        consequences.filter(failsRun).map(({ rule }) => `${name}/${rule}`),
+      ),
+    ),
+  ];
   if (names.length === 0) return 'change the manifests';
   if (names.length === 1) return `change the manifests, or accept it: --accept ${names[0]}=REASON`;
   const more = names.length > MOST_NAMES ? ', ...' : '';
@@ -86,11 +102,13 @@ const COUNTED: readonly (readonly [words: string, headlines: readonly Headline[]
 function countsText(plan: Plan): string {
   const headlines = momentsOf(affectedBy(plan)).map(({ consequences: [{ headline }] }) => headline);
   if (headlines.length < 2) return '';
-  const counts = COUNTED.map(([words, meant]) =>
-    [words, headlines.filter((headline) => meant.includes(headline)).length] as const);
-  const claims = plan.sets
-    .flatMap(({ claims: { deleted }, afterSteps }) => [...deleted, ...(afterSteps?.claims.deleted ?? [])])
-    .length;
+  const counts = COUNTED.map(
+    ([words, meant]) => [words, headlines.filter((headline) => meant.includes(headline)).length] as const,
+  );
+  const claims = plan.sets.flatMap(({ claims: { deleted }, afterSteps }) => [
+    ...deleted,
+    ...(afterSteps?.claims.deleted ?? []),
+  ]).length;
   return `Plan: ${[
     ...counts.filter(([, count]) => count > 0).map(([word, count]) => `${thousands(count)} ${word}`),
     ...(claims > 0 ? [`${counted(claims, 'claim')} deleted`] : []),
@@ -120,8 +138,13 @@ const withUnknownData = ({ sets, objects }: Plan): (SetPlan | ObjectPlan)[] =>
 
 /** Without workloads whose change fails anyway. */
 function unknownDataText(plan: Plan): string[] {
-  const all = [...new Set(withUnknownData(plan).filter(({ consequences = [] }) => !consequences.some(failsRun))
-    .map(({ name, unknownForData }) => `${name} (changed: ${unknownForData!.join(', ')})`))];
+  const all = [
+    ...new Set(
+      withUnknownData(plan)
+        .filter(({ consequences = [] }) => !consequences.some(failsRun))
+        .map(({ name, unknownForData }) => `${name} (changed: ${unknownForData!.join(', ')})`),
+    ),
+  ];
   const more = all.length > MOST_NAMES ? ` and ${counted(all.length - MOST_NAMES, 'other')}` : '';
   return all.length === 0
     ? []

@@ -32,7 +32,7 @@ function affectedLines(affected: Affected, width: number, palette: Palette): str
   const title = `${headline.padEnd(COLUMN)}${headline.length < COLUMN ? '' : '  '}${titleOf(affected)}`;
   const [first, ...rest] = leavesRoom(titleOf(affected).length)
     ? wrap(changesText(changes), title + ' '.repeat(width - titleOf(affected).length))
-    : [title, ...changes.length === 0 ? [] : detailLines({ label: 'changes', lines: [changesText(changes)] })];
+    : [title, ...(changes.length === 0 ? [] : detailLines({ label: 'changes', lines: [changesText(changes)] }))];
   return [
     `${paint(headline)}${first.slice(headline.length)}`,
     ...rest,

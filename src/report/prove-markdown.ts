@@ -20,7 +20,9 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
   const answers = sameSets(shown.sets, failOn);
   const withoutSet = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
   const advice = options.runbook ? runbook(shown.sets) : [];
-  const notes = shown.diagnostics.filter((each) => !fails(findingOf(each), failOn)).map((each) => `- ${plainText(inWords(each))}`);
+  const notes = shown.diagnostics
+    .filter((each) => !fails(findingOf(each), failOn))
+    .map((each) => `- ${plainText(inWords(each))}`);
   return comment({
     title: 'What these StatefulSets guarantee',
     heading: ['', 'set', ''],
@@ -32,8 +34,12 @@ export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn
     sections: [
       ...withoutSet.map((finding) => [...findingText(finding), ''].join('\n')),
       ...answers.flatMap(section),
-      ...notes.length === 0 ? [] : [folded('Not proved, and other findings', notes, shown.exitCode === EXIT.inconclusive)],
-      ...(advice.length === 0 ? [] : [folded('For your runbook: what no manifest avoids', fenced(advice.slice(1, -1)), false)]),
+      ...(notes.length === 0
+        ? []
+        : [folded('Not proved, and other findings', notes, shown.exitCode === EXIT.inconclusive)]),
+      ...(advice.length === 0
+        ? []
+        : [folded('For your runbook: what no manifest avoids', fenced(advice.slice(1, -1)), false)]),
     ],
     end: summary(shown, failOn, PLAIN).map(plainText).join(' '),
   });
@@ -45,11 +51,12 @@ function section({ set, outcome, units }: SameSet): string[] {
     ...(units.length === 0 ? [] : [`in ${plainText(units.join(', '))}`, '']),
     ...failing.flatMap(([finding]) => findingText(finding)),
     ...undecidedOf(open).map(({ names, why }) => `- **undecided** ${plainText(`${names.join(', ')}: ${why}`)}`),
-    ...suggestions.map(({ diagnostic: { message, advice } }) =>
-      `- ${plainText(advice === undefined ? message : `${message}: ${advice}`)}`,
+    ...suggestions.map(
+      ({ diagnostic: { message, advice } }) =>
+        `- ${plainText(advice === undefined ? message : `${message}: ${advice}`)}`,
     ),
-    ...accepted.map((finding) =>
-      `- **accepted** ${plainText(`${finding.diagnostic.message}, because ${finding.accepted}`)}`,
+    ...accepted.map(
+      (finding) => `- **accepted** ${plainText(`${finding.diagnostic.message}, because ${finding.accepted}`)}`,
     ),
   ];
   return lines.length === 0 ? [] : [folded(nameOf(set), lines, status !== 'PASSED')];

@@ -2,10 +2,13 @@ import { table } from './layout';
 import type { Runbook } from '../manifest/diagnostic';
 import type { SetReport } from '../prove/report';
 
-const entriesOf = ({ cells, diagnostics, aside }: SetReport): Runbook[] => aside !== undefined ? [] : [
-  ...cells.flatMap(({ accepted, diagnostic }) => accepted === undefined ? diagnostic?.runbook ?? [] : []),
-  ...diagnostics.flatMap(({ runbook: entry }) => entry ?? []),
-];
+const entriesOf = ({ cells, diagnostics, aside }: SetReport): Runbook[] =>
+  aside !== undefined
+    ? []
+    : [
+        ...cells.flatMap(({ accepted, diagnostic }) => (accepted === undefined ? (diagnostic?.runbook ?? []) : [])),
+        ...diagnostics.flatMap(({ runbook: entry }) => entry ?? []),
+      ];
 
 export const hasRunbook = (sets: readonly SetReport[]): boolean => sets.some((set) => entriesOf(set).length > 0);
 
@@ -19,8 +22,6 @@ export function runbook(sets: readonly SetReport[]): string[] {
   const sorted = [...entries.values()].sort((a, b) => (a.event < b.event ? -1 : 1));
   const [first, ...rest] = sorted.map(({ event, effect, action }) => [event, effect, action]);
   const example =
-    sets.length > 1
-      ? `; the commands are for ${sets.find((set) => entriesOf(set).length > 0)!.name}`
-      : '';
+    sets.length > 1 ? `; the commands are for ${sets.find((set) => entriesOf(set).length > 0)!.name}` : '';
   return [`For your runbook (no manifest prevents these${example}):`, ...table(first, rest, '  '), ''];
 }

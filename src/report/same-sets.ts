@@ -26,7 +26,8 @@ interface Judged {
  * reported again only where it has another status or other failures. Sets that nothing applies are left out.
  */
 export function sameSets(sets: readonly SetReport[], failOn: FailOn): SameSet[] {
-  const judged = sets.filter(({ aside }) => aside === undefined)
+  const judged = sets
+    .filter(({ aside }) => aside === undefined)
     .map((set): Judged => ({ set, outcome: outcomeOf(set, failOn) }));
   // Overlays can also give the set of their base a prefix.
   const names = new Map<string, string>();
@@ -51,10 +52,16 @@ function answersOf(alike: readonly Judged[]): SameSet[] {
     const members = [first, ...rest].flat();
     const isAlone = members.length === 1 && first[0].set.unit === undefined;
     const hasOneName = members.every(({ set }) => nameOf(set) === nameOf(first[0].set));
-    const unitsOf = (sets: readonly Judged[]): string[] => sets.map(({ set }) => (
-      set.unit === undefined ? (hasOneName ? set.where.file : nameOf(set))
-        : hasOneName ? set.unit : `${set.unit} (${nameOf(set)})`
-    ));
+    const unitsOf = (sets: readonly Judged[]): string[] =>
+      sets.map(({ set }) =>
+        set.unit === undefined
+          ? hasOneName
+            ? set.where.file
+            : nameOf(set)
+          : hasOneName
+            ? set.unit
+            : `${set.unit} (${nameOf(set)})`,
+      );
     return {
       ...first[0],
       members,
@@ -69,7 +76,10 @@ export const wordsOf = (set: SetReport, { diagnostic: { rule, message } }: Findi
   `${rule} ${withoutNames(set, message)}`;
 
 const withoutNames = ({ name, namespace }: SetReport, words: string): string =>
-  words.split(/([^\w-]+)/).map((word) => word === namespace ? '\0' : word.replaceAll(name, '\0')).join('');
+  words
+    .split(/([^\w-]+)/)
+    .map((word) => (word === namespace ? '\0' : word.replaceAll(name, '\0')))
+    .join('');
 
 const failureOf = ({ set, outcome: { status, failing, accepted } }: Judged): string =>
   JSON.stringify([status, [...failing, accepted].map((same) => same.map((finding) => wordsOf(set, finding)))]);
@@ -95,7 +105,7 @@ const NAMED = 8;
 export function unitLines({ units, others }: SameSet): string[] {
   const named = (all: readonly string[]): string =>
     `${all.slice(0, NAMED).join(', ')}${all.length > NAMED ? ` and ${all.length - NAMED} more` : ''}`;
-  if (units.length === 0 || others.length === 0 && units.join() === '.') return [];
+  if (units.length === 0 || (others.length === 0 && units.join() === '.')) return [];
   return [
     ...wrap(named(units), units.length === 1 ? '  in ' : `  the same in ${units.length}: `, '    '),
     ...others.flatMap((other) => wrap(`${named(other.units)}: ${other.difference}`, '  with a difference in ', '    ')),

@@ -26,18 +26,20 @@ export function outcomeOf(set: SetReport, failOn: FailOn): SetOutcome {
   const open = set.cells.filter(isOpen);
   // A suggestion that proposes the same change as a failure adds nothing.
   const changes = new Set(failing.flatMap((finding) => changeOf(finding) ?? []));
-  const isUndecided = open.length > 0 || set.cells.length === 0 && !isOnlyHygiene(set);
+  const isUndecided = open.length > 0 || (set.cells.length === 0 && !isOnlyHygiene(set));
   return {
     status: failing.length > 0 ? 'FAILED' : isUndecided ? 'UNDECIDED' : 'PASSED',
     failing: byRemedy(failing).sort(([a], [b]) => dataFirst(a, b)),
     open,
-    suggestions: all.filter(
-      (finding) =>
-        !failing.includes(finding) &&
-        !changes.has(changeOf(finding) ?? '') &&
-        finding.label !== 'ACCEPTED' &&
-        (finding.label !== 'LIMIT' || finding.diagnostic.avoidable === true),
-    ).sort((a, b) => dataFirst(a, b) || Number(isFormal(a)) - Number(isFormal(b))),
+    suggestions: all
+      .filter(
+        (finding) =>
+          !failing.includes(finding) &&
+          !changes.has(changeOf(finding) ?? '') &&
+          finding.label !== 'ACCEPTED' &&
+          (finding.label !== 'LIMIT' || finding.diagnostic.avoidable === true),
+      )
+      .sort((a, b) => dataFirst(a, b) || Number(isFormal(a)) - Number(isFormal(b))),
     accepted: all.filter(({ label }) => label === 'ACCEPTED'),
   };
 }
@@ -84,7 +86,7 @@ export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions
   return [
     `${palette.strong(`${name}: `)}${paint(status)}${head.slice(name.length + 2 + status.length)}${gap}${palette.faint(at)}`,
     ...suggestions.filter(isAboutLostData).flatMap(suggested),
-    ...assured === '' ? [] : wrap(assured, '  '),
+    ...(assured === '' ? [] : wrap(assured, '  ')),
     ...failing.flatMap(([first, ...same]) => {
       const earlier = earlierOf(first);
       return earlier === undefined ? failure(first, same, options) : repeated(first, earlier, options);
@@ -116,10 +118,14 @@ export function actionOf({ status, failing, suggestions }: SetOutcome): string {
 /** The option that lets a bounded exploration go further. */
 function lift({ exploration, internal }: BoundedCell): string {
   switch (internal?.outOfMemory ? 'out of memory' : exploration.stopped) {
-    case 'out of time': return 'give it more time with --timeout';
-    case 'out of memory': return 'give it more memory with --max-memory';
-    case 'interrupted': return 'run it to its end';
-    default: return 'let it explore more with --max-states 4000000';
+    case 'out of time':
+      return 'give it more time with --timeout';
+    case 'out of memory':
+      return 'give it more memory with --max-memory';
+    case 'interrupted':
+      return 'run it to its end';
+    default:
+      return 'let it explore more with --max-states 4000000';
   }
 }
 

@@ -14,44 +14,51 @@ type CellIndex = readonly [set: number, cell: number];
 type SharedCell = Cell & { readonly sameAs?: CellIndex };
 
 /** Returns a function that is given the sets of a report in their order, and shortens their cells. */
-export function sharing(report: Pick<Report, 'kubernetes' | 'featureGates'>): (set: SetReport, at: number) => SharedCell[] {
+export function sharing(
+  report: Pick<Report, 'kubernetes' | 'featureGates'>,
+): (set: SetReport, at: number) => SharedCell[] {
   const proofs = new Map<string, { readonly index: CellIndex; readonly set: string }>();
   const tokens = new Set<string>();
-  return (set, at) => set.cells.map((cell, index): SharedCell => {
-    if (cell.verdict === 'PROVED' && cell.exploration !== undefined) {
-      const key = JSON.stringify([cell.claim, cell.witnesses.map(({ name, reached }) => [name, reached])]);
-      const earlier = proofs.get(key);
-      if (earlier === undefined) proofs.set(key, { index: [at, index], set: nameOf(set) });
-      return earlier === undefined ? cell : { ...cell, claim: `As for ${earlier.set}.`, witnesses: [], sameAs: earlier.index };
-    }
-    // Runs that can fail a check stay, because `merge` shows them.
-    if (cell.verdict !== 'REFUTED' || !cell.everySet || cell.counterexample.token === undefined) return cell;
-    const { ending, stuck, kubectlSays, remedy, token } = cell.counterexample;
-    const timeline = tokens.has(token) ? undefined : cell.counterexample.timeline;
-    tokens.add(token);
-    const isWritten = timeline !== undefined
-      && timeline.steps.length > 0 && timeline.start.claims.length <= MOST_CLAIMS;
-    const counterexample: Counterexample = {
-      ending,
-      stuck,
-      kubectlSays,
-      remedy,
-      token,
-      ...isWritten ? { timeline } : {
-        omittedSteps: stepsOf(cell.counterexample),
-        timeline: {
-          set: set.name,
-          namespace: set.namespace,
-          scenario: cell.scenario,
-          kubernetes: report.kubernetes,
-          featureGates: report.featureGates,
-          start: { ...NOTHING, replicas: set.replicas },
-          steps: [],
-        },
-      },
-    };
-    return { ...cell, counterexample };
-  });
+  return (set, at) =>
+    set.cells.map((cell, index): SharedCell => {
+      if (cell.verdict === 'PROVED' && cell.exploration !== undefined) {
+        const key = JSON.stringify([cell.claim, cell.witnesses.map(({ name, reached }) => [name, reached])]);
+        const earlier = proofs.get(key);
+        if (earlier === undefined) proofs.set(key, { index: [at, index], set: nameOf(set) });
+        return earlier === undefined
+          ? cell
+          : { ...cell, claim: `As for ${earlier.set}.`, witnesses: [], sameAs: earlier.index };
+      }
+      // Runs that can fail a check stay, because `merge` shows them.
+      if (cell.verdict !== 'REFUTED' || !cell.everySet || cell.counterexample.token === undefined) return cell;
+      const { ending, stuck, kubectlSays, remedy, token } = cell.counterexample;
+      const timeline = tokens.has(token) ? undefined : cell.counterexample.timeline;
+      tokens.add(token);
+      const isWritten =
+        timeline !== undefined && timeline.steps.length > 0 && timeline.start.claims.length <= MOST_CLAIMS;
+      const counterexample: Counterexample = {
+        ending,
+        stuck,
+        kubectlSays,
+        remedy,
+        token,
+        ...(isWritten
+          ? { timeline }
+          : {
+              omittedSteps: stepsOf(cell.counterexample),
+              timeline: {
+                set: set.name,
+                namespace: set.namespace,
+                scenario: cell.scenario,
+                kubernetes: report.kubernetes,
+                featureGates: report.featureGates,
+                start: { ...NOTHING, replicas: set.replicas },
+                steps: [],
+              },
+            }),
+      };
+      return { ...cell, counterexample };
+    });
 }
 
 const NOTHING: Snapshot = {
@@ -62,7 +69,13 @@ const NOTHING: Snapshot = {
   leftovers: [],
   revisions: [],
   status: {
-    replicas: 0, readyReplicas: 0, availableReplicas: 0, currentReplicas: 0, updatedReplicas: 0, currentRevision: '', updateRevision: '',
+    replicas: 0,
+    readyReplicas: 0,
+    availableReplicas: 0,
+    currentReplicas: 0,
+    updatedReplicas: 0,
+    currentRevision: '',
+    updateRevision: '',
   },
 };
 

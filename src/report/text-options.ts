@@ -31,7 +31,7 @@ export interface TextOptions {
 }
 
 /** The colour of the line with the exit code. */
-export const exitColour = (exitCode: number, { good, doubtful, bad }: Palette): (text: string) => string =>
+export const exitColour = (exitCode: number, { good, doubtful, bad }: Palette): ((text: string) => string) =>
   exitCode === EXIT.passed ? good : exitCode === EXIT.inconclusive ? doubtful : bad;
 
 export const ONE_SHARD = 'This is one shard: `merge` answers for the whole run.';
@@ -41,5 +41,4 @@ export const replayOf = (
   { namespace, name, unit }: SetReport,
   sets: readonly SetReport[],
   replay: TextOptions['replay'],
-): string | undefined =>
-  replay && visible(`${replay(unit)}${sets.length > 1 ? ` --set ${namespace}/${name}` : ''}`);
+): string | undefined => replay && visible(`${replay(unit)}${sets.length > 1 ? ` --set ${namespace}/${name}` : ''}`);

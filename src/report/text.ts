@@ -36,12 +36,12 @@ export function text(report: Report, options: TextOptions = {}): string {
   const failing = withoutSet.filter((finding) => fails(finding, failOn));
   const ofRule = (rule: string): Finding[] =>
     withoutSet.filter((finding) => finding.diagnostic.rule === rule && !failing.includes(finding));
-  const others = withoutSet.filter((finding) => (
-    !fails(finding, failOn) && ![NOT_RENDERED, LEFT_OUT].includes(finding.diagnostic.rule)
-  ));
+  const others = withoutSet.filter(
+    (finding) => !fails(finding, failOn) && ![NOT_RENDERED, LEFT_OUT].includes(finding.diagnostic.rule),
+  );
   const answers = worstFirst(sameSets(shown.sets, failOn));
   const passed = answers.filter(({ outcome }) => outcome.status === 'PASSED');
-  const hasUnits = options.isRepository || answers.length > 1 && shown.sets.some(({ unit }) => unit !== undefined);
+  const hasUnits = options.isRepository || (answers.length > 1 && shown.sets.some(({ unit }) => unit !== undefined));
   const isBrief = passed.length > (hasUnits ? 0 : ONE_BY_ONE);
   const listed = onlyFailures || isBrief ? answers.filter(({ outcome }) => outcome.status !== 'PASSED') : answers;
   const isShownInFull = firstFew(listed, rulesOf);
@@ -57,12 +57,14 @@ export function text(report: Report, options: TextOptions = {}): string {
         return [head, ...unitLines(answer), ...same];
       }),
     ),
-    ...isBrief && !onlyFailures ? passedText(passed, palette, { statesFormal: !hasUnits }) : [],
+    ...(isBrief && !onlyFailures ? passedText(passed, palette, { statesFormal: !hasUnits }) : []),
     ...notes('Not proved:', oneForEachReason(ofRule(NOT_RENDERED))),
-    ...(onlyFailures ? [] : [
-      ...notes('Other findings:', [...others, ...firstOf(ofRule(LEFT_OUT))]),
-      ...options.runbook ? runbook(shown.sets) : [],
-    ]),
+    ...(onlyFailures
+      ? []
+      : [
+          ...notes('Other findings:', [...others, ...firstOf(ofRule(LEFT_OUT))]),
+          ...(options.runbook ? runbook(shown.sets) : []),
+        ]),
     ...summary(shown, failOn, palette),
   ]);
 }
@@ -80,7 +82,10 @@ const rulesOf = ({ outcome: { failing, suggestions } }: SameSet): string =>
 function failures(findings: readonly Finding[], render: (finding: Finding) => string[]): string[] {
   const ruleOf = ({ diagnostic }: Finding): string => diagnostic.rule;
   const isShownInFull = firstFew(findings, ruleOf);
-  const others = groupedBy(findings.filter((finding) => !isShownInFull(finding)), ruleOf);
+  const others = groupedBy(
+    findings.filter((finding) => !isShownInFull(finding)),
+    ruleOf,
+  );
   return [
     ...findings.filter(isShownInFull).flatMap((finding) => [...render(finding), '']),
     ...[...others].flatMap(([rule, more]) => [`  ! and ${thousands(more.length)} more of ${rule}`, '']),
@@ -129,12 +134,16 @@ function meaningOf({ exitCode, diagnostics }: Report, sets: Report['sets'], fail
   if (exitCode === EXIT.passed && diagnostics.some(({ rule }) => rule === STALE_OUTPUT)) {
     return 'nothing fails in these manifests, but they are older than their app';
   }
-  const losing = exitCode !== EXIT.passed ? [] : sets.filter((set) =>
-    set.internal?.data === 'lost' && outcomeOf(set, failOn).suggestions.some(isAboutLostData));
+  const losing =
+    exitCode !== EXIT.passed
+      ? []
+      : sets.filter((set) => set.internal?.data === 'lost' && outcomeOf(set, failOn).suggestions.some(isAboutLostData));
   const names = [...new Set(losing.map(({ name }) => name))];
   if (names.length === 0) return MEANING[exitCode] ?? 'unknown';
-  return `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'set') : names[0]} can be`
-    + ' lost with a pod';
+  return (
+    `nothing fails, but the data of ${names.length > 1 ? counted(names.length, 'set') : names[0]} can be` +
+    ' lost with a pod'
+  );
 }
 
 export function summary(report: Report, failOn: FailOn, palette: Palette): string[] {
@@ -159,13 +168,15 @@ export function summary(report: Report, failOn: FailOn, palette: Palette): strin
     ...(report.notes ?? []).flatMap((note) => wrap(`Note: ${note}.`, '')),
     ...wrap(`Exit ${exitCode}: ${meaningOf(report, sets, failOn)}.`, '').map(exitColour(exitCode, palette)),
     ...(shard === undefined ? [] : [ONE_SHARD]),
-    ...sets.length === 0 ? [] : wrap(`More: ${nextStep(exitCode, worst, sets)}.`, ''),
+    ...(sets.length === 0 ? [] : wrap(`More: ${nextStep(exitCode, worst, sets)}.`, '')),
   ];
 }
 
 function nextStep(exitCode: number, worst: string | undefined, sets: Report['sets']): string {
-  if (exitCode !== EXIT.passed && worst !== undefined) return `npx cdk8s-stateful explain ${worst}, and --verbose for every guarantee`;
-  const incidents = exitCode === EXIT.passed && hasRunbook(sets) ? ', --runbook the incidents that no manifest prevents' : '';
+  if (exitCode !== EXIT.passed && worst !== undefined)
+    return `npx cdk8s-stateful explain ${worst}, and --verbose for every guarantee`;
+  const incidents =
+    exitCode === EXIT.passed && hasRunbook(sets) ? ', --runbook the incidents that no manifest prevents' : '';
   return `--verbose lists every guarantee${incidents}`;
 }
 
@@ -175,7 +186,10 @@ const diagnosticsOf = ({ diagnostics, sets }: Report): Diagnostic[] => [
 ];
 
 /** A finding that was reported in full. */
-interface Reported { readonly set: string; readonly advice: string }
+interface Reported {
+  readonly set: string;
+  readonly advice: string;
+}
 
 /**
  * Finds the earlier set with the same finding: the same rule, and the same message except for the name of the set. A

@@ -42,7 +42,7 @@ interface Act {
 }
 
 function acts(steps: readonly TimelineStep[]): Act[] {
-  const starts = steps.flatMap((step, i) => opensAct(step) ? [i] : []);
+  const starts = steps.flatMap((step, i) => (opensAct(step) ? [i] : []));
   const quiet = steps.slice(0, starts[0] ?? steps.length);
   return [
     ...(quiet.length > 0 ? [{ steps: quiet }] : []),
@@ -165,7 +165,7 @@ function troubleText(troubles: readonly Trouble[], palette: Palette): string[] {
   const lines = troubles.flatMap(({ problem, look, fix }) => [
     ...wrap(problem, '  '),
     ...look.map((command) => `    $ ${command}`),
-    ...fix === undefined ? [] : wrap(fix, '    to end it: $ '),
+    ...(fix === undefined ? [] : wrap(fix, '    to end it: $ ')),
     '',
   ]);
   return [palette.strong('What is wrong, and how to look at it:'), '', ...lines];

@@ -58,7 +58,12 @@ function setText(set: SetReport, settings: Settings): string[] {
       return earlier ? paragraph(repeatedFinding(finding, earlier, settings.palette)) : block(finding, set, settings);
     }),
     ...together(short, wordsOf).flatMap((same) => paragraph(shortFinding(same, settings.palette))),
-    ...paragraph(unavoidableLimits(together(unavoidable, ({ diagnostic }) => diagnostic.message), settings.palette)),
+    ...paragraph(
+      unavoidableLimits(
+        together(unavoidable, ({ diagnostic }) => diagnostic.message),
+        settings.palette,
+      ),
+    ),
     ...paragraph([
       ...warnings.flatMap((finding) => warning(finding.diagnostic, settings.palette)),
       ...set.notes.flatMap((note) => wrap(note, 'note: ')),
@@ -70,15 +75,23 @@ function heading(set: SetReport, palette: Palette): string[] {
   const construct = set.where.construct === undefined ? '' : ` (construct ${set.where.construct})`;
   return [
     `${palette.strong(`StatefulSet ${set.namespace}/${set.name}`)}  ${place(set.where)}${construct}`,
-    ...set.unit === undefined ? [] : wrap(set.aside === undefined ? `applied with ${set.unit}` : `in ${set.unit}: ${set.aside}, does not count for the exit code`, '  '),
+    ...(set.unit === undefined
+      ? []
+      : wrap(
+          set.aside === undefined
+            ? `applied with ${set.unit}`
+            : `in ${set.unit}: ${set.aside}, does not count for the exit code`,
+          '  ',
+        )),
     ...wrap(`${counted(set.replicas, 'replica')}, ${set.podManagementPolicy}, readiness: ${set.readiness}`, '  '),
-    ...set.cluster === undefined ? [] : wrap(`cluster: ${set.cluster}`, '  '),
+    ...(set.cluster === undefined ? [] : wrap(`cluster: ${set.cluster}`, '  ')),
   ];
 }
 
 /** Groups findings with the same text. */
-const together = (all: readonly Finding[], words: (finding: Finding) => string): (readonly Finding[])[] =>
-  [...groupedBy(all, words).values()];
+const together = (all: readonly Finding[], words: (finding: Finding) => string): (readonly Finding[])[] => [
+  ...groupedBy(all, words).values(),
+];
 
 const wordsOf = (finding: Finding): string =>
   shortFinding([{ ...finding, diagnostic: { ...finding.diagnostic, rule: '' } }], PLAIN).join('\n');

@@ -60,9 +60,7 @@ export function subjectsNamed(
 }
 
 /** The one set that `set` names. If there are several, throws a RequestError with their names. */
-export function chosenSubject(
-  ...asked: Parameters<typeof subjectsNamed>
-): { subject: Subject; manifests: Manifests } {
+export function chosenSubject(...asked: Parameters<typeof subjectsNamed>): { subject: Subject; manifests: Manifests } {
   const { subjects, manifests } = subjectsNamed(...asked);
   return { subject: theOne(subjects), manifests };
 }

@@ -15,7 +15,12 @@ import { classNameOf } from '../manifest/claim-class';
 import { NO_OBJECTS } from '../manifest/nearby';
 import { asJson } from '../manifest/objects';
 import type {
-  HorizontalPodAutoscaler, ManifestObject, Manifests, PodDisruptionBudget, Service, StatefulSet,
+  HorizontalPodAutoscaler,
+  ManifestObject,
+  Manifests,
+  PodDisruptionBudget,
+  Service,
+  StatefulSet,
 } from '../manifest/objects';
 
 /** A claim template with the columns of `kubectl get pvc`. */
@@ -194,7 +199,7 @@ function problemOf(
 function peerNamesIn(set: ManifestObject<StatefulSet>, services: Subject['services'], names: Names): Problem['names'] {
   if (!findsPeers(names)) return NAMES_NEVER;
   const governed = namesIn(set, services);
-  return governed === NAMES_NEVER && !names.usesGoverning ? ownServicesIn(set, services) ?? governed : governed;
+  return governed === NAMES_NEVER && !names.usesGoverning ? (ownServicesIn(set, services) ?? governed) : governed;
 }
 
 /** A count or a percentage, by default 1 (stateful_set_utils.go:getStatefulSetMaxUnavailable). */

@@ -28,13 +28,16 @@ export function settingsText(path: string, file: string, command: readonly strin
   const isIn = (language: RegExp): boolean => languages.some((name) => language.test(name));
   if (!isIn(SHELL)) return isIn(OTHER_LANGUAGE) ? '' : file;
   let end: string | undefined;
-  return file.split('\n').filter((written) => {
-    const line = written.trim();
-    if (end === undefined) {
-      end = line.startsWith('#') ? undefined : HERE_DOCUMENT.exec(line)?.[1];
-      return ASSIGNMENT.test(line);
-    }
-    if (line === end) end = undefined;
-    return end !== undefined;
-  }).join('\n');
+  return file
+    .split('\n')
+    .filter((written) => {
+      const line = written.trim();
+      if (end === undefined) {
+        end = line.startsWith('#') ? undefined : HERE_DOCUMENT.exec(line)?.[1];
+        return ASSIGNMENT.test(line);
+      }
+      if (line === end) end = undefined;
+      return end !== undefined;
+    })
+    .join('\n');
 }

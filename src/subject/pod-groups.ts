@@ -72,8 +72,12 @@ export const podTemplates = perObject(({ statefulSets, others }: Manifests): Pod
   return [...statefulSets, ...workloads].map(readTemplate);
 });
 
-export const serverPods = perObject(({ manifest, replicas }: Subject): PodGroup =>
-  ({ ...readTemplate(manifest), role: SERVERS, replicas, spec: manifest.object.spec.template.spec }));
+export const serverPods = perObject(({ manifest, replicas }: Subject): PodGroup => ({
+  ...readTemplate(manifest),
+  role: SERVERS,
+  replicas,
+  spec: manifest.object.spec.template.spec,
+}));
 
 /** Empty for the pods of users. These can have labels of the same form, but rarely also lack the service links. */
 function databaseName({ written, labels, rawSpec }: PodTemplate): string {
@@ -103,11 +107,14 @@ function findHelpers(subject: Subject, manifests: Manifests): PodGroup[] {
 }
 
 const cachedHelpers = perObject((manifests: Manifests) =>
-  perObject((subject: Subject) => findHelpers(subject, manifests)));
+  perObject((subject: Subject) => findHelpers(subject, manifests)),
+);
 
 /** The pods of a database other than its servers. */
 export const helperPods = (subject: Subject, manifests: Manifests): readonly PodGroup[] =>
   isDatabase(subject) ? cachedHelpers(manifests)(subject) : [];
 
-export const podGroups = (subject: Subject, manifests: Manifests): PodGroup[] =>
-  [serverPods(subject), ...helperPods(subject, manifests)];
+export const podGroups = (subject: Subject, manifests: Manifests): PodGroup[] => [
+  serverPods(subject),
+  ...helperPods(subject, manifests),
+];

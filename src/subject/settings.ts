@@ -40,9 +40,10 @@ function readSettings(container: Container, place: Place): Settings {
   for (const each of texts) if (!cache.has(each)) cache.set(each, linesOf(each));
   const lines = new Map(texts.flatMap((each) => cache.get(each)!));
   const values = new Map([...lines, ...variables, ...options]);
-  const isGiven = (kind: ConfigKind, field: string): boolean => list(asJson(container), 'envFrom')
-    .map((source) => text(object(source, field), 'name'))
-    .every((name) => name === '' || valuesIn(place, kind, name).size > 0);
+  const isGiven = (kind: ConfigKind, field: string): boolean =>
+    list(asJson(container), 'envFrom')
+      .map((source) => text(object(source, field), 'name'))
+      .every((name) => name === '' || valuesIn(place, kind, name).size > 0);
   const hasAllConfigMaps = isGiven('ConfigMap', 'configMapRef');
   return {
     options,
@@ -69,7 +70,9 @@ function variablesOf(container: Container, place: Place, files: Settings['files'
   // The official images read `POSTGRES_PASSWORD_FILE` in the place of `POSTGRES_PASSWORD`.
   const inFiles = variables.flatMap(([name, value]): Entry[] =>
     name.endsWith('_FILE') && value !== undefined && files.has(value)
-      ? [[name.slice(0, -'_FILE'.length), files.get(value)!]] : []);
+      ? [[name.slice(0, -'_FILE'.length), files.get(value)!]]
+      : [],
+  );
   return new Map([...variables, ...inFiles]);
 }
 
@@ -90,8 +93,12 @@ export function variablesFromSecrets(container: Container, place: Place): Secret
   const { env = [] } = container;
   const imported = list(asJson(container), 'envFrom').flatMap((source) => {
     const secret = text(object(source, 'secretRef'), 'name');
-    return [...valuesIn(place, 'Secret', secret)]
-      .map(([key, value]) => ({ name: `${text(source, 'prefix')}${key}`, value, secret, key }));
+    return [...valuesIn(place, 'Secret', secret)].map(([key, value]) => ({
+      name: `${text(source, 'prefix')}${key}`,
+      value,
+      secret,
+      key,
+    }));
   });
   const single = env.flatMap(({ name, valueFrom = {} }) => {
     const [secret, key] = ['name', 'key'].map((field) => text(object(valueFrom, 'secretKeyRef'), field));
@@ -108,14 +115,16 @@ const secretVariables = (container: Container, place: Place): Entry[] =>
 /** The texts of mounted ConfigMaps and Secrets by path. */
 function filesOf({ volumeMounts = [] }: Container, place: Place): ReadonlyMap<string, string> {
   const { volumes = [] } = place.set.object.spec.template.spec;
-  return new Map(volumeMounts.flatMap(({ name, mountPath, subPath = '' }) => {
-    const volume = volumes.find((each) => each.name === name);
-    const files = volume === undefined ? [] : filesIn(asJson(volume), place);
-    return files.flatMap(([path, value]): Entry[] => {
-      if (subPath === path) return [[mountPath, value]];
-      return subPath === '' ? [[`${mountPath.replace(/\/$/, '')}/${path}`, value]] : [];
-    });
-  }));
+  return new Map(
+    volumeMounts.flatMap(({ name, mountPath, subPath = '' }) => {
+      const volume = volumes.find((each) => each.name === name);
+      const files = volume === undefined ? [] : filesIn(asJson(volume), place);
+      return files.flatMap(([path, value]): Entry[] => {
+        if (subPath === path) return [[mountPath, value]];
+        return subPath === '' ? [[`${mountPath.replace(/\/$/, '')}/${path}`, value]] : [];
+      });
+    }),
+  );
 }
 
 function filesIn(volume: JsonObject, place: Place): Entry[] {
@@ -123,17 +132,14 @@ function filesIn(volume: JsonObject, place: Place): Entry[] {
   return sources.flatMap((source) => {
     const [config, secret] = [object(source, 'configMap'), object(source, 'secret')];
     const name = text(secret, 'secretName') || text(secret, 'name');
-    const values = new Map([
-      ...valuesIn(place, 'ConfigMap', text(config, 'name')),
-      ...valuesIn(place, 'Secret', name),
-    ]);
+    const values = new Map([...valuesIn(place, 'ConfigMap', text(config, 'name')), ...valuesIn(place, 'Secret', name)]);
     const items = [...list(config, 'items'), ...list(secret, 'items')];
     return items.length === 0
       ? [...values]
       : items.flatMap((item): Entry[] => {
-        const value = values.get(text(item, 'key'));
-        return value === undefined ? [] : [[text(item, 'path'), value]];
-      });
+          const value = values.get(text(item, 'key'));
+          return value === undefined ? [] : [[text(item, 'path'), value]];
+        });
   });
 }
 
@@ -155,7 +161,10 @@ const leavesOf = (value: Json | undefined, path: string): Entry[] =>
 
 /** `--name=value`, `--name value` and `-c name=value`. An option without a value is `true`. */
 const optionsOf = (command: string): Entry[] =>
-  [...command.matchAll(/(?:^|\s)(?:-c\s+(?=[\w.-]+=)|-[ED](?=\w+\.)|--?)([A-Za-z][\w.-]*)(?:=(\S*)|\s+(?![\s-])(\S+))?/g)]
-    .map(([, name, ...values]) => [name, unquoted(values.find((value) => value !== undefined) ?? 'true')]);
+  [
+    ...command.matchAll(
+      /(?:^|\s)(?:-c\s+(?=[\w.-]+=)|-[ED](?=\w+\.)|--?)([A-Za-z][\w.-]*)(?:=(\S*)|\s+(?![\s-])(\S+))?/g,
+    ),
+  ].map(([, name, ...values]) => [name, unquoted(values.find((value) => value !== undefined) ?? 'true')]);
 
 const unquoted = (value: string): string => value.replace(/^(["'])(.*)\1$/, '$2');

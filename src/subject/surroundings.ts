@@ -1,11 +1,24 @@
 import {
-  MAX_UNAVAILABLE, MAX_UNAVAILABLE_PERCENT, MIN_AVAILABLE, MIN_AVAILABLE_PERCENT, NAMES_NEVER, NAMES_PUBLISHED,
-  NAMES_WHEN_READY, NO_BUDGET, SEVERAL_BUDGETS,
+  MAX_UNAVAILABLE,
+  MAX_UNAVAILABLE_PERCENT,
+  MIN_AVAILABLE,
+  MIN_AVAILABLE_PERCENT,
+  NAMES_NEVER,
+  NAMES_PUBLISHED,
+  NAMES_WHEN_READY,
+  NO_BUDGET,
+  SEVERAL_BUDGETS,
 } from '../cluster/problem';
 import type { Names, Problem } from '../cluster/problem';
 import { nearby } from '../manifest/nearby';
 import type {
-  HorizontalPodAutoscaler, JsonObject, ManifestObject, Manifests, PodDisruptionBudget, Service, StatefulSet,
+  HorizontalPodAutoscaler,
+  JsonObject,
+  ManifestObject,
+  Manifests,
+  PodDisruptionBudget,
+  Service,
+  StatefulSet,
 } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
 import { scales } from '../manifest/scale-target';
@@ -33,7 +46,7 @@ export const isHeadless = ({ object: { spec } }: ManifestObject<Service>): boole
 /** The labels of the pods that a workload of any kind makes, or undefined for an object that makes none. */
 function templateLabels(raw: JsonObject): { readonly [key: string]: string } | undefined {
   const labels = object(object(object(object(raw, 'spec'), 'template'), 'metadata'), 'labels');
-  return Object.keys(labels).length === 0 ? undefined : labels as { readonly [key: string]: string };
+  return Object.keys(labels).length === 0 ? undefined : (labels as { readonly [key: string]: string });
 }
 
 const budgetsIn = perObject(({ disruptionBudgets }: Manifests) =>
@@ -42,9 +55,13 @@ const budgetsIn = perObject(({ disruptionBudgets }: Manifests) =>
 
 /** All workloads, by the labels of their pods. */
 const makersIn = perObject(({ statefulSets, others }: Manifests) => {
-  const makers = [...statefulSets, ...others].filter(({ hasTemplate }) => hasTemplate !== false)
+  const makers = [...statefulSets, ...others]
+    .filter(({ hasTemplate }) => hasTemplate !== false)
     .map((maker) => ({ maker, labels: templateLabels(maker.raw) }));
-  return labelIndex(makers.filter(({ labels }) => labels !== undefined), ({ labels }) => labels);
+  return labelIndex(
+    makers.filter(({ labels }) => labels !== undefined),
+    ({ labels }) => labels,
+  );
 });
 
 /** Whether a Service selects the pods of this set, and as far as the files show no others. */
@@ -101,7 +118,9 @@ export function ownServicesIn(
   { name, object: { spec } }: ManifestObject<StatefulSet>,
   services: readonly ManifestObject<Service>[],
 ): Names | undefined {
-  const own = services.map(({ object: service }) => service.spec).filter(({ selector }) => selector?.[POD_NAME_LABEL]?.startsWith(`${name}-`));
+  const own = services
+    .map(({ object: service }) => service.spec)
+    .filter(({ selector }) => selector?.[POD_NAME_LABEL]?.startsWith(`${name}-`));
   const first = spec.ordinals?.start ?? 0;
   const ordinals = own.map(({ selector }) => Number(selector![POD_NAME_LABEL].slice(name.length + 1)));
   const named = new Set(ordinals.filter((ordinal) => ordinal >= first && ordinal < first + spec.replicas));

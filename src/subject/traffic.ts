@@ -42,7 +42,8 @@ export const canBlockTraffic = perObject((manifests: Manifests): boolean => {
 const podSelector = (holder: JsonObject) => selectorOf(object(holder, 'podSelector'));
 
 const policyIndex = perObject((near: Manifests) =>
-  selectorIndex(networkPolicies(near), ({ raw }) => podSelector(object(raw, 'spec'))));
+  selectorIndex(networkPolicies(near), ({ raw }) => podSelector(object(raw, 'spec'))),
+);
 
 /** Without policyTypes, a policy is about ingress, and egress if it has such rules (networking/v1/defaults.go). */
 function restricts({ raw }: WrittenObject, direction: Direction): boolean {
@@ -53,7 +54,10 @@ function restricts({ raw }: WrittenObject, direction: Direction): boolean {
 }
 
 function findBlock(
-  pod: PodTemplate, direction: Direction, manifests: Manifests, allows: (rule: Rule) => boolean,
+  pod: PodTemplate,
+  direction: Direction,
+  manifests: Manifests,
+  allows: (rule: Rule) => boolean,
 ): Block | undefined {
   const selecting = policyIndex(nearby(manifests, pod.written.namespace))(pod.labels);
   const policies = selecting.filter((policy) => restricts(policy, direction));
@@ -96,16 +100,26 @@ function maySelect(peer: JsonObject, other: PodTemplate, selected: PodTemplate, 
   const labels = Object.fromEntries(pairs(object(given?.raw ?? {}, 'metadata'), 'labels'));
   labels[NAMESPACE_NAME] = namespace;
   // Other tools add labels to a Namespace.
-  return selects(selectorOf(selector, (key) => Object.hasOwn(labels, key)), labels);
+  return selects(
+    selectorOf(selector, (key) => Object.hasOwn(labels, key)),
+    labels,
+  );
 }
 
 /** Undefined if at least one of the ports is open. */
 export function blockBetween(
-  from: PodTemplate, to: PodTemplate, ports: readonly Port[], manifests: Manifests,
+  from: PodTemplate,
+  to: PodTemplate,
+  ports: readonly Port[],
+  manifests: Manifests,
 ): Block | undefined {
   const blockAt = (pod: PodTemplate, direction: Direction, other: PodTemplate) =>
-    findBlock(pod, direction, manifests, (rule) =>
-      opens(rule, ports) && hasPeer(rule, (peer) => maySelect(peer, other, pod, manifests)));
+    findBlock(
+      pod,
+      direction,
+      manifests,
+      (rule) => opens(rule, ports) && hasPeer(rule, (peer) => maySelect(peer, other, pod, manifests)),
+    );
   return blockAt(from, 'egress', to) ?? blockAt(to, 'ingress', from);
 }
 

@@ -61,12 +61,7 @@ export function objectionTo(problem: Problem, run: Run, guarantee: string): stri
   return judgement === 'broken' ? undefined : 'its last step breaks nothing';
 }
 
-function endObjection(
-  model: Model,
-  last: Int32Array,
-  loop: readonly Step[],
-  guarantee: string,
-): string | undefined {
+function endObjection(model: Model, last: Int32Array, loop: readonly Step[], guarantee: string): string | undefined {
   const { problem, layout } = model;
   const values = valuesAt(layout, last, 0);
   if (isReached(problem, values) || isImpossible(problem, values)) return 'its last state is a good end';

@@ -1,13 +1,33 @@
 import {
-  BrokenCertificate, type Shape, type Shaped, added, fields, flag, list, mapOf, nullable, oneOf, optional, record, text,
+  BrokenCertificate,
+  type Shape,
+  type Shaped,
+  added,
+  fields,
+  flag,
+  list,
+  mapOf,
+  nullable,
+  oneOf,
+  optional,
+  record,
+  text,
   whole,
 } from './shape';
 import { MAX_SLOTS } from '../cluster/fields';
 import { layoutOf } from '../cluster/layout';
 import { BINDS_NEVER, BY_ZONE, MAX_NODES, type Placement, type Spread } from '../cluster/placement';
 import {
-  type Budget, EDIT_REUSE_VOLUMES, type Edit, type EditKind, NAMES_NEVER, type Names, type Problem, READY_NEVER,
-  type ReadinessModel, SEVERAL_BUDGETS,
+  type Budget,
+  EDIT_REUSE_VOLUMES,
+  type Edit,
+  type EditKind,
+  NAMES_NEVER,
+  type Names,
+  type Problem,
+  READY_NEVER,
+  type ReadinessModel,
+  SEVERAL_BUDGETS,
 } from '../cluster/problem';
 import { STEP_SWITCHES } from '../cluster/profile';
 import { ALL_REDUCTIONS } from '../cluster/reductions';
@@ -156,9 +176,20 @@ export type Header = Shaped<typeof HEADER>;
 type Proof = Shaped<typeof PROOF>;
 type Refutation = Shaped<typeof REFUTATION>;
 
-export interface States { readonly rows: Int32Array; readonly ranks?: Int32Array; readonly helpers?: Int32Array }
-export interface Step { readonly label: number; readonly row: Int32Array }
-export interface Run { readonly first: Int32Array; readonly steps: readonly Step[]; readonly loop: readonly Step[] }
+export interface States {
+  readonly rows: Int32Array;
+  readonly ranks?: Int32Array;
+  readonly helpers?: Int32Array;
+}
+export interface Step {
+  readonly label: number;
+  readonly row: Int32Array;
+}
+export interface Run {
+  readonly first: Int32Array;
+  readonly steps: readonly Step[];
+  readonly loop: readonly Step[];
+}
 
 /** A whole certificate. States and runs are in the order of the header's `proofs` and `runs`. */
 export interface Certificate extends Header {

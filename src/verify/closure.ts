@@ -74,7 +74,7 @@ export function shownBy(problem: Problem, { rows, ranks, helpers }: States, prop
     }
   }
   if (reached < count) return wrongly(`${count - reached} of its states cannot be reached`);
-  return { broken, tested, ...noProgress === undefined ? {} : { noProgress }, completes };
+  return { broken, tested, ...(noProgress === undefined ? {} : { noProgress }), completes };
 }
 
 /** Rows in ascending order, the last word of each being the most significant, with a binary search. */
@@ -101,10 +101,11 @@ function ascending(rows: Int32Array, words: number): Ascending {
     let low = 0;
     let high = count - 1;
     while (low <= high) {
-      const middle = low + high >>> 1;
+      const middle = (low + high) >>> 1;
       const order = compare(others, at, middle);
       if (order === 0) return middle;
-      if (order < 0) high = middle - 1; else low = middle + 1;
+      if (order < 0) high = middle - 1;
+      else low = middle + 1;
     }
     return -1;
   };

@@ -6,7 +6,10 @@ import type { Problem } from '../cluster/problem';
  * The conditions under which a run ends well once users and faults have stopped. Written independently of the prover.
  */
 
-const isAbsent = (values: Values) => (i: number): boolean => values(f.phase(i)) === f.ABSENT;
+const isAbsent =
+  (values: Values) =>
+  (i: number): boolean =>
+    values(f.phase(i)) === f.ABSENT;
 
 /**
  * Every wanted pod is available at its revision, on bound claims, and there is no other pod. If all pods were to be
@@ -21,9 +24,11 @@ function isAsWanted({ slots, claims }: Problem, values: Values): boolean {
     values(f.deleting(i)) === 0 &&
     (!rolls || i < values(f.PARTITION) || values(f.revision(i)) === values(f.TEMPLATE)) &&
     upTo(claims).every((template) => values(f.claim(i * claims + template)) === f.CLAIM_BOUND);
-  return values(f.DRAINING) === 0
-    && upTo(slots).every((i) => i < replicas ? isUp(i) : isAbsent(values)(i))
-    && (!rolls || values(f.PARTITION) > 0 || values(f.CURRENT_REVISION) === values(f.TEMPLATE));
+  return (
+    values(f.DRAINING) === 0 &&
+    upTo(slots).every((i) => (i < replicas ? isUp(i) : isAbsent(values)(i))) &&
+    (!rolls || values(f.PARTITION) > 0 || values(f.CURRENT_REVISION) === values(f.TEMPLATE))
+  );
 }
 
 /** A deleted set leaves only orphans, and no claim that its policy deletes, unless orphans still use it. */
@@ -48,8 +53,8 @@ export function isReached(problem: Problem, values: Values): boolean {
  * template of the current revision.
  */
 export function isImpossible({ brokenTemplates }: Problem, values: Values): boolean {
-  const isBroken = (template: number): boolean => (brokenTemplates >>> template & 1) === 1;
-  return isBroken(values(f.TEMPLATE)) || values(f.PARTITION) > 0 && isBroken(values(f.CURRENT_REVISION));
+  const isBroken = (template: number): boolean => ((brokenTemplates >>> template) & 1) === 1;
+  return isBroken(values(f.TEMPLATE)) || (values(f.PARTITION) > 0 && isBroken(values(f.CURRENT_REVISION)));
 }
 
 /** A further condition on the last state of a run, for guarantees that are about one cause only. */

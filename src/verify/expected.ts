@@ -70,9 +70,11 @@ export function differences(header: Header, { set, scenario, verdict }: Claim, p
   const { fields } = header.sets[set];
   const known = SCENARIOS.get(scenario);
   if (known === undefined) return undefined;
-  const counts = [fields.replicas, asSmall(verdict, fields.replicas, problem.replicas)]
-    .flatMap((replicas) => known.replicas?.(replicas, header.faults) ?? [replicas]);
-  const possible = counts.map((replicas) => undisturbed(header, fields, replicas, problem.voters))
+  const counts = [fields.replicas, asSmall(verdict, fields.replicas, problem.replicas)].flatMap(
+    (replicas) => known.replicas?.(replicas, header.faults) ?? [replicas],
+  );
+  const possible = counts
+    .map((replicas) => undisturbed(header, fields, replicas, problem.voters))
     .flatMap((base) => known.differs(base, fields, verdict).map((differs): Undisturbed => ({ ...base, ...differs })));
   const found = possible.map((expected) => {
     // A partition beyond the last ordinal is equivalent to one at the last. For a smaller set that grows, this refers

@@ -120,7 +120,7 @@ export function verify(content: Uint8Array, sha256: Digest, manifests?: WrittenM
       : provedBy(shown[claim.proof]!, certificate.states[claim.proof], claim);
   const claims = certificate.claims.map((claim, number): VerifiedClaim => ({
     ...claim,
-    ...objections[number] ?? judge(claim),
+    ...(objections[number] ?? judge(claim)),
     extent: evidenceOf(certificate, claim)?.extent ?? 0,
     ...fewerReplicas(certificate, claim),
   }));

@@ -5,7 +5,10 @@ import { actorOf, isFair, takerOf } from '../cluster/label';
 import type { Problem } from '../cluster/problem';
 
 /** The target of a step, with its label. */
-export interface Taken { readonly to: number; readonly label: number }
+export interface Taken {
+  readonly to: number;
+  readonly label: number;
+}
 
 type Ranked = Pick<Required<States>, 'ranks' | 'helpers'>;
 const NO_HELPER = 0;

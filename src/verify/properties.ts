@@ -44,8 +44,12 @@ const claimsAt = ({ problem: { claims } }: Observed, i: number): number[] =>
   upTo(claims).map((template) => i * claims + template);
 
 /** A pod is created only when every predecessor is running, ready and available. */
-const create: Property = (step) => all(ordinals(step).filter((i) => i > 0 && isCreated(step, i))
-  .map((i) => upTo(i).every((below) => isInService(step.before, below))));
+const create: Property = (step) =>
+  all(
+    ordinals(step)
+      .filter((i) => i > 0 && isCreated(step, i))
+      .map((i) => upTo(i).every((below) => isInService(step.before, below))),
+  );
 
 /** Of the pods above the wanted number, the controller deletes only the highest. */
 const terminate: Property = (step) => {
@@ -66,8 +70,13 @@ function isReplacedInTurn({ problem, before }: Observed, i: number): boolean {
   // Since 1.37, a Parallel set with a budget replaces unready pods in any order.
   const hasNoTurn =
     problem.parallel && problem.replacesUnavailableFirst && problem.maxUnavailable > 0 && before(f.ready(i)) === 0;
-  return hasNoTurn || upTo(before(f.REPLICAS)).slice(i + 1).every(isUpdated)
-    && (problem.parallel || upTo(i).every((j) => before(f.deleting(j)) === 0));
+  return (
+    hasNoTurn ||
+    (upTo(before(f.REPLICAS))
+      .slice(i + 1)
+      .every(isUpdated) &&
+      (problem.parallel || upTo(i).every((j) => before(f.deleting(j)) === 0)))
+  );
 }
 
 const update: Property = (step) => {
@@ -102,8 +111,12 @@ const atMostOne: Property = (step) =>
   );
 
 /** A process starts only if no earlier one of its ordinal runs on another node, where the volume is still mounted. */
-const singleWriter: Property = (step) => all(ordinals(step).filter((i) => starts(step, i) && step.after(f.node(i)) > 0)
-  .map((i) => (step.after(f.leftover(i)) & ~(1 << step.after(f.node(i)) - 1)) === 0));
+const singleWriter: Property = (step) =>
+  all(
+    ordinals(step)
+      .filter((i) => starts(step, i) && step.after(f.node(i)) > 0)
+      .map((i) => (step.after(f.leftover(i)) & ~(1 << (step.after(f.node(i)) - 1))) === 0),
+  );
 
 /**
  * A process starts on its own bound claims, without data of another ordinal, and no claim is removed while its pod has
@@ -115,10 +128,17 @@ const sticky: Property = (step) => {
     const writer = before(f.holds(after(f.volume(k)) - 1));
     return after(f.claim(k)) === f.CLAIM_BOUND && (writer === 0 || writer === i + 1);
   };
-  const lost = ordinals(step).some((i) => before(f.phase(i)) > f.PENDING
-    && claimsAt(step, i).some((k) => before(f.claim(k)) !== f.CLAIM_ABSENT && after(f.claim(k)) === f.CLAIM_ABSENT));
+  const lost = ordinals(step).some(
+    (i) =>
+      before(f.phase(i)) > f.PENDING &&
+      claimsAt(step, i).some((k) => before(f.claim(k)) !== f.CLAIM_ABSENT && after(f.claim(k)) === f.CLAIM_ABSENT),
+  );
   if (lost) return 'broken';
-  return all(ordinals(step).filter((i) => starts(step, i)).map((i) => claimsAt(step, i).every((k) => isOwn(i, k))));
+  return all(
+    ordinals(step)
+      .filter((i) => starts(step, i))
+      .map((i) => claimsAt(step, i).every((k) => isOwn(i, k))),
+  );
 };
 
 /**

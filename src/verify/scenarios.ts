@@ -1,10 +1,29 @@
 import type { Claim, SetFields } from './certificate';
 import { MAX_SLOTS } from '../cluster/fields';
 import {
-  CASCADE_BACKGROUND, CASCADE_FOREGROUND, CASCADE_ORPHAN, EDIT_CREATE_SET, EDIT_DELETE_ALL_PODS, EDIT_DELETE_ANY_CLAIM,
-  EDIT_DELETE_ANY_POD, EDIT_DELETE_LOST_NODE, EDIT_DELETE_POD, EDIT_DELETE_SET, EDIT_DRAIN_ANY_NODE,
-  EDIT_FORCE_DELETE_ANY_POD, EDIT_LOSE_ANY_NODE, EDIT_ON_DELETE, EDIT_PARTITION, EDIT_REPLICAS, EDIT_TAINT_LOST_NODE,
-  EDIT_TEMPLATE, EDIT_WHEN_DELETED, EDIT_WHEN_SCALED, type Edit, type EditKind, type Problem,
+  CASCADE_BACKGROUND,
+  CASCADE_FOREGROUND,
+  CASCADE_ORPHAN,
+  EDIT_CREATE_SET,
+  EDIT_DELETE_ALL_PODS,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_ANY_POD,
+  EDIT_DELETE_LOST_NODE,
+  EDIT_DELETE_POD,
+  EDIT_DELETE_SET,
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_FORCE_DELETE_ANY_POD,
+  EDIT_LOSE_ANY_NODE,
+  EDIT_ON_DELETE,
+  EDIT_PARTITION,
+  EDIT_REPLICAS,
+  EDIT_TAINT_LOST_NODE,
+  EDIT_TEMPLATE,
+  EDIT_WHEN_DELETED,
+  EDIT_WHEN_SCALED,
+  type Edit,
+  type EditKind,
+  type Problem,
 } from '../cluster/problem';
 
 /** A problem without edits, as far as the checker derives it from the fields of the manifest. */
@@ -32,9 +51,12 @@ const edits = (...all: Edit[]): Partial<Problem>[] => [{ edits: all }];
 const templates = (count: number, broken: number, ...all: Edit[]): Partial<Problem>[] => [
   { templates: count, brokenTemplates: broken, edits: all },
 ];
-const atMost = (count: number) => (replicas: number): number[] => [Math.min(replicas, count)];
-const orAtMost = (...counts: readonly number[]) => (replicas: number): number[] =>
-  [replicas, ...counts.map((count) => Math.min(replicas, count))];
+const atMost =
+  (count: number) =>
+  (replicas: number): number[] => [Math.min(replicas, count)];
+const orAtMost =
+  (...counts: readonly number[]) =>
+  (replicas: number): number[] => [replicas, ...counts.map((count) => Math.min(replicas, count))];
 const PAIR = 2;
 const TRIO = 3;
 const FIVE = 5;
@@ -97,7 +119,7 @@ function twoOrdinals(
 
 /** A refutation starts from a set at rest. */
 const oneOrdinal = (verdict: Verdict): Partial<Problem>[] => [
-  { ...FREE, ...verdict === 'PROVED' ? { nodes: true, nodeFaults: true } : { settled: true, everyStart: false } },
+  { ...FREE, ...(verdict === 'PROVED' ? { nodes: true, nodeFaults: true } : { settled: true, everyStart: false }) },
 ];
 
 export const SCENARIOS: ReadonlyMap<string, Scenario> = new Map<string, Scenario>([
@@ -243,13 +265,17 @@ export const SCENARIOS: ReadonlyMap<string, Scenario> = new Map<string, Scenario
           workQueue: false,
         },
         // A single replica is also explored with its claim, and is added again.
-        ...replicas > 1 ? [] : [{
-          ...templates(2, 0, edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 0), edit(EDIT_REPLICAS, 1))[0],
-          settled: false,
-          staleCaches: true,
-          staleClaims: true,
-          workQueue: false,
-        }],
+        ...(replicas > 1
+          ? []
+          : [
+              {
+                ...templates(2, 0, edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 0), edit(EDIT_REPLICAS, 1))[0],
+                settled: false,
+                staleCaches: true,
+                staleClaims: true,
+                workQueue: false,
+              },
+            ]),
       ],
     },
   ],

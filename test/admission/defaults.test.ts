@@ -8,7 +8,7 @@ function statefulSet(spec: string): StatefulSet {
 }
 
 describe('StatefulSet', () => {
-  it('gets the API server\'s defaults', () => {
+  it("gets the API server's defaults", () => {
     const { spec } = statefulSet('');
     expect(spec).toMatchObject({
       replicas: 1,
@@ -23,7 +23,10 @@ describe('StatefulSet', () => {
   it.each([
     ['  updateStrategy: {type: RollingUpdate}\n', { type: 'RollingUpdate' }],
     ['  updateStrategy: {}\n', { type: 'RollingUpdate', rollingUpdate: { partition: 0 } }],
-    ['  updateStrategy: {type: RollingUpdate, rollingUpdate: {}}\n', { type: 'RollingUpdate', rollingUpdate: { partition: 0 } }],
+    [
+      '  updateStrategy: {type: RollingUpdate, rollingUpdate: {}}\n',
+      { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
+    ],
     ['  updateStrategy: {type: RollingUpdate, rollingUpdate: null}\n', { type: 'RollingUpdate' }],
     ['  updateStrategy: {type: OnDelete}\n', { type: 'OnDelete' }],
   ])('%j', (text, expected) => {
@@ -31,8 +34,14 @@ describe('StatefulSet', () => {
   });
 
   it('fills what is left out of a retention policy, and keeps zeros', () => {
-    const { spec } = statefulSet('  replicas: 0\n  revisionHistoryLimit: 0\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: ""}\n');
-    expect(spec).toMatchObject({ replicas: 0, revisionHistoryLimit: 0, persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Delete' } });
+    const { spec } = statefulSet(
+      '  replicas: 0\n  revisionHistoryLimit: 0\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: ""}\n',
+    );
+    expect(spec).toMatchObject({
+      replicas: 0,
+      revisionHistoryLimit: 0,
+      persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Delete' },
+    });
   });
 
   it('takes 3.0 and 0o3 for 3, as the API server does', () => {
@@ -61,18 +70,29 @@ describe('StatefulSet', () => {
   });
 
   it('drops what annotations once said of init containers', () => {
-    const annotated = STATEFUL_SET.replace('      labels:', '      annotations: {pod.beta.kubernetes.io/init-containers: "[]", kept: "1"}\n      labels:');
+    const annotated = STATEFUL_SET.replace(
+      '      labels:',
+      '      annotations: {pod.beta.kubernetes.io/init-containers: "[]", kept: "1"}\n      labels:',
+    );
     expect(annotated).not.toBe(STATEFUL_SET);
     const [set] = admit(annotated).manifests.statefulSets;
     expect(set.object.spec.template.metadata?.annotations).toEqual({ kept: '1' });
   });
 
   it('fills probes and claims', () => {
-    const result = admit(`${STATEFUL_SET}        readinessProbe: {httpGet: {port: 80}, periodSeconds: 0}\n  volumeClaimTemplates:\n  - metadata: {name: data}\n    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n`);
+    const result = admit(
+      `${STATEFUL_SET}        readinessProbe: {httpGet: {port: 80}, periodSeconds: 0}\n  volumeClaimTemplates:\n  - metadata: {name: data}\n    spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n`,
+    );
     const { spec } = result.manifests.statefulSets[0].object;
-    expect(spec.template.spec.containers[0].readinessProbe)
-      .toMatchObject({ httpGet: { path: '/', port: 80 }, periodSeconds: 10, timeoutSeconds: 1, failureThreshold: 3 });
-    expect(spec.volumeClaimTemplates).toMatchObject([{ metadata: { name: 'data' }, spec: { volumeMode: 'Filesystem' } }]);
+    expect(spec.template.spec.containers[0].readinessProbe).toMatchObject({
+      httpGet: { path: '/', port: 80 },
+      periodSeconds: 10,
+      timeoutSeconds: 1,
+      failureThreshold: 3,
+    });
+    expect(spec.volumeClaimTemplates).toMatchObject([
+      { metadata: { name: 'data' }, spec: { volumeMode: 'Filesystem' } },
+    ]);
   });
 
   it('keeps the manifest as written beside it', () => {
@@ -85,27 +105,40 @@ describe('other kinds', () => {
   const object = (text: string) => admit(text).manifests;
 
   it('Service', () => {
-    expect(object('apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {clusterIP: None, ports: [{port: 80}]}\n').services[0].object.spec)
-      .toMatchObject({ type: 'ClusterIP', clusterIP: 'None', ports: [{ port: 80, targetPort: 80, protocol: 'TCP' }] });
+    expect(
+      object('apiVersion: v1\nkind: Service\nmetadata: {name: a}\nspec: {clusterIP: None, ports: [{port: 80}]}\n')
+        .services[0].object.spec,
+    ).toMatchObject({ type: 'ClusterIP', clusterIP: 'None', ports: [{ port: 80, targetPort: 80, protocol: 'TCP' }] });
   });
 
   it('PersistentVolumeClaim', () => {
-    expect(object('apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: a}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n').claims[0].object.spec)
-      .toMatchObject({ volumeMode: 'Filesystem' });
+    expect(
+      object(
+        'apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: a}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}\n',
+      ).claims[0].object.spec,
+    ).toMatchObject({ volumeMode: 'Filesystem' });
   });
 
   it('StorageClass', () => {
-    expect(object('apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: a}\nprovisioner: p\n').storageClasses[0].object)
-      .toMatchObject({ provisioner: 'p', reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' });
+    expect(
+      object('apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: a}\nprovisioner: p\n')
+        .storageClasses[0].object,
+    ).toMatchObject({ provisioner: 'p', reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' });
   });
 
   it('PodDisruptionBudget', () => {
-    expect(object('apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: a}\nspec: {minAvailable: 50%}\n').disruptionBudgets[0].object.spec)
-      .toMatchObject({ minAvailable: '50%' });
+    expect(
+      object('apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: a}\nspec: {minAvailable: 50%}\n')
+        .disruptionBudgets[0].object.spec,
+    ).toMatchObject({ minAvailable: '50%' });
   });
 
   it.each(['autoscaling/v1', 'autoscaling/v2'])('HorizontalPodAutoscaler %s', (version) => {
     const text = `apiVersion: ${version}\nkind: HorizontalPodAutoscaler\nmetadata: {name: a}\nspec: {scaleTargetRef: {kind: StatefulSet, name: web}, maxReplicas: 3}\n`;
-    expect(object(text).autoscalers[0].object.spec).toEqual({ scaleTargetRef: { kind: 'StatefulSet', name: 'web' }, minReplicas: 1, maxReplicas: 3 });
+    expect(object(text).autoscalers[0].object.spec).toEqual({
+      scaleTargetRef: { kind: 'StatefulSet', name: 'web' },
+      minReplicas: 1,
+      maxReplicas: 3,
+    });
   });
 });

@@ -6,8 +6,17 @@ test.each([
   ['1.34.4', '["1.1.1.1","2.2.2.2","3.3.3.3","4.4.4.4"]'],
 ])('%s prints too many nameservers as %s', (version, printed) => {
   const dnsConfig = { nameservers: ['1.1.1.1', '2.2.2.2', '3.3.3.3', '4.4.4.4'] };
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec: { dnsConfig, containers: [{ name: 'a', image: 'a' }] } };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'a' },
+    spec: { dnsConfig, containers: [{ name: 'a', image: 'a' }] },
+  };
   expect(admit(version, 'Pod', pod).causes).toMatchObject([
-    { field: 'spec.dnsConfig.nameservers', reason: 'FieldValueInvalid', message: `Invalid value: ${printed}: must not have more than 3 nameservers` },
+    {
+      field: 'spec.dnsConfig.nameservers',
+      reason: 'FieldValueInvalid',
+      message: `Invalid value: ${printed}: must not have more than 3 nameservers`,
+    },
   ]);
 });

@@ -20,11 +20,15 @@ function leaves(value: any, path: string, container?: any): [string, unknown][] 
   if (typeof value === 'object' && value !== null) {
     const inAnyOrder = Array.isArray(value) && (field === 'volumes' || field === 'items');
     return Object.entries<any>(value).flatMap(([key, item]) =>
-      leaves(item, `${path}.${inAnyOrder ? item.name ?? item.path : key}`, value.image ? value : container));
+      leaves(item, `${path}.${inAnyOrder ? (item.name ?? item.path) : key}`, value.image ? value : container),
+    );
   }
   if (value === null || IMPLIED[field] === value) return [];
-  if (field === 'port') return [[path, container?.ports?.find(({ name }: any) => name === value)?.containerPort ?? value]];
-  return [[path, /\.(?:requests|limits)\.|sizeLimit$/.test(path) ? (parseQuantity(String(value)) as any).nanos : value]];
+  if (field === 'port')
+    return [[path, container?.ports?.find(({ name }: any) => name === value)?.containerPort ?? value]];
+  return [
+    [path, /\.(?:requests|limits)\.|sizeLimit$/.test(path) ? (parseQuantity(String(value)) as any).nanos : value],
+  ];
 }
 
 /**
@@ -32,7 +36,12 @@ function leaves(value: any, path: string, container?: any): [string, unknown][] 
  * comparison of `adopt`.
  */
 export function differences(old: any, written: any): string[] {
-  const [before, after] = [old, written].map((set) => new Map(leaves(defaulted('1.34', 'StatefulSet', set).spec, 'spec')));
-  const ignored = /podAntiAffinity.*\.namespaces\.0$|^spec\.template\.metadata\.name(space)?$|^spec\.volumeClaimTemplates\.\d+\.(apiVersion|kind)$/;
-  return [...new Set([...before.keys(), ...after.keys()])].filter((path) => before.get(path) !== after.get(path) && !ignored.test(path));
+  const [before, after] = [old, written].map(
+    (set) => new Map(leaves(defaulted('1.34', 'StatefulSet', set).spec, 'spec')),
+  );
+  const ignored =
+    /podAntiAffinity.*\.namespaces\.0$|^spec\.template\.metadata\.name(space)?$|^spec\.volumeClaimTemplates\.\d+\.(apiVersion|kind)$/;
+  return [...new Set([...before.keys(), ...after.keys()])].filter(
+    (path) => before.get(path) !== after.get(path) && !ignored.test(path),
+  );
 }

@@ -10,10 +10,14 @@ describe('owner.sh, with programs that answer as a cluster would', () => {
   const folder = temporaryFolder();
   let script: string;
   beforeEach(() => {
-    writeFileSync(join(folder(), 'owner.sh'), script ??= adopted(otherChart()).files['owner.sh']);
+    writeFileSync(join(folder(), 'owner.sh'), (script ??= adopted(otherChart()).files['owner.sh']));
     mkdirSync(join(folder(), 'bin'));
     writeFileSync(join(folder(), 'bin/helm'), '#!/bin/sh\n[ -n "$DEPLOYED" ] && echo "$DEPLOYED"', { mode: 0o755 });
-    writeFileSync(join(folder(), 'bin/kubectl'), '#!/bin/sh\ncase $* in *--local*) cat ;; *tracking-id*) echo "$OTHER" ;; *delete\\ *) exit 9 ;; esac', { mode: 0o755 });
+    writeFileSync(
+      join(folder(), 'bin/kubectl'),
+      '#!/bin/sh\ncase $* in *--local*) cat ;; *tracking-id*) echo "$OTHER" ;; *delete\\ *) exit 9 ;; esac',
+      { mode: 0o755 },
+    );
   });
   const SET = 'StatefulSet/shop-postgresql';
 
@@ -27,7 +31,10 @@ describe('owner.sh, with programs that answer as a cluster would', () => {
     ['released', { DEPLOYED: SET }, 'still among the objects'],
   ])('%s fails for %j', (action, answers, message) => {
     const env = { PATH: `${join(folder(), 'bin')}:${process.env.PATH}`, ...answers };
-    expect(spawnSync('sh', ['owner.sh', action], { cwd: folder(), env, encoding: 'utf8' })).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
+    expect(spawnSync('sh', ['owner.sh', action], { cwd: folder(), env, encoding: 'utf8' })).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining(message),
+    });
   });
 
   test('check passes for the release of the input', () => {

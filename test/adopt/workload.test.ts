@@ -13,8 +13,10 @@ import { defaulted } from '../../src/admission/admit';
 import { revisionName } from '../../src/admission/revision-name';
 
 const labels = { app: 'web' };
-const claim = (name: string, spec = {}): object =>
-  ({ metadata: { name }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec } });
+const claim = (name: string, spec = {}): object => ({
+  metadata: { name },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec },
+});
 
 const set = (container = {}, pod = {}, spec = {}): any => ({
   apiVersion: 'apps/v1',
@@ -27,7 +29,15 @@ const set = (container = {}, pod = {}, spec = {}): any => ({
     template: {
       metadata: { labels },
       spec: {
-        containers: [{ name: 'nginx', image: 'nginx:1.27', ports: [{ name: 'web', containerPort: 80 }], volumeMounts: [{ name: 'www', mountPath: '/www' }], ...container }],
+        containers: [
+          {
+            name: 'nginx',
+            image: 'nginx:1.27',
+            ports: [{ name: 'web', containerPort: 80 }],
+            volumeMounts: [{ name: 'www', mountPath: '/www' }],
+            ...container,
+          },
+        ],
         ...pod,
       },
     },
@@ -37,15 +47,23 @@ const set = (container = {}, pod = {}, spec = {}): any => ({
 });
 
 const service = {
-  apiVersion: 'v1', kind: 'Service', metadata: { name: 'nginx', namespace: 'shop' }, spec: { clusterIP: 'None', selector: labels, ports: [{ name: 'web', port: 80 }] },
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name: 'nginx', namespace: 'shop' },
+  spec: { clusterIP: 'None', selector: labels, ports: [{ name: 'web', port: 80 }] },
 };
-const mounts = (...names: string[]): object => ({ volumeMounts: names.map((name) => ({ name, mountPath: `/${name}` })) });
-const TEXT = 'a `b` ${c} \\d \'e\'\n*/ \u202e\r\n\tf';
+const mounts = (...names: string[]): object => ({
+  volumeMounts: names.map((name) => ({ name, mountPath: `/${name}` })),
+});
+const TEXT = "a `b` ${c} \\d 'e'\n*/ \u202e\r\n\tf";
 
 const SETS: { readonly [name: string]: object } = {
   'the example of the documentation': set(),
   'probes and hooks': set({
-    readinessProbe: { httpGet: { path: '/ready', port: 'web', httpHeaders: [{ name: 'Host', value: 'web' }] }, periodSeconds: 3 },
+    readinessProbe: {
+      httpGet: { path: '/ready', port: 'web', httpHeaders: [{ name: 'Host', value: 'web' }] },
+      periodSeconds: 3,
+    },
     livenessProbe: { grpc: { port: 9000 } },
     lifecycle: { preStop: { sleep: { seconds: 5 } }, postStart: { exec: { command: ['true'] } } },
   }),
@@ -55,34 +73,73 @@ const SETS: { readonly [name: string]: object } = {
       { name: '1', value: '$(Z)' },
       { name: 'Z', value: 'again' },
       { name: 'KEY', valueFrom: { secretKeyRef: { name: 'default', key: 'key', optional: true } } },
-      { name: 'ZONE', valueFrom: { fieldRef: { fieldPath: 'metadata.labels[\'zone\']' } } },
+      { name: 'ZONE', valueFrom: { fieldRef: { fieldPath: "metadata.labels['zone']" } } },
     ],
     envFrom: [{ configMapRef: { name: 'class' } }],
   }),
-  'decimal sizes': set({ resources: { requests: { 'memory': '500M', 'cpu': 0.25, 'ephemeral-storage': '50Mi' } } }, {}, {
-    volumeClaimTemplates: [claim('www', { resources: { requests: { storage: '1G' } } })],
-  }),
-  'claims out of order, one of them unused': set(mounts('www', 'logs'), {}, { volumeClaimTemplates: [claim('www'), claim('logs'), claim('unused')] }),
+  'decimal sizes': set(
+    { resources: { requests: { 'memory': '500M', 'cpu': 0.25, 'ephemeral-storage': '50Mi' } } },
+    {},
+    {
+      volumeClaimTemplates: [claim('www', { resources: { requests: { storage: '1G' } } })],
+    },
+  ),
+  'claims out of order, one of them unused': set(
+    mounts('www', 'logs'),
+    {},
+    { volumeClaimTemplates: [claim('www'), claim('logs'), claim('unused')] },
+  ),
   'volumes of each kind': set(mounts('www', 'this', 'files', 'token'), {
     volumes: [
       { name: 'token', projected: { sources: [{ serviceAccountToken: { path: 'token' } }] } },
       { name: 'this', emptyDir: { sizeLimit: '1G' } },
-      { name: 'files', secret: { secretName: 'files', defaultMode: 0o400, items: [{ key: 'b', path: 'b' }, { key: 'a', path: 'x/a' }] } },
+      {
+        name: 'files',
+        secret: {
+          secretName: 'files',
+          defaultMode: 0o400,
+          items: [
+            { key: 'b', path: 'b' },
+            { key: 'a', path: 'x/a' },
+          ],
+        },
+      },
       { name: 'unused', hostPath: { path: '/var' } },
     ],
   }),
-  'a port that two containers declare': set({}, {
-    containers: [set().spec.template.spec.containers[0], { name: 'metrics', image: 'exporter:1', ports: [{ name: 'web', containerPort: 80 }] }],
+  'a port that two containers declare': set(
+    {},
+    {
+      containers: [
+        set().spec.template.spec.containers[0],
+        { name: 'metrics', image: 'exporter:1', ports: [{ name: 'web', containerPort: 80 }] },
+      ],
+    },
+  ),
+  'values that mean the same as none': set(
+    { securityContext: { privileged: false, seLinuxOptions: {} } },
+    { securityContext: { fsGroupChangePolicy: 'Always' } },
+  ),
+  'an empty object among the fields of a security context': set({
+    securityContext: { runAsUser: 1001, seLinuxOptions: {} },
   }),
-  'values that mean the same as none': set({ securityContext: { privileged: false, seLinuxOptions: {} } }, { securityContext: { fsGroupChangePolicy: 'Always' } }),
-  'an empty object among the fields of a security context': set({ securityContext: { runAsUser: 1001, seLinuxOptions: {} } }),
-  'a pod without root whose container keeps its capabilities': set({}, { securityContext: { runAsNonRoot: true, runAsUser: 1000 } }),
-  'placement and a selector with expressions': set({}, {
-    nodeSelector: { disk: 'ssd' },
-    tolerations: [{ key: 'a', value: 'b', effect: 'NoExecute', tolerationSeconds: 0 }, { operator: 'Exists' }],
-    terminationGracePeriodSeconds: 0,
-    hostNetwork: true,
-  }, { selector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['web'] }] }, updateStrategy: { type: 'OnDelete' } }),
+  'a pod without root whose container keeps its capabilities': set(
+    {},
+    { securityContext: { runAsNonRoot: true, runAsUser: 1000 } },
+  ),
+  'placement and a selector with expressions': set(
+    {},
+    {
+      nodeSelector: { disk: 'ssd' },
+      tolerations: [{ key: 'a', value: 'b', effect: 'NoExecute', tolerationSeconds: 0 }, { operator: 'Exists' }],
+      terminationGracePeriodSeconds: 0,
+      hostNetwork: true,
+    },
+    {
+      selector: { matchExpressions: [{ key: 'app', operator: 'In', values: ['web'] }] },
+      updateStrategy: { type: 'OnDelete' },
+    },
+  ),
 };
 
 describe.each(Object.entries(SETS))('%s', (_name, old) => {
@@ -108,10 +165,18 @@ describe.each(Object.entries(SETS))('%s', (_name, old) => {
 function run(text: string): object[] {
   let objects: object[] = [];
   class App extends cdk8s.App {
-    public synth(): void { objects = JSON.parse(JSON.stringify(this.charts[0].toJson())); }
+    public synth(): void {
+      objects = JSON.parse(JSON.stringify(this.charts[0].toJson()));
+    }
   }
-  const modules: { [name: string]: object } = { 'cdk8s': { ...cdk8s, App }, 'cdk8s-plus-28': kplus, 'cdk8s-stateful': constructs };
-  const { outputText } = ts.transpileModule(text, { compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022 } });
+  const modules: { [name: string]: object } = {
+    'cdk8s': { ...cdk8s, App },
+    'cdk8s-plus-28': kplus,
+    'cdk8s-stateful': constructs,
+  };
+  const { outputText } = ts.transpileModule(text, {
+    compilerOptions: { module: ts.ModuleKind.CommonJS, target: ts.ScriptTarget.ES2022 },
+  });
   new Function('require', 'exports', outputText)((name: string) => modules[name], {});
   return objects;
 }
@@ -119,15 +184,26 @@ function run(text: string): object[] {
 test('all programs compile, without an unused name', () => {
   const root = resolve(__dirname, '../..');
   const folder = mkdtempSync(join(root, 'test', 'adopt', 'programs-'));
-  const releases = ['postgresql-replicated', 'postgresql-tls-metrics', 'redis-sentinel', 'redis-tls-metrics', 'valkey-snapshots'].map(rendering);
+  const releases = [
+    'postgresql-replicated',
+    'postgresql-tls-metrics',
+    'redis-sentinel',
+    'redis-tls-metrics',
+    'valkey-snapshots',
+  ].map(rendering);
   try {
     const files = [...Object.values(SETS).map((each) => [each, service]), ...releases].map((objects, index) => {
-      writeFileSync(join(folder, `${index}.ts`), adopted(objects).files['main.ts'].replace('\'cdk8s-stateful\'', '\'../../../src\''));
+      writeFileSync(
+        join(folder, `${index}.ts`),
+        adopted(objects).files['main.ts'].replace("'cdk8s-stateful'", "'../../../src'"),
+      );
       return `${index}.ts`;
     });
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ extends: '../../tsconfig.json', include: files }));
     const tsc = join(root, 'node_modules/typescript-native/bin/tsc');
-    expect(execFileSync(process.execPath, [tsc, '--noEmit', '--noUnusedLocals', '-p', folder], { encoding: 'utf8' })).toBe('');
+    expect(
+      execFileSync(process.execPath, [tsc, '--noEmit', '--noUnusedLocals', '-p', folder], { encoding: 'utf8' }),
+    ).toBe('');
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -136,33 +212,52 @@ test('all programs compile, without an unused name', () => {
 test('an ordinary set needs no patch but those against a restart, and gets its governing Service from the construct', () => {
   const { files } = adopted([set(), service]);
   expect(files['main.ts']).not.toMatch(/JsonPatch\.(?!remove)|Fields that have no property/);
-  expect(files['main.ts']).toContain('GoverningService.create({ name: \'nginx\', publishNotReadyAddresses: false })');
+  expect(files['main.ts']).toContain("GoverningService.create({ name: 'nginx', publishNotReadyAddresses: false })");
 });
 
 test('a live object gives the same program as its manifest', () => {
   const live = (each: any, more = {}): object => {
     const filled: any = defaulted('1.34', each.kind, each);
-    const metadata = { ...filled.metadata, uid: 'u', resourceVersion: '7', annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}' } };
+    const metadata = {
+      ...filled.metadata,
+      uid: 'u',
+      resourceVersion: '7',
+      annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '{}' },
+    };
     return { ...filled, metadata, spec: { ...filled.spec, ...more }, status: { replicas: 3 } };
   };
   const addresses = { clusterIPs: ['None'], ipFamilies: ['IPv4'], ipFamilyPolicy: 'SingleStack' };
-  expect(adopted([live(set()), live(service, addresses)]).files['main.ts']).toBe(adopted([set(), service]).files['main.ts']);
+  expect(adopted([live(set()), live(service, addresses)]).files['main.ts']).toBe(
+    adopted([set(), service]).files['main.ts'],
+  );
 });
 
 test('a password in a variable is named, and so is an image of Bitnami that no engine takes over', () => {
   const old = set({ image: 'bitnami/solr:9', env: [{ name: 'ADMIN_PASSWORD', value: 'hunter2hunter2' }] });
-  expect(fieldsOf(adopted([old]), 'open')).toEqual(['containers[nginx].image', 'containers[nginx].env[ADMIN_PASSWORD]']);
+  expect(fieldsOf(adopted([old]), 'open')).toEqual([
+    'containers[nginx].image',
+    'containers[nginx].env[ADMIN_PASSWORD]',
+  ]);
 });
 
 test('names data that are not on a claim, and an image that is gone', () => {
-  const old = set({ image: 'minio/minio:RELEASE.2024' }, { volumes: [{ name: 'www', emptyDir: {} }] }, { volumeClaimTemplates: undefined });
+  const old = set(
+    { image: 'minio/minio:RELEASE.2024' },
+    { volumes: [{ name: 'www', emptyDir: {} }] },
+    { volumeClaimTemplates: undefined },
+  );
   const result = adopted([old, service]);
   expect(fieldsOf(result, 'open')).toEqual(['containers[nginx].image', 'volumes[www]']);
   expect(result.adoption.judgement.holds[0]).toContain('no pod restarts');
 });
 
 test.each([3, '100%'])('a budget that blocks every drain with %s is kept, and accepted', (minAvailable) => {
-  const budget = { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'all', namespace: 'shop' }, spec: { minAvailable, selector: { matchLabels: labels } } };
+  const budget = {
+    apiVersion: 'policy/v1',
+    kind: 'PodDisruptionBudget',
+    metadata: { name: 'all', namespace: 'shop' },
+    spec: { minAvailable, selector: { matchLabels: labels } },
+  };
   expect(manifestOf(adopted([set(), budget])).find(({ kind }) => kind === budget.kind)).toMatchObject(budget);
 });
 
@@ -171,8 +266,18 @@ test('names an autoscaler that the fixed replicas would fight, and an annotation
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'StatefulSet', name: 'web' };
   const objects = [
     set(),
-    { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata, spec: { scaleTargetRef, maxReplicas: 5 } },
-    { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { maxUnavailable: 1, selector: { matchLabels: labels } } },
+    {
+      apiVersion: 'autoscaling/v2',
+      kind: 'HorizontalPodAutoscaler',
+      metadata,
+      spec: { scaleTargetRef, maxReplicas: 5 },
+    },
+    {
+      apiVersion: 'policy/v1',
+      kind: 'PodDisruptionBudget',
+      metadata,
+      spec: { maxUnavailable: 1, selector: { matchLabels: labels } },
+    },
   ];
   expect(fieldsOf(adopted(objects), 'open')).toEqual(['metadata.annotations.team', 'spec.scaleTargetRef']);
 });
@@ -186,29 +291,61 @@ test('a Service keeps the application protocol of a port', () => {
 test('of objects without an instance label, a chosen set keeps only those that it names or that apply to it', () => {
   const objectsOf = (name: string): object[] => {
     const [metadata, matchLabels] = [{ name, namespace: 'shop' }, { app: name }];
-    const own = { ...set({ envFrom: [{ configMapRef: { name } }] }, { serviceAccountName: name }, { selector: { matchLabels } }), metadata };
+    const own = {
+      ...set({ envFrom: [{ configMapRef: { name } }] }, { serviceAccountName: name }, { selector: { matchLabels } }),
+      metadata,
+    };
     own.spec.template.metadata.labels = matchLabels;
     const [rbac, scaleTargetRef] = ['rbac.authorization.k8s.io', { apiVersion: 'apps/v1', kind: 'StatefulSet', name }];
     return [
       own,
       { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { A: 'b' } },
-      { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: { ...matchLabels, role: 'leader' }, ports: [{ port: 80 }] } },
+      {
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata,
+        spec: { selector: { ...matchLabels, role: 'leader' }, ports: [{ port: 80 }] },
+      },
       { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata, spec: { podSelector: { matchLabels } } },
-      { apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata, spec: { scaleTargetRef, maxReplicas: 5 } },
-      { apiVersion: `${rbac}/v1`, kind: 'RoleBinding', metadata, subjects: [{ kind: 'ServiceAccount', name }], roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' } },
+      {
+        apiVersion: 'autoscaling/v2',
+        kind: 'HorizontalPodAutoscaler',
+        metadata,
+        spec: { scaleTargetRef, maxReplicas: 5 },
+      },
+      {
+        apiVersion: `${rbac}/v1`,
+        kind: 'RoleBinding',
+        metadata,
+        subjects: [{ kind: 'ServiceAccount', name }],
+        roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
+      },
     ];
   };
-  const among = adopted(['db', ...Array.from({ length: 99 }, (_, index) => `other${index}`)].flatMap(objectsOf), { set: 'db' });
-  expect(among.adoption.leftovers.map(({ object }) => object).sort())
-    .toEqual(['ConfigMap', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'RoleBinding', 'Service', 'ServiceAccount'].map((kind) => `${kind} db`));
+  const among = adopted(['db', ...Array.from({ length: 99 }, (_, index) => `other${index}`)].flatMap(objectsOf), {
+    set: 'db',
+  });
+  expect(among.adoption.leftovers.map(({ object }) => object).sort()).toEqual(
+    ['ConfigMap', 'HorizontalPodAutoscaler', 'NetworkPolicy', 'RoleBinding', 'Service', 'ServiceAccount'].map(
+      (kind) => `${kind} db`,
+    ),
+  );
   expect(among.files).toEqual(adopted(objectsOf('db')).files);
 });
 
 test('a set of an operator is not adopted', () => {
-  const owned = { ...set(), metadata: { name: 'web', ownerReferences: [{ apiVersion: 'example.com/v1', kind: 'Cluster', name: 'web', uid: 'u' }] } };
+  const owned = {
+    ...set(),
+    metadata: {
+      name: 'web',
+      ownerReferences: [{ apiVersion: 'example.com/v1', kind: 'Cluster', name: 'web', uid: 'u' }],
+    },
+  };
   expect(() => adopted([owned])).toThrow('belongs to Cluster web');
 });
 
 test('a set that the API server refuses is not adopted', () => {
-  expect(() => adopted([set({}, { restartPolicy: 'Never' })])).toThrow(/no cluster runs StatefulSet web as it is written.*restartPolicy/);
+  expect(() => adopted([set({}, { restartPolicy: 'Never' })])).toThrow(
+    /no cluster runs StatefulSet web as it is written.*restartPolicy/,
+  );
 });

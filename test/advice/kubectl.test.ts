@@ -6,7 +6,9 @@ test('a command names the namespace unless it is the default one', () => {
 });
 
 test('the words of a list and the namespace are quoted', () => {
-  expect(kubectl({ namespace: 'a b' }, ['logs', '$(id)', 'it\'s'])).toBe(String.raw`kubectl logs '$(id)' 'it'\''s' -n 'a b'`);
+  expect(kubectl({ namespace: 'a b' }, ['logs', '$(id)', "it's"])).toBe(
+    String.raw`kubectl logs '$(id)' 'it'\''s' -n 'a b'`,
+  );
   expect(patched(CLUSTER, 'pv', 'disk', { spec: {} })).toBe('kubectl patch pv disk --type=merge -p \'{"spec":{}}\'');
 });
 

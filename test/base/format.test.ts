@@ -1,6 +1,12 @@
 import { plural, thousands } from '../../src/base/format';
 
-test.each([[0, '0'], [999, '999'], [1000, '1,000'], [51273, '51,273'], [1234567, '1,234,567']])('%d is formatted as %s', (count, text) => {
+test.each([
+  [0, '0'],
+  [999, '999'],
+  [1000, '1,000'],
+  [51273, '51,273'],
+  [1234567, '1,234,567'],
+])('%d is formatted as %s', (count, text) => {
   expect(thousands(count)).toBe(text);
 });
 

@@ -13,12 +13,18 @@ beforeEach(() => rmSync(join(folder, 'cache'), { recursive: true, force: true })
 
 function explain(environment: Record<string, string> = {}, ...options: string[]) {
   const env = { XDG_CACHE_HOME: join(folder, 'cache'), ...environment };
-  const { status, stdout, stderr } = spawnSync(process.execPath, [...options, command, 'explain'], { encoding: 'utf8', env });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [...options, command, 'explain'], {
+    encoding: 'utf8',
+    env,
+  });
   return { status, stdout, stderr };
 }
 
 /** The entries with the number of their file, which changes when an entry is written again. */
-const entries = () => readdirSync(code).sort().map((name) => `${name} ${statSync(join(code, name)).ino}`);
+const entries = () =>
+  readdirSync(code)
+    .sort()
+    .map((name) => `${name} ${statSync(join(code, name)).ino}`);
 
 test('the second run takes the compiled code of the first, and answers the same', () => {
   const first = explain();
@@ -32,12 +38,15 @@ test('the second run takes the compiled code of the first, and answers the same'
 test.each<[string, (entry: Buffer) => Buffer]>([
   ['cut off', (entry) => entry.subarray(0, entry.length / 2)],
   ['empty', () => Buffer.alloc(0)],
-  ['changed in one byte', (entry) => {
-    const changed = Buffer.from(entry);
-    const middle = Math.floor(entry.length / 2);
-    changed[middle] = 255 - changed[middle];
-    return changed;
-  }],
+  [
+    'changed in one byte',
+    (entry) => {
+      const changed = Buffer.from(entry);
+      const middle = Math.floor(entry.length / 2);
+      changed[middle] = 255 - changed[middle];
+      return changed;
+    },
+  ],
 ])('an entry that is %s is compiled anew', (_, damage) => {
   const first = explain();
   for (const name of readdirSync(code)) writeFileSync(join(code, name), damage(readFileSync(join(code, name))));

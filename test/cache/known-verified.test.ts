@@ -34,8 +34,13 @@ test('`verify` confirms the answers about ordinary sets', () => {
     const { input } = readProvable(written);
     const { report, answers: all } = proveWithAnswers(input, { kubernetes, explorer });
     // Most sets share most answers.
-    const answers = all.filter(({ answer: { problem, guarantee, verdict } }) => isNew(JSON.stringify([problem, guarantee, verdict])));
-    const { claims } = verify(certificateOf({ report, answers, manifests: input.manifests, faults: 1 }, sha256), sha256);
+    const answers = all.filter(({ answer: { problem, guarantee, verdict } }) =>
+      isNew(JSON.stringify([problem, guarantee, verdict])),
+    );
+    const { claims } = verify(
+      certificateOf({ report, answers, manifests: input.manifests, faults: 1 }, sha256),
+      sha256,
+    );
     expect(claims.filter(({ found }) => found !== 'verified')).toEqual([]);
   }
   expect(checked.size).toBeGreaterThan(100);

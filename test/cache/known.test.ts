@@ -47,19 +47,29 @@ test('the variants of the constructs need no search', () => {
   for (const objects of written) expectNoSearch(objects!);
 }, 900_000);
 
-test.each(ENGINES.map((engine) => [engine.name, engine] as const))('%s needs no search in any of its modes', (_, engine) => {
-  for (const { options, isOpen, replicas: only } of [{ options: {}, isOpen: false, replicas: undefined }, ...Object.values(engine.modes ?? {})]) {
-    for (const replicas of only ? [only] : sampled(1, [5, 3, 1])) {
-      const chart = Testing.chart();
-      const props = { engine: engineOf(engine, options), replicas, storage: Size.gibibytes(1) };
-      new StatefulDatabase(chart, 'db', { ...props, ...(isOpen ? {} : secretsOf(engine)) });
-      expectNoSearch(Testing.synth(chart));
+test.each(ENGINES.map((engine) => [engine.name, engine] as const))(
+  '%s needs no search in any of its modes',
+  (_, engine) => {
+    for (const { options, isOpen, replicas: only } of [
+      { options: {}, isOpen: false, replicas: undefined },
+      ...Object.values(engine.modes ?? {}),
+    ]) {
+      for (const replicas of only ? [only] : sampled(1, [5, 3, 1])) {
+        const chart = Testing.chart();
+        const props = { engine: engineOf(engine, options), replicas, storage: Size.gibibytes(1) };
+        new StatefulDatabase(chart, 'db', { ...props, ...(isOpen ? {} : secretsOf(engine)) });
+        expectNoSearch(Testing.synth(chart));
+      }
     }
-  }
-});
+  },
+);
 
 test('packed results can be read again', () => {
-  const results = new Map([['0123456789abcdef', '{"a b":1}'], ['76543210fedcba98', 'null'], ['89abcdef01234567', '{"a b":1}']]);
+  const results = new Map([
+    ['0123456789abcdef', '{"a b":1}'],
+    ['76543210fedcba98', 'null'],
+    ['89abcdef01234567', '{"a b":1}'],
+  ]);
   expect(unpacked(packed(results))).toEqual(results);
 });
 

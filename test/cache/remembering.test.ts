@@ -24,7 +24,8 @@ function inNewFile(): { states: number; explored: number } {
   jest.isolateModules(() => {
     const loaded = jest.requireActual<typeof explorer>('../../src/prove/question/explorer');
     const explore = jest.spyOn(loaded, 'exploreShape');
-    const { REMEMBERING } = jest.requireActual<typeof import('../../src/cache/remembering')>('../../src/cache/remembering');
+    const { REMEMBERING } =
+      jest.requireActual<typeof import('../../src/cache/remembering')>('../../src/cache/remembering');
     const [first, again] = [1, 2].map(() => REMEMBERING.explore(SMALL, () => undefined));
     expect(again).toBe(first);
     expect(REMEMBERING.recall!('a question', () => 'an answer')).toBe('an answer');

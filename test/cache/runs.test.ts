@@ -8,7 +8,9 @@ const SRC = resolve(__dirname, '../../src');
 function loadedBy(file: string, known = new Set<string>()): ReadonlySet<string> {
   if (known.has(file)) return known;
   known.add(file);
-  for (const [, path] of readFileSync(file, 'utf8').matchAll(/^(?:import (?!type )|export )[^;]*?from '(\.[^']*)';/gm)) {
+  for (const [, path] of readFileSync(file, 'utf8').matchAll(
+    /^(?:import (?!type )|export )[^;]*?from '(\.[^']*)';/gm,
+  )) {
     const target = resolve(dirname(file), path);
     loadedBy([`${target}.ts`, join(target, 'index.ts')].find(existsSync)!, known);
   }

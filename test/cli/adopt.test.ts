@@ -10,8 +10,10 @@ let runs = 0;
 const RELEASE = renderedText('postgresql-default');
 
 function adopt(input: string | Buffer, ...args: readonly string[]) {
-  const out = args.includes('--out') ? args[args.indexOf('--out') + 1] : join(folder(), String(runs += 1));
-  const result = runCli(['adopt', ...args, ...args.includes('--out') ? [] : ['--out', out]], undefined, { stdin: () => Buffer.from(input) });
+  const out = args.includes('--out') ? args[args.indexOf('--out') + 1] : join(folder(), String((runs += 1)));
+  const result = runCli(['adopt', ...args, ...(args.includes('--out') ? [] : ['--out', out])], undefined, {
+    stdin: () => Buffer.from(input),
+  });
   return { ...result, folder: out, file: (name: string) => readFileSync(join(out, name), 'utf8') };
 }
 
@@ -38,7 +40,7 @@ test('a file with a byte order mark and Windows line ends gives the same program
 
 test('--namespace is for objects that name none', () => {
   const { out, file } = adopt(RELEASE.replace(/^ {2}namespace: .*\n/gm, ''), '--namespace', 'shop');
-  expect(file('main.ts')).toContain('namespace: \'shop\'');
+  expect(file('main.ts')).toContain("namespace: 'shop'");
   expect(out).not.toContain('-n default');
 });
 
@@ -59,11 +61,19 @@ test('it may run again, but overwrites no change', () => {
 });
 
 test.each([
-  ['a release for which no way is known', RELEASE.replace(/(ENABLE_LDAP\n\s+value: )'no'/, '$1"yes"'), /^error: the clients of shop-postgresql log in through LDAP/],
+  [
+    'a release for which no way is known',
+    RELEASE.replace(/(ENABLE_LDAP\n\s+value: )'no'/, '$1"yes"'),
+    /^error: the clients of shop-postgresql log in through LDAP/,
+  ],
   ['a document that cannot be read', `${RELEASE}\n---\nkind: [`, /^error: .*:\d+: /],
   ['a rendering without the name of its release', RELEASE.replaceAll('shop', 'release-name'), /add --release NAME/],
   ['input without a set', 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}', /no StatefulSet/],
 ])('%s is an error, and nothing is written', (_name, input, message) => {
   const { error, exitCode, folder: out } = adopt(input);
-  expect({ error, exitCode, exists: existsSync(out) }).toEqual({ error: expect.stringMatching(message), exitCode: 2, exists: false });
+  expect({ error, exitCode, exists: existsSync(out) }).toEqual({
+    error: expect.stringMatching(message),
+    exitCode: 2,
+    exists: false,
+  });
 });

@@ -21,14 +21,21 @@ const MONITORS = monitorsFor(GUARANTEES.map(({ id }) => id));
 
 const HELPERS = [0, 1].map(() => {
   let help!: typeof helpWhile;
-  jest.isolateModules(() => { help = jest.requireActual('../../src/cli/threads/block-queue').helpWhile; });
+  jest.isolateModules(() => {
+    help = jest.requireActual('../../src/cli/threads/block-queue').helpWhile;
+  });
   return help;
 });
 
 function resultOf(problem: Problem, maxStates: number, open?: OpenQueue) {
   let batches = 0;
   const stop = () => ++batches < 0;
-  const { rows, edges, edgeStart, layout, ...rest } = explore(problem, MONITORS, { maxStates, keepEdges: true, stop, ...open && { openQueue: open } });
+  const { rows, edges, edgeStart, layout, ...rest } = explore(problem, MONITORS, {
+    maxStates,
+    keepEdges: true,
+    stop,
+    ...(open && { openQueue: open }),
+  });
   const digests = [rows, edges, edgeStart].map((numbers) => createHash('sha256').update(numbers).digest('hex'));
   return { ...rest, digests, batches };
 }
@@ -75,7 +82,9 @@ test('in every scenario of a set that loses data', () => {
   const scenarios = SCENARIOS.filter(({ excludes }) => excludes?.(subject) === undefined);
   const chosen = [...sampled(3, scenarios), ...scenarios.filter(({ name }) => name === 'rescale-during-termination')];
   const results = chosen.map((scenario) => compare(problemOf(subject, scenario, 2), 30_000));
-  expect(results.filter(({ helped: blocks, violations }) => blocks > 0 && violations.some((state) => state > 5))).not.toEqual([]);
+  expect(
+    results.filter(({ helped: blocks, violations }) => blocks > 0 && violations.some((state) => state > 5)),
+  ).not.toEqual([]);
 });
 
 test.each<[string, Problem, number]>([
@@ -90,27 +99,42 @@ test.each<[string, Problem, number]>([
 });
 
 describe('the search goes on alone', () => {
-  const problem = problemOf(subjectIn(web('')), SCENARIOS.find(({ name }) => name === 'roll-image')!, 2);
+  const problem = problemOf(
+    subjectIn(web('')),
+    SCENARIOS.find(({ name }) => name === 'roll-image')!,
+    2,
+  );
 
   /** A queue without helpers, with which something goes wrong when this many blocks are expanded. */
-  const failing = (own: QueueMemory, blocks: number, fail: (block: Int32Array) => void): OpenQueue => (search) => {
-    const queue = openQueue(own, search)!;
-    const waitFor: BlockQueue['waitFor'] = (position, expand) => queue.waitFor(position, (block) => {
-      expand(block);
-      if (--blocks === 0) fail(block);
-    });
-    return { ...queue, waitFor };
-  };
+  const failing =
+    (own: QueueMemory, blocks: number, fail: (block: Int32Array) => void): OpenQueue =>
+    (search) => {
+      const queue = openQueue(own, search)!;
+      const waitFor: BlockQueue['waitFor'] = (position, expand) =>
+        queue.waitFor(position, (block) => {
+          expand(block);
+          if (--blocks === 0) fail(block);
+        });
+      return { ...queue, waitFor };
+    };
 
   test.each([1, 5])('after block %i is not whole', (blocks) => {
-    const fail = jest.fn((block: Int32Array) => { block[IS_WHOLE] = 0; });
+    const fail = jest.fn((block: Int32Array) => {
+      block[IS_WHOLE] = 0;
+    });
     expect(resultOf(problem, 20_000, failing(memory, blocks, fail))).toEqual(resultOf(problem, 20_000));
     expect(fail).toHaveBeenCalled();
   });
 
   test('after a thread has died, and no later search waits for it', () => {
     const own = newQueueMemory();
-    expect(resultOf(problem, 20_000, failing(own, 3, () => breakQueue(own)))).toEqual(resultOf(problem, 20_000));
+    expect(
+      resultOf(
+        problem,
+        20_000,
+        failing(own, 3, () => breakQueue(own)),
+      ),
+    ).toEqual(resultOf(problem, 20_000));
     expect(openQueue(own, { problem, guarantees: [] })).toBeUndefined();
   });
 });

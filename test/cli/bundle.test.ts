@@ -12,7 +12,9 @@ import { CORE } from '../../src/cli/core';
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
 const command = compiledInto(folder);
 const lib = join(folder, 'lib');
-const files = readdirSync(lib, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.js')).sort();
+const files = readdirSync(lib, { recursive: true, encoding: 'utf8' })
+  .filter((name) => name.endsWith('.js'))
+  .sort();
 const texts = files.map((name) => readFileSync(join(lib, name), 'utf8'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -53,6 +55,10 @@ test.each([
   ['explain'],
   ['prove', 'missing.yaml'],
 ])('the bundled command answers like the source: %s %s', (...args) => {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], { encoding: 'utf8', env: { CI: 'true' }, maxBuffer: 1e8 });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [command, ...args], {
+    encoding: 'utf8',
+    env: { CI: 'true' },
+    maxBuffer: 1e8,
+  });
   expect({ exitCode: status, out: stdout, error: stderr }).toEqual(runCli(args, CORE));
 });

@@ -8,7 +8,8 @@ import { changed, SET } from '../plan/manifests';
 /** Goal: a cdk8s project whose manifests are not in git is compared with its old version, or the plan does not pass. */
 const before = process.cwd();
 const folder = temporaryFolder();
-const git = (command: string): string => execSync(`git ${command}`, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
+const git = (command: string): string =>
+  execSync(`git ${command}`, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
 
 function write(files: { readonly [name: string]: string }): void {
   for (const [name, text] of Object.entries(files)) {
@@ -32,7 +33,12 @@ beforeEach(() => {
   git('init -q -b main');
   git('config user.name Test');
   git('config user.email test@example.com');
-  write({ 'cdk8s.yaml': 'app: node main.js\n', 'main.js': app(), '.gitignore': 'dist/\nnode_modules\nlib/\n', 'package.json': '{}' });
+  write({
+    'cdk8s.yaml': 'app: node main.js\n',
+    'main.js': app(),
+    '.gitignore': 'dist/\nnode_modules\nlib/\n',
+    'package.json': '{}',
+  });
   mkdirSync('node_modules');
   commit();
 });
@@ -48,17 +54,28 @@ const setsOf = (...args: readonly string[]): string[] =>
 
 test('both versions are synthesized, and the working folder stays as it is', () => {
   write({ 'main.js': app('db', '"server:1.1"'), 'dist/app.k8s.yaml': 'stale' });
-  const { error, exitCode, plan: { sets } } = plan();
-  expect(sets.map(({ outcome, changes, where }) => [outcome, changes, where.file])).toEqual([['configured', ['image server:1.0 -> 1.1'], 'dist/app.k8s.yaml']]);
+  const {
+    error,
+    exitCode,
+    plan: { sets },
+  } = plan();
+  expect(sets.map(({ outcome, changes, where }) => [outcome, changes, where.file])).toEqual([
+    ['configured', ['image server:1.0 -> 1.1'], 'dist/app.k8s.yaml'],
+  ]);
   expect(exitCode).toBe(0);
-  expect(error).toBe(`Synthesized this app with "node main.js", at ${git('rev-parse --short=10 HEAD').trim()} and in the present files.\n`);
+  expect(error).toBe(
+    `Synthesized this app with "node main.js", at ${git('rev-parse --short=10 HEAD').trim()} and in the present files.\n`,
+  );
   expect(git('status --short')).toBe(' M main.js\n');
   expect(readdirSync('dist')).toEqual(['app.k8s.yaml']);
   expect(setsOf('dist')).toEqual(['db configured image server:1.0 -> 1.1']);
 });
 
 test.each([
-  ['with Windows line ends, a byte order mark and a folder of its own', '\uFEFFlanguage: typescript\r\napp: node main.js\r\noutput: out/prod\r\n'],
+  [
+    'with Windows line ends, a byte order mark and a folder of its own',
+    '\uFEFFlanguage: typescript\r\napp: node main.js\r\noutput: out/prod\r\n',
+  ],
   ['with quotes', 'app: "node \'main.js\'"'],
 ])('cdk8s.yaml %s', (_name, text) => {
   write({ 'cdk8s.yaml': text, '.gitignore': 'out\ndist\n' });
@@ -79,15 +96,29 @@ test('manifests in git are compared as they are, and no code runs', () => {
 test('several apps in folders, one of them new, and one with a script instead of cdk8s.yaml', () => {
   rmSync('cdk8s.yaml');
   const script = JSON.stringify({ scripts: { synth: 'node main.js' }, devDependencies: { cdk8s: '1' } });
-  write({ 'apps/a/cdk8s.yaml': 'app: node main.js', 'apps/a/main.js': app('a'), 'apps/b/package.json': script, 'apps/b/main.js': app('b') });
+  write({
+    'apps/a/cdk8s.yaml': 'app: node main.js',
+    'apps/a/main.js': app('a'),
+    'apps/b/package.json': script,
+    'apps/b/main.js': app('b'),
+  });
   commit();
-  write({ 'apps/b/main.js': app('b', '"server:1.1"'), 'apps/c/cdk8s.yaml': 'app: node main.js', 'apps/c/main.js': app('c') });
+  write({
+    'apps/b/main.js': app('b', '"server:1.1"'),
+    'apps/c/cdk8s.yaml': 'app: node main.js',
+    'apps/c/main.js': app('c'),
+  });
   expect(setsOf().sort()).toEqual(['a configured', 'b configured image server:1.0 -> 1.1', 'c created']);
   expect(setsOf('apps/b')).toEqual(['b configured image server:1.0 -> 1.1']);
 });
 
 test('JavaScript that is not in git is compiled first, also that of workspaces, from the files of each version', () => {
-  const compiled = (main: string): string => JSON.stringify({ main, scripts: { compile: `node -e "fs.cpSync('source.js', 'lib/index.js')"` }, dependencies: { images: '*' } });
+  const compiled = (main: string): string =>
+    JSON.stringify({
+      main,
+      scripts: { compile: `node -e "fs.cpSync('source.js', 'lib/index.js')"` },
+      dependencies: { images: '*' },
+    });
   write({
     'cdk8s.yaml': 'app: node lib',
     'source.js': app('db', 'require("images")'),
@@ -103,22 +134,30 @@ test('JavaScript that is not in git is compiled first, also that of workspaces, 
 });
 
 test("a command of pnpm finds its package in pnpm's store", () => {
-  write({ 'cdk8s.yaml': 'app: node node_modules/.bin/../.pnpm/runner.js', 'node_modules/.pnpm/runner.js': 'require(process.cwd() + "/main.js");' });
+  write({
+    'cdk8s.yaml': 'app: node node_modules/.bin/../.pnpm/runner.js',
+    'node_modules/.pnpm/runner.js': 'require(process.cwd() + "/main.js");',
+  });
   commit();
   write({ 'main.js': app('db', '"server:1.1"') });
   expect(setsOf()).toEqual(['db configured image server:1.0 -> 1.1']);
 });
 
 const finding = (...args: readonly string[]): string => {
-  const { exitCode, plan: { sets, diagnostics } } = plan(...args);
+  const {
+    exitCode,
+    plan: { sets, diagnostics },
+  } = plan(...args);
   expect([exitCode, sets]).toEqual([3, []]);
   return diagnostics.map(({ message, advice }) => `${message}: ${advice}`).join('\n');
 };
 
 describe('without a comparison the plan is inconclusive, and says why and what helps:', () => {
   test('--no-render', () => {
-    expect(finding('--no-render')).toBe('this app is not compared, because its manifests are not in git, and --no-render forbids to run its code: '
-      + 'synthesize the old version in a checkout with its own packages, and compare the folders: npx cdk8s-stateful plan OLD/dist dist');
+    expect(finding('--no-render')).toBe(
+      'this app is not compared, because its manifests are not in git, and --no-render forbids to run its code: ' +
+        'synthesize the old version in a checkout with its own packages, and compare the folders: npx cdk8s-stateful plan OLD/dist dist',
+    );
   });
 
   test('packages that are not installed', () => {
@@ -128,21 +167,27 @@ describe('without a comparison the plan is inconclusive, and says why and what h
 
   test('a mistake in the present files', () => {
     write({ 'main.js': 'const a = ;' });
-    expect(finding()).toMatch(/and node main\.js fails in the present files: SyntaxError: Unexpected token ';': correct it, and see that this works: node main\.js$/);
+    expect(finding()).toMatch(
+      /and node main\.js fails in the present files: SyntaxError: Unexpected token ';': correct it, and see that this works: node main\.js$/,
+    );
   });
 
   test('an old version that cannot run', () => {
     write({ 'main.js': 'throw new Error("there is no network");' });
     commit();
     write({ 'main.js': app() });
-    expect(finding()).toMatch(/fails at [0-9a-f]{10}: Error: there is no network: synthesize the old version in a checkout/);
+    expect(finding()).toMatch(
+      /fails at [0-9a-f]{10}: Error: there is no network: synthesize the old version in a checkout/,
+    );
   });
 
   test('manifests that git ignores, and no command that makes them', () => {
     rmSync('cdk8s.yaml');
     commit();
     write({ 'dist/app.k8s.yaml': SET, 'dist/other.yaml': 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\n' });
-    expect(finding()).toMatch(/^dist\/app\.k8s\.yaml is not compared, because git ignores such files.* write a cdk8s\.yaml/);
+    expect(finding()).toMatch(
+      /^dist\/app\.k8s\.yaml is not compared, because git ignores such files.* write a cdk8s\.yaml/,
+    );
   });
 
   test('an app that writes nothing, beside a package with manifests', () => {
@@ -165,14 +210,21 @@ test.each([
   ['another version of a test tool', '2.0.0', '1.1.0', 0],
 ])('the branch installs %s', (_name, cdk8s, jest, exitCode) => {
   const lock = (...[first, second]: readonly string[]): string =>
-    JSON.stringify({ packages: { 'node_modules/cdk8s': { version: first }, 'node_modules/jest': { version: second } } });
-  write({ 'package.json': '{"devDependencies": {"cdk8s": "^2", "jest": "^1"}}', 'package-lock.json': lock('2.0.0', '1.0.0') });
+    JSON.stringify({
+      packages: { 'node_modules/cdk8s': { version: first }, 'node_modules/jest': { version: second } },
+    });
+  write({
+    'package.json': '{"devDependencies": {"cdk8s": "^2", "jest": "^1"}}',
+    'package-lock.json': lock('2.0.0', '1.0.0'),
+  });
   commit();
   write({ 'package-lock.json': lock(cdk8s, jest) });
   const ran = plan();
   expect(ran.exitCode).toBe(exitCode);
   expect(ran.plan.sets).toHaveLength(1);
-  expect(ran.plan.diagnostics.map(({ message }) => message)).toEqual(exitCode === 0 ? [] : [expect.stringContaining('package-lock.json changes packages of this app')]);
+  expect(ran.plan.diagnostics.map(({ message }) => message)).toEqual(
+    exitCode === 0 ? [] : [expect.stringContaining('package-lock.json changes packages of this app')],
+  );
 });
 
 test('a shallow clone names the option that fetches the rest', () => {
@@ -181,7 +233,9 @@ test('a shallow clone names the option that fetches the rest', () => {
   const old = git('rev-parse HEAD~1').trim();
   git(`clone -q --depth 1 file://${folder()} clone`);
   process.chdir('clone');
-  expect(runCli(['plan', old]).error).toMatch(/fetch the whole history, with git fetch --unshallow \(actions\/checkout: fetch-depth: 0\)/);
+  expect(runCli(['plan', old]).error).toMatch(
+    /fetch the whole history, with git fetch --unshallow \(actions\/checkout: fetch-depth: 0\)/,
+  );
   git('fetch -q --unshallow');
   expect(runCli(['plan', old, '--no-render']).error).toBe('');
 });

@@ -35,13 +35,29 @@ test('without a path it reads standard input, and the exit code says whether a s
 test('a scheduled job gets the diagnosis as a log, a summary and JUnit', () => {
   const stuck = listOf(SITUATIONS[FIXED]);
   const [markdown, junit] = ['out.md', 'out.xml'].map((name) => join(folder(), name));
-  const { out, exitCode } = from(stuck, '--output', 'github', '--output', `markdown=${markdown}`, '--output', `junit=${junit}`);
+  const { out, exitCode } = from(
+    stuck,
+    '--output',
+    'github',
+    '--output',
+    `markdown=${markdown}`,
+    '--output',
+    `junit=${junit}`,
+  );
   expect(exitCode).toBe(1);
-  expect(out).toMatch(/^STUCK {2}db [^]*\n::error title=shop\/db%3A diagnose\/stuck::waits for db-2, .*%0Akubectl delete pod db-2 -n shop\n$/);
-  expect(readFileSync(markdown, 'utf8')).toMatch(/\| \*\*STUCK\*\* \| shop\/db \| waits for [^]*```sh\nkubectl delete pod db-2 -n shop\n# db-2 is not ready anyway.*\n```/);
-  expect(readFileSync(junit, 'utf8')).toMatch(/failures="1"[^]*<failure message="waits for db-2, [^]*kubectl delete pod db-2 -n shop<\/failure>/);
+  expect(out).toMatch(
+    /^STUCK {2}db [^]*\n::error title=shop\/db%3A diagnose\/stuck::waits for db-2, .*%0Akubectl delete pod db-2 -n shop\n$/,
+  );
+  expect(readFileSync(markdown, 'utf8')).toMatch(
+    /\| \*\*STUCK\*\* \| shop\/db \| waits for [^]*```sh\nkubectl delete pod db-2 -n shop\n# db-2 is not ready anyway.*\n```/,
+  );
+  expect(readFileSync(junit, 'utf8')).toMatch(
+    /failures="1"[^]*<failure message="waits for db-2, [^]*kubectl delete pod db-2 -n shop<\/failure>/,
+  );
   expect(from(listOf(SITUATIONS['all-ready']), '--output', 'github').out).not.toContain('::');
-  expect(from(stuck, '--output', 'sarif').error).toContain('unknown output sarif; known are text, json, markdown, github, junit');
+  expect(from(stuck, '--output', 'sarif').error).toContain(
+    'unknown output sarif; known are text, json, markdown, github, junit',
+  );
 });
 
 test('one file for each kind gives the same answer, in any encoding, and duplicate objects count once', () => {
@@ -97,7 +113,12 @@ test('pods without their set get a diagnosis, and the command for the set', () =
 });
 
 test('input without a workload is a usage error, with the right command', () => {
-  for (const text of [listOf(ofKinds('Node')), 'my database is down\n', '', 'No resources found in shop namespace.\n']) {
+  for (const text of [
+    listOf(ofKinds('Node')),
+    'my database is down\n',
+    '',
+    'No resources found in shop namespace.\n',
+  ]) {
     expect(from(text)).toMatchObject({ error: expect.stringMatching(/^error: .* kubectl get all,pvc,/), exitCode: 2 });
   }
   expect(from('{').out).toContain('Sets: none.  Exit 2');
@@ -106,12 +127,16 @@ test('input without a workload is a usage error, with the right command', () => 
 test('a pipe is from now, and a file that shows no time may be old', () => {
   const objects = listOf(SITUATIONS['rollout-in-progress'].filter(({ kind }) => kind !== 'Node'));
   expect(from(objects).out).toMatch(/^UNDECIDED {2}db {2}waits for db-2, which has not started for \d+ days/);
-  expect(runCli(['diagnose', write('old.json', objects)]).out).toMatch(/^UNDECIDED .*\n.*does not show when it was taken/);
+  expect(runCli(['diagnose', write('old.json', objects)]).out).toMatch(
+    /^UNDECIDED .*\n.*does not show when it was taken/,
+  );
 });
 
 test('a manifest is refused because it is not a live object, with the right command', () => {
   const { error, exitCode } = runCli(['diagnose', write('db.yaml', SET)]);
-  expect(error).toMatch(/^error: StatefulSet db in .*db\.yaml is a manifest, .*: give the output of kubectl get all,pvc,/);
+  expect(error).toMatch(
+    /^error: StatefulSet db in .*db\.yaml is a manifest, .*: give the output of kubectl get all,pvc,/,
+  );
   expect(exitCode).toBe(2);
 });
 
@@ -179,14 +204,14 @@ Volumes:
     ClaimName:  data-db-${ordinal}
     ReadOnly:   false
 Events:${
-  ordinal === 2
-    ? `
+      ordinal === 2
+        ? `
   Type     Reason   Age                  From     Message
   ----     ------   ----                 ----     -------
   Normal   BackOff  4s (x3 over 1m)      kubelet  Back-off pulling image "server:1.l"
   Warning  Failed   12s (x3 over 1m)     kubelet  Failed to pull image "server:1.l": not found`
-    : '          <none>'
-}
+        : '          <none>'
+    }
 `,
   )
   .join('')}`;

@@ -32,23 +32,59 @@ test.each([
 /** Messages as kubectl, the scheduler, the kubelet and servers write them. */
 test.each([
   ['unbound immediate PersistentVolumeClaims', 'storage/binds'],
-  ['0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.', 'storage/binds'],
+  [
+    '0/3 nodes are available: pod has unbound immediate PersistentVolumeClaims. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.',
+    'storage/binds',
+  ],
   ['0/6 nodes are available: 2 Insufficient cpu, 4 node(s) had volume node affinity conflict.', 'storage/binds'],
-  ["Warning  FailedScheduling  12s  default-scheduler  0/4 nodes are available: 1 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, 3 node(s) didn't match pod anti-affinity rules.", 'placement/schedulable'],
+  [
+    "Warning  FailedScheduling  12s  default-scheduler  0/4 nodes are available: 1 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, 3 node(s) didn't match pod anti-affinity rules.",
+    'placement/schedulable',
+  ],
   ['0/3 nodes are available: 3 Insufficient memory.', 'placement/schedulable'],
   ['storageclass.storage.k8s.io "fast" not found', 'hygiene/storage-class'],
-  ['Multi-Attach error for volume "pvc-1b2c" Volume is already exclusively attached to one node and can\'t be attached to another', 'storage/single-writer'],
-  ['error when evicting pods/"db-1" -n "shop" (will retry after 5s): Cannot evict pod as it would violate the pod\'s disruption budget.', 'availability/drainable'],
-  ["StatefulSet.apps \"db\" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy' are forbidden", 'hygiene/claim-labels'],
-  ['create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false', 'hygiene/pod-security'],
-  ['create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: exceeded quota: small, requested: requests.cpu=1', 'hygiene/quota'],
-  ['create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: maximum memory usage per Container is 1Gi, but limit is 2Gi', 'hygiene/limit-range'],
-  ['pods "db-0" is forbidden: error looking up service account shop/db: serviceaccount "db" not found', 'hygiene/named-objects'],
-  ['Error: couldn\'t find key password in Secret shop/db', 'hygiene/config-keys'],
+  [
+    'Multi-Attach error for volume "pvc-1b2c" Volume is already exclusively attached to one node and can\'t be attached to another',
+    'storage/single-writer',
+  ],
+  [
+    'error when evicting pods/"db-1" -n "shop" (will retry after 5s): Cannot evict pod as it would violate the pod\'s disruption budget.',
+    'availability/drainable',
+  ],
+  [
+    "StatefulSet.apps \"db\" is invalid: spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy' are forbidden",
+    'hygiene/claim-labels',
+  ],
+  [
+    'create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false',
+    'hygiene/pod-security',
+  ],
+  [
+    'create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: exceeded quota: small, requested: requests.cpu=1',
+    'hygiene/quota',
+  ],
+  [
+    'create Pod db-0 in StatefulSet db failed error: pods "db-0" is forbidden: maximum memory usage per Container is 1Gi, but limit is 2Gi',
+    'hygiene/limit-range',
+  ],
+  [
+    'pods "db-0" is forbidden: error looking up service account shop/db: serviceaccount "db" not found',
+    'hygiene/named-objects',
+  ],
+  ["Error: couldn't find key password in Secret shop/db", 'hygiene/config-keys'],
   ['exec /usr/local/bin/docker-entrypoint.sh: exec format error', 'hygiene/architecture'],
-  ['max virtual memory areas vm.max_map_count [65530] is too low, increase to at least [262144]', 'hygiene/kernel-settings'],
-  ['Sentinel config file /conf/sentinel.conf is not writable: Read-only file system. Exiting...', 'hygiene/rewritten-files'],
-  ['could not create lock file "/var/run/postgresql/.s.PGSQL.5432.lock": Read-only file system', 'hygiene/read-only-root'],
+  [
+    'max virtual memory areas vm.max_map_count [65530] is too low, increase to at least [262144]',
+    'hygiene/kernel-settings',
+  ],
+  [
+    'Sentinel config file /conf/sentinel.conf is not writable: Read-only file system. Exiting...',
+    'hygiene/rewritten-files',
+  ],
+  [
+    'could not create lock file "/var/run/postgresql/.s.PGSQL.5432.lock": Read-only file system',
+    'hygiene/read-only-root',
+  ],
   ['permissions on /key/key are too open', 'hygiene/key-files'],
   ['OOMKilled', 'hygiene/memory-limit'],
   ['CreateContainerConfigError', 'hygiene/config-keys'],
@@ -66,7 +102,9 @@ test.each([
 });
 
 test('every rule that a message leads to has a page', () => {
-  expect(MESSAGES.flatMap(([, rules]) => rules).filter((rule) => !CORE.guarantees.some(({ id }) => id === rule))).toEqual([]);
+  expect(
+    MESSAGES.flatMap(([, rules]) => rules).filter((rule) => !CORE.guarantees.some(({ id }) => id === rule)),
+  ).toEqual([]);
 });
 
 test('an unknown message is refused, and the error says which line to paste', () => {
@@ -80,7 +118,9 @@ test('names that are equally near keep their order', () => {
 
 test('an image is explained by the facts of its version', () => {
   const page = (image: string): string => runCli(['explain', image], CORE).out.replace(/\s+/g, ' ');
-  expect(page('postgres:16')).toMatch(/^postgres:16: postgresql data \/var\/lib\/postgresql\/data;.* user 999;.*\[github\.com\/docker-library\/postgres/);
+  expect(page('postgres:16')).toMatch(
+    /^postgres:16: postgresql data \/var\/lib\/postgresql\/data;.* user 999;.*\[github\.com\/docker-library\/postgres/,
+  );
   expect(page('postgres:18-alpine')).toMatch(/data \/var\/lib\/postgresql\/18\/docker;.* user 70;/);
   expect(page('mysql:5.7')).toMatch(/amd64 only.* through 8\.0, then 8\.4, then 9\.7;/);
   expect(page('bitnami/os-shell:12')).toContain('it is now docker.io/bitnamilegacy/os-shell:12');
@@ -89,5 +129,8 @@ test('an image is explained by the facts of its version', () => {
 
 test('an unknown image is refused, with the servers that are known', () => {
   const { exitCode, error } = runCli(['explain', 'registry.example/app:1.0'], CORE);
-  expect([exitCode, error]).toEqual([2, expect.stringMatching(/nothing is known about the image registry.example\/app:1.0\. Known servers: alertmanager, /)]);
+  expect([exitCode, error]).toEqual([
+    2,
+    expect.stringMatching(/nothing is known about the image registry.example\/app:1.0\. Known servers: alertmanager, /),
+  ]);
 });

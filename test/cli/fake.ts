@@ -4,7 +4,13 @@ import { join } from 'path';
 import type { Core } from '../../src/cli/core';
 import { run } from '../../src/cli/program';
 import type { Terminal } from '../../src/cli/terminal';
-import { type ProveInput, type ProveOptions, type ReplayOptions, RequestError, type TokenOptions } from '../../src/prove';
+import {
+  type ProveInput,
+  type ProveOptions,
+  type ReplayOptions,
+  RequestError,
+  type TokenOptions,
+} from '../../src/prove';
 import { PLAIN } from '../../src/report/palette';
 import { ORDINARY } from '../cluster/problems';
 import { badRoll, report } from '../report/fixture';
@@ -38,16 +44,32 @@ export function fakeCore(changed: Partial<Core> = {}): FakeCore {
     },
     readToken: (token) => {
       if (token !== TOKEN) throw new RequestError('the token is mistyped or cut off');
-      return { scenario: 'bootstrap', guarantee: 'order/create', faults: 0, replicas: 0, start: 0, asleep: false, digest: 0, labels: [] };
+      return {
+        scenario: 'bootstrap',
+        guarantee: 'order/create',
+        faults: 0,
+        replicas: 0,
+        start: 0,
+        asleep: false,
+        digest: 0,
+        labels: [],
+      };
     },
     replayToken: (input, options) => {
       core.input = input;
       core.tokenOptions = options;
-      return { ...TOLD, sameProblem: true, counterexample: { ending: 'it breaks', stuck: false, timeline: badRoll, token: options.token } };
+      return {
+        ...TOLD,
+        sameProblem: true,
+        counterexample: { ending: 'it breaks', stuck: false, timeline: badRoll, token: options.token },
+      };
     },
     exploredProblem: () => ({ title: 'web', problem: ORDINARY, guarantees: [] }),
     exploredScenarios: [{ name: 'bootstrap', title: 'the set is created' }],
-    scenarios: [{ name: 'bootstrap', title: 'the set is created' }, { name: 'roll-image', title: 'a new image' }],
+    scenarios: [
+      { name: 'bootstrap', title: 'the set is created' },
+      { name: 'roll-image', title: 'a new image' },
+    ],
     replays: [{ name: 'delete-set', title: 'the set is deleted' }],
     guarantees: [{ id: 'order/create', title: 'a pod is created only when its predecessors are ready' }],
     ...changed,
@@ -65,8 +87,12 @@ export function runCli(args: readonly string[], core: Core = fakeCore(), changed
   let out = '';
   let error = '';
   const terminal: Terminal = {
-    out: (text) => { out += text; },
-    error: (text) => { error += text; },
+    out: (text) => {
+      out += text;
+    },
+    error: (text) => {
+      error += text;
+    },
     stdin: () => Buffer.from(''),
     palette: PLAIN,
     debug: false,
@@ -81,7 +107,9 @@ export function runCli(args: readonly string[], core: Core = fakeCore(), changed
 /** Gives every test a folder of its own. */
 export function temporaryFolder(): () => string {
   let folder: string;
-  beforeEach(() => { folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-')); });
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-'));
+  });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
   return () => folder;
 }

@@ -1,7 +1,9 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
 
-const COMMANDS = readdirSync(join(__dirname, '../../src/cli')).flatMap((file) => /^(.+)-command\.ts$/.exec(file)?.[1] ?? []);
+const COMMANDS = readdirSync(join(__dirname, '../../src/cli')).flatMap(
+  (file) => /^(.+)-command\.ts$/.exec(file)?.[1] ?? [],
+);
 
 /** The commands whose modules a run loads, and `core` where it loads the prover. */
 function loadedBy(...args: string[]): string[] {

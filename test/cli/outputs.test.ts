@@ -88,15 +88,25 @@ describe('the terminal', () => {
   });
 });
 
-test.each(['text', 'markdown', 'junit', 'sarif', 'gitlab', 'json', 'github'])('a CI runner finds no command of the manifest in %s', (format) => {
-  // After wrapping, the second word begins a line.
-  const message = `${'x'.repeat(90)} ::add-mask::x ${HOSTILE} ##vso[task.complete]`;
-  const hostile = cell('boot/completes', 'bootstrap', {
-    verdict: 'REFUTED',
-    diagnostic: { rule: 'boot/completes', severity: 'error', message, advice: message, reason: message, where: { file: 'web.yaml', line: 1, column: 1 } },
-  });
-  const broken = report({ sets: [set({ cells: [hostile] })], exitCode: 1 });
-  const { out } = runCli(['prove', manifest(), '--output', format], fakeCore({ prove: () => broken }));
-  expect(out).toContain('add-mask');
-  expect(out).not.toMatch(/##\w*\[|^\s*::(?!error file=)/m);
-});
+test.each(['text', 'markdown', 'junit', 'sarif', 'gitlab', 'json', 'github'])(
+  'a CI runner finds no command of the manifest in %s',
+  (format) => {
+    // After wrapping, the second word begins a line.
+    const message = `${'x'.repeat(90)} ::add-mask::x ${HOSTILE} ##vso[task.complete]`;
+    const hostile = cell('boot/completes', 'bootstrap', {
+      verdict: 'REFUTED',
+      diagnostic: {
+        rule: 'boot/completes',
+        severity: 'error',
+        message,
+        advice: message,
+        reason: message,
+        where: { file: 'web.yaml', line: 1, column: 1 },
+      },
+    });
+    const broken = report({ sets: [set({ cells: [hostile] })], exitCode: 1 });
+    const { out } = runCli(['prove', manifest(), '--output', format], fakeCore({ prove: () => broken }));
+    expect(out).toContain('add-mask');
+    expect(out).not.toMatch(/##\w*\[|^\s*::(?!error file=)/m);
+  },
+);

@@ -124,7 +124,8 @@ test('a unit without a StatefulSet is read if it changes, and a moved one loses 
   const objects = (): string[] => {
     const { out } = runCli(['plan', 'HEAD', '--output', 'json']);
     return (JSON.parse(out) as Plan).objects.flatMap(({ unit, name, consequences = [] }) =>
-      consequences.map(({ rule }) => `${unit} ${name} ${rule}`));
+      consequences.map(({ rule }) => `${unit} ${name} ${rule}`),
+    );
   };
   renameSync('blog', 'weblog');
   expect(objects()).toEqual([]);
@@ -134,7 +135,8 @@ test('a unit without a StatefulSet is read if it changes, and a moved one loses 
 });
 
 test('a custom resource is checked against a definition in a unit that does not change', () => {
-  const shop = (size: number): string => `apiVersion: example.com/v1\nkind: Shop\nmetadata: {name: corner}\nspec: {size: ${size}}\n`;
+  const shop = (size: number): string =>
+    `apiVersion: example.com/v1\nkind: Shop\nmetadata: {name: corner}\nspec: {size: ${size}}\n`;
   mkdirSync('crds');
   writeFileSync('crds/kustomization.yaml', 'resources: [shop.yaml]\n');
   writeFileSync('crds/shop.yaml', DEFINITION);
@@ -142,21 +144,28 @@ test('a custom resource is checked against a definition in a unit that does not 
   git('add .');
   git('commit -q -m two');
   writeFileSync('apps/shop.yaml', shop(0));
-  expect(runCli(['plan', 'main', '--no-render']).out).toContain('spec.size in body should be greater than or equal to 1');
+  expect(runCli(['plan', 'main', '--no-render']).out).toContain(
+    'spec.size in body should be greater than or equal to 1',
+  );
 });
 
 test('--unit applies to each side that has the folder, and is refused if neither has', () => {
   const unitsOf = (...args: readonly string[]): string[] => {
     const { out, error } = runCli(['plan', ...args, '--output', 'json']);
     expect(error).toBe('');
-    return (JSON.parse(out) as { sets: SetPlan[] }).sets.map(({ unit = 'all', name, outcome }) => `${unit}: ${name} ${outcome}`);
+    return (JSON.parse(out) as { sets: SetPlan[] }).sets.map(
+      ({ unit = 'all', name, outcome }) => `${unit}: ${name} ${outcome}`,
+    );
   };
   mkdirSync('apps/canary');
   writeFileSync('apps/canary/next.yaml', changed(SET, 'metadata: { name: db }', 'metadata: { name: next }'));
   expect(unitsOf('HEAD', '--unit', 'apps/canary')).toEqual(['apps/canary: next created']);
   git('add .');
   git('commit -q -m two');
-  writeFileSync('apps/canary/next.yaml', changed(readFileSync('apps/canary/next.yaml', 'utf8'), 'server:1.0', 'server:1.1'));
+  writeFileSync(
+    'apps/canary/next.yaml',
+    changed(readFileSync('apps/canary/next.yaml', 'utf8'), 'server:1.0', 'server:1.1'),
+  );
   expect(unitsOf('HEAD', 'apps', '--unit', 'apps/canary')).toEqual(['canary: next configured']);
   cpSync('apps', 'old', { recursive: true });
   rmSync('apps/canary', { recursive: true });
@@ -207,5 +216,7 @@ test('for an unknown branch the error names the existing ones', () => {
 
 test('outside of a repository there are no commits, and a path may be wrong', () => {
   rmSync('.git', { recursive: true });
-  expect(runCli(['plan', 'mian', 'apps']).error).toMatch(/^error: mian is neither a file nor a folder, and this folder is not in a git repository/);
+  expect(runCli(['plan', 'mian', 'apps']).error).toMatch(
+    /^error: mian is neither a file nor a folder, and this folder is not in a git repository/,
+  );
 });

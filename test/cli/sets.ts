@@ -14,7 +14,7 @@ kind: StatefulSet
 metadata: {name: ${name}, namespace: team}
 spec:
   serviceName: ${name}
-  replicas: ${1 + i % 2}
+  replicas: ${1 + (i % 2)}
   podManagementPolicy: ${i % 3 === 0 ? 'Parallel' : 'OrderedReady'}
   selector: {matchLabels: {app: ${name}}}
   template:
@@ -29,6 +29,6 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: {name: ${name}, namespace: team}
-spec: {maxUnavailable: ${1 + i % 5}, selector: {matchLabels: {app: ${name}}}}
+spec: {maxUnavailable: ${1 + (i % 5)}, selector: {matchLabels: {app: ${name}}}}
 `;
 }

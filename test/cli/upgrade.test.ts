@@ -3,26 +3,49 @@ import { prove } from '../../src/prove';
 import { read, web } from '../prove/manifests';
 
 const PARALLEL = 'podManagementPolicy: Parallel';
-const told = (range: string, spec: string, options: object): string => upgradeText(upgradeOf(range, read(web(spec)), options, prove));
+const told = (range: string, spec: string, options: object): string =>
+  upgradeText(upgradeOf(range, read(web(spec)), options, prove));
 
 test('a range has one version of each minor, the older first', () => {
-  expect(versionsIn('1.33..1.35.2')).toEqual([{ minor: 33, patch: 13 }, { minor: 34, patch: 4 }, { minor: 35, patch: 2 }]);
-  for (const range of ['1.35..1.33', '1.35..1.35', '1.33..x']) expect(() => versionsIn(range)).toThrow(`--kubernetes ${range} is not a range of versions`);
+  expect(versionsIn('1.33..1.35.2')).toEqual([
+    { minor: 33, patch: 13 },
+    { minor: 34, patch: 4 },
+    { minor: 35, patch: 2 },
+  ]);
+  for (const range of ['1.35..1.33', '1.35..1.35', '1.33..x'])
+    expect(() => versionsIn(range)).toThrow(`--kubernetes ${range} is not a range of versions`);
 });
 
 test('new findings are listed with the version that brings them', () => {
-  const text = told('1.36..1.37', `${PARALLEL}\n  minReadySeconds: 10`, { guarantees: ['order/update'], scenarios: ['roll-young'], faults: 0 });
-  expect(text.replace(/\s+/g, ' ')).toContain('from 1.37.3 new: order/update: an update of web replaces all pods at once that have not been ready');
+  const text = told('1.36..1.37', `${PARALLEL}\n  minReadySeconds: 10`, {
+    guarantees: ['order/update'],
+    scenarios: ['roll-young'],
+    faults: 0,
+  });
+  expect(text.replace(/\s+/g, ' ')).toContain(
+    'from 1.37.3 new: order/update: an update of web replaces all pods at once that have not been ready',
+  );
 });
 
 test('guarantees that are no longer promised are listed with the reason', () => {
-  const text = told('1.36..1.37', 'updateStrategy: {rollingUpdate: {maxUnavailable: 2}}', { guarantees: ['order/update'], scenarios: ['roll-image'], faults: 0 });
-  expect(text).toContain('\n  from 1.37.3  order/update is not promised: maxUnavailable lets 2 pods be replaced at once\n');
+  const text = told('1.36..1.37', 'updateStrategy: {rollingUpdate: {maxUnavailable: 2}}', {
+    guarantees: ['order/update'],
+    scenarios: ['roll-image'],
+    faults: 0,
+  });
+  expect(text).toContain(
+    '\n  from 1.37.3  order/update is not promised: maxUnavailable lets 2 pods be replaced at once\n',
+  );
   expect(text).not.toContain('gone:');
 });
 
 test('a guarantee that one version does not decide is not a difference', () => {
-  const text = told('1.36..1.37', '', { guarantees: ['rollout/converges'], scenarios: ['roll-image'], faults: 0, maxStates: 10 });
+  const text = told('1.36..1.37', '', {
+    guarantees: ['rollout/converges'],
+    scenarios: ['roll-image'],
+    faults: 0,
+    maxStates: 10,
+  });
   expect(text).toContain('not compared, as not every version decides it: rollout/converges;');
   expect(text).not.toMatch(/new:|gone:/);
 });
@@ -34,6 +57,8 @@ test('a single line says that all versions give the same answers', () => {
 
 test('the upgrade to 1.34 itself replaces every pod if revisions are not compared by meaning', () => {
   const options = { guarantees: ['order/create'], scenarios: ['bootstrap'], faults: 0 };
-  expect(told('1.33..1.34', '', { ...options, featureGates: { StatefulSetSemanticRevisionComparison: false } })).toContain('the upgrade alone replaces every pod');
+  expect(
+    told('1.33..1.34', '', { ...options, featureGates: { StatefulSetSemanticRevisionComparison: false } }),
+  ).toContain('the upgrade alone replaces every pod');
   expect(told('1.33..1.34', '', options)).not.toContain('replaces every pod');
 });

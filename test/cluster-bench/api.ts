@@ -69,7 +69,9 @@ export class Api {
   /** Reports all objects that exist, as ADDED, and then each change. */
   public watch(path: string, seen: (change: Change) => void): void {
     const asked = request({ ...this.requestTo(`${path}?watch=1&resourceVersion=0`), agent: false }, (answer) => {
-      createInterface(answer).on('line', (line) => seen(JSON.parse(line))).on('error', ignored);
+      createInterface(answer)
+        .on('line', (line) => seen(JSON.parse(line)))
+        .on('error', ignored);
       answer.on('error', ignored);
     });
     asked.on('error', ignored);
@@ -97,15 +99,25 @@ export class Api {
   /** @param expected statuses that are no errors. An object may have changed in the meantime: its next change will be seen */
   private async ask(method: string, path: string, body?: object, expected: readonly number[] = []): Promise<any> {
     const sent = body === undefined ? '' : JSON.stringify(body);
-    const { status, text } = await new Promise<{ readonly status: number; readonly text: string }>((resolve, reject) => {
-      const asked = request(this.requestTo(path, method, method === 'PATCH' ? STRATEGIC_MERGE : undefined), (answer) => {
-        let received = '';
-        answer.setEncoding('utf8').on('data', (part) => { received += part; }).on('end', () => resolve({ status: answer.statusCode!, text: received }));
-      });
-      asked.on('error', (error) => this.isEnded ? resolve({ status: 0, text: '{}' }) : reject(error));
-      // Node sends no length with DELETE by itself, and the API server then refuses the request.
-      asked.setHeader('Content-Length', Buffer.byteLength(sent)).end(sent);
-    });
+    const { status, text } = await new Promise<{ readonly status: number; readonly text: string }>(
+      (resolve, reject) => {
+        const asked = request(
+          this.requestTo(path, method, method === 'PATCH' ? STRATEGIC_MERGE : undefined),
+          (answer) => {
+            let received = '';
+            answer
+              .setEncoding('utf8')
+              .on('data', (part) => {
+                received += part;
+              })
+              .on('end', () => resolve({ status: answer.statusCode!, text: received }));
+          },
+        );
+        asked.on('error', (error) => (this.isEnded ? resolve({ status: 0, text: '{}' }) : reject(error)));
+        // Node sends no length with DELETE by itself, and the API server then refuses the request.
+        asked.setHeader('Content-Length', Buffer.byteLength(sent)).end(sent);
+      },
+    );
     if (status >= 400 && !expected.includes(status)) throw new Error(`${method} ${path}: ${status} ${text}`);
     // Health checks answer in plain text.
     return text === 'ok' ? text : JSON.parse(text);

@@ -6,7 +6,9 @@ import { SET } from '../plan/manifests';
  */
 
 let bench: Bench;
-beforeAll(async () => { bench = await Bench.start(); });
+beforeAll(async () => {
+  bench = await Bench.start();
+});
 afterAll(() => bench?.end());
 
 const LARGER = SET.replace('storage: 10Gi', 'storage: 20Gi');
@@ -14,7 +16,11 @@ const LARGER = SET.replace('storage: 10Gi', 'storage: 20Gi');
 test('a set that was deleted without its pods adopts them, with their volumes', async () => {
   await bench.apply(SET);
   await bench.settled('default');
-  expect(bench.changes('default').filter((change) => change.includes('Pod '))).toEqual(['created Pod db-0', 'created Pod db-1', 'created Pod db-2']);
+  expect(bench.changes('default').filter((change) => change.includes('Pod '))).toEqual([
+    'created Pod db-0',
+    'created Pod db-1',
+    'created Pod db-2',
+  ]);
   const volumes = await bench.volumes('default');
   expect(Object.keys(volumes)).toEqual(['data-db-0', 'data-db-1', 'data-db-2']);
 
@@ -28,9 +34,16 @@ test('a set that was deleted without its pods adopts them, with their volumes', 
 
 test('a rollout stops at a pod whose image is missing', async () => {
   await bench.apply(LARGER.replace('server:1.0', 'server:missing'));
-  await bench.type('kubectl wait pod db-2 --for=jsonpath={.status.containerStatuses[0].state.waiting.reason}=ImagePullBackOff');
+  await bench.type(
+    'kubectl wait pod db-2 --for=jsonpath={.status.containerStatuses[0].state.waiting.reason}=ImagePullBackOff',
+  );
   await bench.apply(LARGER);
   await bench.type('kubectl delete pod db-2');
   await bench.settled('default');
-  expect(bench.changes('default')).toEqual(['deleted Pod db-2', 'created Pod db-2', 'deleted Pod db-2', 'created Pod db-2']);
+  expect(bench.changes('default')).toEqual([
+    'deleted Pod db-2',
+    'created Pod db-2',
+    'deleted Pod db-2',
+    'created Pod db-2',
+  ]);
 });

@@ -31,7 +31,10 @@ export class Bench {
   }
 
   public static async withoutNodes(script: Script, gates: Gates = {}): Promise<Bench> {
-    const bench = new Bench(join(installed('kubernetes-1.34'), 'programs', 'bin'), mkdtempSync(join(tmpdir(), 'control-plane-')));
+    const bench = new Bench(
+      join(installed('kubernetes-1.34'), 'programs', 'bin'),
+      mkdtempSync(join(tmpdir(), 'control-plane-')),
+    );
     try {
       await bench.start(script, gates);
       return bench;
@@ -47,7 +50,10 @@ export class Bench {
   private readonly seen = new Map<string, string[]>();
   private readonly ends: (() => unknown)[];
 
-  private constructor(private readonly programs: string, private readonly folder: string) {
+  private constructor(
+    private readonly programs: string,
+    private readonly folder: string,
+  ) {
     this.ends = [() => rmSync(folder, { recursive: true, force: true })];
   }
 
@@ -73,9 +79,15 @@ export class Bench {
 
   /** The same, but it returns only the standard output. */
   public async output(commands: string, input: string, seconds: number): Promise<string> {
-    const env = { PATH: `${this.programs}:${process.env.PATH}`, KUBECONFIG: this.controlPlane.kubeconfig, HOME: this.folder };
+    const env = {
+      PATH: `${this.programs}:${process.env.PATH}`,
+      KUBECONFIG: this.controlPlane.kubeconfig,
+      HOME: this.folder,
+    };
     // `timeout` ends the whole command line, also when this process ends.
-    const shell = spawn('setpriv', ['--pdeathsig', 'TERM', '--', 'timeout', String(seconds), 'bash', '-c', commands], { env });
+    const shell = spawn('setpriv', ['--pdeathsig', 'TERM', '--', 'timeout', String(seconds), 'bash', '-c', commands], {
+      env,
+    });
     const { status, stdout, stderr } = await resultOf(shell, seconds + 5, input);
     if (status !== 0) throw new Error(`${commands}\n${stdout}${stderr}`);
     return stdout;
@@ -117,7 +129,9 @@ export class Bench {
 
   /** For the message of a wait that fails. */
   private async describe(namespace: string): Promise<string> {
-    return this.type(`kubectl get statefulset,pod,pvc -n ${namespace}; kubectl events -n ${namespace} --types=Warning | tail -n 5`);
+    return this.type(
+      `kubectl get statefulset,pod,pvc -n ${namespace}; kubectl events -n ${namespace} --types=Warning | tail -n 5`,
+    );
   }
 
   private async start(script: Script, gates: Gates): Promise<void> {
@@ -128,19 +142,31 @@ export class Bench {
     this.ends.push(() => this.nodes.end());
     await this.nodes.start();
     const volumes = new Volumes(api);
-    const watch = (path: string, see?: (change: Change) => Promise<void>): void => api.watch(path, (change) => {
-      this.note(change);
-      see?.(change).catch((error) => { this.nodes.fault ??= error; });
-    });
+    const watch = (path: string, see?: (change: Change) => Promise<void>): void =>
+      api.watch(path, (change) => {
+        this.note(change);
+        see?.(change).catch((error) => {
+          this.nodes.fault ??= error;
+        });
+      });
     watch('/api/v1/pods');
     watch('/api/v1/persistentvolumeclaims', (change) => volumes.seeClaim(change));
     watch('/api/v1/persistentvolumes', (change) => volumes.seeVolume(change));
     await volumes.createClass();
   }
 
-  private note({ type, object: { kind, metadata: { namespace = '', name } } }: Change): void {
+  private note({
+    type,
+    object: {
+      kind,
+      metadata: { namespace = '', name },
+    },
+  }: Change): void {
     if (type === 'MODIFIED') return;
-    this.seen.set(namespace, [...this.seen.get(namespace) ?? [], `${type === 'ADDED' ? 'created' : 'deleted'} ${kind} ${name}`]);
+    this.seen.set(namespace, [
+      ...(this.seen.get(namespace) ?? []),
+      `${type === 'ADDED' ? 'created' : 'deleted'} ${kind} ${name}`,
+    ]);
   }
 }
 
@@ -149,15 +175,24 @@ function unsettled({ metadata: { name, generation }, spec, status }: ApiObject, 
   if (status?.observedGeneration !== generation) return [name];
   const start: number = spec.ordinals?.start ?? 0;
   const partition: number = spec.updateStrategy.rollingUpdate?.partition ?? 0;
-  const wanted = Array.from({ length: spec.replicas }, (_, index) => ({ pod: `${name}-${start + index}`, isOld: index < partition }));
+  const wanted = Array.from({ length: spec.replicas }, (_, index) => ({
+    pod: `${name}-${start + index}`,
+    isOld: index < partition,
+  }));
   const waiting = wanted.flatMap(({ pod, isOld }) => {
     const found = pods.find(({ metadata }) => metadata.name === pod);
     const isCurrent = isOld || found?.metadata.labels?.['controller-revision-hash'] === status.updateRevision;
     return found !== undefined && isReady(found) && isCurrent ? [] : [pod];
   });
-  const owned = pods.filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.kind === 'StatefulSet' && owner.name === name));
-  return [...waiting, ...owned.flatMap(({ metadata }) => wanted.some(({ pod }) => pod === metadata.name) ? [] : [metadata.name])];
+  const owned = pods.filter(({ metadata }) =>
+    metadata.ownerReferences?.some((owner) => owner.kind === 'StatefulSet' && owner.name === name),
+  );
+  return [
+    ...waiting,
+    ...owned.flatMap(({ metadata }) => (wanted.some(({ pod }) => pod === metadata.name) ? [] : [metadata.name])),
+  ];
 }
 
 export const isReady = ({ metadata, status }: ApiObject): boolean =>
-  metadata.deletionTimestamp === undefined && status.conditions?.some(({ type, status: is }: any) => type === 'Ready' && is === 'True');
+  metadata.deletionTimestamp === undefined &&
+  status.conditions?.some(({ type, status: is }: any) => type === 'Ready' && is === 'True');

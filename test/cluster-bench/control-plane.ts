@@ -28,10 +28,15 @@ export async function startControlPlane(programs: string, folder: string, gates:
   const kubeconfig = join(folder, 'pki/kubeconfig');
   const env = { PATH: `${programs}:${process.env.PATH}`, KUBECONFIG: kubeconfig, HOME: folder };
   const flags = Object.entries(gates).map(([name, isOn]) => `--feature-gates=${name}=${isOn}`);
-  const script = spawnTied(['bash', join(__dirname, '../nodes/machine/control-plane.sh'), folder, '127.0.0.1', ...ports.map(String), ...flags],
-    { env, stdio: 'ignore' });
+  const script = spawnTied(
+    ['bash', join(__dirname, '../nodes/machine/control-plane.sh'), folder, '127.0.0.1', ...ports.map(String), ...flags],
+    { env, stdio: 'ignore' },
+  );
   const ended = once(script, 'exit');
-  const stop = async (): Promise<void> => { script.kill(); await ended; };
+  const stop = async (): Promise<void> => {
+    script.kill();
+    await ended;
+  };
   const answers = `until [ -s "$KUBECONFIG" ] && kubectl get serviceaccount default > /dev/null 2>&1; do
     if ! kill -0 ${script.pid} || [ $SECONDS -gt ${TIMEOUT} ]; then tail -n 5 ~/log/*; exit 1; fi; sleep 0.2; done`;
   const { status, stdout } = await resultOf(spawnTied(['bash', '-c', answers], { env }), 2 * TIMEOUT);
@@ -39,9 +44,19 @@ export async function startControlPlane(programs: string, folder: string, gates:
     await stop();
     throw new Error(`the control plane does not run:\n${stdout}`);
   }
-  const [cert, key, tokens] = ['tls.crt', 'tls.key', 'tokens.csv'].map((name) => readFileSync(join(folder, 'pki', name), 'utf8'));
+  const [cert, key, tokens] = ['tls.crt', 'tls.key', 'tokens.csv'].map((name) =>
+    readFileSync(join(folder, 'pki', name), 'utf8'),
+  );
   const api = new Api({ port: ports[0], token: tokens.split(',')[0], certificate: cert });
-  return { api, kubeconfig, certificate: { cert, key }, end: () => { api.end(); return stop(); } };
+  return {
+    api,
+    kubeconfig,
+    certificate: { cert, key },
+    end: () => {
+      api.end();
+      return stop();
+    },
+  };
 }
 
 /** Another process could take a port before it is used; the program then ends, and says so. */

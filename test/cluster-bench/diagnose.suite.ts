@@ -21,31 +21,42 @@ import { RECORDED, Recording } from '../diagnose/recordings';
  */
 
 let bench: Bench;
-beforeAll(async () => { bench = await startBench(); });
+beforeAll(async () => {
+  bench = await startBench();
+});
 afterAll(() => bench?.end());
 
 /** The words in capitals that a person replaces. Others are taken as they are. */
 const IMAGE = 'registry.test/server:2';
 
-test.concurrent.each(Object.entries({ ...STORAGE, ...CONTAINERS, ...CONTROLLERS }))('%s', async (name, situation) => {
-  const scene = new Scene(bench, name);
-  await scene.open();
-  await situation.make(scene);
-  const objects = later(JSON.parse(await scene.type(everything(name).replace('-o yaml', '-o json'))).items);
-  const diagnosis = diagnosisOf(objects);
-  if (process.env.REWRITE) await record(scene, objects);
-  expect(diagnosisText(diagnosis)).toMatch(situation.says);
-  expect(diagnosis.missing).toEqual([]);
+test.concurrent.each(Object.entries({ ...STORAGE, ...CONTAINERS, ...CONTROLLERS }))(
+  '%s',
+  async (name, situation) => {
+    const scene = new Scene(bench, name);
+    await scene.open();
+    await situation.make(scene);
+    const objects = later(JSON.parse(await scene.type(everything(name).replace('-o yaml', '-o json'))).items);
+    const diagnosis = diagnosisOf(objects);
+    if (process.env.REWRITE) await record(scene, objects);
+    expect(diagnosisText(diagnosis)).toMatch(situation.says);
+    expect(diagnosis.missing).toEqual([]);
 
-  const volumes = scene.volumes;
-  const losses = watchMajority(scene, objects.find(({ kind }) => kind === scene.manifest.kind).spec.replicas ?? scene.pods.length);
-  for (const step of stepsOf(diagnosis)) await take(scene, situation, step);
-  await situation.finish?.(scene);
-  await scene.settled();
-  expect(losses()).toEqual([]);
-  if (!situation.replacesVolume) expect(scene.volumes).toMatchObject(volumes);
-  expect(Object.values(volumes).filter((volume) => scene.nodes.find('PersistentVolume', volume) === undefined)).toEqual([]);
-}, 400_000);
+    const volumes = scene.volumes;
+    const losses = watchMajority(
+      scene,
+      objects.find(({ kind }) => kind === scene.manifest.kind).spec.replicas ?? scene.pods.length,
+    );
+    for (const step of stepsOf(diagnosis)) await take(scene, situation, step);
+    await situation.finish?.(scene);
+    await scene.settled();
+    expect(losses()).toEqual([]);
+    if (!situation.replacesVolume) expect(scene.volumes).toMatchObject(volumes);
+    expect(
+      Object.values(volumes).filter((volume) => scene.nodes.find('PersistentVolume', volume) === undefined),
+    ).toEqual([]);
+  },
+  400_000,
+);
 
 test.concurrent('the error of an update that changes a claim template', async () => {
   const scene = new Scene(bench, 'refused-update');
@@ -54,7 +65,10 @@ test.concurrent('the error of an update that changes a claim template', async ()
   const apply = () => scene.kubectl('apply -f -', JSON.stringify(scene.manifest).replace('1Gi', '2Gi'));
   const error = await apply().catch(({ message }) => message);
   const [pods, volumes] = [scene.pods.map(({ metadata }) => metadata.uid), scene.volumes];
-  const person = [[/^find the field/, async () => undefined], [/^apply db again/, apply]] as const;
+  const person = [
+    [/^find the field/, async () => undefined],
+    [/^apply db again/, apply],
+  ] as const;
   const steps = stepsOf(diagnosisOfText(error));
   expect(steps.length).toBe(3);
   for (const step of steps) await take(scene, { person }, step);
@@ -69,21 +83,34 @@ test.concurrent('the commands that only look, for less input than all objects', 
   await scene.shows(/CrashLoopBackOff/);
   const set = JSON.parse(await scene.kubectl('get statefulset db -o json'));
   const texts = [
-    ...['CrashLoopBackOff', 'Pending', 'Completed'].map((status) => `db-0 0/1 ${status} ${status === 'Completed' ? 0 : 3} 2h`),
+    ...['CrashLoopBackOff', 'Pending', 'Completed'].map(
+      (status) => `db-0 0/1 ${status} ${status === 'Completed' ? 0 : 3} 2h`,
+    ),
     'db-0 0/1 Pending 0 2h\n2m Warning FailedScheduling pod/db-0 pod has unbound immediate PersistentVolumeClaims',
     'Multi-Attach error for volume "pvc-1" Volume is already exclusively attached to one node',
     JSON.stringify({ ...set, status: { ...set.status, replicas: 0, observedGeneration: 0 } }),
     await scene.kubectl('describe pod db-0'),
   ];
-  const commands = texts.map((text) => diagnosisOfText(`$ kubectl get -n less-input\n${text}`, { clock: { now: Date.now() / 1000 + 600, isPiped: true } }))
+  const commands = texts
+    .map((text) =>
+      diagnosisOfText(`$ kubectl get -n less-input\n${text}`, {
+        clock: { now: Date.now() / 1000 + 600, isPiped: true },
+      }),
+    )
     .flatMap((diagnosis) => [...stepsOf(diagnosis), ...diagnosis.missing].flatMap(({ command }) => command ?? []));
-  expect(commands.join('\n')).toMatch(/--all-containers[^]*describe pod[^]*get pod db-0 -o yaml[^]*describe pvc[^]*get volumeattachments[^]*get leases[^]*get sts/);
+  expect(commands.join('\n')).toMatch(
+    /--all-containers[^]*describe pod[^]*get pod db-0 -o yaml[^]*describe pvc[^]*get volumeattachments[^]*get leases[^]*get sts/,
+  );
   for (const command of new Set(commands)) await scene.type(command);
 }, 400_000);
 
 const stepsOf = ({ sets, workloads }: Diagnosis): RepairStep[] => [...sets, ...workloads].flatMap(({ steps }) => steps);
 
-async function take(scene: Scene, { person = [] }: Pick<Situation, 'person'>, { command, missing }: RepairStep): Promise<void> {
+async function take(
+  scene: Scene,
+  { person = [] }: Pick<Situation, 'person'>,
+  { command, missing }: RepairStep,
+): Promise<void> {
   if (command !== undefined) {
     const forced = /delete pod (\S+) .*--force/.exec(command)?.[1];
     if (forced !== undefined) expect(scene.nodes.isOff(scene.nodeOf(forced))).toBe(true);
@@ -117,8 +144,11 @@ function watchMajority(scene: Scene, members: number): () => string[] {
 function later(objects: any[]): any[] {
   const time = new Date(Date.now() + 20 * 60_000).toISOString();
   for (const each of objects) {
-    if (each.kind === 'Event' && each.type === 'Warning' && each.source?.component === 'kubelet') each.lastTimestamp = time;
-    const ready = each.kind === 'Node' && each.status.conditions?.find(({ type, status }: any) => type === 'Ready' && status === 'True');
+    if (each.kind === 'Event' && each.type === 'Warning' && each.source?.component === 'kubelet')
+      each.lastTimestamp = time;
+    const ready =
+      each.kind === 'Node' &&
+      each.status.conditions?.find(({ type, status }: any) => type === 'Ready' && status === 'True');
     if (ready) ready.lastHeartbeatTime = time;
   }
   return objects;
@@ -126,11 +156,12 @@ function later(objects: any[]): any[] {
 
 /** Without the nodes and volumes of other situations. */
 async function record(scene: Scene, objects: any[]): Promise<void> {
-  const isOwn = ({ kind, metadata, spec }: any): boolean => ({
-    Node: metadata.labels?.pool === scene.pool,
-    PersistentVolume: spec?.claimRef?.namespace === scene.namespace,
-    VolumeAttachment: spec?.source?.persistentVolumeName === scene.namespace,
-  }[kind as string] ?? true);
+  const isOwn = ({ kind, metadata, spec }: any): boolean =>
+    ({
+      Node: metadata.labels?.pool === scene.pool,
+      PersistentVolume: spec?.claimRef?.namespace === scene.namespace,
+      VolumeAttachment: spec?.source?.persistentVolumeName === scene.namespace,
+    })[kind as string] ?? true;
   const recording: Recording = {
     objects: objects.filter(isOwn),
     described: await scene.kubectl(`describe ${scene.manifest.kind},pods,pvc`),

@@ -12,7 +12,9 @@ const ANSWERS = join(__dirname, '../plan/server-answers.json');
 
 let bench: Bench;
 const folder = mkdtempSync(join(tmpdir(), 'edits-'));
-beforeAll(async () => { bench = await Bench.start(); });
+beforeAll(async () => {
+  bench = await Bench.start();
+});
 afterAll(async () => {
   rmSync(folder, { recursive: true });
   await bench?.end();
@@ -27,7 +29,8 @@ async function apply(side: 'old' | 'new'): Promise<string> {
 
 /** Without the patch, the diff of Go types, and values that differ from run to run. */
 const essenceOf = (error: string): string =>
-  error.slice(error.lastIndexOf('.yaml": ') + '.yaml": '.length)
+  error
+    .slice(error.lastIndexOf('.yaml": ') + '.yaml": '.length)
     .replace(/(?<=patch: Invalid value: )"(?:[^"\\]|\\.)*"/, '...')
     .replace(/(?<=spec\.template: Invalid value: )\{.*\}(?=: field is immutable)/, '...')
     .replace(/\n[^]*/, '')
@@ -36,14 +39,22 @@ const essenceOf = (error: string): string =>
 
 test('the recorded answers are those of the API server', async () => {
   await bench.apply(DEFINITION);
-  await bench.type('kubectl wait serviceaccount default --for=create && kubectl wait crd --all --for=condition=Established');
+  await bench.type(
+    'kubectl wait serviceaccount default --for=create && kubectl wait crd --all --for=condition=Established',
+  );
   expect(await apply('old')).toBe('');
-  const errors = (await apply('new')).split(/^(?=Error from server|error)|(?:^\[|, )(?=unable to decode)/m).filter((each) => each !== '');
-  const answers = Object.fromEntries(EDITS.map(({ title, name }) => {
-    const error = errors.find((each) => each.includes(`"${name}.yaml"`));
-    return [title, error === undefined ? 'accepted' : essenceOf(error)];
-  }));
+  const errors = (await apply('new'))
+    .split(/^(?=Error from server|error)|(?:^\[|, )(?=unable to decode)/m)
+    .filter((each) => each !== '');
+  const answers = Object.fromEntries(
+    EDITS.map(({ title, name }) => {
+      const error = errors.find((each) => each.includes(`"${name}.yaml"`));
+      return [title, error === undefined ? 'accepted' : essenceOf(error)];
+    }),
+  );
   if (process.env.REWRITE) writeFileSync(ANSWERS, `${JSON.stringify(answers, undefined, 1)}\n`);
-  expect(errors.filter((error) => error.match(/[\w-]+\.yaml"/g)?.every((file, _, [first]) => file === first) !== true)).toEqual([]);
+  expect(
+    errors.filter((error) => error.match(/[\w-]+\.yaml"/g)?.every((file, _, [first]) => file === first) !== true),
+  ).toEqual([]);
   expect(answers).toEqual(JSON.parse(readFileSync(ANSWERS, 'utf8')));
 });

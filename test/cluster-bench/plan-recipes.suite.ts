@@ -16,13 +16,16 @@ const SET = changed(LARGE_SET, 'cpu: "1"', 'cpu: 10m');
 const started = Bench.start();
 afterAll(async () => (await started).end());
 
-const trialOf = async (name: string, old: string, written: string): Promise<Trial> => Trial.of(await started, name, old, written);
+const trialOf = async (name: string, old: string, written: string): Promise<Trial> =>
+  Trial.of(await started, name, old, written);
 
-const replaced = (...pods: readonly string[]): string[] => pods.flatMap((pod) => [`deleted Pod ${pod}`, `created Pod ${pod}`]);
+const replaced = (...pods: readonly string[]): string[] =>
+  pods.flatMap((pod) => [`deleted Pod ${pod}`, `created Pod ${pod}`]);
 const only = (words: string, changes: readonly string[]): string[] =>
   changes.flatMap((each) => (each.startsWith(`${words} `) ? [each.slice(words.length + 1)] : []));
 
-const withSpec = (set: string, fields: string): string => changed(set, '  replicas: 3\n', `  replicas: 3\n  ${fields}\n`);
+const withSpec = (set: string, fields: string): string =>
+  changed(set, '  replicas: 3\n', `  replicas: 3\n  ${fields}\n`);
 const larger = (set: string): string => changed(set, '10Gi', '20Gi');
 const newImage = (set: string): string => changed(set, 'server:1.0', 'server:1.1');
 const withSecondClaim = (set: string): string =>
@@ -33,7 +36,10 @@ const withSecondClaim = (set: string): string =>
 const ON_DELETE = withSpec(SET, 'updateStrategy: { type: OnDelete }');
 const PARTITION = withSpec(SET, 'updateStrategy: { rollingUpdate: { partition: 2 } }');
 const PARALLEL = withSpec(SET, 'podManagementPolicy: Parallel');
-const DELETES_CLAIMS = withSpec(SET, 'persistentVolumeClaimRetentionPolicy: { whenDeleted: Delete, whenScaled: Delete }');
+const DELETES_CLAIMS = withSpec(
+  SET,
+  'persistentVolumeClaimRetentionPolicy: { whenDeleted: Delete, whenScaled: Delete }',
+);
 const FROM_TOP = ['db-2', 'db-1', 'db-0'];
 
 describe('a refused StatefulSet', () => {
@@ -46,7 +52,10 @@ describe('a refused StatefulSet', () => {
   });
 
   test.concurrent('claims grow after the merge if it is the merge that allows it', async () => {
-    const inClass = (set: string, expands: boolean): string => `${changed(set, 'spec: { accessModes', 'spec: { storageClassName: NAMESPACE, accessModes')}---
+    const inClass = (
+      set: string,
+      expands: boolean,
+    ): string => `${changed(set, 'spec: { accessModes', 'spec: { storageClassName: NAMESPACE, accessModes')}---
 { apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: { name: NAMESPACE }, provisioner: disks.test,
   volumeBindingMode: WaitForFirstConsumer, allowVolumeExpansion: ${expands} }
 `;
@@ -62,7 +71,11 @@ describe('a refused StatefulSet', () => {
   });
 
   test.concurrent('the rest of the change follows: a scale-down that deletes claims', async () => {
-    const trial = await trialOf('grow-and-scale', DELETES_CLAIMS, changed(larger(DELETES_CLAIMS), 'replicas: 3', 'replicas: 1'));
+    const trial = await trialOf(
+      'grow-and-scale',
+      DELETES_CLAIMS,
+      changed(larger(DELETES_CLAIMS), 'replicas: 3', 'replicas: 1'),
+    );
     await trial.followInstead();
     const { deleted } = trial.plan.sets[0].afterSteps!.claims;
     expect(deleted).toEqual(['data-db-1', 'data-db-2']);
@@ -70,26 +83,31 @@ describe('a refused StatefulSet', () => {
     expect(Object.keys(await trial.bench.volumes('grow-and-scale'))).toEqual(['data-db-0']);
   });
 
-  test.concurrent.each([['ordered', SET], ['parallel', PARALLEL], ['on-delete', ON_DELETE], ['partition', PARTITION]])(
-    'an added claim template reaches every pod: %s',
-    async (name, set) => {
-      const trial = await trialOf(`added-${name}`, set, withSecondClaim(set));
-      const volumes = await trial.bench.volumes(trial.namespace);
-      const changes = await trial.followInstead();
-      const { deleted, claims } = trial.plan.sets[0].afterSteps!;
-      expect(changes.filter((each) => each.includes(' Pod '))).toEqual(replaced(...deleted));
-      expect(only('created PersistentVolumeClaim', changes).sort()).toEqual(claims.created);
-      expect(await trial.get('pods', '{.items[*].spec.volumes[?(@.name=="logs")].persistentVolumeClaim.claimName}'))
-        .toBe('logs-db-0 logs-db-1 logs-db-2');
-      expect(await trial.bench.volumes(trial.namespace)).toMatchObject(volumes);
-    },
-  );
+  test.concurrent.each([
+    ['ordered', SET],
+    ['parallel', PARALLEL],
+    ['on-delete', ON_DELETE],
+    ['partition', PARTITION],
+  ])('an added claim template reaches every pod: %s', async (name, set) => {
+    const trial = await trialOf(`added-${name}`, set, withSecondClaim(set));
+    const volumes = await trial.bench.volumes(trial.namespace);
+    const changes = await trial.followInstead();
+    const { deleted, claims } = trial.plan.sets[0].afterSteps!;
+    expect(changes.filter((each) => each.includes(' Pod '))).toEqual(replaced(...deleted));
+    expect(only('created PersistentVolumeClaim', changes).sort()).toEqual(claims.created);
+    expect(await trial.get('pods', '{.items[*].spec.volumes[?(@.name=="logs")].persistentVolumeClaim.claimName}')).toBe(
+      'logs-db-0 logs-db-1 logs-db-2',
+    );
+    expect(await trial.bench.volumes(trial.namespace)).toMatchObject(volumes);
+  });
 
   test.concurrent('without the last step, pods that lack an added claim are never replaced', async () => {
     const trial = await trialOf('added-alone', SET, withSecondClaim(SET));
     await trial.type('kubectl delete statefulset db --cascade=orphan -n added-alone');
     await trial.bench.apply(trial.written);
-    await trial.bench.type('until kubectl events -n added-alone --for statefulset/db | grep FailedUpdate; do sleep 1; done');
+    await trial.bench.type(
+      'until kubectl events -n added-alone --for statefulset/db | grep FailedUpdate; do sleep 1; done',
+    );
     expect(only('deleted Pod', trial.bench.changes('added-alone'))).toEqual([]);
   });
 
@@ -101,20 +119,29 @@ describe('a refused StatefulSet', () => {
     expect(Object.keys(await trial.bench.volumes('removed'))).toHaveLength(6);
   });
 
-  test.concurrent.each([['rolling', SET], ['on-delete', ON_DELETE], ['partition', PARTITION]])(
-    'another serviceName reaches every pod: %s',
-    async (name, set) => {
-      const trial = await trialOf(`service-${name}`, set, changed(set, 'serviceName: db', 'serviceName: members'));
-      expect(await trial.followInstead()).toEqual(replaced(...FROM_TOP));
-      expect(await trial.get('pods', '{.items[*].spec.subdomain}')).toBe('members members members');
-    },
-  );
+  test.concurrent.each([
+    ['rolling', SET],
+    ['on-delete', ON_DELETE],
+    ['partition', PARTITION],
+  ])('another serviceName reaches every pod: %s', async (name, set) => {
+    const trial = await trialOf(`service-${name}`, set, changed(set, 'serviceName: db', 'serviceName: members'));
+    expect(await trial.followInstead()).toEqual(replaced(...FROM_TOP));
+    expect(await trial.get('pods', '{.items[*].spec.subdomain}')).toBe('members members members');
+  });
 
   test.concurrent.each([
     ['labels', '{ matchLabels: { app: store } }', '{ app: store }'],
-    ['expressions', '{ matchExpressions: [{ key: tier, operator: In, values: [db] }, { key: app, operator: DoesNotExist }] }', '{ tier: db }'],
+    [
+      'expressions',
+      '{ matchExpressions: [{ key: tier, operator: In, values: [db] }, { key: app, operator: DoesNotExist }] }',
+      '{ tier: db }',
+    ],
   ])('a set with another selector adopts the pods: %s', async (name, selector, labels) => {
-    const written = changed(changed(SET, '{ matchLabels: { app: db } }', selector), 'labels: { app: db }', `labels: ${labels}`);
+    const written = changed(
+      changed(SET, '{ matchLabels: { app: db } }', selector),
+      'labels: { app: db }',
+      `labels: ${labels}`,
+    );
     const trial = await trialOf(`selector-${name}`, SET, written);
     expect(await trial.followInstead()).toEqual(replaced(...trial.plan.sets[0].afterSteps!.deleted));
   });
@@ -138,27 +165,35 @@ metadata: { name: settings }
 data: { SPEED: ${mode} }
 `;
 
-  test.concurrent.each([['rolling', SET], ['on-delete', ON_DELETE], ['partition', PARTITION]])(
-    'the command for a changed ConfigMap restarts every pod: %s',
-    async (name, set) => {
-      const trial = await trialOf(`config-${name}`, configured(set, 'slow'), configured(set, 'fast'));
+  test.concurrent.each([
+    ['rolling', SET],
+    ['on-delete', ON_DELETE],
+    ['partition', PARTITION],
+  ])('the command for a changed ConfigMap restarts every pod: %s', async (name, set) => {
+    const trial = await trialOf(`config-${name}`, configured(set, 'slow'), configured(set, 'fast'));
+    await trial.bench.apply(trial.written);
+    expect(await trial.follow()).toEqual(replaced(...FROM_TOP));
+  });
+
+  test.concurrent.each(['Deployment', 'DaemonSet'])(
+    'the command for a changed ConfigMap restarts every pod of a %s',
+    async (kind) => {
+      const workload = changed(
+        SET.slice(0, SET.indexOf('          volumeMounts')),
+        '  serviceName: db\n  replicas: 3\n',
+        '',
+      ).replace('StatefulSet', kind);
+      const name = `config-${kind.toLowerCase()}`;
+      const trial = await trialOf(name, configured(workload, 'slow'), configured(workload, 'fast'));
+      const rolledOut = () => trial.bench.type(`kubectl rollout status ${kind} db -n ${name}`);
+      await rolledOut();
+      const pods = (await trial.get('pods', '{.items[*].metadata.name}')).split(' ');
       await trial.bench.apply(trial.written);
-      expect(await trial.follow()).toEqual(replaced(...FROM_TOP));
+      await trial.follow();
+      await rolledOut();
+      await trial.bench.type(`kubectl wait pod ${pods.join(' ')} -n ${name} --for=delete`);
     },
   );
-
-  test.concurrent.each(['Deployment', 'DaemonSet'])('the command for a changed ConfigMap restarts every pod of a %s', async (kind) => {
-    const workload = changed(SET.slice(0, SET.indexOf('          volumeMounts')), '  serviceName: db\n  replicas: 3\n', '').replace('StatefulSet', kind);
-    const name = `config-${kind.toLowerCase()}`;
-    const trial = await trialOf(name, configured(workload, 'slow'), configured(workload, 'fast'));
-    const rolledOut = () => trial.bench.type(`kubectl rollout status ${kind} db -n ${name}`);
-    await rolledOut();
-    const pods = (await trial.get('pods', '{.items[*].metadata.name}')).split(' ');
-    await trial.bench.apply(trial.written);
-    await trial.follow();
-    await rolledOut();
-    await trial.bench.type(`kubectl wait pod ${pods.join(' ')} -n ${name} --for=delete`);
-  });
 });
 
 const object = (apiVersion: string, kind: string, fields: string): string =>
@@ -172,16 +207,28 @@ describe('other objects', () => {
     ['Deployment', 'apps/v1', WORKLOAD, '{.spec.selector}'],
     ['DaemonSet', 'apps/v1', WORKLOAD, '{.spec.selector}'],
     ['ReplicaSet', 'apps/v1', WORKLOAD, '{.spec.selector}'],
-    ['Job', 'batch/v1', `spec: { template: { spec: ${changed(POD, '{ ', '{ restartPolicy: Never, ')} } }`, '{.spec.template}'],
+    [
+      'Job',
+      'batch/v1',
+      `spec: { template: { spec: ${changed(POD, '{ ', '{ restartPolicy: Never, ')} } }`,
+      '{.spec.template}',
+    ],
     ['Pod', 'v1', `spec: ${POD}`, '{.spec.containers}'],
-    ['Service', 'v1', 'spec: { type: LoadBalancer, loadBalancerClass: example.com/VALUE, ports: [{ port: 80 }] }', '{.spec}'],
+    [
+      'Service',
+      'v1',
+      'spec: { type: LoadBalancer, loadBalancerClass: example.com/VALUE, ports: [{ port: 80 }] }',
+      '{.spec}',
+    ],
     ['ConfigMap', 'v1', 'immutable: true\ndata: { mode: VALUE }', '{.data}'],
     ['Secret', 'v1', 'type: example.com/VALUE', '{.type}'],
     ['StorageClass', 'storage.k8s.io/v1', 'provisioner: example.com/VALUE', '{.provisioner}'],
     ['RoleBinding', 'rbac.authorization.k8s.io/v1', BINDING, '{.roleRef}'],
     ['ClusterRoleBinding', 'rbac.authorization.k8s.io/v1', BINDING, '{.roleRef}'],
   ])('a refused %s is made again', async (kind, apiVersion, fields, path) => {
-    const [old, written] = ['former', 'wanted'].map((value) => object(apiVersion, kind, fields.replaceAll('VALUE', value)));
+    const [old, written] = ['former', 'wanted'].map((value) =>
+      object(apiVersion, kind, fields.replaceAll('VALUE', value)),
+    );
     const name = kind.toLowerCase();
     const trial = await trialOf(name, old, written);
     await trial.followInstead();
@@ -189,9 +236,13 @@ describe('other objects', () => {
   });
 
   test.concurrent('a renamed claim gets the volume of the former one', async () => {
-    const claimed = (name: string): string => `${object('v1', 'PersistentVolume', `spec:
+    const claimed = (name: string): string => `${object(
+      'v1',
+      'PersistentVolume',
+      `spec:
   { capacity: { storage: 1Gi }, accessModes: [ReadWriteOnce], persistentVolumeReclaimPolicy: Retain,
-    csi: { driver: disks.test, volumeHandle: NAMESPACE } }`)}---
+    csi: { driver: disks.test, volumeHandle: NAMESPACE } }`,
+    )}---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: ${name} }
@@ -199,7 +250,8 @@ spec: { accessModes: [ReadWriteOnce], storageClassName: "", volumeName: NAMESPAC
 `;
     const name = 'volume';
     const trial = await trialOf(name, claimed('former'), claimed('wanted'));
-    const bound = (claim: string) => trial.bench.type(`kubectl wait pvc ${claim} -n ${name} --for=jsonpath={.status.phase}=Bound --timeout=50s`);
+    const bound = (claim: string) =>
+      trial.bench.type(`kubectl wait pvc ${claim} -n ${name} --for=jsonpath={.status.phase}=Bound --timeout=50s`);
     await bound('former');
     const volume = await trial.get(`pv ${name}`, '{.metadata.uid}');
     await trial.follow();
@@ -223,7 +275,9 @@ describe('all plans of test/plan/testdata', () => {
     const folder = join(__dirname, '../plan/testdata');
     const printed = casesIn(folder).flatMap((name) => {
       const [old, written] = ['old.yaml', 'new.yaml'].map((file) => readFileSync(join(folder, name, file), 'utf8'));
-      return detailsOf(planOf(old, written)).flatMap(({ lines, commands = [] }) => [...lines, ...commands].flatMap(kindsOf));
+      return detailsOf(planOf(old, written)).flatMap(({ lines, commands = [] }) =>
+        [...lines, ...commands].flatMap(kindsOf),
+      );
     });
     expect(printed.filter((kind) => !typed.has(kind))).toEqual([]);
   });

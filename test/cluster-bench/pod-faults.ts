@@ -49,31 +49,55 @@ export function programOf({ metadata: { name, annotations } }: any): Program {
 }
 
 export const conditionOf = (pod: any, around: Surroundings): Condition =>
-  preparing(pod, around) ?? pulling(pod, around) ?? creating(pod, around) ?? crashing(pod, around) ?? serving(pod, around);
+  preparing(pod, around) ??
+  pulling(pod, around) ??
+  creating(pod, around) ??
+  crashing(pod, around) ??
+  serving(pod, around);
 
 /** Whatever the pod refers to is there, and its program works: only its image can be missing. */
 export const soundCondition = (pod: any, around: Surroundings): Condition =>
   (pod.spec.containers[0].image.endsWith(':missing') ? pulling(pod, around) : undefined) ?? { stage: 'ready' };
 
 const warning = (reason: string, message: string): Event => ['Warning', reason, message];
-const creatingWith = (...events: Event[]): Condition => ({ stage: 'created', waiting: { reason: 'ContainerCreating' }, events });
-const failedWith = (reason: string, message: string): Condition =>
-  ({ stage: 'created', waiting: { reason, message }, events: [warning('Failed', `Error: ${message}`)] });
+const creatingWith = (...events: Event[]): Condition => ({
+  stage: 'created',
+  waiting: { reason: 'ContainerCreating' },
+  events,
+});
+const failedWith = (reason: string, message: string): Condition => ({
+  stage: 'created',
+  waiting: { reason, message },
+  events: [warning('Failed', `Error: ${message}`)],
+});
 
 function preparing(pod: any, { node, find, isAttached }: Surroundings): Condition | undefined {
   for (const { name, secret, configMap } of pod.spec.volumes ?? []) {
     const [kind, wanted] = secret ? ['Secret', secret.secretName] : ['ConfigMap', configMap?.name];
     if (wanted !== undefined && !find(kind, wanted)) {
-      return creatingWith(warning('FailedMount', `MountVolume.SetUp failed for volume "${name}" : ${kind.toLowerCase()} "${wanted}" not found`));
+      return creatingWith(
+        warning(
+          'FailedMount',
+          `MountVolume.SetUp failed for volume "${name}" : ${kind.toLowerCase()} "${wanted}" not found`,
+        ),
+      );
     }
   }
   if (!isAttached) return creatingWith();
   if (programOf(pod).hasManyFiles && !find('ConfigMap', 'remedy')) {
-    return creatingWith(warning('VolumePermissionChangeInProgress', 'Setting volume ownership for data is taking longer than expected, consider using OnRootMismatch'));
+    return creatingWith(
+      warning(
+        'VolumePermissionChangeInProgress',
+        'Setting volume ownership for data is taking longer than expected, consider using OnRootMismatch',
+      ),
+    );
   }
-  const error = 'failed to setup network for sandbox "4f1c": plugin type="bridge" failed (add): failed to allocate for range 0: no IP addresses available in range set';
+  const error =
+    'failed to setup network for sandbox "4f1c": plugin type="bridge" failed (add): failed to allocate for range 0: no IP addresses available in range set';
   return node.metadata.annotations['bench/fault'] === 'addresses'
-    ? creatingWith(warning('FailedCreatePodSandBox', `Failed to create pod sandbox: rpc error: code = Unknown desc = ${error}`))
+    ? creatingWith(
+        warning('FailedCreatePodSandBox', `Failed to create pod sandbox: rpc error: code = Unknown desc = ${error}`),
+      )
     : undefined;
 }
 
@@ -84,19 +108,28 @@ function pulling({ spec }: any, { find }: Surroundings): Condition | undefined {
   const isRemedied = find('ConfigMap', 'remedy') !== undefined;
   if (imagePullPolicy === 'Never' && !isRemedied) {
     const message = `Container image "${image}" is not present with pull policy of Never`;
-    return { stage: 'created', waiting: { reason: 'ErrImageNeverPull', message }, events: [warning('ErrImageNeverPull', message)] };
+    return {
+      stage: 'created',
+      waiting: { reason: 'ErrImageNeverPull', message },
+      events: [warning('ErrImageNeverPull', message)],
+    };
   }
   const error = {
     missing: `${image}: not found`,
     limited: !isRemedied && '429 Too Many Requests - Server message: toomanyrequests',
     private: !secrets.some((name) => find('Secret', name)) && 'failed to authorize: 401 Unauthorized',
-  }[image.startsWith('bitnami/') ? 'missing' : image.split(':')[1] as string];
+  }[image.startsWith('bitnami/') ? 'missing' : (image.split(':')[1] as string)];
   if (!error) return undefined;
   return {
     stage: 'created',
     waiting: { reason: 'ImagePullBackOff', message: `Back-off pulling image "${image}"` },
     events: [
-      ...secrets.map((name) => warning('FailedToRetrieveImagePullSecret', `Unable to retrieve some image pull secrets (${name}); attempting to pull the image may not succeed.`)),
+      ...secrets.map((name) =>
+        warning(
+          'FailedToRetrieveImagePullSecret',
+          `Unable to retrieve some image pull secrets (${name}); attempting to pull the image may not succeed.`,
+        ),
+      ),
       warning('Failed', `Failed to pull image "${image}": failed to resolve reference "${image}": ${error}`),
     ],
   };
@@ -104,17 +137,25 @@ function pulling({ spec }: any, { find }: Surroundings): Condition | undefined {
 
 function creating(pod: any, { node, find }: Surroundings): Condition | undefined {
   const [container] = pod.spec.containers;
-  if (pod.spec.initContainers && programOf(pod).without === 'waits' && !find('ConfigMap', 'remedy')) return { stage: 'init' };
+  if (pod.spec.initContainers && programOf(pod).without === 'waits' && !find('ConfigMap', 'remedy'))
+    return { stage: 'init' };
   for (const { name, key } of (container.env ?? []).flatMap(({ valueFrom }: any) => valueFrom?.secretKeyRef ?? [])) {
     const secret = find('Secret', name);
     if (secret?.data?.[key] === undefined) {
-      return failedWith('CreateContainerConfigError', secret ? `couldn't find key ${key} in Secret ${pod.metadata.namespace}/${name}` : `secret "${name}" not found`);
+      return failedWith(
+        'CreateContainerConfigError',
+        secret ? `couldn't find key ${key} in Secret ${pod.metadata.namespace}/${name}` : `secret "${name}" not found`,
+      );
     }
   }
   const { runAsNonRoot, runAsUser } = { ...pod.spec.securityContext, ...container.securityContext } as any;
-  if (runAsNonRoot && !runAsUser) return failedWith('CreateContainerConfigError', 'container has runAsNonRoot and image will run as root');
+  if (runAsNonRoot && !runAsUser)
+    return failedWith('CreateContainerConfigError', 'container has runAsNonRoot and image will run as root');
   return node.metadata.annotations['bench/fault'] === 'disk'
-    ? failedWith('CreateContainerError', 'failed to create containerd container: mkdir /var/lib/containerd/tmp: no space left on device')
+    ? failedWith(
+        'CreateContainerError',
+        'failed to create containerd container: mkdir /var/lib/containerd/tmp: no space left on device',
+      )
     : undefined;
 }
 
@@ -129,22 +170,42 @@ function crashing(pod: any, { node, find, writer }: Surroundings): Condition | u
     stage: 'running',
     waiting: { reason: 'CrashLoopBackOff', message: `back-off 5m0s restarting failed container=${name}` },
     crash: { exitCode, reason, message },
-    events: [...events, warning('BackOff', `Back-off restarting failed container ${name} in pod ${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`)],
+    events: [
+      ...events,
+      warning(
+        'BackOff',
+        `Back-off restarting failed container ${name} in pod ${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`,
+      ),
+    ],
   });
   if (architecture !== undefined && architecture !== node.metadata.labels['kubernetes.io/arch']) return crash(255);
   if (image.endsWith(':crash') || (without === 'crashes' && !find('ConfigMap', 'remedy'))) return crash(1);
   if (image.startsWith('postgres:') && writer !== undefined && writer !== image) return crash(1);
-  if (needsGroup && pod.spec.securityContext?.fsGroup === undefined) return crash(1, 'Error', 'mkdir: cannot create directory: Permission denied');
-  if (memory !== undefined && quantityOf(resources.limits?.memory ?? memory).nanos < quantityOf(memory).nanos) return crash(137, 'OOMKilled');
+  if (needsGroup && pod.spec.securityContext?.fsGroup === undefined)
+    return crash(1, 'Error', 'mkdir: cannot create directory: Permission denied');
+  if (memory !== undefined && quantityOf(resources.limits?.memory ?? memory).nanos < quantityOf(memory).nanos)
+    return crash(137, 'OOMKilled');
   const [kind, probe] = startupProbe ? ['Startup', startupProbe] : ['Liveness', livenessProbe];
-  if (probe === undefined || (portOf(probe) === port && probe.periodSeconds * probe.failureThreshold > startSeconds)) return undefined;
-  return crash(137, 'Error', undefined, refused(kind, probe), ['Normal', 'Killing', `Container ${name} failed ${kind.toLowerCase()} probe, will be restarted`]);
+  if (probe === undefined || (portOf(probe) === port && probe.periodSeconds * probe.failureThreshold > startSeconds))
+    return undefined;
+  return crash(137, 'Error', undefined, refused(kind, probe), [
+    'Normal',
+    'Killing',
+    `Container ${name} failed ${kind.toLowerCase()} probe, will be restarted`,
+  ]);
 }
 
 function serving(pod: any, { find }: Surroundings): Condition {
   const { port = 5432, without, isSealed } = programOf(pod);
   const [{ readinessProbe }] = pod.spec.containers;
-  if (readinessProbe && portOf(readinessProbe) !== port) return { stage: 'running', events: [refused('Readiness', readinessProbe)] };
-  const fails = (without === 'is not ready' && !find('ConfigMap', 'remedy')) || (isSealed && !pod.metadata.annotations.unsealed);
-  return fails ? { stage: 'running', events: [warning('Unhealthy', 'Readiness probe failed: HTTP probe failed with statuscode: 503')] } : { stage: 'ready' };
+  if (readinessProbe && portOf(readinessProbe) !== port)
+    return { stage: 'running', events: [refused('Readiness', readinessProbe)] };
+  const fails =
+    (without === 'is not ready' && !find('ConfigMap', 'remedy')) || (isSealed && !pod.metadata.annotations.unsealed);
+  return fails
+    ? {
+        stage: 'running',
+        events: [warning('Unhealthy', 'Readiness probe failed: HTTP probe failed with statuscode: 503')],
+      }
+    : { stage: 'ready' };
 }

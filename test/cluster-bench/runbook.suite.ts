@@ -6,7 +6,9 @@ import { runCli } from '../cli/fake';
 /** Goal: each command of the runbook of `prove`, typed after its event, ends the effect that the runbook names. */
 
 let bench: Bench;
-beforeAll(async () => { bench = await startBench(); });
+beforeAll(async () => {
+  bench = await startBench();
+});
 afterAll(() => bench?.end());
 
 const SET: Wanted = { spec: { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } } };
@@ -53,7 +55,10 @@ const EVENTS: { readonly [event: string]: Event } = {
   },
   'the set is deleted just after it was made': {
     // The claim has no owner yet when the set goes.
-    happen: (scene) => scene.type(`kubectl -n ${scene.namespace} delete statefulset db --cascade=orphan && kubectl -n ${scene.namespace} delete pods --all`),
+    happen: (scene) =>
+      scene.type(
+        `kubectl -n ${scene.namespace} delete statefulset db --cascade=orphan && kubectl -n ${scene.namespace} delete pods --all`,
+      ),
     ended: (scene) => scene.until('deleted', () => scene.volumes['data-db-0'] === undefined),
   },
 };
@@ -62,19 +67,33 @@ const EVENTS: { readonly [event: string]: Event } = {
 function runbookOf({ manifest, namespace }: Scene): Map<string, string> {
   const stdin = () => Buffer.from(JSON.stringify({ ...manifest, metadata: { name: 'db', namespace } }));
   const [{ cells }] = JSON.parse(runCli(['prove', '-', '--output', 'json'], CORE, { stdin }).out).sets;
-  return new Map(cells.filter(({ diagnostic }: any) => diagnostic?.runbook).map(({ diagnostic: { runbook: { event, action } }, counterexample }: any) =>
-    [event, action.startsWith('kubectl ') ? action : counterexample.remedy]));
+  return new Map(
+    cells
+      .filter(({ diagnostic }: any) => diagnostic?.runbook)
+      .map(
+        ({
+          diagnostic: {
+            runbook: { event, action },
+          },
+          counterexample,
+        }: any) => [event, action.startsWith('kubectl ') ? action : counterexample.remedy],
+      ),
+  );
 }
 
-test.concurrent.each(Object.entries(EVENTS))('%s', async (name, { happen, ended }) => {
-  const scene = new Scene(bench, name.replace(/\W+/g, '-'));
-  await scene.open();
-  await scene.ownNodes({}, {}, {});
-  await scene.run(SET);
-  const runbook = runbookOf(scene);
-  expect([...runbook.keys()].sort()).toEqual(Object.keys(EVENTS).sort());
-  const node = scene.nodeOf('db-0');
-  await happen(scene);
-  await scene.type(runbook.get(name)!.replace('NODE', node));
-  await (ended?.(scene) ?? scene.settled());
-}, 400_000);
+test.concurrent.each(Object.entries(EVENTS))(
+  '%s',
+  async (name, { happen, ended }) => {
+    const scene = new Scene(bench, name.replace(/\W+/g, '-'));
+    await scene.open();
+    await scene.ownNodes({}, {}, {});
+    await scene.run(SET);
+    const runbook = runbookOf(scene);
+    expect([...runbook.keys()].sort()).toEqual(Object.keys(EVENTS).sort());
+    const node = scene.nodeOf('db-0');
+    await happen(scene);
+    await scene.type(runbook.get(name)!.replace('NODE', node));
+    await (ended?.(scene) ?? scene.settled());
+  },
+  400_000,
+);

@@ -4,8 +4,16 @@ import { pause } from '../nodes/processes';
 
 /** Goal: nothing of the bench runs on after its end. One pod that is still looked at keeps jest from exiting. */
 
-const added = (kind: string, name: string): Change =>
-  ({ type: 'ADDED', object: { apiVersion: 'v1', kind, metadata: { name, uid: name }, spec: { nodeName: 'node-0', containers: [] }, status: {} } });
+const added = (kind: string, name: string): Change => ({
+  type: 'ADDED',
+  object: {
+    apiVersion: 'v1',
+    kind,
+    metadata: { name, uid: name },
+    spec: { nodeName: 'node-0', containers: [] },
+    status: {},
+  },
+});
 
 test('nodes that have ended start no pod for a change that was still on its way', async () => {
   const watches = new Map<string, (change: Change) => void>();

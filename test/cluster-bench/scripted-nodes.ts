@@ -40,7 +40,11 @@ export class ScriptedNodes {
   private isEnded = false;
 
   /** @param certificate that of the API server will do for a kubelet too */
-  constructor(private readonly api: Api, certificate: ServerOptions, private readonly script: Script) {
+  constructor(
+    private readonly api: Api,
+    certificate: ServerOptions,
+    private readonly script: Script,
+  ) {
     this.logs = createServer(certificate, (request, answer) => {
       answer.writeHead(this.hasLog(request.url!) ? 200 : 400).end('a line of the log\n');
     });
@@ -84,7 +88,9 @@ export class ScriptedNodes {
     await this.report(name, {
       capacity: room,
       allocatable: room,
-      conditions: [{ type: 'Ready', status: 'True', reason: 'KubeletReady', lastHeartbeatTime: now(), lastTransitionTime: now() }],
+      conditions: [
+        { type: 'Ready', status: 'True', reason: 'KubeletReady', lastHeartbeatTime: now(), lastTransitionTime: now() },
+      ],
       addresses: [{ type: 'InternalIP', address: '127.0.0.1' }],
       daemonEndpoints: { kubeletEndpoint: { Port: (this.logs.address() as AddressInfo).port } },
     });
@@ -99,9 +105,15 @@ export class ScriptedNodes {
   public async switchOff(node: string): Promise<void> {
     this.switchedOff.add(node);
     const message = 'Kubelet stopped posting node status.';
-    await this.report(node, { conditions: [{ type: 'Ready', status: 'Unknown', reason: 'NodeStatusUnknown', message, lastTransitionTime: now() }] });
+    await this.report(node, {
+      conditions: [
+        { type: 'Ready', status: 'Unknown', reason: 'NodeStatusUnknown', message, lastTransitionTime: now() },
+      ],
+    });
     const pods = [...this.objects.get('Pod')!.values()].filter(({ spec }) => spec.nodeName === node);
-    for (const { metadata: { namespace, name } } of pods) {
+    for (const {
+      metadata: { namespace, name },
+    } of pods) {
       await this.api.patch(`/api/v1/namespaces/${namespace}/pods/${name}/status`, {
         status: { conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: now() }] },
       });
@@ -113,12 +125,15 @@ export class ScriptedNodes {
   }
 
   private run(work: Promise<void>): void {
-    work.catch((error) => { this.fault ??= error; });
+    work.catch((error) => {
+      this.fault ??= error;
+    });
   }
 
   private async renew(name: string): Promise<void> {
     for (let waited = 0; !this.isEnded; waited++, await pause(1)) {
-      if (waited % 15 === 0) await this.api.patch(`${LEASES}/${name}`, { spec: { renewTime: now().replace('Z', '000Z') } });
+      if (waited % 15 === 0)
+        await this.api.patch(`${LEASES}/${name}`, { spec: { renewTime: now().replace('Z', '000Z') } });
     }
   }
 
@@ -134,7 +149,7 @@ export class ScriptedNodes {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     const current = (): any => [this.find('Pod', name, namespace)].find((pod) => pod?.metadata.uid === uid);
     const find = (kind: string, wanted: string): any => this.find(kind, wanted, namespace);
-    const podIP = `10.244.${Math.floor(++this.pods / 250)}.${this.pods % 250 + 1}`;
+    const podIP = `10.244.${Math.floor(++this.pods / 250)}.${(this.pods % 250) + 1}`;
     let reported = '';
     for (await pause(PERIOD); current() !== undefined && !this.isEnded; await pause(PERIOD)) {
       const pod = current();
@@ -146,15 +161,24 @@ export class ScriptedNodes {
         if (!programOf(pod).hangs || find('ConfigMap', 'remedy')) await this.api.delete(path, uid);
         continue;
       }
-      const claim = find('PersistentVolumeClaim', pod.spec.volumes?.find((each: any) => each.persistentVolumeClaim)?.persistentVolumeClaim.claimName);
+      const claim = find(
+        'PersistentVolumeClaim',
+        pod.spec.volumes?.find((each: any) => each.persistentVolumeClaim)?.persistentVolumeClaim.claimName,
+      );
       const volume = claim?.spec.volumeName;
-      const isAttached = this.find('PersistentVolume', volume)?.spec.csi === undefined || this.all('VolumeAttachment').some(({ spec, status }) =>
-        spec.source.persistentVolumeName === volume && spec.nodeName === pod.spec.nodeName && status?.attached);
+      const isAttached =
+        this.find('PersistentVolume', volume)?.spec.csi === undefined ||
+        this.all('VolumeAttachment').some(
+          ({ spec, status }) =>
+            spec.source.persistentVolumeName === volume && spec.nodeName === pod.spec.nodeName && status?.attached,
+        );
       const condition = this.script(pod, { node, find, isAttached, writer: this.writers.get(volume) });
       if (JSON.stringify(condition) === reported) continue;
       if (condition.stage === 'ready' && volume !== undefined) this.writers.set(volume, pod.spec.containers[0].image);
       if (reported === '' && claim?.status.conditions) {
-        await this.api.patch(`/api/v1/namespaces/${namespace}/persistentvolumeclaims/${claim.metadata.name}/status`, { status: { conditions: null } });
+        await this.api.patch(`/api/v1/namespaces/${namespace}/persistentvolumeclaims/${claim.metadata.name}/status`, {
+          status: { conditions: null },
+        });
       }
       reported = JSON.stringify(condition);
       for (const event of condition.events ?? []) await this.record(pod, event);
@@ -180,15 +204,27 @@ function statusOf({ spec, status }: any, { stage, waiting, crash }: Condition): 
   const ready = stage === 'ready';
   const running = { running: status.containerStatuses?.[0].state.running ?? { startedAt: now() } };
   const ended = (fields: object): object => ({ terminated: { ...fields, startedAt: now(), finishedAt: now() } });
-  const statusWith = (state: object, more: object) => ({ name, image }: any) => ({ name, image, imageID: '', restartCount: 0, ready, state, ...more });
+  const statusWith =
+    (state: object, more: object) =>
+    ({ name, image }: any) => ({ name, image, imageID: '', restartCount: 0, ready, state, ...more });
   const state = stage === 'init' ? { waiting: { reason: 'PodInitializing' } } : waiting ? { waiting } : running;
   const before = status.conditions?.find(({ type }: any) => type === 'Ready');
   const isSame = before?.status === (ready ? 'True' : 'False');
   return {
     phase: stage === 'created' || stage === 'init' ? 'Pending' : 'Running',
     startTime: status.startTime ?? now(),
-    conditions: [{ type: 'Ready', status: ready ? 'True' : 'False', lastTransitionTime: isSame ? before.lastTransitionTime : now() }],
-    initContainerStatuses: spec.initContainers?.map(statusWith(stage === 'init' ? running : ended({ exitCode: 0, reason: 'Completed' }), {})),
-    containerStatuses: spec.containers.map(statusWith(state, crash ? { restartCount: 7, lastState: ended(crash) } : {})),
+    conditions: [
+      {
+        type: 'Ready',
+        status: ready ? 'True' : 'False',
+        lastTransitionTime: isSame ? before.lastTransitionTime : now(),
+      },
+    ],
+    initContainerStatuses: spec.initContainers?.map(
+      statusWith(stage === 'init' ? running : ended({ exitCode: 0, reason: 'Completed' }), {}),
+    ),
+    containerStatuses: spec.containers.map(
+      statusWith(state, crash ? { restartCount: 7, lastState: ended(crash) } : {}),
+    ),
   };
 }

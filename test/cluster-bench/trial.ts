@@ -8,16 +8,22 @@ export const typed = new Set<string>();
 export const kindsOf = (text: string): string[] =>
   [...text.matchAll(/kubectl (rollout \w+|apply --server-side|(?!apply)\w+ \w+)/g)].map(([, kind]) => kind);
 
-export const detailsOf = (plan: Plan): Detail[] => affectedBy(plan).flatMap((each) => each.consequences).flatMap((each) => each.details);
+export const detailsOf = (plan: Plan): Detail[] =>
+  affectedBy(plan)
+    .flatMap((each) => each.consequences)
+    .flatMap((each) => each.details);
 
 /** A change of running objects. */
 export class Trial {
   /** In the manifests, `NAMESPACE` stands for the name of the trial. It is also the namespace of all objects. */
   public static async of(bench: Bench, name: string, old: string, written: string): Promise<Trial> {
     const [before, after] = [old, written].map((text) =>
-      text.replace(/^metadata: \{ ?/gm, '$&namespace: NAMESPACE, ').replaceAll('NAMESPACE', name));
+      text.replace(/^metadata: \{ ?/gm, '$&namespace: NAMESPACE, ').replaceAll('NAMESPACE', name),
+    );
     const trial = new Trial(bench, name, before, after);
-    await trial.bench.type(`kubectl create namespace ${name} --save-config && kubectl wait serviceaccount default -n ${name} --for=create`);
+    await trial.bench.type(
+      `kubectl create namespace ${name} --save-config && kubectl wait serviceaccount default -n ${name} --for=create`,
+    );
     await trial.bench.apply(before);
     await trial.settled();
     return trial;
@@ -25,7 +31,12 @@ export class Trial {
 
   public readonly plan: Plan;
 
-  private constructor(readonly bench: Bench, readonly namespace: string, readonly old: string, readonly written: string) {
+  private constructor(
+    readonly bench: Bench,
+    readonly namespace: string,
+    readonly old: string,
+    readonly written: string,
+  ) {
     this.plan = planOf(old, written);
   }
 

@@ -26,7 +26,11 @@ export class Volumes {
   }
 
   public async seeClaim({ type, object: claim }: Change): Promise<void> {
-    const { metadata: { name, namespace, uid, annotations }, spec, status } = claim;
+    const {
+      metadata: { name, namespace, uid, annotations },
+      spec,
+      status,
+    } = claim;
     // The annotation appears as soon as the scheduler has found a node for the pod.
     if (type === 'DELETED' || annotations?.[PROVISIONED_BY] !== PROVISIONER) return;
     if (spec.volumeName === undefined) {
@@ -37,10 +41,20 @@ export class Volumes {
     if (status.phase !== 'Bound' || status.capacity?.storage === storage) return;
     const capacity = { storage };
     await this.api.patch(`/api/v1/persistentvolumes/${spec.volumeName}`, { spec: { capacity } });
-    await this.api.patch(`/api/v1/namespaces/${namespace}/persistentvolumeclaims/${name}/status`, { metadata: { uid }, status: { capacity } });
+    await this.api.patch(`/api/v1/namespaces/${namespace}/persistentvolumeclaims/${name}/status`, {
+      metadata: { uid },
+      status: { capacity },
+    });
   }
 
-  public async seeVolume({ type, object: { metadata: { name, uid }, spec, status } }: Change): Promise<void> {
+  public async seeVolume({
+    type,
+    object: {
+      metadata: { name, uid },
+      spec,
+      status,
+    },
+  }: Change): Promise<void> {
     if (type === 'DELETED' || status.phase !== 'Released' || spec.persistentVolumeReclaimPolicy !== 'Delete') return;
     await this.api.delete(`/api/v1/persistentvolumes/${name}`, uid);
   }

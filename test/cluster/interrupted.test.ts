@@ -35,7 +35,13 @@ const model = modelOf({
 });
 
 const written = ({ layout: { words } }: Model): string[] =>
-  Array.from({ length: successors() }, (_, i) => `${successorLabels()[i]}: ${successorRows().subarray(i * words, (i + 1) * words).join()}`);
+  Array.from(
+    { length: successors() },
+    (_, i) =>
+      `${successorLabels()[i]}: ${successorRows()
+        .subarray(i * words, (i + 1) * words)
+        .join()}`,
+  );
 
 function taken(row: Int32Array): string[] {
   clear();
@@ -65,7 +71,9 @@ function someStates(): Int32Array[] {
 /** Throws in sync number `at`. Returns false if the steps have fewer syncs. */
 function interrupt(steps: () => unknown, at: number): boolean {
   let syncs = 0;
-  mockBeforeSync = () => { if (++syncs === at) throw new Error('interrupted'); };
+  mockBeforeSync = () => {
+    if (++syncs === at) throw new Error('interrupted');
+  };
   try {
     steps();
     return false;
@@ -77,7 +85,10 @@ function interrupt(steps: () => unknown, at: number): boolean {
   }
 }
 
-test.each([['taken', taken], ['learned', learned]])('steps that are %s', (_, steps) => {
+test.each([
+  ['taken', taken],
+  ['learned', learned],
+])('steps that are %s', (_, steps) => {
   const states = someStates();
   const expected = states.map(taken);
   let interruptions = 0;

@@ -1,6 +1,15 @@
 import { randomFrom } from './problems';
 import { kernel, leaveMemory, numbers, reserveBytes } from '../../src/cluster/kernel';
-import { ENDS, HEAP, LABELS, MOST_STATES, SLEEPERS, SLEEPING, SUCCESSORS, TARGETS } from '../../src/cluster/kernel-code';
+import {
+  ENDS,
+  HEAP,
+  LABELS,
+  MOST_STATES,
+  SLEEPERS,
+  SLEEPING,
+  SUCCESSORS,
+  TARGETS,
+} from '../../src/cluster/kernel-code';
 import { CACHE, FAULT_CRASHED, KUBELET_READY, USER, fairActors, label } from '../../src/cluster/label';
 import { reserveStates } from '../../src/prove/search/state-table';
 
@@ -36,7 +45,9 @@ describe('the table of states', () => {
       write(SUCCESSORS, rows.flat());
       const at = round < 9 ? small : large;
       states = run.insert(words, false, 0, rows.length, HEAP, at === small ? bits : bits + 1, at, states);
-      expect(read(TARGETS, rows.length)).toEqual(rows.map((row) => known.get(row.join()) ?? (known.set(row.join(), known.size), known.size - 1)));
+      expect(read(TARGETS, rows.length)).toEqual(
+        rows.map((row) => known.get(row.join()) ?? (known.set(row.join(), known.size), known.size - 1)),
+      );
       expect(states).toBe(known.size);
       // After half of the rounds the table grows, and the rows move behind it.
       if (round === 8) {
@@ -72,7 +83,13 @@ test('the table refuses more states than its entries can number', () => {
 
 test('keepEdges keeps the fair steps that change the state', () => {
   kernel();
-  write(LABELS, [label(KUBELET_READY, 0, 0), label(CACHE, 1, 0), label(FAULT_CRASHED, 0, 0), label(USER, 0, 0), label(KUBELET_READY, 2, 0)]);
+  write(LABELS, [
+    label(KUBELET_READY, 0, 0),
+    label(CACHE, 1, 0),
+    label(FAULT_CRASHED, 0, 0),
+    label(USER, 0, 0),
+    label(KUBELET_READY, 2, 0),
+  ]);
   write(TARGETS, [7, 5, 9, 6, 4]);
   // State 5 has two steps, state 6 has none, and state 7 has three.
   write(ENDS, [2, 2, 5]);

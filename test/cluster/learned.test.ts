@@ -20,13 +20,20 @@ const MOST_STATES = 3_000;
 
 const written = (words: number): string => {
   const rows = successorRows();
-  return Array.from({ length: successors() }, (_, i) => `${successorLabels()[i]}: ${rows.subarray(i * words, (i + 1) * words).join()}`).join('\n');
+  return Array.from(
+    { length: successors() },
+    (_, i) => `${successorLabels()[i]}: ${rows.subarray(i * words, (i + 1) * words).join()}`,
+  ).join('\n');
 };
 
 /** The numbers of the states from which the two differ. */
 function differences(problem: Problem): number[] {
   const search = explore(problem, [], { maxStates: MOST_STATES, keepEdges: false });
-  const { rows, states, layout: { words } } = search;
+  const {
+    rows,
+    states,
+    layout: { words },
+  } = search;
   takeStarts(search);
   const numbers = [...Array(states).keys()];
   return [...numbers, ...numbers].filter((s) => {
@@ -38,28 +45,54 @@ function differences(problem: Problem): number[] {
   });
 }
 
-const KINDS = ['', 'podManagementPolicy: Parallel\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}', 'podManagementPolicy: Parallel', 'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}', 'minReadySeconds: 10', 'updateStrategy: {type: RollingUpdate}'];
+const KINDS = [
+  '',
+  'podManagementPolicy: Parallel\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}',
+  'podManagementPolicy: Parallel',
+  'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}',
+  'minReadySeconds: 10',
+  'updateStrategy: {type: RollingUpdate}',
+];
 
 describe('in every scenario', () => {
   test.each(sampled(2, KINDS))('%s', (spec) => {
     const subject = subjectIn(web(spec));
     const scenarios = SCENARIOS.filter(({ excludes }) => excludes?.(subject) === undefined);
-    expect(scenarios.flatMap((scenario) => differences(problemOf(subject, scenario, 1)).map((state) => `${scenario.name} ${state}`))).toEqual([]);
+    expect(
+      scenarios.flatMap((scenario) =>
+        differences(problemOf(subject, scenario, 1)).map((state) => `${scenario.name} ${state}`),
+      ),
+    ).toEqual([]);
   });
 });
 
-const roll = { templates: 2, edits: [{ kind: EDIT_TEMPLATE, argument: 1 }, { kind: EDIT_REPLICAS, argument: 1 }] };
+const roll = {
+  templates: 2,
+  edits: [
+    { kind: EDIT_TEMPLATE, argument: 1 },
+    { kind: EDIT_REPLICAS, argument: 1 },
+  ],
+};
 
 describe('in problems of the other kinds', () => {
   test('the window of every replica count', () => expect(differences(windowProblem(subjectIn(web(''))))).toEqual([]));
 
   test.each<[string, Partial<Problem>]>([
-    ['stale caches, and a controller that waits for its own writes', { ...roll, staleCaches: true, waitsForOwnWrites: true, faults: 2 }],
-    ['stale caches under Parallel, with claims that are deleted', { ...roll, parallel: true, staleCaches: true, whenScaledDelete: true, faults: 1 }],
+    [
+      'stale caches, and a controller that waits for its own writes',
+      { ...roll, staleCaches: true, waitsForOwnWrites: true, faults: 2 },
+    ],
+    [
+      'stale caches under Parallel, with claims that are deleted',
+      { ...roll, parallel: true, staleCaches: true, whenScaledDelete: true, faults: 1 },
+    ],
     ['stale caches of claims too', { ...roll, staleCaches: true, staleClaims: true, faults: 1 }],
     ['a work queue', { ...roll, workQueue: true, faults: 2 }],
     ['readiness of a majority', { ...roll, readiness: READY_MAJORITY, faults: 2 }],
-    ['readiness of the peers of the last run, with more peers than bits that can be looked up', { slots: 12, replicas: 12, peers: 12, readiness: READY_PEERS, claims: 0, faults: 1 }],
+    [
+      'readiness of the peers of the last run, with more peers than bits that can be looked up',
+      { slots: 12, replicas: 12, peers: 12, readiness: READY_PEERS, claims: 0, faults: 1 },
+    ],
     ['any number of faults', { ...roll, faults: -1 }],
     ['maxUnavailable', { ...roll, maxUnavailable: 2, faults: 1 }],
   ])('%s', (_, change) => expect(differences({ ...ORDINARY, ...change })).toEqual([]));

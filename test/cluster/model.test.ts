@@ -11,13 +11,25 @@ import { initialStates, successorsOf } from '../../src/cluster/step';
  */
 
 const small = modelOf({ ...ORDINARY, slots: 2, replicas: 2, settled: false });
-const large = modelOf({ ...ORDINARY, faults: 2, templates: 2, edits: [{ kind: EDIT_TEMPLATE, argument: 1 }], staleCaches: true });
+const large = modelOf({
+  ...ORDINARY,
+  faults: 2,
+  templates: 2,
+  edits: [{ kind: EDIT_TEMPLATE, argument: 1 }],
+  staleCaches: true,
+});
 /** Its rows have the layout of `small`, but its steps are different. */
 const parallel: Model = { ...small, problem: { ...small.problem, parallel: true } };
 
 /** The successors that were written last, with their labels. */
 const written = ({ layout: { words } }: Model): string[] =>
-  Array.from({ length: successors() }, (_, i) => `${successorLabels()[i]}: ${successorRows().subarray(i * words, (i + 1) * words).join()}`);
+  Array.from(
+    { length: successors() },
+    (_, i) =>
+      `${successorLabels()[i]}: ${successorRows()
+        .subarray(i * words, (i + 1) * words)
+        .join()}`,
+  );
 
 function startOf(model: Model): Int32Array {
   clear();
@@ -37,7 +49,10 @@ function learnedStepsOf(model: Model): string[] {
   return written(model);
 }
 
-test.each([['taken', stepsOf], ['learned', learnedStepsOf]])('steps that are %s', (_, steps) => {
+test.each([
+  ['taken', stepsOf],
+  ['learned', learnedStepsOf],
+])('steps that are %s', (_, steps) => {
   const alone = [small, large, parallel].map((model) => [steps(model), steps(model)]);
   expect(new Set(alone.map(([first]) => first.join())).size).toBe(3);
   const first = [small, large, parallel].map(steps);

@@ -1,6 +1,16 @@
 import { ORDINARY } from './problems';
 import {
-  FAILED, PENDING, QUEUED, RUNNING, TEMPLATE, available, phase, ready, revision, unseenPod, viewPhase,
+  FAILED,
+  PENDING,
+  QUEUED,
+  RUNNING,
+  TEMPLATE,
+  available,
+  phase,
+  ready,
+  revision,
+  unseenPod,
+  viewPhase,
 } from '../../src/cluster/fields';
 import { modelOf } from '../../src/cluster/model';
 import { Problem } from '../../src/cluster/problem';
@@ -17,7 +27,16 @@ import { DELETE_POD, EVERY_WRITE, kindOf, objectOfWrite } from '../../src/cluste
 
 /** The ordinals that one sync of a Parallel set of two deletes, and whether the set stays in the queue. */
 function run(change: Partial<Problem>, fields: readonly (readonly [number, number])[]) {
-  const model = modelOf({ ...ORDINARY, slots: 2, claims: 0, replicas: 2, templates: 2, parallel: true, workQueue: true, ...change });
+  const model = modelOf({
+    ...ORDINARY,
+    slots: 2,
+    claims: 0,
+    replicas: 2,
+    templates: 2,
+    parallel: true,
+    workQueue: true,
+    ...change,
+  });
   clear();
   read(model, new Int32Array(model.layout.words), 0);
   begin();
@@ -25,13 +44,26 @@ function run(change: Partial<Problem>, fields: readonly (readonly [number, numbe
   read(model, successorRows().slice(0, model.layout.words), 0);
   begin();
   sync(EVERY_WRITE);
-  const deleted = Array.from({ length: writes() }, (_, i) => write(i)).filter((each) => kindOf(each) === DELETE_POD).map(objectOfWrite);
+  const deleted = Array.from({ length: writes() }, (_, i) => write(i))
+    .filter((each) => kindOf(each) === DELETE_POD)
+    .map(objectOfWrite);
   return { deleted, queued: now(QUEUED) === 1, writes: writes() };
 }
 
-const running = (slot: number): (readonly [number, number])[] => [[phase(slot), RUNNING], [ready(slot), 1], [available(slot), 1]];
+const running = (slot: number): (readonly [number, number])[] => [
+  [phase(slot), RUNNING],
+  [ready(slot), 1],
+  [available(slot), 1],
+];
 
-test.each([['1.30', '1.29'], ['1.31', '1.29'], ['1.32', '1.29'], ['1.33', '1.29'], ['v1.34.4', '1.34'], ['1.36.3', '1.36']])('%s is like %s', (version, other) => {
+test.each([
+  ['1.30', '1.29'],
+  ['1.31', '1.29'],
+  ['1.32', '1.29'],
+  ['1.33', '1.29'],
+  ['v1.34.4', '1.34'],
+  ['1.36.3', '1.36'],
+])('%s is like %s', (version, other) => {
   expect(profileOf(version)).toEqual(profileOf(other));
 });
 
@@ -77,19 +109,40 @@ test.each<[string, string, keyof Profile, boolean]>([
   expect(profileOf(version)[name]).toBe(!value);
 });
 
-test.each([[true, []], [false, [0]]])('a rollout waits for availability (%s): deletes %j', (healthIsAvailability, deleted) => {
+test.each([
+  [true, []],
+  [false, [0]],
+])('a rollout waits for availability (%s): deletes %j', (healthIsAvailability, deleted) => {
   // Both pods are ready. web-1 is updated, but not yet available.
-  const fields = [...running(0), [phase(1), RUNNING], [ready(1), 1], [available(1), 0], [revision(1), 1], [TEMPLATE, 1]] as const;
+  const fields = [
+    ...running(0),
+    [phase(1), RUNNING],
+    [ready(1), 1],
+    [available(1), 0],
+    [revision(1), 1],
+    [TEMPLATE, 1],
+  ] as const;
   expect(run({ healthIsAvailability, minReady: true }, fields).deleted).toEqual(deleted);
 });
 
-test.each([[false, true], [true, false]])('a pod that is gone counts as deleted: %s, so the sync fails: %s', (deleteOfMissingPodIsDone, queued) => {
+test.each([
+  [false, true],
+  [true, false],
+])('a pod that is gone counts as deleted: %s, so the sync fails: %s', (deleteOfMissingPodIsDone, queued) => {
   // The cache still shows a failed pod that the API server has removed.
   const fields = [...running(0), [viewPhase(0), RUNNING], [viewPhase(1), FAILED]] as const;
   expect(run({ deleteOfMissingPodIsDone, staleCaches: true }, fields)).toMatchObject({ deleted: [1], queued });
 });
 
-test.each([[false, 1], [true, 0]])('waits for its own writes: %s, so it writes %i times', (waitsForOwnWrites, made) => {
-  const fields = [[phase(0), PENDING], [viewPhase(0), PENDING], [unseenPod(1), 1], [phase(1), PENDING]] as const;
+test.each([
+  [false, 1],
+  [true, 0],
+])('waits for its own writes: %s, so it writes %i times', (waitsForOwnWrites, made) => {
+  const fields = [
+    [phase(0), PENDING],
+    [viewPhase(0), PENDING],
+    [unseenPod(1), 1],
+    [phase(1), PENDING],
+  ] as const;
   expect(run({ waitsForOwnWrites, staleCaches: true }, fields)).toMatchObject({ writes: made, queued: true });
 });

@@ -22,8 +22,10 @@ const RANDOM = ALL ? 20_000 : 600;
 jest.setTimeout(ALL ? 1_200_000 : 60_000);
 
 /** Whether all states can be listed. With claims, stale caches, leftovers or nodes there are too many. */
-const isPlain = ({ claims, staleCaches, leftovers, nodes }: Problem): boolean => claims === 0 && !staleCaches && !leftovers && !nodes;
-const statesOf = (problem: Problem, every = EVERY): Iterable<State> => isPlain(problem) ? allOfThree(every, problem) : randomStates(RANDOM, 3, problem);
+const isPlain = ({ claims, staleCaches, leftovers, nodes }: Problem): boolean =>
+  claims === 0 && !staleCaches && !leftovers && !nodes;
+const statesOf = (problem: Problem, every = EVERY): Iterable<State> =>
+  isPlain(problem) ? allOfThree(every, problem) : randomStates(RANDOM, 3, problem);
 
 const DELETES = { claims: 1, whenScaledDelete: true, whenDeletedDelete: true };
 const STALE = { staleCaches: true };
@@ -33,34 +35,64 @@ describe('a step with some ordinals dropped is a step of the smaller set, or no 
     ['OrderedReady', 2, {}],
     ['Parallel', 2, { parallel: true }],
     ['OnDelete', 2, { onDelete: true }],
-    ['terminationGracePeriodSeconds 0, and processes that outlive their pods', 2, { noGracePeriod: true, leftovers: true }],
+    [
+      'terminationGracePeriodSeconds 0, and processes that outlive their pods',
+      2,
+      { noGracePeriod: true, leftovers: true },
+    ],
     ['minReadySeconds', 2, { minReady: true }],
     ['minReadySeconds up to 1.33', 2, { minReady: true, healthIsAvailability: false }],
     ['minReadySeconds under Parallel', 2, { minReady: true, parallel: true }],
     ['all of them', 2, { minReady: true, parallel: true, onDelete: true, noGracePeriod: true }],
     ['maxUnavailable', 2, { maxUnavailable: 2 }],
     ['maxUnavailable and claims under Parallel', 1, { maxUnavailable: 1, parallel: true, claims: 1 }],
-    ['maxUnavailable and minReadySeconds under Parallel from 1.37', 2, { maxUnavailable: 1, minReady: true, parallel: true, replacesUnavailableFirst: true }],
+    [
+      'maxUnavailable and minReadySeconds under Parallel from 1.37',
+      2,
+      { maxUnavailable: 1, minReady: true, parallel: true, replacesUnavailableFirst: true },
+    ],
     ['Recreate', 2, { recreates: true, completesEveryUpdate: true }],
     ['claims', 2, { claims: 1 }],
     ['claims under Parallel', 2, { claims: 1, parallel: true }],
     ['claims that go', 2, DELETES],
-    ['claims that go, to one ordinal under Parallel', 1, { ...DELETES, parallel: true, leftovers: true, noGracePeriod: true, minReady: true }],
+    [
+      'claims that go, to one ordinal under Parallel',
+      1,
+      { ...DELETES, parallel: true, leftovers: true, noGracePeriod: true, minReady: true },
+    ],
     ['stale caches', 2, STALE],
-    ['stale caches of a controller that waits for its own writes', 2, { ...STALE, waitsForOwnWrites: true, deleteOfMissingPodIsDone: true }],
+    [
+      'stale caches of a controller that waits for its own writes',
+      2,
+      { ...STALE, waitsForOwnWrites: true, deleteOfMissingPodIsDone: true },
+    ],
     ['stale caches and claims that go', 2, { ...DELETES, ...STALE }],
     ['stale caches, to one ordinal under Parallel', 1, { ...STALE, parallel: true }],
   ])('from three ordinals, %s', (_, size, change) => {
-    expect(counterexamples(statesOf(problemOf(3, change)), problemOf(3, change), problemOf(size, change), 3)).toEqual([]);
+    expect(counterexamples(statesOf(problemOf(3, change)), problemOf(3, change), problemOf(size, change), 3)).toEqual(
+      [],
+    );
   });
 
   test.each([4, 5, 6, 7, 8])('from %i ordinals at random to two, and to one', (slots) => {
-    for (const change of [{}, { parallel: true, minReady: true }, { ...DELETES }, { ...STALE, waitsForOwnWrites: true }]) {
+    for (const change of [
+      {},
+      { parallel: true, minReady: true },
+      { ...DELETES },
+      { ...STALE, waitsForOwnWrites: true },
+    ]) {
       const large = problemOf(slots, change);
       expect(counterexamples(randomStates(40, slots, large), large, problemOf(2, change), 3)).toEqual([]);
     }
     const parallel = { ...DELETES, ...STALE, parallel: true };
-    expect(counterexamples(randomStates(40, slots, problemOf(slots, parallel)), problemOf(slots, parallel), problemOf(1, parallel), 3)).toEqual([]);
+    expect(
+      counterexamples(
+        randomStates(40, slots, problemOf(slots, parallel)),
+        problemOf(slots, parallel),
+        problemOf(1, parallel),
+        3,
+      ),
+    ).toEqual([]);
   });
 });
 
@@ -77,17 +109,25 @@ function objectionsTo({ class: declared, shownBy, fires, dropped }: Guard): stri
 }
 
 describe('each guard has the class that it declares', () => {
-  test.each(GUARDS.map((guard) => [guard.name, guard] as const))('%s', (_, guard) => expect(objectionsTo(guard)).toEqual([]));
+  test.each(GUARDS.map((guard) => [guard.name, guard] as const))('%s', (_, guard) =>
+    expect(objectionsTo(guard)).toEqual([]),
+  );
 
-  test.each(GUARDS.filter((guard) => guard.class === 'other').map((guard) => [guard.name, guard] as const))('refused as universal: %s', (_, guard) => {
-    expect(objectionsTo({ ...guard, class: 'universal' })).toHaveLength(1);
-  });
+  test.each(GUARDS.filter((guard) => guard.class === 'other').map((guard) => [guard.name, guard] as const))(
+    'refused as universal: %s',
+    (_, guard) => {
+      expect(objectionsTo({ ...guard, class: 'universal' })).toHaveLength(1);
+    },
+  );
 
   test('the class other is refused for a universal guard', () => {
     expect(objectionsTo({ ...GUARDS[0], class: 'other' })).toEqual(['no step requires the class other']);
   });
 
-  test.each<[string, ReadinessModel]>([['a majority', READY_MAJORITY], ['the neighbour', READY_PREDECESSOR]])('readiness that depends on %s refutes the lemma', (_, readiness) => {
+  test.each<[string, ReadinessModel]>([
+    ['a majority', READY_MAJORITY],
+    ['the neighbour', READY_PREDECESSOR],
+  ])('readiness that depends on %s refutes the lemma', (_, readiness) => {
     const [large, small] = [problemOf(3, { readiness }), problemOf(2, { readiness })];
     expect(counterexamples(statesOf(large, EVERY_OF_WRONG), large, small, 1)).toHaveLength(1);
   });

@@ -4,7 +4,16 @@ import type { Wide, WideStep } from './wide';
 import type { Projection } from './wide-projection';
 import { LEFT_OUT, fieldsOf, kindOfField, nameOf, ordinalOf, project } from './wide-projection';
 import * as f from '../../src/cluster/fields';
-import { CACHE, COLLECTOR, CONTROLLER, FAULT_INTERRUPTED, RESYNC, TIME, actorOf, objectOf } from '../../src/cluster/label';
+import {
+  CACHE,
+  COLLECTOR,
+  CONTROLLER,
+  FAULT_INTERRUPTED,
+  RESYNC,
+  TIME,
+  actorOf,
+  objectOf,
+} from '../../src/cluster/label';
 import { layoutOf } from '../../src/cluster/layout';
 import type { Layout } from '../../src/cluster/layout';
 import { fieldOf } from '../../src/cluster/row';
@@ -30,13 +39,17 @@ export class Narrow {
   /** For each actor, how many of its steps correspond to a step of the narrow model, not to an unchanged state. */
   public readonly matched = new Map<number, number>();
 
-  public constructor(private readonly wide: Wide, private readonly projection: Projection = project, private readonly model: Model = sound) {
+  public constructor(
+    private readonly wide: Wide,
+    private readonly projection: Projection = project,
+    private readonly model: Model = sound,
+  ) {
     this.layout = layoutOf(wide.problem);
     this.fields = fieldsOf(wide.problem);
     this.kept = this.fields.filter((field) => this.layout.mask[field] !== 0);
     for (const field of this.kept) {
       const group = ordinalOf(field, wide.problem.claims);
-      this.groups.set(group, [...this.groups.get(group) ?? [], field]);
+      this.groups.set(group, [...(this.groups.get(group) ?? []), field]);
     }
     this.mask = new Int32Array(this.layout.words).fill(-1);
     for (const field of [f.QUEUED, f.FAULTS, f.UNSEEN_SET]) this.clear(this.mask, field);
@@ -50,7 +63,8 @@ export class Narrow {
       const wrong = this.misfits(run[n].row);
       if (wrong.length > 0) return `step ${n}: ${wrong.join(', ')}`;
       const next = this.reach(states, before, run[n]);
-      if (next.length === 0) return `step ${n}, label ${run[n].label}: ${this.changes(states[0], this.rowOf(run[n].row))}`;
+      if (next.length === 0)
+        return `step ${n}, label ${run[n].label}: ${this.changes(states[0], this.rowOf(run[n].row))}`;
       states = next;
       before = run[n].row;
     }
@@ -62,7 +76,9 @@ export class Narrow {
     const state = this.rowOf(from);
     const own = this.essence(state);
     const reached = new Set(wideSteps.map((each) => this.essence(this.rowOf(each.row))));
-    const invented = this.stepsFrom(state).filter((each) => this.essence(each.row) !== own && !reached.has(this.essence(each.row)));
+    const invented = this.stepsFrom(state).filter(
+      (each) => this.essence(each.row) !== own && !reached.has(this.essence(each.row)),
+    );
     return invented.map((each) => `label ${each.label}: ${this.changes(state, each.row)}`);
   }
 
@@ -76,19 +92,27 @@ export class Narrow {
   public isSyncedByOrdinals(from: Int32Array, after: Int32Array): boolean {
     const wanted = this.rowOf(after);
     const synced = this.synced(from);
-    return [...this.groups.values()].every((group) => synced.some((narrow) => group.every((field) => this.value(narrow, field) === this.value(wanted, field))));
+    return [...this.groups.values()].every((group) =>
+      synced.some((narrow) => group.every((field) => this.value(narrow, field) === this.value(wanted, field))),
+    );
   }
 
   private synced(from: Int32Array): Int32Array[] {
     const state = this.rowOf(from);
-    return [state, ...this.stepsFrom(state).filter((each) => isSync(each.label)).map((each) => each.row)];
+    return [
+      state,
+      ...this.stepsFrom(state)
+        .filter((each) => isSync(each.label))
+        .map((each) => each.row),
+    ];
   }
 
   private rowOf(wide: Int32Array): Int32Array {
     const narrow = new Int32Array(this.layout.words);
     for (const field of [f.QUEUED, f.FAULTS, ...this.kept]) {
       this.clear(narrow, field);
-      narrow[this.layout.word[field]] |= (this.projection(this.wide, wide, field) & this.layout.mask[field]) << this.layout.shift[field];
+      narrow[this.layout.word[field]] |=
+        (this.projection(this.wide, wide, field) & this.layout.mask[field]) << this.layout.shift[field];
     }
     return narrow;
   }
@@ -115,10 +139,14 @@ export class Narrow {
     const reached = new Map<string, Int32Array>();
     for (const state of states) {
       const mayLag = this.mayLag(state, before, after, label);
-      const fits = (narrow: Int32Array) => this.essence(narrow) === wanted && this.value(narrow, f.UNSEEN_SET) <= this.value(target, f.UNSEEN_SET)
-        && this.value(narrow, f.FAULTS) >= this.value(target, f.FAULTS) && this.isAwakeAs(narrow, target, mayLag);
+      const fits = (narrow: Int32Array) =>
+        this.essence(narrow) === wanted &&
+        this.value(narrow, f.UNSEEN_SET) <= this.value(target, f.UNSEEN_SET) &&
+        this.value(narrow, f.FAULTS) >= this.value(target, f.FAULTS) &&
+        this.isAwakeAs(narrow, target, mayLag);
       const counterparts = this.counterparts(state, label).filter(fits);
-      for (const narrow of counterparts.length > 0 || !fits(state) ? counterparts : [state]) reached.set(narrow.join(), narrow);
+      for (const narrow of counterparts.length > 0 || !fits(state) ? counterparts : [state])
+        reached.set(narrow.join(), narrow);
       if (counterparts.length > 0) this.matched.set(actorOf(label), (this.matched.get(actorOf(label)) ?? 0) + 1);
     }
     return [...reached.values()];
@@ -127,7 +155,7 @@ export class Narrow {
   /** Whether QUEUED agrees. Only if `mayLag`, the set may be queued in the wide model alone. */
   private isAwakeAs(narrow: Int32Array, target: Int32Array, mayLag: boolean): boolean {
     const [ours, theirs] = [this.value(narrow, f.QUEUED), this.value(target, f.QUEUED)];
-    return ours === theirs || ours < theirs && mayLag;
+    return ours === theirs || (ours < theirs && mayLag);
   }
 
   /**
@@ -138,8 +166,13 @@ export class Narrow {
     const was = (field: number) => valueIn(this.wide, before, field);
     if (isSync(label)) {
       const wrote = was(f.SET_VERSION) !== valueIn(this.wide, after, f.SET_VERSION);
-      return wrote || actorOf(label) === FAULT_INTERRUPTED || this.wide.problem.staleClaims
-        || was(f.UNSEEN_SET) === 1 || was(f.VIEW_SET_VERSION) !== was(f.SET_VERSION);
+      return (
+        wrote ||
+        actorOf(label) === FAULT_INTERRUPTED ||
+        this.wide.problem.staleClaims ||
+        was(f.UNSEEN_SET) === 1 ||
+        was(f.VIEW_SET_VERSION) !== was(f.SET_VERSION)
+      );
     }
     // An update of the cache queues the set even if only the version differs, and narrow rows have no versions.
     return this.value(state, f.QUEUED) < was(f.QUEUED) || actorOf(label) === CACHE;
@@ -151,12 +184,23 @@ export class Narrow {
     const same = steps.filter((each) => isCounterpart(each.label, label)).map((each) => each.row);
     // In the narrow model, the garbage collector takes two steps: it checks the owner, and deletes the claim later.
     if (actorOf(label) === COLLECTOR) {
-      const looks = steps.filter((each) => actorOf(each.label) === COLLECTOR && objectOf(each.label) === objectOf(label));
-      return [...same, ...looks.flatMap((look) => this.stepsFrom(look.row)).filter((each) => each.label === label).map((each) => each.row)];
+      const looks = steps.filter(
+        (each) => actorOf(each.label) === COLLECTOR && objectOf(each.label) === objectOf(label),
+      );
+      return [
+        ...same,
+        ...looks
+          .flatMap((look) => this.stepsFrom(look.row))
+          .filter((each) => each.label === label)
+          .map((each) => each.row),
+      ];
     }
     // A pod becomes available in the cache at the same time. In the narrow model, the cache shows that in a second
     // step.
-    const shown = actorOf(label) === TIME ? same.flatMap((narrow) => this.stepsFrom(narrow)).filter((each) => isShown(each.label, label)) : [];
+    const shown =
+      actorOf(label) === TIME
+        ? same.flatMap((narrow) => this.stepsFrom(narrow)).filter((each) => isShown(each.label, label))
+        : [];
     return [...same, ...shown.map((each) => each.row)];
   }
 
@@ -164,12 +208,19 @@ export class Narrow {
     const key = state.join();
     const known = this.known.get(key);
     if (known !== undefined) return known;
-    const { model, wide: { problem }, layout } = this;
+    const {
+      model,
+      wide: { problem },
+      layout,
+    } = this;
     const { words } = layout;
     model.clear();
     model.successorsOf({ problem, layout }, state, 0);
     const rowAt = (k: number) => model.successorRows().slice(k * words, (k + 1) * words);
-    const steps = Array.from({ length: model.successors() }, (_, k) => ({ label: model.successorLabels()[k], row: rowAt(k) }));
+    const steps = Array.from({ length: model.successors() }, (_, k) => ({
+      label: model.successorLabels()[k],
+      row: rowAt(k),
+    }));
     this.known.set(key, steps);
     return steps;
   }
@@ -194,18 +245,25 @@ export class Narrow {
   }
 
   private changes(from: Int32Array, to: Int32Array): string {
-    const fields = [f.QUEUED, f.FAULTS, ...this.kept].filter((field) => this.value(from, field) !== this.value(to, field));
-    return fields.map((field) => `${nameOf(field)} ${this.value(from, field)} -> ${this.value(to, field)}`).join(', ') || 'nothing changes';
+    const fields = [f.QUEUED, f.FAULTS, ...this.kept].filter(
+      (field) => this.value(from, field) !== this.value(to, field),
+    );
+    return (
+      fields.map((field) => `${nameOf(field)} ${this.value(from, field)} -> ${this.value(to, field)}`).join(', ') ||
+      'nothing changes'
+    );
   }
 }
 
-const isShown = (narrow: number, wide: number): boolean => actorOf(narrow) === CACHE && objectOf(narrow) === objectOf(wide);
+const isShown = (narrow: number, wide: number): boolean =>
+  actorOf(narrow) === CACHE && objectOf(narrow) === objectOf(wide);
 const isSync = (label: number): boolean => [CONTROLLER, RESYNC, FAULT_INTERRUPTED].includes(actorOf(label));
 
 /**
  * Syncs correspond whether the set was queued or not. A sync that is cut short in the wide model may be a whole one in
  * the narrow model, if only the counts of the status are missing.
  */
-const isCounterpart = (narrow: number, wide: number): boolean => isSync(wide)
-  ? isSync(narrow) && (actorOf(wide) === FAULT_INTERRUPTED || actorOf(narrow) !== FAULT_INTERRUPTED)
-  : narrow === wide;
+const isCounterpart = (narrow: number, wide: number): boolean =>
+  isSync(wide)
+    ? isSync(narrow) && (actorOf(wide) === FAULT_INTERRUPTED || actorOf(narrow) !== FAULT_INTERRUPTED)
+    : narrow === wide;

@@ -7,7 +7,18 @@ import { EDIT_COMPLETE } from '../../src/cluster/problem';
 import type { Problem } from '../../src/cluster/problem';
 import { profileOf, stepSwitchesOf } from '../../src/cluster/profile';
 
-export const VERSIONS = ['1.28.15', '1.29.14', '1.30.14', '1.31.14', '1.32.13', '1.33.13', '1.34.4', '1.35.4', '1.36.3', '1.37.3'];
+export const VERSIONS = [
+  '1.28.15',
+  '1.29.14',
+  '1.30.14',
+  '1.31.14',
+  '1.32.13',
+  '1.33.13',
+  '1.34.4',
+  '1.35.4',
+  '1.36.3',
+  '1.37.3',
+];
 
 /** Kinds of sets. maxUnavailable is honored in every version, as if its feature gate were on. */
 export const KINDS: readonly (readonly [string, Partial<Problem>])[] = [
@@ -41,7 +52,10 @@ export function wideFor(version: string, change: Partial<Problem>): Wide {
   return wideOf({ ...ORDINARY, ...ANYTHING, ...stepSwitchesOf(version), ...change }, profileOf(version));
 }
 
-export interface WideRun { readonly start: Int32Array; readonly steps: readonly WideStep[] }
+export interface WideRun {
+  readonly start: Int32Array;
+  readonly steps: readonly WideStep[];
+}
 
 /**
  * A random run, the same for the same seed. Each step is chosen in two stages: an actor, then one of its steps. Two of
@@ -74,5 +88,7 @@ function stepsWithCutSyncs(wide: Wide, row: Int32Array, random: (below: number) 
  * Whether the step completes an update to a revision that does not exist yet. Windows allow that, but no real set does
  * it.
  */
-const completesWithoutRevision = (wide: Wide, row: Int32Array, label: number): boolean => actorOf(label) === USER && objectOf(label) === EDIT_COMPLETE
-  && valueIn(wide, row, f.revisionNumber(valueIn(wide, row, f.TEMPLATE))) === 0;
+const completesWithoutRevision = (wide: Wide, row: Int32Array, label: number): boolean =>
+  actorOf(label) === USER &&
+  objectOf(label) === EDIT_COMPLETE &&
+  valueIn(wide, row, f.revisionNumber(valueIn(wide, row, f.TEMPLATE))) === 0;

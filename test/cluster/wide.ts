@@ -1,5 +1,14 @@
 import { refreshPod, refreshSet } from '../../src/cluster/cache';
-import { MAX_UID, NAMES_OTHER, NAMES_POD, NAMES_SET, namesOf, podOfReference, referenceOf, uidOf } from '../../src/cluster/claim-references';
+import {
+  MAX_UID,
+  NAMES_OTHER,
+  NAMES_POD,
+  NAMES_SET,
+  namesOf,
+  podOfReference,
+  referenceOf,
+  uidOf,
+} from '../../src/cluster/claim-references';
 import { podFaults } from '../../src/cluster/faults';
 import * as f from '../../src/cluster/fields';
 import { kubelet, time } from '../../src/cluster/kubelet';
@@ -7,11 +16,39 @@ import { CACHE, COLLECTOR, CONTROLLER, FAULT_INTERRUPTED, RESYNC, SHOWS_CLAIM, l
 import type { Layout } from '../../src/cluster/layout';
 import { useSwitches } from '../../src/cluster/model';
 import {
-  AFTERWARDS, BY_HAND, creationOrder, isMember, isRegular, listed, meaningOf, ordinalOf, placeOfPod, problem, revisionNamed, world,
+  AFTERWARDS,
+  BY_HAND,
+  creationOrder,
+  isMember,
+  isRegular,
+  listed,
+  meaningOf,
+  ordinalOf,
+  placeOfPod,
+  problem,
+  revisionNamed,
+  world,
 } from '../../src/cluster/module-state';
 import type { Problem } from '../../src/cluster/problem';
 import type { Profile } from '../../src/cluster/profile';
-import { begin, clear, end, fieldOf, get, now, put, read, select, successorLabels, successorRows, successors, unchanged, use, write, writes } from '../../src/cluster/row';
+import {
+  begin,
+  clear,
+  end,
+  fieldOf,
+  get,
+  now,
+  put,
+  read,
+  select,
+  successorLabels,
+  successorRows,
+  successors,
+  unchanged,
+  use,
+  write,
+  writes,
+} from '../../src/cluster/row';
 import { schedule } from '../../src/cluster/scheduler';
 import { showClaim, showPod, showRevision, showSet } from '../../src/cluster/show';
 import { sync } from '../../src/cluster/statefulset';
@@ -19,7 +56,15 @@ import { freeEdits, scriptedEdit } from '../../src/cluster/user';
 import { bindClaim, protectClaim } from '../../src/cluster/volumes';
 import { wideLayoutOf } from '../../src/cluster/wide-layout';
 import {
-  ADOPT_REVISION, ANY, type Answer, EVERY_WRITE, FAILED, type PlannedError, kindOf, objectOfWrite, withErrors,
+  ADOPT_REVISION,
+  ANY,
+  type Answer,
+  EVERY_WRITE,
+  FAILED,
+  type PlannedError,
+  kindOf,
+  objectOfWrite,
+  withErrors,
 } from '../../src/cluster/write';
 
 /**
@@ -43,7 +88,11 @@ export interface WideStep {
 const SET_UID = 1;
 
 export function wideOf(chosen: Problem, profile: Profile): Wide {
-  return { problem: chosen, profile, layout: wideLayoutOf(chosen.slots, chosen.slots * chosen.claims, chosen.templates) };
+  return {
+    problem: chosen,
+    profile,
+    layout: wideLayoutOf(chosen.slots, chosen.slots * chosen.claims, chosen.templates),
+  };
 }
 
 /** Makes this the model in use. The pod at each place has the number of the place. */
@@ -53,7 +102,13 @@ export function useWide(wide: Wide): void {
   problem.wide = 1;
   problem.revisions = 1;
   useSwitches(wide.profile);
-  Object.assign(world, { pods: slots, revisions: templates, follows: staleCaches ? BY_HAND : AFTERWARDS, minReadySeconds: Number(minReady), recorderRules: 0 });
+  Object.assign(world, {
+    pods: slots,
+    revisions: templates,
+    follows: staleCaches ? BY_HAND : AFTERWARDS,
+    minReadySeconds: Number(minReady),
+    recorderRules: 0,
+  });
   for (let p = 0; p < slots; p++) {
     placeOfPod[p] = ordinalOf[p] = listed[p] = p;
     isMember[p] = isRegular[p] = 1;
@@ -93,7 +148,9 @@ function startStatus(replicas: number): void {
   put(f.revisionNumber(0), 1);
   put(f.revisionOwner(0), SET_UID);
   put(f.revisionVersion(0), 1);
-  [f.CURRENT_REPLICAS, f.STATUS_REPLICAS, f.STATUS_READY, f.STATUS_AVAILABLE, f.STATUS_UPDATED].forEach((field) => put(field, replicas));
+  [f.CURRENT_REPLICAS, f.STATUS_REPLICAS, f.STATUS_READY, f.STATUS_AVAILABLE, f.STATUS_UPDATED].forEach((field) =>
+    put(field, replicas),
+  );
   put(f.CURRENT_REVISION, 0);
   put(f.STATUS_UPDATE_REVISION, 0);
   put(f.OBSERVED_GENERATION, 1);
@@ -127,7 +184,10 @@ export function stepsOf(wide: Wide, row: Int32Array, actor: () => void): WideSte
     settle(wide);
   }
   const { words } = wide.layout;
-  const stepAt = (index: number): WideStep => ({ label: successorLabels()[index], row: successorRows().slice(index * words, (index + 1) * words) });
+  const stepAt = (index: number): WideStep => ({
+    label: successorLabels()[index],
+    row: successorRows().slice(index * words, (index + 1) * words),
+  });
   const steps = Array.from({ length: successors() }, (_, index) => stepAt(index));
   clear();
   return steps;
@@ -190,20 +250,28 @@ function noteOwnStatus(): void {
 export function cutSyncs(wide: Wide, row: Int32Array): WideStep[] {
   useWide(wide);
   const total = writesOfSync(wide, row);
-  return total.flatMap((_, made) => stepsOf(wide, row, () => {
-    if (get(f.FAULTS) === 0) return;
-    withErrors(allBut(total.slice(0, made)), () => faultySync(made));
-  }));
+  return total.flatMap((_, made) =>
+    stepsOf(wide, row, () => {
+      if (get(f.FAULTS) === 0) return;
+      withErrors(allBut(total.slice(0, made)), () => faultySync(made));
+    }),
+  );
 }
 
 /** Syncs in which the API server answers one write with an error. The label's choice is the number of that write. */
 export function refusedSyncs(wide: Wide, row: Int32Array, answer: Answer = FAILED): WideStep[] {
   useWide(wide);
   const total = writesOfSync(wide, row);
-  return total.flatMap((each, index) => total.indexOf(each) < index ? [] : stepsOf(wide, row, () => {
-    if (get(f.FAULTS) === 0) return;
-    withErrors([{ kinds: 1 << kindOf(each), object: objectOfWrite(each), answer, times: 1 }], () => faultySync(index));
-  }));
+  return total.flatMap((each, index) =>
+    total.indexOf(each) < index
+      ? []
+      : stepsOf(wide, row, () => {
+          if (get(f.FAULTS) === 0) return;
+          withErrors([{ kinds: 1 << kindOf(each), object: objectOfWrite(each), answer, times: 1 }], () =>
+            faultySync(index),
+          );
+        }),
+  );
 }
 
 /** The writes of an uninterrupted sync. */
@@ -230,13 +298,16 @@ function faultySync(made: number): void {
 function allBut(done: readonly number[]): PlannedError[] {
   const kinds = Array.from({ length: ADOPT_REVISION }, (_, k) => k + 1);
   const mixed = kinds.filter((kind) => done.some((each) => kindOf(each) === kind));
-  const bits = kinds.filter((kind) => !mixed.includes(kind)).reduce((all, kind) => all | 1 << kind, 0);
+  const bits = kinds.filter((kind) => !mixed.includes(kind)).reduce((all, kind) => all | (1 << kind), 0);
   const refused = { answer: FAILED, times: EVERY_WRITE };
   const objects = [...Array(Math.max(problem.slots, problem.slots * problem.claims, problem.templates)).keys()];
-  const isDone = (kind: number, object: number) => done.some((each) => kindOf(each) === kind && objectOfWrite(each) === object);
+  const isDone = (kind: number, object: number) =>
+    done.some((each) => kindOf(each) === kind && objectOfWrite(each) === object);
   return [
     { kinds: bits, object: ANY, ...refused },
-    ...mixed.flatMap((kind) => objects.filter((object) => !isDone(kind, object)).map((object) => ({ kinds: 1 << kind, object, ...refused }))),
+    ...mixed.flatMap((kind) =>
+      objects.filter((object) => !isDone(kind, object)).map((object) => ({ kinds: 1 << kind, object, ...refused })),
+    ),
   ];
 }
 
@@ -259,10 +330,17 @@ export function refreshRevision(r: number): void {
 /** Whether an object with the UID of this reference exists (garbagecollector.go:isDangling). */
 const exists = (reference: number): boolean => {
   switch (namesOf(reference)) {
-    case NAMES_SET: return uidOf(reference) === get(f.SET_UID);
-    case NAMES_POD: return get(f.phase(podOfReference(reference))) !== f.ABSENT && get(f.podUid(podOfReference(reference))) === uidOf(reference);
-    case NAMES_OTHER: return true;
-    default: return false;
+    case NAMES_SET:
+      return uidOf(reference) === get(f.SET_UID);
+    case NAMES_POD:
+      return (
+        get(f.phase(podOfReference(reference))) !== f.ABSENT &&
+        get(f.podUid(podOfReference(reference))) === uidOf(reference)
+      );
+    case NAMES_OTHER:
+      return true;
+    default:
+      return false;
   }
 };
 
@@ -280,7 +358,9 @@ export function collectByUid(k: number): void {
 }
 
 const referencesOf = (k: number): number[] =>
-  Array.from({ length: f.MAX_REFERENCES }, (_, j) => get(f.claimReference(k, j))).filter((reference) => reference !== 0);
+  Array.from({ length: f.MAX_REFERENCES }, (_, j) => get(f.claimReference(k, j))).filter(
+    (reference) => reference !== 0,
+  );
 
 /** Gives changed objects a version and new ones a UID, and updates the caches that cannot lag. */
 function settle({ problem: { slots, claims, templates, staleCaches, staleClaims, faults } }: Wide): void {
@@ -325,10 +405,13 @@ const FIRST_NEW_UID = MAX_UID - f.STRIDE;
 function giveUid(p: number): void {
   const made = now(f.podUid(p));
   let largest = SET_UID;
-  const remember = (uid: number) => { if (uid < FIRST_NEW_UID && uid > largest) largest = uid; };
+  const remember = (uid: number) => {
+    if (uid < FIRST_NEW_UID && uid > largest) largest = uid;
+  };
   for (let q = 0; q < problem.slots; q++) [f.podUid(q), f.viewPodUid(q)].forEach((field) => remember(now(field)));
   for (let k = 0; k < problem.slots * problem.claims; k++) {
-    for (let j = 0; j < f.MAX_REFERENCES; j++) [f.claimReference(k, j), f.viewClaimReference(k, j)].forEach((field) => remember(uidOf(now(field))));
+    for (let j = 0; j < f.MAX_REFERENCES; j++)
+      [f.claimReference(k, j), f.viewClaimReference(k, j)].forEach((field) => remember(uidOf(now(field))));
   }
   put(f.podUid(p), largest + 1);
   if (now(f.viewPodUid(p)) === made) put(f.viewPodUid(p), largest + 1);
@@ -336,13 +419,16 @@ function giveUid(p: number): void {
 
 function settleClaim(k: number): void {
   if (now(f.claim(k)) === f.CLAIM_ABSENT) for (let j = 0; j < f.MAX_REFERENCES; j++) put(f.claimReference(k, j), 0);
-  if (changed(f.claim(k), f.claimDeleting(k)) && !changed(f.claimVersion(k))) put(f.claimVersion(k), now(f.claimVersion(k)) + 1);
+  if (changed(f.claim(k), f.claimDeleting(k)) && !changed(f.claimVersion(k)))
+    put(f.claimVersion(k), now(f.claimVersion(k)) + 1);
 }
 
 /** A revision that was just made is the youngest. */
 function settleRevision(r: number, templates: number): void {
   if (get(f.revisionNumber(r)) !== 0 || now(f.revisionNumber(r)) === 0) return;
-  const ages = Array.from({ length: templates }, (_, other) => Math.max(now(f.revisionAge(other)), now(f.viewRevisionAge(other))));
+  const ages = Array.from({ length: templates }, (_, other) =>
+    Math.max(now(f.revisionAge(other)), now(f.viewRevisionAge(other))),
+  );
   put(f.revisionAge(r), 1 + Math.max(...ages));
 }
 

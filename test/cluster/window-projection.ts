@@ -45,21 +45,36 @@ const CLAIM = [f.claim, f.claimDeleting, f.claimOwner, f.claimData, f.collecting
  * The fields of a problem: counts, other fields of the set, and fields of an ordinal. Fresh caches have no fields of
  * their own.
  */
-const countFieldsOf = ({ staleCaches }: Problem) => [...COUNTS, ...staleCaches ? VIEW_COUNTS : []];
-const setFieldsOf = ({ staleCaches }: Problem) => [...SET_FIELDS, ...staleCaches ? VIEW_SET_FIELDS : []];
-const ordinalFieldsOf = ({ staleCaches, claims }: Problem) => [...POD, f.leftover, ...claims > 0 ? CLAIM : [], ...staleCaches ? VIEW_POD : []];
+const countFieldsOf = ({ staleCaches }: Problem) => [...COUNTS, ...(staleCaches ? VIEW_COUNTS : [])];
+const setFieldsOf = ({ staleCaches }: Problem) => [...SET_FIELDS, ...(staleCaches ? VIEW_SET_FIELDS : [])];
+const ordinalFieldsOf = ({ staleCaches, claims }: Problem) => [
+  ...POD,
+  f.leftover,
+  ...(claims > 0 ? CLAIM : []),
+  ...(staleCaches ? VIEW_POD : []),
+];
 
 /** A state from which ordinals can be dropped. UNSEEN_SET is left out: it only makes syncs wait. */
-export interface State { readonly counts: readonly number[]; readonly names: readonly number[]; readonly ordinals: readonly (readonly number[])[] }
+export interface State {
+  readonly counts: readonly number[];
+  readonly names: readonly number[];
+  readonly ordinals: readonly (readonly number[])[];
+}
 
 export function pack(layout: Layout, problem: Problem, { counts, names, ordinals }: State): Int32Array {
   const row = new Int32Array(layout.words);
-  const putAll = (fields: readonly number[], values: readonly number[]) => fields.forEach((field, k) => {
-    row[layout.word[field]] |= (values[k] & layout.mask[field]) << layout.shift[field];
-  });
+  const putAll = (fields: readonly number[], values: readonly number[]) =>
+    fields.forEach((field, k) => {
+      row[layout.word[field]] |= (values[k] & layout.mask[field]) << layout.shift[field];
+    });
   putAll(countFieldsOf(problem), counts);
   putAll(setFieldsOf(problem), names);
-  ordinals.forEach((values, i) => putAll(ordinalFieldsOf(problem).map((field) => field(i)), values));
+  ordinals.forEach((values, i) =>
+    putAll(
+      ordinalFieldsOf(problem).map((field) => field(i)),
+      values,
+    ),
+  );
   return row;
 }
 
@@ -68,7 +83,9 @@ export function unpack(layout: Layout, problem: Problem, rows: Int32Array, offse
   return {
     counts: values(countFieldsOf(problem)),
     names: values(setFieldsOf(problem)),
-    ordinals: Array.from({ length: problem.slots }, (_, i) => values(ordinalFieldsOf(problem).map((field) => field(i)))),
+    ordinals: Array.from({ length: problem.slots }, (_, i) =>
+      values(ordinalFieldsOf(problem).map((field) => field(i))),
+    ),
   };
 }
 
@@ -80,7 +97,11 @@ export const keep = ({ counts, names, ordinals }: State, kept: readonly number[]
 });
 
 /** The state after the status has reported a complete update, which it may do at any time. */
-const completed = ({ counts, names: [template, , ...others], ordinals }: State): State => ({ counts, names: [template, template, ...others], ordinals });
+const completed = ({ counts, names: [template, , ...others], ordinals }: State): State => ({
+  counts,
+  names: [template, template, ...others],
+  ordinals,
+});
 
 function nextStates(model: Model, state: State): State[] {
   const { problem, layout } = model;
@@ -92,7 +113,9 @@ function nextStates(model: Model, state: State): State[] {
 /** All sets of `size` ordinals. */
 export function subsets(slots: number, size: number): number[][] {
   if (size === 0) return [[]];
-  return Array.from({ length: slots }, (_, last) => last).flatMap((last) => subsets(last, size - 1).map((below) => [...below, last]));
+  return Array.from({ length: slots }, (_, last) => last).flatMap((last) =>
+    subsets(last, size - 1).map((below) => [...below, last]),
+  );
 }
 
 /**
@@ -103,7 +126,8 @@ export function counterexamples(states: Iterable<State>, large: Problem, small: 
   const todo = [...states];
   const found: string[] = [];
   // In portions, because often the first counterexample is enough.
-  for (let at = 0; at < todo.length && found.length < most; at += PORTION) found.push(...counterexamplesAmong(todo.slice(at, at + PORTION), large, small));
+  for (let at = 0; at < todo.length && found.length < most; at += PORTION)
+    found.push(...counterexamplesAmong(todo.slice(at, at + PORTION), large, small));
   return found.slice(0, most);
 }
 
@@ -121,12 +145,19 @@ function counterexamplesAmong(states: readonly State[], large: Problem, small: P
       const k = key(less);
       if (known.has(k)) continue;
       const reached = [less, ...nextStates(smallModel, less)];
-      known.set(k, new Set((small.freeCompletion ? reached.flatMap((next) => [next, completed(next)]) : reached).map(key)));
+      known.set(
+        k,
+        new Set((small.freeCompletion ? reached.flatMap((next) => [next, completed(next)]) : reached).map(key)),
+      );
     }
   }
-  return states.flatMap((state) => nextStates(largeModel, state).flatMap((next) => choices
-    .filter((kept) => !known.get(key(keep(state, kept)))!.has(key(keep(next, kept))))
-    .map((kept) => `keep ${kept.join()}: ${JSON.stringify(state)} -> ${JSON.stringify(next)}`)));
+  return states.flatMap((state) =>
+    nextStates(largeModel, state).flatMap((next) =>
+      choices
+        .filter((kept) => !known.get(key(keep(state, kept)))!.has(key(keep(next, kept))))
+        .map((kept) => `keep ${kept.join()}: ${JSON.stringify(state)} -> ${JSON.stringify(next)}`),
+    ),
+  );
 }
 
 /** A pod as [phase, ready, available, deleting, revision, node]. PODS are the combinations that can occur. */
@@ -134,13 +165,19 @@ type Pod = readonly number[];
 const PODS: readonly Pod[] = [
   [f.ABSENT, 0, 0, 0, 0, 0],
   ...[0, 1].flatMap((r): Pod[] => [
-    [f.PENDING, 0, 0, 0, r, 0], [f.SCHEDULED, 0, 0, 0, r, 1], [f.SCHEDULED, 0, 0, 1, r, 1], [f.RUNNING, 0, 0, 0, r, 2], [f.RUNNING, 1, 1, 0, r, 1],
-    [f.RUNNING, 0, 0, 1, r, 1], [f.FAILED, 0, 0, 0, r, 1],
+    [f.PENDING, 0, 0, 0, r, 0],
+    [f.SCHEDULED, 0, 0, 0, r, 1],
+    [f.SCHEDULED, 0, 0, 1, r, 1],
+    [f.RUNNING, 0, 0, 0, r, 2],
+    [f.RUNNING, 1, 1, 0, r, 1],
+    [f.RUNNING, 0, 0, 1, r, 1],
+    [f.FAILED, 0, 0, 0, r, 1],
   ]),
 ];
 const HEALTHY: Pod = [f.RUNNING, 1, 1, 0, 0, 1];
 /** With minReadySeconds a pod can be ready but not available. Without it, both are one bit. */
-const podsOf = ({ minReady }: Problem): readonly Pod[] => minReady ? [...PODS, [f.RUNNING, 1, 0, 0, 0, 1], [f.RUNNING, 1, 0, 0, 1, 1]] : PODS;
+const podsOf = ({ minReady }: Problem): readonly Pod[] =>
+  minReady ? [...PODS, [f.RUNNING, 1, 0, 0, 0, 1], [f.RUNNING, 1, 0, 0, 1, 1]] : PODS;
 
 /**
  * Every n-th (`every`) state of three ordinals without claims and with fresh caches. The parts of a state are the
@@ -157,7 +194,11 @@ export function* allOfThree(every: number, problem: Problem): Iterable<State> {
       rest = Math.floor(rest / size);
       return digit;
     });
-    yield { counts: [replicas, partition, n % 4], names: [template, current, 1, 0], ordinals: [pods[a], pods[b], pods[c]] };
+    yield {
+      counts: [replicas, partition, n % 4],
+      names: [template, current, 1, 0],
+      ordinals: [pods[a], pods[b], pods[c]],
+    };
   }
 }
 
@@ -169,21 +210,38 @@ export function* randomStates(count: number, seed: number, problem: Problem): It
   const { slots, staleCaches, waitsForOwnWrites, leftovers, claims, whenScaledDelete, whenDeletedDelete } = problem;
   // Mostly healthy pods, so that syncs also reach the guards at the end of the walk.
   const anyPod = () => choose([HEALTHY, HEALTHY, PODS[0], choose(pods)]);
-  const owners = [f.OWNER_NONE, ...whenDeletedDelete ? [f.OWNER_SET] : [], ...whenScaledDelete ? [f.OWNER_POD, f.OWNER_GONE] : []];
-  const anyClaim = () => choose([[f.CLAIM_ABSENT, 0, f.OWNER_NONE, 0, 0], [f.CLAIM_PENDING, 0, choose(owners), 0, 0],
-    ...[0, 1, 2].map(() => [f.CLAIM_BOUND, Number(whenScaledDelete && random(4) === 0), choose(owners), random(2), 0])]);
-  const seenPod = (pod: Pod) => [...choose([pod, pod, anyPod()]).slice(0, VIEW_POD.length - 1), Number(waitsForOwnWrites && random(8) === 0)];
+  const owners = [
+    f.OWNER_NONE,
+    ...(whenDeletedDelete ? [f.OWNER_SET] : []),
+    ...(whenScaledDelete ? [f.OWNER_POD, f.OWNER_GONE] : []),
+  ];
+  const anyClaim = () =>
+    choose([
+      [f.CLAIM_ABSENT, 0, f.OWNER_NONE, 0, 0],
+      [f.CLAIM_PENDING, 0, choose(owners), 0, 0],
+      ...[0, 1, 2].map(() => [
+        f.CLAIM_BOUND,
+        Number(whenScaledDelete && random(4) === 0),
+        choose(owners),
+        random(2),
+        0,
+      ]),
+    ]);
+  const seenPod = (pod: Pod) => [
+    ...choose([pod, pod, anyPod()]).slice(0, VIEW_POD.length - 1),
+    Number(waitsForOwnWrites && random(8) === 0),
+  ];
   const anyOrdinal = () => {
     const pod = anyPod();
-    return [...pod, leftovers ? random(2) : 0, ...claims > 0 ? anyClaim() : [], ...staleCaches ? seenPod(pod) : []];
+    return [...pod, leftovers ? random(2) : 0, ...(claims > 0 ? anyClaim() : []), ...(staleCaches ? seenPod(pod) : [])];
   };
   const anyCounts = () => [random(slots + 1), random(slots + 1), random(slots + 1)];
   const anyNames = () => [random(TEMPLATES), random(TEMPLATES), random(2), random(3)];
   for (let n = 0; n < count; n++) {
     const [counts, names] = [anyCounts(), anyNames()];
     yield {
-      counts: [...counts, ...staleCaches ? choose([counts, counts, anyCounts()]) : []],
-      names: [...names, ...staleCaches ? choose([names, names, anyNames()]).slice(0, VIEW_SET_FIELDS.length) : []],
+      counts: [...counts, ...(staleCaches ? choose([counts, counts, anyCounts()]) : [])],
+      names: [...names, ...(staleCaches ? choose([names, names, anyNames()]).slice(0, VIEW_SET_FIELDS.length) : [])],
       ordinals: Array.from({ length: slots }, anyOrdinal),
     };
   }

@@ -20,8 +20,8 @@ describe('refusals that kubectl prints', () => {
     ],
     [
       'several objects, each with its patch',
-      'Error from server (Invalid): error when applying patch:\n{"spec":{"a":1}}\nfor: "STDIN": error when patching "STDIN": Service "db" is invalid: [spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set, spec.ports: Required value]\n'
-      + 'Error from server (Forbidden): error when patching "STDIN": persistentvolumeclaims "files" is forbidden: only dynamically provisioned pvc can be resized',
+      'Error from server (Invalid): error when applying patch:\n{"spec":{"a":1}}\nfor: "STDIN": error when patching "STDIN": Service "db" is invalid: [spec.clusterIPs[0]: Invalid value: ["None"]: may not change once set, spec.ports: Required value]\n' +
+        'Error from server (Forbidden): error when patching "STDIN": persistentvolumeclaims "files" is forbidden: only dynamically provisioned pvc can be resized',
       [
         { kind: 'Service', name: 'db', fields: ['spec.clusterIPs[0]', 'spec.ports'] },
         { kind: 'persistentvolumeclaims', name: 'files', fields: [] },
@@ -32,7 +32,8 @@ describe('refusals that kubectl prints', () => {
   });
 });
 
-const SERVICE = 'apiVersion: v1\nkind: Service\nmetadata: { name: web }\nspec: { clusterIP: None, ports: [{ port: 80 }] }\n';
+const SERVICE =
+  'apiVersion: v1\nkind: Service\nmetadata: { name: web }\nspec: { clusterIP: None, ports: [{ port: 80 }] }\n';
 
 /** A recording in which nothing happens to the set. */
 const TRUTH = {
@@ -58,7 +59,10 @@ describe('changes', () => {
     folder = mkdtempSync(join(tmpdir(), 'plans-'));
     mkdirSync(join(folder, 'both'));
     writeFileSync(join(folder, 'both/OLD.yaml'), `${SET}---\n${SERVICE}`);
-    writeFileSync(join(folder, 'both/NEW.yaml'), `${changed(SET, 'serviceName: db', 'serviceName: new')}---\n${changed(SERVICE, 'None', '10.0.0.7')}`);
+    writeFileSync(
+      join(folder, 'both/NEW.yaml'),
+      `${changed(SET, 'serviceName: db', 'serviceName: new')}---\n${changed(SERVICE, 'None', '10.0.0.7')}`,
+    );
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -70,7 +74,9 @@ describe('changes', () => {
 
   test('an object that only the plan refuses counts, also beside another refused object', () => {
     const set = '{"name":"db","fields":["spec.serviceName"]}';
-    expect(aspectsFor(TRUTH)).toEqual([`refused: [${set}], not [${set},{"name":"web","fields":["spec.clusterIPs[0]"]}]`]);
+    expect(aspectsFor(TRUTH)).toEqual([
+      `refused: [${set}], not [${set},{"name":"web","fields":["spec.clusterIPs[0]"]}]`,
+    ]);
   });
 
   test('the exit code and the names in the text are compared with the expected answer', () => {

@@ -15,8 +15,9 @@ const UNLIKE_STORIES = ['collide', 'orphanrevs', 'deleterev', 'rewriterevs', 'pv
 /** The API server refuses a write without a warning of the controller, so a story does not show it. */
 const SILENT = ['err_status', 'err_delete_notfound_update', 'err_create_pod_exists'];
 
-const TRACES = readTraces(join(__dirname, '..', '..', 'conformance', 'traces', 'canonical-1.35.jsonl.gz'))
-  .filter(({ cache, steps }) => cache !== 'manual' && !steps.some(({ a }) => UNLIKE_STORIES.includes(a)));
+const TRACES = readTraces(join(__dirname, '..', '..', 'conformance', 'traces', 'canonical-1.35.jsonl.gz')).filter(
+  ({ cache, steps }) => cache !== 'manual' && !steps.some(({ a }) => UNLIKE_STORIES.includes(a)),
+);
 
 test('every write of these stories is explained', () => {
   const histories = TRACES.map((trace) => historyOf(storyOf(trace), 'web'));
@@ -25,7 +26,17 @@ test('every write of these stories is explained', () => {
   const kinds = new Set(writes.map(({ v, k }) => `${v} ${k}`));
   expect(explanations.filter(({ unexplained }) => unexplained.length > 0).map(({ name }) => name)).toEqual(SILENT);
   expect([...kinds].sort()).toEqual([
-    'create cr', 'create pod', 'create pvc', 'delete cr', 'delete pod', 'patch cr', 'patch pod', 'update cr', 'update pod', 'update pvc', 'update status',
+    'create cr',
+    'create pod',
+    'create pvc',
+    'delete cr',
+    'delete pod',
+    'patch cr',
+    'patch pod',
+    'update cr',
+    'update pod',
+    'update pvc',
+    'update status',
   ]);
   expect([TRACES.length, writes.length]).toEqual([106, 1815]);
 });

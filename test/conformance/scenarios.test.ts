@@ -16,18 +16,32 @@ import { compareTrace, tally } from '../../conformance/traces';
  * real controller, which needs Go.
  */
 const FOLDER = join(__dirname, 'testdata');
-const VERSIONS = ['1.28.15', '1.29.14', '1.30.14', '1.31.14', '1.32.13', '1.33.13', '1.34.4', '1.35.0', '1.35.4', '1.36.3'];
-const FILES = readdirSync(FOLDER).filter((file) => file.endsWith('.txt')).map((file) => {
-  const text = readFileSync(join(FOLDER, file), 'utf8');
-  return { file, text, read: readScenario(file.replace('.txt', ''), text) };
-});
+const VERSIONS = [
+  '1.28.15',
+  '1.29.14',
+  '1.30.14',
+  '1.31.14',
+  '1.32.13',
+  '1.33.13',
+  '1.34.4',
+  '1.35.0',
+  '1.35.4',
+  '1.36.3',
+];
+const FILES = readdirSync(FOLDER)
+  .filter((file) => file.endsWith('.txt'))
+  .map((file) => {
+    const text = readFileSync(join(FOLDER, file), 'utf8');
+    return { file, text, read: readScenario(file.replace('.txt', ''), text) };
+  });
 
 const recordingOf = (version: string): string => join(FOLDER, 'recordings', `${version}.jsonl.gz`);
 
 if (process.env.RECORD) {
   mkdirSync(join(FOLDER, 'recordings'), { recursive: true });
   const scenarios = JSON.stringify(FILES.map(({ read }) => recorderForm(read.scenario)));
-  for (const version of VERSIONS) writeFileSync(recordingOf(version), gzipSync(recordScenarios(build(version), scenarios), { level: 9 }));
+  for (const version of VERSIONS)
+    writeFileSync(recordingOf(version), gzipSync(recordScenarios(build(version), scenarios), { level: 9 }));
 }
 
 const TRACES = new Map(VERSIONS.map((version) => [version, readTraces(recordingOf(version))]));
@@ -50,7 +64,8 @@ function theirs(read: ScenarioFile, version: string): Played {
 }
 
 describe.each(FILES)('$file', ({ file, text, read }) => {
-  const toldOf = (who: typeof ours) => writeScenario(read, new Map(VERSIONS.map((version) => [version, who(read, version)])));
+  const toldOf = (who: typeof ours) =>
+    writeScenario(read, new Map(VERSIONS.map((version) => [version, who(read, version)])));
 
   test('is what our controller does', () => {
     if (process.env.REWRITE) writeFileSync(join(FOLDER, file), toldOf(ours));
@@ -64,7 +79,8 @@ describe.each(FILES)('$file', ({ file, text, read }) => {
 
 test('in every scenario 1.29 to 1.33 do the same, and 1.28 too, but for its panic', () => {
   const told = (read: ScenarioFile, version: string) => writeScenario(read, new Map([['', ours(read, version)]]));
-  const different = (version: string) => FILES.filter(({ read }) => told(read, version) !== told(read, '1.29.14')).map(({ file }) => file);
+  const different = (version: string) =>
+    FILES.filter(({ read }) => told(read, version) !== told(read, '1.29.14')).map(({ file }) => file);
   expect(['1.30.14', '1.31.14', '1.32.13', '1.33.13'].flatMap(different)).toEqual([]);
   expect(different('1.28.15')).toEqual(['history-limit.txt']);
   expect(different('1.34.4')).toContain('availability.txt');
@@ -78,7 +94,8 @@ describe('testdata/README.md', () => {
   test.each(named)('$what', ({ what, files, elsewhere }) => {
     const [issue = ''] = /#\d+/.exec(what) ?? [];
     for (const file of files) expect(FILES.find((each) => each.file === file)?.text).toContain(issue);
-    for (const path of elsewhere.match(/\S+\/\S+\.(ts|txt|gz)/g) ?? []) expect([path, existsSync(join(__dirname, '../..', path))]).toEqual([path, true]);
+    for (const path of elsewhere.match(/\S+\/\S+\.(ts|txt|gz)/g) ?? [])
+      expect([path, existsSync(join(__dirname, '../..', path))]).toEqual([path, true]);
   });
 
   test('names every scenario', () => {

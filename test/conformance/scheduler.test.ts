@@ -1,15 +1,28 @@
 import { join } from 'node:path';
-import { asksOfVolumes, feasibleOf, isUndecided, matchesOf, placedOf, readQuestions, sameAnswers } from '../../conformance/scheduler';
+import {
+  asksOfVolumes,
+  feasibleOf,
+  isUndecided,
+  matchesOf,
+  placedOf,
+  readQuestions,
+  sameAnswers,
+} from '../../conformance/scheduler';
 import { MAX_SLOTS } from '../../src/cluster/fields';
 import type { Placement } from '../../src/cluster/placement';
 
 /** Goal: the model allows the same nodes for pods and volumes for claims as the real scheduler, and the comparison detects differences. */
-const QUESTIONS = readQuestions(join(__dirname, '../../conformance/scheduler/1.36.3.jsonl.gz')).map((question) => ({ question, placed: placedOf(question) }));
+const QUESTIONS = readQuestions(join(__dirname, '../../conformance/scheduler/1.36.3.jsonl.gz')).map((question) => ({
+  question,
+  placed: placedOf(question),
+}));
 const DECIDED = QUESTIONS.filter(({ placed }) => !isUndecided(placed));
 const OF_VOLUMES = QUESTIONS.filter(({ question }) => asksOfVolumes(question));
 
-const differs = (change: (placement: Placement) => Placement) => ({ question, placed: { placement } }: typeof QUESTIONS[number]) =>
-  !sameAnswers(question.feasible, feasibleOf(question, change(placement)));
+const differs =
+  (change: (placement: Placement) => Placement) =>
+  ({ question, placed: { placement } }: (typeof QUESTIONS)[number]) =>
+    !sameAnswers(question.feasible, feasibleOf(question, change(placement)));
 
 test('pods may be put where the real scheduler lets them', () => {
   expect(DECIDED.filter(differs((placement) => placement)).map(({ question }) => question)).toEqual([]);
@@ -18,9 +31,13 @@ test('pods may be put where the real scheduler lets them', () => {
 });
 
 test('claims find volumes where they do in the real scheduler', () => {
-  const differ = OF_VOLUMES.filter(({ question, placed: { placement } }) => !sameAnswers(question.matches, matchesOf(question, placement)));
+  const differ = OF_VOLUMES.filter(
+    ({ question, placed: { placement } }) => !sameAnswers(question.matches, matchesOf(question, placement)),
+  );
   expect(differ.map(({ question }) => question)).toEqual([]);
-  expect([OF_VOLUMES.length, OF_VOLUMES.filter(({ question }) => question.matches.includes(true)).length]).toEqual([738, 123]);
+  expect([OF_VOLUMES.length, OF_VOLUMES.filter(({ question }) => question.matches.includes(true)).length]).toEqual([
+    738, 123,
+  ]);
 });
 
 test.each<[string, (placement: Placement) => Partial<Placement>]>([
@@ -32,7 +49,10 @@ test.each<[string, (placement: Placement) => Partial<Placement>]>([
   ['spread', () => ({ spread: [] })],
   ['the skew', ({ spread }) => ({ spread: spread.map((each) => ({ ...each, maxSkew: each.maxSkew + 1 })) })],
   ['minDomains', ({ spread }) => ({ spread: spread.map((each) => ({ ...each, minDomains: 1 })) })],
-  ['that nodes count which are not eligible', ({ spread, eligible }) => ({ spread: spread.map((each) => ({ ...each, counted: eligible })) })],
+  [
+    'that nodes count which are not eligible',
+    ({ spread, eligible }) => ({ spread: spread.map((each) => ({ ...each, counted: eligible })) }),
+  ],
   ['zones', ({ zones }) => ({ zones: zones.map(() => 0) })],
 ])('the comparison would tell if we forgot %s', (_what, change) => {
   expect(DECIDED.some(differs((placement) => ({ ...placement, ...change(placement) })))).toBe(true);

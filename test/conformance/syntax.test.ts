@@ -59,7 +59,7 @@ test.each([
 });
 
 test('half a token is refused', () => {
-  const half = 'import { isBroken } from \'./po';
+  const half = "import { isBroken } from './po";
   expect(() => new Program(FILE).replace(half, '')).toThrow('This code does not consist of whole tokens');
 });
 
@@ -81,7 +81,10 @@ describe('every mutant', () => {
   // A mutant with an undefined name would fail for any rule.
   test('puts in only names that the sources have', () => {
     const src = resolve(__dirname, '..', '..', 'src');
-    const namesIn = (code: string): string[] => tokensOf(code).filter(({ isName }) => isName).map(({ text }) => text);
+    const namesIn = (code: string): string[] =>
+      tokensOf(code)
+        .filter(({ isName }) => isName)
+        .map(({ text }) => text);
     const files = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
     const names = new Set(files.flatMap((file) => namesIn(readFileSync(join(src, file), 'utf8'))));
     expect(all.flatMap(({ wrong }) => namesIn(wrong)).filter((name) => !names.has(name))).toEqual([]);

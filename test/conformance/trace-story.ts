@@ -21,7 +21,10 @@ export function storyOf(trace: Trace): Story {
   const unnamed = new Set<string>();
   let set: SetObject | undefined;
   let t = 0;
-  const add = (row: Omit<Row, 't' | 'rv'>) => { t += PAUSE / 100; rows.push({ t, rv: rows.length + 1, ...row }); };
+  const add = (row: Omit<Row, 't' | 'rv'>) => {
+    t += PAUSE / 100;
+    rows.push({ t, rv: rows.length + 1, ...row });
+  };
 
   for (const step of trace.steps) {
     t = Math.max(t + PAUSE, step.t ?? 0);
@@ -32,8 +35,19 @@ export function storyOf(trace: Trace): Story {
       const before = living.get(key);
       if (change.k === 'set' && !change.gone) set = change;
       if (change.k === 'pod') namePod(step, index, change, unnamed);
-      const whole = change.gone ? before! : wholeOf(change, { set: set!, names, version, unnamed, t, born: before?.metadata as JsonObject | undefined, step });
-      if (change.gone) living.delete(key); else living.set(key, whole);
+      const whole = change.gone
+        ? before!
+        : wholeOf(change, {
+            set: set!,
+            names,
+            version,
+            unnamed,
+            t,
+            born: before?.metadata as JsonObject | undefined,
+            step,
+          });
+      if (change.gone) living.delete(key);
+      else living.set(key, whole);
       const type = change.gone ? 'DELETED' : before === undefined ? 'ADDED' : 'MODIFIED';
       add({ type, kind: String(whole.kind), name: String((whole.metadata as JsonObject).name), obj: whole });
     }
@@ -49,9 +63,11 @@ function commandOf({ a, o }: Step & { readonly o?: number }): string | undefined
 
 /** Tracks pods without the pod-name label: created by hand, or removed from the pod. The controller puts it back by an update. */
 function namePod(step: Step, index: number, { n, uid }: Pod, unnamed: Set<string>): void {
-  if (step.a === 'orphanpod' || step.a === 'podlabel' && step.arg === POD_NAME) unnamed.add(uid);
+  if (step.a === 'orphanpod' || (step.a === 'podlabel' && step.arg === POD_NAME)) unnamed.add(uid);
   const nth = (step.d ?? []).slice(0, index).filter((other) => other.k === 'pod' && other.n === n).length;
-  const done = (step.w ?? []).filter((write) => write.k === 'pod' && write.n === n && write.err === undefined && write.res !== 'noop');
+  const done = (step.w ?? []).filter(
+    (write) => write.k === 'pod' && write.n === n && write.err === undefined && write.res !== 'noop',
+  );
   if (done[nth]?.v === 'update') unnamed.delete(uid);
 }
 
@@ -70,13 +86,32 @@ function wholeOf(change: Change, told: Told): JsonObject {
   const uid = 'uid' in change ? change.uid : change.n;
   const creationTimestamp = born?.creationTimestamp ?? timestamp(t);
   const metadata = (more: object): JsonObject => ({ name: change.n, uid, creationTimestamp, ...more });
-  const applied = step.a === 'makepvc' ? { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '' } } : {};
+  const applied =
+    step.a === 'makepvc' ? { annotations: { 'kubectl.kubernetes.io/last-applied-configuration': '' } } : {};
   const terminating = 'del' in change && change.del ? { deletionTimestamp: timestamp(t) } : {};
   switch (change.k) {
-    case 'set': return setOf(change, metadata({ generation: change.gen, ...terminating }), told);
-    case 'pod': return podOf(change, metadata({ labels: podLabels(change, told), ownerReferences: owners(change.own), ...terminating }));
-    case 'pvc': return { kind: 'PersistentVolumeClaim', metadata: metadata({ ownerReferences: owners(change.refs), ...terminating, ...applied }) };
-    case 'cr': return revisionOf(change, metadata({ name: told.names.get(change.n), uid: born?.uid ?? `${change.n} ${t}`, ownerReferences: owners(change.own) }), told);
+    case 'set':
+      return setOf(change, metadata({ generation: change.gen, ...terminating }), told);
+    case 'pod':
+      return podOf(
+        change,
+        metadata({ labels: podLabels(change, told), ownerReferences: owners(change.own), ...terminating }),
+      );
+    case 'pvc':
+      return {
+        kind: 'PersistentVolumeClaim',
+        metadata: metadata({ ownerReferences: owners(change.refs), ...terminating, ...applied }),
+      };
+    case 'cr':
+      return revisionOf(
+        change,
+        metadata({
+          name: told.names.get(change.n),
+          uid: born?.uid ?? `${change.n} ${t}`,
+          ownerReferences: owners(change.own),
+        }),
+        told,
+      );
   }
 }
 
@@ -85,11 +120,20 @@ function owners(own: readonly string[] = []): JsonObject[] {
   return own.map((text) => {
     const [kind, uid, ...flags] = text.split(':');
     const kinds: Readonly<Record<string, string>> = { set: 'StatefulSet', pod: 'Pod' };
-    return { kind: kinds[kind] ?? kind, name: uid.split('#')[0], uid, controller: flags.includes('c'), blockOwnerDeletion: flags.includes('b') };
+    return {
+      kind: kinds[kind] ?? kind,
+      name: uid.split('#')[0],
+      uid,
+      controller: flags.includes('c'),
+      blockOwnerDeletion: flags.includes('b'),
+    };
   });
 }
 
-const templateOf = ({ spec }: SetObject): JsonObject => ({ metadata: { labels: spec.tlbl }, spec: { containers: [{ name: 'c', image: spec.img }] } });
+const templateOf = ({ spec }: SetObject): JsonObject => ({
+  metadata: { labels: spec.tlbl },
+  spec: { containers: [{ name: 'c', image: spec.img }] },
+});
 
 function setOf(set: SetObject, metadata: JsonObject, { names }: Told): JsonObject {
   const { spec, st } = set;
@@ -103,7 +147,10 @@ function setOf(set: SetObject, metadata: JsonObject, { names }: Told): JsonObjec
       selector: { matchLabels: spec.sel },
       template: templateOf(set),
       podManagementPolicy: spec.pmp,
-      updateStrategy: { type: spec.strategy, ...spec.ru ? { rollingUpdate: { partition: spec.partition ?? 0, ...maxUnavailable } } : {} },
+      updateStrategy: {
+        type: spec.strategy,
+        ...(spec.ru ? { rollingUpdate: { partition: spec.partition ?? 0, ...maxUnavailable } } : {}),
+      },
       ordinals: { start: spec.start ?? 0 },
       minReadySeconds: spec.minReady ?? 0,
       revisionHistoryLimit: spec.rhl ?? 10,
@@ -125,22 +172,37 @@ function setOf(set: SetObject, metadata: JsonObject, { names }: Told): JsonObjec
 }
 
 function podLabels({ n, uid, rev, pn, lbl }: Pod, { names, unnamed }: Told): JsonObject {
-  return { ...lbl, ...rev === undefined ? {} : { 'controller-revision-hash': names.get(rev) }, ...unnamed.has(uid) ? {} : { [POD_NAME]: pn ?? n } };
+  return {
+    ...lbl,
+    ...(rev === undefined ? {} : { 'controller-revision-hash': names.get(rev) }),
+    ...(unnamed.has(uid) ? {} : { [POD_NAME]: pn ?? n }),
+  };
 }
 
 function podOf({ pvc = [], node, ph, rdy, rt = 0 }: Pod, metadata: JsonObject): JsonObject {
   return {
     kind: 'Pod',
     metadata,
-    spec: { volumes: pvc.map((claimName) => ({ name: claimName, persistentVolumeClaim: { claimName } })), ...node ? { nodeName: 'node' } : {} },
-    status: { phase: ph, conditions: [{ type: 'Ready', status: rdy ? 'True' : 'False', lastTransitionTime: timestamp(rt) }] },
+    spec: {
+      volumes: pvc.map((claimName) => ({ name: claimName, persistentVolumeClaim: { claimName } })),
+      ...(node ? { nodeName: 'node' } : {}),
+    },
+    status: {
+      phase: ph,
+      conditions: [{ type: 'Ready', status: rdy ? 'True' : 'False', lastTransitionTime: timestamp(rt) }],
+    },
   };
 }
 
 /** A revision has the template that the set had at its creation. */
 function revisionOf({ num }: Revision, metadata: JsonObject, { set, version, born }: Told): JsonObject {
   const bytes = String(born?.bytes ?? revisionData(version, templateOf(set)));
-  return { kind: 'ControllerRevision', metadata: { ...metadata, bytes }, data: JSON.parse(bytes) as JsonObject, revision: num };
+  return {
+    kind: 'ControllerRevision',
+    metadata: { ...metadata, bytes },
+    data: JSON.parse(bytes) as JsonObject,
+    revision: num,
+  };
 }
 
 function causeOf(claim: Write | undefined): string {
@@ -152,13 +214,22 @@ function causeOf(claim: Write | undefined): string {
 /** The controller's warnings about refused writes. */
 function complaintsOf({ w = [], ev = [] }: Step, set: SetObject | undefined): JsonObject[] {
   const claim = w.find(({ k, err }) => k === 'pvc' && err !== undefined);
-  return ev.filter((event) => event.startsWith('Failed')).map((event) => {
-    const [reason, about] = event.split(' ');
-    const [kind, name] = about.split('/');
-    const verb = reason.replace('Failed', '');
-    const pod = kind === 'pod' ? name : name.replace(/^.*?-(?=web-)/, '');
-    const of = `Pod ${pod} in StatefulSet web failed error: `;
-    const message = kind === 'pod' ? `${verb} ${of}${causeOf(claim)}` : `${verb} Claim ${name} for ${of}refused`;
-    return { kind: 'Event', metadata: {}, involvedObject: { kind: 'StatefulSet', name: 'web', uid: set?.uid }, type: 'Warning', reason, message };
-  });
+  return ev
+    .filter((event) => event.startsWith('Failed'))
+    .map((event) => {
+      const [reason, about] = event.split(' ');
+      const [kind, name] = about.split('/');
+      const verb = reason.replace('Failed', '');
+      const pod = kind === 'pod' ? name : name.replace(/^.*?-(?=web-)/, '');
+      const of = `Pod ${pod} in StatefulSet web failed error: `;
+      const message = kind === 'pod' ? `${verb} ${of}${causeOf(claim)}` : `${verb} Claim ${name} for ${of}refused`;
+      return {
+        kind: 'Event',
+        metadata: {},
+        involvedObject: { kind: 'StatefulSet', name: 'web', uid: set?.uid },
+        type: 'Warning',
+        reason,
+        message,
+      };
+    });
 }

@@ -10,8 +10,12 @@ function outcomesOf(recordings: readonly Recorded[]) {
 }
 
 function differing(change: (recorded: Recorded) => Recorded, id: number): string[] {
-  const changed = RECORDED.filter(({ server }) => server === 'v1.35.4').map((each) => (each.id === id ? change(each) : each));
-  return outcomesOf(changed).filter(({ differences }) => differences.length > 0).flatMap(({ differences }) => differences.map(({ aspect }) => aspect));
+  const changed = RECORDED.filter(({ server }) => server === 'v1.35.4').map((each) =>
+    each.id === id ? change(each) : each,
+  );
+  return outcomesOf(changed)
+    .filter(({ differences }) => differences.length > 0)
+    .flatMap(({ differences }) => differences.map(({ aspect }) => aspect));
 }
 
 // Goal: the admission agrees with the real API servers 1.28.15 and 1.35.4 and with the server code of 1.28 to 1.37, and the comparison detects differences.
@@ -30,7 +34,14 @@ describe('recorded verdicts', () => {
     ['message', 83, (each: Recorded) => ({ ...each, message: `${each.message ?? ''}.` })],
     ['causes', 183, (each: Recorded) => ({ ...each, causes: [] })],
     ['warnings', 41, (each: Recorded) => ({ ...each, warnings: [] })],
-    ['result.spec.replicas', 1, (each: Recorded) => ({ ...each, result: { ...each.result, spec: { ...(each.result?.spec as object), replicas: 9 } } })],
+    [
+      'result.spec.replicas',
+      1,
+      (each: Recorded) => ({
+        ...each,
+        result: { ...each.result, spec: { ...(each.result?.spec as object), replicas: 9 } },
+      }),
+    ],
   ] as const)('tell of another %s', (aspect, id, change) => {
     expect(differing(change as (recorded: Recorded) => Recorded, id)).toEqual([aspect]);
   });

@@ -6,16 +6,23 @@ import { Construct } from 'constructs';
 import { admitted, deployment, orders } from './clients';
 import { Credentials, Engine, StatefulDatabase } from '../../src';
 
-const chartIn = (namespace?: string, app: App = Testing.app(), id = namespace ?? 'chart') => new Chart(app, id, { namespace });
-const withShop = (chart: Construct, props = {}) => orders(chart, {
-  engine: Engine.postgresql({ version: '17', databases: [{ name: 'shop', credentialsSecretName: 'orders-shop' }] }),
-  credentials: Credentials.fromSecretName('passwords'),
-  ...props,
-});
-const listOf = (servers: StatefulDatabase) => Object.entries(servers.clientEnvironment('shop')).map(([name, each]) => ({ name, ...each }));
+const chartIn = (namespace?: string, app: App = Testing.app(), id = namespace ?? 'chart') =>
+  new Chart(app, id, { namespace });
+const withShop = (chart: Construct, props = {}) =>
+  orders(chart, {
+    engine: Engine.postgresql({ version: '17', databases: [{ name: 'shop', credentialsSecretName: 'orders-shop' }] }),
+    credentials: Credentials.fromSecretName('passwords'),
+    ...props,
+  });
+const listOf = (servers: StatefulDatabase) =>
+  Object.entries(servers.clientEnvironment('shop')).map(([name, each]) => ({ name, ...each }));
 const plain = (chart: Chart, name: string, servers: StatefulDatabase) => deployment(chart, name, listOf(servers));
 const ofPlus = (chart: Chart, name: string, servers: StatefulDatabase, props = {}) =>
-  new plus28.Deployment(chart, name, { metadata: { name }, containers: [{ image: 'api:1', envVariables: servers.clientEnvironment('shop') }], ...props });
+  new plus28.Deployment(chart, name, {
+    metadata: { name },
+    containers: [{ image: 'api:1', envVariables: servers.clientEnvironment('shop') }],
+    ...props,
+  });
 
 const emitWarning = jest.spyOn(process, 'emitWarning').mockImplementation();
 const warnings = () => emitWarning.mock.calls.map(([message]) => message);
@@ -24,7 +31,10 @@ test('workloads of every kind are let in, and no others', () => {
   const chart = chartIn();
   const servers = withShop(chart);
   ofPlus(chart, 'old', servers);
-  new plus33.Deployment(chart, 'new', { metadata: { name: 'new' }, containers: [{ image: 'api:1', envVariables: servers.clientEnvironment('shop') }] });
+  new plus33.Deployment(chart, 'new', {
+    metadata: { name: 'new' },
+    containers: [{ image: 'api:1', envVariables: servers.clientEnvironment('shop') }],
+  });
   plain(chart, 'plain', servers);
   deployment(chart, 'password', listOf(servers).slice(-1));
   deployment(chart, 'other', [{ name: 'PGPORT', value: '5432' }]);
@@ -38,12 +48,19 @@ test('databases that share a Secret admit their own applications, and those that
   ofPlus(chart, 'own', other);
   ofPlus(chart, 'foreign', servers);
   deployment(chart, 'both', [...listOf(servers), { name: 'COPY', value: 'postgresql://other-read-only/shop' }]);
-  deployment(chart, 'unknown', [...listOf(servers), { name: 'COPY', valueFrom: { configMapKeyRef: { name: 'hosts', key: 'copy' } } }]);
+  deployment(chart, 'unknown', [
+    ...listOf(servers),
+    { name: 'COPY', valueFrom: { configMapKeyRef: { name: 'hosts', key: 'copy' } } },
+  ]);
   expect(admitted(Testing.synth(chart), 'other')).toEqual(['both', 'own', 'unknown']);
 });
 
 describe.each([plain, ofPlus])('stages with equal names (%p)', (addApplication) => {
-  test.each([['dev', 'prod'], ['shop', 'shop'], [undefined, undefined]])('admit their own application, in the namespaces %s and %s', (...namespaces) => {
+  test.each([
+    ['dev', 'prod'],
+    ['shop', 'shop'],
+    [undefined, undefined],
+  ])('admit their own application, in the namespaces %s and %s', (...namespaces) => {
     const app = Testing.app();
     const charts = namespaces.map((namespace, index) => chartIn(namespace, app, `stage-${index}`));
     charts.forEach((chart, index) => addApplication(chart, `api-${index}`, withShop(chart)));
@@ -63,25 +80,49 @@ describe('in another namespace', () => {
   }
 
   test.each<[string, (web: Chart, servers: StatefulDatabase) => unknown]>([
-    ['the long host name', (web, servers) => deployment(web, 'api', [{ name: 'PGHOST', value: 'orders-read-write.shop' }, ...listOf(servers).slice(1)])],
-    ['a search domain', (web, servers) => ofPlus(web, 'api', servers, { dns: { searches: ['shop.svc.cluster.local'] } })],
-    ['a URL with the namespace', (web, servers) => deployment(web, 'api', [...listOf(servers), { name: 'URL', value: 'postgresql://$(PGHOST).shop.svc' }])],
-    ['an ExternalName Service', (web, servers) => {
-      const spec = { type: 'ExternalName', externalName: 'orders-read-write.shop.svc.cluster.local' };
-      new ApiObject(web, 'alias', { apiVersion: 'v1', kind: 'Service', metadata: { name: 'orders-read-write' }, spec });
-      ofPlus(web, 'api', servers);
-    }],
+    [
+      'the long host name',
+      (web, servers) =>
+        deployment(web, 'api', [{ name: 'PGHOST', value: 'orders-read-write.shop' }, ...listOf(servers).slice(1)]),
+    ],
+    [
+      'a search domain',
+      (web, servers) => ofPlus(web, 'api', servers, { dns: { searches: ['shop.svc.cluster.local'] } }),
+    ],
+    [
+      'a URL with the namespace',
+      (web, servers) =>
+        deployment(web, 'api', [...listOf(servers), { name: 'URL', value: 'postgresql://$(PGHOST).shop.svc' }]),
+    ],
+    [
+      'an ExternalName Service',
+      (web, servers) => {
+        const spec = { type: 'ExternalName', externalName: 'orders-read-write.shop.svc.cluster.local' };
+        new ApiObject(web, 'alias', {
+          apiVersion: 'v1',
+          kind: 'Service',
+          metadata: { name: 'orders-read-write' },
+          spec,
+        });
+        ofPlus(web, 'api', servers);
+      },
+    ],
   ])('a workload with %s is let in', (_name, addApplication) => {
     expect(admittedFromWeb(addApplication)).toEqual(['api']);
     expect(warnings()).toEqual([]);
   });
 
-  test.each([[[]], [undefined]])('a workload with only the short name gets a warning, with the clients %j', (clients) => {
-    const app = Testing.app();
-    ofPlus(chartIn('web', app), 'api', withShop(chartIn('shop', app), { clients }));
-    app.synthYaml();
-    expect(warnings()).toEqual([expect.stringContaining("it is in the namespace 'web', and has the clientEnvironment of shop/orders in 'shop'")]);
-  });
+  test.each([[[]], [undefined]])(
+    'a workload with only the short name gets a warning, with the clients %j',
+    (clients) => {
+      const app = Testing.app();
+      ofPlus(chartIn('web', app), 'api', withShop(chartIn('shop', app), { clients }));
+      app.synthYaml();
+      expect(warnings()).toEqual([
+        expect.stringContaining("it is in the namespace 'web', and has the clientEnvironment of shop/orders in 'shop'"),
+      ]);
+    },
+  );
 });
 
 test('a policy that lets no application in gets a warning, until clients selects it', () => {
@@ -93,7 +134,9 @@ test('a policy that lets no application in gets a warning, until clients selects
   synth((chart) => [plus28.Pods.select(chart, 'Application', { labels: { app: 'shop' } })]);
   expect(warnings()).toEqual([]);
   synth(() => []);
-  expect(warnings()).toEqual([expect.stringContaining('no pod of this app has the variables of clientEnvironment, and clients is empty')]);
+  expect(warnings()).toEqual([
+    expect.stringContaining('no pod of this app has the variables of clientEnvironment, and clients is empty'),
+  ]);
 });
 
 test('a second synthesis sees the variables that were added after the first', () => {
@@ -107,19 +150,25 @@ test('a second synthesis sees the variables that were added after the first', ()
   expect(admitted(Testing.synth(chart))).toEqual(['api', 'late']);
 });
 
-test.each([true, false])('a workload is rendered as often beside ten databases as beside two (one chart: %s)', (isOneChart) => {
-  const renderingsBeside = (count: number) => {
-    const app = Testing.app();
-    const shared = chartIn('shop', app);
-    const applications = Array.from({ length: count }, (_, index) => {
-      const chart = isOneChart ? shared : chartIn(`shop-${index}`, app);
-      const databases = [{ name: 'shop', credentialsSecretName: 'shared' }];
-      const servers = withShop(new Construct(chart, `part-${index}`), { name: `db-${index}`, engine: Engine.postgresql({ version: '17', databases }) });
-      return plain(chart, `api-${index}`, servers);
-    });
-    const toJson = jest.spyOn(applications[0], 'toJson');
-    app.synthYaml();
-    return toJson.mock.calls.length;
-  };
-  expect(renderingsBeside(10)).toBe(renderingsBeside(2));
-});
+test.each([true, false])(
+  'a workload is rendered as often beside ten databases as beside two (one chart: %s)',
+  (isOneChart) => {
+    const renderingsBeside = (count: number) => {
+      const app = Testing.app();
+      const shared = chartIn('shop', app);
+      const applications = Array.from({ length: count }, (_, index) => {
+        const chart = isOneChart ? shared : chartIn(`shop-${index}`, app);
+        const databases = [{ name: 'shop', credentialsSecretName: 'shared' }];
+        const servers = withShop(new Construct(chart, `part-${index}`), {
+          name: `db-${index}`,
+          engine: Engine.postgresql({ version: '17', databases }),
+        });
+        return plain(chart, `api-${index}`, servers);
+      });
+      const toJson = jest.spyOn(applications[0], 'toJson');
+      app.synthYaml();
+      return toJson.mock.calls.length;
+    };
+    expect(renderingsBeside(10)).toBe(renderingsBeside(2));
+  },
+);

@@ -5,41 +5,67 @@ import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '..
 
 export const orders = (chart: Construct, props: Partial<StatefulDatabaseProps> = {}): StatefulDatabase =>
   new StatefulDatabase(chart, 'orders', {
-    engine: Engine.postgresql({ version: '17' }), replicas: 3, storage: Size.gibibytes(10), credentials: Credentials.generated(), clients: [], ...props,
+    engine: Engine.postgresql({ version: '17' }),
+    replicas: 3,
+    storage: Size.gibibytes(10),
+    credentials: Credentials.generated(),
+    clients: [],
+    ...props,
   });
 
-export const template = (name: string, env?: any[], image = `${name}:1`) =>
-  ({ metadata: { labels: { app: name } }, spec: { containers: [{ name, image, env }] } });
-
-export const deployment = (chart: Chart, name = 'api', env?: any[], image?: string): ApiObject => new ApiObject(chart, name, {
-  apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec: { selector: { matchLabels: { app: name } }, template: template(name, env, image) },
+export const template = (name: string, env?: any[], image = `${name}:1`) => ({
+  metadata: { labels: { app: name } },
+  spec: { containers: [{ name, image, env }] },
 });
 
-const podOf = (object: any): any => object.kind === 'Pod' ? object : (object.spec?.jobTemplate ?? object).spec?.template;
+export const deployment = (chart: Chart, name = 'api', env?: any[], image?: string): ApiObject =>
+  new ApiObject(chart, name, {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name },
+    spec: { selector: { matchLabels: { app: name } }, template: template(name, env, image) },
+  });
+
+const podOf = (object: any): any =>
+  object.kind === 'Pod' ? object : (object.spec?.jobTemplate ?? object).spec?.template;
 
 export const podSpecOf = (object: any): any => podOf(object).spec;
 
 /** The workload whose name begins like this. */
-export const named = (objects: any[], name: string): any => objects.find((each) => podOf(each) && each.metadata.name.startsWith(name));
+export const named = (objects: any[], name: string): any =>
+  objects.find((each) => podOf(each) && each.metadata.name.startsWith(name));
 
 /** The variables of the last init container, or else of the first container. A reference is written as NAME/KEY. */
 export function variablesOf(object: any): { [name: string]: string } {
   const { initContainers = [], containers } = podSpecOf(object);
-  return Object.fromEntries((initContainers.at(-1) ?? containers[0]).env.map(({ name, value, valueFrom }: any) => {
-    const reference = valueFrom?.secretKeyRef ?? valueFrom?.configMapKeyRef;
-    return [name, reference ? `${reference.name}/${reference.key}` : value];
-  }));
+  return Object.fromEntries(
+    (initContainers.at(-1) ?? containers[0]).env.map(({ name, value, valueFrom }: any) => {
+      const reference = valueFrom?.secretKeyRef ?? valueFrom?.configMapKeyRef;
+      return [name, reference ? `${reference.name}/${reference.key}` : value];
+    }),
+  );
 }
 
 /** The workloads that a NetworkPolicy lets in at the port of PostgreSQL, without the servers. */
 export function admitted(objects: any[], policyName = 'orders'): string[] {
   const policy = objects.find(({ kind, metadata }) => kind === 'NetworkPolicy' && metadata.name === policyName);
-  const peers = policy.spec.ingress.filter(({ ports }: any) => ports?.some(({ port }: any) => port === 5432)).flatMap(({ from }: any) => from);
-  return objects.filter(podOf).filter((object) => {
-    const { name, namespace } = object.metadata;
-    const labels = { ...podOf(object).metadata?.labels, ...object.kind === 'Job' && { 'batch.kubernetes.io/job-name': name } };
-    return peers.some(({ podSelector, namespaceSelector }: any) =>
-      (namespaceSelector?.matchLabels['kubernetes.io/metadata.name'] ?? policy.metadata.namespace) === namespace &&
-      Object.entries(podSelector.matchLabels).every(([key, value]) => labels[key] === value));
-  }).map(({ metadata }) => metadata.name).sort();
+  const peers = policy.spec.ingress
+    .filter(({ ports }: any) => ports?.some(({ port }: any) => port === 5432))
+    .flatMap(({ from }: any) => from);
+  return objects
+    .filter(podOf)
+    .filter((object) => {
+      const { name, namespace } = object.metadata;
+      const labels = {
+        ...podOf(object).metadata?.labels,
+        ...(object.kind === 'Job' && { 'batch.kubernetes.io/job-name': name }),
+      };
+      return peers.some(
+        ({ podSelector, namespaceSelector }: any) =>
+          (namespaceSelector?.matchLabels['kubernetes.io/metadata.name'] ?? policy.metadata.namespace) === namespace &&
+          Object.entries(podSelector.matchLabels).every(([key, value]) => labels[key] === value),
+      );
+    })
+    .map(({ metadata }) => metadata.name)
+    .sort();
 }

@@ -9,7 +9,8 @@ import { AnyRelease, Credentials, Engine, Peer, StatefulDatabase, StatefulWorklo
 import * as plus28 from '../../src/constructs/kplus';
 import { refusals } from '../constructs/support';
 
-const chartIn = (namespace?: string, app: App = Testing.app(), id = namespace ?? 'chart') => new Chart(app, id, { namespace });
+const chartIn = (namespace?: string, app: App = Testing.app(), id = namespace ?? 'chart') =>
+  new Chart(app, id, { namespace });
 const metadata = { name: 'api' };
 const containers = [{ name: 'api', image: 'api:1' }];
 
@@ -21,20 +22,30 @@ function included(chart: Chart, ...objects: object[]): Include {
   return include;
 }
 
-const plain = (name = 'api') => ({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec: { selector: { matchLabels: { app: name } }, template: template(name) } });
+const plain = (name = 'api') => ({
+  apiVersion: 'apps/v1',
+  kind: 'Deployment',
+  metadata: { name },
+  spec: { selector: { matchLabels: { app: name } }, template: template(name) },
+});
 const unlabelled = { spec: { containers, restartPolicy: 'Never' } };
 
 const WORKLOADS: { [name: string]: (chart: Chart) => IConstruct } = {
   'a Deployment of cdk8s-plus-28': (chart) => new plus28.Deployment(chart, 'api', { metadata, containers }),
   'a Deployment of cdk8s-plus-33': (chart) => new plus33.Deployment(chart, 'api', { metadata, containers }),
-  'a CronJob of cdk8s-plus-33': (chart) => new plus33.CronJob(chart, 'api', { metadata, containers, schedule: { expressionString: '0 0 * * *' } }),
+  'a CronJob of cdk8s-plus-33': (chart) =>
+    new plus33.CronJob(chart, 'api', { metadata, containers, schedule: { expressionString: '0 0 * * *' } }),
   'a KubeDeployment': (chart) => new plus33.k8s.KubeDeployment(chart, 'api', plain()),
   'a plain ApiObject': (chart) => new ApiObject(chart, 'api', plain()),
-  'an included file': (chart) => included(chart, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'files' } }, plain()),
-  'a custom resource': (chart) => new ApiObject(chart, 'api', { ...plain(), apiVersion: 'argoproj.io/v1alpha1', kind: 'Rollout' }),
+  'an included file': (chart) =>
+    included(chart, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'files' } }, plain()),
+  'a custom resource': (chart) =>
+    new ApiObject(chart, 'api', { ...plain(), apiVersion: 'argoproj.io/v1alpha1', kind: 'Rollout' }),
   'a StatefulWorkload': (chart) => new StatefulWorkload(chart, 'api', { containers }),
-  'a Pod without labels': (chart) => new ApiObject(chart, 'api', { apiVersion: 'v1', kind: 'Pod', metadata, ...unlabelled }),
-  'a Job without labels': (chart) => new ApiObject(chart, 'api', { apiVersion: 'batch/v1', kind: 'Job', metadata, spec: { template: unlabelled } }),
+  'a Pod without labels': (chart) =>
+    new ApiObject(chart, 'api', { apiVersion: 'v1', kind: 'Pod', metadata, ...unlabelled }),
+  'a Job without labels': (chart) =>
+    new ApiObject(chart, 'api', { apiVersion: 'batch/v1', kind: 'Job', metadata, spec: { template: unlabelled } }),
 };
 
 describe('connect', () => {
@@ -43,7 +54,11 @@ describe('connect', () => {
     orders(chart).addDatabase('shop').connect(create(chart));
     const objects = Testing.synth(chart);
     expect(variablesOf(named(objects, 'api'))).toEqual({
-      PGHOST: 'orders-read-write', PGPORT: '5432', PGDATABASE: 'shop', PGUSER: 'shop', PGPASSWORD: 'orders-login-shop/password',
+      PGHOST: 'orders-read-write',
+      PGPORT: '5432',
+      PGDATABASE: 'shop',
+      PGUSER: 'shop',
+      PGPASSWORD: 'orders-login-shop/password',
     });
     expect(admitted(objects)).toEqual(['api', 'orders-accounts']);
     expect(refusals('1.34', objects)).toEqual([]);
@@ -57,13 +72,18 @@ describe('connect', () => {
     shop.connect(all);
     shop.connect(one, { containers: ['api'] });
     for (const each of [all, one]) for (const name of ['proxy', 'api']) each.addContainer({ name, image: `${name}:1` });
-    const connected = (name: string) => podSpecOf(named(Testing.synth(chart), name)).containers.filter(({ env }: any) => env).map((each: any) => each.name);
+    const connected = (name: string) =>
+      podSpecOf(named(Testing.synth(chart), name))
+        .containers.filter(({ env }: any) => env)
+        .map((each: any) => each.name);
     expect([connected('all'), connected('one')]).toEqual([['proxy', 'api'], ['api']]);
   });
 
   test('puts its variables first, so that those of the container can refer to them', () => {
     const chart = chartIn();
-    orders(chart).addDatabase('shop').connect(deployment(chart, 'api', [{ name: 'DB_HOST', value: '$(PGHOST)' }]));
+    orders(chart)
+      .addDatabase('shop')
+      .connect(deployment(chart, 'api', [{ name: 'DB_HOST', value: '$(PGHOST)' }]));
     expect(Object.keys(variablesOf(named(Testing.synth(chart), 'api'))).at(-1)).toBe('DB_HOST');
   });
 
@@ -88,7 +108,9 @@ describe('connect', () => {
     shop.connect(api);
     shop.connect(api, { url: 'URL' });
     const rendered = named(Testing.synth(chart), 'api');
-    expect(podSpecOf(rendered).volumes).toEqual([{ name: 'orders-authority', secret: { secretName: 'certificate', items: [{ key: 'ca.pem', path: 'ca.crt' }] } }]);
+    expect(podSpecOf(rendered).volumes).toEqual([
+      { name: 'orders-authority', secret: { secretName: 'certificate', items: [{ key: 'ca.pem', path: 'ca.crt' }] } },
+    ]);
     expect(variablesOf(rendered)).toMatchObject({
       PGSSLMODE: 'verify-full',
       PGSSLROOTCERT: '/etc/orders-authority/ca.crt',
@@ -101,9 +123,14 @@ describe('connect', () => {
     const [shop, web] = [chartIn('shop', app), chartIn('web', app)];
     const servers = orders(shop);
     const [database, api] = [servers.addDatabase('shop'), deployment(web)];
-    expect(() => database.connect(api)).toThrow("it is in the namespace 'web', and the Secret 'orders-login-shop' in 'shop'");
+    expect(() => database.connect(api)).toThrow(
+      "it is in the namespace 'web', and the Secret 'orders-login-shop' in 'shop'",
+    );
     database.connect(api, { secretName: 'copy' });
-    expect(variablesOf(Testing.synth(web)[0])).toMatchObject({ PGHOST: 'orders-read-write.shop.svc', PGPASSWORD: 'copy/password' });
+    expect(variablesOf(Testing.synth(web)[0])).toMatchObject({
+      PGHOST: 'orders-read-write.shop.svc',
+      PGPASSWORD: 'copy/password',
+    });
     expect(admitted([...Testing.synth(shop), ...Testing.synth(web)])).toContain('api');
     expect(servers.certificateNames).toContain('orders-read-write.shop.svc');
   });
@@ -111,11 +138,22 @@ describe('connect', () => {
   test.each<[string, (chart: Chart) => IConstruct, object?]>([
     ['this construct has no workload', (chart) => new plus33.ConfigMap(chart, 'files')],
     ['has 2 workloads (Deployment api, Deployment worker)', (chart) => included(chart, plain(), plain('worker'))],
-    ["the Kafka 'api' has no pod template", (chart) => new ApiObject(chart, 'api', { apiVersion: 'kafka.strimzi.io/v1', kind: 'Kafka', metadata })],
-    ["has no container 'web': the application would not get its connection settings. In containers, write any of 'api'", deployment, { containers: ['web'] }],
+    [
+      "the Kafka 'api' has no pod template",
+      (chart) => new ApiObject(chart, 'api', { apiVersion: 'kafka.strimzi.io/v1', kind: 'Kafka', metadata }),
+    ],
+    [
+      "has no container 'web': the application would not get its connection settings. In containers, write any of 'api'",
+      deployment,
+      { containers: ['web'] },
+    ],
     ['gets the variable PGHOST twice', (chart) => deployment(chart, 'api', [{ name: 'PGHOST', value: 'other' }])],
     ["url is 'postgres://db'", deployment, { url: 'postgres://db' }],
-    ["service is 'standby': the engine postgresql has no such Service at the port 5432. Write one of read-write, read-only", deployment, { service: 'standby' }],
+    [
+      "service is 'standby': the engine postgresql has no such Service at the port 5432. Write one of read-write, read-only",
+      deployment,
+      { service: 'standby' },
+    ],
     ["secretName is 'a b'", deployment, { secretName: 'a b' }],
   ])('refuses: %s', (message, create, options = {}) => {
     const chart = chartIn();
@@ -129,28 +167,41 @@ describe('connect', () => {
 describe('another release of cdk8s-plus', () => {
   const listing = (chart: Chart, client: IConstruct) => {
     new StatefulDatabase(chart, 'orders', {
-      engine: Engine.postgresql({ version: '17' }), replicas: 1, storage: Size.gibibytes(1), credentials: Credentials.fromSecretName('passwords'), clients: [Peer.of(client)],
+      engine: Engine.postgresql({ version: '17' }),
+      replicas: 1,
+      storage: Size.gibibytes(1),
+      credentials: Credentials.fromSecretName('passwords'),
+      clients: [Peer.of(client)],
     });
     return admitted(Testing.synth(chart));
   };
 
-  test.each(Object.entries(WORKLOADS).filter(([name]) => !name.includes('Pod without')))('Peer.of lists %s as a client', (_name, create) => {
-    const chart = chartIn('shop');
-    expect(listing(chart, create(chart))).toEqual(['api']);
-  });
+  test.each(Object.entries(WORKLOADS).filter(([name]) => !name.includes('Pod without')))(
+    'Peer.of lists %s as a client',
+    (_name, create) => {
+      const chart = chartIn('shop');
+      expect(listing(chart, create(chart))).toEqual(['api']);
+    },
+  );
 
   test('Peer.of takes Pods, and refuses pods without labels', () => {
     const [chart, other] = [chartIn(), chartIn()];
     deployment(chart);
     expect(listing(chart, plus33.Pods.select(chart, 'pods', { labels: { app: 'api' } }))).toEqual(['api']);
-    expect(() => listing(other, WORKLOADS['a Pod without labels'](other))).toThrow("the pods of the Pod 'api' have no labels");
+    expect(() => listing(other, WORKLOADS['a Pod without labels'](other))).toThrow(
+      "the pods of the Pod 'api' have no labels",
+    );
   });
 
   test('AnyRelease.of gives the same manifests as cdk8s-plus-28', () => {
     const manifests = (plus: typeof plus33) => {
       const chart = chartIn();
       const workload = new StatefulWorkload(chart, 'web', { replicas: 1 });
-      const container = workload.addContainer({ image: 'web:1', portNumber: 80, readiness: AnyRelease.of(plus.Probe.fromHttpGet('/')) });
+      const container = workload.addContainer({
+        image: 'web:1',
+        portNumber: 80,
+        readiness: AnyRelease.of(plus.Probe.fromHttpGet('/')),
+      });
       const files = new plus.ConfigMap(chart, 'files', { data: { a: 'b' } });
       container.env.copyFrom(AnyRelease.of(plus.Env.fromSecret(plus.Secret.fromSecretName(chart, 'secret', 'secret'))));
       container.mount('/files', AnyRelease.of(plus.Volume.fromConfigMap(chart, 'volume', files)));

@@ -16,16 +16,33 @@ test.each<[string, DatabaseEngine]>([
   ['MongoDB', Engine.mongodb({ version: '8.0' })],
 ])('%s', (title, engine) => {
   const chart = Testing.chart();
-  const shop = new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: Size.gibibytes(1), credentials: Credentials.generated() }).addDatabase('shop', { user: 'clerk' });
+  const shop = new StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(1),
+    credentials: Credentials.generated(),
+  }).addDatabase('shop', { user: 'clerk' });
   shop.connect(deployment(chart, 'plain'));
   shop.connect(deployment(chart, 'api'), { url: 'URL' });
   const objects = Testing.synth(chart);
-  const [, variables, pattern] = PAGE.split('\n').find((line) => line.startsWith(`| ${title} |`))!.split(' | ');
-  expect(Object.keys(variablesOf(named(objects, 'plain')))).toEqual(expect.arrayContaining(variables.match(/(?<=`)[A-Z_]+(?=`)/g)!));
+  const [, variables, pattern] = PAGE.split('\n')
+    .find((line) => line.startsWith(`| ${title} |`))!
+    .split(' | ');
+  expect(Object.keys(variablesOf(named(objects, 'plain')))).toEqual(
+    expect.arrayContaining(variables.match(/(?<=`)[A-Z_]+(?=`)/g)!),
+  );
 
   const { URL: url } = variablesOf(named(objects, 'api'));
   const { hostname, port } = new URL(url);
-  const parts: { [word: string]: string } = { USER: 'clerk', PASSWORD: '$(URL_PASSWORD)', HOST: hostname, DATABASE: 'shop', NAME: 'db' };
+  const parts: { [word: string]: string } = {
+    USER: 'clerk',
+    PASSWORD: '$(URL_PASSWORD)',
+    HOST: hostname,
+    DATABASE: 'shop',
+    NAME: 'db',
+  };
   expect(url).toBe(pattern.split('`')[1].replace(/[A-Z]{4,}/g, (word) => parts[word]));
-  expect(objects.find(({ kind, metadata }) => kind === 'Service' && metadata.name === hostname).spec.ports).toMatchObject([{ port: Number(port) }]);
+  expect(
+    objects.find(({ kind, metadata }) => kind === 'Service' && metadata.name === hostname).spec.ports,
+  ).toMatchObject([{ port: Number(port) }]);
 });

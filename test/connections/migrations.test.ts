@@ -18,12 +18,16 @@ function release(image: string, options: Partial<MigrationOptions> = {}, env?: o
 }
 
 const jobOf = (objects: any[]) => named(objects, 'orders-shop-migrate-');
-const awaitedBy = (object: any) => Object.entries(variablesOf(object)).filter(([name]) => name.startsWith('MIGRATED_')).map(([, key]) => key);
+const awaitedBy = (object: any) =>
+  Object.entries(variablesOf(object))
+    .filter(([name]) => name.startsWith('MIGRATED_'))
+    .map(([, key]) => key);
 
 test('a migration has a role of its own, the URL of its application, and a rule in the policy', () => {
   const objects = release('shop:1');
   expect(variablesOf(jobOf(objects))).toMatchObject({
-    PGUSER: 'shop_migration', DATABASE_URL: 'postgresql://shop_migration:$(DATABASE_URL_PASSWORD)@orders-read-write:5432/shop',
+    PGUSER: 'shop_migration',
+    DATABASE_URL: 'postgresql://shop_migration:$(DATABASE_URL_PASSWORD)@orders-read-write:5432/shop',
   });
   expect(admitted(objects)).toContain(jobOf(objects).metadata.name);
   for (const version of ['1.28', '1.36']) expect(refusals(version, objects)).toEqual([]);
@@ -31,12 +35,33 @@ test('a migration has a role of its own, the URL of its application, and a rule 
 
 test('the application needs the key that the Job writes, and only the container that writes it has a token', () => {
   const objects = release('shop:1');
-  const { initContainers: [wait, migrate], containers: [record], automountServiceAccountToken } = podSpecOf(jobOf(objects));
-  expect(awaitedBy(named(objects, 'api'))).toEqual([record.env.slice(0, 2).map(({ value }: any) => value).join('/')]);
-  expect([automountServiceAccountToken, wait.volumeMounts, migrate.volumeMounts]).toEqual([false, undefined, undefined]);
+  const {
+    initContainers: [wait, migrate],
+    containers: [record],
+    automountServiceAccountToken,
+  } = podSpecOf(jobOf(objects));
+  expect(awaitedBy(named(objects, 'api'))).toEqual([
+    record.env
+      .slice(0, 2)
+      .map(({ value }: any) => value)
+      .join('/'),
+  ]);
+  expect([automountServiceAccountToken, wait.volumeMounts, migrate.volumeMounts]).toEqual([
+    false,
+    undefined,
+    undefined,
+  ]);
   expect(wait.env).toEqual([{ name: 'ADDRESS', value: 'orders-read-write:5432' }]);
-  expect(objects.find(({ kind, metadata }) => kind === 'Role' && metadata.name === 'orders-shop-migrations').rules)
-    .toEqual([{ apiGroups: [''], resources: ['configmaps'], resourceNames: ['orders-shop-migrations'], verbs: ['create', 'patch'] }]);
+  expect(
+    objects.find(({ kind, metadata }) => kind === 'Role' && metadata.name === 'orders-shop-migrations').rules,
+  ).toEqual([
+    {
+      apiGroups: [''],
+      resources: ['configmaps'],
+      resourceNames: ['orders-shop-migrations'],
+      verbs: ['create', 'patch'],
+    },
+  ]);
 });
 
 test('a new image gets a new Job and a new key; other changes of the application get neither', () => {
@@ -47,7 +72,10 @@ test('a new image gets a new Job and a new key; other changes of the application
 });
 
 test('a change of the Job renames it, because it is immutable, and leaves the application alone', () => {
-  const [before, after] = [release('shop:1'), release('shop:1', { envVariables: { VERBOSE: kplus.EnvValue.fromValue('1') } })];
+  const [before, after] = [
+    release('shop:1'),
+    release('shop:1', { envVariables: { VERBOSE: kplus.EnvValue.fromValue('1') } }),
+  ];
   expect(jobOf(after).metadata.name).not.toBe(jobOf(before).metadata.name);
   expect(named(after, 'api')).toEqual(named(before, 'api'));
 });
@@ -55,13 +83,20 @@ test('a change of the Job renames it, because it is immutable, and leaves the ap
 test('the Job runs as the application does, takes patches, and has a valid name for any database', () => {
   const chart = Testing.chart();
   const api = new kplus.Deployment(chart, 'api', {
-    securityContext: { user: 1000 }, dockerRegistryAuth: kplus.Secret.fromSecretName(chart, 'registry', 'registry'), containers: [{ image: 'shop:1' }],
+    securityContext: { user: 1000 },
+    dockerRegistryAuth: kplus.Secret.fromSecretName(chart, 'registry', 'registry'),
+    containers: [{ image: 'shop:1' }],
   });
-  orders(chart).addDatabase('The Shop, with a name that is much too long for a Job').addMigration({ image: 'shop:1', before: [api], user: 'migrator' })
+  orders(chart)
+    .addDatabase('The Shop, with a name that is much too long for a Job')
+    .addMigration({ image: 'shop:1', before: [api], user: 'migrator' })
     .addJsonPatch(JsonPatch.add('/spec/backoffLimit', 0));
   const objects = Testing.synth(chart);
   const { metadata, spec } = objects.find(({ kind }) => kind === 'Job');
-  expect(spec).toMatchObject({ backoffLimit: 0, template: { spec: { securityContext: { runAsUser: 1000 }, imagePullSecrets: [{ name: 'registry' }] } } });
+  expect(spec).toMatchObject({
+    backoffLimit: 0,
+    template: { spec: { securityContext: { runAsUser: 1000 }, imagePullSecrets: [{ name: 'registry' }] } },
+  });
   expect(metadata.name.length).toBeLessThanOrEqual(63);
   expect(refusals('1.34', objects)).toEqual([]);
 });
@@ -73,7 +108,9 @@ test('refuses a migration without an image, the same one twice, and an applicati
   shop.addMigration({ image: 'shop:1' });
   expect(() => shop.addMigration({ image: '' })).toThrow("the image of a migration is ''");
   expect(() => shop.addMigration({ image: 'shop:1' })).toThrow('the migration of shop:1 is added twice');
-  expect(() => shop.addMigration({ image: 'shop:2', before: [elsewhere] })).toThrow("it is in the namespace 'web', and waits for a migration in 'shop'");
+  expect(() => shop.addMigration({ image: 'shop:2', before: [elsewhere] })).toThrow(
+    "it is in the namespace 'web', and waits for a migration in 'shop'",
+  );
 });
 
 test('plan shows the order', () => {

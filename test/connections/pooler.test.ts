@@ -11,7 +11,8 @@ function pooled(more: (servers: StatefulDatabase, chart: Chart) => void, options
   return Testing.synth(chart);
 }
 
-const settingsOf = (objects: any[]) => objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === 'orders-pooler');
+const settingsOf = (objects: any[]) =>
+  objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === 'orders-pooler');
 
 test('applications go through the pooler, unless they opt out; migrations do not', () => {
   const objects = pooled((servers, chart) => {
@@ -22,8 +23,9 @@ test('applications go through the pooler, unless they opt out; migrations do not
     shop.addMigration({ image: 'shop:1' });
     deployment(chart, 'stranger');
   });
-  expect(['api', 'listener', 'dashboard', 'orders-shop-migrate'].map((name) => variablesOf(named(objects, name)).PGHOST))
-    .toEqual(['orders-pooler', 'orders-read-write', 'orders-read-only', 'orders-read-write']);
+  expect(
+    ['api', 'listener', 'dashboard', 'orders-shop-migrate'].map((name) => variablesOf(named(objects, name)).PGHOST),
+  ).toEqual(['orders-pooler', 'orders-read-write', 'orders-read-only', 'orders-read-write']);
   expect(admitted(objects)).toContain('orders-pooler');
   expect(admitted(objects, 'orders-pooler')).toContain('api');
   expect(admitted(objects, 'orders-pooler')).not.toContain('stranger');
@@ -34,7 +36,10 @@ test('new roles and passwords reach the pooler without a new pod, and new settin
   const before = pooled((servers) => servers.addDatabase('shop'));
   const after = pooled((servers) => servers.addDatabase('shop', { passwordVersion: 2 }).addReader('reports'));
   expect(named(after, 'orders-pooler')).toEqual(named(before, 'orders-pooler'));
-  const session = pooled((servers) => servers.addDatabase('shop'), { mode: PoolMode.SESSION, parameters: { max_client_conn: '50' } });
+  const session = pooled((servers) => servers.addDatabase('shop'), {
+    mode: PoolMode.SESSION,
+    parameters: { max_client_conn: '50' },
+  });
   expect(settingsOf(session).data['pgbouncer.ini']).toMatch(/^pool_mode = session\nmax_client_conn = 50$/m);
   expect(named(session, 'orders-pooler')).not.toEqual(named(before, 'orders-pooler'));
 });
@@ -42,7 +47,9 @@ test('new roles and passwords reach the pooler without a new pod, and new settin
 test('with certificates, both sides are encrypted, and the certificate needs the name of the pooler', () => {
   let names: string[] = [];
   const objects = pooled((servers) => (names = servers.certificateNames), {}, { tlsSecretName: 'certificate' });
-  expect(settingsOf(objects).data['pgbouncer.ini']).toMatch(/client_tls_sslmode = require[^]*server_tls_sslmode = verify-full/);
+  expect(settingsOf(objects).data['pgbouncer.ini']).toMatch(
+    /client_tls_sslmode = require[^]*server_tls_sslmode = verify-full/,
+  );
   expect(names).toContain('orders-pooler');
 });
 
@@ -53,4 +60,5 @@ test.each<[string, PoolerOptions, object?]>([
   ['the engine valkey has no pooler', {}, { engine: Engine.valkey({ version: '9.1' }) }],
 ])('refuses: %s', (message, options, props = {}) => expect(() => pooled(() => {}, options, props)).toThrow(message));
 
-test('refuses a second pooler', () => expect(() => pooled((servers) => servers.addPooler())).toThrow('there are two poolers'));
+test('refuses a second pooler', () =>
+  expect(() => pooled((servers) => servers.addPooler())).toThrow('there are two poolers'));

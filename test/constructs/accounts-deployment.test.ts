@@ -13,14 +13,23 @@ const newChart = () => new Chart(Testing.app(), 'chart', { namespace: 'shop' });
 
 function synthesize(props: Props = {}, more?: More, chart = newChart()): any[] {
   const engine = Engine.postgresql({ version: '17', databases });
-  const orders = new StatefulDatabase(chart, 'orders', { engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName: 'passwords', ...props });
+  const orders = new StatefulDatabase(chart, 'orders', {
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(1),
+    credentialsSecretName: 'passwords',
+    ...props,
+  });
   more?.(orders, chart);
   return Testing.synth(chart);
 }
 
-const find = (objects: any[], kind: string, name: string) => objects.find((each) => each.kind === kind && each.metadata.name === name);
+const find = (objects: any[], kind: string, name: string) =>
+  objects.find((each) => each.kind === kind && each.metadata.name === name);
 const projectedSecrets = (workload: any): any[] =>
-  podSpecOf(workload).volumes.flatMap(({ projected }: any) => projected?.sources ?? []).flatMap(({ secret }: any) => secret ?? []);
+  podSpecOf(workload)
+    .volumes.flatMap(({ projected }: any) => projected?.sources ?? [])
+    .flatMap(({ secret }: any) => secret ?? []);
 const SHOP_PASSWORD = { name: 'shop-login', optional: true, items: [{ key: 'password', path: 'login.shop' }] };
 
 describe('a program with only `databases`', () => {
@@ -42,8 +51,12 @@ describe('a program with only `databases`', () => {
   });
 
   test('can have a volume called accounts', () => {
-    const objects = synthesize({}, (orders, chart) => orders.workload.containers[0].mount('/ledger', Volume.fromEmptyDir(chart, 'volume', 'accounts')));
-    expect(podSpecOf(find(objects, 'StatefulSet', 'orders')).volumes).toContainEqual(expect.objectContaining({ name: 'accounts', emptyDir: {} }));
+    const objects = synthesize({}, (orders, chart) =>
+      orders.workload.containers[0].mount('/ledger', Volume.fromEmptyDir(chart, 'volume', 'accounts')),
+    );
+    expect(podSpecOf(find(objects, 'StatefulSet', 'orders')).volumes).toContainEqual(
+      expect.objectContaining({ name: 'accounts', emptyDir: {} }),
+    );
   });
 
   test('makes its backups with the role that only reads, also beside a restore', () => {
@@ -58,57 +71,88 @@ describe('a program with only `databases`', () => {
     ['database()', {}, (orders) => orders.database('shop')],
     ['addDatabase', {}, (orders) => orders.addDatabase('stock')],
     ['addPooler', {}, (orders) => orders.addPooler()],
-    ['a pod that names the Secret of a login', {}, (_, chart) =>
-      deployment(chart, 'api', [{ name: 'USER', valueFrom: { secretKeyRef: { name: 'orders-login-shop', key: 'username' } } }])],
+    [
+      'a pod that names the Secret of a login',
+      {},
+      (_, chart) =>
+        deployment(chart, 'api', [
+          { name: 'USER', valueFrom: { secretKeyRef: { name: 'orders-login-shop', key: 'username' } } },
+        ]),
+    ],
   ])('gets the Deployment with %s', (_name, props, more) => {
     const objects = synthesize(props, more);
-    expect(podSpecOf(named(objects, 'orders-accounts')).containers.map(({ name }: any) => name)).toEqual(['passwords', 'check']);
+    expect(podSpecOf(named(objects, 'orders-accounts')).containers.map(({ name }: any) => name)).toEqual([
+      'passwords',
+      'check',
+    ]);
     expect(projectedSecrets(find(objects, 'StatefulSet', 'orders'))[0].name).toBe('orders-accounts');
     expect(objects.filter(({ data }) => data?.declared)).toHaveLength(1);
   });
 });
 
 describe('the Deployment', () => {
-  test.each(['application', 'default', 'orders-accounts'])("gives the user's ServiceAccount %s no right, and keeps its pull secrets", (name) => {
-    const chart = newChart();
-    const serviceAccount = new ServiceAccount(chart, 'account', { metadata: { name } });
-    ApiObject.of(serviceAccount).addJsonPatch(JsonPatch.add('/imagePullSecrets', [{ name: 'registry' }]));
-    const objects = synthesize({ accounts: {}, serviceAccount }, undefined, chart);
-    const { serviceAccountName, imagePullSecrets } = podSpecOf(named(objects, 'orders-accounts'));
-    expect(serviceAccountName).not.toBe(name);
-    expect(find(objects, 'ServiceAccount', serviceAccountName)).toBeDefined();
-    expect(find(objects, 'RoleBinding', 'orders-accounts').subjects).toEqual([{ kind: 'ServiceAccount', name: serviceAccountName }]);
-    expect(imagePullSecrets).toEqual([{ name: 'registry' }]);
-  });
+  test.each(['application', 'default', 'orders-accounts'])(
+    "gives the user's ServiceAccount %s no right, and keeps its pull secrets",
+    (name) => {
+      const chart = newChart();
+      const serviceAccount = new ServiceAccount(chart, 'account', { metadata: { name } });
+      ApiObject.of(serviceAccount).addJsonPatch(JsonPatch.add('/imagePullSecrets', [{ name: 'registry' }]));
+      const objects = synthesize({ accounts: {}, serviceAccount }, undefined, chart);
+      const { serviceAccountName, imagePullSecrets } = podSpecOf(named(objects, 'orders-accounts'));
+      expect(serviceAccountName).not.toBe(name);
+      expect(find(objects, 'ServiceAccount', serviceAccountName)).toBeDefined();
+      expect(find(objects, 'RoleBinding', 'orders-accounts').subjects).toEqual([
+        { kind: 'ServiceAccount', name: serviceAccountName },
+      ]);
+      expect(imagePullSecrets).toEqual([{ name: 'registry' }]);
+    },
+  );
 
   test("gives its token and the user's Secrets only to the container that copies passwords", () => {
     const accounts = named(synthesize({ accounts: {} }), 'orders-accounts');
     const { automountServiceAccountToken, containers } = podSpecOf(accounts);
     expect(automountServiceAccountToken).toBe(false);
     expect(containers[1].volumeMounts.map(({ name }: any) => name)).toEqual(['accounts', 'logins']);
-    expect(JSON.stringify(podSpecOf(accounts).volumes).match(/(?<="path":")[^"]+/g)).toEqual(['token', 'ca.crt', 'namespace', 'login.shop']);
+    expect(JSON.stringify(podSpecOf(accounts).volumes).match(/(?<="path":")[^"]+/g)).toEqual([
+      'token',
+      'ca.crt',
+      'namespace',
+      'login.shop',
+    ]);
     expect(projectedSecrets(accounts)).toEqual([SHOP_PASSWORD]);
   });
 
   test("copies no password into the user's Secret orders-accounts", () => {
-    const objects = synthesize({}, (orders) => orders.addDatabase('accounts', { credentials: Credentials.fromSecretName('orders-accounts') }));
+    const objects = synthesize({}, (orders) =>
+      orders.addDatabase('accounts', { credentials: Credentials.fromSecretName('orders-accounts') }),
+    );
     const { SECRET } = variablesOf(named(objects, 'orders-accounts'));
-    const writable = find(objects, 'Role', 'orders-accounts').rules.find(({ verbs }: any) => verbs.includes('patch')).resourceNames;
+    const writable = find(objects, 'Role', 'orders-accounts').rules.find(({ verbs }: any) =>
+      verbs.includes('patch'),
+    ).resourceNames;
     expect(writable).not.toContain('orders-accounts');
     expect(writable).toContain(SECRET);
     expect(projectedSecrets(find(objects, 'StatefulSet', 'orders'))[0].name).toBe(SECRET);
   });
 
   test("is refused beside the user's Deployment of that name, until that has another", () => {
-    expect(() => synthesize({ accounts: {} }, (_, chart) => deployment(chart, 'orders-accounts')))
-      .toThrow("chart/orders-accounts is a Deployment named 'orders-accounts' as well");
+    expect(() => synthesize({ accounts: {} }, (_, chart) => deployment(chart, 'orders-accounts'))).toThrow(
+      "chart/orders-accounts is a Deployment named 'orders-accounts' as well",
+    );
     const renamed = JsonPatch.replace('/metadata/name', 'ledger');
-    expect(named(synthesize({ accounts: {} }, (_, chart) => deployment(chart, 'orders-accounts').addJsonPatch(renamed)), 'ledger')).toBeDefined();
+    expect(
+      named(
+        synthesize({ accounts: {} }, (_, chart) => deployment(chart, 'orders-accounts').addJsonPatch(renamed)),
+        'ledger',
+      ),
+    ).toBeDefined();
   });
 
   test('writes a Secret for the pooler, which may read nothing else', () => {
     const objects = synthesize({}, (orders) => orders.addPooler());
     expect(variablesOf(named(objects, 'orders-accounts')).POOLER_SECRET).toBe('orders-pooler-logins');
-    expect(find(objects, 'Role', 'orders-pooler').rules).toEqual([{ apiGroups: [''], resources: ['secrets'], resourceNames: ['orders-pooler-logins'], verbs: ['get'] }]);
+    expect(find(objects, 'Role', 'orders-pooler').rules).toEqual([
+      { apiGroups: [''], resources: ['secrets'], resourceNames: ['orders-pooler-logins'], verbs: ['get'] },
+    ]);
   });
 });

@@ -14,16 +14,21 @@ function claimSpec(options: Partial<VolumeClaimTemplateOptions>, versions = VERS
 }
 
 test('a claim template can have every field of a claim', () => {
-  expect(claimSpec({
-    storage: Size.gibibytes(10),
-    storageClassName: 'fast-ssd',
-    accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE, kplus.PersistentVolumeAccessMode.READ_ONLY_MANY],
-    volumeMode: kplus.PersistentVolumeMode.FILE_SYSTEM,
-    dataSource: ClaimDataSource.volumeSnapshot('golden'),
-    selector: kplus.LabelSelector.of({ labels: { disk: 'ssd' }, expressions: [kplus.LabelExpression.exists('rack')] }),
-    labels: { backup: 'daily' },
-    annotations: { 'example.com/owner': 'till' },
-  })).toEqual({
+  expect(
+    claimSpec({
+      storage: Size.gibibytes(10),
+      storageClassName: 'fast-ssd',
+      accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE, kplus.PersistentVolumeAccessMode.READ_ONLY_MANY],
+      volumeMode: kplus.PersistentVolumeMode.FILE_SYSTEM,
+      dataSource: ClaimDataSource.volumeSnapshot('golden'),
+      selector: kplus.LabelSelector.of({
+        labels: { disk: 'ssd' },
+        expressions: [kplus.LabelExpression.exists('rack')],
+      }),
+      labels: { backup: 'daily' },
+      annotations: { 'example.com/owner': 'till' },
+    }),
+  ).toEqual({
     metadata: { name: 'data', labels: { backup: 'daily' }, annotations: { 'example.com/owner': 'till' } },
     spec: {
       accessModes: ['ReadWriteOnce', 'ReadOnlyMany'],
@@ -37,7 +42,10 @@ test('a claim template can have every field of a claim', () => {
 });
 
 test('a claim template without options requests only storage, from the default class', () => {
-  expect(claimSpec({})).toEqual({ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } });
+  expect(claimSpec({})).toEqual({
+    metadata: { name: 'data' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  });
 });
 
 test('an empty storageClassName is kept, because it selects volumes without a class', () => {
@@ -46,16 +54,22 @@ test('an empty storageClassName is kept, because it selects volumes without a cl
 
 test.each([
   [ClaimDataSource.persistentVolumeClaim('old-data'), { kind: 'PersistentVolumeClaim', name: 'old-data' }],
-  [ClaimDataSource.custom('populators.example.com', 'Backup', 'monday'), { apiGroup: 'populators.example.com', kind: 'Backup', name: 'monday' }],
+  [
+    ClaimDataSource.custom('populators.example.com', 'Backup', 'monday'),
+    { apiGroup: 'populators.example.com', kind: 'Backup', name: 'monday' },
+  ],
 ])('a claim can be filled from %j', (dataSource, expected) => {
   expect(claimSpec({ dataSource }).spec.dataSourceRef).toEqual(expected);
 });
 
 test('volumeAttributesClassName is refused if the Kubernetes version drops it', () => {
-  expect(claimSpec({ volumeAttributesClassName: 'gold' }, ['1.34', '1.36']).spec.volumeAttributesClassName).toBe('gold');
+  expect(claimSpec({ volumeAttributesClassName: 'gold' }, ['1.34', '1.36']).spec.volumeAttributesClassName).toBe(
+    'gold',
+  );
   const workload = new StatefulWorkload(Testing.chart(), 'db', { kubernetes: KubernetesVersion.of('1.33') });
   expect(() => workload.addClaim('data', { storage, volumeAttributesClassName: 'gold' })).toThrow(
-    "test/db: volumeAttributesClassName of claim 'data' needs Kubernetes 1.34, and this is 1.33.13: there the API server drops or refuses it. Leave it out, or upgrade the cluster first.");
+    "test/db: volumeAttributesClassName of claim 'data' needs Kubernetes 1.34, and this is 1.33.13: there the API server drops or refuses it. Leave it out, or upgrade the cluster first.",
+  );
 });
 
 test('claim templates are sorted by name, because the API server refuses a change of their order', () => {
@@ -74,7 +88,10 @@ test('claim templates are sorted by name, because the API server refuses a chang
 test('a block volume is attached as a device and not mounted', () => {
   const chart = Testing.chart();
   const workload = new StatefulWorkload(chart, 'ceph');
-  const [osd, helper] = [workload.addContainer({ name: 'osd', image: 'ceph:18' }), workload.addInitContainer({ image: 'ceph:18' })];
+  const [osd, helper] = [
+    workload.addContainer({ name: 'osd', image: 'ceph:18' }),
+    workload.addInitContainer({ image: 'ceph:18' }),
+  ];
   const claim = workload.addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK });
   claim.attachTo(osd, '/dev/osd');
   claim.attachTo(helper, '/dev/new-osd');
@@ -89,10 +106,22 @@ test('a block volume is attached as a device and not mounted', () => {
 
 test.each<[string, Partial<VolumeClaimTemplateOptions>, string]>([
   ['no access mode', { accessModes: [] }, "claim 'data' has no access mode"],
-  ['ReadWriteOncePod and another access mode', { accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE_POD, kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE] },
-    "claim 'data' has READ_WRITE_ONCE_POD beside other access modes"],
+  [
+    'ReadWriteOncePod and another access mode',
+    {
+      accessModes: [
+        kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE_POD,
+        kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE,
+      ],
+    },
+    "claim 'data' has READ_WRITE_ONCE_POD beside other access modes",
+  ],
   ['no storage', { storage: Size.gibibytes(0) }, "claim 'data' asks for 0Gi of storage"],
-  ['an invalid storage class name', { storageClassName: 'Fast SSD' }, "storageClassName is 'Fast SSD': the API server refuses it: a lowercase RFC 1123 subdomain must"],
+  [
+    'an invalid storage class name',
+    { storageClassName: 'Fast SSD' },
+    "storageClassName is 'Fast SSD': the API server refuses it: a lowercase RFC 1123 subdomain must",
+  ],
   ['an invalid label value', { labels: { backup: 'every day' } }, "labels['backup'] is 'every day'"],
   ['an invalid label key', { labels: { 'a/b/c': 'x' } }, "a key of labels is 'a/b/c'"],
 ])('a claim with %s is refused', (_, options, message) => {
@@ -103,7 +132,9 @@ test.each<[string, Partial<VolumeClaimTemplateOptions>, string]>([
 test('attachTo refuses a volume with a file system, and a relative path', () => {
   const workload = withWeb(Testing.chart());
   const [container] = workload.containers;
-  expect(() => workload.addClaim('files', { storage }).attachTo(container, '/dev/files')).toThrow("test/web/claim-files: claim 'files' is attached as a device: it asks for a file system");
+  expect(() => workload.addClaim('files', { storage }).attachTo(container, '/dev/files')).toThrow(
+    "test/web/claim-files: claim 'files' is attached as a device: it asks for a file system",
+  );
   const block = workload.addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK });
   expect(() => block.attachTo(container, 'dev/block')).toThrow("the device path of claim 'block' is 'dev/block'");
 });
@@ -111,35 +142,53 @@ test('attachTo refuses a volume with a file system, and a relative path', () => 
 test('mounting a block volume is refused', () => {
   const chart = Testing.chart();
   const workload = withWeb(chart);
-  workload.containers[0].mount('/block', workload.addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK }));
-  expect(() => Testing.synth(chart)).toThrow("[test/web] container 'main' mounts claim 'block', which is a bare device");
+  workload.containers[0].mount(
+    '/block',
+    workload.addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK }),
+  );
+  expect(() => Testing.synth(chart)).toThrow(
+    "[test/web] container 'main' mounts claim 'block', which is a bare device",
+  );
 });
 
 test('a block volume that is not attached to any container is refused', () => {
   const chart = Testing.chart();
   withWeb(chart).addClaim('block', { storage, volumeMode: kplus.PersistentVolumeMode.BLOCK });
-  expect(() => Testing.synth(chart)).toThrow(/claim 'block' is mounted by no container: .* Attach what addClaim returned, as in claim\.attachTo\(container, '\/dev\/block'\)/);
+  expect(() => Testing.synth(chart)).toThrow(
+    /claim 'block' is mounted by no container: .* Attach what addClaim returned, as in claim\.attachTo\(container, '\/dev\/block'\)/,
+  );
 });
 
 test('a volume with the same name as a claim is refused', () => {
   const chart = Testing.chart();
   const workload = withWeb(chart);
   workload.containers[0].mount('/tmp', kplus.Volume.fromEmptyDir(chart, 'scratch', 'www'));
-  expect(() => Testing.synth(chart)).toThrow("[test/web] a volume has the name of claim 'www': the controller replaces the volume with the claim");
+  expect(() => Testing.synth(chart)).toThrow(
+    "[test/web] a volume has the name of claim 'www': the controller replaces the volume with the claim",
+  );
 });
 
 describe('one claim mounted by all replicas', () => {
-  const shared = (replicas: number | undefined, mode: kplus.PersistentVolumeAccessMode): { chart: Chart; workload: StatefulWorkload } => {
+  const shared = (
+    replicas: number | undefined,
+    mode: kplus.PersistentVolumeAccessMode,
+  ): { chart: Chart; workload: StatefulWorkload } => {
     const chart = Testing.chart();
     const workload = withWeb(chart, { replicas });
-    const claim = new kplus.PersistentVolumeClaim(chart, 'claim', { metadata: { name: 'uploads' }, accessModes: [mode], storage });
+    const claim = new kplus.PersistentVolumeClaim(chart, 'claim', {
+      metadata: { name: 'uploads' },
+      accessModes: [mode],
+      storage,
+    });
     workload.containers[0].mount('/uploads', kplus.Volume.fromPersistentVolumeClaim(chart, 'volume', claim));
     return { chart, workload };
   };
 
   test('is refused if only one node can mount it, unless that is accepted', () => {
     const { chart, workload } = shared(2, kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE);
-    expect(() => Testing.synth(chart)).toThrow("[test/web] all replicas mount the one claim 'uploads', which only one node can mount");
+    expect(() => Testing.synth(chart)).toThrow(
+      "[test/web] all replicas mount the one claim 'uploads', which only one node can mount",
+    );
     workload.accept('hygiene/shared-claim', 'the cluster has a single node');
     expect(objects(chart, 'StatefulSet')).toHaveLength(1);
   });
@@ -159,7 +208,11 @@ describe('one claim mounted by all replicas', () => {
     const { chart, workload } = shared(undefined, kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE);
     expect(objects(chart, 'StatefulSet')).toHaveLength(1);
     workload.scheduling.colocate(workload, { weight: 1 });
-    new kplus.HorizontalPodAutoscaler(chart, 'autoscaler', { target: workload, maxReplicas: 3, metrics: [kplus.Metric.resourceCpu(kplus.MetricTarget.averageUtilization(50))] });
+    new kplus.HorizontalPodAutoscaler(chart, 'autoscaler', {
+      target: workload,
+      maxReplicas: 3,
+      metrics: [kplus.Metric.resourceCpu(kplus.MetricTarget.averageUtilization(50))],
+    });
     expect(() => Testing.synth(chart)).toThrow("[test/web] all replicas mount the one claim 'uploads'");
   });
 });

@@ -5,7 +5,13 @@ import '../../src/jest';
 
 function chartWith(props: Partial<StatefulDatabaseProps>) {
   const chart = Testing.chart();
-  new StatefulDatabase(chart, 'db', { engine: Engine.postgresql({ version: '17' }), replicas: 1, storage: Size.gibibytes(2), credentialsSecretName: 'passwords', ...props });
+  new StatefulDatabase(chart, 'db', {
+    engine: Engine.postgresql({ version: '17' }),
+    replicas: 1,
+    storage: Size.gibibytes(2),
+    credentialsSecretName: 'passwords',
+    ...props,
+  });
   return chart;
 }
 
@@ -21,7 +27,10 @@ test('a template without options changes nothing', () => expect(setOf({ claim: C
 
 test('labels and annotations reach every claim of the engine', () => {
   const metadata = { labels: { 'velero.io/backup': 'enabled' }, annotations: { note: 'a b' } };
-  expect(setOf({ ...zookeeper, claim: Claim.template(metadata) }).volumeClaimTemplates).toMatchObject([{ metadata }, { metadata }]);
+  expect(setOf({ ...zookeeper, claim: Claim.template(metadata) }).volumeClaimTemplates).toMatchObject([
+    { metadata },
+    { metadata },
+  ]);
 });
 
 test.each([

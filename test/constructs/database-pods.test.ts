@@ -1,7 +1,15 @@
 /** Goal: with the defaults of 1.3, each pod that a database brings can run where its servers run. */
 import { ApiObject, Chart, Cron, JsonPatch, Size, Testing } from 'cdk8s';
 import { Cpu, Node, NodeLabelQuery, NodeTaintQuery } from 'cdk8s-plus-28';
-import { Credentials, Defaults, Engine, KubernetesVersion, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../src';
+import {
+  Credentials,
+  Defaults,
+  Engine,
+  KubernetesVersion,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  Zones,
+} from '../../src';
 import { deployment, named, podSpecOf } from '../connections/clients';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
@@ -35,8 +43,10 @@ function synthesize(props: Props = {}, more?: (orders: StatefulDatabase, chart: 
   return Testing.synth(chart);
 }
 
-const templatesOf = (objects: any[]): any[] => objects.flatMap(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template ?? []);
-const containersOf = (objects: any[]): any[] => templatesOf(objects).flatMap(({ spec }) => [...spec.initContainers ?? [], ...spec.containers]);
+const templatesOf = (objects: any[]): any[] =>
+  objects.flatMap(({ spec }) => (spec?.jobTemplate?.spec ?? spec)?.template ?? []);
+const containersOf = (objects: any[]): any[] =>
+  templatesOf(objects).flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers]);
 
 function place({ workload }: StatefulDatabase): void {
   workload.scheduling.tolerate(Node.tainted(NodeTaintQuery.is('dedicated', 'databases')));
@@ -50,15 +60,23 @@ function place({ workload }: StatefulDatabase): void {
 
 test('all six kinds of pod have the nodes, the pull secrets and the mesh of the servers', () => {
   const nodeSelectorTerms = [{ matchExpressions: [{ key: 'pool', operator: 'In', values: ['databases'] }] }];
-  expect(templatesOf(synthesize({}, place))).toMatchObject(Array(6).fill({
-    metadata: { annotations: { 'linkerd.io/inject': 'enabled', 'sidecar.istio.io/nativeSidecar': 'true', 'config.alpha.linkerd.io/proxy-enable-native-sidecar': 'true' } },
-    spec: {
-      tolerations: [{ key: 'dedicated', value: 'databases' }],
-      nodeSelector: { disk: 'ssd' },
-      affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
-      imagePullSecrets: [{ name: 'mirror' }],
-    },
-  }));
+  expect(templatesOf(synthesize({}, place))).toMatchObject(
+    Array(6).fill({
+      metadata: {
+        annotations: {
+          'linkerd.io/inject': 'enabled',
+          'sidecar.istio.io/nativeSidecar': 'true',
+          'config.alpha.linkerd.io/proxy-enable-native-sidecar': 'true',
+        },
+      },
+      spec: {
+        tolerations: [{ key: 'dedicated', value: 'databases' }],
+        nodeSelector: { disk: 'ssd' },
+        affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
+        imagePullSecrets: [{ name: 'mirror' }],
+      },
+    }),
+  );
 });
 
 test('without the switch, no pod follows the servers, and they request nothing', () => {
@@ -76,12 +94,16 @@ test('a backup keeps its own nodes, and a migration those of its application', (
     orders.addDatabase('stock').addMigration({ image: 'api:1', before: [deployment(chart)] });
   });
   expect(JSON.stringify(podSpecOf(named(objects, 'orders-backup')).affinity)).toContain('"backups"');
-  for (const name of ['orders-backup', 'orders-stock-migrate']) expect(podSpecOf(named(objects, name)).nodeSelector).toBeUndefined();
+  for (const name of ['orders-backup', 'orders-stock-migrate'])
+    expect(podSpecOf(named(objects, name)).nodeSelector).toBeUndefined();
 });
 
-test.each(['orders-restore', 'orders-shop-migrate'])('the Job %s gets another name with another placement, because it is immutable', (name) => {
-  expect(named(synthesize({}, place), name).metadata.name).not.toBe(named(synthesize(), name).metadata.name);
-});
+test.each(['orders-restore', 'orders-shop-migrate'])(
+  'the Job %s gets another name with another placement, because it is immutable',
+  (name) => {
+    expect(named(synthesize({}, place), name).metadata.name).not.toBe(named(synthesize(), name).metadata.name);
+  },
+);
 
 test('Kubernetes 1.28 has no native sidecars to ask for', () => {
   expect(JSON.stringify(synthesize({ kubernetes: KubernetesVersion.of('1.28') }))).not.toContain('nativeSidecar');
@@ -96,7 +118,9 @@ describe.each(ENGINES)('each container of $title', (descriptor) => {
   if (descriptor.needsSecret === false) Object.assign(props, { credentials: undefined });
   if (descriptor.hasBackups === false) Object.assign(props, { backup: undefined, restore: undefined });
   const lacking = (objects: any[], kind: string) =>
-    containersOf(objects).filter(({ resources }) => !resources?.[kind]?.cpu || !resources[kind].memory).map(({ name }) => name);
+    containersOf(objects)
+      .filter(({ resources }) => !resources?.[kind]?.cpu || !resources[kind].memory)
+      .map(({ name }) => name);
 
   test('has requests, and no CPU limit', () => {
     const objects = synthesize(props);
@@ -113,17 +137,38 @@ describe.each(ENGINES)('each container of $title', (descriptor) => {
 
 test('a limit is never below the request', () => {
   const objects = synthesize({ resources: { cpu: { limit: Cpu.millis(50) } } });
-  expect(podSpecOf(named(objects, 'orders-restore')).containers[0].resources).toEqual({ limits: { cpu: '100m' }, requests: { cpu: '100m', memory: '128Mi' } });
+  expect(podSpecOf(named(objects, 'orders-restore')).containers[0].resources).toEqual({
+    limits: { cpu: '100m' },
+    requests: { cpu: '100m', memory: '128Mi' },
+  });
 });
 
 describe('defaultDeny', () => {
-  const allowedTo = (objects: any[], port: number) => objects
-    .filter(({ spec }) => spec?.egress?.some(({ ports = [] }: any) => ports.some((each: any) => each.port === port)))
-    .map(({ spec: { podSelector: { matchLabels } } }) => matchLabels.app ?? matchLabels['app.kubernetes.io/name']).sort();
+  const allowedTo = (objects: any[], port: number) =>
+    objects
+      .filter(({ spec }) => spec?.egress?.some(({ ports = [] }: any) => ports.some((each: any) => each.port === port)))
+      .map(
+        ({
+          spec: {
+            podSelector: { matchLabels },
+          },
+        }) => matchLabels.app ?? matchLabels['app.kubernetes.io/name'],
+      )
+      .sort();
 
   test('opens DNS to all pods, and the API server and the object store only to those that use them', () => {
-    const objects = synthesize({ defaultDeny: true }, (orders, chart) => orders.database('shop').connect(deployment(chart)));
-    expect(allowedTo(objects, 53)).toEqual(['accounts', 'api', 'backup', 'migration', 'pooler', 'postgresql', 'restore']);
+    const objects = synthesize({ defaultDeny: true }, (orders, chart) =>
+      orders.database('shop').connect(deployment(chart)),
+    );
+    expect(allowedTo(objects, 53)).toEqual([
+      'accounts',
+      'api',
+      'backup',
+      'migration',
+      'pooler',
+      'postgresql',
+      'restore',
+    ]);
     expect(allowedTo(objects, 6443)).toEqual(['accounts', 'migration', 'pooler']);
     expect(allowedTo(objects, 443)).toEqual(['accounts', 'backup', 'migration', 'pooler']);
   });

@@ -10,7 +10,15 @@ import { Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
  * constructs and cdk8s-plus.
  */
 const DATABASES: [string, StatefulDatabaseProps][] = [
-  ['postgresql', { engine: Engine.postgresql({ version: '17' }), replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'passwords' }],
+  [
+    'postgresql',
+    {
+      engine: Engine.postgresql({ version: '17' }),
+      replicas: 3,
+      storage: Size.gibibytes(10),
+      credentialsSecretName: 'passwords',
+    },
+  ],
   ['zookeeper', { engine: Engine.zookeeper(), replicas: 3, storage: Size.gibibytes(10) }],
 ];
 
@@ -62,18 +70,45 @@ test('a database with another id and no name shares no objects or claims with th
  * Fields that can be changed in an existing StatefulSet: pkg/apis/apps/validation/validation.go,
  * ValidateStatefulSetUpdate, v1.28
  */
-const CHANGEABLE = ['replicas', 'template', 'updateStrategy', 'persistentVolumeClaimRetentionPolicy', 'minReadySeconds', 'ordinals'];
+const CHANGEABLE = [
+  'replicas',
+  'template',
+  'updateStrategy',
+  'persistentVolumeClaimRetentionPolicy',
+  'minReadySeconds',
+  'ordinals',
+];
 
 /** The parts of an object whose change would lose data, pods or clients, one per line. */
 function lasting(object: any): string[] {
-  const { kind, metadata: { name }, spec } = object;
+  const {
+    kind,
+    metadata: { name },
+    spec,
+  } = object;
   const line = (field: string, value: unknown) => `${kind} ${name}: ${field} ${JSON.stringify(value)}`;
   if (kind === 'StatefulSet') {
-    const fixed = Object.entries(spec).filter(([field]) => !CHANGEABLE.includes(field) && field !== 'volumeClaimTemplates');
-    const claims = (spec.volumeClaimTemplates ?? []).map((claim: any) => line('claims', [claim.metadata.name, claim.spec.accessModes, claim.spec.volumeMode]));
-    return [...fixed.map(([field, value]) => line(field, value)), ...claims, line('pods', spec.template.metadata.labels)];
+    const fixed = Object.entries(spec).filter(
+      ([field]) => !CHANGEABLE.includes(field) && field !== 'volumeClaimTemplates',
+    );
+    const claims = (spec.volumeClaimTemplates ?? []).map((claim: any) =>
+      line('claims', [claim.metadata.name, claim.spec.accessModes, claim.spec.volumeMode]),
+    );
+    return [
+      ...fixed.map(([field, value]) => line(field, value)),
+      ...claims,
+      line('pods', spec.template.metadata.labels),
+    ];
   }
-  if (kind === 'Service') return [line('selector', spec.selector), line('clusterIP', spec.clusterIP), line('ports', spec.ports.map(({ port }: any) => port))];
+  if (kind === 'Service')
+    return [
+      line('selector', spec.selector),
+      line('clusterIP', spec.clusterIP),
+      line(
+        'ports',
+        spec.ports.map(({ port }: any) => port),
+      ),
+    ];
   return spec?.selector ? [line('selector', spec.selector)] : [`${kind} ${name}`];
 }
 

@@ -4,7 +4,16 @@ import { join } from 'path';
 import { ApiObject, App, Chart, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { withWeb } from './support';
-import { AntiAffinity, FailOn, KubernetesVersion, Proof, ProofOptions, ReadinessModel, StatefulWorkload, UpdateStrategy } from '../../src';
+import {
+  AntiAffinity,
+  FailOn,
+  KubernetesVersion,
+  Proof,
+  ProofOptions,
+  ReadinessModel,
+  StatefulWorkload,
+  UpdateStrategy,
+} from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { readManifests } from '../../src/manifest/read';
 import { type ProveOptions, prove } from '../../src/prove';
@@ -12,10 +21,18 @@ import { text } from '../../src/report/text';
 
 /** A set whose pods become ready only with a majority, under OrderedReady: it never starts. */
 function quorum(chart: Chart): StatefulWorkload {
-  const workload = new StatefulWorkload(chart, 'quorum', { replicas: 3, readinessModel: ReadinessModel.MAJORITY, podManagementPolicy: kplus.PodManagementPolicy.PARALLEL });
+  const workload = new StatefulWorkload(chart, 'quorum', {
+    replicas: 3,
+    readinessModel: ReadinessModel.MAJORITY,
+    podManagementPolicy: kplus.PodManagementPolicy.PARALLEL,
+  });
   // Remove the policy with a patch, because the construct refuses OrderedReady here.
   ApiObject.of(workload).addJsonPatch(JsonPatch.remove('/spec/podManagementPolicy'));
-  workload.addContainer({ image: 'quorum:1.0', readiness: kplus.Probe.fromCommand(['true']), liveness: kplus.Probe.fromCommand(['true']) });
+  workload.addContainer({
+    image: 'quorum:1.0',
+    readiness: kplus.Probe.fromCommand(['true']),
+    liveness: kplus.Probe.fromCommand(['true']),
+  });
   return workload;
 }
 
@@ -33,10 +50,17 @@ test('a refuted guarantee fails the synthesis with the same report as the comman
   const printed = text(report, { source: () => yaml.split('\n') });
   expect(printed).toContain('rule     boot/completes');
   let message = '';
-  try { Testing.synth(chart); } catch (error) { message = (error as Error).message; }
+  try {
+    Testing.synth(chart);
+  } catch (error) {
+    message = (error as Error).message;
+  }
   // Only the error names construct paths, which also changes the width of its columns.
-  const withoutConstructs = (output: string) => output.replace(/ \(construct shop\/quorum\/Resource\)/g, '').replace(/ {3,}(?=shop\.k8s)/, '   ');
-  expect(withoutConstructs(message)).toBe(`Validation failed with the following errors:\n  [shop] not proved\n\n${withoutConstructs(printed)}`);
+  const withoutConstructs = (output: string) =>
+    output.replace(/ \(construct shop\/quorum\/Resource\)/g, '').replace(/ {3,}(?=shop\.k8s)/, '   ');
+  expect(withoutConstructs(message)).toBe(
+    `Validation failed with the following errors:\n  [shop] not proved\n\n${withoutConstructs(printed)}`,
+  );
   expect(message).toContain('(construct shop/quorum/Resource)');
 });
 
@@ -90,12 +114,16 @@ test('the options have the same meaning as those of the command line', () => {
   expect(synthesis({ cluster: 'no-such.yaml' })).toThrow('[test] cannot be proved: no-such.yaml');
   expect(synthesis({ faults: -1 })).toThrow('faults is a whole number from 0 to 100, not -1');
   expect(synthesis({ ...BOOT, maxStates: 5 })).toThrow('UNDECIDED');
-  expect(synthesis({ ...SERVICE, guarantees: ['hygiene/resources'], failOn: FailOn.WARNING })).toThrow('rule     hygiene/resources');
+  expect(synthesis({ ...SERVICE, guarantees: ['hygiene/resources'], failOn: FailOn.WARNING })).toThrow(
+    'rule     hygiene/resources',
+  );
   const updateStrategy = UpdateStrategy.rollingUpdate({ maxUnavailable: kplus.PercentOrAbsolute.absolute(2) });
   const maxUnavailable = (chart: Chart) => withWeb(chart, { updateStrategy });
   const dropped = { guarantees: ['network/governing-service', 'hygiene/dropped-fields'], failOn: FailOn.WARNING };
   const on = KubernetesVersion.of('1.34', { featureGates: { MaxUnavailableStatefulSet: true } });
-  expect(synthesis({ ...dropped, kubernetes: KubernetesVersion.of('1.33.2') }, maxUnavailable)).toThrow('Kubernetes 1.33.2 drops maxUnavailable');
+  expect(synthesis({ ...dropped, kubernetes: KubernetesVersion.of('1.33.2') }, maxUnavailable)).toThrow(
+    'Kubernetes 1.33.2 drops maxUnavailable',
+  );
   expect(synthesis({ ...dropped, kubernetes: on }, maxUnavailable)).not.toThrow();
 });
 

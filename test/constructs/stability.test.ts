@@ -28,7 +28,8 @@ function everything(scope: Construct, id = 'db', claims = ['data', 'wal']): Stat
     readinessModel: ReadinessModel.SELF,
   });
   const container = workload.addContainer({ image: 'shop-db:1.0', ports: [{ number: 5432, name: 'sql' }] });
-  for (const name of claims) container.mount(`/${name}`, workload.addClaim(name, { storage: Size.gibibytes(10), storageClassName: 'fast' }));
+  for (const name of claims)
+    container.mount(`/${name}`, workload.addClaim(name, { storage: Size.gibibytes(10), storageClassName: 'fast' }));
   container.mount('/etc/shop-db', workload.addConfigurationFiles('settings', { 'shop.conf': 'mode = fast\n' }));
   workload.addSidecar({ name: 'metrics', image: 'exporter:1.0' });
   workload.accept('order/update', 'Parallel was chosen on purpose');
@@ -49,12 +50,24 @@ const currentObjects = () => {
 };
 
 test.each<[string, () => Chart, (chart: Chart) => void]>([
-  ['moved into another construct', () => new Chart(Testing.app(), 'shop'), chart => everything(new Construct(new Construct(chart, 'backend'), 'storage'))],
+  [
+    'moved into another construct',
+    () => new Chart(Testing.app(), 'shop'),
+    (chart) => everything(new Construct(new Construct(chart, 'backend'), 'storage')),
+  ],
   ['moved to another chart', () => new Chart(Testing.app(), 'back-office'), everything],
   ['moved to a chart in a chart', () => new Chart(new Chart(Testing.app(), 'outer'), 'inner'), everything],
-  ['given another id', () => new Chart(Testing.app(), 'shop'), chart => everything(chart, 'Database')],
-  ['given its claims in another order', () => new Chart(Testing.app(), 'shop'), chart => everything(chart, 'db', ['wal', 'data'])],
-  ['in a chart without hashes in its names', () => new Chart(Testing.app(), 'shop', { disableResourceNameHashes: true }), everything],
+  ['given another id', () => new Chart(Testing.app(), 'shop'), (chart) => everything(chart, 'Database')],
+  [
+    'given its claims in another order',
+    () => new Chart(Testing.app(), 'shop'),
+    (chart) => everything(chart, 'db', ['wal', 'data']),
+  ],
+  [
+    'in a chart without hashes in its names',
+    () => new Chart(Testing.app(), 'shop', { disableResourceNameHashes: true }),
+    everything,
+  ],
   ['named by another release of cdk8s', () => new OtherNames(Testing.app(), 'shop'), everything],
 ])('a workload that is %s synthesizes the same objects', (change, makeChart, fill) => {
   const chart = makeChart();
@@ -71,7 +84,7 @@ test('an isolated workload synthesizes the same objects after a move', () => {
     withWeb(scopeOf(chart), { isolate: true });
     return Testing.synth(chart);
   };
-  expect(synthesized(chart => new Construct(chart, 'deep'))).toEqual(synthesized(chart => chart));
+  expect(synthesized((chart) => new Construct(chart, 'deep'))).toEqual(synthesized((chart) => chart));
 });
 
 test('two workloads with different names share no object names', () => {
@@ -93,10 +106,15 @@ interface Identity {
  * selectors.
  */
 function identities(objects: readonly any[]): Identity[] {
-  return objects.map(({ apiVersion, kind, metadata, spec = {} }) => {
-    const { serviceName, podManagementPolicy, selector, volumeClaimTemplates, podSelector, clusterIP } = spec;
-    return { object: `${apiVersion} ${kind} ${metadata.name}`, fixed: { serviceName, podManagementPolicy, selector, volumeClaimTemplates, podSelector, clusterIP } };
-  }).sort((a, b) => (a.object < b.object ? -1 : 1));
+  return objects
+    .map(({ apiVersion, kind, metadata, spec = {} }) => {
+      const { serviceName, podManagementPolicy, selector, volumeClaimTemplates, podSelector, clusterIP } = spec;
+      return {
+        object: `${apiVersion} ${kind} ${metadata.name}`,
+        fixed: { serviceName, podManagementPolicy, selector, volumeClaimTemplates, podSelector, clusterIP },
+      };
+    })
+    .sort((a, b) => (a.object < b.object ? -1 : 1));
 }
 
 describe('upgrades', () => {
@@ -108,13 +126,18 @@ describe('upgrades', () => {
     expect(identities(currentObjects())).toEqual(identities(released(release)));
   });
 
-  test.each(RELEASES.flatMap(release => VERSIONS.map(version => [release, version])))('the objects of release %s can be updated to the current ones on Kubernetes %s', (release, version) => {
-    expect(refusals(version, currentObjects(), released(release))).toEqual([]);
-  });
+  test.each(RELEASES.flatMap((release) => VERSIONS.map((version) => [release, version])))(
+    'the objects of release %s can be updated to the current ones on Kubernetes %s',
+    (release, version) => {
+      expect(refusals(version, currentObjects(), released(release))).toEqual([]);
+    },
+  );
 
   test('these tests would notice another claim size', () => {
     const grown = JSON.parse(JSON.stringify(released(RELEASES[0])).replace('"storage":"10Gi"', '"storage":"20Gi"'));
     expect(identities(currentObjects())).not.toEqual(identities(grown));
-    expect(refusals('1.34', currentObjects(), grown).join()).toContain('updates to statefulset spec for fields other than');
+    expect(refusals('1.34', currentObjects(), grown).join()).toContain(
+      'updates to statefulset spec for fields other than',
+    );
   });
 });

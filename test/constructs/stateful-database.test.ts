@@ -1,10 +1,23 @@
 import { ApiObject, Chart, Cron, Duration, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
 import { Construct } from 'constructs';
-import { AntiAffinity, ClaimRetention, DisruptionBudget, Engine, StatefulDatabase, StatefulDatabaseProps, UpdateStrategy } from '../../src';
+import {
+  AntiAffinity,
+  ClaimRetention,
+  DisruptionBudget,
+  Engine,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  UpdateStrategy,
+} from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 const zookeeper = { engine: Engine.zookeeper(), replicas: 3, storage: Size.gibibytes(10) };
-const postgresql = { engine: Engine.postgresql({ version: '17' }), replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'db-credentials' };
+const postgresql = {
+  engine: Engine.postgresql({ version: '17' }),
+  replicas: 3,
+  storage: Size.gibibytes(10),
+  credentialsSecretName: 'db-credentials',
+};
 
 function database(props: StatefulDatabaseProps): any[] {
   const chart = Testing.chart();
@@ -13,7 +26,7 @@ function database(props: StatefulDatabaseProps): any[] {
 }
 
 function setOf(objects: any[]): any {
-  return objects.find(object => object.kind === 'StatefulSet');
+  return objects.find((object) => object.kind === 'StatefulSet');
 }
 
 const backups = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', 'backups');
@@ -26,12 +39,22 @@ const complete = {
   restore: { claim: backups, file: 'db-20260102T030000Z.sql.gz' },
   clients: [kplus.Pods.select(Testing.chart(), 'shop', { labels: { app: 'shop' } })],
 };
-const DATABASES: [string, StatefulDatabaseProps][] = [['postgresql', postgresql], ['zookeeper', zookeeper], ['complete', complete]];
+const DATABASES: [string, StatefulDatabaseProps][] = [
+  ['postgresql', postgresql],
+  ['zookeeper', zookeeper],
+  ['complete', complete],
+];
 
 /** The identity of each object: its name, its labels, and the fields that select pods or cannot change. */
 function identities(objects: any[]): unknown[] {
   return objects.map(({ apiVersion, kind, metadata, spec }) => ({
-    apiVersion, kind, name: metadata.name, labels: metadata.labels, selector: spec?.selector, service: spec?.serviceName, claims: spec?.volumeClaimTemplates,
+    apiVersion,
+    kind,
+    name: metadata.name,
+    labels: metadata.labels,
+    selector: spec?.selector,
+    service: spec?.serviceName,
+    claims: spec?.volumeClaimTemplates,
   }));
 }
 
@@ -50,9 +73,11 @@ test.each(DATABASES)('%s: a database with a new id synthesizes the same objects 
 test.each(DATABASES)('%s: adding options later keeps all names, selectors and claims', (_, props) => {
   const before = identities(database(props));
   const more = { resources: { memory: { limit: Size.gibibytes(2) } }, antiAffinity: AntiAffinity.NONE, replicas: 5 };
-  const after = identities(database({ ...props, ...more, metrics: true, clients: [kplus.Pods.all(Testing.chart(), 'all')] }));
+  const after = identities(
+    database({ ...props, ...more, metrics: true, clients: [kplus.Pods.all(Testing.chart(), 'all')] }),
+  );
   const jobs = (object: any) => object.kind === 'Job';
-  expect(after).toEqual(expect.arrayContaining(before.filter(object => !jobs(object))));
+  expect(after).toEqual(expect.arrayContaining(before.filter((object) => !jobs(object))));
 });
 
 test.each(DATABASES)('%s: synthesizing twice gives the same bytes', (_, props) => {
@@ -62,12 +87,15 @@ test.each(DATABASES)('%s: synthesizing twice gives the same bytes', (_, props) =
   expect(Yaml.stringify(...Testing.synth(chart))).toBe(first);
 });
 
-test.each(DATABASES)('%s: ConfigMaps come before the StatefulSet, and no two objects of a kind share a name', (_, props) => {
-  const objects = database(props);
-  const kinds = objects.map(object => object.kind);
-  expect(kinds.lastIndexOf('ConfigMap')).toBeLessThan(kinds.indexOf('StatefulSet'));
-  expect(new Set(objects.map(object => `${object.kind} ${object.metadata.name}`)).size).toBe(objects.length);
-});
+test.each(DATABASES)(
+  '%s: ConfigMaps come before the StatefulSet, and no two objects of a kind share a name',
+  (_, props) => {
+    const objects = database(props);
+    const kinds = objects.map((object) => object.kind);
+    expect(kinds.lastIndexOf('ConfigMap')).toBeLessThan(kinds.indexOf('StatefulSet'));
+    expect(new Set(objects.map((object) => `${object.kind} ${object.metadata.name}`)).size).toBe(objects.length);
+  },
+);
 
 test('every default of the engine can be overridden', () => {
   const objects = database({
@@ -91,16 +119,18 @@ test('every default of the engine can be overridden', () => {
   expect(metadata.name).toBe('locks');
   expect(spec.podManagementPolicy).toBe('Parallel');
   expect(spec.updateStrategy).toEqual({ type: 'OnDelete' });
-  expect(objects.find(object => object.kind === 'PodDisruptionBudget').spec.minAvailable).toBe(2);
+  expect(objects.find((object) => object.kind === 'PodDisruptionBudget').spec.minAvailable).toBe(2);
   expect(spec.persistentVolumeClaimRetentionPolicy).toEqual({ whenDeleted: 'Delete' });
   expect(spec.volumeClaimTemplates.map((claim: any) => claim.spec.storageClassName)).toEqual(['fast-ssd', 'fast-ssd']);
   expect(pod.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution).toHaveLength(1);
   expect(pod.terminationGracePeriodSeconds).toBe(120);
   expect(pod.securityContext).toMatchObject({ runAsUser: 1001, fsGroup: 1001 });
   expect(pod.containers[0]).toMatchObject({
-    image: 'example.com/zookeeper:3.9-hardened', resources: { requests: { memory: '1024Mi' }, limits: { memory: '1024Mi' } },
+    image: 'example.com/zookeeper:3.9-hardened',
+    resources: { requests: { memory: '1024Mi' }, limits: { memory: '1024Mi' } },
   });
-  for (const object of objects) expect(object.metadata.labels).toMatchObject({ 'team': 'till', 'app.kubernetes.io/instance': 'locks' });
+  for (const object of objects)
+    expect(object.metadata.labels).toMatchObject({ 'team': 'till', 'app.kubernetes.io/instance': 'locks' });
   expect(spec.template.metadata.labels.team).toBe('till');
   expect(spec.selector.matchLabels.team).toBeUndefined();
 });
@@ -108,7 +138,9 @@ test('every default of the engine can be overridden', () => {
 test('patches, additional containers and accepted findings reach the StatefulSet', () => {
   const chart = Testing.chart();
   const db = new StatefulDatabase(chart, 'db', zookeeper);
-  ApiObject.of(db).addJsonPatch(JsonPatch.replace('/spec/volumeClaimTemplates/0/spec/resources/requests/storage', '9Gi'));
+  ApiObject.of(db).addJsonPatch(
+    JsonPatch.replace('/spec/volumeClaimTemplates/0/spec/resources/requests/storage', '9Gi'),
+  );
   db.workload.addContainer({ name: 'exporter', image: 'exporter:1.0' });
   db.accept('availability/quorum', 'the test cluster has one node');
 
@@ -130,18 +162,27 @@ test('a database with 0 replicas still has its StatefulSet', () => {
 
 test('names of additional objects are within the limits of the API server, or the database is refused', () => {
   const name = 'x'.repeat(52);
-  const lengths = database({ ...postgresql, metrics: true, name }).map(object => object.metadata.name.length);
+  const lengths = database({ ...postgresql, metrics: true, name }).map((object) => object.metadata.name.length);
   expect(Math.max(...lengths.slice(0, -1))).toBeLessThanOrEqual(name.length + '-disruption-budget'.length);
   expect(() => database({ ...complete, name })).toThrow(
-    `test/db/Workload/backup: the backup would be called '${name}-backup', which has 59 characters: the API server accepts at most 52, because the name of the Job is also a label of its pods. `
-    + 'Give the database a name that is 7 characters shorter.');
-  expect(() => database({ ...complete, backup: undefined, name })).toThrow('which has 69 characters: the API server accepts at most 63');
+    `test/db/Workload/backup: the backup would be called '${name}-backup', which has 59 characters: the API server accepts at most 52, because the name of the Job is also a label of its pods. ` +
+      'Give the database a name that is 7 characters shorter.',
+  );
+  expect(() => database({ ...complete, backup: undefined, name })).toThrow(
+    'which has 69 characters: the API server accepts at most 63',
+  );
 });
 
 test('the network policy admits clients, backup tasks and metrics collectors on their ports, and the servers among themselves', () => {
-  const policy = database(complete).find(object => object.kind === 'NetworkPolicy');
+  const policy = database(complete).find((object) => object.kind === 'NetworkPolicy');
   const servers = { matchLabels: { 'app.kubernetes.io/name': 'postgresql', 'app.kubernetes.io/instance': 'db' } };
-  const task = (role: string) => ({ matchLabels: { 'app.kubernetes.io/name': role, 'app.kubernetes.io/instance': `db-${role}`, 'app.kubernetes.io/part-of': 'db' } });
+  const task = (role: string) => ({
+    matchLabels: {
+      'app.kubernetes.io/name': role,
+      'app.kubernetes.io/instance': `db-${role}`,
+      'app.kubernetes.io/part-of': 'db',
+    },
+  });
   const ports = [{ port: 5432, protocol: 'TCP' }];
   expect(policy).toMatchObject({ metadata: { name: 'db' }, spec: { podSelector: servers, policyTypes: ['Ingress'] } });
   expect(policy.spec.egress).toBeUndefined();
@@ -155,20 +196,30 @@ test('the network policy admits clients, backup tasks and metrics collectors on 
 });
 
 test('without `clients` there is no NetworkPolicy', () => {
-  expect(database({ ...complete, clients: undefined }).map(object => object.kind)).not.toContain('NetworkPolicy');
+  expect(database({ ...complete, clients: undefined }).map((object) => object.kind)).not.toContain('NetworkPolicy');
 });
 
 test('the pods of backup and restore tasks are not selected by any Service, StatefulSet or disruption budget', () => {
   const objects = database(complete);
-  const tasks = objects.flatMap(({ kind, spec }) => kind === 'Job' ? [spec.template] : kind === 'CronJob' ? [spec.jobTemplate.spec.template] : []);
-  const selectors = objects.flatMap(({ kind, spec }) => kind === 'Service' ? [spec.selector] : ['StatefulSet', 'PodDisruptionBudget'].includes(kind) ? [spec.selector.matchLabels] : []);
+  const tasks = objects.flatMap(({ kind, spec }) =>
+    kind === 'Job' ? [spec.template] : kind === 'CronJob' ? [spec.jobTemplate.spec.template] : [],
+  );
+  const selectors = objects.flatMap(({ kind, spec }) =>
+    kind === 'Service'
+      ? [spec.selector]
+      : ['StatefulSet', 'PodDisruptionBudget'].includes(kind)
+        ? [spec.selector.matchLabels]
+        : [],
+  );
   expect(tasks).toHaveLength(2);
   expect(selectors).toHaveLength(6);
-  for (const { metadata } of tasks) for (const selector of selectors) expect(metadata.labels).not.toMatchObject(selector);
+  for (const { metadata } of tasks)
+    for (const selector of selectors) expect(metadata.labels).not.toMatchObject(selector);
 });
 
 test('backups are suspended at 0 replicas, so that the last ones are kept', () => {
-  const suspended = (replicas: number) => database({ ...complete, replicas }).find(object => object.kind === 'CronJob').spec.suspend;
+  const suspended = (replicas: number) =>
+    database({ ...complete, replicas }).find((object) => object.kind === 'CronJob').spec.suspend;
   expect([suspended(0), suspended(3)]).toEqual([true, undefined]);
 });
 
@@ -176,7 +227,9 @@ test('certificateNames and clientHost return the names of the Services', () => {
   const db = new StatefulDatabase(Testing.chart(), 'db', complete);
   expect(db.certificateNames).toEqual(['*.db-headless', 'db-read-write', 'db-read-only']);
   expect(db.clientHost('read-write')).toBe('db-read-write');
-  expect(() => db.clientHost('client')).toThrow("test/db: the engine postgresql has no Service 'client': clients could not resolve the name. Write one of read-write, read-only.");
+  expect(() => db.clientHost('client')).toThrow(
+    "test/db: the engine postgresql has no Service 'client': clients could not resolve the name. Write one of read-write, read-only.",
+  );
 });
 
 const { maxUnavailable, minAvailable, none } = DisruptionBudget;
@@ -189,8 +242,9 @@ test.each([
   ['minAvailable 40% of 5', minAvailable(percent(40)), 5, 2],
 ])('a disruption budget that allows evicting the majority is refused: %s', (_, disruptionBudget, replicas, staying) => {
   expect(() => database({ ...zookeeper, replicas, disruptionBudget })).toThrow(
-    `test/db: the disruption budget leaves ${staying} of ${replicas} zookeeper servers: a majority is ${(replicas + 1) / 2}, so a drain may stop the database. `
-    + `Leave disruptionBudget out for one at a time, or let at most ${(replicas - 1) / 2} be unavailable.`);
+    `test/db: the disruption budget leaves ${staying} of ${replicas} zookeeper servers: a majority is ${(replicas + 1) / 2}, so a drain may stop the database. ` +
+      `Leave disruptionBudget out for one at a time, or let at most ${(replicas - 1) / 2} be unavailable.`,
+  );
 });
 
 test.each([

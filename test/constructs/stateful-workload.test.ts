@@ -2,14 +2,26 @@ import { App, Chart, Duration, Lazy, Size, Testing, Yaml } from 'cdk8s';
 import { Construct } from 'constructs';
 import { objects, withWeb } from './support';
 import {
-  AntiAffinity, ClaimRetention, DisruptionBudget, GoverningService, ReadinessModel, StatefulWorkload, StatefulWorkloadProps, UpdateStrategy, WhenUnsatisfiable,
+  AntiAffinity,
+  ClaimRetention,
+  DisruptionBudget,
+  GoverningService,
+  ReadinessModel,
+  StatefulWorkload,
+  StatefulWorkloadProps,
+  UpdateStrategy,
+  WhenUnsatisfiable,
 } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 const one = kplus.PercentOrAbsolute.absolute(1);
 
 function autoscaled(chart: Chart, target: StatefulWorkload): void {
-  new kplus.HorizontalPodAutoscaler(chart, 'hpa', { target, maxReplicas: 5, metrics: [kplus.Metric.resourceCpu(kplus.MetricTarget.averageUtilization(50))] });
+  new kplus.HorizontalPodAutoscaler(chart, 'hpa', {
+    target,
+    maxReplicas: 5,
+    metrics: [kplus.Metric.resourceCpu(kplus.MetricTarget.averageUtilization(50))],
+  });
 }
 
 function synthesize(props: StatefulWorkloadProps = {}): any {
@@ -43,21 +55,29 @@ test('a workload synthesizes a Service, a StatefulSet and a disruption budget', 
           spec: {
             affinity: {
               podAntiAffinity: {
-                preferredDuringSchedulingIgnoredDuringExecution: [{
-                  weight: 100,
-                  podAffinityTerm: { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } },
-                }],
+                preferredDuringSchedulingIgnoredDuringExecution: [
+                  {
+                    weight: 100,
+                    podAffinityTerm: { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } },
+                  },
+                ],
               },
             },
             automountServiceAccountToken: false,
-            containers: [{
-              name: 'main',
-              image: 'nginx:1.21',
-              imagePullPolicy: 'IfNotPresent',
-              ports: [{ containerPort: 80, name: 'web' }],
-              securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } },
-              volumeMounts: [{ mountPath: '/usr/share/nginx/html', name: 'www' }],
-            }],
+            containers: [
+              {
+                name: 'main',
+                image: 'nginx:1.21',
+                imagePullPolicy: 'IfNotPresent',
+                ports: [{ containerPort: 80, name: 'web' }],
+                securityContext: {
+                  allowPrivilegeEscalation: false,
+                  capabilities: { drop: ['ALL'] },
+                  seccompProfile: { type: 'RuntimeDefault' },
+                },
+                volumeMounts: [{ mountPath: '/usr/share/nginx/html', name: 'www' }],
+              },
+            ],
             dnsPolicy: 'ClusterFirst',
             enableServiceLinks: false,
             hostNetwork: false,
@@ -67,7 +87,12 @@ test('a workload synthesizes a Service, a StatefulSet and a disruption budget', 
             terminationGracePeriodSeconds: 30,
           },
         },
-        volumeClaimTemplates: [{ metadata: { name: 'www' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } }],
+        volumeClaimTemplates: [
+          {
+            metadata: { name: 'www' },
+            spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+          },
+        ],
       },
     },
     {
@@ -97,7 +122,10 @@ test('every field of the StatefulSet can be set', () => {
   });
 
   expect(set.metadata).toEqual({
-    name: 'shop', namespace: 'store', labels: { app: 'shop' }, annotations: { 'team': 'till', 'cdk8s-stateful/readiness': 'majority' },
+    name: 'shop',
+    namespace: 'store',
+    labels: { app: 'shop' },
+    annotations: { 'team': 'till', 'cdk8s-stateful/readiness': 'majority' },
   });
   expect(set.spec.template.metadata.labels).toEqual({ app: 'shop', environment: 'test' });
   expect({ ...set.spec, template: undefined, volumeClaimTemplates: undefined }).toEqual({
@@ -121,18 +149,24 @@ test('a claim has the given class and access modes, and init containers can moun
   const chart = Testing.chart();
   const workload = new StatefulWorkload(chart, 'zk');
   const claim = workload.addClaim('data', {
-    storage: Size.mebibytes(512), storageClassName: 'fast-ssd', accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE_POD],
+    storage: Size.mebibytes(512),
+    storageClassName: 'fast-ssd',
+    accessModes: [kplus.PersistentVolumeAccessMode.READ_WRITE_ONCE_POD],
   });
   workload.addContainer({ image: 'zookeeper:3.9', volumeMounts: [{ path: '/data', volume: claim.volume }] });
   workload.addInitContainer({ image: 'busybox:1.36' }).mount('/data', claim, { subPath: 'setup' });
 
   const [set] = objects(chart, 'StatefulSet');
   expect(set.spec.volumeClaimTemplates[0].spec).toEqual({
-    accessModes: ['ReadWriteOncePod'], storageClassName: 'fast-ssd', resources: { requests: { storage: '512Mi' } },
+    accessModes: ['ReadWriteOncePod'],
+    storageClassName: 'fast-ssd',
+    resources: { requests: { storage: '512Mi' } },
   });
   expect(set.spec.template.spec.volumes).toBeUndefined();
   expect(set.spec.template.spec.containers[0].volumeMounts).toEqual([{ name: 'data', mountPath: '/data' }]);
-  expect(set.spec.template.spec.initContainers[0].volumeMounts).toEqual([{ name: 'data', mountPath: '/data', subPath: 'setup' }]);
+  expect(set.spec.template.spec.initContainers[0].volumeMounts).toEqual([
+    { name: 'data', mountPath: '/data', subPath: 'setup' },
+  ]);
 });
 
 test('ConfigMap volumes are kept beside the claims', () => {
@@ -141,7 +175,9 @@ test('ConfigMap volumes are kept beside the claims', () => {
   const config = new kplus.ConfigMap(chart, 'config', { metadata: { name: 'nginx' }, data: { 'default.conf': '' } });
   workload.containers[0].mount('/etc/nginx/conf.d', kplus.Volume.fromConfigMap(chart, 'volume', config));
 
-  expect(objects(chart, 'StatefulSet')[0].spec.template.spec.volumes).toEqual([{ name: 'configmap-nginx', configMap: { name: 'nginx' } }]);
+  expect(objects(chart, 'StatefulSet')[0].spec.template.spec.volumes).toEqual([
+    { name: 'configmap-nginx', configMap: { name: 'nginx' } },
+  ]);
 });
 
 test('a workload synthesizes the same objects after a move to another chart', () => {
@@ -171,7 +207,11 @@ test('synthesizing twice gives the same bytes', () => {
 test('replicas can be left out, so that an autoscaler sets them', () => {
   const chart = Testing.chart();
   const workload = withWeb(chart);
-  workload.addContainer({ name: 'second', image: 'busybox:1.36', resources: { cpu: { request: kplus.Cpu.millis(10) } } });
+  workload.addContainer({
+    name: 'second',
+    image: 'busybox:1.36',
+    resources: { cpu: { request: kplus.Cpu.millis(10) } },
+  });
   autoscaled(chart, workload);
 
   expect(workload.hasAutoscaler).toBe(true);
@@ -182,14 +222,18 @@ test('replicas can be left out, so that an autoscaler sets them', () => {
 test('an autoscaler is refused if replicas is given', () => {
   const chart = Testing.chart();
   const target = withWeb(chart, { replicas: 3 });
-  expect(() => autoscaled(chart, target)).toThrow('test/web: an autoscaler drives the set although replicas is 3: each deployment would set it back to 3');
+  expect(() => autoscaled(chart, target)).toThrow(
+    'test/web: an autoscaler drives the set although replicas is 3: each deployment would set it back to 3',
+  );
 });
 
 test('an autoscaler is refused if scaling down deletes data, unless that is accepted', () => {
   const chart = Testing.chart();
   const workload = withWeb(chart, { persistentVolumeClaimRetentionPolicy: { whenScaled: ClaimRetention.DELETE } });
   autoscaled(chart, workload);
-  expect(() => Testing.synth(chart)).toThrow('[test/web] an autoscaler deletes data whenever the load falls, because whenScaled is Delete');
+  expect(() => Testing.synth(chart)).toThrow(
+    '[test/web] an autoscaler deletes data whenever the load falls, because whenScaled is Delete',
+  );
   workload.accept('storage/kept', 'it is a cache that fills itself');
   expect(objects(chart, 'StatefulSet')).toHaveLength(1);
 });
@@ -226,49 +270,86 @@ test('Services and connections of cdk8s-plus select the pods', () => {
   const chart = Testing.chart();
   const workload = withWeb(chart, { matchLabels: { app: 'nginx' } });
   const service = new kplus.Service(chart, 'client', { selector: workload, ports: [{ port: 80 }] });
-  workload.connections.allowFrom(kplus.Pods.select(chart, 'clients', { labels: { role: 'client' } }), { isolation: kplus.PodConnectionsIsolation.POD });
+  workload.connections.allowFrom(kplus.Pods.select(chart, 'clients', { labels: { role: 'client' } }), {
+    isolation: kplus.PodConnectionsIsolation.POD,
+  });
 
-  expect(Testing.synth(chart).find(object => object.metadata.name === service.name).spec.selector).toEqual({ app: 'nginx' });
+  expect(Testing.synth(chart).find((object) => object.metadata.name === service.name).spec.selector).toEqual({
+    app: 'nginx',
+  });
   expect(objects(chart, 'NetworkPolicy')[0].spec.podSelector).toEqual({ matchLabels: { app: 'nginx' } });
 });
 
 test('`isolate` denies all traffic of only these pods', () => {
   const chart = Testing.chart();
   withWeb(chart, { isolate: true });
-  expect(objects(chart, 'NetworkPolicy')[0].spec.podSelector.matchLabels).toEqual({ 'app.kubernetes.io/name': 'web', 'app.kubernetes.io/instance': 'web' });
+  expect(objects(chart, 'NetworkPolicy')[0].spec.podSelector.matchLabels).toEqual({
+    'app.kubernetes.io/name': 'web',
+    'app.kubernetes.io/instance': 'web',
+  });
 });
 
 test('required anti-affinity and topology spread constraints are rendered', () => {
   const spread = { topology: kplus.Topology.ZONE, whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY };
-  const pod = synthesize({ antiAffinity: AntiAffinity.REQUIRED, matchLabels: { app: 'web' }, topologySpreadConstraints: [spread] }).spec.template.spec;
+  const pod = synthesize({
+    antiAffinity: AntiAffinity.REQUIRED,
+    matchLabels: { app: 'web' },
+    topologySpreadConstraints: [spread],
+  }).spec.template.spec;
   expect(pod.affinity.podAntiAffinity).toEqual({
-    requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'web' } } }],
+    requiredDuringSchedulingIgnoredDuringExecution: [
+      { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: { app: 'web' } } },
+    ],
   });
   expect(pod.topologySpreadConstraints).toEqual([
-    { topologyKey: 'topology.kubernetes.io/zone', maxSkew: 1, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels: { app: 'web' } } },
+    {
+      topologyKey: 'topology.kubernetes.io/zone',
+      maxSkew: 1,
+      whenUnsatisfiable: 'ScheduleAnyway',
+      labelSelector: { matchLabels: { app: 'web' } },
+    },
   ]);
   expect(synthesize({ antiAffinity: AntiAffinity.NONE }).spec.template.spec.affinity).toBeUndefined();
 });
 
 test.each([
   ['a single replica has no disruption budget by default', { replicas: 1 }, undefined],
-  ['DisruptionBudget.none() leaves the disruption budget out', { replicas: 3, disruptionBudget: DisruptionBudget.none() }, undefined],
-  ['a disruption budget can set minAvailable', { disruptionBudget: DisruptionBudget.minAvailable(kplus.PercentOrAbsolute.percent(50)) }, { minAvailable: '50%' }],
-  ['a disruption budget can set maxUnavailable', { replicas: 1, disruptionBudget: DisruptionBudget.maxUnavailable(one) }, { maxUnavailable: 1 }],
+  [
+    'DisruptionBudget.none() leaves the disruption budget out',
+    { replicas: 3, disruptionBudget: DisruptionBudget.none() },
+    undefined,
+  ],
+  [
+    'a disruption budget can set minAvailable',
+    { disruptionBudget: DisruptionBudget.minAvailable(kplus.PercentOrAbsolute.percent(50)) },
+    { minAvailable: '50%' },
+  ],
+  [
+    'a disruption budget can set maxUnavailable',
+    { replicas: 1, disruptionBudget: DisruptionBudget.maxUnavailable(one) },
+    { maxUnavailable: 1 },
+  ],
 ])('%s', (_, props, expected) => {
   const chart = Testing.chart();
   withWeb(chart, { matchLabels: { app: 'web' }, ...props });
-  expect(objects(chart, 'PodDisruptionBudget')[0]?.spec).toEqual(expected && { ...expected, selector: { matchLabels: { app: 'web' } } });
+  expect(objects(chart, 'PodDisruptionBudget')[0]?.spec).toEqual(
+    expected && { ...expected, selector: { matchLabels: { app: 'web' } } },
+  );
 });
 
 test('the governing Service can have another name, and leave out pods that are not ready', () => {
   const chart = Testing.chart();
-  const workload = withWeb(chart, { service: GoverningService.create({ name: 'nginx', publishNotReadyAddresses: false }) });
+  const workload = withWeb(chart, {
+    service: GoverningService.create({ name: 'nginx', publishNotReadyAddresses: false }),
+  });
   workload.addContainer({ name: 'exporter', image: 'exporter:1.0', ports: [{ number: 9113 }] });
   const [service] = objects(chart, 'Service');
   expect(service.metadata.name).toBe('nginx');
   expect(service.spec.publishNotReadyAddresses).toBe(false);
-  expect(service.spec.ports).toEqual([{ name: 'web', port: 80 }, { name: 'port-9113', port: 9113 }]);
+  expect(service.spec.ports).toEqual([
+    { name: 'web', port: 80 },
+    { name: 'port-9113', port: 9113 },
+  ]);
   expect(objects(chart, 'StatefulSet')[0].spec.serviceName).toBe('nginx');
 });
 
@@ -277,22 +358,39 @@ test('accepted findings are written to an annotation, one per line', () => {
   const workload = withWeb(chart);
   workload.accept('order/update', 'a cache may restart in any order');
   workload.accept('hygiene/readiness-probe', 'nginx is ready when it runs');
-  expect(objects(chart, 'StatefulSet')[0].metadata.annotations['cdk8s-stateful/accept'])
-    .toBe('order/update: a cache may restart in any order\nhygiene/readiness-probe: nginx is ready when it runs');
+  expect(objects(chart, 'StatefulSet')[0].metadata.annotations['cdk8s-stateful/accept']).toBe(
+    'order/update: a cache may restart in any order\nhygiene/readiness-probe: nginx is ready when it runs',
+  );
 });
 
 test.each<[string, StatefulWorkloadProps, string]>([
-  ['a name of 53 characters', { name: 'a'.repeat(53) }, 'test/web: the name \'aaa'],
+  ['a name of 53 characters', { name: 'a'.repeat(53) }, "test/web: the name 'aaa"],
   ['an invalid name', { name: 'My_Set' }, "test/web: 'My_Set' cannot be the name of a StatefulSet"],
   ['an empty selector', { matchLabels: {} }, 'test/web: matchLabels is empty'],
   ['a negative number of replicas', { replicas: -1 }, 'test/web: replicas is -1'],
   ['a fractional number of replicas', { replicas: 1.5 }, 'test/web: replicas is 1.5'],
   ['a negative revision history', { revisionHistoryLimit: -1 }, 'test/web: revisionHistoryLimit is -1'],
   ['a negative first ordinal', { ordinalsStart: -1 }, 'test/web: ordinalsStart is -1'],
-  ['a negative partition', { updateStrategy: UpdateStrategy.rollingUpdate({ partition: -1 }) }, 'test/web: partition is -1'],
-  ['a maxUnavailable of 0', { updateStrategy: UpdateStrategy.rollingUpdate({ maxUnavailable: kplus.PercentOrAbsolute.absolute(0) }) }, 'test/web: maxUnavailable is 0'],
-  ['a terminationGracePeriod of 0', { terminationGracePeriod: Duration.seconds(0) }, 'test/web: terminationGracePeriod is 0'],
-  ['a maxSkew of 0', { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE, maxSkew: 0 }] }, 'test/web: maxSkew is 0'],
+  [
+    'a negative partition',
+    { updateStrategy: UpdateStrategy.rollingUpdate({ partition: -1 }) },
+    'test/web: partition is -1',
+  ],
+  [
+    'a maxUnavailable of 0',
+    { updateStrategy: UpdateStrategy.rollingUpdate({ maxUnavailable: kplus.PercentOrAbsolute.absolute(0) }) },
+    'test/web: maxUnavailable is 0',
+  ],
+  [
+    'a terminationGracePeriod of 0',
+    { terminationGracePeriod: Duration.seconds(0) },
+    'test/web: terminationGracePeriod is 0',
+  ],
+  [
+    'a maxSkew of 0',
+    { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE, maxSkew: 0 }] },
+    'test/web: maxSkew is 0',
+  ],
 ])('%s is refused', (_, props, message) => {
   expect(() => withWeb(Testing.chart(), props)).toThrow(message);
 });
@@ -303,13 +401,16 @@ test('a name with the maximum length is accepted', () => {
 
 test('an error names the construct, the mistake, the consequence and the remedy', () => {
   expect(() => withWeb(Testing.chart(), { terminationGracePeriod: Duration.seconds(0) })).toThrow(
-    'test/web: terminationGracePeriod is 0: the pod is deleted before its process has ended, so two processes can write the same data. '
-    + 'Give the process the time that it needs to stop, at least Duration.seconds(1).');
+    'test/web: terminationGracePeriod is 0: the pod is deleted before its process has ended, so two processes can write the same data. ' +
+      'Give the process the time that it needs to stop, at least Duration.seconds(1).',
+  );
 });
 
 test('two claims with the same name are refused', () => {
   const workload = withWeb(Testing.chart());
-  expect(() => workload.addClaim('www', { storage: Size.gibibytes(1) })).toThrow("test/web: there are two claims named 'www'");
+  expect(() => workload.addClaim('www', { storage: Size.gibibytes(1) })).toThrow(
+    "test/web: there are two claims named 'www'",
+  );
 });
 
 test.each([
@@ -354,7 +455,9 @@ test('StatefulSets may share a name in different namespaces or charts', () => {
 test('pods whose labels do not match the selector are refused', () => {
   const chart = Testing.chart();
   withWeb(chart, { podMetadata: { labels: { 'app.kubernetes.io/name': 'nginx' } } });
-  expect(() => Testing.synth(chart)).toThrow('[test/web] the selector wants the pod label app.kubernetes.io/name=web, but pods have nginx');
+  expect(() => Testing.synth(chart)).toThrow(
+    '[test/web] the selector wants the pod label app.kubernetes.io/name=web, but pods have nginx',
+  );
 });
 
 test.each([
@@ -366,10 +469,35 @@ test.each([
 });
 
 test.each([
-  ['no options', {}, {}, { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } }],
-  ['a user', {}, { user: 5 }, { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' }, runAsUser: 5 }],
-  ['a seccomp profile of the pod', { seccompProfile: { type: kplus.SeccompProfileType.UNCONFINED } }, {}, { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } }],
-  ['an added capability', {}, { capabilities: { add: [kplus.Capability.IPC_LOCK] } }, { capabilities: { add: ['IPC_LOCK'] } }],
+  [
+    'no options',
+    {},
+    {},
+    { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } },
+  ],
+  [
+    'a user',
+    {},
+    { user: 5 },
+    {
+      allowPrivilegeEscalation: false,
+      capabilities: { drop: ['ALL'] },
+      seccompProfile: { type: 'RuntimeDefault' },
+      runAsUser: 5,
+    },
+  ],
+  [
+    'a seccomp profile of the pod',
+    { seccompProfile: { type: kplus.SeccompProfileType.UNCONFINED } },
+    {},
+    { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
+  ],
+  [
+    'an added capability',
+    {},
+    { capabilities: { add: [kplus.Capability.IPC_LOCK] } },
+    { capabilities: { add: ['IPC_LOCK'] } },
+  ],
   ['ensureNonRoot: false', { securityContext: { ensureNonRoot: false } }, {}, undefined],
 ])('default security context of a container with %s', (_case, props, securityContext, expected) => {
   const chart = Testing.chart();

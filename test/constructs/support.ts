@@ -12,12 +12,14 @@ export const VERSIONS = ['1.28', '1.34', '1.36'];
 export function withWeb(scope: Construct, props: StatefulWorkloadProps = {}, id = 'web'): StatefulWorkload {
   const workload = new StatefulWorkload(scope, id, props);
   const claim = workload.addClaim('www', { storage: Size.gibibytes(1) });
-  workload.addContainer({ image: 'nginx:1.21', ports: [{ number: 80, name: 'web' }] }).mount('/usr/share/nginx/html', claim);
+  workload
+    .addContainer({ image: 'nginx:1.21', ports: [{ number: 80, name: 'web' }] })
+    .mount('/usr/share/nginx/html', claim);
   return workload;
 }
 
 export function objects(chart: Chart, kind: string): any[] {
-  return Testing.synth(chart).filter(object => object.kind === kind);
+  return Testing.synth(chart).filter((object) => object.kind === kind);
 }
 
 export function podOf(chart: Chart): any {
@@ -31,13 +33,18 @@ export function podOf(chart: Chart): any {
  */
 export function refusals(version: string, manifests: readonly any[], old: readonly any[] = []): string[] {
   const cluster = { gates: defaultGates(versionIn(version)!) };
-  const errors = manifests.filter(({ kind }) => isAdmittedKind(kind)).flatMap(object => {
-    const before = old.find(({ kind, metadata }) => kind === object.kind && metadata.name === object.metadata.name);
-    const kept = before && applied(admit(version, object.kind, applied(before), undefined, cluster).defaulted);
-    return admit(version, object.kind, applied(object), kept, cluster).message ?? [];
-  });
+  const errors = manifests
+    .filter(({ kind }) => isAdmittedKind(kind))
+    .flatMap((object) => {
+      const before = old.find(({ kind, metadata }) => kind === object.kind && metadata.name === object.metadata.name);
+      const kept = before && applied(admit(version, object.kind, applied(before), undefined, cluster).defaulted);
+      return admit(version, object.kind, applied(object), kept, cluster).message ?? [];
+    });
   const created = manifests.filter(({ kind }) => kind === 'StatefulSet').flatMap(createdFrom);
-  return [...errors, ...created.flatMap(object => admit(version, object.kind, object, undefined, cluster).message ?? [])];
+  return [
+    ...errors,
+    ...created.flatMap((object) => admit(version, object.kind, object, undefined, cluster).message ?? []),
+  ];
 }
 
 /**
@@ -47,12 +54,21 @@ export function refusals(version: string, manifests: readonly any[], old: readon
 function createdFrom({ metadata, spec }: any): any[] {
   const replica = `${metadata.name}-${spec.ordinals?.start ?? 0}`;
   const { template, volumeClaimTemplates = [] } = spec;
-  const claims = volumeClaimTemplates.map((claim: any) => ({ name: claim.metadata.name, persistentVolumeClaim: { claimName: `${claim.metadata.name}-${replica}` } }));
-  const pod = { metadata: { ...template.metadata, name: replica, namespace: 'default' }, spec: { ...template.spec, volumes: [...template.spec.volumes ?? [], ...claims] } };
+  const claims = volumeClaimTemplates.map((claim: any) => ({
+    name: claim.metadata.name,
+    persistentVolumeClaim: { claimName: `${claim.metadata.name}-${replica}` },
+  }));
+  const pod = {
+    metadata: { ...template.metadata, name: replica, namespace: 'default' },
+    spec: { ...template.spec, volumes: [...(template.spec.volumes ?? []), ...claims] },
+  };
   return [
     { apiVersion: 'v1', kind: 'Pod', ...pod },
     ...volumeClaimTemplates.map((claim: any) => ({
-      apiVersion: 'v1', kind: 'PersistentVolumeClaim', ...claim, metadata: { ...claim.metadata, name: `${claim.metadata.name}-${replica}`, namespace: 'default' },
+      apiVersion: 'v1',
+      kind: 'PersistentVolumeClaim',
+      ...claim,
+      metadata: { ...claim.metadata, name: `${claim.metadata.name}-${replica}`, namespace: 'default' },
     })),
   ];
 }

@@ -3,7 +3,10 @@ export function warningsOf(synthesize: () => unknown): string {
   const emit = jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
   try {
     synthesize();
-    return emit.mock.calls.map(([message]) => String(message)).filter((message) => !message.includes('is experimental')).join('\n');
+    return emit.mock.calls
+      .map(([message]) => String(message))
+      .filter((message) => !message.includes('is experimental'))
+      .join('\n');
   } finally {
     emit.mockRestore();
   }

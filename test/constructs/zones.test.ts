@@ -4,7 +4,12 @@ import * as kplus from '../../src/constructs/kplus';
 
 function synthesize(props: (chart: Chart) => Partial<StatefulDatabaseProps>, namespace?: string): any[] {
   const chart = new Chart(new App(), 'chart', { namespace });
-  new StatefulDatabase(chart, 'events', { engine: Engine.kafka({ version: '4.3.1' }), replicas: 5, storage: Size.gibibytes(1), ...props(chart) });
+  new StatefulDatabase(chart, 'events', {
+    engine: Engine.kafka({ version: '4.3.1' }),
+    replicas: 5,
+    storage: Size.gibibytes(1),
+    ...props(chart),
+  });
   return Testing.synth(chart);
 }
 
@@ -13,19 +18,33 @@ const podOf = (objects: any[]): any => find(objects, 'StatefulSet').spec.templat
 
 test('the label of the pod needs no rights, and the servers prefer different zones', () => {
   const objects = synthesize(() => ({ zones: Zones.fromPodLabel() }));
-  expect(podOf(objects).containers[0].env).toContainEqual({ name: 'ZONE', valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } } });
-  expect(podOf(objects).topologySpreadConstraints).toMatchObject([{ topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' }]);
+  expect(podOf(objects).containers[0].env).toContainEqual({
+    name: 'ZONE',
+    valueFrom: { fieldRef: { fieldPath: "metadata.labels['topology.kubernetes.io/zone']" } },
+  });
+  expect(podOf(objects).topologySpreadConstraints).toMatchObject([
+    { topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' },
+  ]);
   expect(find(objects, 'ClusterRole')).toBeUndefined();
 });
 
 test("the right to read nodes goes to the user's account, and its token only to the init container", () => {
-  const objects = synthesize(chart => ({
-    zones: Zones.fromNode({ image: 'curl:1' }), metrics: true, serviceAccount: kplus.ServiceAccount.fromServiceAccountName(chart, 'account', 'own'),
-  }), 'shop');
+  const objects = synthesize(
+    (chart) => ({
+      zones: Zones.fromNode({ image: 'curl:1' }),
+      metrics: true,
+      serviceAccount: kplus.ServiceAccount.fromServiceAccountName(chart, 'account', 'own'),
+    }),
+    'shop',
+  );
   expect(find(objects, 'ServiceAccount')).toBeUndefined();
-  expect(find(objects, 'ClusterRoleBinding').subjects).toEqual([{ kind: 'ServiceAccount', name: 'own', namespace: 'shop' }]);
+  expect(find(objects, 'ClusterRoleBinding').subjects).toEqual([
+    { kind: 'ServiceAccount', name: 'own', namespace: 'shop' },
+  ]);
   const { initContainers, containers, automountServiceAccountToken } = podOf(objects);
-  const withToken = [...initContainers, ...containers].filter(({ volumeMounts }) => volumeMounts.some(({ name }: any) => name === 'token'));
+  const withToken = [...initContainers, ...containers].filter(({ volumeMounts }) =>
+    volumeMounts.some(({ name }: any) => name === 'token'),
+  );
   expect([withToken.map(({ image }) => image), automountServiceAccountToken]).toEqual([['curl:1'], false]);
 });
 

@@ -5,7 +5,10 @@ import { secondsIn } from '../../src/diagnose/time';
 import type { JsonObject } from '../../src/manifest/objects';
 
 const starting = (nodes: readonly JsonObject[]): JsonObject[] =>
-  cluster([pod(0), pod(1), waiting(2, 'ContainerCreating', '', { started: NOW })], { claims: [0, 1, 2].map(claim), nodes });
+  cluster([pod(0), pod(1), waiting(2, 'ContainerCreating', '', { started: NOW })], {
+    claims: [0, 1, 2].map(claim),
+    nodes,
+  });
 const after = (seconds: number, isPiped: boolean): Clock => ({ now: secondsIn(NOW) + seconds, isPiped });
 
 test.each([
@@ -22,7 +25,10 @@ test.each([
 });
 
 test('a controller that has not seen the newest spec', () => {
-  const [set, ...others]: any[] = cluster([0, 1, 2].map((i) => pod(i)), { claims: [], nodes: [node(0)], revision: NEW });
+  const [set, ...others]: any[] = cluster(
+    [0, 1, 2].map((i) => pod(i)),
+    { claims: [], nodes: [node(0)], revision: NEW },
+  );
   const [{ state, what }] = diagnosisOf([{ ...set, metadata: { ...set.metadata, generation: 3 } }, ...others]).sets;
   expect(`${state} ${what}`).toBe('STUCK waits for its controller, which has not seen the newest spec');
 });

@@ -12,7 +12,7 @@ const OTHERS = [undefined, undefined, undefined, null, 'x', -1, [], {}, [null]];
 /** The same numbers in every run (a linear congruential generator). */
 function numbersFrom(seed: number): (below: number) => number {
   let state = seed;
-  return (below) => Math.floor(below * (state = (state * 48271) % 2147483647) / 2147483647);
+  return (below) => Math.floor((below * (state = (state * 48271) % 2147483647)) / 2147483647);
 }
 
 function answerOf(diagnosed: () => Diagnosis): string {
@@ -27,12 +27,19 @@ function answerOf(diagnosed: () => Diagnosis): string {
 test.each(casesIn(RECORDED).map((name, index) => [name, index] as const))('%s', (name, index) => {
   const { objects, described, tables } = recordingOf(name);
   const next = numbersFrom(7919 * (index + 1));
-  const withoutLines = (text: string): string => text.split('\n').filter(() => next(8) > 0).join('\n');
+  const withoutLines = (text: string): string =>
+    text
+      .split('\n')
+      .filter(() => next(8) > 0)
+      .join('\n');
   for (let round = 0; round < ROUNDS; round++) {
     const damage = (key: string, value: unknown): unknown =>
       ['', 'kind', 'apiVersion'].includes(key) || /^\d/.test(key) || next(30) > 0 ? value : OTHERS[next(OTHERS.length)];
     const damaged = JSON.parse(JSON.stringify(objects, damage));
-    const answers = [() => diagnosisOf(damaged), ...[described, tables].map((text) => () => diagnosisOfText(withoutLines(text)))];
+    const answers = [
+      () => diagnosisOf(damaged),
+      ...[described, tables].map((text) => () => diagnosisOfText(withoutLines(text))),
+    ];
     expect(answers.map(answerOf).join('')).not.toMatch(/NaN|\[object /);
   }
 });

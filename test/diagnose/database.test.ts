@@ -6,17 +6,26 @@ function pendingServer(): any {
   const server: any = pod(1);
   const message = "0/1 nodes are available: 1 node(s) didn't match pod anti-affinity rules.";
   delete server.spec.nodeName;
-  server.status = { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }] };
+  server.status = {
+    phase: 'Pending',
+    conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }],
+  };
   return server;
 }
 
-const renamed = (server: any, name: string, labels = {}): any =>
-  ({ ...server, metadata: { ...server.metadata, name, uid: name, labels, ownerReferences: [] }, spec: { ...server.spec, volumes: [] } });
+const renamed = (server: any, name: string, labels = {}): any => ({
+  ...server,
+  metadata: { ...server.metadata, name, uid: name, labels, ownerReferences: [] },
+  spec: { ...server.spec, volumes: [] },
+});
 
 function answer(servers: any[], secret: string): string {
   const objects: any[] = cluster(servers, { claims: servers.map((_, ordinal) => claim(ordinal)), nodes: [node(0)] });
   objects[0].metadata.annotations = { 'cdk8s-stateful/engine': 'postgresql' };
-  const accounts = renamed(pod(0), 'db-accounts', { 'app.kubernetes.io/part-of': 'db', 'app.kubernetes.io/instance': 'db-accounts' });
+  const accounts = renamed(pod(0), 'db-accounts', {
+    'app.kubernetes.io/part-of': 'db',
+    'app.kubernetes.io/instance': 'db-accounts',
+  });
   accounts.status.conditions[1].status = 'False';
   accounts.status.containerStatuses[0].ready = false;
   const api = renamed(waiting(0, 'CreateContainerConfigError', `secret "${secret}" not found`), 'api');

@@ -8,7 +8,11 @@ const broken = (ordinal: number): JsonObject =>
   waiting(ordinal, 'ImagePullBackOff', 'not found', { revision: NEW, image: 'server:1.l' });
 
 /** As many nodes and claims as pods. */
-function setDiagnosisOf(pods: readonly JsonObject[], spec: JsonObject, state: { readonly revision?: string; readonly image?: string } = {}): SetDiagnosis {
+function setDiagnosisOf(
+  pods: readonly JsonObject[],
+  spec: JsonObject,
+  state: { readonly revision?: string; readonly image?: string } = {},
+): SetDiagnosis {
   const [claims, nodes] = [numbers(pods.length).map((i) => claim(i)), numbers(pods.length).map((i) => node(i))];
   const items = cluster(pods, { claims, nodes, ...state, spec: { replicas: pods.length, ...spec } });
   return diagnosisOf(items).sets[0];
@@ -49,5 +53,10 @@ test('more pods than the model holds: the cause and its remedy, without a proof'
   const set = setDiagnosisOf([...numbers(64).map((i) => pod(i)), broken(64)], {}, rolled);
   expect(commandsOf(set)).toEqual(['kubectl rollout undo statefulset/db -n shop', 'kubectl delete pod db-64 -n shop']);
   expect(set.proof).toEqual({ states: 0, everyOrder: false });
-  expect(setDiagnosisOf(numbers(65).map((i) => pod(i)), {}).state).toBe('SETTLED');
+  expect(
+    setDiagnosisOf(
+      numbers(65).map((i) => pod(i)),
+      {},
+    ).state,
+  ).toBe('SETTLED');
 });

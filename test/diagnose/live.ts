@@ -63,9 +63,7 @@ export function pod(ordinal: number, state: PodState = {}): JsonObject {
           name: 'server',
           image,
           ready,
-          state: ready
-            ? { running: { startedAt: CREATED } }
-            : { waiting: { reason: reason[0], message: reason[1] } },
+          state: ready ? { running: { startedAt: CREATED } } : { waiting: { reason: reason[0], message: reason[1] } },
         },
       ],
     },
@@ -84,10 +82,7 @@ interface SetState {
 }
 
 /** The set, with the status that its controller writes. */
-function set(
-  pods: readonly JsonObject[],
-  { spec, revision = OLD, image = 'server:1.0' }: SetState = {},
-): JsonObject {
+function set(pods: readonly JsonObject[], { spec, revision = OLD, image = 'server:1.0' }: SetState = {}): JsonObject {
   const count = (has: string): number => pods.filter((each) => JSON.stringify(each).includes(has)).length;
   const ready = count('"type":"Ready","status":"True"');
   return {
@@ -178,8 +173,13 @@ export interface ClusterState extends SetState {
   readonly nodes: readonly JsonObject[];
 }
 
-export const cluster = (pods: readonly JsonObject[], { claims, nodes, ...state }: ClusterState): JsonObject[] =>
-  [set(pods, state), ...pods, ...claims, ...nodes, ...revisions(OLD, NEW)];
+export const cluster = (pods: readonly JsonObject[], { claims, nodes, ...state }: ClusterState): JsonObject[] => [
+  set(pods, state),
+  ...pods,
+  ...claims,
+  ...nodes,
+  ...revisions(OLD, NEW),
+];
 
 /** The output of `kubectl get -o json`. */
 export const listOf = (items: readonly JsonObject[]): string =>

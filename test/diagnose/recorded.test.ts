@@ -30,9 +30,14 @@ test.each(casesIn(RECORDED))('%s', (name) => {
 
 /** The verb, the kind of object and the options of each command in the answers of a folder. */
 function commandsIn(folder: string): Set<string> {
-  const text = casesIn(folder).map((name) => readFileSync(join(folder, name, 'answer.txt'), 'utf8')).join('');
-  return new Set([...text.matchAll(/^ {2}(?:run| {3}) {2}(?:\d+\. )?kubectl (\S+) (\w*)(.*)/gm)].map(([, verb, kind, rest]) =>
-    [verb, /cordon|logs/.test(verb) ? '' : kind, ...new Set(rest.match(/--[a-z-]+/g))].join(' ')));
+  const text = casesIn(folder)
+    .map((name) => readFileSync(join(folder, name, 'answer.txt'), 'utf8'))
+    .join('');
+  return new Set(
+    [...text.matchAll(/^ {2}(?:run| {3}) {2}(?:\d+\. )?kubectl (\S+) (\w*)(.*)/gm)].map(([, verb, kind, rest]) =>
+      [verb, /cordon|logs/.test(verb) ? '' : kind, ...new Set(rest.match(/--[a-z-]+/g))].join(' '),
+    ),
+  );
 }
 
 test('the other situations have only commands that were typed in these', () => {

@@ -15,7 +15,9 @@ const objectsIn = (name: string): JsonObject[] =>
     .split(/^---\n/m)
     .map((text) => {
       const document = readYaml(text);
-      return (document.problem === undefined && document.node !== undefined ? toValue(document.node) : {}) as JsonObject;
+      return (
+        document.problem === undefined && document.node !== undefined ? toValue(document.node) : {}
+      ) as JsonObject;
     });
 
 export const SITUATIONS: { readonly [name: string]: readonly JsonObject[] } = Object.fromEntries(

@@ -17,26 +17,39 @@ function after(name: string, fix: Fix): string {
   const then = readManifests([{ path: 'new.json', bytes: Buffer.from(listOf(fix(db, live) as any)) }]);
   const { sets, workloads, diagnostics } = diagnosisOf(objects, { then });
   const [{ state, steps, then: change }] = [...sets, ...workloads];
-  expect([...diagnostics, ...change?.refused ?? []]).toEqual([]);
+  expect([...diagnostics, ...(change?.refused ?? [])]).toEqual([]);
   return [state, ...steps.map(({ command }) => command?.split(' ')[1] ?? 'words')].join(' ');
 }
 
-const container = (fields: object): Fix => (db) => {
-  Object.assign(db.spec.template.spec.containers[0], fields);
-  return [db];
-};
-const pod = (fields: object): Fix => (db) => {
-  Object.assign(db.spec.template.spec, fields);
-  return [db];
-};
-const spec = (fields: object): Fix => (db) => [{ ...db, spec: { ...db.spec, ...fields } }];
-const other = (kind: string, name: string, fields: object = {}, apiVersion = 'v1'): Fix => () => [{ apiVersion, kind, metadata: { name }, ...fields }];
-const changed = (kind: string, change: (object: any) => unknown): Fix => (_, live) => [live(kind)].map((each) => (change(each), each));
+const container =
+  (fields: object): Fix =>
+  (db) => {
+    Object.assign(db.spec.template.spec.containers[0], fields);
+    return [db];
+  };
+const pod =
+  (fields: object): Fix =>
+  (db) => {
+    Object.assign(db.spec.template.spec, fields);
+    return [db];
+  };
+const spec =
+  (fields: object): Fix =>
+  (db) => [{ ...db, spec: { ...db.spec, ...fields } }];
+const other =
+  (kind: string, name: string, fields: object = {}, apiVersion = 'v1'): Fix =>
+  () => [{ apiVersion, kind, metadata: { name }, ...fields }];
+const changed =
+  (kind: string, change: (object: any) => unknown): Fix =>
+  (_, live) =>
+    [live(kind)].map((each) => (change(each), each));
 const limit = (memory: string): Fix => container({ resources: { requests: { memory: '1Mi' }, limits: { memory } } });
 const UNRELATED = pod({ terminationGracePeriodSeconds: 77 });
 const STORAGE = 'storage.k8s.io/v1';
 const volume = (name: string): Fix =>
-  other('PersistentVolume', name, { spec: { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/disk' } } });
+  other('PersistentVolume', name, {
+    spec: { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/disk' } },
+  });
 
 test.each<[string, string, Fix]>([
   ['secret-missing', 'MOVES', other('Secret', 'account', { stringData: { password: 'x' } })],
@@ -45,18 +58,67 @@ test.each<[string, string, Fix]>([
   ['pull-secret-missing', 'MOVES', other('Secret', 'registry')],
   ['account-missing', 'MOVES', other('ServiceAccount', 'db')],
   ['account-missing', 'MOVES', pod({ serviceAccountName: 'default', serviceAccount: 'default' })],
-  ['quota-of-memory', 'MOVES', changed('ResourceQuota', (quota) => { quota.spec.hard = { 'requests.memory': '1Gi', 'pods': '9' }; })],
+  [
+    'quota-of-memory',
+    'MOVES',
+    changed('ResourceQuota', (quota) => {
+      quota.spec.hard = { 'requests.memory': '1Gi', 'pods': '9' };
+    }),
+  ],
   ['quota-of-memory', 'SETTLED', spec({ replicas: 1 })],
-  ['quota-of-deployment', 'MOVES', changed('ResourceQuota', (quota) => { quota.spec.hard.pods = '9'; })],
+  [
+    'quota-of-deployment',
+    'MOVES',
+    changed('ResourceQuota', (quota) => {
+      quota.spec.hard.pods = '9';
+    }),
+  ],
   ['update-is-privileged', 'MOVES', container({ securityContext: { privileged: false } })],
-  ['update-is-privileged', 'MOVES', () => [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'update-is-privileged', labels: { 'pod-security.kubernetes.io/enforce': 'privileged' } } }]],
+  [
+    'update-is-privileged',
+    'MOVES',
+    () => [
+      {
+        apiVersion: 'v1',
+        kind: 'Namespace',
+        metadata: { name: 'update-is-privileged', labels: { 'pod-security.kubernetes.io/enforce': 'privileged' } },
+      },
+    ],
+  ],
   ['class-missing', 'MOVES', other('StorageClass', 'fast', { provisioner: 'disks.test' }, STORAGE)],
   ['no-default-class', 'MOVES', volume('disk')],
-  ['no-default-class', 'MOVES', () => [{ apiVersion: STORAGE, kind: 'StorageClass', provisioner: 'disks.test', metadata: { name: 'new', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } } }]],
-  ['volume-released', 'MOVES', changed('PersistentVolume', ({ spec: own }) => { own.claimRef.uid = null; })],
+  [
+    'no-default-class',
+    'MOVES',
+    () => [
+      {
+        apiVersion: STORAGE,
+        kind: 'StorageClass',
+        provisioner: 'disks.test',
+        metadata: { name: 'new', annotations: { 'storageclass.kubernetes.io/is-default-class': 'true' } },
+      },
+    ],
+  ],
+  [
+    'volume-released',
+    'MOVES',
+    changed('PersistentVolume', ({ spec: own }) => {
+      own.claimRef.uid = null;
+    }),
+  ],
   ['volume-deleted', 'MOVES', volume('volume-deleted')],
-  ['node-cordoned', 'MOVES', changed('Node', (node) => { node.spec = { unschedulable: false, taints: [] }; })],
-  ['partition-forgotten', 'MOVES', spec({ updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } } })],
+  [
+    'node-cordoned',
+    'MOVES',
+    changed('Node', (node) => {
+      node.spec = { unschedulable: false, taints: [] };
+    }),
+  ],
+  [
+    'partition-forgotten',
+    'MOVES',
+    spec({ updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } } }),
+  ],
   ['scaled-to-zero', 'MOVES', spec({ replicas: 2 })],
   ['deployment-memory', 'MOVES', limit('2Gi')],
   ['deployment-image', 'MOVES', container({ image: 'registry.test/server:2' })],
@@ -70,7 +132,11 @@ test.each<[string, string, Fix]>([
   ['readiness-port', 'STUCK delete', container({ readinessProbe: { tcpSocket: { port: 5432 } } })],
   ['root-forbidden', 'STUCK delete', pod({ securityContext: { runAsUser: 999 } })],
   ['older-major-version', 'STUCK delete', container({ image: 'postgres:17.4' })],
-  ['secret-missing', 'STUCK delete', container({ env: [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'other', key: 'password' } } }] })],
+  [
+    'secret-missing',
+    'STUCK delete',
+    container({ env: [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'other', key: 'password' } } }] }),
+  ],
 ])('a right fix of %s: %s', (name, expected, fix) => {
   expect(after(name, fix)).toBe(expected);
 });
@@ -81,7 +147,13 @@ test.each<[string, string, Fix]>([
   ['image-of-first-pod', 'STUCK set delete', UNRELATED],
   ['memory-of-one-member', 'STUCK set delete', limit('512Mi')],
   ['request-too-large', 'STUCK words delete', container({ resources: { requests: { cpu: '8' } } })],
-  ['quota-of-memory', 'STUCK patch annotate', changed('ResourceQuota', (quota) => { quota.spec.hard['requests.memory'] = '350Mi'; })],
+  [
+    'quota-of-memory',
+    'STUCK patch annotate',
+    changed('ResourceQuota', (quota) => {
+      quota.spec.hard['requests.memory'] = '350Mi';
+    }),
+  ],
   ['update-is-privileged', 'STUCK rollout', UNRELATED],
   ['older-major-version', 'STUCK logs set delete', container({ image: 'postgres:15.1' })],
   ['vault-is-sealed', 'STUCK logs words', container({ image: 'hashicorp/vault:1.18.1' })],

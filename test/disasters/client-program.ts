@@ -9,7 +9,11 @@ let isBuilt = false;
 export function clientProgram(): string {
   if (!isBuilt) {
     const env = { ...process.env, CGO_ENABLED: '0' };
-    execFileSync('go', ['build', '-buildvcs=false', '-trimpath', '-o', PROGRAM], { cwd: join(__dirname, 'client'), env, stdio: 'inherit' });
+    execFileSync('go', ['build', '-buildvcs=false', '-trimpath', '-o', PROGRAM], {
+      cwd: join(__dirname, 'client'),
+      env,
+      stdio: 'inherit',
+    });
   }
   isBuilt = true;
   return PROGRAM;

@@ -43,17 +43,30 @@ function startPod(cluster: Cluster, name: string, labels: object, container: obj
 
 /** A pod in which the client runs single commands. */
 export class Client {
-  constructor(private readonly cluster: Cluster, private readonly config: ClientConfig, public readonly name = CLIENT, labels: object = CLIENT_LABELS) {
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly config: ClientConfig,
+    public readonly name = CLIENT,
+    labels: object = CLIENT_LABELS,
+  ) {
     startPod(cluster, name, labels, { command: ['sleep', 'infinity'] });
   }
 
   public run(command: Command, change: Partial<ClientConfig> = {}): Promise<Result> {
-    return this.cluster.exec(this.name, CLIENT, ['env', `CLIENT=${JSON.stringify({ ...this.config, ...change })}`, '/opt/client/client', command]);
+    return this.cluster.exec(this.name, CLIENT, [
+      'env',
+      `CLIENT=${JSON.stringify({ ...this.config, ...change })}`,
+      '/opt/client/client',
+      command,
+    ]);
   }
 
   /** Repeats a command until it succeeds, and returns what it prints. */
   public async ask<T>(command: Command, change: Partial<ClientConfig> = {}): Promise<T> {
-    return JSON.parse(await this.cluster.untilSucceeds(`the client's ${command} succeeds`, () => this.run(command, change), 1) || 'null');
+    return JSON.parse(
+      (await this.cluster.untilSucceeds(`the client's ${command} succeeds`, () => this.run(command, change), 1)) ||
+        'null',
+    );
   }
 }
 
@@ -64,17 +77,28 @@ export class Recording {
   private offset = 0;
 
   /** @param more fields of the pod's spec */
-  constructor(private readonly cluster: Cluster, config: ClientConfig, more: object = {}) {
+  constructor(
+    private readonly cluster: Cluster,
+    config: ClientConfig,
+    more: object = {},
+  ) {
     // Kubernetes would replace $(NAME) in a value.
     const env = [{ name: 'CLIENT', value: JSON.stringify(config).replaceAll('$', '$$$$') }];
-    this.pod = startPod(cluster, `workers-${config.history}`, CLIENT_LABELS, { command: ['/opt/client/client', 'record'], env }, more);
+    this.pod = startPod(
+      cluster,
+      `workers-${config.history}`,
+      CLIENT_LABELS,
+      { command: ['/opt/client/client', 'record'], env },
+      more,
+    );
   }
 
   public get calls(): readonly Call[] {
     const log = this.pod.log(CLIENT);
     const end = log.lastIndexOf('\n') + 1;
     // Drivers log between the calls.
-    for (const line of log.slice(this.offset, end).split('\n')) if (line.startsWith('{"worker"')) this.parsed.push(JSON.parse(line));
+    for (const line of log.slice(this.offset, end).split('\n'))
+      if (line.startsWith('{"worker"')) this.parsed.push(JSON.parse(line));
     this.offset = end;
     return this.parsed;
   }
@@ -82,8 +106,13 @@ export class Recording {
   /** Waits until the Service has answered more writes. */
   public async moreWrites(count: number): Promise<void> {
     const before = writesThroughService(this.calls).length;
-    await this.cluster.until(`${count} more writes are answered`, () => writesThroughService(this.calls).length >= before + count)
-      .catch(error => { throw new Error(`last error of a call: ${this.calls.filter(call => call.error).at(-1)?.error}\n${error.message}`); });
+    await this.cluster
+      .until(`${count} more writes are answered`, () => writesThroughService(this.calls).length >= before + count)
+      .catch((error) => {
+        throw new Error(
+          `last error of a call: ${this.calls.filter((call) => call.error).at(-1)?.error}\n${error.message}`,
+        );
+      });
   }
 
   /** The same, but it gives up after some seconds, and returns whether they were answered. */
@@ -98,7 +127,9 @@ export class Recording {
   /** Waits until a register has been read. The registers can be lost while the elements are not. */
   public async anotherRead(): Promise<void> {
     const before = this.calls.length;
-    await this.cluster.until('a register is read', () => this.calls.slice(before).some(({ kind, outcome }) => kind === 'read' && outcome === 'answered'));
+    await this.cluster.until('a register is read', () =>
+      this.calls.slice(before).some(({ kind, outcome }) => kind === 'read' && outcome === 'answered'),
+    );
   }
 
   /** Lets the calls that are under way end, and returns the history. */

@@ -10,7 +10,7 @@ import { Cluster, Secrets } from '../nodes/cluster';
 import { newNamespaceName } from '../nodes/namespace';
 import { pause } from '../nodes/processes';
 
-export const PODS = [0, 1, 2].map(ordinal => `${SET}-${ordinal}`);
+export const PODS = [0, 1, 2].map((ordinal) => `${SET}-${ordinal}`);
 export const hostOf = (pod: string): string => `${pod}.${SET}-headless`;
 
 /** Seconds that a server may lag behind, before a write that it lacks counts as lost. */
@@ -25,9 +25,14 @@ const fullNameIn = (namespace: string): string => `${SET}-client.${namespace}.sv
 /** The namespaces of a database and of its namesake. One authority serves both, as a ClusterIssuer of cert-manager does. */
 export function newSite() {
   const namespaces = [newNamespaceName(), newNamespaceName()];
-  const names = ['localhost', ...['client', 'read-write', 'read-only', 'management'].map(service => `${SET}-${service}`),
-    ...['', ...namespaces.map(each => `.${each}.svc`)].map(domain => `*.${SET}-headless${domain}`)].map(name => `DNS:${name}`).join();
-  const [own, other] = namespaces.map(each => `${names},DNS:${fullNameIn(each)}`);
+  const names = [
+    'localhost',
+    ...['client', 'read-write', 'read-only', 'management'].map((service) => `${SET}-${service}`),
+    ...['', ...namespaces.map((each) => `.${each}.svc`)].map((domain) => `*.${SET}-headless${domain}`),
+  ]
+    .map((name) => `DNS:${name}`)
+    .join();
+  const [own, other] = namespaces.map((each) => `${names},DNS:${fullNameIn(each)}`);
   const [certificate, renewed, ofNamesake] = issue(own, own, other);
   return { namespaces, names, certificate, renewed, ofNamesake };
 }
@@ -48,11 +53,22 @@ export const secretsOf = ({ name, secretKeys }: Target, owner: string): Secrets 
 });
 
 /** How an application reaches the Service for writes. It encrypts if it has a certificate. */
-export function clientConfigOf(target: Target, secrets: Secrets, certificate?: ClientConfig['certificate']): ClientConfig {
+export function clientConfigOf(
+  target: Target,
+  secrets: Secrets,
+  certificate?: ClientConfig['certificate'],
+): ClientConfig {
   const { name, service, port, tlsPort = port, isApplication } = target;
   const user = target.logsInOnlyWithTls && !certificate ? undefined : target.user;
   const { password } = secrets[isApplication ? 'application' : 'credentials'];
-  return { engine: name, set: SET, host: `${SET}-${service}`, port: certificate ? tlsPort : port, certificate, ...user !== undefined && { user, password } };
+  return {
+    engine: name,
+    set: SET,
+    host: `${SET}-${service}`,
+    port: certificate ? tlsPort : port,
+    certificate,
+    ...(user !== undefined && { user, password }),
+  };
 }
 
 /** A synthesized database of three servers, on disks that lose what was not synced, behind its NetworkPolicy. */
@@ -71,17 +87,22 @@ export class Database {
   private isFormed = false;
   private restarts = 0;
 
-  constructor(public readonly target: Target, public readonly props: DatabaseProps) {
+  constructor(
+    public readonly target: Target,
+    public readonly props: DatabaseProps,
+  ) {
     const { isEncrypted, beside } = props;
     this.site = beside?.site ?? newSite();
-    const [namespace, certificate] = beside ? [this.site.namespaces[1], this.site.ofNamesake] : [this.site.namespaces[0], this.site.certificate];
+    const [namespace, certificate] = beside
+      ? [this.site.namespaces[1], this.site.ofNamesake]
+      : [this.site.namespaces[0], this.site.certificate];
     this.version = props.version ?? target.versions.at(-1)!;
     this.library = props.library ?? present;
     // Two databases never add the same element.
     this.histories = beside ? 1000 : 0;
-    const secrets = this.secrets = secretsOf(target, beside ? 'staging' : 'production');
+    const secrets = (this.secrets = secretsOf(target, beside ? 'staging' : 'production'));
     this.cluster = new Cluster({
-      imageOf: name => name === CLIENT ? clientImage() : target.imageOf(name),
+      imageOf: (name) => (name === CLIENT ? clientImage() : target.imageOf(name)),
       secrets: { ...secrets, certificate },
       namespace,
       losesUnsynced: true,
@@ -94,8 +115,19 @@ export class Database {
   }
 
   public synthesize(isBeforeRevert = false): any[] {
-    const { version, isFormed, library, props: { isEncrypted } } = this;
-    const objects = manifestsOf(this.target, this.cluster.namespace, { library, version, isFormed, isBeforeRevert, isEncrypted });
+    const {
+      version,
+      isFormed,
+      library,
+      props: { isEncrypted },
+    } = this;
+    const objects = manifestsOf(this.target, this.cluster.namespace, {
+      library,
+      version,
+      isFormed,
+      isBeforeRevert,
+      isEncrypted,
+    });
     const { metadata } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template;
     metadata.annotations = { ...metadata.annotations, restarts: String(this.restarts) };
     return objects;
@@ -132,9 +164,12 @@ export class Database {
   /** The pod that leads, and the others. If all servers are equal, the first counts as the leader. */
   public async roles(): Promise<[leader: string, follower: string, other: string]> {
     const answer = await this.client.ask<string>('leader');
-    const leader = answer === '' ? PODS[0] : PODS.find(pod => answer.split('.')[0] === pod || answer === this.cluster.pod(pod).address);
+    const leader =
+      answer === ''
+        ? PODS[0]
+        : PODS.find((pod) => answer.split('.')[0] === pod || answer === this.cluster.pod(pod).address);
     if (leader === undefined) throw new Error(`the leader ${answer} is none of the servers`);
-    const [follower, other] = PODS.filter(pod => pod !== leader);
+    const [follower, other] = PODS.filter((pod) => pod !== leader);
     return [leader, follower, other];
   }
 
@@ -152,7 +187,14 @@ export class Database {
     const history = ++this.histories;
     await this.client.ask('prepare', { history });
     const hosts = [...Array<string>(WORKERS_OF_SERVICE).fill(this.config.host), ...PODS.map(hostOf)];
-    const recording = new Recording(this.cluster, { ...this.config, history, hosts, seed: history, pause: 200, ...change });
+    const recording = new Recording(this.cluster, {
+      ...this.config,
+      history,
+      hosts,
+      seed: history,
+      pause: 200,
+      ...change,
+    });
     await recording.moreWrites(10);
     return recording;
   }
@@ -160,7 +202,7 @@ export class Database {
   /** Whether all servers become ready and answer writes, before a person would step in. */
   public async recovers(recording: Recording): Promise<boolean> {
     for (const end = Date.now() + PATIENCE * 1000; Date.now() < end; await pause(1)) {
-      if (this.cluster.areReady(...PODS) && await recording.hasMoreWrites(3, 5)) return true;
+      if (this.cluster.areReady(...PODS) && (await recording.hasMoreWrites(3, 5))) return true;
     }
     return false;
   }
@@ -182,11 +224,18 @@ export class Database {
     for (const host of this.target.isQueue ? [this.config.host] : PODS.map(hostOf)) {
       const compare = async () => checkSet(this.calls, await this.client.ask<number[]>('elements', { host }));
       let found = await compare();
-      for (const end = Date.now() + LAG * 1000; found.lost.length > 0 && lost.size === 0 && Date.now() < end; found = await compare()) await pause(2);
+      for (
+        const end = Date.now() + LAG * 1000;
+        found.lost.length > 0 && lost.size === 0 && Date.now() < end;
+        found = await compare()
+      )
+        await pause(2);
       for (const element of found.lost) lost.add(element);
       for (const element of found.foreign) foreign.add(element);
     }
-    const judged = calls.filter(({ kind, worker }) => !this.target.hasStandbys || kind !== 'read' || worker < WORKERS_OF_SERVICE);
+    const judged = calls.filter(
+      ({ kind, worker }) => !this.target.hasStandbys || kind !== 'read' || worker < WORKERS_OF_SERVICE,
+    );
     return { calls, registers: checkRegisters(judged), lost: [...lost], foreign: [...foreign] };
   }
 }

@@ -19,7 +19,7 @@ export interface Disaster {
   /** Whether it needs a new database, as it is now or with the first of `target.versions`. */
   readonly startsWith?: 'present' | 'earliest';
   /** The release of this library from which it needs a new database. */
-  readonly release?: typeof VERSIONS[number];
+  readonly release?: (typeof VERSIONS)[number];
   /** Whether its database has no certificates. */
   readonly isUnencrypted?: true;
   readonly workers?: Partial<ClientConfig>;

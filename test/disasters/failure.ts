@@ -5,7 +5,12 @@ import { Database } from './database';
 const FAILED = resolve(__dirname, '../../.cache/disasters/failed');
 
 /** Keeps the history and the logs of a disaster that went wrong, and returns their folder. */
-export function keep({ target, cluster }: Database, disaster: string, calls: readonly object[], error: unknown): string {
+export function keep(
+  { target, cluster }: Database,
+  disaster: string,
+  calls: readonly object[],
+  error: unknown,
+): string {
   const folder = `${FAILED}/${target.name}-${disaster.replace(/\W+/g, '-')}`;
   mkdirSync(folder, { recursive: true });
   writeFileSync(`${folder}/error.txt`, String(error));

@@ -21,7 +21,7 @@ async function outlast({ recording, wait }: Scene): Promise<void> {
 async function runOutOfMemory({ database: { cluster } }: Scene, name: string): Promise<void> {
   const pod = cluster.pod(name);
   const server = pod.spec.containers[0].name;
-  const restarts = (): number => pod.statuses.find(status => status.name === server).restartCount;
+  const restarts = (): number => pod.statuses.find((status) => status.name === server).restartCount;
   const before = restarts();
   // No process may see another one end.
   pod.container(server).signalAll('SIGSTOP');
@@ -33,8 +33,11 @@ async function runOutOfMemory({ database: { cluster } }: Scene, name: string): P
 export const FAULTS: readonly Disaster[] = [
   {
     name: 'the leader loses power',
-    cause: async scene => {
-      const { database, database: { cluster } } = scene;
+    cause: async (scene) => {
+      const {
+        database,
+        database: { cluster },
+      } = scene;
       const [leader] = await database.roles();
       await cluster.powerOff(leader);
       await outlast(scene);
@@ -43,19 +46,23 @@ export const FAULTS: readonly Disaster[] = [
   },
   {
     name: 'two of three lose power',
-    cause: async scene => {
+    cause: async (scene) => {
       const { database, recording, byHand } = scene;
       const [leader, follower, survivor] = await database.roles();
       await cutPower(scene, leader, follower);
-      if (!database.target.survivorMayHang || await database.recovers(recording)) return;
+      if (!database.target.survivorMayHang || (await database.recovers(recording))) return;
       byHand();
       await database.cluster.delete(survivor);
     },
   },
   {
     name: 'the leader loses power while another is drained',
-    cause: async scene => {
-      const { database, database: { cluster }, recording } = scene;
+    cause: async (scene) => {
+      const {
+        database,
+        database: { cluster },
+        recording,
+      } = scene;
       const [leader, follower] = await database.roles();
       cluster.absent.add(follower);
       await cluster.delete(follower);
@@ -66,7 +73,7 @@ export const FAULTS: readonly Disaster[] = [
   },
   {
     name: 'all lose power',
-    cause: scene => cutPower(scene, ...PODS),
+    cause: (scene) => cutPower(scene, ...PODS),
   },
   {
     name: 'a volume is lost while another server is behind',
@@ -89,9 +96,12 @@ export const FAULTS: readonly Disaster[] = [
   },
   {
     name: 'the leader is cut off from the others, but not from clients',
-    cause: async scene => {
-      const { database, database: { cluster } } = scene;
-      const [leader, ...others] = (await database.roles()).map(name => cluster.pod(name));
+    cause: async (scene) => {
+      const {
+        database,
+        database: { cluster },
+      } = scene;
+      const [leader, ...others] = (await database.roles()).map((name) => cluster.pod(name));
       leader.setUnreachable(others.map(({ address }) => address));
       for (const other of others) other.setUnreachable([leader.address]);
       await outlast(scene);
@@ -109,7 +119,7 @@ export const FAULTS: readonly Disaster[] = [
   },
   {
     name: 'the leader is paused and resumed',
-    cause: async scene => {
+    cause: async (scene) => {
       const leader = scene.database.cluster.pod((await scene.database.roles())[0]);
       leader.setFrozen(true);
       await outlast(scene);
@@ -118,7 +128,7 @@ export const FAULTS: readonly Disaster[] = [
   },
   {
     name: 'the container of the leader runs out of memory',
-    cause: async scene => {
+    cause: async (scene) => {
       const [leader] = await scene.database.roles();
       await runOutOfMemory(scene, leader);
     },
@@ -129,5 +139,5 @@ export const FAULTS: readonly Disaster[] = [
 export const FIRST_MINUTE: Disaster = {
   name: 'all lose power right after their first start',
   startsWith: 'present',
-  cause: scene => cutPower(scene, ...PODS),
+  cause: (scene) => cutPower(scene, ...PODS),
 };

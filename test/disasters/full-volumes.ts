@@ -3,8 +3,8 @@ import { Disaster } from './disaster';
 
 /** Fills each volume until this share of it is free. Returns a function that frees the space. */
 function fill(database: Database, free: number): () => void {
-  const growths = PODS.flatMap(pod => database.claimsOf(pod)).map(claim => database.cluster.fillClaim(claim, free));
-  return () => growths.forEach(grow => grow());
+  const growths = PODS.flatMap((pod) => database.claimsOf(pod)).map((claim) => database.cluster.fillClaim(claim, free));
+  return () => growths.forEach((grow) => grow());
 }
 
 export const HALF_FULL: Disaster = {
@@ -23,14 +23,14 @@ export const FULL: Disaster = {
     const flood = await database.record({ padding: 200_000, pause: 50 });
     const grow = fill(database, 0.005);
     // Servers first use up the files that they have reserved.
-    await cluster.until('writes stop', async () => !await flood.hasMoreWrites(3, 10));
+    await cluster.until('writes stop', async () => !(await flood.hasMoreWrites(3, 10)));
     await wait(10, 20);
     await database.stop(flood);
     grow();
     const hasRecovered = await database.recovers(recording);
     const { afterFullVolumes } = database.target;
     if (!hasRecovered || afterFullVolumes) byHand();
-    if (!hasRecovered) await Promise.all(PODS.map(pod => cluster.delete(pod)));
+    if (!hasRecovered) await Promise.all(PODS.map((pod) => cluster.delete(pod)));
     await afterFullVolumes?.(database);
   },
 };

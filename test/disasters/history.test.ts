@@ -1,7 +1,14 @@
 import { Call, checkSet, longestPause, ofReplacedPrimaries, WORKERS_OF_SERVICE } from './history';
 
-const add = (value: number, begin: number, end: number, term = 1, outcome: Call['outcome'] = 'answered'): Call =>
-  ({ worker: 0, kind: 'add', value, found: term, begin: begin * 1e6, end: end * 1e6, outcome });
+const add = (value: number, begin: number, end: number, term = 1, outcome: Call['outcome'] = 'answered'): Call => ({
+  worker: 0,
+  kind: 'add',
+  value,
+  found: term,
+  begin: begin * 1e6,
+  end: end * 1e6,
+  outcome,
+});
 const NONE = { lost: [], foreign: [], ofTwoPrimaries: [] };
 
 test.each<[string, Call[], number[], object]>([
@@ -13,10 +20,18 @@ test.each<[string, Call[], number[], object]>([
   ['an element that nobody added', [], [7], { foreign: [7] }],
   ['a former primary that goes on', [add(1, 30, 31, 2), add(2, 32, 33)], [1, 2], { ofTwoPrimaries: [2] }],
 ])('%s', (_, calls, elements, anomalies) => {
-  expect({ ...checkSet(calls, elements), ofTwoPrimaries: ofReplacedPrimaries(calls).map(({ value }) => value) }).toEqual({ ...NONE, ...anomalies });
+  expect({
+    ...checkSet(calls, elements),
+    ofTwoPrimaries: ofReplacedPrimaries(calls).map(({ value }) => value),
+  }).toEqual({ ...NONE, ...anomalies });
 });
 
 test('the longest pause is between two answers of the Service', () => {
-  const calls = [add(1, 0, 1), add(2, 1, 4, 1, 'unknown'), { ...add(3, 5, 6), worker: WORKERS_OF_SERVICE }, add(4, 20, 21)];
+  const calls = [
+    add(1, 0, 1),
+    add(2, 1, 4, 1, 'unknown'),
+    { ...add(3, 5, 6), worker: WORKERS_OF_SERVICE },
+    add(4, 20, 21),
+  ];
   expect(longestPause(calls)).toBe(20);
 });

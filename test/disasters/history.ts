@@ -17,7 +17,10 @@ export interface Call {
 }
 
 /** Results of Porcupine for the swaps alone, and with the reads. `Unknown` means that it ran out of time. */
-export interface Verdict { readonly swaps: Result; readonly all: Result }
+export interface Verdict {
+  readonly swaps: Result;
+  readonly all: Result;
+}
 type Result = 'Ok' | 'Illegal' | 'Unknown';
 
 /** A history, and what is wrong with it. */
@@ -35,7 +38,8 @@ export const WORKERS_OF_SERVICE = 2;
 
 export const isAnsweredWrite = ({ kind, outcome }: Call): boolean => kind !== 'read' && outcome === 'answered';
 
-export const writesThroughService = (calls: readonly Call[]): Call[] => calls.filter(call => call.worker < WORKERS_OF_SERVICE && isAnsweredWrite(call));
+export const writesThroughService = (calls: readonly Call[]): Call[] =>
+  calls.filter((call) => call.worker < WORKERS_OF_SERVICE && isAnsweredWrite(call));
 
 /** The longest time in seconds in which the Service answered no write. */
 export function longestPause(calls: readonly Call[]): number {
@@ -56,21 +60,31 @@ export function checkRegisters(calls: readonly Call[]): Verdict {
   return JSON.parse(execFileSync(clientProgram(), ['check'], { input: JSON.stringify(calls), encoding: 'utf8' }));
 }
 
-const answeredAdds = (calls: readonly Call[]): Call[] => calls.filter(call => call.kind === 'add' && isAnsweredWrite(call));
+const answeredAdds = (calls: readonly Call[]): Call[] =>
+  calls.filter((call) => call.kind === 'add' && isAnsweredWrite(call));
 
 /** The adds that a primary answered, although they began after a later primary had answered one. */
 export function ofReplacedPrimaries(calls: readonly Call[]): Call[] {
   const firstAnswers = new Map<number, number>();
-  for (const { found, end } of answeredAdds(calls)) firstAnswers.set(found, Math.min(end, firstAnswers.get(found) ?? end));
-  return answeredAdds(calls).filter(({ found, begin }) => [...firstAnswers].some(([later, end]) => later > found && end < begin));
+  for (const { found, end } of answeredAdds(calls))
+    firstAnswers.set(found, Math.min(end, firstAnswers.get(found) ?? end));
+  return answeredAdds(calls).filter(({ found, begin }) =>
+    [...firstAnswers].some(([later, end]) => later > found && end < begin),
+  );
 }
 
 /** Compares the elements that a server has with all adds so far, as the set test of Jepsen does. A refused one is foreign. */
-export function checkSet(calls: readonly Call[], elements: readonly number[]): { readonly lost: number[]; readonly foreign: number[] } {
+export function checkSet(
+  calls: readonly Call[],
+  elements: readonly number[],
+): { readonly lost: number[]; readonly foreign: number[] } {
   const adds = calls.filter(({ kind }) => kind === 'add');
-  const [found, attempted] = [new Set(elements), new Set(adds.filter(({ outcome }) => outcome !== 'refused').map(({ value }) => value))];
+  const [found, attempted] = [
+    new Set(elements),
+    new Set(adds.filter(({ outcome }) => outcome !== 'refused').map(({ value }) => value)),
+  ];
   return {
     lost: adds.filter(({ outcome, value }) => outcome === 'answered' && !found.has(value)).map(({ value }) => value),
-    foreign: elements.filter(element => !attempted.has(element)),
+    foreign: elements.filter((element) => !attempted.has(element)),
   };
 }

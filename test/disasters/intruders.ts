@@ -18,7 +18,16 @@ const hasData = (folder: string): boolean =>
 /** The ports of the first server that accept a connection from a pod without the labels of a client. */
 async function portsOpenTo(stranger: Client, { cluster }: Database): Promise<number[]> {
   const server = cluster.pod(PODS[0]);
-  const isOpen = async (port: number) => (await cluster.exec(stranger.name, CLIENT, ['timeout', '3', 'bash', '-c', `: <> /dev/tcp/${server.address}/${port}`])).status === 0;
+  const isOpen = async (port: number) =>
+    (
+      await cluster.exec(stranger.name, CLIENT, [
+        'timeout',
+        '3',
+        'bash',
+        '-c',
+        `: <> /dev/tcp/${server.address}/${port}`,
+      ])
+    ).status === 0;
   const ports = server.listeningPorts();
   const answers = await Promise.all(ports.map(isOpen));
   return ports.filter((_, index) => answers[index]);
@@ -35,17 +44,26 @@ async function isStrangerServed(database: Database, wait: () => Promise<void>): 
   const other = new Cluster({ imageOf: target.imageOf, secrets: { ...secretsOf(target, 'stranger'), certificate } });
   try {
     const { name, metadata, spec } = cluster.pod(PODS[2]);
-    const hostAliases = PODS.slice(0, 2).map(pod => ({
+    const hostAliases = PODS.slice(0, 2).map((pod) => ({
       ip: cluster.pod(pod).address,
-      hostnames: [hostOf(pod), `${SET}-headless`, `${SET}-${target.service}`].flatMap(host => ['', `.${cluster.namespace}.svc`, `.${cluster.namespace}.svc.cluster.local`]
-        .map(domain => host + domain)),
+      hostnames: [hostOf(pod), `${SET}-headless`, `${SET}-${target.service}`].flatMap((host) =>
+        ['', `.${cluster.namespace}.svc`, `.${cluster.namespace}.svc.cluster.local`].map((domain) => host + domain),
+      ),
     }));
-    const pod = { kind: 'Pod', metadata: { name, labels: metadata.labels }, spec: { ...spec, hostAliases, nodeName: undefined, affinity: undefined } };
-    const needed = database.synthesize().filter(({ kind }) => ['ConfigMap', 'Service', 'ServiceAccount'].includes(kind));
+    const pod = {
+      kind: 'Pod',
+      metadata: { name, labels: metadata.labels },
+      spec: { ...spec, hostAliases, nodeName: undefined, affinity: undefined },
+    };
+    const needed = database
+      .synthesize()
+      .filter(({ kind }) => ['ConfigMap', 'Service', 'ServiceAccount'].includes(kind));
     other.apply(inNamespace(cluster.namespace, [...needed, pod]));
-    await other.until('the stranger has started', () => other.pod(name).statuses.some(({ containerID }) => containerID));
+    await other.until('the stranger has started', () =>
+      other.pod(name).statuses.some(({ containerID }) => containerID),
+    );
     await wait();
-    return database.claimsOf(name).some(claim => hasData(other.claim(claim)));
+    return database.claimsOf(name).some((claim) => hasData(other.claim(claim)));
   } finally {
     await other.end();
   }
@@ -55,9 +73,11 @@ export const STRANGER: Disaster = {
   name: 'a stranger tries each port',
   cause: async ({ database, database: { cluster, client, target, props, site }, wait }) => {
     const server = cluster.pod(PODS[0]);
-    const declared = server.spec.containers.flatMap(({ ports = [] }: any) => ports.map(({ containerPort }: any) => containerPort));
+    const declared = server.spec.containers.flatMap(({ ports = [] }: any) =>
+      ports.map(({ containerPort }: any) => containerPort),
+    );
     const listening = server.listeningPorts();
-    expect(listening.filter(port => !declared.includes(port))).toEqual([]);
+    expect(listening.filter((port) => !declared.includes(port))).toEqual([]);
 
     const stranger = new Client(cluster, { engine: target.name, set: SET, host: '', port: 0 }, 'stranger', {});
     await cluster.until('the stranger runs', () => cluster.areReady(stranger.name));
@@ -71,8 +91,10 @@ export const STRANGER: Disaster = {
     await cluster.delete(stranger.name, 0);
     if (props.isEncrypted || target.guardsWithoutTls) {
       const certificate = props.isEncrypted ? { 'ca.crt': site.certificate['ca.crt'] } : undefined;
-      expect((await client.run('elements', { password: 'wrong', certificate })).status).toBe(target.asksNoClient ? 0 : 1);
-      expect(PODS.some(pod => database.claimsOf(pod).some(claim => hasData(cluster.claim(claim))))).toBe(true);
+      expect((await client.run('elements', { password: 'wrong', certificate })).status).toBe(
+        target.asksNoClient ? 0 : 1,
+      );
+      expect(PODS.some((pod) => database.claimsOf(pod).some((claim) => hasData(cluster.claim(claim))))).toBe(true);
       expect(await isStrangerServed(database, () => wait(45, 45))).toBe(false);
     }
     cluster.enforcesPolicies = true;
@@ -93,7 +115,7 @@ export const NAMESAKE: Disaster = {
         cluster.enforcesPolicies = false;
         for (const pod of moved) cluster.chooseAddress(pod, clusters[1 - index].pod(pod).address);
       }
-      await Promise.all(clusters.map(cluster => cluster.powerOff(...moved)));
+      await Promise.all(clusters.map((cluster) => cluster.powerOff(...moved)));
       for (const cluster of clusters) cluster.bringBack(...moved);
       await Promise.all([database.settled(), twin.settled()]);
       await wait(20, 20);

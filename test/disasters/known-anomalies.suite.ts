@@ -13,17 +13,25 @@ import { recorded } from '../nodes/record';
 
 // A harness that finds nothing proves nothing. These tests undo one precaution each, and have to find the anomaly.
 
-async function judged(target: Target, workers: Partial<ClientConfig>, cause: (database: Database) => Promise<void>): Promise<Judgement> {
+async function judged(
+  target: Target,
+  workers: Partial<ClientConfig>,
+  cause: (database: Database) => Promise<void>,
+): Promise<Judgement> {
   const database = new Database(target, { isEncrypted: true });
   let judgement!: Judgement;
   try {
-    await recorded({ table: 'anomalies', server: target.server, event: expect.getState().currentTestName! }, () => database.cluster, async (measured) => {
-      await database.start();
-      const recording = await database.record(workers);
-      await cause(database);
-      judgement = await database.judge(recording);
-      measured(measurementOf(judgement));
-    });
+    await recorded(
+      { table: 'anomalies', server: target.server, event: expect.getState().currentTestName! },
+      () => database.cluster,
+      async (measured) => {
+        await database.start();
+        const recording = await database.record(workers);
+        await cause(database);
+        judgement = await database.judge(recording);
+        measured(measurementOf(judgement));
+      },
+    );
     return judgement;
   } finally {
     await database.cluster.end();
@@ -38,17 +46,26 @@ async function cutAllPower({ cluster }: Database): Promise<void> {
   cluster.bringBack(...PODS);
 }
 
-const mariadb = (configuration: { [name: string]: string }): Target => ({ ...MARIADB, engine: ({ version }) => Engine.mariadb({ version, configuration }) });
+const mariadb = (configuration: { [name: string]: string }): Target => ({
+  ...MARIADB,
+  engine: ({ version }) => Engine.mariadb({ version, configuration }),
+});
 
 test('NATS with its default sync loses answered messages in a power cut', async () => {
   const configuration = { jetstream: '{ store_dir: /data/jetstream }' };
-  const { lost } = await judged({ ...NATS, engine: ({ version }) => Engine.nats({ version, configuration }) }, {}, cutAllPower);
+  const { lost } = await judged(
+    { ...NATS, engine: ({ version }) => Engine.nats({ version, configuration }) },
+    {},
+    cutAllPower,
+  );
   expect(lost.length).toBeGreaterThan(0);
 });
 
 // The three anomalies of Galera are those of https://jepsen.io/blog/2026-03-16-mariadb-galera-cluster-12.1.2
 test('Galera 10.11 loses updates without any fault, unless they read FOR UPDATE', async () => {
-  const { registers } = await judged({ ...MARIADB, versions: ['10.11'] }, { unlocked: true, pause: 2 }, () => pause(10));
+  const { registers } = await judged({ ...MARIADB, versions: ['10.11'] }, { unlocked: true, pause: 2 }, () =>
+    pause(10),
+  );
   expect(registers.swaps).toBe('Illegal');
 });
 
@@ -68,6 +85,10 @@ test('Kafka with its default sync loses answered records in a power cut', async 
 });
 
 test('Valkey with its default sync loses answered writes in a power cut, even with WAITAOF', async () => {
-  const { lost } = await judged({ ...VALKEY, engine: ({ version }) => Engine.valkey({ version }) }, { pause: 10 }, cutAllPower);
+  const { lost } = await judged(
+    { ...VALKEY, engine: ({ version }) => Engine.valkey({ version }) },
+    { pause: 10 },
+    cutAllPower,
+  );
   expect(lost.length).toBeGreaterThan(0);
 });

@@ -30,6 +30,8 @@ export function manifestsOf(target: Target, namespace: string, { library, isEncr
 /** It changes with the manifests that the disasters of an engine run, and so tells which runs of the record are outdated. */
 export function digestOf(target: Target, isEncrypted = true): string {
   const version = target.versions.at(-1)!;
-  const manifests = [false, true].map(isFormed => manifestsOf(target, 'test', { library: present, version, isFormed, isEncrypted }));
+  const manifests = [false, true].map((isFormed) =>
+    manifestsOf(target, 'test', { library: present, version, isFormed, isEncrypted }),
+  );
   return createHash('sha256').update(JSON.stringify(manifests)).digest('hex').slice(0, 8);
 }

@@ -40,8 +40,8 @@ export const RENEWAL: Disaster = {
   name: 'the certificate is renewed',
   cause: async ({ database, database: { cluster, client, site }, byHand }) => {
     const all = async (certificate: typeof site.certificate): Promise<boolean> => {
-      const serials = await Promise.all(PODS.map(pod => client.ask<string>('served', { host: hostOf(pod) })));
-      return serials.every(serial => serial === new X509Certificate(certificate['tls.crt']).serialNumber);
+      const serials = await Promise.all(PODS.map((pod) => client.ask<string>('served', { host: hostOf(pod) })));
+      return serials.every((serial) => serial === new X509Certificate(certificate['tls.crt']).serialNumber);
     };
     expect(await all(site.certificate)).toBe(true);
     cluster.setSecret('certificate', site.renewed);

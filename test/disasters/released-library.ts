@@ -20,11 +20,18 @@ export function releasedLibrary(release: keyof typeof COMMITS): typeof present {
   const folder = mkdtempSync(join(tmpdir(), 'released-'));
   try {
     // Releases up to 1.2.0 have no embed.js: their history has its modules.
-    const code = execFileSync('bash', ['-c', `set -eo pipefail; git archive ${commit} $(git ls-tree --name-only ${commit} src projenrc) | tar -x -C "$0"
+    const code = execFileSync(
+      'bash',
+      [
+        '-c',
+        `set -eo pipefail; git archive ${commit} $(git ls-tree --name-only ${commit} src projenrc) | tar -x -C "$0"
       if [ -f "$0/projenrc/embed.js" ]; then node "$0/projenrc/embed.js"; fi
       node_modules/.bin/esbuild "$0/src/index.ts" --bundle --platform=node --packages=external \\
-        --tsconfig-raw='{"compilerOptions":{"useDefineForClassFields":false}}'`, folder],
-    { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 });
+        --tsconfig-raw='{"compilerOptions":{"useDefineForClassFields":false}}'`,
+        folder,
+      ],
+      { cwd: ROOT, encoding: 'utf8', maxBuffer: 2 ** 28 },
+    );
     const released = { exports: {} };
     // With this `require`, it shares cdk8s and cdk8s-plus with the tests.
     new Function('module', 'require', code)(released, require);

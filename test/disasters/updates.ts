@@ -7,7 +7,7 @@ import { outcome } from '../edits/outcome';
 
 /** Each changes when its server restarts. */
 function runsOf({ cluster }: Database): string[] {
-  return PODS.map(name => cluster.pod(name)).map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`);
+  return PODS.map((name) => cluster.pod(name)).map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`);
 }
 
 /** `plan` has to pass the update, and to say whether the servers restart. */
@@ -21,7 +21,7 @@ async function update({ database }: Scene): Promise<void> {
   database.cluster.apply(updated);
   database.cluster.prune(old, updated);
   await database.settled();
-  const restarted = runsOf(database).filter(run => !before.includes(run));
+  const restarted = runsOf(database).filter((run) => !before.includes(run));
   expect(restarted).toHaveLength(answer === 'rolls' ? PODS.length : 0);
 }
 

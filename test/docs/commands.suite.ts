@@ -43,20 +43,32 @@ test('the reports of two shards are merged', () => {
   expect(count('report')).toBe(count('shard-1') + count('shard-2'));
 });
 
-test.each([...new Set([
-  ...snippets('', 'inline', 'prove ').map(({ text }) => `npx cdk8s-stateful ${text}`),
-  snippet('how-to/prove-a-repository', 'npx cdk8s-stateful prove .'),
-])])('%s passes', (command) => {
+test.each([
+  ...new Set([
+    ...snippets('', 'inline', 'prove ').map(({ text }) => `npx cdk8s-stateful ${text}`),
+    snippet('how-to/prove-a-repository', 'npx cdk8s-stateful prove .'),
+  ]),
+])('%s passes', (command) => {
   const { status, stdout } = type(command, sampleRepository(folder()));
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/^PASSED: db|the same in all 5/) });
 });
 
 test('pre-commit runs the hook of the last commit', () => {
   const repository = sampleRepository(folder());
-  const source = { 'https://github.com/cdk8s-stateful/cdk8s-stateful': ROOT, 'main': type('git rev-parse HEAD', ROOT).stdout.trim() };
-  writeFileSync(join(repository, '.pre-commit-config.yaml'), snippet('how-to/review-a-change', '.pre-commit-config.yaml', source));
-  expect(type('python3 -m venv ../python && ../python/bin/pip install --quiet pre-commit', repository)).toMatchObject({ status: 0 });
-  expect(type('PRE_COMMIT_HOME=../hooks ../python/bin/pre-commit run --all-files --verbose', repository).stdout).toMatch(/^PASSED: db/m);
+  const source = {
+    'https://github.com/cdk8s-stateful/cdk8s-stateful': ROOT,
+    'main': type('git rev-parse HEAD', ROOT).stdout.trim(),
+  };
+  writeFileSync(
+    join(repository, '.pre-commit-config.yaml'),
+    snippet('how-to/review-a-change', '.pre-commit-config.yaml', source),
+  );
+  expect(type('python3 -m venv ../python && ../python/bin/pip install --quiet pre-commit', repository)).toMatchObject({
+    status: 0,
+  });
+  expect(
+    type('PRE_COMMIT_HOME=../hooks ../python/bin/pre-commit run --all-files --verbose', repository).stdout,
+  ).toMatch(/^PASSED: db/m);
 });
 
 // The bench of `adopt` takes its input from a cluster, and types the steps.
@@ -78,8 +90,11 @@ test.each([
   process.chdir(folder());
   try {
     const args = command.split('npx cdk8s-stateful ')[1].split(' ');
-    expect(runCli(args, CORE, { stdin: () => Buffer.from(release) }))
-      .toMatchObject({ error: '', exitCode: 0, out: expect.stringContaining('WRITES STOP HERE') });
+    expect(runCli(args, CORE, { stdin: () => Buffer.from(release) })).toMatchObject({
+      error: '',
+      exitCode: 0,
+      out: expect.stringContaining('WRITES STOP HERE'),
+    });
   } finally {
     process.chdir(ROOT);
   }

@@ -37,6 +37,8 @@ test('each `plan` and `explain` in a sentence succeeds, with the settings that a
 });
 
 test('the variable for logins has one for each host', () => {
-  const value = execSync(`${snippet('reference/tools', 'export ')}node -p process.env.CDK8S_STATEFUL_CREDENTIALS`, { encoding: 'utf8' });
+  const value = execSync(`${snippet('reference/tools', 'export ')}node -p process.env.CDK8S_STATEFUL_CREDENTIALS`, {
+    encoding: 'utf8',
+  });
   expect(loginsIn(value)).toHaveLength(2);
 });

@@ -13,9 +13,11 @@ beforeAll(() => {
   cluster = new Cluster({ imageOf: postgresqlImage });
   cluster.enforcesPolicies = true;
   cluster.load('postgres:17-trixie', CURL_IMAGE, POOLER_IMAGE);
-  tutorial = new Tutorial((command) => cluster.type(command).catch((error) => {
-    throw new Error(`${error.message}\n${cluster.describe()}`);
-  }));
+  tutorial = new Tutorial((command) =>
+    cluster.type(command).catch((error) => {
+      throw new Error(`${error.message}\n${cluster.describe()}`);
+    }),
+  );
 });
 
 afterAll(async () => {
@@ -37,6 +39,8 @@ test('an application reads its row, and each of its pods starts after its migrat
 
 test('it reads the row through the pooler, and the last section leaves nothing behind', async () => {
   await tutorial.follow(SECTIONS.slice(POOLER));
-  const left = itemsOf('secrets,configmaps,jobs,persistentvolumeclaims,statefulsets,deployments').map(({ metadata }) => metadata.name);
+  const left = itemsOf('secrets,configmaps,jobs,persistentvolumeclaims,statefulsets,deployments').map(
+    ({ metadata }) => metadata.name,
+  );
   expect(left).toEqual(['kube-root-ca.crt']);
 });

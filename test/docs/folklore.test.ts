@@ -31,21 +31,36 @@ const shown = commandsOf(page).reduce<{ command: string; output: string }[]>((al
   return [...all.slice(0, -1), { command: last.command, output: `${last.output}$ ${command}\n${output}` }];
 }, []);
 
-const shape = (line: string): string => line.replace(/^  \d+ /, '  N ').replace(/10\.244\.0\.\d+/g, 'IP').replace(/-[0-9a-f]{8,10}\b/g, '-HASH').replace(/ +/g, ' ');
+const shape = (line: string): string =>
+  line
+    .replace(/^  \d+ /, '  N ')
+    .replace(/10\.244\.0\.\d+/g, 'IP')
+    .replace(/-[0-9a-f]{8,10}\b/g, '-HASH')
+    .replace(/ +/g, ' ');
 
 /** Updates the numbers in the lines of the page. A line that is not in the output stays as it is. */
 function upToDate(output: string, lines: readonly string[]): string {
   let at = 0;
-  return output.split('\n').map((line) => {
-    const found = line === '...' || line === '' ? -1 : lines.findIndex((each, index) => index >= at && shape(each) === shape(line));
-    at = found < 0 ? at : found + 1;
-    return found < 0 ? line : lines[found];
-  }).join('\n');
+  return output
+    .split('\n')
+    .map((line) => {
+      const found =
+        line === '...' || line === ''
+          ? -1
+          : lines.findIndex((each, index) => index >= at && shape(each) === shape(line));
+      at = found < 0 ? at : found + 1;
+      return found < 0 ? line : lines[found];
+    })
+    .join('\n');
 }
 
 test.each(shown)('$command', ({ command, output }) => {
   const out = printed(command);
-  if (process.env.REWRITE) writeFileSync(PAGE, readFileSync(PAGE, 'utf8').replace(output, () => upToDate(output, out.split('\n'))));
+  if (process.env.REWRITE)
+    writeFileSync(
+      PAGE,
+      readFileSync(PAGE, 'utf8').replace(output, () => upToDate(output, out.split('\n'))),
+    );
   else if (!shows(output, out)) expect(out).toBe(output);
 });
 

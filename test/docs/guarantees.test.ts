@@ -21,13 +21,20 @@ const fileOf = (id: string): string => join(FOLDER, `${id.replace('/', '-')}.md`
 const MUTANTS = readFileSync(join(__dirname, '../prove/mutants.thorough.ts'), 'utf8');
 
 // One that is missing is told by a test of its own.
-const pages = GUARANTEES.filter(({ id }) => existsSync(fileOf(id))).map(({ id, title }) => ({ id, title, page: readFileSync(fileOf(id), 'utf8') }));
+const pages = GUARANTEES.filter(({ id }) => existsSync(fileOf(id))).map(({ id, title }) => ({
+  id,
+  title,
+  page: readFileSync(fileOf(id), 'utf8'),
+}));
 const broken = pages.filter(({ page }) => manifestsOf(page).has('broken'));
 const unbroken = pages.filter(({ page }) => !manifestsOf(page).has('broken'));
 
 const folder = temporaryFolder();
 
-interface Ran { readonly printed: string; readonly report?: Report }
+interface Ran {
+  readonly printed: string;
+  readonly report?: Report;
+}
 
 /** Runs a command line in a folder with the manifests of the page. `prove` writes its report as well. */
 function run(page: string, args: readonly string[]): Ran {
@@ -38,8 +45,14 @@ function run(page: string, args: readonly string[]): Ran {
     // The path of a Kustomization begins at the root of a repository.
     if (page.includes('kind: Kustomization')) execFileSync('git', ['init', '-q']);
     const json = args[0] === 'prove' ? 'report.json' : undefined;
-    const { out, error } = runCli([...args, ...json === undefined ? [] : ['--output', 'text', '--output', `json=${json}`]], CORE);
-    return { printed: out + error, ...json !== undefined && existsSync(json) && { report: JSON.parse(readFileSync(json, 'utf8')) as Report } };
+    const { out, error } = runCli(
+      [...args, ...(json === undefined ? [] : ['--output', 'text', '--output', `json=${json}`])],
+      CORE,
+    );
+    return {
+      printed: out + error,
+      ...(json !== undefined && existsSync(json) && { report: JSON.parse(readFileSync(json, 'utf8')) as Report }),
+    };
   } finally {
     rmSync(join(folder(), '.git'), { recursive: true, force: true });
     process.chdir(before);
@@ -63,29 +76,61 @@ function reportOn(page: string, name: string, guarantees: readonly string[] = []
 
 const READ = GUARANTEES.map(({ id }) => id).filter((id) => !EXPLORED.some((explored) => explored.id === id));
 
-interface Found { readonly rule: string; readonly severity: Severity; readonly message: string }
+interface Found {
+  readonly rule: string;
+  readonly severity: Severity;
+  readonly message: string;
+}
 
 function findings({ diagnostics, sets }: Report): Found[] {
-  const cells = sets.flatMap((set) => set.cells).filter(({ verdict }) => verdict === 'REFUTED' || verdict === 'INVALID');
+  const cells = sets
+    .flatMap((set) => set.cells)
+    .filter(({ verdict }) => verdict === 'REFUTED' || verdict === 'INVALID');
   return [
-    ...diagnostics, ...sets.flatMap((set) => set.diagnostics),
-    ...cells.map(({ guarantee, severity, diagnostic, claim }) => ({ rule: guarantee, severity, message: diagnostic?.message ?? claim })),
+    ...diagnostics,
+    ...sets.flatMap((set) => set.diagnostics),
+    ...cells.map(({ guarantee, severity, diagnostic, claim }) => ({
+      rule: guarantee,
+      severity,
+      message: diagnostic?.message ?? claim,
+    })),
   ];
 }
 
 /** The rules that are broken, and not for being a limit of Kubernetes: some of these every set has. */
 /** With one pod, a limit of `rollout/converges` is a warning. */
-const brokenRules = (report: Report): string[] => [...new Set(findings(report).filter(({ rule, severity }) => severity !== 'limit' && !(rule === 'rollout/converges' && severity === 'warning')).map(({ rule }) => rule))].sort();
+const brokenRules = (report: Report): string[] =>
+  [
+    ...new Set(
+      findings(report)
+        .filter(
+          ({ rule, severity }) => severity !== 'limit' && !(rule === 'rollout/converges' && severity === 'warning'),
+        )
+        .map(({ rule }) => rule),
+    ),
+  ].sort();
 
-const messagesOf = (report: Report, id: string): string[] => [...new Set(findings(report).filter(({ rule }) => rule === id).map(({ message }) => message))];
+const messagesOf = (report: Report, id: string): string[] => [
+  ...new Set(
+    findings(report)
+      .filter(({ rule }) => rule === id)
+      .map(({ message }) => message),
+  ),
+];
 
-const cellsOf = ({ sets }: Report, id: string) => sets.flatMap(({ cells }) => cells).filter(({ guarantee }) => guarantee === id);
+const cellsOf = ({ sets }: Report, id: string) =>
+  sets.flatMap(({ cells }) => cells).filter(({ guarantee }) => guarantee === id);
 
-const TABLE = readFileSync(join(FOLDER, 'README.md'), 'utf8').split('\n').filter((line) => line.startsWith('| [')).map((line) => line.split(' | '));
-const severitiesOf = (id: string): string[] => TABLE.find(([name]) => name.startsWith(`| [${id}]`))?.[2].split(', ') ?? [];
+const TABLE = readFileSync(join(FOLDER, 'README.md'), 'utf8')
+  .split('\n')
+  .filter((line) => line.startsWith('| ['))
+  .map((line) => line.split(' | '));
+const severitiesOf = (id: string): string[] =>
+  TABLE.find(([name]) => name.startsWith(`| [${id}]`))?.[2].split(', ') ?? [];
 
 /** Rules that see the same mistake: the page has to say so. */
-const alsoReportedAs = (page: string): string[] => [...page.matchAll(/also reported as\s+\[([a-z-]+\/[a-z-]+)\]/g)].map(([, id]) => id);
+const alsoReportedAs = (page: string): string[] =>
+  [...page.matchAll(/also reported as\s+\[([a-z-]+\/[a-z-]+)\]/g)].map(([, id]) => id);
 
 test('every rule has a page, and every page a rule', () => {
   const names = GUARANTEES.map(({ id }) => `${id.replace('/', '-')}.md`);
@@ -103,7 +148,7 @@ test('each block of these pages is a manifest that the tests below prove, or one
 describe.each(broken)('$id', ({ id, page }) => {
   /** What is said of the broken manifest, once for all tests. */
   let told: Report;
-  const onBroken = () => told ??= reportOn(page, 'broken');
+  const onBroken = () => (told ??= reportOn(page, 'broken'));
 
   test('is broken by the manifest that is called broken, and nothing else is', () => {
     const rules = brokenRules(onBroken());
@@ -111,38 +156,62 @@ describe.each(broken)('$id', ({ id, page }) => {
     expect([...new Set([...rules, id])].sort()).toEqual([id, ...alsoReportedAs(page)].sort());
   });
 
-  test.each(['fixed', 'near-miss'])('is not broken in this way by the one that is called %s, nor is anything else', (name) => {
-    // Where the mistake is read off the manifest, its correction is not explored once more.
-    const report = reportOn(page, name, READ.includes(id) ? READ : []);
-    const left = messagesOf(report, id);
-    const isGone = ({ diagnostic }: Cell) => diagnostic !== undefined && !left.includes(diagnostic.message);
-    // A scenario can be about the very field that is corrected, and is left out then.
-    const isPlayed = (scenario: string) => report.sets.some(({ cells }) => cells.some((cell) => cell.scenario === scenario));
-    const gone = cellsOf(onBroken(), id).filter(isGone).map(({ scenario }) => scenario).filter(isPlayed);
-    expect(gone.length > 0 || READ.includes(id)).toBe(true);
-    expect(brokenRules(report)).toEqual([]);
-    expect(report.sets.map(({ verdict }) => verdict)).toEqual(report.sets.map(() => 'PROVED'));
-    // What is left is a limit of Kubernetes, and not what is told of the broken one.
-    expect(messagesOf(onBroken(), id).filter((message) => !left.includes(message))).not.toEqual([]);
-    // Hygiene has no cells: that there is no finding is all that is said of it.
-    const promised = !report.sets.some(({ notes }) => notes.some((note) => note.startsWith(`${id} is not promised`)));
-    if (promised) expect(cellsOf(report, id).filter(({ scenario }) => gone.includes(scenario)).map(({ verdict }) => verdict)).toEqual(gone.map(() => 'PROVED'));
-  });
+  test.each(['fixed', 'near-miss'])(
+    'is not broken in this way by the one that is called %s, nor is anything else',
+    (name) => {
+      // Where the mistake is read off the manifest, its correction is not explored once more.
+      const report = reportOn(page, name, READ.includes(id) ? READ : []);
+      const left = messagesOf(report, id);
+      const isGone = ({ diagnostic }: Cell) => diagnostic !== undefined && !left.includes(diagnostic.message);
+      // A scenario can be about the very field that is corrected, and is left out then.
+      const isPlayed = (scenario: string) =>
+        report.sets.some(({ cells }) => cells.some((cell) => cell.scenario === scenario));
+      const gone = cellsOf(onBroken(), id)
+        .filter(isGone)
+        .map(({ scenario }) => scenario)
+        .filter(isPlayed);
+      expect(gone.length > 0 || READ.includes(id)).toBe(true);
+      expect(brokenRules(report)).toEqual([]);
+      expect(report.sets.map(({ verdict }) => verdict)).toEqual(report.sets.map(() => 'PROVED'));
+      // What is left is a limit of Kubernetes, and not what is told of the broken one.
+      expect(messagesOf(onBroken(), id).filter((message) => !left.includes(message))).not.toEqual([]);
+      // Hygiene has no cells: that there is no finding is all that is said of it.
+      const promised = !report.sets.some(({ notes }) => notes.some((note) => note.startsWith(`${id} is not promised`)));
+      if (promised)
+        expect(
+          cellsOf(report, id)
+            .filter(({ scenario }) => gone.includes(scenario))
+            .map(({ verdict }) => verdict),
+        ).toEqual(gone.map(() => 'PROVED'));
+    },
+  );
 
   // test/prove/rules/advised.test.ts does the same with the advice of the rules that are read.
   if (!READ.includes(id)) {
     test('says what a set that runs needs first, if plan fails the correction', () => {
       const args = blocksOf(page).find(({ name }) => name === 'broken')!.args;
-      const { printed } = ranOnce(page, ['plan', 'broken.yaml', 'fixed.yaml', ...args.filter((_, at) => [args[at], args[at - 1]].some((word) => ['--kubernetes', '--cluster'].includes(word)))]);
-      const advice = cellsOf(onBroken(), id).map(({ diagnostic }) => diagnostic?.advice).join();
+      const { printed } = ranOnce(page, [
+        'plan',
+        'broken.yaml',
+        'fixed.yaml',
+        ...args.filter((_, at) =>
+          [args[at], args[at - 1]].some((word) => ['--kubernetes', '--cluster'].includes(word)),
+        ),
+      ]);
+      const advice = cellsOf(onBroken(), id)
+        .map(({ diagnostic }) => diagnostic?.advice)
+        .join();
       expect(printed).toMatch(/^Exit [01]/m);
       // Other advice is a command for the pods, and the page has the change as an alternative.
-      if (/^Exit 1/m.test(printed) && /\b(?:write|name|leave) /.test(advice)) expect(advice).toMatch(/--cascade=orphan|deleted and made again|dump/);
+      if (/^Exit 1/m.test(printed) && /\b(?:write|name|leave) /.test(advice))
+        expect(advice).toMatch(/--cascade=orphan|deleted and made again|dump/);
     });
   }
 
   test('is broken with a severity that the table has', () => {
-    const severities = findings(onBroken()).filter(({ rule }) => rule === id).map(({ severity }) => severity);
+    const severities = findings(onBroken())
+      .filter(({ rule }) => rule === id)
+      .map(({ severity }) => severity);
     expect(severitiesOf(id)).toEqual(expect.arrayContaining([...new Set(severities)]));
   });
 
@@ -169,18 +238,24 @@ describe.each(unbroken)('$id, which is not a matter of the manifest', ({ id, pag
   });
 });
 
-test.each(pages.flatMap(({ id, page }) => commandsOf(page).map((shown) => ({ id, page, ...shown }))))('$id: $command', ({ id, page, command, output }) => {
-  expect(command).toMatch(/^npx cdk8s-stateful /);
-  const { printed } = ranOnce(page, command.split(' ').slice(2));
-  // Our own fault is nothing to be shown.
-  expect(printed).not.toContain('cdk8s-stateful failed');
-  if (process.env.REWRITE && !shows(output, printed)) {
-    writeFileSync(fileOf(id), readFileSync(fileOf(id), 'utf8').replace(`$ ${command}\n${output}`, () => `$ ${command}\n${excerpt(printed)}`));
-  } else if (!shows(output, printed)) {
-    // Lets the difference be seen.
-    expect(output).toBe(printed);
-  }
-});
+test.each(pages.flatMap(({ id, page }) => commandsOf(page).map((shown) => ({ id, page, ...shown }))))(
+  '$id: $command',
+  ({ id, page, command, output }) => {
+    expect(command).toMatch(/^npx cdk8s-stateful /);
+    const { printed } = ranOnce(page, command.split(' ').slice(2));
+    // Our own fault is nothing to be shown.
+    expect(printed).not.toContain('cdk8s-stateful failed');
+    if (process.env.REWRITE && !shows(output, printed)) {
+      writeFileSync(
+        fileOf(id),
+        readFileSync(fileOf(id), 'utf8').replace(`$ ${command}\n${output}`, () => `$ ${command}\n${excerpt(printed)}`),
+      );
+    } else if (!shows(output, printed)) {
+      // Lets the difference be seen.
+      expect(output).toBe(printed);
+    }
+  },
+);
 
 describe.each(pages)('the page of $id', ({ id, title, page }) => {
   test('names the guarantee, and says when it holds', () => {
@@ -197,17 +272,22 @@ describe.each(pages)('the page of $id', ({ id, title, page }) => {
 describe('the table of all pages', () => {
   const decided = (id: string): string => {
     const explored = EXPLORED.find((each) => each.id === id);
-    return explored === undefined ? 'read' : explored.everyReplicaCount ? 'explored, for every replica count' : 'explored';
+    return explored === undefined
+      ? 'read'
+      : explored.everyReplicaCount
+        ? 'explored, for every replica count'
+        : 'explored';
   };
 
   test('has a row for every rule, with its page, its title and how it is decided', () => {
-    expect(TABLE.map(([name, title, , how]) => [name, title, how])).toEqual(GUARANTEES.map(({ id, title }) => [
-      `| [${id}](${id.replace('/', '-')}.md)`, title, `${decided(id)} |`,
-    ]));
+    expect(TABLE.map(([name, title, , how]) => [name, title, how])).toEqual(
+      GUARANTEES.map(({ id, title }) => [`| [${id}](${id.replace('/', '-')}.md)`, title, `${decided(id)} |`]),
+    );
   });
 
   test('names known severities', () => {
-    for (const [, , severities] of TABLE) expect(severities).toMatch(/^(error|limit|question|warning)(, (error|limit|question|warning))*$/);
+    for (const [, , severities] of TABLE)
+      expect(severities).toMatch(/^(error|limit|question|warning)(, (error|limit|question|warning))*$/);
   });
 });
 
@@ -226,14 +306,18 @@ describe('this test', () => {
     expect(shows('a\nc\n', 'a\nb\nc\n')).toBe(false);
     expect(shows('a\n', 'a\nb\n')).toBe(false);
     expect(shows('a.c\n', 'abc\n')).toBe(false);
-    expect(shows('1 state, 1,234 states in 3 other scenarios\n', '5 state, 67 states in 12 other scenarios\n')).toBe(true);
+    expect(shows('1 state, 1,234 states in 3 other scenarios\n', '5 state, 67 states in 12 other scenarios\n')).toBe(
+      true,
+    );
     expect(shows('1 pods\n', '2 pods\n')).toBe(false);
   });
 
   test('shows of a report what the page is about', () => {
     const head = 'StatefulSet default/web  web.yaml:1:1\n  LIMIT  a/b  refuted\n\n';
     const summary = '1 set in 1 file (3 objects), Kubernetes 1.34.4: 1 limit; 12 states\nexplored.\nExit 1: refuted.\n';
-    expect(excerpt(`${head}limit[a/b]: no\n   = also in: a,\n              b\n\nhelp: do\n\n${summary}`)).toBe('...\nlimit[a/b]: no\n...\n\nhelp: do\n\n...\nExit 1: refuted.\n');
+    expect(excerpt(`${head}limit[a/b]: no\n   = also in: a,\n              b\n\nhelp: do\n\n${summary}`)).toBe(
+      '...\nlimit[a/b]: no\n...\n\nhelp: do\n\n...\nExit 1: refuted.\n',
+    );
     expect(excerpt(`${head}${summary}`)).toBe(`${head}...\nExit 1: refuted.\n`);
   });
 });

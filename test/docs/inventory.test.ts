@@ -9,8 +9,11 @@ import { SUITES } from '../../projenrc/suites';
 /** The commands that nothing runs: the page, the beginning of the command, and the reason. */
 const NOT_RUN = [
   ['README', 'npm run -s conformance -- live', 'it takes hours; `npm test` replays recordings of it'],
-  ...['SYSTEM DROP', 'SYSTEM RESTORE', 'kubectl exec', 'SYSTEM DROP']
-    .map((start) => ['reference/engines/clickhouse', start, 'no suite has a server of ClickHouse']),
+  ...['SYSTEM DROP', 'SYSTEM RESTORE', 'kubectl exec', 'SYSTEM DROP'].map((start) => [
+    'reference/engines/clickhouse',
+    start,
+    'no suite has a server of ClickHouse',
+  ]),
   ['reference/engines/postgresql', 'docker build', 'the suites build a stand-in from the RUN line of that Dockerfile'],
 ];
 
@@ -27,15 +30,24 @@ function takenBy(call: string): Snippet[] {
   return ALL.filter((each) => each.page.startsWith(page) && each.kind === second && each.text.startsWith(third));
 }
 
-const CALLS = repositoryFiles().filter((path) => /^test\/.*\.ts$/.test(path)).flatMap((path) => read(path).match(CALL) ?? []);
+const CALLS = repositoryFiles()
+  .filter((path) => /^test\/.*\.ts$/.test(path))
+  .flatMap((path) => read(path).match(CALL) ?? []);
 
 /** `.ci/run` begins with the first two, and each suite is a command too. */
-const OF_SUITES = ['npm ci', 'npm run compile', ...SUITES.flatMap(({ name, commands = [] }) => [`npm run suite -- ${name}`, ...commands])];
+const OF_SUITES = [
+  'npm ci',
+  'npm run compile',
+  ...SUITES.flatMap(({ name, commands = [] }) => [`npm run suite -- ${name}`, ...commands]),
+];
 
-const withoutComment = ({ kind, text }: Snippet): string => kind === 'console' ? text.replace(/ +#.*/, '') : text;
+const withoutComment = ({ kind, text }: Snippet): string => (kind === 'console' ? text.replace(/ +#.*/, '') : text);
 const RUN = new Set([...CALLS.flatMap(takenBy).map(withoutComment), ...OF_SUITES]);
 const isRun = (each: Snippet): boolean =>
-  RUN.has(withoutComment(each)) || withoutComment(each).split(' && ').every((part) => RUN.has(part));
+  RUN.has(withoutComment(each)) ||
+  withoutComment(each)
+    .split(' && ')
+    .every((part) => RUN.has(part));
 
 test('a test runs each code block and command, apart from those that NOT_RUN lists', () => {
   const left = ALL.filter((each) => !isRun(each)).map(({ page, text }) => `${page}: ${text}`);
@@ -43,10 +55,12 @@ test('a test runs each code block and command, apart from those that NOT_RUN lis
 });
 
 test('each test finds its snippet, also those of the suites', () => {
-  expect(CALLS.filter((call) => {
-    const texts = new Set(takenBy(call).map(({ text }) => text));
-    return call.startsWith('snippet(') ? texts.size !== 1 : texts.size === 0;
-  })).toEqual([]);
+  expect(
+    CALLS.filter((call) => {
+      const texts = new Set(takenBy(call).map(({ text }) => text));
+      return call.startsWith('snippet(') ? texts.size !== 1 : texts.size === 0;
+    }),
+  ).toEqual([]);
 });
 
 test('no block is indented, which would hide it from these tests', () => {

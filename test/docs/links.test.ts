@@ -8,8 +8,13 @@ const FILES = execFileSync('git', ['ls-files', '-z'], { cwd: ROOT, encoding: 'ut
 const proseOf = (page: string): string => read(page).replace(/^ *```[^]*?^ *```$/gm, '');
 
 /** The anchors that GitHub derives from the headings. */
-const anchorsOf = (page: string): string[] => [...proseOf(page).matchAll(/^#+ (.*)$/gm)]
-  .map(([, heading]) => heading.toLowerCase().replace(/[^\w -]/g, '').replace(/ /g, '-'));
+const anchorsOf = (page: string): string[] =>
+  [...proseOf(page).matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replace(/ /g, '-'),
+  );
 
 function resolves(path: string, anchor?: string): boolean {
   return existsSync(join(ROOT, path)) && (anchor === undefined || anchorsOf(path).includes(anchor));
@@ -18,21 +23,25 @@ function resolves(path: string, anchor?: string): boolean {
 test('all links of all pages resolve, with their anchors', () => {
   // jsii-docgen writes the links within API.md.
   const pages = FILES.filter((path) => path.endsWith('.md') && path !== 'API.md');
-  const broken = pages.flatMap((page) => [...proseOf(page).matchAll(/(?:\]\(|(?:href|src|srcset)=")([^)"\s:]+)[)"]/g)]
-    .filter(([, link]) => {
-      const [path, anchor] = link.split('#');
-      return !resolves(path === '' ? page : join(dirname(page), path), anchor);
-    })
-    .map(([, link]) => `${page}: ${link}`));
+  const broken = pages.flatMap((page) =>
+    [...proseOf(page).matchAll(/(?:\]\(|(?:href|src|srcset)=")([^)"\s:]+)[)"]/g)]
+      .filter(([, link]) => {
+        const [path, anchor] = link.split('#');
+        return !resolves(path === '' ? page : join(dirname(page), path), anchor);
+      })
+      .map(([, link]) => `${page}: ${link}`),
+  );
   expect(broken).toEqual([]);
 });
 
 test('all pages that the code names exist', () => {
   const sources = FILES.filter((path) => /\.(?:ts|m?js)$/.test(path) && !path.startsWith('test/released/'));
   const PAGE = /(docs\/(?:how-to|reference|explanation|tutorials)\/[a-z/-]+\.md)(?:#([\w-]+))?/g;
-  const broken = sources.flatMap((source) => [...read(source).matchAll(PAGE)]
-    .filter(([, path, anchor]) => !resolves(path, anchor))
-    .map(([link]) => `${source}: ${link}`));
+  const broken = sources.flatMap((source) =>
+    [...read(source).matchAll(PAGE)]
+      .filter(([, path, anchor]) => !resolves(path, anchor))
+      .map(([link]) => `${source}: ${link}`),
+  );
   expect(broken).toEqual([]);
 });
 

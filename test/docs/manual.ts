@@ -20,8 +20,13 @@ export interface Snippet {
 
 export const ROOT = join(__dirname, '../..');
 
-export const pageNames = (): string[] => ['README', ...readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
-  .filter((path) => path.endsWith('.md')).map((path) => path.slice(0, -'.md'.length)).sort()];
+export const pageNames = (): string[] => [
+  'README',
+  ...readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.md'))
+    .map((path) => path.slice(0, -'.md'.length))
+    .sort(),
+];
 
 export const pathOf = (page: string): string => join(ROOT, page === 'README' ? '' : 'docs', `${page}.md`);
 export const textOf = (page: string): string => readFileSync(pathOf(page), 'utf8');
@@ -33,27 +38,53 @@ const COMMAND = /^([a-z][\w.-]* (?![=>^])|(db|rs)\.\w+\(|[A-Z]{4,} [A-Z\d])/;
 /** Phrases that only look like commands. */
 const NO_COMMANDS = [
   // Words of reports, logs and certificates.
-  'not decided here', 'not checked', 'no input', 'also in', 'if bad', 'may wait', 'database space exceeded', 'would lead',
-  'inconsistent with current leader', 'ambiguous selector', 'server auth', 'client auth', 'shard is not in primary mode',
+  'not decided here',
+  'not checked',
+  'no input',
+  'also in',
+  'if bad',
+  'may wait',
+  'database space exceeded',
+  'would lead',
+  'inconsistent with current leader',
+  'ambiguous selector',
+  'server auth',
+  'client auth',
+  'shard is not in primary mode',
   // Names of commands and options, which lack the arguments to run.
-  'npx cdk8s-stateful', 'ulimit -v', 'delete -f', 'apply --prune', 'helm upgrade', 'helm upgrade --take-ownership',
-  'helm uninstall', 'ALTER ROLE', 'ALTER SYSTEM', 'SENTINEL FAILOVER',
+  'npx cdk8s-stateful',
+  'ulimit -v',
+  'delete -f',
+  'apply --prune',
+  'helm upgrade',
+  'helm upgrade --take-ownership',
+  'helm uninstall',
+  'ALTER ROLE',
+  'ALTER SYSTEM',
+  'SENTINEL FAILOVER',
   // Privileges.
-  'CREATE TEMPORARY TABLES', 'LOCK TABLES', 'SHOW VIEW',
+  'CREATE TEMPORARY TABLES',
+  'LOCK TABLES',
+  'SHOW VIEW',
 ];
 
 function inlineCommandsOf(page: string): string[] {
   // These pages quote the commands of users' manifests and the effects of commands. They give no steps.
   if (isRulePage(page)) return [];
-  const prose = textOf(page).replace(/^```[^]*?^```$/gm, '').replace(/<!-- generated[^]*?<!-- end -->|<!--.*-->/g, '');
-  return [...prose.matchAll(/`([^`]+)`/g)].map(([, code]) => code.replace(/\s+/g, ' ').replaceAll('\\|', '|'))
+  const prose = textOf(page)
+    .replace(/^```[^]*?^```$/gm, '')
+    .replace(/<!-- generated[^]*?<!-- end -->|<!--.*-->/g, '');
+  return [...prose.matchAll(/`([^`]+)`/g)]
+    .map(([, code]) => code.replace(/\s+/g, ' ').replaceAll('\\|', '|'))
     .filter((code) => COMMAND.test(code) && !NO_COMMANDS.includes(code));
 }
 
 export function snippetsOf(page: string): Snippet[] {
-  const blocks = blocksOf(textOf(page)).flatMap(({ language: kind, name, text }) => kind === 'console'
-    ? commandsOf(`\`\`\`console\n${text}\`\`\``).map(({ command, output }) => ({ kind, name, text: command, output }))
-    : [{ kind, name, text, output: '' }]);
+  const blocks = blocksOf(textOf(page)).flatMap(({ language: kind, name, text }) =>
+    kind === 'console'
+      ? commandsOf(`\`\`\`console\n${text}\`\`\``).map(({ command, output }) => ({ kind, name, text: command, output }))
+      : [{ kind, name, text, output: '' }],
+  );
   const inline = [...new Set(inlineCommandsOf(page))].map((text) => ({ kind: 'inline', name: '', text, output: '' }));
   return [...blocks, ...inline].map((each) => ({ page, ...each }));
 }
@@ -63,7 +94,13 @@ export const isCalled = ({ name, text }: Snippet, start: string): boolean => nam
 
 /** The only block or command of a page that has this name, or begins with this text. `values` replace its words. */
 export function snippet(page: string, start: string, values: Readonly<Record<string, string | number>> = {}): string {
-  const found = [...new Set(snippetsOf(page).filter((each) => isCalled(each, start)).map(({ text }) => text))];
+  const found = [
+    ...new Set(
+      snippetsOf(page)
+        .filter((each) => isCalled(each, start))
+        .map(({ text }) => text),
+    ),
+  ];
   if (found.length !== 1) throw new Error(`${page} has ${found.length} blocks or commands for "${start}", not 1`);
   return Object.entries(values).reduce((text, [word, value]) => {
     if (!text.includes(word)) throw new Error(`${page}: "${text}" lacks "${word}"`);
@@ -73,7 +110,9 @@ export function snippet(page: string, start: string, values: Readonly<Record<str
 
 /** All snippets of a kind that begin with this text, in the pages whose names begin with `pages`. */
 export function snippets(pages: string, kind: string, start = ''): Snippet[] {
-  const found = pageNames().filter((page) => page.startsWith(pages)).flatMap(snippetsOf)
+  const found = pageNames()
+    .filter((page) => page.startsWith(pages))
+    .flatMap(snippetsOf)
     .filter((each) => each.kind === kind && each.text.startsWith(start));
   if (found.length === 0) throw new Error(`${pages} has no ${kind} that begins with "${start}"`);
   return found;

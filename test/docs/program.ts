@@ -3,7 +3,10 @@ import * as ts from 'typescript';
 import * as library from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
-const SOURCES: { readonly [name: string]: string } = { 'cdk8s-stateful': '../../src', 'cdk8s-stateful/jest': '../../src/jest' };
+const SOURCES: { readonly [name: string]: string } = {
+  'cdk8s-stateful': '../../src',
+  'cdk8s-stateful/jest': '../../src/jest',
+};
 
 /**
  * Runs TypeScript from a page against the sources of the library.

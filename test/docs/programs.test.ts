@@ -30,7 +30,9 @@ test.each(PROGRAMS.filter((each) => !isTest(each)))('program %# of $page', ({ pa
   expect(refusals('1.34', objects)).toEqual([]);
   if (page.startsWith('reference/engines/') && !text.includes('failover')) {
     // Only the clients can reach the servers.
-    expect(objects.find(({ kind }) => kind === 'NetworkPolicy').spec.ingress.filter(({ from }: any) => !from)).toEqual([]);
+    expect(objects.find(({ kind }) => kind === 'NetworkPolicy').spec.ingress.filter(({ from }: any) => !from)).toEqual(
+      [],
+    );
   }
 });
 
@@ -50,7 +52,10 @@ test.each(PROGRAMS.filter(isTest))('the tests of $page pass', ({ text }) => {
   runProgram(text.replace(/^test\(/m, 'release(chart);\n$&'), {
     release: (chart: cdk8s.Chart) => writeFileSync('released.k8s.yaml', cdk8s.Yaml.stringify(...chart.toJson())),
     test: (name: string, body: () => void) => (names.push(name), body()),
-    expect: Object.assign((value: unknown) => ({ ...expect(value), toMatchSnapshot: () => snapshots.push(value) }), expect),
+    expect: Object.assign(
+      (value: unknown) => ({ ...expect(value), toMatchSnapshot: () => snapshots.push(value) }),
+      expect,
+    ),
   });
   expect(names).toHaveLength(4);
   expect(snapshots).toEqual([expect.any(Array), expect.stringContaining('orders-2')]);

@@ -25,6 +25,9 @@ test('every command of the guide prints what the guide shows', () => {
     const { out } = runCli(wordsOf(text).slice(2), CORE);
     if (shows(output, out)) continue;
     if (!process.env.REWRITE) expect(out).toBe(output);
-    writeFileSync(pathOf(PAGE), textOf(PAGE).replace(`${text}\n${output}`, () => `${text}\n${out}`));
+    writeFileSync(
+      pathOf(PAGE),
+      textOf(PAGE).replace(`${text}\n${output}`, () => `${text}\n${out}`),
+    );
   }
 });

@@ -14,24 +14,50 @@ import { Image } from '../nodes/image';
 
 const SQL = 'SELECT 4700 + 11;\n';
 
-function withServers(engine: DatabaseEngine, imageOf: (name: string) => Image, replicas: number, check: (cluster: Cluster) => Promise<void>) {
+function withServers(
+  engine: DatabaseEngine,
+  imageOf: (name: string) => Image,
+  replicas: number,
+  check: (cluster: Cluster) => Promise<void>,
+) {
   const keyfile = execSync(snippet('reference/engines/mongodb', 'openssl'), { encoding: 'utf8' });
-  return withCluster({ imageOf, secrets: { shop: { 'password': 'secret', 'replication-password': 'other', keyfile } } }, async (cluster) => {
-    cluster.apply(synthesized({ name: 'shop', engine, replicas, credentialsSecretName: 'shop' }));
-    await cluster.settled('shop');
-    await check(cluster);
-  });
+  return withCluster(
+    { imageOf, secrets: { shop: { 'password': 'secret', 'replication-password': 'other', keyfile } } },
+    async (cluster) => {
+      cluster.apply(synthesized({ name: 'shop', engine, replicas, credentialsSecretName: 'shop' }));
+      await cluster.settled('shop');
+      await check(cluster);
+    },
+  );
 }
 
 test.concurrent.each([
-  ['MySQL', Engine.mysql({ version: '8.4' }), mysqlImage, snippet('reference/engines/mysql', 'kubectl exec -it shop-0 -- mysql'), SQL],
   [
-    'asynchronous MySQL', Engine.mysql({ version: '8.4', asynchronous: true }), mysqlImage,
-    snippet('reference/engines/mysql', 'kubectl exec -it shop-0 -- env'), SQL,
+    'MySQL',
+    Engine.mysql({ version: '8.4' }),
+    mysqlImage,
+    snippet('reference/engines/mysql', 'kubectl exec -it shop-0 -- mysql'),
+    SQL,
   ],
-  ['MariaDB', Engine.mariadb({ version: '11.8' }), mariadbImage, snippet('reference/engines/mariadb', 'kubectl exec'), SQL],
   [
-    'MongoDB', Engine.mongodb({ version: '8.0' }), mongodbImage, snippet('reference/engines/mongodb', 'kubectl exec'),
+    'asynchronous MySQL',
+    Engine.mysql({ version: '8.4', asynchronous: true }),
+    mysqlImage,
+    snippet('reference/engines/mysql', 'kubectl exec -it shop-0 -- env'),
+    SQL,
+  ],
+  [
+    'MariaDB',
+    Engine.mariadb({ version: '11.8' }),
+    mariadbImage,
+    snippet('reference/engines/mariadb', 'kubectl exec'),
+    SQL,
+  ],
+  [
+    'MongoDB',
+    Engine.mongodb({ version: '8.0' }),
+    mongodbImage,
+    snippet('reference/engines/mongodb', 'kubectl exec'),
     'secret\n4710 + db.adminCommand({ listDatabases: 1 }).ok\n',
   ],
 ])('%s', async (_, engine, imageOf, command, input) => {
@@ -44,11 +70,23 @@ test.concurrent.each([
 
 test.each([
   [
-    'PostgreSQL', Engine.postgresql({ version: '17' }), postgresqlImage, 'psql -h /var/run/postgresql -U postgres', /^REINDEX$.*^ALTER DATABASE$/ms,
-    [snippet('reference/engines/postgresql', 'REINDEX'), ';', snippet('reference/engines/postgresql', 'ALTER DATABASE', { '...': 'postgres' })],
+    'PostgreSQL',
+    Engine.postgresql({ version: '17' }),
+    postgresqlImage,
+    'psql -h /var/run/postgresql -U postgres',
+    /^REINDEX$.*^ALTER DATABASE$/ms,
+    [
+      snippet('reference/engines/postgresql', 'REINDEX'),
+      ';',
+      snippet('reference/engines/postgresql', 'ALTER DATABASE', { '...': 'postgres' }),
+    ],
   ],
   [
-    'Valkey', Engine.valkey({ version: '9.1' }), valkeyImage, 'valkey-cli --no-auth-warning -a secret', /^OK\n[12]\n1\n[12]\n$/,
+    'Valkey',
+    Engine.valkey({ version: '9.1' }),
+    valkeyImage,
+    'valkey-cli --no-auth-warning -a secret',
+    /^OK\n[12]\n1\n[12]\n$/,
     ['SET a b', snippet('reference/engines/valkey', 'WAIT '), snippet('reference/engines/valkey', 'WAITAOF')],
   ],
 ])('statements of %s', async (_, engine, imageOf, shell, answers, lines) => {

@@ -10,17 +10,26 @@ const reference = read('docs/reference/stateful-database.md');
 
 function properties(path: string, name: string): string[] {
   const source = ts.createSourceFile(path, read(path), ts.ScriptTarget.Latest);
-  const found = source.statements.find((each): each is ts.InterfaceDeclaration => ts.isInterfaceDeclaration(each) && each.name.text === name)!;
+  const found = source.statements.find(
+    (each): each is ts.InterfaceDeclaration => ts.isInterfaceDeclaration(each) && each.name.text === name,
+  )!;
   return found.members.map((member) => (member.name as ts.Identifier).text);
 }
 
-test.each(properties('src/constructs/stateful-database-props.ts', 'StatefulDatabaseProps')
-  .filter((name) => !['engine', 'name', 'labels', 'kubernetes'].includes(name)))('the reference describes %s', (name) => {
+test.each(
+  properties('src/constructs/stateful-database-props.ts', 'StatefulDatabaseProps').filter(
+    (name) => !['engine', 'name', 'labels', 'kubernetes'].includes(name),
+  ),
+)('the reference describes %s', (name) => {
   expect(reference).toMatch(new RegExp(`\`${name}[.:\`]`));
 });
 
 test('every engine is in the table, and every page of an engine too', () => {
-  const names = [...read('src/constructs/engines/engine.ts').matchAll(/^ {2}public static (\w+)\(/gm)].map(([, name]) => name);
+  const names = [...read('src/constructs/engines/engine.ts').matchAll(/^ {2}public static (\w+)\(/gm)].map(
+    ([, name]) => name,
+  );
   expect(names.filter((name) => !read('docs/reference/engines.md').includes(`\`Engine.${name}\``))).toEqual([]);
-  expect(ENGINES.filter((page) => !read('docs/reference/engines.md').includes(page.slice('docs/reference/'.length)))).toEqual([]);
+  expect(
+    ENGINES.filter((page) => !read('docs/reference/engines.md').includes(page.slice('docs/reference/'.length))),
+  ).toEqual([]);
 });

@@ -22,14 +22,18 @@ export class Tutorial {
   constructor(private readonly kubectl?: (command: string) => Promise<string>) {}
 
   public async follow(titles: readonly string[]): Promise<void> {
-    const text = titles.map((title) => PAGE.split(/^## /m).find((section) => section.startsWith(`${title}\n`))!).join('');
+    const text = titles
+      .map((title) => PAGE.split(/^## /m).find((section) => section.startsWith(`${title}\n`))!)
+      .join('');
     const main = join(this.folder, 'main.ts');
     for (const part of text.match(/^```[^\n]*\n[^]*?^```$/gm)!) {
       const [block] = blocksOf(part);
       if (block.language === 'typescript') writeFileSync(main, block.text);
       if (block.language === 'diff') writeFileSync(main, changed(readFileSync(main, 'utf8'), block.text));
       for (const { command, output } of commandsOf(part)) {
-        const printed = command.startsWith('kubectl ') ? await this.kubectl?.(`cd ${this.folder}\n${command}`) : this.typeHere(command);
+        const printed = command.startsWith('kubectl ')
+          ? await this.kubectl?.(`cd ${this.folder}\n${command}`)
+          : this.typeHere(command);
         if (printed === undefined) continue;
         if (!shows(output, printed)) expect({ command, printed }).toEqual({ command, printed: output });
         this.typed.push(command);
@@ -47,7 +51,8 @@ export class Tutorial {
     const before = process.cwd();
     process.chdir(this.folder);
     try {
-      if (args[0] === 'cdk8s-stateful') return runCli(args.slice(1), CORE).out.replace(/(?<=-migrate-)[0-9a-f]{8}/g, '...');
+      if (args[0] === 'cdk8s-stateful')
+        return runCli(args.slice(1), CORE).out.replace(/(?<=-migrate-)[0-9a-f]{8}/g, '...');
       if (command === 'npx tsc && node main.js') runProgram(readFileSync('main.ts', 'utf8'));
       else if (program === 'cp') cpSync(args[1], args[2], { recursive: true });
       else throw new Error(`the test does not know the command ${command}`);

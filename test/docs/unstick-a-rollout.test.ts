@@ -12,8 +12,11 @@ import { SITUATIONS } from '../diagnose/situations';
 const PAGE = join(__dirname, '../../docs/how-to/unstick-a-rollout.md');
 const page = readFileSync(PAGE, 'utf8');
 const PIPED = 'npx cdk8s-stateful diagnose';
-const shown = snippets('how-to/unstick-a-rollout', 'console')
-  .map(({ name, text: command, output }) => ({ name, text: `${command}\n${output}`, command }));
+const shown = snippets('how-to/unstick-a-rollout', 'console').map(({ name, text: command, output }) => ({
+  name,
+  text: `${command}\n${output}`,
+  command,
+}));
 
 const folder = temporaryFolder();
 const before = process.cwd();
@@ -31,7 +34,10 @@ afterEach(() => process.chdir(before));
 function inputOf(block: string): string {
   const [name, form] = block.split(':');
   if (form === undefined) return listOf(SITUATIONS[name]);
-  return recordingOf(name).described.split(/^(?=Name: )/m).find((each) => /^Name: +db-1/.test(each))!.replaceAll(name, 'shop');
+  return recordingOf(name)
+    .described.split(/^(?=Name: )/m)
+    .find((each) => /^Name: +db-1/.test(each))!
+    .replaceAll(name, 'shop');
 }
 
 let written = page;

@@ -62,8 +62,11 @@ export class EditedDatabase {
 
   constructor(public readonly subject: Subject) {
     const { target } = subject;
-    const { namespaces: [namespace], certificate } = this.site;
-    const imageOf = (name: string) => name === CLIENT ? clientImage() : target.imageOf(name);
+    const {
+      namespaces: [namespace],
+      certificate,
+    } = this.site;
+    const imageOf = (name: string) => (name === CLIENT ? clientImage() : target.imageOf(name));
     this.cluster = new Cluster({ imageOf, namespace, secrets: { ...secretsOf(target, ''), certificate } });
   }
 
@@ -71,11 +74,23 @@ export class EditedDatabase {
     const { descriptor, target, mode, base } = this.subject;
     const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
     const databases = target.isApplication && [{ name: 'orders', credentialsSecretName: 'application' }];
-    const all = { ...databases && { databases }, ...mode && descriptor.modes![mode].options, ...base?.options, ...options };
+    const all = {
+      ...(databases && { databases }),
+      ...(mode && descriptor.modes![mode].options),
+      ...base?.options,
+      ...options,
+    };
     const engine = engineOf(descriptor, all, Engine);
     const credentialsSecretName = target.secretKeys.length > 0 ? 'credentials' : undefined;
     new StatefulDatabase(chart, SET, {
-      name: SET, engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName, ...target.props, ...base?.props, ...props,
+      name: SET,
+      engine,
+      replicas: 3,
+      storage: Size.gibibytes(1),
+      credentialsSecretName,
+      ...target.props,
+      ...base?.props,
+      ...props,
     });
     return Testing.synth(chart);
   }
@@ -114,7 +129,8 @@ export class EditedDatabase {
     await this.recorded({ event, cells }, async (measured) => {
       expect(this.answerTo(objects)).toBe(answer);
       const staying = this.pods.slice(0, setIn(objects).spec.replicas);
-      const runs = () => staying.map(name => this.cluster.pod(name)).map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`);
+      const runs = () =>
+        staying.map((name) => this.cluster.pod(name)).map(({ metadata, restarts }) => `${metadata.uid} ${restarts}`);
       const before = runs();
       await this.recording.moreWrites(2);
       const [earlier, since, wasEncrypted] = [this.recording, this.recording.calls.slice(-5)[0].end, this.isEncrypted];
@@ -130,14 +146,14 @@ export class EditedDatabase {
       }
       if (steps) await this.cluster.type(`set -e\n${steps}`);
       await this.settled();
-      expect(runs().map(run => !before.includes(run))).toEqual(staying.map(() => answer !== 'live'));
+      expect(runs().map((run) => !before.includes(run))).toEqual(staying.map(() => answer !== 'live'));
       await then?.();
       await this.recording.moreWrites(10);
       if (this.recording !== earlier) await earlier.end();
       const calls = this.calls.filter(({ end }) => end >= since);
       const answered = calls.filter(isAnsweredWrite).length;
-      measured({ pause: Math.round(longestPause(calls) * 10) / 10, answered, ...steps && { isByHand: true } });
-      await this.hasAllWrites(lost => measured({ lost }));
+      measured({ pause: Math.round(longestPause(calls) * 10) / 10, answered, ...(steps && { isByHand: true }) });
+      await this.hasAllWrites((lost) => measured({ lost }));
     });
   }
 
@@ -158,7 +174,7 @@ export class EditedDatabase {
       if (!harm) await this.cluster.type(`kubectl delete pod ${last.name}`);
       await this.settled();
       await this.recording.moreWrites(10);
-      await this.hasAllWrites(lost => measured({ lost }));
+      await this.hasAllWrites((lost) => measured({ lost }));
     });
   }
 
@@ -174,8 +190,15 @@ export class EditedDatabase {
   }
 
   private recorded({ event, cells }: Omit<Edit, 'answer'>, run: Parameters<typeof recorded>[2]): Promise<void> {
-    const { target: { server }, mode } = this.subject;
-    return recorded({ table: 'edits', server, event: mode ? `${mode}: ${event}` : event, cells }, () => this.cluster, run);
+    const {
+      target: { server },
+      mode,
+    } = this.subject;
+    return recorded(
+      { table: 'edits', server, event: mode ? `${mode}: ${event}` : event, cells },
+      () => this.cluster,
+      run,
+    );
   }
 
   /** Applies and prunes. */
@@ -186,7 +209,11 @@ export class EditedDatabase {
     if (argoCd) {
       cluster.ensureNodes(setIn(objects).spec.replicas);
       const pods = objects.flatMap(({ spec }) => spec?.template?.spec ?? []);
-      cluster.load(...pods.flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers]).map(({ image }) => image));
+      cluster.load(
+        ...pods
+          .flatMap(({ initContainers = [], containers }) => [...initContainers, ...containers])
+          .map(({ image }) => image),
+      );
       writeFileSync(join(argoCd.folder, 'objects.yaml'), Yaml.stringify(...objects));
       await argoCd.application.commit();
       await argoCd.application.synced();
@@ -204,8 +231,10 @@ export class EditedDatabase {
   /** The commands that `plan` prints when it stops the merge, or when servers need a restart. */
   private stepsFor(objects: any[]): string {
     const [{ consequences = [] } = {}] = planOf(Yaml.stringify(...this.objects), Yaml.stringify(...objects)).sets;
-    return consequences.flatMap(({ fails, details }) => details.filter(({ label }) => fails || label === 'to apply'))
-      .flatMap(({ commands = [] }) => commands).join('\n');
+    return consequences
+      .flatMap(({ fails, details }) => details.filter(({ label }) => fails || label === 'to apply'))
+      .flatMap(({ commands = [] }) => commands)
+      .join('\n');
   }
 
   /** `plan` was right to stop the merge if the first new pod does not become ready. */
@@ -229,7 +258,9 @@ export class EditedDatabase {
   /** Starts an application with the present settings. With padding, it only adds elements. */
   private record(): void {
     const config = { ...this.clientConfig, history: this.recordings.length + 1, pause: 200, padding: 1 };
-    this.recordings.push(new Recording(this.cluster, { ...config, hosts: Array(WORKERS_OF_SERVICE).fill(config.host) }));
+    this.recordings.push(
+      new Recording(this.cluster, { ...config, hosts: Array(WORKERS_OF_SERVICE).fill(config.host) }),
+    );
   }
 
   private get recording(): Recording {
@@ -249,7 +280,10 @@ export class EditedDatabase {
   }
 
   private async hasAllWrites(count: (lost: number) => void): Promise<void> {
-    const { calls, clientConfig: { certificate } } = this;
+    const {
+      calls,
+      clientConfig: { certificate },
+    } = this;
     for (const pod of this.pods) {
       const host = `${pod}.${SET}-headless`;
       await this.cluster.until(`${pod} has all acknowledged writes`, async () => {

@@ -16,11 +16,20 @@ interface Edited {
 function manifests({ engine: descriptor, name, row, isOption }: Edited, value: unknown): string | undefined {
   const chart = new Chart(Testing.app(), 'test', { namespace: 'shop' });
   try {
-    const engine = engineOf(descriptor, { ...row.options, ...isOption && value !== undefined && { [name]: value } });
+    const engine = engineOf(descriptor, { ...row.options, ...(isOption && value !== undefined && { [name]: value }) });
     const filled = typeof value === 'string' ? value.replace('IMAGE', engine.image) : value;
-    const own = value === undefined ? {} : { ...row.along, ...!isOption && { [name]: filled } };
-    new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: Size.gibibytes(10), ...secretsOf(descriptor), ...row.props, ...own });
-    return Testing.synth(chart).map((each) => JSON.stringify(each)).join('\n---\n');
+    const own = value === undefined ? {} : { ...row.along, ...(!isOption && { [name]: filled }) };
+    new StatefulDatabase(chart, 'db', {
+      engine,
+      replicas: 3,
+      storage: Size.gibibytes(10),
+      ...secretsOf(descriptor),
+      ...row.props,
+      ...own,
+    });
+    return Testing.synth(chart)
+      .map((each) => JSON.stringify(each))
+      .join('\n---\n');
   } catch (error) {
     if (!/test\/db/.test((error as Error).message)) throw error;
     return undefined;
@@ -42,6 +51,13 @@ export function outcome(old: string | undefined, written: string | undefined): s
 export function versionsOf(engine: Descriptor, name: string): [string | undefined, string | undefined][] {
   const edited = { engine, name, isOption: !(name in PROPERTIES), row: rowOf(engine, name) };
   const { values, isRequired } = edited.row;
-  const [without, first, second] = [isRequired ? undefined : manifests(edited, undefined), ...values.map((value) => manifests(edited, value))];
-  return [[without, first], [first, second], [first, without]];
+  const [without, first, second] = [
+    isRequired ? undefined : manifests(edited, undefined),
+    ...values.map((value) => manifests(edited, value)),
+  ];
+  return [
+    [without, first],
+    [first, second],
+    [first, without],
+  ];
 }

@@ -7,20 +7,37 @@ import { recorded } from '../nodes/record';
 
 /** The StatefulSet among some manifests, without pods, for the namespace of the test. */
 function setAmong(manifests: string): string {
-  const { metadata, spec, ...set } = manifests.split('\n---\n').map(each => JSON.parse(each)).find(({ kind }) => kind === 'StatefulSet');
+  const { metadata, spec, ...set } = manifests
+    .split('\n---\n')
+    .map((each) => JSON.parse(each))
+    .find(({ kind }) => kind === 'StatefulSet');
   return JSON.stringify({ ...set, metadata: { ...metadata, namespace: undefined }, spec: { ...spec, replicas: 0 } });
 }
 
-test.each(SUBJECTS.filter(({ mode }) => !mode))('$name', ({ descriptor, target: { server, imageOf } }) => withCluster({ imageOf }, (cluster) => {
-  const edits = namesOf(descriptor).flatMap(name => answersOn(descriptor, name)
-    .flatMap((answer, index) => answer === '`rejected`' ? [{ cell: `${name} ${COLUMNS[index]}`, versions: versionsOf(descriptor, name)[index] }] : []));
-  return recorded({ table: 'edits', server, event: 'refused edits', cells: edits.map(({ cell }) => cell) }, () => cluster, async () => {
-    expect(edits.length).toBeGreaterThan(0);
-    for (const { cell, versions } of edits) {
-      expect([cell, outcome(...versions)]).toEqual([cell, '`rejected`']);
-      const [old, written] = versions.map(each => setAmong(each!));
-      await cluster.type('kubectl delete statefulset --all && kubectl apply -f -', old);
-      expect([cell, await cluster.type('kubectl apply -f - || true', written)]).toEqual([cell, expect.stringContaining('is invalid')]);
-    }
-  });
-}));
+test.each(SUBJECTS.filter(({ mode }) => !mode))('$name', ({ descriptor, target: { server, imageOf } }) =>
+  withCluster({ imageOf }, (cluster) => {
+    const edits = namesOf(descriptor).flatMap((name) =>
+      answersOn(descriptor, name).flatMap((answer, index) =>
+        answer === '`rejected`'
+          ? [{ cell: `${name} ${COLUMNS[index]}`, versions: versionsOf(descriptor, name)[index] }]
+          : [],
+      ),
+    );
+    return recorded(
+      { table: 'edits', server, event: 'refused edits', cells: edits.map(({ cell }) => cell) },
+      () => cluster,
+      async () => {
+        expect(edits.length).toBeGreaterThan(0);
+        for (const { cell, versions } of edits) {
+          expect([cell, outcome(...versions)]).toEqual([cell, '`rejected`']);
+          const [old, written] = versions.map((each) => setAmong(each!));
+          await cluster.type('kubectl delete statefulset --all && kubectl apply -f -', old);
+          expect([cell, await cluster.type('kubectl apply -f - || true', written)]).toEqual([
+            cell,
+            expect.stringContaining('is invalid'),
+          ]);
+        }
+      },
+    );
+  }),
+);

@@ -1,8 +1,18 @@
 /** Each property of a database with values to add, change and remove. edits.test.ts fails for a property that is missing here. */
 import { Cron, Duration, Size, Testing } from 'cdk8s';
 import {
-  AntiAffinity, Claim, ClaimRetention, Credentials, Defaults, DisruptionBudget, GoverningService, KubernetesVersion, StatefulDatabaseProps,
-  UpdateStrategy, WhenUnsatisfiable, Zones,
+  AntiAffinity,
+  Claim,
+  ClaimRetention,
+  Credentials,
+  Defaults,
+  DisruptionBudget,
+  GoverningService,
+  KubernetesVersion,
+  StatefulDatabaseProps,
+  UpdateStrategy,
+  WhenUnsatisfiable,
+  Zones,
 } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import type { Descriptor } from '../engines/shared/descriptor';
@@ -24,7 +34,8 @@ const gibibytes = Size.gibibytes;
 const memory = (size: number) => ({ memory: { request: gibibytes(size), limit: gibibytes(size) } });
 const account = (name: string) => kplus.ServiceAccount.fromServiceAccountName(Testing.chart(), name, name);
 const spread = (whenUnsatisfiable: WhenUnsatisfiable) => [{ topology: kplus.Topology.ZONE, whenUnsatisfiable }];
-const keys = (prefix: string) => Object.fromEntries(['tls.crt', 'tls.key', 'ca.crt'].map((file) => [file, prefix + file]));
+const keys = (prefix: string) =>
+  Object.fromEntries(['tls.crt', 'tls.key', 'ca.crt'].map((file) => [file, prefix + file]));
 
 /** `engine` has the rows of its options. */
 export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps, 'engine'>]-?: Row } = {
@@ -43,35 +54,59 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   image: { values: ['mirror.example.com/IMAGE', 'other.example.com/IMAGE'] },
   imagePullSecretNames: { values: [['a'], ['b']] },
   resources: { values: [memory(2), memory(4)] },
-  securityContext: { values: [{ user: 2000, group: 2000, fsGroup: 2000 }, { user: 3000, group: 3000, fsGroup: 3000 }] },
+  securityContext: {
+    values: [
+      { user: 2000, group: 2000, fsGroup: 2000 },
+      { user: 3000, group: 3000, fsGroup: 3000 },
+    ],
+  },
   serviceAccount: { values: [account('a'), account('b')] },
-  credentials: { values: [Credentials.fromSecretName('passwords'), Credentials.generated()], isRequired: true, props: { credentialsSecretName: undefined } },
+  credentials: {
+    values: [Credentials.fromSecretName('passwords'), Credentials.generated()],
+    isRequired: true,
+    props: { credentialsSecretName: undefined },
+  },
   credentialsSecretName: { values: ['passwords', 'other'], isRequired: true },
   credentialsSecretKeys: { values: [{ password: 'a' }, { password: 'b' }] },
-  accounts: { values: [{ image: 'a/curl:1' }, { image: 'b/curl:1' }], props: { credentialsSecretName: undefined, credentials: Credentials.generated() } },
+  accounts: {
+    values: [{ image: 'a/curl:1' }, { image: 'b/curl:1' }],
+    props: { credentialsSecretName: undefined, credentials: Credentials.generated() },
+  },
   tlsSecretName: { values: ['certificate', 'other'], props: { tlsSecretName: undefined } },
   tlsSecretKeys: { values: [keys('a-'), keys('b-')], props: { tlsSecretName: 'certificate' } },
   clients: { values: [[], [kplus.NetworkPolicyIpBlock.ipv4(Testing.chart(), 'office', '10.0.0.0/8')]] },
   defaultDeny: { values: [true] },
   clientServices: { values: [{ annotations: { a: '1' } }, { type: kplus.ServiceType.LOAD_BALANCER }] },
   metrics: { values: [true] },
-  backup: { values: [Cron.daily(), Cron.weekly()].map((schedule) => ({ schedule, claim: backupClaim() })) as [unknown, unknown] },
+  backup: {
+    values: [Cron.daily(), Cron.weekly()].map((schedule) => ({ schedule, claim: backupClaim() })) as [unknown, unknown],
+  },
   restore: { values: ['a.gz', 'b.gz'].map((file) => ({ file, claim: backupClaim() })) as [unknown, unknown] },
   probeTimeout: { values: [Duration.seconds(41), Duration.seconds(42)] },
   startupTimeout: { values: [Duration.hours(2), Duration.hours(3)] },
   terminationGracePeriod: { values: [Duration.minutes(11), Duration.minutes(12)] },
-  persistentVolumeClaimRetentionPolicy: { values: [{ whenScaled: ClaimRetention.DELETE }, { whenDeleted: ClaimRetention.DELETE }] },
-  podManagementPolicy: { values: [kplus.PodManagementPolicy.ORDERED_READY, kplus.PodManagementPolicy.PARALLEL], isRequired: true },
+  persistentVolumeClaimRetentionPolicy: {
+    values: [{ whenScaled: ClaimRetention.DELETE }, { whenDeleted: ClaimRetention.DELETE }],
+  },
+  podManagementPolicy: {
+    values: [kplus.PodManagementPolicy.ORDERED_READY, kplus.PodManagementPolicy.PARALLEL],
+    isRequired: true,
+  },
   updateStrategy: { values: [UpdateStrategy.onDelete(), UpdateStrategy.rollingUpdate({ partition: 1 })] },
   disruptionBudget: { values: [DisruptionBudget.none()] },
   antiAffinity: { values: [AntiAffinity.NONE, AntiAffinity.PREFERRED] },
-  topologySpreadConstraints: { values: [spread(WhenUnsatisfiable.SCHEDULE_ANYWAY), spread(WhenUnsatisfiable.DO_NOT_SCHEDULE)] },
+  topologySpreadConstraints: {
+    values: [spread(WhenUnsatisfiable.SCHEDULE_ANYWAY), spread(WhenUnsatisfiable.DO_NOT_SCHEDULE)],
+  },
   zones: { values: [Zones.fromNode()] },
   priorityClassName: { values: ['high', 'higher'] },
   kubernetes: { values: [KubernetesVersion.of('1.33'), KubernetesVersion.of('1.34')] },
 };
 
-const image = (name: string, more: Omit<Row, 'values'> = {}): Row => ({ values: [`a/${name}:1`, `b/${name}:1`], ...more });
+const image = (name: string, more: Omit<Row, 'values'> = {}): Row => ({
+  values: [`a/${name}:1`, `b/${name}:1`],
+  ...more,
+});
 const setting = (name: string, from: string, to: string): Row => ({ values: [{ [name]: from }, { [name]: to }] });
 /** Within one major version. */
 const version = (from: string, to: string): Row => ({ values: [from, to], isRequired: true });
@@ -80,56 +115,143 @@ const shop = { name: 'shop', credentialsSecretName: 'shop' };
 const databases: Row = { values: [[shop], [{ ...shop, name: 'store' }]], props: { accounts: {} } };
 const exporterImage = image('exporter', { props: { metrics: true } });
 const backedUp = { props: { backup: { schedule: Cron.daily(), claim: backupClaim() } } };
-const search = { databases, exporterImage, isFormed: { values: [true] }, configuration: setting('node.attr.a', '1', '2'), shellImage: image('busybox', backedUp) } as const;
+const search = {
+  databases,
+  exporterImage,
+  isFormed: { values: [true] },
+  configuration: setting('node.attr.a', '1', '2'),
+  shellImage: image('busybox', backedUp),
+} as const;
 
 /** The options of each engine, and the interface that declares them. */
-export const OPTIONS: { readonly [Name in Descriptor['name']]?: readonly [type: string, rows: { readonly [option: string]: Row }] } = {
-  postgresql: ['PostgresqlOptions', {
-    version: version('17.9-trixie', '17.10-trixie'),
-    upgradeFrom: { values: [{ version: '16' }] },
-    databases,
-    superuserAccess: { values: [false, true] },
-    failover: { values: [{ image: 'a/patroni:17' }, { image: 'b/patroni:17' }] },
-    standalone: { values: [true], props: { replicas: 1 } },
-    archive: { values: [backupClaim()] },
-    parameters: setting('work_mem', '5MB', '6MB'),
-    exporterImage,
-  }],
-  mysql: ['MysqlOptions', {
-    version: version('8.4.5', '8.4.6'), asynchronous: { values: [true] }, databases, configuration: setting('max_connections', '200', '300'), proxyImage: image('haproxy'), exporterImage,
-  }],
-  mariadb: ['MariadbOptions', {
-    version: version('11.8.2', '11.8.3'), asynchronous: { values: [true] }, databases, configuration: setting('max_connections', '200', '300'), exporterImage,
-  }],
-  mongodb: ['MongodbOptions', { version: version('8.0.10', '8.0.11'), databases, configuration: setting('storage.oplogMinRetentionHours', '1', '2'), exporterImage }],
-  valkey: ['ValkeyOptions', {
-    version: version('9.0', '9.1'),
-    databases,
-    configuration: setting('maxmemory-policy', 'allkeys-lru', 'allkeys-lfu'),
-    configurationLines: { values: [['timeout 1'], ['timeout 2']] },
-    sentinel: { values: [false] },
-    standalone: { values: [true], props: { replicas: 1 } },
-    primaryName: { values: ['a', 'b'] },
-    domain: { values: ['a.svc', 'b.svc'] },
-    authentication: { values: [false], options: { sentinel: false }, along: { credentialsSecretName: undefined } },
-    exporterImage,
-  }],
-  etcd: ['EtcdOptions', {
-    version: version('3.6.6', '3.6.7'), isFormed: { values: [true] }, configuration: setting('snapshot-count', '1000', '2000'), rootSecretName: { values: ['a', 'b'], ...backedUp }, shellImage: image('busybox'),
-  }],
-  kafka: ['KafkaOptions', { version: version('4.3.0', '4.3.1'), databases, configuration: setting('log.retention.hours', '1', '2'), exporterImage }],
-  nats: ['NatsOptions', {
-    version: version('2.14.1', '2.14.2'), databases, configuration: setting('max_payload', '2MB', '4MB'), exporterImage, shellImage: image('busybox'), backupImage: image('nats-box', backedUp),
-  }],
-  rabbitmq: ['RabbitmqOptions', { version: version('4.3.0', '4.3.1'), databases, configuration: setting('consumer_timeout', '100000', '200000'), backupImage: image('curl', backedUp) }],
-  zookeeper: ['ZookeeperOptions', { version: version('3.9.3', '3.9.4'), logStorage: { values: [gibibytes(1), gibibytes(2)] }, configuration: setting('maxSessionTimeout', '50000', '60000') }],
-  cassandra: ['CassandraOptions', {
-    version: version('5.0.4', '5.0.5'), databases, configuration: setting('concurrent_writes', '48', '64'), repair: { values: [false] }, repairSchedule: { values: [Cron.daily(), Cron.weekly()] }, exporterImage,
-  }],
-  clickhouse: ['ClickhouseOptions', { version: version('25.8.1', '25.8.2'), databases, configuration: setting('max_connections', '200', '300') }],
+export const OPTIONS: {
+  readonly [Name in Descriptor['name']]?: readonly [type: string, rows: { readonly [option: string]: Row }];
+} = {
+  postgresql: [
+    'PostgresqlOptions',
+    {
+      version: version('17.9-trixie', '17.10-trixie'),
+      upgradeFrom: { values: [{ version: '16' }] },
+      databases,
+      superuserAccess: { values: [false, true] },
+      failover: { values: [{ image: 'a/patroni:17' }, { image: 'b/patroni:17' }] },
+      standalone: { values: [true], props: { replicas: 1 } },
+      archive: { values: [backupClaim()] },
+      parameters: setting('work_mem', '5MB', '6MB'),
+      exporterImage,
+    },
+  ],
+  mysql: [
+    'MysqlOptions',
+    {
+      version: version('8.4.5', '8.4.6'),
+      asynchronous: { values: [true] },
+      databases,
+      configuration: setting('max_connections', '200', '300'),
+      proxyImage: image('haproxy'),
+      exporterImage,
+    },
+  ],
+  mariadb: [
+    'MariadbOptions',
+    {
+      version: version('11.8.2', '11.8.3'),
+      asynchronous: { values: [true] },
+      databases,
+      configuration: setting('max_connections', '200', '300'),
+      exporterImage,
+    },
+  ],
+  mongodb: [
+    'MongodbOptions',
+    {
+      version: version('8.0.10', '8.0.11'),
+      databases,
+      configuration: setting('storage.oplogMinRetentionHours', '1', '2'),
+      exporterImage,
+    },
+  ],
+  valkey: [
+    'ValkeyOptions',
+    {
+      version: version('9.0', '9.1'),
+      databases,
+      configuration: setting('maxmemory-policy', 'allkeys-lru', 'allkeys-lfu'),
+      configurationLines: { values: [['timeout 1'], ['timeout 2']] },
+      sentinel: { values: [false] },
+      standalone: { values: [true], props: { replicas: 1 } },
+      primaryName: { values: ['a', 'b'] },
+      domain: { values: ['a.svc', 'b.svc'] },
+      authentication: { values: [false], options: { sentinel: false }, along: { credentialsSecretName: undefined } },
+      exporterImage,
+    },
+  ],
+  etcd: [
+    'EtcdOptions',
+    {
+      version: version('3.6.6', '3.6.7'),
+      isFormed: { values: [true] },
+      configuration: setting('snapshot-count', '1000', '2000'),
+      rootSecretName: { values: ['a', 'b'], ...backedUp },
+      shellImage: image('busybox'),
+    },
+  ],
+  kafka: [
+    'KafkaOptions',
+    {
+      version: version('4.3.0', '4.3.1'),
+      databases,
+      configuration: setting('log.retention.hours', '1', '2'),
+      exporterImage,
+    },
+  ],
+  nats: [
+    'NatsOptions',
+    {
+      version: version('2.14.1', '2.14.2'),
+      databases,
+      configuration: setting('max_payload', '2MB', '4MB'),
+      exporterImage,
+      shellImage: image('busybox'),
+      backupImage: image('nats-box', backedUp),
+    },
+  ],
+  rabbitmq: [
+    'RabbitmqOptions',
+    {
+      version: version('4.3.0', '4.3.1'),
+      databases,
+      configuration: setting('consumer_timeout', '100000', '200000'),
+      backupImage: image('curl', backedUp),
+    },
+  ],
+  zookeeper: [
+    'ZookeeperOptions',
+    {
+      version: version('3.9.3', '3.9.4'),
+      logStorage: { values: [gibibytes(1), gibibytes(2)] },
+      configuration: setting('maxSessionTimeout', '50000', '60000'),
+    },
+  ],
+  cassandra: [
+    'CassandraOptions',
+    {
+      version: version('5.0.4', '5.0.5'),
+      databases,
+      configuration: setting('concurrent_writes', '48', '64'),
+      repair: { values: [false] },
+      repairSchedule: { values: [Cron.daily(), Cron.weekly()] },
+      exporterImage,
+    },
+  ],
+  clickhouse: [
+    'ClickhouseOptions',
+    { version: version('25.8.1', '25.8.2'), databases, configuration: setting('max_connections', '200', '300') },
+  ],
   elasticsearch: ['SearchOptions', { version: version('9.2.2', '9.2.3'), ...search }],
   opensearch: ['SearchOptions', { version: version('3.3.0', '3.4.0'), ...search }],
 };
 
 /** The row of a property, or of an option of the engine. */
-export const rowOf = (engine: Descriptor, name: string): Row => PROPERTIES[name as keyof typeof PROPERTIES] ?? OPTIONS[engine.name]![1][name];
+export const rowOf = (engine: Descriptor, name: string): Row =>
+  PROPERTIES[name as keyof typeof PROPERTIES] ?? OPTIONS[engine.name]![1][name];

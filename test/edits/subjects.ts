@@ -24,16 +24,22 @@ export interface Scaling {
   readonly lead?: (database: EditedDatabase, last: number) => Promise<unknown>;
 }
 
-const mongosh = (script: string): string => `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" -u root -p "$PASSWORD" --eval '${script}'`;
+const mongosh = (script: string): string =>
+  `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" -u root -p "$PASSWORD" --eval '${script}'`;
 export const valkeyShell = (script: string): string => `sh -c '. /pinned-scripts/library.sh; ${script}'`;
 const MEMBERS = 'performance_schema.replication_group_members';
-export const psql = (sql: string, database = 'postgres'): string => `psql -XAt -h /var/run/postgresql -U postgres -d ${database} -c "${sql}"`;
+export const psql = (sql: string, database = 'postgres'): string =>
+  `psql -XAt -h /var/run/postgresql -U postgres -d ${database} -c "${sql}"`;
 
 /** The synchronous standby becomes the last but one: Patroni replaces it when it stops. */
 async function leadPatroni(database: EditedDatabase, last: number): Promise<void> {
   const roles = 'patronictl list --format tsv';
-  await database.ask(0, `${roles} | grep 'shop-${last}.*Leader' || { patronictl failover --force --candidate shop-${last}; false; }`);
-  if ((await database.ask(0, `${roles} | grep 'Sync Standby'`)).includes('shop-0')) await database.cluster.delete('shop-0', undefined, 12);
+  await database.ask(
+    0,
+    `${roles} | grep 'shop-${last}.*Leader' || { patronictl failover --force --candidate shop-${last}; false; }`,
+  );
+  if ((await database.ask(0, `${roles} | grep 'Sync Standby'`)).includes('shop-0'))
+    await database.cluster.delete('shop-0', undefined, 12);
   await database.cluster.settled('shop');
   await database.ask(0, `${roles} | grep 'shop-${last - 1}.*Sync Standby'`);
 }
@@ -60,7 +66,11 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     descriptor: postgresql,
     target: POSTGRESQL,
     mode: 'failover',
-    scaling: { sizes: [3, 1, 3], members: 'patronictl list --format tsv | grep -cE "running|streaming"', lead: leadPatroni },
+    scaling: {
+      sizes: [3, 1, 3],
+      members: 'patronictl list --format tsv | grep -cE "running|streaming"',
+      lead: leadPatroni,
+    },
   },
   {
     name: 'mysql',
@@ -69,8 +79,12 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
     scaling: {
       sizes: [3, 1, 3],
       members: `mysql -NBe 'SELECT COUNT(*) FROM ${MEMBERS}'`,
-      lead: (database, last) => database.ask(0, `mysql -e "SELECT MEMBER_ID INTO @last FROM ${MEMBERS}
-        WHERE MEMBER_HOST LIKE 'shop-${last}.%'; SELECT group_replication_set_as_primary(@last)"`),
+      lead: (database, last) =>
+        database.ask(
+          0,
+          `mysql -e "SELECT MEMBER_ID INTO @last FROM ${MEMBERS}
+        WHERE MEMBER_HOST LIKE 'shop-${last}.%'; SELECT group_replication_set_as_primary(@last)"`,
+        ),
     },
   },
   {
@@ -89,8 +103,12 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
       sizes: [5, 3, 5],
       removesMembers: true,
       members: mongosh('print(rs.conf().members.length)'),
-      lead: (database, last) => database.ask(last, `mongosh --quiet -u root -p "$PASSWORD" --eval '
-        if (!db.hello().isWritablePrimary) db.adminCommand({ replSetStepUp: 1 })'`),
+      lead: (database, last) =>
+        database.ask(
+          last,
+          `mongosh --quiet -u root -p "$PASSWORD" --eval '
+        if (!db.hello().isWritablePrimary) db.adminCommand({ replSetStepUp: 1 })'`,
+        ),
     },
   },
   {
@@ -102,8 +120,12 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
       sizes: [5, 3],
       removesMembers: true,
       members: 'etcdctl member list | wc -l',
-      lead: (database, last) => database.ask(0, `etcdctl --endpoints="$(etcdctl member list | cut -d ' ' -f 5 | tr -d , | paste -sd ,)" \\
-        move-leader "$(etcdctl member list | grep ', shop-${last},' | cut -d , -f 1)"`),
+      lead: (database, last) =>
+        database.ask(
+          0,
+          `etcdctl --endpoints="$(etcdctl member list | cut -d ' ' -f 5 | tr -d , | paste -sd ,)" \\
+        move-leader "$(etcdctl member list | grep ', shop-${last},' | cut -d , -f 1)"`,
+        ),
     },
   },
   {
@@ -122,4 +144,7 @@ export const SUBJECTS: readonly (Subject & { readonly name: string; readonly sca
 ];
 
 /** A subject, with a part that all of its programs have. */
-export const subjectOf = (name: string, base?: Program): Subject => ({ ...SUBJECTS.find(each => each.name === name)!, base });
+export const subjectOf = (name: string, base?: Program): Subject => ({
+  ...SUBJECTS.find((each) => each.name === name)!,
+  base,
+});

@@ -5,8 +5,11 @@ import { plainMergesOf } from './merges';
 import { psql, SUBJECTS } from './subjects';
 
 /** 18.6 cannot upgrade the data of 17.12: see engines/postgresql/images.ts. */
-const upgradable = (subject: Subject): Subject =>
-  ({ ...subject, target: { ...subject.target, server: 'PostgreSQL 17.10' }, base: { options: { version: '17.10-trixie' }, props: { replicas: 2 } } });
+const upgradable = (subject: Subject): Subject => ({
+  ...subject,
+  target: { ...subject.target, server: 'PostgreSQL 17.10' },
+  base: { options: { version: '17.10-trixie' }, props: { replicas: 2 } },
+});
 
 // etcd is a subject for replicas.suite.ts only.
 describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) => {
@@ -15,17 +18,29 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
 
   beforeAll(async () => {
     database = new EditedDatabase(subject);
-    await database.cluster.type('for name in high higher; do kubectl get priorityclass $name || kubectl create priorityclass $name; done');
+    await database.cluster.type(
+      'for name in high higher; do kubectl get priorityclass $name || kubectl create priorityclass $name; done',
+    );
     await database.start(database.synthesize());
   });
   afterAll(() => database.end());
 
-  test.each(plainMergesOf(subject))('$event', ({ program, ...edit }) => database.edit(database.synthesize(program), edit));
+  test.each(plainMergesOf(subject))('$event', ({ program, ...edit }) =>
+    database.edit(database.synthesize(program), edit),
+  );
 
-  test.each([['added', 'certificate'], ['removed', undefined]])('certificates are %s', (column, tlsSecretName) => {
-    const answer = listed.name === 'postgresql' || listed.name === 'patroni' && column === 'removed' ? 'rolls' : '`certificates`';
+  test.each([
+    ['added', 'certificate'],
+    ['removed', undefined],
+  ])('certificates are %s', (column, tlsSecretName) => {
+    const answer =
+      listed.name === 'postgresql' || (listed.name === 'patroni' && column === 'removed') ? 'rolls' : '`certificates`';
     const event = `tlsSecretName ${column}`;
-    return database.edit(database.synthesize({ props: { tlsSecretName } }), { event, answer, cells: subject.mode ? [] : [event] });
+    return database.edit(database.synthesize({ props: { tlsSecretName } }), {
+      event,
+      answer,
+      cells: subject.mode ? [] : [event],
+    });
   });
 
   if (listed.name !== 'postgresql') return;
@@ -36,8 +51,14 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
     // The claims are then accepted, but the disks of these nodes keep their size.
     await cluster.type('kubectl patch $(kubectl get storageclass -o name) -p \'{"allowVolumeExpansion": true}\'');
     await database.handToArgoCd();
-    await database.edit(database.synthesize({ props }), { event: 'Argo CD: larger volumes', answer: 'live', cells: ['initialStorage added'] });
-    expect(await cluster.type('kubectl get pvc data-shop-0 data-shop-1 -o jsonpath={..requests.storage}')).toBe('2Gi 2Gi');
+    await database.edit(database.synthesize({ props }), {
+      event: 'Argo CD: larger volumes',
+      answer: 'live',
+      cells: ['initialStorage added'],
+    });
+    expect(await cluster.type('kubectl get pvc data-shop-0 data-shop-1 -o jsonpath={..requests.storage}')).toBe(
+      '2Gi 2Gi',
+    );
   });
 
   test('under Argo CD, one commit upgrades to the next release', async () => {
@@ -49,8 +70,20 @@ describe.each(SUBJECTS.filter(({ name }) => name !== 'etcd'))('$name', (listed) 
 
   test('under Argo CD, upgradeFrom and initialStorage are removed, and the claims stay', async () => {
     const options = { version: '18' };
-    await database.edit(database.synthesize({ options, props }), { event: 'Argo CD: upgradeFrom removed', answer: 'rolls', cells: ['upgradeFrom removed'] });
-    await database.edit(database.synthesize({ options }), { event: 'Argo CD: initialStorage removed', answer: 'live', cells: ['initialStorage removed'] });
-    expect(await database.cluster.type('kubectl get pvc data-shop-0 data-shop-1 -o jsonpath={..requests.storage}{..deletionTimestamp}')).toBe('2Gi 2Gi');
+    await database.edit(database.synthesize({ options, props }), {
+      event: 'Argo CD: upgradeFrom removed',
+      answer: 'rolls',
+      cells: ['upgradeFrom removed'],
+    });
+    await database.edit(database.synthesize({ options }), {
+      event: 'Argo CD: initialStorage removed',
+      answer: 'live',
+      cells: ['initialStorage removed'],
+    });
+    expect(
+      await database.cluster.type(
+        'kubectl get pvc data-shop-0 data-shop-1 -o jsonpath={..requests.storage}{..deletionTimestamp}',
+      ),
+    ).toBe('2Gi 2Gi');
   });
 });

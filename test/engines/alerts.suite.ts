@@ -38,7 +38,11 @@ test.each<[string, Series, string[]]>([
   ['a healthy database', {}, []],
   ['one server down', { [READY]: 2 }, ['DatabaseServerNotReady']],
   ['two servers down', { [READY]: 1 }, ['DatabaseServerNotReady', 'DatabaseMajorityNotReady']],
-  ['a login that does not work', { 'kube_deployment_status_replicas_unavailable{namespace="shop", deployment="orders-accounts"}': 1 }, ['DatabaseAccountsNotApplied']],
+  [
+    'a login that does not work',
+    { 'kube_deployment_status_replicas_unavailable{namespace="shop", deployment="orders-accounts"}': 1 },
+    ['DatabaseAccountsNotApplied'],
+  ],
   ['a volume that is 80% full', { [FREE]: 20 }, ['DatabaseVolumeFills']],
   ['an old backup', { [SUCCESS]: 60 }, ['DatabaseBackupMissing']],
   ['no backup yet', { [SUCCESS]: undefined }, ['DatabaseBackupMissing']],
@@ -49,17 +53,28 @@ test.each<[string, Series, string[]]>([
 ])('the alerts for %s', (_, changes, firing) => {
   const folder = mkdtempSync(join(tmpdir(), 'alerts-'));
   const series = Object.entries({ ...HEALTHY, ...changes }).filter(([, value]) => value !== undefined);
-  const samples = firing.map(name => ({ labels: `{alertname="${name}"}`, value: 1 }));
+  const samples = firing.map((name) => ({ labels: `{alertname="${name}"}`, value: 1 }));
   writeFileSync(join(folder, 'rules.json'), JSON.stringify(RULES));
-  writeFileSync(join(folder, 'test.json'), JSON.stringify({
-    rule_files: ['rules.json'],
-    tests: [{
-      interval: '1m',
-      input_series: series.map(([name, value]) => ({ series: name, values: `${value}+0x${NOW}` })),
-      promql_expr_test: [{ expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: `${NOW}m`, exp_samples: samples }],
-    }],
-  }));
-  const { stdout, stderr } = spawnSync(join(installed('promtool'), 'usr/bin/promtool'), ['test', 'rules', 'test.json'], { cwd: folder, encoding: 'utf8' });
+  writeFileSync(
+    join(folder, 'test.json'),
+    JSON.stringify({
+      rule_files: ['rules.json'],
+      tests: [
+        {
+          interval: '1m',
+          input_series: series.map(([name, value]) => ({ series: name, values: `${value}+0x${NOW}` })),
+          promql_expr_test: [
+            { expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: `${NOW}m`, exp_samples: samples },
+          ],
+        },
+      ],
+    }),
+  );
+  const { stdout, stderr } = spawnSync(
+    join(installed('promtool'), 'usr/bin/promtool'),
+    ['test', 'rules', 'test.json'],
+    { cwd: folder, encoding: 'utf8' },
+  );
   rmSync(folder, { recursive: true });
   expect(stdout + stderr).toContain('SUCCESS');
 });

@@ -1,5 +1,13 @@
 import { Cron, Duration, Size, Testing } from 'cdk8s';
-import { ClientService, DatabaseEngine, DatabaseRequest, ReadinessModel, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
+import {
+  ClientService,
+  DatabaseEngine,
+  DatabaseRequest,
+  ReadinessModel,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  StatefulWorkload,
+} from '../../src';
 import { policyFor } from '../../src/constructs/engines/database-engine';
 import * as kplus from '../../src/constructs/kplus';
 
@@ -17,7 +25,9 @@ class Etcd extends DatabaseEngine {
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {
-    workload.addContainer({ image: request.image }).mount('/data', workload.addClaim('data', { storage: request.storage }));
+    workload
+      .addContainer({ image: request.image })
+      .mount('/data', workload.addClaim('data', { storage: request.storage }));
   }
 }
 
@@ -29,14 +39,19 @@ function database(props: Partial<StatefulDatabaseProps> = {}): any[] {
 
 test('users can write their own engine class', () => {
   const objects = database();
-  const set = objects.find(object => object.kind === 'StatefulSet');
+  const set = objects.find((object) => object.kind === 'StatefulSet');
   expect(set.metadata).toMatchObject({
-    labels: { 'app.kubernetes.io/name': 'etcd', 'app.kubernetes.io/instance': 'db' }, annotations: { 'cdk8s-stateful/readiness': 'majority', 'cdk8s-stateful/quorum': 'majority' },
+    labels: { 'app.kubernetes.io/name': 'etcd', 'app.kubernetes.io/instance': 'db' },
+    annotations: { 'cdk8s-stateful/readiness': 'majority', 'cdk8s-stateful/quorum': 'majority' },
   });
   expect(set.spec.podManagementPolicy).toBe('Parallel');
   expect(set.spec.template.spec.securityContext.runAsUser).toBe(1001);
-  expect(set.spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution).toHaveLength(1);
-  expect(objects.find(object => object.metadata.name === 'db-client').spec.ports).toEqual([{ name: 'client', port: 2379 }]);
+  expect(set.spec.template.spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution).toHaveLength(
+    1,
+  );
+  expect(objects.find((object) => object.metadata.name === 'db-client').spec.ports).toEqual([
+    { name: 'client', port: 2379 },
+  ]);
 });
 
 test.each([
@@ -54,13 +69,21 @@ const claim = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim'
 test.each<[string, Partial<StatefulDatabaseProps>, string]>([
   ['certificates', { tlsSecretName: 'certificate' }, 'test/db: the engine etcd does not support certificates'],
   ['metrics', { metrics: true }, 'test/db/Workload: the engine etcd has no exporter'],
-  ['a backup', { backup: { schedule: Cron.daily(), claim } }, 'test/db/Workload: the engine etcd has no backup of its own'],
-  ['a restore', { restore: { claim, file: 'x' } }, 'test/db/Workload: the engine etcd cannot restore a backup by itself'],
+  [
+    'a backup',
+    { backup: { schedule: Cron.daily(), claim } },
+    'test/db/Workload: the engine etcd has no backup of its own',
+  ],
+  [
+    'a restore',
+    { restore: { claim, file: 'x' } },
+    'test/db/Workload: the engine etcd cannot restore a backup by itself',
+  ],
 ])('an option that the engine does not support is refused: %s', (_case, props, message) => {
   expect(() => database(props)).toThrow(message);
 });
 
-test.each([1, 3, 5])('%i servers are accepted for an engine that needs a majority', replicas => {
+test.each([1, 3, 5])('%i servers are accepted for an engine that needs a majority', (replicas) => {
   expect(database({ replicas })).toBeDefined();
 });
 
@@ -68,6 +91,7 @@ test.each([
   [2, 'a majority is 2 of 2, so the loss of 1 stops the database in either case. Write 1 or 3 replicas.'],
   [4, 'a majority is 3 of 4, so the loss of 2 stops the database in either case. Write 3 or 5 replicas.'],
 ])('%i servers are refused, and the error suggests better numbers', (replicas, message) => {
-  expect(() => database({ replicas })).toThrow(`test/db: ${replicas} etcd servers are no safer than ${replicas - 1}: ${message}`);
+  expect(() => database({ replicas })).toThrow(
+    `test/db: ${replicas} etcd servers are no safer than ${replicas - 1}: ${message}`,
+  );
 });
-

@@ -5,18 +5,38 @@ import { engineOf, secretsOf } from './shared/descriptor';
 import { synthesized } from './shared/synthesized';
 import { setPlanOf } from '../plan/manifests';
 
-const OPTIONS: { readonly [name: string]: object } = { postgresql: { failover: { image: 'example.com/patroni:17' } }, etcd: { isFormed: true } };
+const OPTIONS: { readonly [name: string]: object } = {
+  postgresql: { failover: { image: 'example.com/patroni:17' } },
+  etcd: { isFormed: true },
+};
 
 function manifests(name: string, replicas: number, props = {}): string {
-  const descriptor = ENGINES.find(each => each.name === name)!;
-  return Yaml.stringify(...synthesized({ name: 'db', engine: engineOf(descriptor, OPTIONS[name]), replicas, ...secretsOf(descriptor), ...props }));
+  const descriptor = ENGINES.find((each) => each.name === name)!;
+  return Yaml.stringify(
+    ...synthesized({
+      name: 'db',
+      engine: engineOf(descriptor, OPTIONS[name]),
+      replicas,
+      ...secretsOf(descriptor),
+      ...props,
+    }),
+  );
 }
 
-const stops = (old: string, written: string): string[] => setPlanOf(old, written).consequences.filter(({ fails }) => fails)
-  .flatMap(({ details }) => details.filter(({ label }) => /^(first|instead)$/.test(label)).flatMap(({ lines }) => lines));
+const stops = (old: string, written: string): string[] =>
+  setPlanOf(old, written)
+    .consequences.filter(({ fails }) => fails)
+    .flatMap(({ details }) =>
+      details.filter(({ label }) => /^(first|instead)$/.test(label)).flatMap(({ lines }) => lines),
+    );
 
 test.each([
-  ['postgresql', 3, 1], ['mariadb', 3, 1], ['mysql', 3, 1], ['valkey', 5, 3], ['mongodb', 5, 3], ['etcd', 5, 3],
+  ['postgresql', 3, 1],
+  ['mariadb', 3, 1],
+  ['mysql', 3, 1],
+  ['valkey', 5, 3],
+  ['mongodb', 5, 3],
+  ['etcd', 5, 3],
 ])('%s goes from %d to %d in one merge, without a restart', (name, from, to) => {
   const { consequences } = setPlanOf(manifests(name, from), manifests(name, to));
   expect(consequences.filter(({ fails }) => fails)).toEqual([]);
@@ -25,16 +45,23 @@ test.each([
   expect(labels).not.toContain('to apply');
 });
 
-test.each([['mongodb', 'rs.remove()'], ['etcd', 'etcdctl member remove']])('%s needs a step if no majority stays', (name, step) => {
+test.each([
+  ['mongodb', 'rs.remove()'],
+  ['etcd', 'etcdctl member remove'],
+])('%s needs a step if no majority stays', (name, step) => {
   expect(stops(manifests(name, 3), manifests(name, 1))).toEqual([expect.stringContaining(step)]);
 });
 
 test.each(['postgresql', 'mariadb', 'etcd'])('%s takes two merges if the other servers restart too', (name) => {
   const labels = { team: 'shop' };
-  expect(stops(manifests(name, 5), manifests(name, 3, { labels }))).toEqual([expect.stringContaining('merge the rest first')]);
+  expect(stops(manifests(name, 5), manifests(name, 3, { labels }))).toEqual([
+    expect.stringContaining('merge the rest first'),
+  ]);
   expect(stops(manifests(name, 5), manifests(name, 5, { labels }))).toEqual([]);
 });
 
 test('more servers of etcd have to be added as members', () => {
-  expect(stops(manifests('etcd', 3), manifests('etcd', 5))).toContain('etcdctl member add db-4 --learner --peer-urls=http://db-4.db-headless:2380');
+  expect(stops(manifests('etcd', 3), manifests('etcd', 5))).toContain(
+    'etcdctl member add db-4 --learner --peer-urls=http://db-4.db-headless:2380',
+  );
 });

@@ -16,5 +16,18 @@ import { zookeeper } from './zookeeper/descriptor';
 
 /** All engines but `custom`, and `redis`, which is Valkey with another image. */
 export const ENGINES: readonly Descriptor[] = [
-  cassandra, clickhouse, elasticsearch, etcd, kafka, mariadb, mongodb, mysql, nats, opensearch, postgresql, rabbitmq, valkey, zookeeper,
+  cassandra,
+  clickhouse,
+  elasticsearch,
+  etcd,
+  kafka,
+  mariadb,
+  mongodb,
+  mysql,
+  nats,
+  opensearch,
+  postgresql,
+  rabbitmq,
+  valkey,
+  zookeeper,
 ];

@@ -6,7 +6,7 @@ import { proofOf, refutedRules } from '../../examples/proof';
 import { DisruptionBudget, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 
 /** Proves the databases of all engines whose servers vote, and checks that a wrong start order is refused. */
-const VOTING = Object.fromEntries(ENGINES.filter(({ voting }) => voting).map(each => [each.name, each]));
+const VOTING = Object.fromEntries(ENGINES.filter(({ voting }) => voting).map((each) => [each.name, each]));
 const NAMES = Object.keys(VOTING);
 
 function synthesize(name: string, replicas: number, more: Partial<StatefulDatabaseProps> = {}): string {
@@ -24,27 +24,37 @@ function synthesize(name: string, replicas: number, more: Partial<StatefulDataba
 }
 
 describe.each([3, 5])('with %d servers', (replicas) => {
-  const names = NAMES.filter(name => replicas <= (VOTING[name].voting?.maxReplicas ?? replicas));
+  const names = NAMES.filter((name) => replicas <= (VOTING[name].voting?.maxReplicas ?? replicas));
   // Prove them together, because databases that behave alike are explored once.
-  const { sets } = proofOf(names.map(name => ({ path: `${name}.yaml`, text: synthesize(name, replicas) })));
+  const { sets } = proofOf(names.map((name) => ({ path: `${name}.yaml`, text: synthesize(name, replicas) })));
 
-  test.each(names)('%s is proved without warnings, and has only the expected limits', name => {
+  test.each(names)('%s is proved without warnings, and has only the expected limits', (name) => {
     const own = sets.filter(({ where }) => where.file === `${name}.yaml`);
     expect(own.map(({ verdict }) => verdict)).toEqual(['PROVED']);
     expect(own.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
     expect(refutedRules(own, 'error')).toEqual([]);
     // With Parallel, the controller may replace a pod while another one is missing.
     const known = VOTING[name].voting?.limits ?? ['availability/quorum'];
-    expect(refutedRules(own, 'limit').filter(rule => !known.includes(rule))).toEqual([]);
+    expect(refutedRules(own, 'limit').filter((rule) => !known.includes(rule))).toEqual([]);
   });
 });
 
-test.each(NAMES)('%s is refused if its servers start one after another', name => {
-  expect(() => synthesize(name, 3, { podManagementPolicy: PodManagementPolicy.ORDERED_READY })).toThrow(name === 'rabbitmq' ? 'never restart in order' : 'never start in order');
+test.each(NAMES)('%s is refused if its servers start one after another', (name) => {
+  expect(() => synthesize(name, 3, { podManagementPolicy: PodManagementPolicy.ORDERED_READY })).toThrow(
+    name === 'rabbitmq' ? 'never restart in order' : 'never start in order',
+  );
 });
 
 // With five servers, a majority would be three, but only three vote, so their majority is two.
-test.each(['kafka', 'clickhouse'])('a disruption budget that allows evicting two servers of %s is refuted, because only three of five vote', name => {
-  const { sets } = proofOf([{ path: 'a.yaml', text: synthesize(name, 5, { disruptionBudget: DisruptionBudget.maxUnavailable(PercentOrAbsolute.absolute(2)) }) }]);
-  expect(refutedRules(sets, 'error')).toEqual(['availability/quorum']);
-});
+test.each(['kafka', 'clickhouse'])(
+  'a disruption budget that allows evicting two servers of %s is refuted, because only three of five vote',
+  (name) => {
+    const { sets } = proofOf([
+      {
+        path: 'a.yaml',
+        text: synthesize(name, 5, { disruptionBudget: DisruptionBudget.maxUnavailable(PercentOrAbsolute.absolute(2)) }),
+      },
+    ]);
+    expect(refutedRules(sets, 'error')).toEqual(['availability/quorum']);
+  },
+);

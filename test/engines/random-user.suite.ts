@@ -31,7 +31,14 @@ test.each<[string, DatabaseEngine, number, (name: string) => Image, number]>([
   // CRI-O adds the user to /etc/passwd.
   const imageOf = (name: string): Image => ({ ...standIn(name), users: { ...standIn(name).users, [USER]: USER } });
   const objects = synthesized({
-    name: 'db', engine, replicas, credentialsSecretName: 'passwords', defaults: Defaults.V1_3, securityContext: {}, metrics: true, ...backedUp(),
+    name: 'db',
+    engine,
+    replicas,
+    credentialsSecretName: 'passwords',
+    defaults: Defaults.V1_3,
+    securityContext: {},
+    metrics: true,
+    ...backedUp(),
   });
   admit(objects);
   await withCluster({ imageOf, secrets }, async (cluster) => {

@@ -9,14 +9,14 @@ const inLanguage = (ending: string) => SCRIPTS.filter(({ origin = '.sh' }) => or
 function forShellcheck(each: Script): string {
   const usesLibrary = each.text.includes('library.sh'); // Its own first line has that, too.
   const names = usesLibrary ? each.siblings['library.sh'].match(/^\w+(?==)/gm)! : [];
-  return `#!/bin/${shellOf(each)}\n${names.map(name => `export ${name}\n`).join('')}${joinLines(each.text).replace(/^\. .*\/library\.sh"$/m, '')}`;
+  return `#!/bin/${shellOf(each)}\n${names.map((name) => `export ${name}\n`).join('')}${joinLines(each.text).replace(/^\. .*\/library\.sh"$/m, '')}`;
 }
 
 test('ShellCheck finds nothing', () => {
   const scripts = inLanguage('.sh');
   const [control, ...findings] = checkShell(['#!/bin/sh\ntrue\nfi\n', ...scripts.map(forShellcheck)]);
   expect(control.join()).toContain('SC1089');
-  expect(scripts.flatMap(({ name }, index) => findings[index].map(finding => `${name}: ${finding}`))).toEqual([]);
+  expect(scripts.flatMap(({ name }, index) => findings[index].map((finding) => `${name}: ${finding}`))).toEqual([]);
 });
 
 test.each(inLanguage('.py'))('Ruff finds nothing in $name', ({ text }) => {
@@ -26,7 +26,9 @@ test.each(inLanguage('.py'))('Ruff finds nothing in $name', ({ text }) => {
 
 test.each([
   ...inLanguage('.js'),
-  ...inLanguage('.sh').flatMap(({ name, text }) => [...text.matchAll(/\.js << 'END'\n(.*?\n)END\n/gs)].map(([, code]) => ({ name, text: code }))),
+  ...inLanguage('.sh').flatMap(({ name, text }) =>
+    [...text.matchAll(/\.js << 'END'\n(.*?\n)END\n/gs)].map(([, code]) => ({ name, text: code })),
+  ),
 ])('oxlint finds nothing in the JavaScript of $name', ({ text }) => {
   expect(checkJavaScript(text)).toEqual([]);
   expect(checkJavaScript(`${text}fi\n`)).toHaveLength(1);

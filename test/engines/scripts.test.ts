@@ -14,20 +14,32 @@ test('script-code.ts has the present scripts', () => {
 
 test('the variants have every script, and no other than single commands', () => {
   expect([...new Set(ALL.flatMap(({ origin }) => origin ?? []))].sort()).toEqual(Object.keys(SCRIPT_CODE));
-  expect(SCRIPTS.filter(({ origin, text }) => origin === undefined && !/^[\w -]+$/.test(text)).map(({ text }) => text)).toEqual([]);
+  expect(
+    SCRIPTS.filter(({ origin, text }) => origin === undefined && !/^[\w -]+$/.test(text)).map(({ text }) => text),
+  ).toEqual([]);
 });
 
 test('each script runs with the shell in its #! line', () => {
-  expect(ALL.filter(each => each.shell !== undefined && each.shell !== shellOf(each)).map(({ origin }) => origin)).toEqual([]);
+  expect(
+    ALL.filter((each) => each.shell !== undefined && each.shell !== shellOf(each)).map(({ origin }) => origin),
+  ).toEqual([]);
 });
 
 test('a script has no comment but its first line', () => {
-  expect(SCRIPTS.flatMap(({ text }) => text.split('\n').slice(1)).filter(line => /(^|\s)(#|\/\/) [A-Z]|^\s*("""|-- )/.test(line))).toEqual([]);
+  expect(
+    SCRIPTS.flatMap(({ text }) => text.split('\n').slice(1)).filter((line) =>
+      /(^|\s)(#|\/\/) [A-Z]|^\s*("""|-- )/.test(line),
+    ),
+  ).toEqual([]);
 });
 
 // third_party/forked/golang/expansion/expand.go
 test('scripts in commands have no $$ and no $(NAME), which Kubernetes would replace', () => {
-  expect(SCRIPTS.filter(({ text, siblings }) => Object.keys(siblings).length === 0 && /\$\$|\$\([A-Z_]+\)/.test(text)).map(({ name }) => name)).toEqual([]);
+  expect(
+    SCRIPTS.filter(({ text, siblings }) => Object.keys(siblings).length === 0 && /\$\$|\$\([A-Z_]+\)/.test(text)).map(
+      ({ name }) => name,
+    ),
+  ).toEqual([]);
 });
 
 test('no manifest has ${ or $$, which Flux would replace', () => {
@@ -40,12 +52,16 @@ test('values are quoted', () => {
 
 describe.each(ENGINES)('a changed script of $name', (descriptor) => {
   const code = SCRIPT_CODE as { [path: string]: string };
-  const templatesOf = (objects: any[]) => objects.filter(({ kind }) => kind === 'StatefulSet').map(({ spec }) => spec.template);
+  const templatesOf = (objects: any[]) =>
+    objects.filter(({ kind }) => kind === 'StatefulSet').map(({ spec }) => spec.template);
   const variants = VARIANTS.filter(({ name }) => name.startsWith(`${descriptor.name},`));
 
   test('changes the pod template, and not the names and keys of ConfigMaps', () => {
     const before = { ...code };
-    const keysOf = (objects: any[]) => objects.filter(({ kind }) => kind === 'ConfigMap').map(({ metadata, data = {} }) => [metadata.name, Object.keys(data)]);
+    const keysOf = (objects: any[]) =>
+      objects
+        .filter(({ kind }) => kind === 'ConfigMap')
+        .map(({ metadata, data = {} }) => [metadata.name, Object.keys(data)]);
     const mounted = variants.map(({ objects }) => scriptsIn(objects.filter(({ kind }) => kind === 'ConfigMap')));
     try {
       for (const { origin } of mounted.flat()) code[origin!] += '\n';
@@ -61,9 +77,13 @@ describe.each(ENGINES)('a changed script of $name', (descriptor) => {
   test('does not reach running pods: their probes and hooks name only pinned scripts', () => {
     const containers = variants.flatMap(({ objects }) => templatesOf(objects)).flatMap(({ spec }) => spec.containers);
     for (const { startupProbe, livenessProbe, readinessProbe, lifecycle, volumeMounts = [] } of containers) {
-      const commands = [startupProbe, livenessProbe, readinessProbe, lifecycle?.preStop].flatMap(each => each?.exec?.command ?? []);
-      const pinned = volumeMounts.filter(({ subPath, mountPath }: any) => subPath && mountPath.startsWith(PINNED)).map(({ mountPath }: any) => mountPath);
-      expect(pinned).toEqual(expect.arrayContaining(commands.filter(word => /^\/\S+\.sh$/.test(word))));
+      const commands = [startupProbe, livenessProbe, readinessProbe, lifecycle?.preStop].flatMap(
+        (each) => each?.exec?.command ?? [],
+      );
+      const pinned = volumeMounts
+        .filter(({ subPath, mountPath }: any) => subPath && mountPath.startsWith(PINNED))
+        .map(({ mountPath }: any) => mountPath);
+      expect(pinned).toEqual(expect.arrayContaining(commands.filter((word) => /^\/\S+\.sh$/.test(word))));
     }
   });
 });

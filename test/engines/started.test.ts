@@ -15,19 +15,36 @@ type Edit = (database: StatefulDatabase) => unknown;
 function manifests(props: Partial<StatefulDatabaseProps>, edit?: Edit, name = 'db'): string {
   const chart = new Chart(Testing.app(), 'test', { namespace: 'shop' });
   const engine = Engine.postgresql({ version: '17' });
-  const database = new StatefulDatabase(chart, name, { engine, replicas: 1, storage: Size.gibibytes(1), credentials: Credentials.generated(), ...props });
+  const database = new StatefulDatabase(chart, name, {
+    engine,
+    replicas: 1,
+    storage: Size.gibibytes(1),
+    credentials: Credentials.generated(),
+    ...props,
+  });
   edit?.(database);
   return Yaml.stringify(...Testing.synth(chart));
 }
 
 const said = (text: string): string => assurances(prove(read(text), {}).sets);
-const patch = (path: string, value: unknown): Edit => ({ workload }) => ApiObject.of(workload).addJsonPatch(JsonPatch.add(`/spec/template/spec/${path}`, value));
-const otherScript: Edit = ({ node }) => node.findAll().filter(each => each instanceof kplus.ConfigMap && 'start.sh' in each.data)
-  .forEach(each => ApiObject.of(each).addJsonPatch(JsonPatch.replace('/data/start.sh', 'exit 1')));
+const patch =
+  (path: string, value: unknown): Edit =>
+  ({ workload }) =>
+    ApiObject.of(workload).addJsonPatch(JsonPatch.add(`/spec/template/spec/${path}`, value));
+const otherScript: Edit = ({ node }) =>
+  node
+    .findAll()
+    .filter((each) => each instanceof kplus.ConfigMap && 'start.sh' in each.data)
+    .forEach((each) => ApiObject.of(each).addJsonPatch(JsonPatch.replace('/data/start.sh', 'exit 1')));
 
 test.each<[string, string, Partial<StatefulDatabaseProps>, Edit?]>([
   ['as it is', STARTED, {}, undefined],
-  ['with metrics, a certificate and a database', STARTED, { metrics: true, tlsSecretName: 'certificate' }, database => database.addDatabase('shop')],
+  [
+    'with metrics, a certificate and a database',
+    STARTED,
+    { metrics: true, tlsSecretName: 'certificate' },
+    (database) => database.addDatabase('shop'),
+  ],
   ['of another minor release', STARTED, { engine: Engine.postgresql({ version: '17.9-trixie' }) }, undefined],
   ['with a patch of its placement', STARTED, {}, patch('tolerations', [{ operator: 'Exists' }])],
   ['of a series that has not run', UNKNOWN, { engine: Engine.postgresql({ version: '16' }) }, undefined],
@@ -36,7 +53,7 @@ test.each<[string, string, Partial<StatefulDatabaseProps>, Edit?]>([
   ['with a patched script', UNKNOWN, {}, otherScript],
 ])('a database %s', (_, sentence, props, edit) => {
   const text = said(manifests(props, edit));
-  expect([STARTED, UNKNOWN].filter(each => text.includes(each))).toEqual([sentence]);
+  expect([STARTED, UNKNOWN].filter((each) => text.includes(each))).toEqual([sentence]);
 });
 
 test('beside a started database, the set whose start is not known is named', () => {
@@ -45,12 +62,23 @@ test('beside a started database, the set whose start is not known is named', () 
   expect(text).toContain('Whether the programs in other start is not known');
 });
 
-test.each(['ghcr.io/immich-app/postgres:17', 'postgis/postgis:17-3.5'])('the data are on the claim, also with the image %s', (image) => {
-  expect(said(manifests({ image }))).toContain('Each pod gets its own volume back.');
-});
+test.each(['ghcr.io/immich-app/postgres:17', 'postgis/postgis:17-3.5'])(
+  'the data are on the claim, also with the image %s',
+  (image) => {
+    expect(said(manifests({ image }))).toContain('Each pod gets its own volume back.');
+  },
+);
 
 test('plan knows the effect of the files that the servers apply, and not that of a setting', () => {
-  const unknown = (written: string) => planOf(manifests({}, database => database.addDatabase('shop')), written).sets[0].unknownForData;
-  expect(unknown(manifests({ replicas: 2 }, database => ['shop', 'stock'].map(name => database.addDatabase(name))))).toBeUndefined();
-  expect(unknown(manifests({ engine: Engine.postgresql({ version: '17', parameters: { fsync: 'off' } }) }))).toContain('command');
+  const unknown = (written: string) =>
+    planOf(
+      manifests({}, (database) => database.addDatabase('shop')),
+      written,
+    ).sets[0].unknownForData;
+  expect(
+    unknown(manifests({ replicas: 2 }, (database) => ['shop', 'stock'].map((name) => database.addDatabase(name)))),
+  ).toBeUndefined();
+  expect(unknown(manifests({ engine: Engine.postgresql({ version: '17', parameters: { fsync: 'off' } }) }))).toContain(
+    'command',
+  );
 });

@@ -13,9 +13,12 @@ const [release, folder] = process.argv.slice(2);
 if (!/^\d+\.\d+\.\d+$/.test(release ?? '')) throw new Error('Name the version of the release, such as 1.2.0.');
 const library = folder === undefined ? undefined : module.require(resolve(folder));
 
-for (const { file, synthesize } of ENGINES.flatMap(engine => samplesOf(engine, release))) {
+for (const { file, synthesize } of ENGINES.flatMap((engine) => samplesOf(engine, release))) {
   if (existsSync(file)) continue;
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, gzipSync(`# Synthesized by release ${release}. Never rewrite this file.\n${synthesize(library)}`));
+  writeFileSync(
+    file,
+    gzipSync(`# Synthesized by release ${release}. Never rewrite this file.\n${synthesize(library)}`),
+  );
   console.log(`wrote ${file}`);
 }

@@ -13,7 +13,12 @@ function synthesize(name: string, options: object, value: unknown, change?: Chan
   const settings = { 'some.setting': value };
   const engine = engineOf(descriptor, { ...options, parameters: settings, configuration: settings });
   const chart = Testing.chart();
-  const database = new StatefulDatabase(chart, 'db', { engine, replicas: 1, storage: Size.gibibytes(1), ...secretsOf(descriptor) });
+  const database = new StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 1,
+    storage: Size.gibibytes(1),
+    ...secretsOf(descriptor),
+  });
   change?.(database);
   return Testing.synth(chart);
 }
@@ -23,8 +28,9 @@ function received(objects: any[], patched: object = {}): string[] {
   const { containers, initContainers = [] } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
   const texts: string[] = [];
   for (const { env = [], envFrom, args = [] } of [...containers, ...initContainers]) {
-    const variables: Record<string, string> = { ...patched, ...envFrom && { MINE: 'given' } };
-    const expand = (text: string) => text.replace(/\$\$|\$\(([^)]*)\)/g, (all, name) => (all === '$$' ? '$' : variables[name] ?? all));
+    const variables: Record<string, string> = { ...patched, ...(envFrom && { MINE: 'given' }) };
+    const expand = (text: string) =>
+      text.replace(/\$\$|\$\(([^)]*)\)/g, (all, name) => (all === '$$' ? '$' : (variables[name] ?? all)));
     for (const { name, value = 'of the cluster' } of env) variables[name] = expand(value);
     // Patroni's arguments replace its SETTINGS.
     if (args.length > 0) delete variables.SETTINGS;
@@ -33,15 +39,28 @@ function received(objects: any[], patched: object = {}): string[] {
   return [...new Set(texts.join().match(/(?<=<<).*?(?=>>)/g))];
 }
 
-const addVariables = (variables: Record<string, string>): Change => ({ workload }) => {
-  for (const [name, value] of Object.entries(variables)) workload.containers[0].env.addVariable(name, kplus.EnvValue.fromValue(value));
-};
+const addVariables =
+  (variables: Record<string, string>): Change =>
+  ({ workload }) => {
+    for (const [name, value] of Object.entries(variables))
+      workload.containers[0].env.addVariable(name, kplus.EnvValue.fromValue(value));
+  };
 
 const WAYS: [string, Change][] = [
   ['addVariable', addVariables({ MINE: 'given' })],
   ['a variable that refers to another', addVariables({ FIRST: 'giv', MINE: '$(FIRST)en' })],
-  ['a JSON patch', (database) => ApiObject.of(database).addJsonPatch(JsonPatch.add('/spec/template/spec/containers/0/env/-', { name: 'MINE', value: 'given' }))],
-  ['envFrom', ({ workload }) => workload.containers[0].env.copyFrom(kplus.Env.fromSecret(kplus.Secret.fromSecretName(workload, 'mine', 'mine')))],
+  [
+    'a JSON patch',
+    (database) =>
+      ApiObject.of(database).addJsonPatch(
+        JsonPatch.add('/spec/template/spec/containers/0/env/-', { name: 'MINE', value: 'given' }),
+      ),
+  ],
+  [
+    'envFrom',
+    ({ workload }) =>
+      workload.containers[0].env.copyFrom(kplus.Env.fromSecret(kplus.Secret.fromSecretName(workload, 'mine', 'mine'))),
+  ],
 ];
 
 const ESCAPING: [string, object][] = [
@@ -52,7 +71,10 @@ const ESCAPING: [string, object][] = [
   ['mysql', { asynchronous: true }],
   ['mariadb', {}],
 ];
-const OTHERS = ['cassandra', 'etcd', 'kafka', 'valkey', 'zookeeper', 'opensearch'].map((name): [string, object] => [name, {}]);
+const OTHERS = ['cassandra', 'etcd', 'kafka', 'valkey', 'zookeeper', 'opensearch'].map((name): [string, object] => [
+  name,
+  {},
+]);
 
 describe.each([...ESCAPING, ...OTHERS])('%s with %j', (name, options) => {
   test.each(WAYS)('expands a variable from %s', (_, change) => {
@@ -68,14 +90,21 @@ describe.each([...ESCAPING, ...OTHERS])('%s with %j', (name, options) => {
 
 test.each(ESCAPING)('%s with %j leaves the variables of the library and $$ as text', (name, options) => {
   const text = '$(POD_NAME) $(POSTGRES_PASSWORD) $(PASSWORD) $$ $$(MINE)';
-  expect(warningsOf(() => {
-    expect(received(synthesize(name, options, `<<${text} $(MINE)>>`, addVariables({ MINE: 'given' })))).toEqual([`${text} given`]);
-  })).toContain("addVariable('POD_NAME'");
+  expect(
+    warningsOf(() => {
+      expect(received(synthesize(name, options, `<<${text} $(MINE)>>`, addVariables({ MINE: 'given' })))).toEqual([
+        `${text} given`,
+      ]);
+    }),
+  ).toContain("addVariable('POD_NAME'");
 });
 
 test.each(ESCAPING)('%s with %j expands POD_NAME if the user adds it, as the warning says', (name, options) => {
-  const add: Change = ({ workload }) => workload.containers[0].env.addVariable('POD_NAME', kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME));
-  expect(warningsOf(() => expect(received(synthesize(name, options, '<<$(POD_NAME)>>', add))).toEqual(['of the cluster']))).toBe('');
+  const add: Change = ({ workload }) =>
+    workload.containers[0].env.addVariable('POD_NAME', kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME));
+  expect(
+    warningsOf(() => expect(received(synthesize(name, options, '<<$(POD_NAME)>>', add))).toEqual(['of the cluster'])),
+  ).toBe('');
 });
 
 test.each(ENGINES)('$name takes numbers and booleans like their text', ({ name }) => {

@@ -7,15 +7,27 @@ import { DatabaseEngine, Engine, ObjectStore, StatefulDatabaseProps } from '../.
 import { warningsOf } from '../constructs/warnings';
 
 const database = (engine: DatabaseEngine, props: Partial<StatefulDatabaseProps> = {}): any[] =>
-  synthesized({ name: 'db', engine, replicas: 3, credentialsSecretName: 'passwords', tlsSecretName: 'certificate', ...props });
+  synthesized({
+    name: 'db',
+    engine,
+    replicas: 3,
+    credentialsSecretName: 'passwords',
+    tlsSecretName: 'certificate',
+    ...props,
+  });
 const valkey = (options: object, props = {}): any[] => database(Engine.valkey({ version: '9.1', ...options }), props);
 const restore = { claim: backupClaim(), file: 'db.rdb' };
 
 describe.each(ENGINES)('the version of $name', (descriptor) => {
-  const withSuffix = (suffix: string) => () => synthesized({
-    name: 'db', engine: engineOf(descriptor, { version: descriptor.version + suffix }), replicas: 3, ...secretsOf(descriptor),
-  });
-  test('has to be a tag', () => expect(warningsOf(withSuffix(' $(x)'))).toContain(`version is '${descriptor.version} $(x)'`));
+  const withSuffix = (suffix: string) => () =>
+    synthesized({
+      name: 'db',
+      engine: engineOf(descriptor, { version: descriptor.version + suffix }),
+      replicas: 3,
+      ...secretsOf(descriptor),
+    });
+  test('has to be a tag', () =>
+    expect(warningsOf(withSuffix(' $(x)'))).toContain(`version is '${descriptor.version} $(x)'`));
 });
 
 test('a version may have a digest', () => {
@@ -24,10 +36,14 @@ test('a version may have a digest', () => {
 
 test('ZooKeeper warns of a release that cannot read its list of members, and takes a tag without a release', () => {
   expect(warningsOf(() => database(Engine.zookeeper({ version: '3.4.14' })))).toContain('releases before 3.5');
-  for (const version of ['latest', '3.5', '3.9.3-jre-17']) expect(warningsOf(() => database(Engine.zookeeper({ version })))).toBe('');
+  for (const version of ['latest', '3.5', '3.9.3-jre-17'])
+    expect(warningsOf(() => database(Engine.zookeeper({ version })))).toBe('');
 });
 
-test.each([[Engine.kafka, '4.3.1'], [Engine.rabbitmq, '4.3']])('a line end in a setting gets a warning, unless it ends the value (%#)', (engine, version) => {
+test.each([
+  [Engine.kafka, '4.3.1'],
+  [Engine.rabbitmq, '4.3'],
+])('a line end in a setting gets a warning, unless it ends the value (%#)', (engine, version) => {
   const withValue = (value: string) => () => database(engine({ version, configuration: { name: value } }));
   expect(warningsOf(withValue('a\nmarker=1'))).toContain('the setting "name" has a line end');
   expect(warningsOf(withValue('a\n'))).toBe('');
@@ -56,10 +72,15 @@ test('lines that do not fit into a ConfigMap are refused', () => {
 });
 
 test('the path of an object store keeps $$ and may have a variable of its Secret, and the name of its Secret is checked', () => {
-  const stored = (objectStore: ObjectStore) => valkey({}, { backup: { claim: backupClaim(), schedule: Cron.daily(), objectStore } });
-  const { jobTemplate } = stored({ path: 'b/a$$ $(RCLONE_CONFIG_STORE_REGION)', secretName: 'store' }).find(({ kind }) => kind === 'CronJob').spec;
+  const stored = (objectStore: ObjectStore) =>
+    valkey({}, { backup: { claim: backupClaim(), schedule: Cron.daily(), objectStore } });
+  const { jobTemplate } = stored({ path: 'b/a$$ $(RCLONE_CONFIG_STORE_REGION)', secretName: 'store' }).find(
+    ({ kind }) => kind === 'CronJob',
+  ).spec;
   expect(jobTemplate.spec.template.spec.containers[0].command).toContain('b/a$$$ $(RCLONE_CONFIG_STORE_REGION)');
-  expect(warningsOf(() => stored({ path: 'b', secretName: 'a b' }))).toContain("the Secret of the object store is 'a b'");
+  expect(warningsOf(() => stored({ path: 'b', secretName: 'a b' }))).toContain(
+    "the Secret of the object store is 'a b'",
+  );
 });
 
 test.each(['credentialsSecretName', 'tlsSecretName'])('%s is checked', (field) => {
@@ -68,13 +89,25 @@ test.each(['credentialsSecretName', 'tlsSecretName'])('%s is checked', (field) =
 
 describe.each(['${STAGE}', '${STAGE:=test}', '{{ .Values.stage }}'])('the placeholder %s', (placeholder) => {
   test.each(ENGINES)('passes without a warning for $name', (descriptor) => {
-    const secrets = Object.entries(secretsOf(descriptor)).map(([field, name]) => [field, name && `${placeholder}-${name}`]);
+    const secrets = Object.entries(secretsOf(descriptor)).map(([field, name]) => [
+      field,
+      name && `${placeholder}-${name}`,
+    ]);
     const version = `${parseInt(descriptor.version)}.${placeholder}`;
-    const props = { storageClassName: placeholder, priorityClassName: placeholder, labels: { stage: placeholder }, ...Object.fromEntries(secrets) };
-    expect(warningsOf(() => {
-      const objects = synthesized({ name: 'db', engine: engineOf(descriptor, { version }), replicas: 3, ...props });
-      expect(objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0].image).toContain(version);
-    })).toBe('');
+    const props = {
+      storageClassName: placeholder,
+      priorityClassName: placeholder,
+      labels: { stage: placeholder },
+      ...Object.fromEntries(secrets),
+    };
+    expect(
+      warningsOf(() => {
+        const objects = synthesized({ name: 'db', engine: engineOf(descriptor, { version }), replicas: 3, ...props });
+        expect(objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers[0].image).toContain(
+          version,
+        );
+      }),
+    ).toBe('');
   });
 });
 
@@ -84,7 +117,8 @@ test('a placeholder does not hide a release that is too old, or the rest of a na
 });
 
 test.each(['public', 'none'])('PostgreSQL reserves the role %s, but not such a database', (name) => {
-  const withUser = (user: string) => () => database(Engine.postgresql({ version: '17', databases: [{ name, user, credentialsSecretName: 'login' }] }));
+  const withUser = (user: string) => () =>
+    database(Engine.postgresql({ version: '17', databases: [{ name, user, credentialsSecretName: 'login' }] }));
   expect(withUser(name)).toThrow(`a role for an application is called '${name}'`);
   expect(withUser('shop')).not.toThrow();
 });

@@ -6,9 +6,12 @@ import { proofOf, refutedRules } from '../../examples/proof';
 
 const sets = proofOf(APPS.map(({ name }) => file(`${name}/expected.yaml`))).sets;
 
-test.each(APPS)('$name synthesizes expected.yaml (after an intended change: npm run generate -- examples)', ({ name, app }) => {
-  expect(app.synthYaml()).toBe(file(`${name}/expected.yaml`).text);
-});
+test.each(APPS)(
+  '$name synthesizes expected.yaml (after an intended change: npm run generate -- examples)',
+  ({ name, app }) => {
+    expect(app.synthYaml()).toBe(file(`${name}/expected.yaml`).text);
+  },
+);
 
 test.each(APPS)('$name is proved without warnings, and has only the expected limits', ({ name, limits = [] }) => {
   const own = sets.filter(({ where }) => dirname(where.file) === name);
@@ -21,6 +24,8 @@ test.each(APPS)('$name is proved without warnings, and has only the expected lim
 });
 
 test('APPS lists every example folder that has an app', () => {
-  const folders = readdirSync(join(__dirname, '..', '..', 'examples'), { withFileTypes: true }).filter((entry) => entry.isDirectory() && !['changes', 'refuted'].includes(entry.name));
+  const folders = readdirSync(join(__dirname, '..', '..', 'examples'), { withFileTypes: true }).filter(
+    (entry) => entry.isDirectory() && !['changes', 'refuted'].includes(entry.name),
+  );
   expect(folders.map(({ name }) => name).sort()).toEqual(APPS.map(({ name }) => name).sort());
 });

@@ -8,12 +8,14 @@ const NAMES = ['zookeeper', 'mysql-stateful', 'web', 'mysql'];
 /** The rows of the table in a README: `| object | field, or "all of it" for a whole object | reason |`. */
 function additionsIn(readme: string): string[] {
   const rows = [...readme.matchAll(/^\| `([^`]+)` \| (?:`([^`]+)`|all of it) \|/gm)];
-  return rows.map(([, object, field]) => field === undefined ? `+ ${object}` : `+ ${object} ${field}`);
+  return rows.map(([, object, field]) => (field === undefined ? `+ ${object}` : `+ ${object} ${field}`));
 }
 
 test.each(NAMES)('%s: the synthesized manifest differs from by-hand.yaml only as its README lists', (name) => {
   const synthesized = APPS.find((example) => example.name === name)!.app.synthYaml() as string;
-  expect(difference(file(`${name}/by-hand.yaml`).text, synthesized).sort()).toEqual(additionsIn(file(`${name}/README.md`).text).sort());
+  expect(difference(file(`${name}/by-hand.yaml`).text, synthesized).sort()).toEqual(
+    additionsIn(file(`${name}/README.md`).text).sort(),
+  );
 });
 
 test('manifests written by hand are proved too, with warnings about what the constructs would add', () => {
@@ -22,5 +24,10 @@ test('manifests written by hand are proved too, with warnings about what the con
   expect(refutedRules(sets, 'error')).toEqual([]);
   expect(refutedRules(sets, 'limit')).toEqual([]);
   expect(refutedRules(sets, 'question')).toEqual([]);
-  expect(refutedRules(sets, 'warning').sort()).toEqual(['availability/quorum', 'hygiene/anti-affinity', 'hygiene/disruption-budget', 'hygiene/recovery-time']);
+  expect(refutedRules(sets, 'warning').sort()).toEqual([
+    'availability/quorum',
+    'hygiene/anti-affinity',
+    'hygiene/disruption-budget',
+    'hygiene/recovery-time',
+  ]);
 });

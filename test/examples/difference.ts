@@ -24,16 +24,28 @@ export function difference(before: string, after: string): string[] {
 function objectsOf(yaml: string): Map<string, unknown> {
   const read = readManifests([{ path: 'manifests.yaml', bytes: new TextEncoder().encode(yaml) }]);
   const { manifests, refusals } = admitted(read.manifests, kubernetesOf({}));
-  expect([...read.diagnostics, ...refusals].filter((each) => !('severity' in each) || each.severity === 'error')).toEqual([]);
+  expect(
+    [...read.diagnostics, ...refusals].filter((each) => !('severity' in each) || each.severity === 'error'),
+  ).toEqual([]);
   const { others, ...modelled } = manifests;
-  const all = [...Object.values<readonly ManifestObject<unknown>[]>(modelled).flat(), ...others.map((other) => ({ ...other, object: other.raw as unknown }))];
-  return new Map(all.map(({ kind, namespace, name, object }) => [`${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`, object]));
+  const all = [
+    ...Object.values<readonly ManifestObject<unknown>[]>(modelled).flat(),
+    ...others.map((other) => ({ ...other, object: other.raw as unknown })),
+  ];
+  return new Map(
+    all.map(({ kind, namespace, name, object }) => [
+      `${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`,
+      object,
+    ]),
+  );
 }
 
 function compare(before: unknown, after: unknown, path = ''): [sign: string, path: string][] {
   if (isMap(before) && isMap(after)) {
     const keys = [...new Set([...Object.keys(before), ...Object.keys(after)])].sort();
-    return keys.filter((key) => before[key] !== undefined || !changesNothing(key, after[key])).flatMap((key) => compare(before[key], after[key], `${path}.${key}`));
+    return keys
+      .filter((key) => before[key] !== undefined || !changesNothing(key, after[key]))
+      .flatMap((key) => compare(before[key], after[key], `${path}.${key}`));
   }
   if (Array.isArray(before) && Array.isArray(after) && before.length === after.length) {
     return before.flatMap((item, i) => compare(item, after[i], `${path}[${i}]`));
@@ -43,7 +55,8 @@ function compare(before: unknown, after: unknown, path = ''): [sign: string, pat
 }
 
 function changesNothing(key: string, value: unknown): boolean {
-  if (isMap(value) && Object.keys(value).length > 0) return Object.entries(value).every(([inner, each]) => changesNothing(inner, each));
+  if (isMap(value) && Object.keys(value).length > 0)
+    return Object.entries(value).every(([inner, each]) => changesNothing(inner, each));
   return WRITTEN_OUT.includes(`${key}: ${JSON.stringify(value)}`);
 }
 

@@ -16,7 +16,12 @@ function synthesized(chart: new (scope: App, id: string) => Chart, id = 'postgre
 test('PostgreSQL: the prover finds in first-try.ts what the README says', () => {
   const { sets } = proofOf([{ path: 'first-try.yaml', text: synthesized(FirstTryChart) }]);
   expect(refutedRules(sets, 'error')).toEqual(['hygiene/shared-claim']);
-  expect(refutedRules(sets, 'warning').sort()).toEqual(['hygiene/anti-affinity', 'hygiene/disruption-budget', 'hygiene/image-user', 'hygiene/read-only-root']);
+  expect(refutedRules(sets, 'warning').sort()).toEqual([
+    'hygiene/anti-affinity',
+    'hygiene/disruption-budget',
+    'hygiene/image-user',
+    'hygiene/read-only-root',
+  ]);
 });
 
 test('PostgreSQL: first-try.ts has the faults that the README says the prover does not report', () => {
@@ -37,6 +42,13 @@ test('nginx: plain.ts synthesizes the same objects as main.ts, except for the di
     return app.synthYaml() as string;
   };
   const lines = difference(web(PlainWebChart), web(WebChart));
-  expect(lines.filter(line => !/cdk8s\.io\/metadata\.addr$|podAffinityTerm\.labelSelector\.matchLabels\.app$|containers\[0\]\.securityContext/.test(line))).toEqual([]);
-  expect(lines.filter(line => /cdk8s\.io\/metadata\.addr$/.test(line))).toHaveLength(3);
+  expect(
+    lines.filter(
+      (line) =>
+        !/cdk8s\.io\/metadata\.addr$|podAffinityTerm\.labelSelector\.matchLabels\.app$|containers\[0\]\.securityContext/.test(
+          line,
+        ),
+    ),
+  ).toEqual([]);
+  expect(lines.filter((line) => /cdk8s\.io\/metadata\.addr$/.test(line))).toHaveLength(3);
 });

@@ -11,7 +11,10 @@ const SETS = [
 ];
 
 function run(yaml: string, scenario: string): Timeline {
-  return replay({ ...readManifests([{ path: 'manifests.yaml', bytes: new TextEncoder().encode(yaml) }]), files: 1 }, { scenario });
+  return replay(
+    { ...readManifests([{ path: 'manifests.yaml', bytes: new TextEncoder().encode(yaml) }]), files: 1 },
+    { scenario },
+  );
 }
 
 /** Names of the pods in the order of their creation. */
@@ -31,18 +34,28 @@ describe.each(SETS)('$set', ({ set, yaml }) => {
     expect(created(bootstrap)).toEqual(pods);
     for (const { watch, after } of bootstrap.steps.filter(({ actor }) => actor === 'statefulset-controller')) {
       const [fresh] = watch.filter(({ status }) => status === 'Pending');
-      if (fresh) expect(after.pods.slice(0, pods.indexOf(fresh.name)).every(({ ready, status }) => ready === '1/1' && status === 'Running')).toBe(true);
+      if (fresh)
+        expect(
+          after.pods
+            .slice(0, pods.indexOf(fresh.name))
+            .every(({ ready, status }) => ready === '1/1' && status === 'Running'),
+        ).toBe(true);
     }
   });
 
-  test.each(['pod-deleted', 'restart-all'])('after %s the recreated pods have the same names, claims and data, but new addresses', (scenario) => {
-    const { start, steps } = run(yaml, scenario);
-    const end = steps.at(-1)!.after;
-    const again = scenario === 'restart-all' ? pods : [pods[0]];
-    expect(created({ start, steps } as Timeline)).toEqual(again);
-    expect(end.pods.map(({ name }) => name)).toEqual(pods);
-    expect(end.claims).toEqual(start.claims);
-    expect(end.claims.every(({ status, data }) => status === 'Bound' && data)).toBe(true);
-    expect(end.pods.filter(({ address }, i) => address !== start.pods[i].address).map(({ name }) => name)).toEqual(again);
-  });
+  test.each(['pod-deleted', 'restart-all'])(
+    'after %s the recreated pods have the same names, claims and data, but new addresses',
+    (scenario) => {
+      const { start, steps } = run(yaml, scenario);
+      const end = steps.at(-1)!.after;
+      const again = scenario === 'restart-all' ? pods : [pods[0]];
+      expect(created({ start, steps } as Timeline)).toEqual(again);
+      expect(end.pods.map(({ name }) => name)).toEqual(pods);
+      expect(end.claims).toEqual(start.claims);
+      expect(end.claims.every(({ status, data }) => status === 'Bound' && data)).toBe(true);
+      expect(end.pods.filter(({ address }, i) => address !== start.pods[i].address).map(({ name }) => name)).toEqual(
+        again,
+      );
+    },
+  );
 });

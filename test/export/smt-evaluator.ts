@@ -14,7 +14,10 @@ export interface Evaluator {
 }
 
 type Term = (frame: readonly number[]) => number;
-interface Definition { readonly count: number; body: Term }
+interface Definition {
+  readonly count: number;
+  body: Term;
+}
 
 export function evaluatorOf(text: string): Evaluator {
   const tables = new Map<string, number[]>();
@@ -52,14 +55,23 @@ export function evaluatorOf(text: string): Evaluator {
   function application(head: string, parts: readonly Term[]): Term {
     const [a, b, c] = parts;
     switch (head) {
-      case 'and': return (frame) => Number(parts.every((part) => part(frame) === 1));
-      case 'or': return (frame) => Number(parts.some((part) => part(frame) === 1));
-      case 'not': return (frame) => 1 - a(frame);
-      case '=>': return (frame) => a(frame) === 1 ? b(frame) : 1;
-      case '=': return (frame) => Number(a(frame) === b(frame));
-      case 'below': case '<': return (frame) => Number(a(frame) < b(frame));
-      case '+': return (frame) => a(frame) + b(frame);
-      case 'ite': return (frame) => a(frame) === 1 ? b(frame) : c(frame);
+      case 'and':
+        return (frame) => Number(parts.every((part) => part(frame) === 1));
+      case 'or':
+        return (frame) => Number(parts.some((part) => part(frame) === 1));
+      case 'not':
+        return (frame) => 1 - a(frame);
+      case '=>':
+        return (frame) => (a(frame) === 1 ? b(frame) : 1);
+      case '=':
+        return (frame) => Number(a(frame) === b(frame));
+      case 'below':
+      case '<':
+        return (frame) => Number(a(frame) < b(frame));
+      case '+':
+        return (frame) => a(frame) + b(frame);
+      case 'ite':
+        return (frame) => (a(frame) === 1 ? b(frame) : c(frame));
     }
     const definition = definitions.get(head);
     if (definition !== undefined) return (frame) => definition.body(parts.map((part) => part(frame)));
@@ -73,7 +85,10 @@ export function evaluatorOf(text: string): Evaluator {
     const [head, ...rest] = node;
     if (head === 'forall') return quantifier(rest[0], rest[1], locals, 0);
     if (head === 'exists') return quantifier(rest[0], rest[1], locals, 1);
-    return application(String(head), rest.map((part) => compile(part, locals)));
+    return application(
+      String(head),
+      rest.map((part) => compile(part, locals)),
+    );
   }
 
   constructors.set('false', 0).set('true', 1);
@@ -91,7 +106,9 @@ export function evaluatorOf(text: string): Evaluator {
   }
   return {
     tables,
-    setOrdinals: (count) => { ordinals = count; },
+    setOrdinals: (count) => {
+      ordinals = count;
+    },
     has: (name) => definitions.has(name),
     value: (name, ...at) => definitions.get(name)!.body(at),
   };

@@ -24,11 +24,25 @@ export const KINDS: readonly (readonly [string, Partial<Problem>])[] = [
   ['no rollingUpdate block under Parallel', { noRollingUpdateBlock: true, parallel: true }],
 ];
 
-const FREE = { freeEdits: true, faults: -1, everyStart: true, settled: false, leftovers: false, workQueue: false, partition: 0 };
+const FREE = {
+  freeEdits: true,
+  faults: -1,
+  everyStart: true,
+  settled: false,
+  leftovers: false,
+  workQueue: false,
+  partition: 0,
+};
 
 /** The set with any edits and faults. The status may report a complete update at any time, as in the exported file. */
 export const freeProblem = (change: Partial<Problem>, slots: number, templates: number): Problem => ({
-  ...ORDINARY, ...FREE, freeCompletion: !change.onDelete, slots, replicas: slots, templates, ...change,
+  ...ORDINARY,
+  ...FREE,
+  freeCompletion: !change.onDelete,
+  slots,
+  replicas: slots,
+  templates,
+  ...change,
 });
 
 const WINDOW_LIBERTIES = { claims: 0, whenScaledDelete: false, whenDeletedDelete: false, noRollingUpdateBlock: false };
@@ -36,5 +50,12 @@ const WINDOW_LIBERTIES = { claims: 0, whenScaledDelete: false, whenDeletedDelete
 /** The exported file for a set of this kind. */
 export function exportedOf(title: string, change: Partial<Problem>): string {
   const budget = change.maxUnavailableIsPercent ? { maxUnavailable: 3, maxUnavailableIsPercent: false } : {};
-  return smt({ title, name: 'model', version: '0.0.0', guarantees: [], set: { ...ORDINARY, ...change }, problem: { ...freeProblem(change, 2, 4), ...WINDOW_LIBERTIES, ...budget } }).text;
+  return smt({
+    title,
+    name: 'model',
+    version: '0.0.0',
+    guarantees: [],
+    set: { ...ORDINARY, ...change },
+    problem: { ...freeProblem(change, 2, 4), ...WINDOW_LIBERTIES, ...budget },
+  }).text;
 }

@@ -1,7 +1,17 @@
 import { evaluatorOf, type Evaluator } from './smt-evaluator';
 import { KINDS, exportedOf, freeProblem } from './smt-kinds';
 import { withDefinition } from './smt-reader';
-import { allOfTwo, pack, randomStates, show, sizeOfTwo, stepsFrom, successorRows, type State, type Step } from './smt-steps';
+import {
+  allOfTwo,
+  pack,
+  randomStates,
+  show,
+  sizeOfTwo,
+  stepsFrom,
+  successorRows,
+  type State,
+  type Step,
+} from './smt-steps';
 import type { Layout } from '../../src/cluster/layout';
 import { modelOf } from '../../src/cluster/model';
 import type { Problem } from '../../src/cluster/problem';
@@ -13,10 +23,18 @@ import { randomFrom } from '../cluster/problems';
  * step of the step functions. If convergence relies on a step of the controller, it takes that step.
  */
 
-interface Subject { readonly problem: Problem; readonly layout: Layout; readonly evaluator: Evaluator; readonly claim: number }
+interface Subject {
+  readonly problem: Problem;
+  readonly layout: Layout;
+  readonly evaluator: Evaluator;
+  readonly claim: number;
+}
 
 /** Variables that exist only for proofs have no field in a row, and follow from the step. */
-function keepHistory({ problem: { minReady, slots }, evaluator: { tables, value } }: Subject, { action, ordinal }: Step): void {
+function keepHistory(
+  { problem: { minReady, slots }, evaluator: { tables, value } }: Subject,
+  { action, ordinal }: Step,
+): void {
   const before = tables.get('disrupted')!;
   const after = tables.get('next-disrupted')!;
   const available = minReady ? 'time' : 'kubelet-ready';
@@ -35,7 +53,12 @@ function satisfies(subject: Subject, row: Int32Array, step: Step): boolean {
   // A step of the ordinal's other claim is none of the claim that is shown.
   if (step.claim !== undefined && step.claim !== claim) return evaluator.value('nothing-changes') === 1;
   if (!evaluator.has(step.action)) return false;
-  return evaluator.value(step.action, ...step.action === 'controller' || step.action.startsWith('user-') ? [] : [step.ordinal]) === 1;
+  return (
+    evaluator.value(
+      step.action,
+      ...(step.action === 'controller' || step.action.startsWith('user-') ? [] : [step.ordinal]),
+    ) === 1
+  );
 }
 
 const known = new Map<string, Evaluator>();
@@ -51,9 +74,18 @@ function evaluatorFor(text: string, slots: number): Evaluator {
 const TEXTS: ReadonlyMap<string, string> = new Map(KINDS.map(([title, change]) => [title, exportedOf(title, change)]));
 const textOf = (title: string): string => TEXTS.get(title)!;
 
-interface Found { readonly steps: number; readonly wrong: readonly string[]; readonly actions: ReadonlySet<string> }
+interface Found {
+  readonly steps: number;
+  readonly wrong: readonly string[];
+  readonly actions: ReadonlySet<string>;
+}
 
-function check(change: Partial<Problem>, slots: number, states: (problem: Problem) => Iterable<State>, text: string): Found {
+function check(
+  change: Partial<Problem>,
+  slots: number,
+  states: (problem: Problem) => Iterable<State>,
+  text: string,
+): Found {
   const problem = freeProblem(change, slots, 2);
   const model = modelOf(problem);
   const { layout } = model;
@@ -70,7 +102,8 @@ function check(change: Partial<Problem>, slots: number, states: (problem: Proble
       for (const step of found) {
         steps++;
         actions.add(step.action);
-        if (!satisfies({ problem, layout, evaluator, claim }, row, step) && wrong.length < 3) wrong.push(`${step.action} ${step.ordinal}: ${JSON.stringify(state)}`);
+        if (!satisfies({ problem, layout, evaluator, claim }, row, step) && wrong.length < 3)
+          wrong.push(`${step.action} ${step.ordinal}: ${JSON.stringify(state)}`);
       }
     }
   }
@@ -79,32 +112,52 @@ function check(change: Partial<Problem>, slots: number, states: (problem: Proble
 
 const PRIMES = [1, 7, 13, 29, 101, 499, 997, 1999, 4999, 9973, 49999];
 /** Check every N-th state, some thousand in all. N is a prime, so that each part of the state varies. */
-const everyOf = (problem: Problem, wanted: number): number => PRIMES.find((prime) => sizeOfTwo(problem) / prime <= wanted)!;
+const everyOf = (problem: Problem, wanted: number): number =>
+  PRIMES.find((prime) => sizeOfTwo(problem) / prime <= wanted)!;
 
 describe('every step of the step functions is one of the exported relation', () => {
   const STATES = 600;
   const ALWAYS = [
-    'controller', 'scheduler', 'kubelet-start', 'kubelet-ready', 'fault-unready', 'fault-failed', 'fault-deleted', 'user-replicas', 'user-partition', 'user-template',
+    'controller',
+    'scheduler',
+    'kubelet-start',
+    'kubelet-ready',
+    'fault-unready',
+    'fault-failed',
+    'fault-deleted',
+    'user-replicas',
+    'user-partition',
+    'user-template',
   ];
 
   test.each(KINDS)('from all states of two ordinals, %s', (title, change) => {
-    const { wrong, steps, actions } = check(change, 2, (problem) => allOfTwo(problem, everyOf(problem, STATES)), textOf(title));
+    const { wrong, steps, actions } = check(
+      change,
+      2,
+      (problem) => allOfTwo(problem, everyOf(problem, STATES)),
+      textOf(title),
+    );
     expect(wrong).toEqual([]);
     expect(steps).toBeGreaterThan(STATES);
     expect([...actions]).toEqual(expect.arrayContaining(ALWAYS));
   });
 
   test.each([3, 4, 5, 6, 7, 8])('from random states of %i ordinals', (slots) => {
-    const wrong = KINDS.flatMap(([title, change]) => check(
-      change, slots, (problem) => randomStates(problem, Math.ceil(80 / slots), slots), textOf(title)).wrong);
+    const wrong = KINDS.flatMap(
+      ([title, change]) =>
+        check(change, slots, (problem) => randomStates(problem, Math.ceil(80 / slots), slots), textOf(title)).wrong,
+    );
     expect(wrong).toEqual([]);
   });
 
-  test.each(KINDS)('also with two claims an ordinal, where one of them is looked at, and with writes that are refused, %s', (title, change) => {
-    const more = { ...change, ...change.claims === 0 ? {} : { claims: 2 }, faults: 1 };
-    const { wrong } = check(more, 3, (problem) => randomStates(problem, 60, 11), textOf(title));
-    expect(wrong).toEqual([]);
-  });
+  test.each(KINDS)(
+    'also with two claims an ordinal, where one of them is looked at, and with writes that are refused, %s',
+    (title, change) => {
+      const more = { ...change, ...(change.claims === 0 ? {} : { claims: 2 }), faults: 1 };
+      const { wrong } = check(more, 3, (problem) => randomStates(problem, 60, 11), textOf(title));
+      expect(wrong).toEqual([]);
+    },
+  );
 });
 
 describe('a relation that forbids what the code does is found out', () => {
@@ -114,7 +167,12 @@ describe('a relation that forbids what the code does is found out', () => {
     ['the lowest pod goes first', 'may-condemn', '(below x j)', '(below j x)'],
     ['the lowest outdated pod is replaced first', 'may-update', '(below x j)', '(below j x)'],
     ['a pending pod gets a deletionTimestamp', 'deleted', '(= (phase x) Pending)', 'false'],
-    ['a new pod is always of the new template', 'created', '(ite (below-partition x) current-revision update-revision)', 'update-revision'],
+    [
+      'a new pod is always of the new template',
+      'created',
+      '(ite (below-partition x) current-revision update-revision)',
+      'update-revision',
+    ],
     ['the status never completes an update', 'controller', '(= next-current-revision update-revision)', 'false'],
     ['the scheduler does not wait', 'scheduler', 'Pending', 'Absent'],
     ['a pod that stops stays', 'kubelet-stop', '(= (next-phase k) Absent)', '(= (next-phase k) Failed)'],
@@ -132,14 +190,24 @@ describe('a relation that forbids what the code does is found out', () => {
   ])('%s', (_, name, from, to) => {
     const change = { whenScaledDelete: true };
     const text = withDefinition(textOf('whenScaled: Delete'), name, from, to).replaceAll('(not-now x', '(= Nobody');
-    expect(check(change, 2, (problem) => allOfTwo(problem, everyOf(problem, 2500)), text).wrong.length).toBeGreaterThan(0);
+    expect(check(change, 2, (problem) => allOfTwo(problem, everyOf(problem, 2500)), text).wrong.length).toBeGreaterThan(
+      0,
+    );
   });
 });
 
-interface Counted { readonly wrong: readonly string[]; readonly counted: ReadonlySet<string> }
+interface Counted {
+  readonly wrong: readonly string[];
+  readonly counted: ReadonlySet<string>;
+}
 
 /** Convergence relies on these steps of the controller. */
-function missing(change: Partial<Problem>, slots: number, states: (problem: Problem) => Iterable<State>, text: string): Counted {
+function missing(
+  change: Partial<Problem>,
+  slots: number,
+  states: (problem: Problem) => Iterable<State>,
+  text: string,
+): Counted {
   const problem = freeProblem(change, slots, 2);
   const model = modelOf(problem);
   const { layout } = model;
@@ -157,25 +225,50 @@ function missing(change: Partial<Problem>, slots: number, states: (problem: Prob
       if (!is && wrong.length < 3) wrong.push(`${name} ${at.join()}: ${JSON.stringify(state)}`);
     };
     for (let x = 0; x < slots; x++) {
-      for (const name of LOCAL) if (evaluator.has(`can-${name}`)) expectStep(`can-${name}`, steps.some(({ action, ordinal }) => action === name && ordinal === x), x);
+      for (const name of LOCAL)
+        if (evaluator.has(`can-${name}`))
+          expectStep(
+            `can-${name}`,
+            steps.some(({ action, ordinal }) => action === name && ordinal === x),
+            x,
+          );
     }
     // A claim that is still being deleted fails a sync. It goes by itself first.
     if (evaluator.tables.get('claim-deleting')?.includes(1)) continue;
     const syncs = steps.filter(({ actor }) => actor === CONTROLLER);
-    const changes = (is: () => boolean) => syncs.some(({ offset }) => {
-      show(subject.evaluator, problem, layout, successorRows(), offset, 'next-', 0);
-      return is();
-    });
+    const changes = (is: () => boolean) =>
+      syncs.some(({ offset }) => {
+        show(subject.evaluator, problem, layout, successorRows(), offset, 'next-', 0);
+        return is();
+      });
     for (let x = 0; x < slots; x++) {
-      for (const name of CERTAIN) if (evaluator.has(name)) expectStep(name, changes(() => evaluator.value('pod-stays', x) === 0), x);
+      for (const name of CERTAIN)
+        if (evaluator.has(name))
+          expectStep(
+            name,
+            changes(() => evaluator.value('pod-stays', x) === 0),
+            x,
+          );
     }
-    expectStep('must-complete', changes(() => evaluator.tables.get('next-current-revision')![0] === state.template));
+    expectStep(
+      'must-complete',
+      changes(() => evaluator.tables.get('next-current-revision')![0] === state.template),
+    );
   }
   return { wrong, counted };
 }
 
 const CONTROLLER = 1;
-const LOCAL = ['scheduler', 'kubelet-start', 'kubelet-ready', 'kubelet-stop', 'time', 'volumes', 'collector', 'protection'];
+const LOCAL = [
+  'scheduler',
+  'kubelet-start',
+  'kubelet-ready',
+  'kubelet-stop',
+  'time',
+  'volumes',
+  'collector',
+  'protection',
+];
 const CERTAIN = ['may-create', 'may-replace', 'may-condemn', 'must-update'];
 
 describe('where the proof of convergence counts on a step, the step functions take it', () => {
@@ -186,7 +279,9 @@ describe('where the proof of convergence counts on a step, the step functions ta
     const ofTwo = missing(change, 2, (problem) => allOfTwo(problem, everyOf(problem, 1000)), text);
     const ofFive = missing(change, 5, (problem) => randomStates(problem, 200, 5), text);
     expect([...ofTwo.wrong, ...ofFive.wrong]).toEqual([]);
-    expect([...ofTwo.counted, ...ofFive.counted]).toEqual(expect.arrayContaining(['can-scheduler', 'may-create', 'may-replace', 'may-condemn']));
+    expect([...ofTwo.counted, ...ofFive.counted]).toEqual(
+      expect.arrayContaining(['can-scheduler', 'may-create', 'may-replace', 'may-condemn']),
+    );
   });
 
   test.each([
@@ -195,7 +290,10 @@ describe('where the proof of convergence counts on a step, the step functions ta
     ['a process would become ready while it is being deleted', 'can-kubelet-ready', '(not (deleting k))', 'true'],
   ])('or it is found out that %s', (_, name, from, to) => {
     const [title, change] = KINDS[0];
-    expect(missing(change, 2, (problem) => allOfTwo(problem, 13), withDefinition(textOf(title), name, from, to)).wrong.length).toBeGreaterThan(0);
+    expect(
+      missing(change, 2, (problem) => allOfTwo(problem, 13), withDefinition(textOf(title), name, from, to)).wrong
+        .length,
+    ).toBeGreaterThan(0);
   });
 });
 
@@ -205,7 +303,8 @@ test('the file is the same each time, and every query says what it expects', () 
     expect(text).toBe(exportedOf(title, change));
     const queries = text.split('(push 1)').slice(1);
     expect(queries.length).toBeGreaterThan(80);
-    for (const query of queries) expect(query).toMatch(/^\n(; .*\n)?\(echo "[^"]+: expect (sat|unsat)"\)\n[^]*\(check-sat\)\n\(pop 1\)\n/);
+    for (const query of queries)
+      expect(query).toMatch(/^\n(; .*\n)?\(echo "[^"]+: expect (sat|unsat)"\)\n[^]*\(check-sat\)\n\(pop 1\)\n/);
     expect(new Set(text.match(/\(echo .*/g)).size).toBe(queries.length);
   }
 });

@@ -14,8 +14,16 @@ import { ORDINARY } from '../cluster/problems';
  * Goal: an exported module is StatefulSet.tla with the constants of the problem, and it covers the problem or is refused. tla.suite.ts checks with TLC that the model
  * is right.
  */
-const exportable = (problem: Problem, change: Partial<Exportable> = {}): Exportable =>
-  ({ title: 'a set', problem, set: problem, guarantees: GUARANTEES, converges: 'rollout/converges', version: '1.2.3', name: 'Model', ...change });
+const exportable = (problem: Problem, change: Partial<Exportable> = {}): Exportable => ({
+  title: 'a set',
+  problem,
+  set: problem,
+  guarantees: GUARANTEES,
+  converges: 'rollout/converges',
+  version: '1.2.3',
+  name: 'Model',
+  ...change,
+});
 const exported = (problem: Problem, change: Partial<Exportable> = {}) => tla(exportable(problem, change)).text;
 
 const SOURCES = join(__dirname, '../../src/export/tla');
@@ -43,8 +51,37 @@ test('every constant gets its value from the problem', () => {
 const CODE = MODULE.replace(/\\\*.*$/gm, '').replace(/"[^"\n]*"/g, '""');
 const DEFINED = [...CODE.matchAll(/^([A-Z]\w*)(?:\([^()]*\))? ==/gm)].map(([, name]) => name);
 const LANGUAGE = [
-  'MODULE', 'EXTENDS', 'VARIABLES', 'RECURSIVE', 'LET', 'IN', 'IF', 'THEN', 'ELSE', 'CASE', 'EXCEPT', 'CHOOSE', 'DOMAIN', 'SUBSET', 'UNCHANGED', 'TRUE', 'FALSE', 'BOOLEAN',
-  'Integers', 'Sequences', 'FiniteSets', 'Append', 'Len', 'Head', 'Tail', 'Cardinality', 'StatefulSet', 'A', 'E', 'S', 'WF_vars',
+  'MODULE',
+  'EXTENDS',
+  'VARIABLES',
+  'RECURSIVE',
+  'LET',
+  'IN',
+  'IF',
+  'THEN',
+  'ELSE',
+  'CASE',
+  'EXCEPT',
+  'CHOOSE',
+  'DOMAIN',
+  'SUBSET',
+  'UNCHANGED',
+  'TRUE',
+  'FALSE',
+  'BOOLEAN',
+  'Integers',
+  'Sequences',
+  'FiniteSets',
+  'Append',
+  'Len',
+  'Head',
+  'Tail',
+  'Cardinality',
+  'StatefulSet',
+  'A',
+  'E',
+  'S',
+  'WF_vars',
 ];
 
 test('every operator is defined, once', () => {
@@ -54,7 +91,9 @@ test('every operator is defined, once', () => {
 });
 
 test('every property of a configuration is defined', () => {
-  const asked = [...tla(exportable(ORDINARY)).beside!.text.matchAll(/^(?:SPECIFICATION|INVARIANT|PROPERTY) (\w+)$/gm)].map(([, name]) => name);
+  const asked = [
+    ...tla(exportable(ORDINARY)).beside!.text.matchAll(/^(?:SPECIFICATION|INVARIANT|PROPERTY) (\w+)$/gm),
+  ].map(([, name]) => name);
   expect(asked).toHaveLength(GUARANTEES.length + 3);
   expect(asked.filter((name) => !DEFINED.includes(name))).toEqual([]);
 });
@@ -79,7 +118,8 @@ test('guarantees without a property are named at the top', () => {
 test('convergence is checked only if the scenario has a final state', () => {
   const { converges, ...endless } = exportable(ORDINARY);
   expect(converges).toBeDefined();
-  for (const each of [endless, exportable({ ...ORDINARY, everyStart: true })]) expect(tla(each).beside!.text).not.toContain('Converges');
+  for (const each of [endless, exportable({ ...ORDINARY, everyStart: true })])
+    expect(tla(each).beside!.text).not.toContain('Converges');
 });
 
 test.each<[string, Partial<Problem>, string]>([
@@ -94,8 +134,13 @@ test.each<[string, Partial<Problem>, string]>([
   expect(() => exported({ ...ORDINARY, ...change })).toThrow(words);
 });
 
-test.each(['Model', 'a_1', '1a', '_x'])('a module can be called %s', (name) => expect(exported(ORDINARY, { name })).toContain(` MODULE ${name} `));
+test.each(['Model', 'a_1', '1a', '_x'])('a module can be called %s', (name) =>
+  expect(exported(ORDINARY, { name })).toContain(` MODULE ${name} `),
+);
 
-test.each(['', 'my-set', 'a b', '12', '_', 'WF_x', 'IF', 'Naturals', 'Integers', 'm\u00e4h'])('a module cannot be called %p', (name) => {
-  expect(() => exported(ORDINARY, { name })).toThrow('not a valid name');
-});
+test.each(['', 'my-set', 'a b', '12', '_', 'WF_x', 'IF', 'Naturals', 'Integers', 'm\u00e4h'])(
+  'a module cannot be called %p',
+  (name) => {
+    expect(() => exported(ORDINARY, { name })).toThrow('not a valid name');
+  },
+);

@@ -31,7 +31,11 @@ export function tools(): string {
   const named = process.env.TLA2TOOLS;
   if (named !== undefined) return named;
   const to = folder();
-  const output = succeed('mvn', ['-q', '-B', `${PLUGIN}:copy`, `-Dartifact=${ARTIFACT}`, `-DoutputDirectory=${to}`], to);
+  const output = succeed(
+    'mvn',
+    ['-q', '-B', `${PLUGIN}:copy`, `-Dartifact=${ARTIFACT}`, `-DoutputDirectory=${to}`],
+    to,
+  );
   const jar = join(to, `${ARTIFACT.split(':').slice(1).join('-')}.jar`);
   if (!existsSync(jar)) throw new Error(`Maven did not fetch ${ARTIFACT}: ${output}`);
   return jar;
@@ -42,9 +46,15 @@ export function tlc(jar: string, module: string, { text }: Exported, configurati
   const cwd = folder();
   writeFileSync(join(cwd, `${module}.tla`), text);
   writeFileSync(join(cwd, `${module}.cfg`), configuration);
-  const output = succeed('java', ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xmx1g', '-cp', jar, 'tlc2.TLC', '-workers', '1', `${module}.tla`], cwd);
+  const output = succeed(
+    'java',
+    ['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-Xmx1g', '-cp', jar, 'tlc2.TLC', '-workers', '1', `${module}.tla`],
+    cwd,
+  );
   const states = Number(/ (\d+) distinct states found, 0 states left on queue/.exec(output)?.[1] ?? Number.NaN);
   const depth = Number(/depth of the complete state graph search is (\d+)/.exec(output)?.[1] ?? Number.NaN);
-  const violated = /Action property (\w+) is violated/.exec(output)?.[1] ?? (output.includes('Temporal properties were violated') ? 'Converges' : undefined);
-  return { states, depth, ...violated === undefined ? {} : { violated }, output };
+  const violated =
+    /Action property (\w+) is violated/.exec(output)?.[1] ??
+    (output.includes('Temporal properties were violated') ? 'Converges' : undefined);
+  return { states, depth, ...(violated === undefined ? {} : { violated }), output };
 }

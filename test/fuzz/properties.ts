@@ -24,10 +24,20 @@ const plain = (objects: readonly object[]): string => objects.map((object) => JS
 
 /** The results for the sets outside of the namespace `elsewhere`, without locations. */
 function resultsOf({ sets, diagnostics, exitCode }: Report): string {
-  const words = ({ rule, severity, message, advice }: Report['diagnostics'][number]) => [rule, severity, message, advice];
-  const ofSets = sets.filter(({ namespace }) => namespace !== 'elsewhere').map(({ name, verdict, cells, diagnostics: own }) => [
-    name, verdict, own.map(words), cells.map((cell) => [cell.guarantee, cell.verdict, cell.diagnostic && words(cell.diagnostic)]),
-  ]);
+  const words = ({ rule, severity, message, advice }: Report['diagnostics'][number]) => [
+    rule,
+    severity,
+    message,
+    advice,
+  ];
+  const ofSets = sets
+    .filter(({ namespace }) => namespace !== 'elsewhere')
+    .map(({ name, verdict, cells, diagnostics: own }) => [
+      name,
+      verdict,
+      own.map(words),
+      cells.map((cell) => [cell.guarantee, cell.verdict, cell.diagnostic && words(cell.diagnostic)]),
+    ]);
   return JSON.stringify([exitCode, ofSets, diagnostics.map(words).map(String).sort()], null, 1);
 }
 
@@ -37,16 +47,70 @@ function expectSame(first: string, second: string): void {
 }
 
 /** Objects of another namespace that look like those of the set. */
-const ELSEWHERE = OBJECTS.filter(({ kind }) => kind !== 'StorageClass')
-  .map((object) => ({ ...object, metadata: { ...object.metadata as JsonObject, namespace: 'elsewhere' } }));
-const UNRELATED = { apiVersion: 'example.org/v1', kind: 'Widget', metadata: { name: 'widget' }, spec: { replicas: 'three' } };
+const ELSEWHERE = OBJECTS.filter(({ kind }) => kind !== 'StorageClass').map((object) => ({
+  ...object,
+  metadata: { ...(object.metadata as JsonObject), namespace: 'elsewhere' },
+}));
+const UNRELATED = {
+  apiVersion: 'example.org/v1',
+  kind: 'Widget',
+  metadata: { name: 'widget' },
+  spec: { replicas: 'three' },
+};
 
 const CONTROL = /(?!\n)[\p{Cc}\p{Zl}\p{Zp}\u202a-\u202e\u2066-\u2069]/u;
-const HOSTILE = ['\x1b[2J', '\u202e', '::error::x', '##vso[task.complete]', '<script>', '`$(id)`', '\u2028', '|', ']]>', '\0', '"'];
+const HOSTILE = [
+  '\x1b[2J',
+  '\u202e',
+  '::error::x',
+  '##vso[task.complete]',
+  '<script>',
+  '`$(id)`',
+  '\u2028',
+  '|',
+  ']]>',
+  '\0',
+  '"',
+];
 
 const WORDS = [
-  'prove', 'plan', 'replay', 'explain', 'diagnose', 'export', 'merge', 'verify', '-', '', '--', '--output', 'json', 'json=', '--faults', '-1', '1e9', '--scenario', 'bootstrap',
-  '--kubernetes', '1.34', '1.99', '1.33..1.37', '--guarantee', 'order/create', '--token', '1abc', '--shard', '1/0', '--help', '--max-states', '\x01', '\u202e', 'no/such/file', '--cluster', '--unit', '=',
+  'prove',
+  'plan',
+  'replay',
+  'explain',
+  'diagnose',
+  'export',
+  'merge',
+  'verify',
+  '-',
+  '',
+  '--',
+  '--output',
+  'json',
+  'json=',
+  '--faults',
+  '-1',
+  '1e9',
+  '--scenario',
+  'bootstrap',
+  '--kubernetes',
+  '1.34',
+  '1.99',
+  '1.33..1.37',
+  '--guarantee',
+  'order/create',
+  '--token',
+  '1abc',
+  '--shard',
+  '1/0',
+  '--help',
+  '--max-states',
+  '\x01',
+  '\u202e',
+  'no/such/file',
+  '--cluster',
+  '--unit',
+  '=',
 ];
 
 /** Each throws if it does not hold for the random choices. */
@@ -58,7 +122,8 @@ export const PROPERTIES: { readonly [name: string]: (next: Next) => void } = {
     const bytes = new TextEncoder().encode(written([OBJECTS[next(OBJECTS.length)]], next));
     for (let change = 0; change <= next(4); change += 1) bytes[next(bytes.length)] = next(256);
     for (const { where, message, advice } of readManifests([{ path: 'a.yaml', bytes }]).diagnostics) {
-      if (!(where!.line > 0 && where!.column > 0 && message !== '' && advice)) throw new Error(`${message} at ${JSON.stringify(where)}`);
+      if (!(where!.line > 0 && where!.column > 0 && message !== '' && advice))
+        throw new Error(`${message} at ${JSON.stringify(where)}`);
     }
   },
   'the order of keys, quotes, comments and indentation do not change the results': (next) => {
@@ -71,13 +136,26 @@ export const PROPERTIES: { readonly [name: string]: (next: Next) => void } = {
     expectSame(plain(objects), plain(next(2) === 0 ? [...others, ...objects] : [...objects, ...others]));
   },
   'no output has control characters, and JSON is valid': (next) => {
-    const hostile = () => shuffled(HOSTILE, next).slice(0, 1 + next(3)).join('');
-    const objects = oddObjects(next).map((object) => JSON.parse(JSON.stringify(object), (_, value: unknown) =>
-      typeof value === 'string' && next(12) === 0 ? `${value}${hostile()}` : value) as JsonObject);
+    const hostile = () =>
+      shuffled(HOSTILE, next)
+        .slice(0, 1 + next(3))
+        .join('');
+    const objects = oddObjects(next).map(
+      (object) =>
+        JSON.parse(JSON.stringify(object), (_, value: unknown) =>
+          typeof value === 'string' && next(12) === 0 ? `${value}${hostile()}` : value,
+        ) as JsonObject,
+    );
     const { input, source } = inputOf(plain(objects));
     const report = prove(input, { ...RULES, kubernetes: anyVersion(next) });
     for (const format of REPORT_FORMATS) {
-      const rendered = renderReport(report, format, { source, failOn: 'avoidable', palette: PLAIN, verbose: next(2) === 0, replay: () => '' });
+      const rendered = renderReport(report, format, {
+        source,
+        failOn: 'avoidable',
+        palette: PLAIN,
+        verbose: next(2) === 0,
+        replay: () => '',
+      });
       const text = typeof rendered === 'string' ? rendered : [...rendered].join('');
       if (CONTROL.test(text)) throw new Error(`${format} has ${JSON.stringify(CONTROL.exec(text))}`);
       if (/##vso\[/.test(text)) throw new Error(`${format} has a command of a pipeline`);

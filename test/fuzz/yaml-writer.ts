@@ -13,7 +13,8 @@ const COMMENTS = ['', '', '', '', ' # a: b', ' #', ' # "'];
 /** Without quotes only if the text cannot be read as another value. */
 function scalar(value: Exclude<Json, object>, next: Next): string {
   if (typeof value !== 'string') return String(value);
-  if (/^[a-z][a-z\d/.-]*[a-z]$/.test(value) && !/^(?:y|n|yes|no|on|off|true|false|null)$/.test(value) && next(2) === 0) return value;
+  if (/^[a-z][a-z\d/.-]*[a-z]$/.test(value) && !/^(?:y|n|yes|no|on|off|true|false|null)$/.test(value) && next(2) === 0)
+    return value;
   return /^[ -~]*$/.test(value) && next(2) === 0 ? `'${value.replaceAll("'", "''")}'` : JSON.stringify(value);
 }
 
@@ -21,7 +22,9 @@ function flow(value: Json, next: Next): string {
   if (typeof value !== 'object' || value === null) return scalar(value, next);
   const space = ' '.repeat(next(2));
   if (Array.isArray(value)) return `[${space}${value.map((item) => flow(item, next)).join(', ')}${space}]`;
-  return `{${space}${shuffled(Object.entries(value), next).map(([key, item]) => `${JSON.stringify(key)}: ${flow(item!, next)}`).join(', ')}${space}}`;
+  return `{${space}${shuffled(Object.entries(value), next)
+    .map(([key, item]) => `${JSON.stringify(key)}: ${flow(item!, next)}`)
+    .join(', ')}${space}}`;
 }
 
 /** Lines of a collection, each with its indentation. */
@@ -42,7 +45,8 @@ function block(value: object, indentation: number, next: Next): string[] {
 /** Writes objects with random orders of keys, quotes, indentations, comments and line ends. */
 export function written(objects: readonly object[], next: Next): string {
   const separators = ['---\n', '--- # next\n', '\n---\n\n'];
-  const text = objects.map((object) => `${next(5) === 0 ? flow(object as Json, next) : block(object, 0, next).join('\n')}\n`)
+  const text = objects
+    .map((object) => `${next(5) === 0 ? flow(object as Json, next) : block(object, 0, next).join('\n')}\n`)
     .reduce((all, each) => `${all}${separators[next(separators.length)]}${each}`);
   const whole = next(4) === 0 ? `---\n${text}` : text;
   return `${next(5) === 0 ? '\ufeff' : ''}${next(5) === 0 ? whole.replaceAll('\n', '\r\n') : whole}`;

@@ -6,5 +6,10 @@ test('an object gets its construct without being parsed', () => {
   const { manifests } = readManifests([{ path: 'app.k8s.yaml', bytes }]);
   const [object] = withConstructs(manifests, () => 'app/settings').others;
   expect(Object.getOwnPropertyDescriptor(object, 'raw')).toHaveProperty('get', expect.any(Function));
-  expect(object.at('metadata', 'name')).toEqual({ file: 'app.k8s.yaml', line: 4, column: 3, construct: 'app/settings' });
+  expect(object.at('metadata', 'name')).toEqual({
+    file: 'app.k8s.yaml',
+    line: 4,
+    column: 3,
+    construct: 'app/settings',
+  });
 });

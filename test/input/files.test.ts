@@ -5,10 +5,15 @@ import { LIMITS } from '../../src/manifest/limits';
 import { temporaryFolder } from '../cli/fake';
 
 const folder = temporaryFolder();
-const noInput = () => { throw new Error('standard input was not asked for'); };
+const noInput = () => {
+  throw new Error('standard input was not asked for');
+};
 const at = (...path: string[]) => join(folder(), ...path);
 const names = (paths: string[], stdin: () => Uint8Array = noInput) => {
-  const { files, unread: [unread] } = readFiles(paths, stdin);
+  const {
+    files,
+    unread: [unread],
+  } = readFiles(paths, stdin);
   if (unread !== undefined) throw new Error(unread.message);
   return files.map((file) => file.path.replace(`${folder()}/`, ''));
 };

@@ -20,7 +20,25 @@ let other: ChartServer;
 beforeAll(async () => {
   const key = join(folder, 'tls.key');
   const names = 'subjectAltName=IP:127.0.0.1,IP:::ffff:127.0.0.1,DNS:charts.test,DNS:files.charts.test';
-  execFileSync('openssl', ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-subj', '/CN=charts', '-addext', names, '-keyout', key, '-out', certificate], { stdio: 'pipe' });
+  execFileSync(
+    'openssl',
+    [
+      'req',
+      '-x509',
+      '-newkey',
+      'rsa:2048',
+      '-nodes',
+      '-subj',
+      '/CN=charts',
+      '-addext',
+      names,
+      '-keyout',
+      key,
+      '-out',
+      certificate,
+    ],
+    { stdio: 'pipe' },
+  );
   secure = await startChartServer({ key: readFileSync(key, 'utf8'), cert: readFileSync(certificate, 'utf8') });
   plain = await startChartServer();
   other = await startChartServer();
@@ -94,7 +112,9 @@ describe.each(['index', 'registry'])('for a chart from the %s', (kind) => {
 });
 
 test('an index can name its own server', () => {
-  const blog = [{ name: 'blog', version: '1.0.0', apiVersion: 'v2', urls: [`https://${secure.host}/charts/blog-1.0.0.tgz`] }];
+  const blog = [
+    { name: 'blog', version: '1.0.0', apiVersion: 'v2', urls: [`https://${secure.host}/charts/blog-1.0.0.tgz`] },
+  ];
   secure.serve({ 'absolute/index.yaml': JSON.stringify({ apiVersion: 'v1', entries: { blog } }) });
   secure.mode({ login });
   expect(pull(`https://${secure.host}`, 'index', 'absolute')).toBe('fetched');
@@ -123,8 +143,13 @@ describe('through a SOCKS proxy', () => {
     await once(placeholder, 'listening');
     port = (placeholder.address() as AddressInfo).port;
     await once(placeholder.close(), 'close');
-    proxy = spawn('microsocks', ['-i', '127.0.0.1', '-p', String(port), '-u', 'proxy', '-P', 'word'], { stdio: 'ignore' });
-    execFileSync('bash', ['-c', `until : < /dev/tcp/127.0.0.1/${port}; do sleep 0.1; done`], { stdio: 'ignore', timeout: 30_000 });
+    proxy = spawn('microsocks', ['-i', '127.0.0.1', '-p', String(port), '-u', 'proxy', '-P', 'word'], {
+      stdio: 'ignore',
+    });
+    execFileSync('bash', ['-c', `until : < /dev/tcp/127.0.0.1/${port}; do sleep 0.1; done`], {
+      stdio: 'ignore',
+      timeout: 30_000,
+    });
   });
   afterAll(() => void proxy.kill());
 

@@ -28,10 +28,13 @@ test.each(['main.ts', 'src/charts/db.ts', 'main.py'])('names %s if it is newer t
   expect(found()).toEqual([expect.stringContaining(`are older than ${join(folder, name)}`)]);
 });
 
-test.each(['README.md', 'main.js', 'main.d.ts', 'main.test.ts', 'node_modules/a/index.js', '.git/a.js'])('ignores a newer %s', (name) => {
-  write(name, 300);
-  expect(found()).toEqual([]);
-});
+test.each(['README.md', 'main.js', 'main.d.ts', 'main.test.ts', 'node_modules/a/index.js', '.git/a.js'])(
+  'ignores a newer %s',
+  (name) => {
+    write(name, 300);
+    expect(found()).toEqual([]);
+  },
+);
 
 test('ignores the moments of a checkout, and a folder without an app', () => {
   write('main.ts', 200.1);

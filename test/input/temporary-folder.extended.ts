@@ -33,8 +33,13 @@ test('Ctrl-C while an app runs ends the app and removes the temporary folder', a
       mkdirSync(temporary + '/new');
       runCommand('sleep 600 & echo "$! $PWD" > ${pidFile}; wait', { tree: temporary + '/new', folder: '.', env: {} });
     });`;
-  const child = spawn(process.execPath, ['-r', 'ts-node/register/transpile-only', '-e', script], { cwd: SRC, stdio: 'ignore' });
-  const ended = new Promise((resolve) => { child.once('exit', (_code, signal) => resolve(signal)); });
+  const child = spawn(process.execPath, ['-r', 'ts-node/register/transpile-only', '-e', script], {
+    cwd: SRC,
+    stdio: 'ignore',
+  });
+  const ended = new Promise((resolve) => {
+    child.once('exit', (_code, signal) => resolve(signal));
+  });
   await until(() => existsSync(pidFile) && readFileSync(pidFile, 'utf8').endsWith('\n'));
   const [pid, tree] = readFileSync(pidFile, 'utf8').trim().split(' ');
   expect([isRunning(Number(pid)), existsSync(tree)]).toEqual([true, true]);
@@ -46,13 +51,18 @@ test('Ctrl-C while an app runs ends the app and removes the temporary folder', a
 test('at the time limit an app ends with all that it has started', async () => {
   const tree = join(folder(), 'new');
   mkdirSync(tree);
-  expect(runCommand('sleep 600 & echo $! > pid; wait', { tree, folder: '.', env: {} }, 1)).toBe('it took more than 1 s');
+  expect(runCommand('sleep 600 & echo $! > pid; wait', { tree, folder: '.', env: {} }, 1)).toBe(
+    'it took more than 1 s',
+  );
   await until(() => !isRunning(Number(readFileSync(join(tree, 'pid'), 'utf8'))));
 });
 
 test.each([
   ['echo "main.ts(3,1): error TS2304: Cannot find name"; exit 2', 'main.ts(3,1): error TS2304: Cannot find name'],
-  ['printf "Traceback:\\n  File $PWD/main.py\\nModuleNotFoundError: No module named x\\n" >&2; exit 1', 'ModuleNotFoundError: No module named x'],
+  [
+    'printf "Traceback:\\n  File $PWD/main.py\\nModuleNotFoundError: No module named x\\n" >&2; exit 1',
+    'ModuleNotFoundError: No module named x',
+  ],
   ['exit 4', 'it ended with exit code 4'],
   ['true', undefined],
 ])('the reason of: %s', (command, reason) => {

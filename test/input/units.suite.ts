@@ -21,7 +21,8 @@ interface Root {
   readonly sets?: readonly string[];
 }
 
-const isThere = (program: string): boolean => (process.env.PATH ?? '').split(delimiter).some((path) => existsSync(join(path, program)));
+const isThere = (program: string): boolean =>
+  (process.env.PATH ?? '').split(delimiter).some((path) => existsSync(join(path, program)));
 
 /** The sets of each unit, as `prove .` in that folder reads them. */
 function unitsIn(repository: string) {
@@ -29,7 +30,12 @@ function unitsIn(repository: string) {
   const { files } = readFiles(['.'], () => new Uint8Array());
   const { units, leftOut } = readRepository(['.'], files, { kubernetes: '1.34.4', renders: true });
   return {
-    sets: new Map(units.map(({ unit = '.', manifests }) => [unit, manifests.statefulSets.map(({ namespace, name }) => `${namespace}/${name}`).sort()])),
+    sets: new Map(
+      units.map(({ unit = '.', manifests }) => [
+        unit,
+        manifests.statefulSets.map(({ namespace, name }) => `${namespace}/${name}`).sort(),
+      ]),
+    ),
     errors: units.flatMap(({ diagnostics }) => diagnostics).filter(({ severity }) => severity === 'error'),
     leftOut,
   };
@@ -45,26 +51,35 @@ test('there are repositories to compare with', () => {
   expect(recorded.length).toBeGreaterThan(0);
 });
 
-test.each(recorded.map((name) => name.replace('.units.jsonl', '')))('%s: every root has the sets that kustomize renders, without a false error', (name) => {
-  const roots: Root[] = readFileSync(join(REPOSITORIES, `${name}.units.jsonl`), 'utf8').trim().split('\n').map((line) => JSON.parse(line));
-  const { sets, errors, leftOut } = unitsIn(join(REPOSITORIES, name));
-  const expected = roots.map(({ unit, sets: rendered = [] }) => [unit, rendered]);
-  expect(roots.map(({ unit }) => [unit, sets.get(unit) ?? []])).toEqual(expected);
-  expect(errors).toEqual([]);
-  const refused = roots.filter(({ renders }) => !renders).map(({ unit }) => unit);
-  expect(leftOut.map(({ where }) => posix.dirname(where!.file)).sort()).toEqual(refused.sort());
-});
+test.each(recorded.map((name) => name.replace('.units.jsonl', '')))(
+  '%s: every root has the sets that kustomize renders, without a false error',
+  (name) => {
+    const roots: Root[] = readFileSync(join(REPOSITORIES, `${name}.units.jsonl`), 'utf8')
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
+    const { sets, errors, leftOut } = unitsIn(join(REPOSITORIES, name));
+    const expected = roots.map(({ unit, sets: rendered = [] }) => [unit, rendered]);
+    expect(roots.map(({ unit }) => [unit, sets.get(unit) ?? []])).toEqual(expected);
+    expect(errors).toEqual([]);
+    const refused = roots.filter(({ renders }) => !renders).map(({ unit }) => unit);
+    expect(leftOut.map(({ where }) => posix.dirname(where!.file)).sort()).toEqual(refused.sort());
+  },
+);
 
 test('a chart that helm has just made has the set that helm template renders', () => {
   execFileSync('helm', ['create', 'db'], { cwd: folder() });
   const template = join(folder(), 'db/templates/deployment.yaml');
   writeFileSync(template, readFileSync(template, 'utf8').replace('kind: Deployment', 'kind: StatefulSet'));
   // Many charts choose the version of the API like this, by the kinds that the cluster has.
-  writeFileSync(join(folder(), 'db/templates/budget.yaml'), `apiVersion: {{ if .Capabilities.APIVersions.Has "policy/v1/PodDisruptionBudget" }}policy/v1{{ else }}policy/v1beta1{{ end }}
+  writeFileSync(
+    join(folder(), 'db/templates/budget.yaml'),
+    `apiVersion: {{ if .Capabilities.APIVersions.Has "policy/v1/PodDisruptionBudget" }}policy/v1{{ else }}policy/v1beta1{{ end }}
 kind: PodDisruptionBudget
 metadata: {name: db}
 spec: {maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/name: db}}}
-`);
+`,
+  );
   mkdirSync(join(folder(), '.git'));
   const { sets, errors } = unitsIn(folder());
   expect([...sets]).toEqual([['db', ['default/release-name-db']]]);

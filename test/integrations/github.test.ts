@@ -17,15 +17,19 @@ let server: Server;
 beforeAll(async () => {
   server = createServer((request, response) => {
     let text = '';
-    request.on('data', (part) => { text += part; }).on('end', () => {
-      const { method, url = '' } = request;
-      const body = text === '' ? undefined : JSON.parse(text);
-      if (refuses && method !== 'GET') return response.writeHead(403).end('{}');
-      if (method === 'POST') comments.push({ id: comments.length + 1, ...body });
-      if (method === 'PATCH') comments.find(({ id }) => url.endsWith(`/comments/${id}`))!.body = body.body;
-      const page = Number(/[?&]page=(\d+)/.exec(url)?.[1] ?? 1);
-      return response.end(JSON.stringify(method === 'GET' ? comments.slice((page - 1) * 100, page * 100) : {}));
-    });
+    request
+      .on('data', (part) => {
+        text += part;
+      })
+      .on('end', () => {
+        const { method, url = '' } = request;
+        const body = text === '' ? undefined : JSON.parse(text);
+        if (refuses && method !== 'GET') return response.writeHead(403).end('{}');
+        if (method === 'POST') comments.push({ id: comments.length + 1, ...body });
+        if (method === 'PATCH') comments.find(({ id }) => url.endsWith(`/comments/${id}`))!.body = body.body;
+        const page = Number(/[?&]page=(\d+)/.exec(url)?.[1] ?? 1);
+        return response.end(JSON.stringify(method === 'GET' ? comments.slice((page - 1) * 100, page * 100) : {}));
+      });
   });
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
 });
@@ -36,18 +40,30 @@ afterAll(() => {
 });
 
 /** Runs the step of action.yml with the files and variables that a GitHub runner provides. */
-async function runStep(inputs: Record<string, string> = {}, request: object = { base: { sha: git('rev-parse', 'main') } }, variables = {}) {
-  const { inputs: declared, runs: { steps: [step] } } = load(readFileSync(join(ROOT, 'action.yml'), 'utf8')) as any;
+async function runStep(
+  inputs: Record<string, string> = {},
+  request: object = { base: { sha: git('rev-parse', 'main') } },
+  variables = {},
+) {
+  const {
+    inputs: declared,
+    runs: {
+      steps: [step],
+    },
+  } = load(readFileSync(join(ROOT, 'action.yml'), 'utf8')) as any;
   const given = { command: `node ${program}`, ...inputs };
   const files = Object.fromEntries(['summary', 'output', 'event'].map((name) => [name, join(folder, name)]));
   writeFileSync(files.summary, '');
   writeFileSync(files.output, '');
   writeFileSync(files.event, JSON.stringify({ pull_request: { number: 7, ...request } }));
   const valueOf = (text: string): string =>
-    text.replace(/\$\{\{ inputs\.([\w-]+) \}\}/g, (_, name: keyof typeof given) => given[name] ?? declared[name].default)
+    text
+      .replace(/\$\{\{ inputs\.([\w-]+) \}\}/g, (_, name: keyof typeof given) => given[name] ?? declared[name].default)
       .replace('${{ github.token }}', 'token');
   const { status, log } = await runScript(step.run, {
-    ...Object.fromEntries(Object.entries(step.env as Record<string, string>).map(([name, value]) => [name, valueOf(value)])),
+    ...Object.fromEntries(
+      Object.entries(step.env as Record<string, string>).map(([name, value]) => [name, valueOf(value)]),
+    ),
     GITHUB_ACTION_PATH: ROOT,
     GITHUB_API_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
     GITHUB_EVENT_PATH: files.event,
@@ -75,7 +91,9 @@ test('a pull request gets one comment, which later runs update', async () => {
   expect(comments).toHaveLength(101);
   expect(comments[100].body).toContain('**REJECTED**');
   expect(comments[100].body).toContain('(https://github.com/shop/infrastructure/actions/runs/42)');
-  const { runs: [run] } = JSON.parse(readFileSync(/^sarif=(.*)$/m.exec(refused.output)![1], 'utf8'));
+  const {
+    runs: [run],
+  } = JSON.parse(readFileSync(/^sarif=(.*)$/m.exec(refused.output)![1], 'utf8'));
   expect(run.tool.driver.name).toBe('cdk8s-stateful');
 
   writeFileSync(join(repository, 'apps/db.yaml'), changed(SET, 'server:1.0', 'server:1.1'));
@@ -98,10 +116,21 @@ test('code of the pull request does not get the token', async () => {
   expect(log).toMatch(/^undefined\nundefined\n/);
 });
 
-test.each([{ fetch: 'true' }, { options: '--fetch' }] as Record<string, string>[])('with %j, only plan fetches for a pull request', async (inputs) => {
-  const { log } = await runStep({ command: 'echo', ...inputs });
-  expect(log.split('\n').slice(0, 2).map((line) => [line.split(' ')[0], line.includes('--fetch')])).toEqual([['plan', true], ['prove', false]]);
-});
+test.each([{ fetch: 'true' }, { options: '--fetch' }] as Record<string, string>[])(
+  'with %j, only plan fetches for a pull request',
+  async (inputs) => {
+    const { log } = await runStep({ command: 'echo', ...inputs });
+    expect(
+      log
+        .split('\n')
+        .slice(0, 2)
+        .map((line) => [line.split(' ')[0], line.includes('--fetch')]),
+    ).toEqual([
+      ['plan', true],
+      ['prove', false],
+    ]);
+  },
+);
 
 // https://github.com/lablup/backend.ai/pull/11862
 test('a pull request does not fail for the changes of others, although base.sha is older than the merge', async () => {
@@ -123,7 +152,10 @@ test('two uses in one workflow keep their own comment, SARIF file and analysis',
 });
 
 test.each([
-  [3, 'false', 0], [70, 'false', 70], [3, 'true', 3], [2, 'false', 2],
+  [3, 'false', 0],
+  [70, 'false', 70],
+  [3, 'true', 3],
+  [2, 'false', 2],
 ])('exit code %d with strict: %s ends the step with %d', async (code, strict, expected) => {
   const { status, log } = await runStep({ command: `node -e process.exit(${code})`, strict });
   expect([status, log.includes('::notice::prove ')]).toEqual([expected, code !== 2]);
@@ -145,7 +177,10 @@ test('both commands together write at most ten annotations of a level', async ()
   rmSync(join(repository, 'many'), { recursive: true });
 });
 
-test.each([['no app', false], ['an app', true]])('if the target branch has %s, whether npm scripts of a pull request run is %s', async (_, hasApp) => {
+test.each([
+  ['no app', false],
+  ['an app', true],
+])('if the target branch has %s, whether npm scripts of a pull request run is %s', async (_, hasApp) => {
   const write = (name: string, content: object) => writeFileSync(join(repository, name), JSON.stringify(content));
   git('switch', '-qf', '--detach', 'main');
   write('cdk8s-stateful.yaml', { fetch: true });
@@ -159,7 +194,8 @@ test.each([['no app', false], ['an app', true]])('if the target branch has %s, w
   git('commit', '-qm', 'Add packages');
   const programs = join(folder, 'programs');
   mkdirSync(programs, { recursive: true });
-  for (const name of ['npm', 'npx']) writeFileSync(join(programs, name), `#!/bin/sh\necho ${name} has run\n`, { mode: 0o755 });
+  for (const name of ['npm', 'npx'])
+    writeFileSync(join(programs, name), `#!/bin/sh\necho ${name} has run\n`, { mode: 0o755 });
   const { log } = await runStep({ command: 'echo' }, { base }, { PATH: `${programs}:${process.env.PATH}` });
   expect(log.includes('has run')).toBe(hasApp);
 });

@@ -12,16 +12,21 @@ afterAll(remove);
 /** The repository from which the job takes its steps. */
 const tool = join(folder, 'tool');
 cpSync(join(ROOT, 'integrations'), join(tool, 'integrations'), { recursive: true });
-execFileSync('sh', ['-c', 'git init -qb main && git add . && git -c user.name=Test -c user.email=test@example.com commit -qm Steps'], { cwd: tool });
+execFileSync(
+  'sh',
+  ['-c', 'git init -qb main && git add . && git -c user.name=Test -c user.email=test@example.com commit -qm Steps'],
+  { cwd: tool },
+);
 
 const { 'stateful-sets': job } = load(readFileSync(join(ROOT, 'integrations/gitlab.yml'), 'utf8')) as any;
-const runJob = (variables: Record<string, string>) => runScript(job.script.join('\n'), {
-  ...Object.fromEntries(Object.entries(job.variables).map(([name, value]) => [name, String(value)])),
-  STATEFUL_COMMAND: `node ${program}`,
-  STATEFUL_REPOSITORY: tool,
-  TMPDIR: folder,
-  ...variables,
-});
+const runJob = (variables: Record<string, string>) =>
+  runScript(job.script.join('\n'), {
+    ...Object.fromEntries(Object.entries(job.variables).map(([name, value]) => [name, String(value)])),
+    STATEFUL_COMMAND: `node ${program}`,
+    STATEFUL_REPOSITORY: tool,
+    TMPDIR: folder,
+    ...variables,
+  });
 const report = (file: string): string => readFileSync(join(repository, file), 'utf8');
 
 test('a merge request gets its reports even if the job fails', async () => {
@@ -31,31 +36,44 @@ test('a merge request gets its reports even if the job fails', async () => {
   expect((await runJob({ CI_MERGE_REQUEST_DIFF_BASE_SHA: git('rev-parse', 'main') })).status).toBe(1);
   expect(report(junit[0])).toContain('<failure message="REJECTED: ');
   expect(report(junit[1])).toContain('<testsuite name="db"');
-  expect(JSON.parse(report(codequality))[0]).toMatchObject({ check_name: 'plan/rejected', location: { path: 'apps/db.yaml' } });
+  expect(JSON.parse(report(codequality))[0]).toMatchObject({
+    check_name: 'plan/rejected',
+    location: { path: 'apps/db.yaml' },
+  });
 });
 
 // https://gitlab.com/gitlab-org/gitlab/-/work_items/637722
 test('a pipeline for merged results does not fail for the changes of others', async () => {
   const { stale, target } = mergeAfterOthers();
   expect((await runJob({ CI_MERGE_REQUEST_DIFF_BASE_SHA: stale })).status).toBe(1);
-  expect((await runJob({ CI_MERGE_REQUEST_DIFF_BASE_SHA: stale, CI_MERGE_REQUEST_TARGET_BRANCH_SHA: target })).status).toBe(0);
+  expect(
+    (await runJob({ CI_MERGE_REQUEST_DIFF_BASE_SHA: stale, CI_MERGE_REQUEST_TARGET_BRANCH_SHA: target })).status,
+  ).toBe(0);
 });
 
 // https://gitlab.com/gitlab-org/gitlab/-/issues/442031
 test('another pipeline asks for the present target', async () => {
   const { stale } = mergeAfterOthers();
   git('remote', 'add', 'origin', repository);
-  expect((await runJob({ CI_MERGE_REQUEST_DIFF_BASE_SHA: stale, CI_MERGE_REQUEST_TARGET_BRANCH_NAME: 'main' })).status).toBe(0);
+  expect(
+    (await runJob({ CI_MERGE_REQUEST_DIFF_BASE_SHA: stale, CI_MERGE_REQUEST_TARGET_BRANCH_NAME: 'main' })).status,
+  ).toBe(0);
 });
 
 test('something that is not judged is a notice, unless the job is strict', async () => {
   const variables = { STATEFUL_COMMAND: 'node -e process.exit(3)' };
-  expect(await runJob(variables)).toMatchObject({ status: 0, log: expect.stringContaining('Notice: prove could not judge everything') });
+  expect(await runJob(variables)).toMatchObject({
+    status: 0,
+    log: expect.stringContaining('Notice: prove could not judge everything'),
+  });
   expect((await runJob({ ...variables, STATEFUL_STRICT: 'true' })).status).toBe(3);
 });
 
 test('the job of the guide lets plan fetch', async () => {
-  const { 'include': { remote }, 'stateful-sets': { variables } } = load(snippet('how-to/review-a-change', '.gitlab-ci.yml')) as any;
+  const {
+    'include': { remote },
+    'stateful-sets': { variables },
+  } = load(snippet('how-to/review-a-change', '.gitlab-ci.yml')) as any;
   expect(remote).toMatch(/\/integrations\/gitlab\.yml$/);
   const { log } = await runJob({ ...variables, STATEFUL_COMMAND: 'echo', CI_MERGE_REQUEST_TARGET_BRANCH_SHA: 'main' });
   expect(log).toMatch(/^plan main \. --fetch --output .*\nprove \. --output /m);

@@ -22,9 +22,15 @@ export function scratchRepository() {
 
   /** Runs a job's script in the repository. It is asynchronous so that servers in the test can answer meanwhile. */
   const runScript = async (script: string, variables: Record<string, string>) => {
-    const child = spawn('bash', ['-eo', 'pipefail', '-c', script], { cwd: repository, env: { ...ENVIRONMENT, ...variables } });
+    const child = spawn('bash', ['-eo', 'pipefail', '-c', script], {
+      cwd: repository,
+      env: { ...ENVIRONMENT, ...variables },
+    });
     let log = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => { log += part; });
+    for (const stream of [child.stdout, child.stderr])
+      stream.on('data', (part) => {
+        log += part;
+      });
     const status = await new Promise<number | null>((end) => child.on('close', end));
     return { status, log };
   };
@@ -37,12 +43,23 @@ export function scratchRepository() {
     git('add', 'README.md');
     git('commit', '-qm', 'Write a README');
     git('switch', '-q', 'main');
-    writeFileSync(join(repository, 'apps/db.yaml'), git('show', 'main:apps/db.yaml').replace(/\d+(?=Gi)/, (size) => `${size}0`));
+    writeFileSync(
+      join(repository, 'apps/db.yaml'),
+      git('show', 'main:apps/db.yaml').replace(/\d+(?=Gi)/, (size) => `${size}0`),
+    );
     git('commit', '-qam', 'Grow the volumes');
     git('switch', '-q', '--detach');
     git('merge', '-q', '--no-ff', '--no-edit', 'readme');
     return { stale, target: git('rev-parse', 'main'), head: git('rev-parse', 'readme') };
   };
   const program = compiledInto(join(folder, 'program'));
-  return { folder, repository, program, git, runScript, mergeAfterOthers, remove: () => rmSync(folder, { recursive: true }) };
+  return {
+    folder,
+    repository,
+    program,
+    git,
+    runScript,
+    mergeAfterOthers,
+    remove: () => rmSync(folder, { recursive: true }),
+  };
 }

@@ -3,7 +3,10 @@ import { describe, expect, jest, test } from '@jest/globals';
 import { timeline } from '../../src/jest';
 import { STATEFUL_SET } from '../cli/fake';
 
-const MAJORITY = STATEFUL_SET.replace('  name: web\n', '  name: web\n  annotations: { cdk8s-stateful/readiness: majority }\n');
+const MAJORITY = STATEFUL_SET.replace(
+  '  name: web\n',
+  '  name: web\n  annotations: { cdk8s-stateful/readiness: majority }\n',
+);
 
 // The real prover, with input that takes no time.
 const quick = { scenarios: ['bootstrap'], guarantees: ['boot/completes'] };

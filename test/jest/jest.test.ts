@@ -32,13 +32,17 @@ describe('toBeProved', () => {
   test('passes where all is proved', () => {
     proveMock.mockReturnValue(sound);
     expect(STATEFUL_SET).toBeProved();
-    expect(() => expect(STATEFUL_SET).not.toBeProved()).toThrow(/expected a guarantee to be refuted\n\nprod\/db: PASSED/);
+    expect(() => expect(STATEFUL_SET).not.toBeProved()).toThrow(
+      /expected a guarantee to be refuted\n\nprod\/db: PASSED/,
+    );
   });
 
   test('fails with the text of the command line where something is refuted', () => {
     proveMock.mockReturnValue(refuted);
     expect(STATEFUL_SET).not.toBeProved();
-    expect(() => expect(STATEFUL_SET).toBeProved()).toThrow(/^prod\/db: .*\n\nexpected every guarantee to be proved[^]*rule +boot\/completes[^]*Exit 1: /);
+    expect(() => expect(STATEFUL_SET).toBeProved()).toThrow(
+      /^prod\/db: .*\n\nexpected every guarantee to be proved[^]*rule +boot\/completes[^]*Exit 1: /,
+    );
   });
 
   test.each([2, 3])('fails both ways where nothing is known, which is exit code %i', (exitCode) => {
@@ -50,23 +54,33 @@ describe('toBeProved', () => {
   test('hands the options to the prover', () => {
     proveMock.mockReturnValue(sound);
     expect(STATEFUL_SET).toBeProved({ faults: 2, scenarios: ['roll-image'] });
-    expect(proveMock).toHaveBeenCalledWith(expect.anything(), { faults: 2, scenarios: ['roll-image'], explorer: REMEMBERING });
+    expect(proveMock).toHaveBeenCalledWith(expect.anything(), {
+      faults: 2,
+      scenarios: ['roll-image'],
+      explorer: REMEMBERING,
+    });
   });
 
   test('does not pass where there is nothing to prove', () => {
-    expect(() => expect('apiVersion: v1\nkind: Service\nmetadata:\n  name: web\n').not.toBeProved()).toThrow('no StatefulSet among 1 object');
+    expect(() => expect('apiVersion: v1\nkind: Service\nmetadata:\n  name: web\n').not.toBeProved()).toThrow(
+      'no StatefulSet among 1 object',
+    );
     expect(() => expect(Testing.synth(Testing.chart())).toBeProved()).toThrow('there is nothing to prove');
   });
 
   test('says what it takes', () => {
-    expect(() => expect(42).toBeProved()).toThrow('expected a Chart, the manifests that Testing.synth(chart) gives, or YAML');
+    expect(() => expect(42).toBeProved()).toThrow(
+      'expected a Chart, the manifests that Testing.synth(chart) gives, or YAML',
+    );
   });
 });
 
 describe('what is read', () => {
   test('is the same from a chart, from its manifests and from its YAML', () => {
     const chart = webChart();
-    const sets = [chart, Testing.synth(chart), STATEFUL_SET].map((provable) => readProvable(provable).input.manifests.statefulSets);
+    const sets = [chart, Testing.synth(chart), STATEFUL_SET].map(
+      (provable) => readProvable(provable).input.manifests.statefulSets,
+    );
     for (const [set] of sets) expect(set).toMatchObject({ name: 'web', namespace: 'default' });
   });
 
@@ -99,9 +113,18 @@ describe('timeline', () => {
 
   test('is of the version that is asked for', () => {
     replayMock.mockReturnValue({ ...badRoll, kubernetes: '1.35.4', featureGates: { MaxUnavailableStatefulSet: true } });
-    const text = timeline(STATEFUL_SET, 'bootstrap', undefined, { kubernetes: '1.35', featureGates: { MaxUnavailableStatefulSet: true } });
-    expect(replayMock).toHaveBeenCalledWith(expect.anything(), { scenario: 'bootstrap', kubernetes: '1.35', featureGates: { MaxUnavailableStatefulSet: true } });
-    expect(text).toMatch(/^replay prod\/db bad-roll-then-fix on Kubernetes 1\.35\.4 with MaxUnavailableStatefulSet=true\n----\n/);
+    const text = timeline(STATEFUL_SET, 'bootstrap', undefined, {
+      kubernetes: '1.35',
+      featureGates: { MaxUnavailableStatefulSet: true },
+    });
+    expect(replayMock).toHaveBeenCalledWith(expect.anything(), {
+      scenario: 'bootstrap',
+      kubernetes: '1.35',
+      featureGates: { MaxUnavailableStatefulSet: true },
+    });
+    expect(text).toMatch(
+      /^replay prod\/db bad-roll-then-fix on Kubernetes 1\.35\.4 with MaxUnavailableStatefulSet=true\n----\n/,
+    );
     expect(timelineSerializer.test(text)).toBe(true);
   });
 

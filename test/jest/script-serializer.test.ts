@@ -14,7 +14,10 @@ function manifests(): any[] {
   return Testing.synth(chart);
 }
 
-describe.each([['objects', manifests], ['YAML', () => Yaml.stringify(...manifests())]])('in %s', (_form, synth) => {
+describe.each([
+  ['objects', manifests],
+  ['YAML', () => Yaml.stringify(...manifests())],
+])('in %s', (_form, synth) => {
   test('each script is one line, and other files stay', () => {
     const text = printed(synth());
     expect(text).toMatch(/<script postgresql\/ready.sh [0-9a-f]{8}>/);
@@ -28,11 +31,16 @@ describe.each([['objects', manifests], ['YAML', () => Yaml.stringify(...manifest
     const [before, original] = [printed(synth()).split('\n'), code['postgresql/pooler.sh']];
     code['postgresql/pooler.sh'] += '\n\necho one\necho two';
     try {
-      expect(printed(synth()).split('\n').filter((line, index) => line !== before[index])).toEqual([expect.stringContaining('<script postgresql/pooler.sh')]);
+      expect(
+        printed(synth())
+          .split('\n')
+          .filter((line, index) => line !== before[index]),
+      ).toEqual([expect.stringContaining('<script postgresql/pooler.sh')]);
     } finally {
       code['postgresql/pooler.sh'] = original;
     }
   });
 });
 
-test('scripts of users stay as they are', () => expect(printed('#!/bin/sh\necho one\n')).toBe('"#!/bin/sh\necho one\n"'));
+test('scripts of users stay as they are', () =>
+  expect(printed('#!/bin/sh\necho one\n')).toBe('"#!/bin/sh\necho one\n"'));

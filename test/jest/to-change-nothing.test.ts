@@ -3,17 +3,28 @@ import { toChangeNothing } from '../../src/library';
 import { SET, changed } from '../plan/manifests';
 
 const CONFIG = '---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings}\ndata: {a: "1", b: "2"}\n';
-const MONITOR = '---\napiVersion: monitoring.coreos.com/v1\nkind: PodMonitor\nmetadata: {name: db}\nspec: {jobLabel: a, sampleLimit: 5}\n';
+const MONITOR =
+  '---\napiVersion: monitoring.coreos.com/v1\nkind: PodMonitor\nmetadata: {name: db}\nspec: {jobLabel: a, sampleLimit: 5}\n';
 const OLD = `${SET}${CONFIG}${MONITOR}`;
 
 test.each([
   ['nothing', OLD],
   ['comments and line ends', `# The database\n${OLD}`.replaceAll('\n', '\r\n')],
   ['the order of documents', `${MONITOR}${CONFIG}---\n${SET}`],
-  ['the order of keys', changed(changed(OLD, '{a: "1", b: "2"}', '{b: "2", a: "1"}'), 'jobLabel: a, sampleLimit: 5', 'sampleLimit: 5, jobLabel: a')],
+  [
+    'the order of keys',
+    changed(
+      changed(OLD, '{a: "1", b: "2"}', '{b: "2", a: "1"}'),
+      'jobLabel: a, sampleLimit: 5',
+      'sampleLimit: 5, jobLabel: a',
+    ),
+  ],
   ['the unit of a quantity', changed(OLD, '10Gi', '10240Mi')],
   ['a default that is written out', changed(OLD, '  serviceName:', '  revisionHistoryLimit: 10\n  serviceName:')],
-  ['the version among the labels of an object', changed(OLD, '{name: settings}', '{name: settings, labels: {helm.sh/chart: db-1.2.4}}')],
+  [
+    'the version among the labels of an object',
+    changed(OLD, '{name: settings}', '{name: settings, labels: {helm.sh/chart: db-1.2.4}}'),
+  ],
 ])('passes if only this changes: %s', (_name, written) => {
   expect(written).toChangeNothing(OLD);
 });
@@ -24,7 +35,14 @@ test.each([
   [changed(OLD, 'a: "1"', 'a: "3"'), 'ConfigMap settings changes'],
   [changed(OLD, 'sampleLimit: 5', 'sampleLimit: 6'), 'PodMonitor db changes'],
   [changed(OLD, '{name: settings}', '{name: settings, labels: {dashboard: "1"}}'), 'ConfigMap settings changes'],
-  [changed(OLD, 'StatefulSet\nmetadata: { name: db', 'StatefulSet\nmetadata: { name: db, annotations: {reloader.stakater.com/auto: "true"}'), 'StatefulSet db changes'],
+  [
+    changed(
+      OLD,
+      'StatefulSet\nmetadata: { name: db',
+      'StatefulSet\nmetadata: { name: db, annotations: {reloader.stakater.com/auto: "true"}',
+    ),
+    'StatefulSet db changes',
+  ],
   [`${SET}${MONITOR}`, 'ConfigMap settings is removed'],
   [`${OLD}${changed(CONFIG, 'settings', 'more')}`, 'ConfigMap more is created'],
 ])('fails, and names the object in the first line: %#', (written, first) => {

@@ -12,7 +12,11 @@ import { withCluster } from '../engines/shared/drill';
  */
 const CLUSTER = `cdk8s-stateful-${process.pid}`;
 /** One worker for each server, as the anti-affinity asks. */
-const NODES = { kind: 'Cluster', apiVersion: 'kind.x-k8s.io/v1alpha4', nodes: ['control-plane', 'worker', 'worker', 'worker'].map((role) => ({ role })) };
+const NODES = {
+  kind: 'Cluster',
+  apiVersion: 'kind.x-k8s.io/v1alpha4',
+  nodes: ['control-plane', 'worker', 'worker', 'worker'].map((role) => ({ role })),
+};
 
 const folder = mkdtempSync(join(tmpdir(), 'cdk8s-stateful-kind-'));
 // A file of its own keeps the commands away from the developer's clusters.
@@ -20,28 +24,36 @@ process.env.KUBECONFIG = join(folder, 'kubeconfig');
 const kind = (args: readonly string[], input?: object) =>
   execFileSync('kind', [...args, '--name', CLUSTER], { env: process.env, input: input && JSON.stringify(input) });
 
-beforeAll(() => { kind(['create', 'cluster', '--config', '-', '--wait', '5m'], NODES); });
+beforeAll(() => {
+  kind(['create', 'cluster', '--config', '-', '--wait', '5m'], NODES);
+});
 afterAll(() => {
   kind(['delete', 'cluster']);
   rmSync(folder, { recursive: true });
 });
 
 const PODS = ['db-0', 'db-1', 'db-2'];
-const imageOf = (name: string): never => { throw new Error(`kind pulls ${name} itself`); };
+const imageOf = (name: string): never => {
+  throw new Error(`kind pulls ${name} itself`);
+};
 
-test.each(ENGINES)('$title: three servers start, roll, and come back on their claims after all were deleted', descriptor =>
-  withCluster({ imageOf }, async (cluster) => {
-    const claims = (): string[] => cluster.kubectl(['get', 'pvc', '--output=jsonpath={.items[*].metadata.uid}']).split(' ');
-    const uids = (): string[] => PODS.map(pod => cluster.pod(pod).metadata.uid);
-    cluster.apply(objectsOf(descriptor, cluster.namespace));
-    await cluster.settled('db');
-    const first = claims();
-    expect(first.length).toBeGreaterThanOrEqual(3);
-    for (const command of ['rollout restart statefulset/db', `delete pod ${PODS.join(' ')}`]) {
-      const old = uids();
-      await cluster.type(`kubectl ${command}`);
+test.each(ENGINES)(
+  '$title: three servers start, roll, and come back on their claims after all were deleted',
+  (descriptor) =>
+    withCluster({ imageOf }, async (cluster) => {
+      const claims = (): string[] =>
+        cluster.kubectl(['get', 'pvc', '--output=jsonpath={.items[*].metadata.uid}']).split(' ');
+      const uids = (): string[] => PODS.map((pod) => cluster.pod(pod).metadata.uid);
+      cluster.apply(objectsOf(descriptor, cluster.namespace));
       await cluster.settled('db');
-      expect(uids().filter(uid => old.includes(uid))).toEqual([]);
-    }
-    expect(claims()).toEqual(first);
-  }));
+      const first = claims();
+      expect(first.length).toBeGreaterThanOrEqual(3);
+      for (const command of ['rollout restart statefulset/db', `delete pod ${PODS.join(' ')}`]) {
+        const old = uids();
+        await cluster.type(`kubectl ${command}`);
+        await cluster.settled('db');
+        expect(uids().filter((uid) => old.includes(uid))).toEqual([]);
+      }
+      expect(claims()).toEqual(first);
+    }),
+);

@@ -15,7 +15,11 @@ export function read(text: string): ReadResult {
 }
 
 /** The objects as an API server of the version keeps them, with its refusals and warnings. */
-export function admit(text: string, version = '1.35.4', gates: Gates = {}): { manifests: Manifests; diagnostics: Diagnostic[] } {
+export function admit(
+  text: string,
+  version = '1.35.4',
+  gates: Gates = {},
+): { manifests: Manifests; diagnostics: Diagnostic[] } {
   const { manifests, refusals } = admitted(read(text).manifests, { version, gates });
   const warnings = manifests.statefulSets.flatMap((set) => set.warnings);
   return { manifests, diagnostics: [...refusals.flatMap(({ diagnostics }) => diagnostics), ...warnings] };

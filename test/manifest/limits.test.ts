@@ -43,8 +43,13 @@ describe('aliases', () => {
   });
 
   it('cannot explode', () => {
-    const level = (name: string, of: string) => `${name}: &${name} [${Array.from({ length: 9 }, () => `*${of}`).join(', ')}]\n`;
-    expect(problem(`a: &a [x, x, x, x, x, x, x, x, x]\n${['b', 'c', 'd', 'e', 'f', 'g'].map((name, index) => level(name, 'abcdef'[index])).join('')}`)).toMatch(/excessive aliasing|more than/);
+    const level = (name: string, of: string) =>
+      `${name}: &${name} [${Array.from({ length: 9 }, () => `*${of}`).join(', ')}]\n`;
+    expect(
+      problem(
+        `a: &a [x, x, x, x, x, x, x, x, x]\n${['b', 'c', 'd', 'e', 'f', 'g'].map((name, index) => level(name, 'abcdef'[index])).join('')}`,
+      ),
+    ).toMatch(/excessive aliasing|more than/);
   });
 });
 
@@ -73,15 +78,23 @@ describe('bytes and documents', () => {
     const limits = { ...LIMITS, bytesPerFile: 100 };
     expect(LIMITS.bytesPerFile).toBe(64 * 1024 * 1024);
     expect(told(readManifests([{ path: 'a', bytes: bytes(100) }], limits))).toEqual([]);
-    expect(told(readManifests([{ path: 'a', bytes: bytes(101) }], limits))).toEqual(['manifest/limit 1:1 the file is larger than 100 bytes']);
+    expect(told(readManifests([{ path: 'a', bytes: bytes(101) }], limits))).toEqual([
+      'manifest/limit 1:1 the file is larger than 100 bytes',
+    ]);
   });
 
   it('of all files are read at the limit and refused past it', () => {
     const limits = { ...LIMITS, totalBytes: 100 };
     expect(LIMITS.totalBytes).toBe(512 * 1024 * 1024);
-    const files = (last: number) => [{ path: 'a', bytes: bytes(60) }, { path: 'b', bytes: bytes(last) }, { path: 'c', bytes: bytes(0) }];
+    const files = (last: number) => [
+      { path: 'a', bytes: bytes(60) },
+      { path: 'b', bytes: bytes(last) },
+      { path: 'c', bytes: bytes(0) },
+    ];
     expect(told(readManifests(files(40), limits))).toEqual([]);
-    expect(told(readManifests(files(41), limits))).toEqual(['manifest/limit 1:1 the files together are larger than 100 bytes: nothing is read from here on']);
+    expect(told(readManifests(files(41), limits))).toEqual([
+      'manifest/limit 1:1 the files together are larger than 100 bytes: nothing is read from here on',
+    ]);
   });
 
   it('refuses the real total too', () => {
@@ -94,7 +107,8 @@ describe('bytes and documents', () => {
   it('of one document are read at the limit and refused past it, without the rest of the file', () => {
     const text = `apiVersion: v1\nkind: Service\nmetadata: {name: a}\n${'#'.repeat(100)}\n`;
     const limits = { ...LIMITS, bytesPerDocument: text.length };
-    const read = (document: string) => readManifests([file('a', `${document}---\n${text}`.replace(/a}\n#*\n$/, 'b}\n'))], limits);
+    const read = (document: string) =>
+      readManifests([file('a', `${document}---\n${text}`.replace(/a}\n#*\n$/, 'b}\n'))], limits);
     expect(LIMITS.bytesPerDocument).toBe(4 * 1024 * 1024);
     expect(told(read(text))).toEqual([]);
     const refused = read(`${text}\n`);
@@ -107,7 +121,9 @@ describe('bytes and documents', () => {
     const limits = { ...LIMITS, documentsPerFile: 100 };
     expect(LIMITS.documentsPerFile).toBe(100_000);
     expect(told(readManifests([documents(100)], limits))).toEqual([]);
-    expect(told(readManifests([documents(101)], limits))).toEqual(['manifest/limit 101:1 more than 100 documents in one file']);
+    expect(told(readManifests([documents(101)], limits))).toEqual([
+      'manifest/limit 101:1 more than 100 documents in one file',
+    ]);
   });
 });
 
@@ -131,15 +147,34 @@ if (IS_THOROUGH) {
     const { LIMITS } = require('./src/manifest/limits');
     const { objects, diagnostics } = readManifests([{ path: 'a', bytes: Buffer.from(${make}) }]);
     console.log(objects, diagnostics.length);`;
-    const ran = (make: string) => execFileSync(process.execPath, [
-      '--max-old-space-size=256', '-r', 'ts-node/register/transpile-only', '-e', script(make),
-    ], { cwd: join(__dirname, '..', '..'), encoding: 'utf8', env: { ...process.env, TS_NODE_PROJECT: 'test/tsconfig.json' } }).trim();
+    const ran = (make: string) =>
+      execFileSync(
+        process.execPath,
+        ['--max-old-space-size=256', '-r', 'ts-node/register/transpile-only', '-e', script(make)],
+        {
+          cwd: join(__dirname, '..', '..'),
+          encoding: 'utf8',
+          env: { ...process.env, TS_NODE_PROJECT: 'test/tsconfig.json' },
+        },
+      ).trim();
 
     it.each([
-      ['a file of the largest size', "('apiVersion: example.org/v1\\nkind: A\\nmetadata:\\n  name: a\\nspec: |\\n' + ('  ' + 'x'.repeat(97) + '\\n').repeat(30_000) + '---\\n').repeat(22)", '22 21'],
+      [
+        'a file of the largest size',
+        "('apiVersion: example.org/v1\\nkind: A\\nmetadata:\\n  name: a\\nspec: |\\n' + ('  ' + 'x'.repeat(97) + '\\n').repeat(30_000) + '---\\n').repeat(22)",
+        '22 21',
+      ],
       ['the most documents, each with a mistake', "'a: 1\\n---\\n'.repeat(LIMITS.documentsPerFile - 1)", '0 99999'],
-      ['the most values', "'apiVersion: v1\\nkind: Service\\nmetadata: {name: a}\\nspec: [' + '1,'.repeat(LIMITS.nodesPerDocument - 20) + ']'", '1 0'],
-      ['one value more than that', "'apiVersion: v1\\nkind: Service\\nmetadata: {name: a}\\nspec: [' + '1,'.repeat(LIMITS.nodesPerDocument) + ']'", '0 1'],
+      [
+        'the most values',
+        "'apiVersion: v1\\nkind: Service\\nmetadata: {name: a}\\nspec: [' + '1,'.repeat(LIMITS.nodesPerDocument - 20) + ']'",
+        '1 0',
+      ],
+      [
+        'one value more than that',
+        "'apiVersion: v1\\nkind: Service\\nmetadata: {name: a}\\nspec: [' + '1,'.repeat(LIMITS.nodesPerDocument) + ']'",
+        '0 1',
+      ],
     ])('%s: it is read, or refused', (_, make, counts) => expect(ran(make)).toBe(counts));
   });
 }

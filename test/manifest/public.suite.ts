@@ -10,7 +10,9 @@ const NAMES = readdirSync(FOLDER).filter((name) => name.endsWith('.yaml'));
 test.each(NAMES)('the public manifest %s is read', (name) => {
   const { diagnostics, objects } = readManifests([{ path: name, bytes: readFileSync(join(FOLDER, name)) }]);
   expect(objects).toBeGreaterThan(0);
-  const unexpected = diagnostics.filter(({ rule }) => !['manifest/removed-api', 'manifest/duplicate-key', 'manifest/duplicate-object'].includes(rule));
+  const unexpected = diagnostics.filter(
+    ({ rule }) => !['manifest/removed-api', 'manifest/duplicate-key', 'manifest/duplicate-object'].includes(rule),
+  );
   expect(unexpected).toEqual([]);
 });
 

@@ -4,7 +4,9 @@ import { readManifests } from '../../src/manifest/read';
 
 describe('documents', () => {
   it('reads several objects of several kinds in one file', () => {
-    const result = read(`${STATEFUL_SET}---\n# empty\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\n--- # comment\napiVersion: v1\nkind: Secret\nmetadata: {name: s, namespace: prod}\n`);
+    const result = read(
+      `${STATEFUL_SET}---\n# empty\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\n--- # comment\napiVersion: v1\nkind: Secret\nmetadata: {name: s, namespace: prod}\n`,
+    );
     expect(told(result)).toEqual([]);
     expect(result.objects).toBe(3);
     expect(result.manifests.statefulSets.map(({ name, namespace }) => [name, namespace])).toEqual([['web', 'default']]);
@@ -13,7 +15,9 @@ describe('documents', () => {
   });
 
   it('reads JSON, a byte order mark and Windows line ends', () => {
-    expect(read('\ufeff{"apiVersion":"v1","kind":"Service","metadata":{"name":"a"}}').manifests.services).toHaveLength(1);
+    expect(read('\ufeff{"apiVersion":"v1","kind":"Service","metadata":{"name":"a"}}').manifests.services).toHaveLength(
+      1,
+    );
     const [set] = read(STATEFUL_SET.replaceAll('\n', '\r\n')).manifests.statefulSets;
     expect(set.at('spec', 'template', 'metadata')).toMatchObject({ line: 11, column: 5 });
   });
@@ -31,9 +35,14 @@ describe('documents', () => {
   });
 
   it('flattens lists, and gives the items of a typed list their type', () => {
-    const result = read('apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: Service, metadata: {name: a}}\n- apiVersion: v1\n  kind: ServiceList\n  items:\n  - metadata: {name: b}\n');
+    const result = read(
+      'apiVersion: v1\nkind: List\nitems:\n- {apiVersion: v1, kind: Service, metadata: {name: a}}\n- apiVersion: v1\n  kind: ServiceList\n  items:\n  - metadata: {name: b}\n',
+    );
     expect(told(result)).toEqual([]);
-    expect(result.manifests.services.map(({ name, at }) => [name, at('metadata', 'name').line, at().column])).toEqual([['a', 4, 3], ['b', 8, 5]]);
+    expect(result.manifests.services.map(({ name, at }) => [name, at('metadata', 'name').line, at().column])).toEqual([
+      ['a', 4, 3],
+      ['b', 8, 5],
+    ]);
   });
 });
 
@@ -41,7 +50,8 @@ describe('documents', () => {
 describe('a list as kubectl prints it', () => {
   const itemsOf = (text: string) => text.replace(/^(?=.)/gm, '  ').replace(/^ {2}(?=apiVersion)/gm, '- ');
   const service = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: é\n  labels:\n    a: b\n';
-  const others = 'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: ConfigMap\n  metadata: {}\n-\n- ~\n- text\n- a: 1\n';
+  const others =
+    'apiVersion: v1\nkind: List\nitems:\n- apiVersion: v1\n  kind: ConfigMap\n  metadata: {}\n-\n- ~\n- text\n- a: 1\n';
   const list = (label: string) => `apiVersion: v1
 # items below their key
 items:
@@ -53,8 +63,18 @@ metadata:
   it('gives the same objects, locations and findings', () => {
     const [itemwise, whole] = ['""', '&anchor ""'].map((label) => {
       const { manifests, objects, ...result } = read(list(label));
-      const places = Object.values(manifests).flat().map(({ at, apiVersion, kind, name, raw }) =>
-        [apiVersion, kind, name, at(), at('metadata', 'name'), at('metadata', 'labels', 'a'), at('spec', 'template'), raw]);
+      const places = Object.values(manifests)
+        .flat()
+        .map(({ at, apiVersion, kind, name, raw }) => [
+          apiVersion,
+          kind,
+          name,
+          at(),
+          at('metadata', 'name'),
+          at('metadata', 'labels', 'a'),
+          at('spec', 'template'),
+          raw,
+        ]);
       // An empty item is located at its dash or on the line before.
       return { objects, places, found: told(result).map((line) => line.replace(/ \d+:\d+(?=.* empty)/, '')) };
     });
@@ -66,13 +86,24 @@ metadata:
 
 describe('a list in JSON that is larger than a document may be', () => {
   const objects = [
-    { apiVersion: 'v1', kind: 'Service', metadata: { name: 'a', annotations: { odd: '}]"\\{[é𝄞' } }, spec: { ports: [{ port: 80 }] } },
+    {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata: { name: 'a', annotations: { odd: '}]"\\{[é𝄞' } },
+      spec: { ports: [{ port: 80 }] },
+    },
     { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'b' }, spec: { replicas: 'x'.repeat(300) } },
   ];
-  const json = (items: readonly object[], indentation?: number) => `${JSON.stringify({ apiVersion: 'v1', metadata: { finalizers: ['items'] }, items, kind: 'List' }, null, indentation)}\n`;
-  const readWith = (text: string, bytesPerDocument: number) => readManifests([file('a', text)], { ...LIMITS, bytesPerDocument });
-  const seen = ({ manifests, diagnostics }: ReturnType<typeof readManifests>) =>
-    [diagnostics, Object.values(manifests).flat().map(({ raw, at }) => [raw, at('metadata', 'name'), at('spec')])];
+  const json = (items: readonly object[], indentation?: number) =>
+    `${JSON.stringify({ apiVersion: 'v1', metadata: { finalizers: ['items'] }, items, kind: 'List' }, null, indentation)}\n`;
+  const readWith = (text: string, bytesPerDocument: number) =>
+    readManifests([file('a', text)], { ...LIMITS, bytesPerDocument });
+  const seen = ({ manifests, diagnostics }: ReturnType<typeof readManifests>) => [
+    diagnostics,
+    Object.values(manifests)
+      .flat()
+      .map(({ raw, at }) => [raw, at('metadata', 'name'), at('spec')]),
+  ];
 
   it.each([undefined, 2, 4])('is read item by item, with the same results: indented by %d', (indentation) => {
     const text = json(objects, indentation);
@@ -87,7 +118,9 @@ describe('a list in JSON that is larger than a document may be', () => {
     ['cut off', json(objects, 2).slice(0, -5)],
     ['of another kind', json(objects, 2).replace('"List"', '"Other"')],
   ])('is refused %s', (_, text) => {
-    expect(told(readWith(text, text.length - 1))).toEqual([`manifest/limit 1:1 the document is larger than ${text.length - 1} bytes`]);
+    expect(told(readWith(text, text.length - 1))).toEqual([
+      `manifest/limit 1:1 the document is larger than ${text.length - 1} bytes`,
+    ]);
   });
 });
 
@@ -99,30 +132,76 @@ describe('diagnostics', () => {
     ['# c\nreplicas: 3\n', 'manifest/not-an-object 2:1 not a Kubernetes object: apiVersion not set, kind not set'],
     ['kind: Service\nmetadata: {name: a}\n', 'manifest/not-an-object 1:1 not a Kubernetes object: apiVersion not set'],
     ['apiVersion: v1\nmetadata: {name: a}\n', 'manifest/not-an-object 1:1 not a Kubernetes object: kind not set'],
-    ['apiVersion: 1\nkind: Service\nmetadata: {name: a}\n', 'manifest/not-an-object 1:1 not a Kubernetes object: apiVersion and kind must be strings'],
+    [
+      'apiVersion: 1\nkind: Service\nmetadata: {name: a}\n',
+      'manifest/not-an-object 1:1 not a Kubernetes object: apiVersion and kind must be strings',
+    ],
     ['--- a: 1\n', 'manifest/separator 1:1 invalid Yaml document separator: a: 1'],
-    ['apiVersion: v1\nkind: X\n...\nb: 1\n', 'manifest/unread 4:1 what follows is not read: the document has already ended'],
-    ['  apiVersion: v1\n  kind: X\n b: 1\n', 'manifest/unread 3:2 what follows is not read: the document has already ended'],
-    ['apiVersion: v1\nkind: Service\nmetadata: {name: a}\nkind: Pod\n', 'manifest/duplicate-key 4:1 key "kind" already set in map'],
-    ['apiVersion: apps/v1beta1\nkind: StatefulSet\n', 'manifest/removed-api 1:1 apps/v1beta1 StatefulSet is gone since Kubernetes 1.16'],
-    ['apiVersion: apps/v1beta2\nkind: StatefulSet\n', 'manifest/removed-api 1:1 apps/v1beta2 StatefulSet is gone since Kubernetes 1.16'],
-    ['apiVersion: extensions/v1beta1\nkind: StatefulSet\n', 'manifest/removed-api 1:1 extensions/v1beta1 StatefulSet is gone since Kubernetes 1.16'],
-    ['apiVersion: apps/v1\nkind: Statefulset\n', 'manifest/unknown-kind 2:1 no kind "Statefulset" is registered for version "apps/v1"'],
-    ['apiVersion: v1\nkind: Service\nmetadata: {generateName: a-}\n', 'manifest/generated-name 3:12 Service has a generateName, so its name is not known before it is created'],
-    ['apiVersion: v1\nkind: Service\nmetadata:\n  labels: {}\n', 'rollout/admitted 3:1 Service "" is invalid: metadata.name: Required value: name or generateName is required'],
-    ['apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {}\n', 'rollout/admitted 3:1 StatefulSet.apps "" is invalid: metadata.name: Required value: name or generateName is required'],
+    [
+      'apiVersion: v1\nkind: X\n...\nb: 1\n',
+      'manifest/unread 4:1 what follows is not read: the document has already ended',
+    ],
+    [
+      '  apiVersion: v1\n  kind: X\n b: 1\n',
+      'manifest/unread 3:2 what follows is not read: the document has already ended',
+    ],
+    [
+      'apiVersion: v1\nkind: Service\nmetadata: {name: a}\nkind: Pod\n',
+      'manifest/duplicate-key 4:1 key "kind" already set in map',
+    ],
+    [
+      'apiVersion: apps/v1beta1\nkind: StatefulSet\n',
+      'manifest/removed-api 1:1 apps/v1beta1 StatefulSet is gone since Kubernetes 1.16',
+    ],
+    [
+      'apiVersion: apps/v1beta2\nkind: StatefulSet\n',
+      'manifest/removed-api 1:1 apps/v1beta2 StatefulSet is gone since Kubernetes 1.16',
+    ],
+    [
+      'apiVersion: extensions/v1beta1\nkind: StatefulSet\n',
+      'manifest/removed-api 1:1 extensions/v1beta1 StatefulSet is gone since Kubernetes 1.16',
+    ],
+    [
+      'apiVersion: apps/v1\nkind: Statefulset\n',
+      'manifest/unknown-kind 2:1 no kind "Statefulset" is registered for version "apps/v1"',
+    ],
+    [
+      'apiVersion: v1\nkind: Service\nmetadata: {generateName: a-}\n',
+      'manifest/generated-name 3:12 Service has a generateName, so its name is not known before it is created',
+    ],
+    [
+      'apiVersion: v1\nkind: Service\nmetadata:\n  labels: {}\n',
+      'rollout/admitted 3:1 Service "" is invalid: metadata.name: Required value: name or generateName is required',
+    ],
+    [
+      'apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {}\n',
+      'rollout/admitted 3:1 StatefulSet.apps "" is invalid: metadata.name: Required value: name or generateName is required',
+    ],
   ])('%j', (text, expected) => {
-    expect(told(read(text)).filter((line) => !line.includes('"kind" already') || expected.includes('"kind" already'))).toEqual([expected]);
+    expect(
+      told(read(text)).filter((line) => !line.includes('"kind" already') || expected.includes('"kind" already')),
+    ).toEqual([expected]);
   });
 
   it('distinguishes a template from a manifest that quotes one', () => {
-    expect(told(read('apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}\n'))).toEqual(['manifest/template 4:9 this is a template, not a manifest']);
-    expect(told(read('{{- if .Values.enabled }}\napiVersion: v1\n{{- end }}\n'))).toEqual(['manifest/template 1:1 this is a template, not a manifest']);
-    expect(told(read('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: "{{ $labels.pod }}"}\n'))).toEqual([]);
+    expect(told(read('apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}\n'))).toEqual([
+      'manifest/template 4:9 this is a template, not a manifest',
+    ]);
+    expect(told(read('{{- if .Values.enabled }}\napiVersion: v1\n{{- end }}\n'))).toEqual([
+      'manifest/template 1:1 this is a template, not a manifest',
+    ]);
+    expect(
+      told(read('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {a: "{{ $labels.pod }}"}\n')),
+    ).toEqual([]);
   });
 
-  it.each([['\u00a0', 'no-break space (U+00A0)'], ['\u2003', 'hidden character (U+2003)']])('names a space that hides the end of a key: %j', (space, name) => {
-    const { diagnostics: [{ advice }] } = read(`apiVersion: v1\nkind: Service\nmetadata:\n  name:${space}a\n  labels: {}\n`);
+  it.each([
+    ['\u00a0', 'no-break space (U+00A0)'],
+    ['\u2003', 'hidden character (U+2003)'],
+  ])('names a space that hides the end of a key: %j', (space, name) => {
+    const {
+      diagnostics: [{ advice }],
+    } = read(`apiVersion: v1\nkind: Service\nmetadata:\n  name:${space}a\n  labels: {}\n`);
     expect(advice).toBe(`write a space for the ${name} in line 4, column 8`);
   });
 
@@ -133,26 +212,33 @@ describe('diagnostics', () => {
   });
 
   it('names the Markdown fence of a manifest that was copied from a web page', () => {
-    const { diagnostics: [{ advice }] } = read(`\`\`\`yaml\n${STATEFUL_SET}\`\`\`\n`);
+    const {
+      diagnostics: [{ advice }],
+    } = read(`\`\`\`yaml\n${STATEFUL_SET}\`\`\`\n`);
     expect(advice).toBe('leave out the lines with ```, which are Markdown');
   });
 
   it('names both locations of a repeated object', () => {
     const result = readManifests([file('a.yaml', STATEFUL_SET), file('b.yaml', `---\n${STATEFUL_SET}`)]);
-    expect(result.diagnostics).toEqual([expect.objectContaining({
-      rule: 'manifest/duplicate-object',
-      message: 'StatefulSet default/web was already defined at a.yaml:4',
-      where: { file: 'b.yaml', line: 5, column: 3 },
-    })]);
+    expect(result.diagnostics).toEqual([
+      expect.objectContaining({
+        rule: 'manifest/duplicate-object',
+        message: 'StatefulSet default/web was already defined at a.yaml:4',
+        where: { file: 'b.yaml', line: 5, column: 3 },
+      }),
+    ]);
     expect(result.manifests.statefulSets).toHaveLength(1);
   });
 
   it('locates bytes that are not UTF-8', () => {
     const bytes = Uint8Array.from([...new TextEncoder().encode('a: 1\nb: é€𝄞'), 0xc3, 0x28]);
     expect(told(readManifests([{ path: 'a', bytes }]))).toEqual(['manifest/encoding 2:8 invalid UTF-8 at byte 17']);
-    expect(told(readManifests([{ path: 'a', bytes: Uint8Array.from([0x61, 0, 0x3a, 0]) }])))
-      .toEqual(['manifest/encoding 1:1 the file is UTF-16 without a byte order mark']);
-    expect(told(readManifests([{ path: 'a', bytes: Uint8Array.from([0xed, 0xa0, 0x80]) }]))).toEqual(['manifest/encoding 1:1 invalid UTF-8 at byte 0']);
+    expect(told(readManifests([{ path: 'a', bytes: Uint8Array.from([0x61, 0, 0x3a, 0]) }]))).toEqual([
+      'manifest/encoding 1:1 the file is UTF-16 without a byte order mark',
+    ]);
+    expect(told(readManifests([{ path: 'a', bytes: Uint8Array.from([0xed, 0xa0, 0x80]) }]))).toEqual([
+      'manifest/encoding 1:1 invalid UTF-8 at byte 0',
+    ]);
   });
 });
 
@@ -161,7 +247,10 @@ describe('UTF-16 with a byte order mark', () => {
   const bytes = (text: string) => new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le'));
   const swapped = (text: string) => new Uint8Array(Buffer.from(`\ufeff${text}`, 'utf16le').swap16());
 
-  it.each([['little', bytes], ['big', swapped]])('is read, %s end first', (_, encode) => {
+  it.each([
+    ['little', bytes],
+    ['big', swapped],
+  ])('is read, %s end first', (_, encode) => {
     const result = readManifests([{ path: 'a', bytes: encode(STATEFUL_SET.replaceAll('\n', '\r\n')) }]);
     expect(told(result)).toEqual([]);
     expect(result.manifests.statefulSets.map(({ at }) => at('metadata', 'name').line)).toEqual([4]);
@@ -217,11 +306,21 @@ describe('types that do not exist', () => {
   });
 
   it.each([
-    ['v1', 'Config'], ['v1', 'Template'], ['v1', 'Role'], ['v1', 'DeploymentConfig'], ['skaffold/v4beta6', 'Config'],
-    ['extensions/v1beta1', 'Ingress'], ['extensions/v1beta1', 'Deployment'], ['batch/v1beta1', 'CronJob'],
-    ['apps.kruise.io/v1beta1', 'StatefulSet'], ['apps.kruise.io/v1beta1', 'StatefullSet'],
-    ['serving.knative.dev/v1', 'Service'], ['networking.k8s.io/v1beta1', 'Ingress'], ['events.k8s.io/v1', 'Event'],
-    ['apps/v1', 'DeploymentList'], ['constructor', 'constructor'],
+    ['v1', 'Config'],
+    ['v1', 'Template'],
+    ['v1', 'Role'],
+    ['v1', 'DeploymentConfig'],
+    ['skaffold/v4beta6', 'Config'],
+    ['extensions/v1beta1', 'Ingress'],
+    ['extensions/v1beta1', 'Deployment'],
+    ['batch/v1beta1', 'CronJob'],
+    ['apps.kruise.io/v1beta1', 'StatefulSet'],
+    ['apps.kruise.io/v1beta1', 'StatefullSet'],
+    ['serving.knative.dev/v1', 'Service'],
+    ['networking.k8s.io/v1beta1', 'Ingress'],
+    ['events.k8s.io/v1', 'Event'],
+    ['apps/v1', 'DeploymentList'],
+    ['constructor', 'constructor'],
   ])('%s %s may exist', (apiVersion, kind) => {
     expect(adviceOf(apiVersion, kind)).toEqual([]);
   });
@@ -278,7 +377,9 @@ describe('a StatefulSet of a removed version', () => {
   };
 
   it('selects by the labels of its template if it has no selector', () => {
-    const { object, apiVersion, since, spec, advice } = readOld(old.replace('  selector:\n    matchLabels:\n      app: web\n', ''));
+    const { object, apiVersion, since, spec, advice } = readOld(
+      old.replace('  selector:\n    matchLabels:\n      app: web\n', ''),
+    );
     expect([object.apiVersion, object.name, apiVersion, since]).toEqual(['apps/v1', 'web', 'apps/v1beta1', '1.16']);
     expect(spec).toMatchObject({ serviceName: 'web', selector: { matchLabels: { app: 'web' } } });
     expect(advice).toEqual(['write apiVersion: apps/v1, and selector: {matchLabels: {app: "web"}}']);
@@ -291,7 +392,9 @@ describe('a StatefulSet of a removed version', () => {
   });
 
   it('has no selector if its template has no labels either', () => {
-    const { spec, advice } = readOld('apiVersion: apps/v1beta1\nkind: StatefulSet\nmetadata: {name: web}\nspec: {template: {spec: {}}}\n');
+    const { spec, advice } = readOld(
+      'apiVersion: apps/v1beta1\nkind: StatefulSet\nmetadata: {name: web}\nspec: {template: {spec: {}}}\n',
+    );
     expect(spec).toEqual({ template: { spec: {} } });
     expect(advice).toEqual(['write apiVersion: apps/v1']);
   });

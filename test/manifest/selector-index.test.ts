@@ -3,7 +3,16 @@ import { selects } from '../../src/manifest/selector';
 import { labelIndex, selectorIndex } from '../../src/manifest/selector-index';
 
 /** Goal: an index finds the same items as a comparison with all, in the same order, and compares few. */
-const LABELS: readonly ({ readonly [key: string]: string } | undefined)[] = [{}, { app: 'a' }, { app: 'b' }, { app: 'a', product: 'shop' }, { product: 'shop', app: 'b' }, { product: 'shop' }, { constructor: 'x' }, undefined];
+const LABELS: readonly ({ readonly [key: string]: string } | undefined)[] = [
+  {},
+  { app: 'a' },
+  { app: 'b' },
+  { app: 'a', product: 'shop' },
+  { product: 'shop', app: 'b' },
+  { product: 'shop' },
+  { constructor: 'x' },
+  undefined,
+];
 const SELECTORS: readonly (LabelSelector | undefined)[] = [
   undefined,
   {},
@@ -32,13 +41,21 @@ describe('of a hundred items that share a label, one is compared:', () => {
   let asked = 0;
 
   test('selectors', () => {
-    const find = selectorIndex(names, (name) => ({ get matchLabels() { asked++; return labelsOf(name); } }));
+    const find = selectorIndex(names, (name) => ({
+      get matchLabels() {
+        asked++;
+        return labelsOf(name);
+      },
+    }));
     asked = 0;
     expect([find(labelsOf('app7')), asked]).toEqual([['app7'], 1]);
   });
 
   test('labels', () => {
-    const find = labelIndex(names, (name) => { asked++; return labelsOf(name); });
+    const find = labelIndex(names, (name) => {
+      asked++;
+      return labelsOf(name);
+    });
     asked = 0;
     expect([find({ matchLabels: labelsOf('app7') }), asked]).toEqual([['app7'], 1]);
   });

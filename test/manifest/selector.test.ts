@@ -32,7 +32,12 @@ describe('selects', () => {
 });
 
 describe('a Service', () => {
-  it.each([[undefined, false], [{}, false], [{ app: 'web' }, true], [{ app: 'x' }, false]])('with the selector %j: %s', (selector, expected) => {
+  it.each([
+    [undefined, false],
+    [{}, false],
+    [{ app: 'web' }, true],
+    [{ app: 'x' }, false],
+  ])('with the selector %j: %s', (selector, expected) => {
     expect(serviceSelects(selector, labels)).toBe(expected);
   });
 });

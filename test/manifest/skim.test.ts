@@ -6,7 +6,7 @@ import { randomFrom } from '../cluster/problems';
 
 // Goal: skimming a document never gives another result than reading it. Method: both, on the same texts.
 describe('the skimmer agrees with the reader', () => {
-  it('in the recordings of Kubernetes\' own reader', () => {
+  it("in the recordings of Kubernetes' own reader", () => {
     const texts = readRecordings(join(__dirname, 'testdata/yaml.jsonl')).map(({ yaml }) => yaml);
     expect(texts.flatMap((text) => difference(text) ?? [])).toEqual([]);
     expect(texts.filter((text) => skimmed(text) !== undefined).length).toBeGreaterThan(30);
@@ -25,7 +25,9 @@ describe('the skimmer agrees with the reader', () => {
 });
 
 /** Manifests with every way to write a value that the skimmer understands. */
-const OBJECTS = [STATEFUL_SET, `apiVersion: apiextensions.k8s.io/v1
+const OBJECTS = [
+  STATEFUL_SET,
+  `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   annotations:
@@ -58,7 +60,8 @@ spec:
                 d: >
                   folded
                   text
-`, `# A configuration
+`,
+  `# A configuration
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -70,12 +73,63 @@ data:
     script.sh: |2
         #!/bin/sh
       echo\t"{{ .Name }}"
-`];
+`,
+];
 
 const PIECES = [
-  ' ', '  ', '\n', '\n  ', '\n    ', '-', '- ', ': ', ':', '#', ' #', '"', '\'', '|', '>', '|-', '|2', '[', ']', '{',
-  '}', '{}', '[]', ',', '&a ', '*a', '!', '%', '@', '`', '? ', 'a', '0', '~', 'null', '.inf', '\t', '\r', '\r\n', 'é',
-  '\u00a0', '\u2028', '\ufeff', '\u0085', '\\', '...', 'a: b', 'a:', '<<: ', '=', 'yes: 1', '1: 2', '{{ .a }}',
+  ' ',
+  '  ',
+  '\n',
+  '\n  ',
+  '\n    ',
+  '-',
+  '- ',
+  ': ',
+  ':',
+  '#',
+  ' #',
+  '"',
+  "'",
+  '|',
+  '>',
+  '|-',
+  '|2',
+  '[',
+  ']',
+  '{',
+  '}',
+  '{}',
+  '[]',
+  ',',
+  '&a ',
+  '*a',
+  '!',
+  '%',
+  '@',
+  '`',
+  '? ',
+  'a',
+  '0',
+  '~',
+  'null',
+  '.inf',
+  '\t',
+  '\r',
+  '\r\n',
+  'é',
+  '\u00a0',
+  '\u2028',
+  '\ufeff',
+  '\u0085',
+  '\\',
+  '...',
+  'a: b',
+  'a:',
+  '<<: ',
+  '=',
+  'yes: 1',
+  '1: 2',
+  '{{ .a }}',
 ];
 
 /** Inserts or removes a few pieces, or moves a line. */

@@ -11,7 +11,7 @@ function json(text: string): string {
 }
 
 // Goal: YAML is read exactly as Kubernetes reads it. Method: recordings of sigs.k8s.io/yaml 1.4.0 on generated texts, compared byte by byte.
-describe('recordings of Kubernetes\' own reader', () => {
+describe("recordings of Kubernetes' own reader", () => {
   const recordings = readRecordings(join(__dirname, 'testdata/yaml.jsonl'));
 
   it('are more than 300', () => {
@@ -26,17 +26,40 @@ describe('recordings of Kubernetes\' own reader', () => {
 
 // Known differences from Kubernetes. If one is repaired, this fails: move its recording to testdata/yaml.jsonl.
 describe('known differences', () => {
-  it.each(readRecordings(join(__dirname, 'testdata/yaml-known-differences.jsonl')).map((recording) => [recording.kind, recording]))('%s', (_, recording) => {
+  it.each(
+    readRecordings(join(__dirname, 'testdata/yaml-known-differences.jsonl')).map((recording) => [
+      recording.kind,
+      recording,
+    ]),
+  )('%s', (_, recording) => {
     expect(agrees(recording, recordOurs(recording.yaml))).toBe(false);
   });
 });
 
 describe('scalars', () => {
   it.each([
-    ['yes', 'true'], ['017', '15'], ['0o17', '15'], ['08', '8'], ['1_000', '1000'], ['1:30', '"1:30"'], ['2001-01-01', '"2001-01-01"'],
-    ['9223372036854775807', '9223372036854775807'], ['18446744073709551615', '18446744073709551615'], ['18446744073709551616', '18446744073709552000'],
-    ['1e400', '"1e400"'], ['1e21', '1e+21'], ['1e-7', '1e-7'], ['0.000001', '0.000001'], ['-0.0', '-0'], ['-0', '0'], ['"<&>"', '"\\u003c\\u0026\\u003e"'],
-    ['.inf', 'error unsupported value: +Inf'], ['-.inf', 'error unsupported value: -Inf'], ['! 12', '"12"'], ['!!binary aGk=', '"hi"'], ['!!binary //8=', '"\\ufffd\\ufffd"'],
+    ['yes', 'true'],
+    ['017', '15'],
+    ['0o17', '15'],
+    ['08', '8'],
+    ['1_000', '1000'],
+    ['1:30', '"1:30"'],
+    ['2001-01-01', '"2001-01-01"'],
+    ['9223372036854775807', '9223372036854775807'],
+    ['18446744073709551615', '18446744073709551615'],
+    ['18446744073709551616', '18446744073709552000'],
+    ['1e400', '"1e400"'],
+    ['1e21', '1e+21'],
+    ['1e-7', '1e-7'],
+    ['0.000001', '0.000001'],
+    ['-0.0', '-0'],
+    ['-0', '0'],
+    ['"<&>"', '"\\u003c\\u0026\\u003e"'],
+    ['.inf', 'error unsupported value: +Inf'],
+    ['-.inf', 'error unsupported value: -Inf'],
+    ['! 12', '"12"'],
+    ['!!binary aGk=', '"hi"'],
+    ['!!binary //8=', '"\\ufffd\\ufffd"'],
   ])('%s is %s', (text, expected) => {
     expect(json(`a: ${text}\n`)).toBe(expected.startsWith('error') ? expected : `{"a":${expected}}`);
   });
@@ -44,8 +67,9 @@ describe('scalars', () => {
 
 describe('mappings', () => {
   it('turns scalar keys into strings', () => {
-    expect(json('017: a\nyes: b\n1.50: c\n16777217.5: d\n3775610.3: e\n100774.734: f\n.nan: g\n'))
-      .toBe('{".nan":"g","1.5":"c","1.6777218e+07":"d","100774.734":"f","15":"a","3.7756102e+06":"e","true":"b"}');
+    expect(json('017: a\nyes: b\n1.50: c\n16777217.5: d\n3775610.3: e\n100774.734: f\n.nan: g\n')).toBe(
+      '{".nan":"g","1.5":"c","1.6777218e+07":"d","100774.734":"f","15":"a","3.7756102e+06":"e","true":"b"}',
+    );
   });
 
   it('merges in the order of go-yaml: the lower line wins', () => {
@@ -54,7 +78,12 @@ describe('mappings', () => {
 
   it('reports duplicate keys without refusing them', () => {
     const document = readYaml('a: 1\nb: {c: 1, c: 2}\na: 3\n');
-    expect(document).toMatchObject({ duplicates: [{ message: 'key "c" already set in map', offset: 15 }, { message: 'key "a" already set in map', offset: 21 }] });
+    expect(document).toMatchObject({
+      duplicates: [
+        { message: 'key "c" already set in map', offset: 15 },
+        { message: 'key "a" already set in map', offset: 21 },
+      ],
+    });
   });
 
   it.each([
@@ -109,7 +138,9 @@ describe('the grammar of libyaml', () => {
 // Goal: no key of the input changes Object.prototype. Method: all keys that could.
 describe('dangerous keys', () => {
   it('are ordinary keys', () => {
-    const document = readYaml('__proto__: {polluted: 1}\nconstructor: {prototype: {polluted: 1}}\n? !!binary X19wcm90b19f\n: 2\n');
+    const document = readYaml(
+      '__proto__: {polluted: 1}\nconstructor: {prototype: {polluted: 1}}\n? !!binary X19wcm90b19f\n: 2\n',
+    );
     if (document.problem !== undefined || document.node === undefined) throw new Error('not read');
     const value = toValue(document.node) as { [key: string]: object };
     expect(Object.keys(value)).toEqual(['__proto__', 'constructor']);

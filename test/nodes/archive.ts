@@ -37,20 +37,26 @@ export function archiveOf(image: Image, folders: readonly string[]): Buffer {
       writeFileSync(join(work, PLACEHOLDER), folder);
       return blob('layer.v1.tar', tar(PLACEHOLDER));
     });
-    const config = blob('config.v1+json', JSON.stringify({
-      os: 'linux',
-      architecture: process.arch === 'x64' ? 'amd64' : process.arch,
-      rootfs: { type: 'layers', diff_ids: layers.map(({ digest }) => digest) },
-      config: {
-        User: image.user?.toString(),
-        Env: Object.entries({ PATH, ...image.environment }).map(([variable, value]) => `${variable}=${value}`),
-        WorkingDir: image.workingDirectory,
-        Entrypoint: image.entrypoint,
-        Cmd: image.command,
-        StopSignal: image.stopSignal,
-      },
-    }));
-    const manifest = blob('manifest.v1+json', JSON.stringify({ schemaVersion: 2, mediaType: `${OCI}manifest.v1+json`, config, layers }));
+    const config = blob(
+      'config.v1+json',
+      JSON.stringify({
+        os: 'linux',
+        architecture: process.arch === 'x64' ? 'amd64' : process.arch,
+        rootfs: { type: 'layers', diff_ids: layers.map(({ digest }) => digest) },
+        config: {
+          User: image.user?.toString(),
+          Env: Object.entries({ PATH, ...image.environment }).map(([variable, value]) => `${variable}=${value}`),
+          WorkingDir: image.workingDirectory,
+          Entrypoint: image.entrypoint,
+          Cmd: image.command,
+          StopSignal: image.stopSignal,
+        },
+      }),
+    );
+    const manifest = blob(
+      'manifest.v1+json',
+      JSON.stringify({ schemaVersion: 2, mediaType: `${OCI}manifest.v1+json`, config, layers }),
+    );
     const manifests = [{ ...manifest, annotations: { 'io.containerd.image.name': UNMOUNTED } }];
     writeFileSync(join(work, 'index.json'), JSON.stringify({ schemaVersion: 2, manifests }));
     writeFileSync(join(work, 'oci-layout'), JSON.stringify({ imageLayoutVersion: '1.0.0' }));

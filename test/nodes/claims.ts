@@ -17,17 +17,28 @@ export class Claims {
     const { namespace } = this;
     // With this annotation, machine/volumes.py does not wait for a pod.
     const annotations = namespace.isLocal ? { 'volume.kubernetes.io/storage-provisioner': 'example.com/disks' } : {};
-    return namespace.get('pvc', name) ?? JSON.parse(namespace.kubectl(['create', '--filename=-', '--output=json'], {
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: { name, annotations },
-      spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: `${mebibytes}Mi` } } },
-    }));
+    return (
+      namespace.get('pvc', name) ??
+      JSON.parse(
+        namespace.kubectl(['create', '--filename=-', '--output=json'], {
+          apiVersion: 'v1',
+          kind: 'PersistentVolumeClaim',
+          metadata: { name, annotations },
+          spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: `${mebibytes}Mi` } } },
+        }),
+      )
+    );
   }
 
   public folderOf(name: string): string {
     const { machine } = this.namespace;
-    const wait = ['wait', '--for=jsonpath={.spec.volumeName}', '--timeout=5m', '--output=jsonpath={.spec.volumeName}', `pvc/${name}`];
+    const wait = [
+      'wait',
+      '--for=jsonpath={.spec.volumeName}',
+      '--timeout=5m',
+      '--output=jsonpath={.spec.volumeName}',
+      `pvc/${name}`,
+    ];
     return machine.folderOf(this.ensure(name).spec.volumeName ?? this.namespace.kubectl(wait));
   }
 

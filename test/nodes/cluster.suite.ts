@@ -15,10 +15,24 @@ const OBJECTS = [
       serviceName: 'store',
       podManagementPolicy: 'Parallel',
       selector: { matchLabels: labels },
-      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '64Mi' } } } }],
+      volumeClaimTemplates: [
+        {
+          metadata: { name: 'data' },
+          spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '64Mi' } } },
+        },
+      ],
       template: {
         metadata: { labels },
-        spec: { containers: [{ name: 'store', image: 'store:1', command: ['sh', '-c', SERVER], volumeMounts: [{ name: 'data', mountPath: '/data' }] }] },
+        spec: {
+          containers: [
+            {
+              name: 'store',
+              image: 'store:1',
+              command: ['sh', '-c', SERVER],
+              volumeMounts: [{ name: 'data', mountPath: '/data' }],
+            },
+          ],
+        },
       },
     },
   },
@@ -26,20 +40,32 @@ const OBJECTS = [
 
 let cluster: Cluster;
 beforeAll(async () => {
-  cluster = new Cluster({ imageOf: () => ({ packages: ['busybox'], users: { store: 700 }, without: ['perl'] }), losesUnsynced: true });
+  cluster = new Cluster({
+    imageOf: () => ({ packages: ['busybox'], users: { store: 700 }, without: ['perl'] }),
+    losesUnsynced: true,
+  });
   cluster.apply(OBJECTS);
   await cluster.settled('store');
 });
 afterAll(() => cluster?.end());
 
 const sh = (script: string, pod = 'store-0') => cluster.exec(pod, 'store', ['sh', '-c', script]);
-const connect = async (address = cluster.pod('store-1').address) => (await sh(`timeout 2 bash -c ': <> /dev/tcp/${address}/8080'`)).status;
+const connect = async (address = cluster.pod('store-1').address) =>
+  (await sh(`timeout 2 bash -c ': <> /dev/tcp/${address}/8080'`)).status;
 const TIMED_OUT = 124;
 
 test('a stand-in has its users and lacks its programs, and a command has its own status and streams', async () => {
-  expect(await sh('id -u store; command -v perl; echo no >&2; exit 3')).toEqual({ status: 3, stdout: '700\n', stderr: 'no\n' });
+  expect(await sh('id -u store; command -v perl; echo no >&2; exit 3')).toEqual({
+    status: 3,
+    stdout: '700\n',
+    stderr: 'no\n',
+  });
   const containers = [{ name: 'task', image: 'store:1', command: ['sh', '-c', 'echo out; echo error >&2; exit 4'] }];
-  expect(await cluster.run('task', { spec: { containers } })).toEqual({ status: 4, stdout: 'out\n', stderr: 'error\n' });
+  expect(await cluster.run('task', { spec: { containers } })).toEqual({
+    status: 4,
+    stdout: 'out\n',
+    stderr: 'error\n',
+  });
   expect(await cluster.pod('store-0').debug(containers[0])).toEqual({ status: 4, stdout: 'out\n', stderr: 'error\n' });
 });
 
@@ -95,12 +121,19 @@ test('the address of a deleted pod does not answer, and another pod can get it',
 });
 
 test('a NetworkPolicy keeps pods out only while policies are enforced', async () => {
-  cluster.apply([{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'none' }, spec: { podSelector: {} } }]);
+  cluster.apply([
+    {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name: 'none' },
+      spec: { podSelector: {} },
+    },
+  ]);
   expect(await connect()).toBe(0);
   cluster.enforcesPolicies = true;
-  await cluster.until('the connection fails', async () => await connect() !== 0);
+  await cluster.until('the connection fails', async () => (await connect()) !== 0);
   cluster.enforcesPolicies = false;
-  await cluster.until('it succeeds again', async () => await connect() === 0);
+  await cluster.until('it succeeds again', async () => (await connect()) === 0);
 });
 
 test('a test that ends leaves no node cordoned', async () => {

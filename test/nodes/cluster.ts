@@ -59,7 +59,7 @@ export class Cluster {
     this.version = JSON.parse(this.kubectl(['get', '--raw', '/version'])).gitVersion;
     this.claims = new Claims(this.own);
     this.own.watch('/api/v1', 'pods', (pod, isGone) => this.guarded(() => this.see(pod, isGone)));
-    this.own.watch('/apis/apps/v1', 'statefulsets', set => this.sets.set(set.metadata.name, set));
+    this.own.watch('/apis/apps/v1', 'statefulsets', (set) => this.sets.set(set.metadata.name, set));
     this.timer = setInterval(() => this.guarded(() => this.holdAndRelease()), 100);
     this.send(Object.entries(props.secrets ?? {}).map(([name, values]) => secretOf(name, values)));
   }
@@ -80,14 +80,19 @@ export class Cluster {
   /** Like `kubectl apply`, but Jobs and CronJobs start only with `run`, and a claim that a pod names is created. */
   public apply(objects: readonly any[]): void {
     const sent = objects.flatMap((object) => {
-      const { kind, metadata: { name }, spec } = object;
+      const {
+        kind,
+        metadata: { name },
+        spec,
+      } = object;
       if (kind === 'Job' || kind === 'CronJob') this.tasks.set(name, (spec.jobTemplate?.spec ?? spec).template);
       if (kind === 'NetworkPolicy') this.policies.set(name, object);
-      if (kind === 'Job' || kind === 'NetworkPolicy' && !this.isEnforcing || kind === 'Pod' && this.pods.has(name)) return [];
+      if (kind === 'Job' || (kind === 'NetworkPolicy' && !this.isEnforcing) || (kind === 'Pod' && this.pods.has(name)))
+        return [];
       return kind === 'CronJob' ? { ...object, spec: { ...spec, suspend: true } } : object;
     });
     const given = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim').map(({ metadata }) => metadata.name);
-    for (const { kind, spec } of sent.filter(each => ['Pod', 'StatefulSet', 'Deployment'].includes(each.kind))) {
+    for (const { kind, spec } of sent.filter((each) => ['Pod', 'StatefulSet', 'Deployment'].includes(each.kind))) {
       const pod = spec.template?.spec ?? spec;
       if (kind === 'StatefulSet' && this.own.isLocal) this.ensureNodes(spec.replicas ?? 1);
       this.load(...imagesOf(pod));
@@ -99,7 +104,7 @@ export class Cluster {
   /** Deletes the objects that only the old manifests have. */
   public prune(old: readonly any[], present: readonly any[]): void {
     const kept = present.map(idOf);
-    const pruned = old.map(idOf).filter(id => !kept.includes(id));
+    const pruned = old.map(idOf).filter((id) => !kept.includes(id));
     if (pruned.length > 0) this.kubectl(['delete', '--ignore-not-found', '--wait=false', ...pruned]);
   }
 
@@ -139,19 +144,34 @@ export class Cluster {
 
   /** Waits until the set has all of its pods and no others, each is ready with the current template, and its logins work. */
   public async settled(name: string): Promise<void> {
-    const generation = Number(await this.type(`kubectl get statefulset ${name} --output=jsonpath={.metadata.generation}`));
+    const generation = Number(
+      await this.type(`kubectl get statefulset ${name} --output=jsonpath={.metadata.generation}`),
+    );
     await this.until(`${name} is rolled out`, () => {
       const { spec, status } = this.sets.get(name) ?? {};
       const pods = [...this.pods.values()].filter(({ metadata }) => metadata.ownerReferences?.[0].name === name);
-      return status?.observedGeneration >= generation && pods.length === spec.replicas
-        && pods.every(({ ready, metadata }) => ready && metadata.labels['controller-revision-hash'] === status.updateRevision);
+      return (
+        status?.observedGeneration >= generation &&
+        pods.length === spec.replicas &&
+        pods.every(
+          ({ ready, metadata }) => ready && metadata.labels['controller-revision-hash'] === status.updateRevision,
+        )
+      );
     });
-    const accounts = (await this.type(`kubectl get deployment ${name}-accounts --ignore-not-found --output=name`)).trim();
-    if (accounts) await this.until(`the logins of ${name} work`, () => this.type(`kubectl rollout status ${accounts} --timeout=10s`).then(() => true, () => false));
+    const accounts = (
+      await this.type(`kubectl get deployment ${name}-accounts --ignore-not-found --output=name`)
+    ).trim();
+    if (accounts)
+      await this.until(`the logins of ${name} work`, () =>
+        this.type(`kubectl rollout status ${accounts} --timeout=10s`).then(
+          () => true,
+          () => false,
+        ),
+      );
   }
 
   public async until(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {
-    for (const end = Date.now() + TIMEOUT * 1000; !await condition(); await pause(0.25)) {
+    for (const end = Date.now() + TIMEOUT * 1000; !(await condition()); await pause(0.25)) {
       if (this.fault) throw this.fault;
       if (Date.now() > end) throw new Error(`not within ${TIMEOUT} seconds: ${description}\n${this.describe()}`);
     }
@@ -164,7 +184,9 @@ export class Cluster {
       if (last) await pause(seconds);
       last = await attempt();
       return last.status === 0;
-    }).catch((error) => { throw new Error(`${last?.stdout}${last?.stderr}\n${error.message}`); });
+    }).catch((error) => {
+      throw new Error(`${last?.stdout}${last?.stderr}\n${error.message}`);
+    });
     return last!.stdout.trim();
   }
 
@@ -175,12 +197,13 @@ export class Cluster {
   }
 
   public areReady(...names: readonly string[]): boolean {
-    return names.every(name => this.pods.get(name)?.ready);
+    return names.every((name) => this.pods.get(name)?.ready);
   }
 
   /** Like `kubectl exec`. It waits for a pod that `apply` has just created, but not for a pod of a set. */
   public async exec(pod: string, container: string, command: readonly string[], seconds?: number): Promise<Result> {
-    const isStarting = (found = this.pods.get(pod)) => found?.status.phase === 'Pending' && !found.metadata.ownerReferences;
+    const isStarting = (found = this.pods.get(pod)) =>
+      found?.status.phase === 'Pending' && !found.metadata.ownerReferences;
     await this.until(`${pod} has started`, () => !isStarting());
     return exec(this.own, pod, container, command, seconds);
   }
@@ -189,13 +212,19 @@ export class Cluster {
    * Runs the pod of a Job or CronJob, or of another template, and returns its result. `change` replaces values of
    * environment variables.
    */
-  public async run(name: string, given: any = this.templateOf(name), change: { readonly [variable: string]: string } = {}): Promise<Result> {
+  public async run(
+    name: string,
+    given: any = this.templateOf(name),
+    change: { readonly [variable: string]: string } = {},
+  ): Promise<Result> {
     const spec = structuredClone({ ...given.spec, restartPolicy: 'Never' });
-    for (const { env = [] } of spec.containers) for (const variable of env) variable.value = change[variable.name] ?? variable.value;
+    for (const { env = [] } of spec.containers)
+      for (const variable of env) variable.value = change[variable.name] ?? variable.value;
     this.apply([{ kind: 'Pod', metadata: { ...given.metadata, name }, spec }]);
     const pod = this.pod(name);
     await this.until(`${name} has ended`, () => pod.hasEnded);
-    const isSidecar = (each: string) => spec.initContainers?.some((init: any) => init.name === each && init.restartPolicy === 'Always');
+    const isSidecar = (each: string) =>
+      spec.initContainers?.some((init: any) => init.name === each && init.restartPolicy === 'Always');
     const failed = pod.statuses.find(({ name: each, state }) => state.terminated?.exitCode && !isSidecar(each));
     const result = pod.resultOf(failed?.name ?? spec.containers[0].name);
     this.kubectl(['delete', 'pod', name, '--wait=false']);
@@ -214,7 +243,7 @@ export class Cluster {
   /** Kills pods at the same moment, as a power cut does. They stay away until `bringBack`. */
   public async powerOff(...names: readonly string[]): Promise<void> {
     for (const name of names) this.absent.add(name);
-    const pods = names.map(name => this.pod(name));
+    const pods = names.map((name) => this.pod(name));
     if (this.props.losesUnsynced) {
       // First stop them all, which is quick. Then cut them off, or the kernel would close their connections.
       for (const pod of pods) pod.setFrozen(true);
@@ -236,9 +265,10 @@ export class Cluster {
 
   /** Takes a label from all nodes. Returns a function that gives it back. */
   public withoutNodeLabel(key: string): () => void {
-    const values = this.own.machine.nodes.map(node => [node, this.own.get('node', node).metadata.labels[key]]);
+    const values = this.own.machine.nodes.map((node) => [node, this.own.get('node', node).metadata.labels[key]]);
     this.kubectl(['label', 'nodes', '--all', `${key}-`]);
-    return () => values.forEach(([node, value]) => this.kubectl(['label', 'node', node, '--overwrite', `${key}=${value}`]));
+    return () =>
+      values.forEach(([node, value]) => this.kubectl(['label', 'node', node, '--overwrite', `${key}=${value}`]));
   }
 
   /** Creates a claim with another size than its template has. Call it before a pod uses the claim. */
@@ -251,9 +281,14 @@ export class Cluster {
     const { bavail, blocks, bsize } = statfsSync(this.claim(name));
     // No server looks into this folder.
     const file = join(this.claim(name), 'lost+found', 'ballast');
-    const { status, stderr } = spawnSync('fallocate', ['--length', String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize), file]);
+    const { status, stderr } = spawnSync('fallocate', [
+      '--length',
+      String(Math.max(1, Math.floor(bavail - free * blocks)) * bsize),
+      file,
+    ]);
     // A server may have taken the rest in the meantime. The file then has all that was left.
-    if (status !== 0 && statfsSync(this.claim(name)).bavail > free * blocks) throw new Error(`cannot fill ${name}: ${stderr}`);
+    if (status !== 0 && statfsSync(this.claim(name)).bavail > free * blocks)
+      throw new Error(`cannot fill ${name}: ${stderr}`);
     return () => rmSync(file);
   }
 
@@ -287,18 +322,35 @@ export class Cluster {
 
   /** The states of the pods with the ends of their logs, and the latest warnings. */
   public describe(): string {
-    const warnings = this.kubectl(['events', '--types=Warning']).split('\n').slice(-12).map(line => line.slice(0, 400));
-    return [...[...this.pods.values()].flatMap(pod => [`--- ${pod.name}${pod.ready ? '' : ' is not ready'}, restarted ${pod.restarts} times`,
-      ...pod.containerNames.map(name => `${name}: ${excerpt(pod.log(name))}`)]), ...warnings].join('\n');
+    const warnings = this.kubectl(['events', '--types=Warning'])
+      .split('\n')
+      .slice(-12)
+      .map((line) => line.slice(0, 400));
+    return [
+      ...[...this.pods.values()].flatMap((pod) => [
+        `--- ${pod.name}${pod.ready ? '' : ' is not ready'}, restarted ${pod.restarts} times`,
+        ...pod.containerNames.map((name) => `${name}: ${excerpt(pod.log(name))}`),
+      ]),
+      ...warnings,
+    ].join('\n');
   }
 
   private send(objects: readonly any[]): void {
     if (objects.length === 0) return;
-    const items = objects.map(object => ({ apiVersion: 'v1', ...object, metadata: { ...object.metadata, namespace: this.namespace } }));
+    const items = objects.map((object) => ({
+      apiVersion: 'v1',
+      ...object,
+      metadata: { ...object.metadata, namespace: this.namespace },
+    }));
     // No registry has the stand-ins. Kubernetes would ask one for each image without a tag.
-    const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, (key, value) => this.own.isLocal && /^(initC|c)ontainers$/.test(key)
-      ? value?.map((container: any) => ({ ...container, imagePullPolicy: 'IfNotPresent' })) : value);
-    const applied = JSON.parse(this.kubectl(['apply', '--server-side', '--force-conflicts', '--filename=-', '--output=json'], list));
+    const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items }, (key, value) =>
+      this.own.isLocal && /^(initC|c)ontainers$/.test(key)
+        ? value?.map((container: any) => ({ ...container, imagePullPolicy: 'IfNotPresent' }))
+        : value,
+    );
+    const applied = JSON.parse(
+      this.kubectl(['apply', '--server-side', '--force-conflicts', '--filename=-', '--output=json'], list),
+    );
     for (const object of applied.items ?? [applied]) if (object.kind === 'Pod') this.see(object, false);
   }
 
@@ -330,14 +382,16 @@ export class Cluster {
 
   private async deleteAll(pods: readonly Pod[], grace: number | undefined, absence: number): Promise<void> {
     for (const pod of pods) this.hold(pod, absence);
-    const period = grace === undefined ? [] : [`--grace-period=${grace}`, ...grace === 0 ? ['--force'] : []];
+    const period = grace === undefined ? [] : [`--grace-period=${grace}`, ...(grace === 0 ? ['--force'] : [])];
     const killed = grace === 0 && this.own.isLocal ? pods.filter(({ spec }) => spec.nodeName) : [];
     // A stopped process cannot act on the signal of the kubelet.
     for (const pod of killed) pod.setFrozen(true);
     this.kubectl(['delete', 'pod', ...pods.map(({ name }) => name), '--wait=false', ...period]);
     for (const pod of killed) pod.kill();
-    await this.until(`${pods.map(({ name }) => name).join(', ')} ended`, () => pods.every(pod => pod.stopping && pod.hasEnded));
-    await Promise.all(pods.map(pod => pod.logsEnded()));
+    await this.until(`${pods.map(({ name }) => name).join(', ')} ended`, () =>
+      pods.every((pod) => pod.stopping && pod.hasEnded),
+    );
+    await Promise.all(pods.map((pod) => pod.logsEnded()));
     await pause(absence);
     // The caller goes on before the next round of `holdAndRelease`, and may still replace the disk.
     for (const pod of pods) this.held.set(pod, { absence: 0 });
@@ -352,7 +406,7 @@ export class Cluster {
 
   private holdAndRelease(): void {
     for (const pod of this.pods.values()) {
-      if (this.held.has(pod) || pod.stopping || !this.absent.has(pod.name) && this.absence === 0) continue;
+      if (this.held.has(pod) || pod.stopping || (!this.absent.has(pod.name) && this.absence === 0)) continue;
       this.setFinalizers(pod, [FINALIZER]);
       this.held.set(pod, { absence: this.absence });
     }
@@ -367,7 +421,14 @@ export class Cluster {
 
   private setFinalizers(pod: Pod, finalizers: readonly string[]): void {
     try {
-      this.kubectl(['patch', 'pod', pod.name, '--type=merge', '--patch', JSON.stringify({ metadata: { uid: pod.metadata.uid, finalizers } })]);
+      this.kubectl([
+        'patch',
+        'pod',
+        pod.name,
+        '--type=merge',
+        '--patch',
+        JSON.stringify({ metadata: { uid: pod.metadata.uid, finalizers } }),
+      ]);
     } catch (error) {
       // Unless a controller has just deleted the pod.
       const found = this.own.get('pod', pod.name)?.metadata;
@@ -392,7 +453,8 @@ export class Cluster {
 
 const idOf = ({ kind, metadata }: any): string => `${kind}/${metadata.name}`;
 
-const imagesOf = (spec: any): string[] => [...spec.initContainers ?? [], ...spec.containers].map(({ image }) => image);
+const imagesOf = (spec: any): string[] =>
+  [...(spec.initContainers ?? []), ...spec.containers].map(({ image }) => image);
 
 const secretOf = (name: string, values: Secrets[string]): object => ({
   kind: 'Secret',
@@ -403,5 +465,11 @@ const secretOf = (name: string, values: Secrets[string]): object => ({
 /** The last errors in a log, and its end. */
 function excerpt(log: string): string {
   const lines = log.split('\n');
-  return [...lines.slice(0, -15).filter(each => /ERROR|FATAL|\[error\]/.test(each)).slice(-10), ...lines.slice(-15)].join('\n');
+  return [
+    ...lines
+      .slice(0, -15)
+      .filter((each) => /ERROR|FATAL|\[error\]/.test(each))
+      .slice(-10),
+    ...lines.slice(-15),
+  ].join('\n');
 }

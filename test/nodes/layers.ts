@@ -8,49 +8,68 @@ import { CACHE, installed } from '../engines/shared/servers';
 export const sha256 = (data: string | Buffer): string => createHash('sha256').update(data).digest('hex');
 
 /** Settings and data that the packages of servers bring along. The official images have none of Debian's. */
-const OF_SERVERS = ['haproxy', 'mysql', 'postgresql', 'rabbitmq', 'redis', 'valkey']
-  .flatMap(name => ['/etc', '/run', '/var/lib', '/var/log'].map(folder => `${folder}/${name}`));
+const OF_SERVERS = ['haproxy', 'mysql', 'postgresql', 'rabbitmq', 'redis', 'valkey'].flatMap((name) =>
+  ['/etc', '/run', '/var/lib', '/var/log'].map((folder) => `${folder}/${name}`),
+);
 
 /** Builds the layers of an image unless they are in the cache, and returns their folders, the lowest first. */
 export function layersOf(image: Image): string[] {
   const system = systemWith(image.packages ?? [], image.system);
   const lower = [...system, ...Object.entries(image.folders ?? {}).map(([path, folder]) => copyOf(folder, path))];
-  return [...lower, run(lower, [
-    `rm -rf ${OF_SERVERS.join(' ')}`,
-    ...Object.entries(image.users).map(([name, id]) => `sed -i '/^${name}:/d; /^[^:]*:x:${id}:/d' /etc/passwd /etc/group
+  return [
+    ...lower,
+    run(
+      lower,
+      [
+        `rm -rf ${OF_SERVERS.join(' ')}`,
+        ...Object.entries(image.users).map(
+          ([name, id]) => `sed -i '/^${name}:/d; /^[^:]*:x:${id}:/d' /etc/passwd /etc/group
       echo ${name}:x:${id}:${id}::/:/bin/sh >> /etc/passwd
-      echo ${name}:x:${id}: >> /etc/group`),
-    image.build ?? '',
-    ...(image.without ?? []).map(program => `rm -f /usr/bin/${program} /usr/sbin/${program}`),
-  ].join('\n'))];
+      echo ${name}:x:${id}: >> /etc/group`,
+        ),
+        image.build ?? '',
+        ...(image.without ?? []).map((program) => `rm -f /usr/bin/${program} /usr/sbin/${program}`),
+      ].join('\n'),
+    ),
+  ];
 }
 
 /** The layers of a Debian system with these packages. */
 export function systemWith(packages: readonly string[], system = installed('debian-13')): string[] {
   if (packages.length === 0) return [system];
-  return [system, run([system], `printf '#!/bin/sh\\nexit 101\\n' > /usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d
+  return [
+    system,
+    run(
+      [system],
+      `printf '#!/bin/sh\\nexit 101\\n' > /usr/sbin/policy-rc.d; chmod +x /usr/sbin/policy-rc.d
     mkdir -p /etc/postgresql-common/createcluster.d
     echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.d/none.conf
     apt-get update
     apt-get install -y --no-install-recommends -o Dpkg::Options::=--force-unsafe-io ${packages.join(' ')}
-    apt-get clean`)];
+    apt-get clean`,
+    ),
+  ];
 }
 
 function run(lower: readonly string[], script: string): string {
   return cached([lower.map(stampOf), script], (folder) => {
     const args = [join(__dirname, 'layer.sh'), folder, ...[...lower].reverse()];
     const { status, stdout, stderr } = spawnSync('bash', args, { input: script, encoding: 'utf8', maxBuffer: 2 ** 28 });
-    if (status !== 0) throw new Error(`cannot build the layer:\n${script}\n${stdout.slice(-2000)}${stderr.slice(-2000)}`);
+    if (status !== 0)
+      throw new Error(`cannot build the layer:\n${script}\n${stdout.slice(-2000)}${stderr.slice(-2000)}`);
   });
 }
 
 function copyOf(source: string, path: string): string {
-  return cached([path, stampOf(source), ...readdirSync(source).map(name => stampOf(join(source, name)))], (folder) => {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    // Hard links take no time and no space, but need the same file system.
-    const links = lstatSync(source).dev === lstatSync(folder).dev ? ['--link'] : [];
-    execFileSync('cp', ['--archive', ...links, '--no-target-directory', source, join(folder, path)]);
-  });
+  return cached(
+    [path, stampOf(source), ...readdirSync(source).map((name) => stampOf(join(source, name)))],
+    (folder) => {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      // Hard links take no time and no space, but need the same file system.
+      const links = lstatSync(source).dev === lstatSync(folder).dev ? ['--link'] : [];
+      execFileSync('cp', ['--archive', ...links, '--no-target-directory', source, join(folder, path)]);
+    },
+  );
 }
 
 /** Changes when a file is written, or a folder is installed again. */

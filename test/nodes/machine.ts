@@ -8,7 +8,16 @@ import { CACHE, installed } from '../engines/shared/servers';
 
 const RUN = join(CACHE, 'nodes');
 export const NODE_PACKAGES = [
-  'containerd', 'runc', 'containernetworking-plugins', 'iptables', 'ipset', 'nftables', 'conntrack', 'iproute2', 'catatonit', 'procps',
+  'containerd',
+  'runc',
+  'containernetworking-plugins',
+  'iptables',
+  'ipset',
+  'nftables',
+  'conntrack',
+  'iproute2',
+  'catatonit',
+  'procps',
 ];
 const SNAPSHOTS = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 /** The mounts are read-only, because containerd deletes the files of a snapshot that no image has any more. */
@@ -20,11 +29,17 @@ done
 ctr --namespace k8s.io images tag --force ${UNMOUNTED} '${fullName(name)}'
 ctr --namespace k8s.io images remove ${UNMOUNTED}`;
 
-const ELSEWHERE = 'On another machine, set KUBECONFIG to a cluster with three nodes, such as one of kind. It runs the official images,'
-  + ' and the tests that need no power cut, cut network or files of a volume.';
+const ELSEWHERE =
+  'On another machine, set KUBECONFIG to a cluster with three nodes, such as one of kind. It runs the official images,' +
+  ' and the tests that need no power cut, cut network or files of a volume.';
 
 function run([program, ...args]: readonly string[], input?: string | Buffer): string {
-  return execFileSync(program, args, { env: { ...process.env, NODES_CACHE: CACHE }, input, encoding: 'utf8', stdio: 'pipe' }).trim();
+  return execFileSync(program, args, {
+    env: { ...process.env, NODES_CACHE: CACHE },
+    input,
+    encoding: 'utf8',
+    stdio: 'pipe',
+  }).trim();
 }
 
 /** Real Kubernetes nodes on this machine, and what only their owner can do to them. See machine/up.sh. */
@@ -38,7 +53,7 @@ export class Machine {
     if (process.getuid?.() !== 0) throw new Error(`Real nodes need root on Linux. ${ELSEWHERE}`);
     for (const name of ['kubernetes-1.34', 'coredns'] as const) installed(name);
     systemWith(NODE_PACKAGES);
-    run(['bash', join(__dirname, 'machine/up.sh'), ...owner === undefined ? [] : [String(owner)]]);
+    run(['bash', join(__dirname, 'machine/up.sh'), ...(owner === undefined ? [] : [String(owner)])]);
     const machine = new Machine();
     machine.ensureNodes(nodes);
     return machine;
@@ -51,7 +66,10 @@ export class Machine {
   /** The folder with `kubectl`, `in-cluster`, `on-hub` and `on-node`. */
   public readonly programs = join(RUN, 'bin');
   /** The command that starts kubectl in the network of the cluster. */
-  public readonly kubectl = [join(this.programs, 'in-cluster'), join(installed('kubernetes-1.34'), 'programs/bin/kubectl')];
+  public readonly kubectl = [
+    join(this.programs, 'in-cluster'),
+    join(installed('kubernetes-1.34'), 'programs/bin/kubectl'),
+  ];
   public readonly kubeconfig = join(RUN, 'pki/kubeconfig');
 
   /** The stand-ins that this process has put on the nodes, by their names. */
@@ -60,12 +78,14 @@ export class Machine {
   private constructor() {}
 
   public get nodes(): string[] {
-    return readdirSync(RUN).filter(name => /^node-\d$/.test(name));
+    return readdirSync(RUN).filter((name) => /^node-\d$/.test(name));
   }
 
   /** Starts more nodes, up to nine. They stay until the cluster ends. */
   public ensureNodes(count: number): void {
-    const added = Array.from({ length: count }, (_, index) => `node-${index + 1}`).filter(name => !this.nodes.includes(name));
+    const added = Array.from({ length: count }, (_, index) => `node-${index + 1}`).filter(
+      (name) => !this.nodes.includes(name),
+    );
     if (added.length === 0) return;
     const layers = systemWith(NODE_PACKAGES);
     for (const name of added) {
@@ -90,9 +110,11 @@ export class Machine {
 
   /** Starts the NetworkPolicy controller of kube-router on the nodes that lack it. */
   public enforcePolicies(): void {
-    const command = `${onNode(installed('kube-router'))}/kube-router --kubeconfig=/etc/kubeconfig --run-firewall --run-router=false`
-      + ' --run-service-proxy=false --enable-cni=false --service-cluster-ip-range=10.96.0.0/16';
-    for (const node of this.nodes) this.onNode(node, `setsid flock --nonblock /run/kube-router ${command} >> /var/log/kube-router.log 2>&1 &`);
+    const command =
+      `${onNode(installed('kube-router'))}/kube-router --kubeconfig=/etc/kubeconfig --run-firewall --run-router=false` +
+      ' --run-service-proxy=false --enable-cni=false --service-cluster-ip-range=10.96.0.0/16';
+    for (const node of this.nodes)
+      this.onNode(node, `setsid flock --nonblock /run/kube-router ${command} >> /var/log/kube-router.log 2>&1 &`);
   }
 
   /** While its kubelet is stopped, nobody probes or restarts the pods of a node, and the control plane hears nothing. */
@@ -124,7 +146,8 @@ export class Machine {
   /** Sends the packets for an address to a node, on which a pod has chosen it. Without a node, to the one that owns it. */
   public route(address: string, node?: string): void {
     const script = `ip route del ${address}/32 proto static 2> /dev/null || true`;
-    const added = node === undefined ? script : `${script}; ip route add ${address}/32 via 10.99.0.1${node.at(-1)} proto static`;
+    const added =
+      node === undefined ? script : `${script}; ip route add ${address}/32 via 10.99.0.1${node.at(-1)} proto static`;
     for (const each of this.nodes) this.onNode(each, each === node ? script : added);
     this.onHub(['sh', '-ec', added]);
   }
@@ -132,13 +155,18 @@ export class Machine {
   /** The ids of the processes of a pod or of one of its containers, the oldest first. */
   public processesOf(node: string, uid: string, container?: string): number[] {
     const root = `${/^(?:pids|unified) (.*)$/m.exec(readFileSync(join(RUN, 'cgroups'), 'utf8'))![1]}/${node}/kubepods`;
-    const pod = ['', 'burstable', 'besteffort'].map(quality => join(root, quality, `pod${uid}`)).find(existsSync);
+    const pod = ['', 'burstable', 'besteffort'].map((quality) => join(root, quality, `pod${uid}`)).find(existsSync);
     if (pod === undefined) return [];
-    const groups = container === undefined ? readdirSync(pod).filter(name => /^[0-9a-f]{64}$/.test(name)) : [container];
+    const groups =
+      container === undefined ? readdirSync(pod).filter((name) => /^[0-9a-f]{64}$/.test(name)) : [container];
     // Field 22 of the status is the time of the start.
-    const startOf = (pid: number): number => Number(readIfThere(`/proc/${pid}/stat`).split(') ')[1]?.split(' ')[19] ?? Infinity);
-    return groups.flatMap(group => readIfThere(join(pod, group, 'cgroup.procs')).match(/\d+/g) ?? [])
-      .map(pid => [startOf(Number(pid)), Number(pid)]).sort(([a], [b]) => a - b).map(([, pid]) => pid);
+    const startOf = (pid: number): number =>
+      Number(readIfThere(`/proc/${pid}/stat`).split(') ')[1]?.split(' ')[19] ?? Infinity);
+    return groups
+      .flatMap((group) => readIfThere(join(pod, group, 'cgroup.procs')).match(/\d+/g) ?? [])
+      .map((pid) => [startOf(Number(pid)), Number(pid)])
+      .sort(([a], [b]) => a - b)
+      .map(([, pid]) => pid);
   }
 
   private onHub(command: readonly string[]): string {

@@ -7,16 +7,17 @@ import { Machine } from './machine';
 import { Result, resultOf, spawnTied } from './processes';
 
 /** A name that no other namespace has. It tells which process uses it. */
-export const newNamespaceName = (): string => `test-${process.pid}-${Math.random().toString(36).slice(2, 6).padEnd(4, '0')}`;
+export const newNamespaceName = (): string =>
+  `test-${process.pid}-${Math.random().toString(36).slice(2, 6).padEnd(4, '0')}`;
 
 let started: Machine | undefined;
 
 /** A new namespace, with kubectl for it: in the cluster of KUBECONFIG if that is set, or else on nodes of this machine. */
 export class Namespace {
-  private readonly own = process.env.KUBECONFIG ? undefined : started ??= Machine.start(process.pid);
+  private readonly own = process.env.KUBECONFIG ? undefined : (started ??= Machine.start(process.pid));
   private readonly folder = mkdtempSync(join(tmpdir(), 'namespace-'));
   private readonly program = this.own?.kubectl ?? ['kubectl'];
-  private readonly env = { ...process.env, ...this.own && { KUBECONFIG: this.own.kubeconfig } };
+  private readonly env = { ...process.env, ...(this.own && { KUBECONFIG: this.own.kubeconfig }) };
   private readonly children = new Set<ChildProcess>();
   private isEnded = false;
 
@@ -37,14 +38,21 @@ export class Namespace {
 
   public get machine(): Machine {
     if (this.own) return this.own;
-    throw new Error('This test reaches into the nodes, so it needs those of test/nodes: run it as root, without KUBECONFIG.');
+    throw new Error(
+      'This test reaches into the nodes, so it needs those of test/nodes: run it as root, without KUBECONFIG.',
+    );
   }
 
   /** Returns what kubectl prints, or throws its error. */
   public kubectl(args: readonly string[], input?: object | string): string {
     const [program, ...rest] = [...this.program, ...args];
     const text = typeof input === 'object' ? JSON.stringify(input) : input;
-    const { status, stdout, stderr, error } = spawnSync(program, rest, { env: this.env, input: text, encoding: 'utf8', maxBuffer: 2 ** 28 });
+    const { status, stdout, stderr, error } = spawnSync(program, rest, {
+      env: this.env,
+      input: text,
+      encoding: 'utf8',
+      maxBuffer: 2 ** 28,
+    });
     if (status !== 0) throw new Error(`kubectl ${args.join(' ')}: ${error ?? stderr}`);
     return stdout;
   }
@@ -61,13 +69,17 @@ export class Namespace {
 
   public bash(commands: string, seconds: number, input?: string): Promise<Result> {
     const [network, kubectl] = this.own?.kubectl ?? [];
-    const env = { ...this.env, ...kubectl && { PATH: `${dirname(kubectl)}:${process.env.PATH}` } };
-    return resultOf(this.start([...network ? [network] : [], 'bash', '-c', commands], env), seconds, input);
+    const env = { ...this.env, ...(kubectl && { PATH: `${dirname(kubectl)}:${process.env.PATH}` }) };
+    return resultOf(this.start([...(network ? [network] : []), 'bash', '-c', commands], env), seconds, input);
   }
 
   /** Reports each object of a resource that exists, and then each change. */
   public watch(group: string, resource: string, see: (object: any, isGone: boolean) => void): void {
-    const child = this.spawn(['get', '--raw', `${group}/namespaces/${this.name}/${resource}?watch=1&resourceVersion=0`]);
+    const child = this.spawn([
+      'get',
+      '--raw',
+      `${group}/namespaces/${this.name}/${resource}?watch=1&resourceVersion=0`,
+    ]);
     createInterface(child.stdout!).on('line', (line) => {
       if (this.isEnded) return;
       const { type, object } = JSON.parse(line);

@@ -23,7 +23,10 @@ export class Pod {
   private isGone = false;
   private hasFrozenKubelet = false;
 
-  constructor(private object: any, private readonly namespace: Namespace) {}
+  constructor(
+    private object: any,
+    private readonly namespace: Namespace,
+  ) {}
 
   public get name(): string {
     return this.metadata.name;
@@ -56,11 +59,14 @@ export class Pod {
 
   /** Whether no container runs, and none will. */
   public get hasEnded(): boolean {
-    return this.isGone || ['Succeeded', 'Failed'].includes(this.status.phase) || this.stopping && !this.spec.nodeName;
+    return this.isGone || ['Succeeded', 'Failed'].includes(this.status.phase) || (this.stopping && !this.spec.nodeName);
   }
 
   public get ready(): boolean {
-    return !this.stopping && (this.status.conditions ?? []).some(({ type, status }: any) => type === 'Ready' && status === 'True');
+    return (
+      !this.stopping &&
+      (this.status.conditions ?? []).some(({ type, status }: any) => type === 'Ready' && status === 'True')
+    );
   }
 
   /** Number of container restarts. */
@@ -70,7 +76,7 @@ export class Pod {
 
   /** Init containers first. */
   public get containerNames(): string[] {
-    return [...this.spec.initContainers ?? [], ...this.spec.containers].map(({ name }) => name);
+    return [...(this.spec.initContainers ?? []), ...this.spec.containers].map(({ name }) => name);
   }
 
   /** The states of init containers, containers and ephemeral containers. */
@@ -83,13 +89,17 @@ export class Pod {
   public update(object: any, isGone: boolean): void {
     this.object = object;
     this.isGone = isGone;
-    for (const { name, containerID } of this.statuses) if (containerID && !this.runs.has(containerID)) this.follow(name, containerID);
+    for (const { name, containerID } of this.statuses)
+      if (containerID && !this.runs.has(containerID)) this.follow(name, containerID);
     if (this.hasEnded) this.mend();
   }
 
   /** Everything that a container has written, in all of its runs. */
   public log(container: string): string {
-    return [...this.runs.values()].filter(({ name }) => name === container).map(({ text }) => text).join('');
+    return [...this.runs.values()]
+      .filter(({ name }) => name === container)
+      .map(({ text }) => text)
+      .join('');
   }
 
   /** Waits until the logs of a pod that has ended are whole. */
@@ -103,13 +113,13 @@ export class Pod {
 
   public container(name: string): Container {
     const processes = (): number[] => {
-      const id = this.statuses.find(status => status.name === name)?.containerID;
+      const id = this.statuses.find((status) => status.name === name)?.containerID;
       if (!id) throw new Error(`${this.name} has no container '${name}' yet`);
       return this.processes(id.split('//')[1]);
     };
     return {
       exec: (command, seconds) => exec(this.namespace, this.name, name, command, seconds),
-      signal: signal => send(processes().slice(0, 1), signal),
+      signal: (signal) => send(processes().slice(0, 1), signal),
       signalAll: (signal, program) => send(processes(), signal, program),
     };
   }
@@ -117,7 +127,9 @@ export class Pod {
   /** The exit code and the output of a container that has ended. Other clusters may put all output in both streams. */
   public resultOf(container: string): Result {
     const path = `/api/v1/namespaces/${this.namespace.name}/pods/${this.name}/log?container=${container}`;
-    const [stdout, stderr] = ['Stdout', 'Stderr'].map(stream => this.namespace.kubectl(['get', '--raw', `${path}&stream=${stream}`]));
+    const [stdout, stderr] = ['Stdout', 'Stderr'].map((stream) =>
+      this.namespace.kubectl(['get', '--raw', `${path}&stream=${stream}`]),
+    );
     const { exitCode, message = '' } = this.statuses.find(({ name }) => name === container).state.terminated;
     return { status: exitCode, stdout, stderr: stderr + message };
   }
@@ -129,8 +141,16 @@ export class Pod {
     const volumeMounts = spec.volumeMounts?.filter(({ subPath }: any) => !subPath);
     const patch = { spec: { ephemeralContainers: [{ ...spec, name, volumeMounts, imagePullPolicy: 'IfNotPresent' }] } };
     const before = this.statuses.length;
-    this.namespace.kubectl(['patch', 'pod', this.name, '--subresource=ephemeralcontainers', '--patch', JSON.stringify(patch)]);
-    const hasEnded = (): boolean => this.statuses.length > before && this.statuses.find(each => each.name === name)?.state.terminated;
+    this.namespace.kubectl([
+      'patch',
+      'pod',
+      this.name,
+      '--subresource=ephemeralcontainers',
+      '--patch',
+      JSON.stringify(patch),
+    ]);
+    const hasEnded = (): boolean =>
+      this.statuses.length > before && this.statuses.find((each) => each.name === name)?.state.terminated;
     while (!hasEnded() && !this.hasEnded) await pause(0.25);
     return this.resultOf(name);
   }
@@ -138,10 +158,14 @@ export class Pod {
   /** The TCP ports at which the pod listens for other pods. */
   public listeningPorts(): number[] {
     const [pid] = this.processes();
-    const rows = ['tcp', 'tcp6'].flatMap(table => readIfThere(`/proc/${pid}/net/${table}`).split('\n')).map(row => row.trim().split(/\s+/));
+    const rows = ['tcp', 'tcp6']
+      .flatMap((table) => readIfThere(`/proc/${pid}/net/${table}`).split('\n'))
+      .map((row) => row.trim().split(/\s+/));
     // 0A is the state LISTEN. The kernel writes 127.0.0.1 and ::1 with their bytes reversed.
-    const addresses = rows.filter(row => row[3] === '0A' && !/(0100007F|01000000):/.test(row[1])).map(row => row[1]);
-    return [...new Set(addresses.map(address => parseInt(address.split(':')[1], 16)))].sort((a, b) => a - b);
+    const addresses = rows
+      .filter((row) => row[3] === '0A' && !/(0100007F|01000000):/.test(row[1]))
+      .map((row) => row[1]);
+    return [...new Set(addresses.map((address) => parseInt(address.split(':')[1], 16)))].sort((a, b) => a - b);
   }
 
   /** Drops all packets of the pod but those of its kubelet, without an error for the sender, or lets them pass again. */
@@ -185,7 +209,9 @@ export class Pod {
   private follow(name: string, id: string): void {
     const child = this.namespace.spawn(['logs', '--follow', this.name, `--container=${name}`]);
     const run = { name, text: '', closed: once(child, 'close') };
-    child.stdout!.setEncoding('utf8').on('data', (text: string) => { run.text += text; });
+    child.stdout!.setEncoding('utf8').on('data', (text: string) => {
+      run.text += text;
+    });
     this.runs.set(id, run);
   }
 
@@ -195,16 +221,32 @@ export class Pod {
     const peers = this.hasEnded ? [] : isCutOff ? ['0.0.0.0/0'] : addresses;
     if (peers.length === 0 && !hasRules) return;
     const table = `table ip pod-${this.metadata.uid}`;
-    const rules = peers.flatMap(peer => [`ip saddr ${this.address} ip daddr ${peer} drop`, `ip saddr ${peer} ip daddr ${this.address} drop`]);
+    const rules = peers.flatMap((peer) => [
+      `ip saddr ${this.address} ip daddr ${peer} drop`,
+      `ip saddr ${peer} ip daddr ${this.address} drop`,
+    ]);
     const chain = [`${table} { chain cuts { type filter hook forward priority -10`, ...rules, '}', '}'];
-    this.namespace.machine.onNode(this.spec.nodeName, 'cat | nft -f -', [table, `delete ${table}`, ...peers.length > 0 ? chain : [], ''].join('\n'));
+    this.namespace.machine.onNode(
+      this.spec.nodeName,
+      'cat | nft -f -',
+      [table, `delete ${table}`, ...(peers.length > 0 ? chain : []), ''].join('\n'),
+    );
     this.cuts.hasRules = peers.length > 0;
   }
 }
 
 /** Like `kubectl exec`, without the line that kubectl adds to the errors of the command. */
-export async function exec(namespace: Namespace, pod: string, container: string, command: readonly string[], seconds = 60): Promise<Result> {
-  const { status, stdout, stderr } = await resultOf(namespace.spawn(['exec', pod, `--container=${container}`, '--', ...command]), seconds);
+export async function exec(
+  namespace: Namespace,
+  pod: string,
+  container: string,
+  command: readonly string[],
+  seconds = 60,
+): Promise<Result> {
+  const { status, stdout, stderr } = await resultOf(
+    namespace.spawn(['exec', pod, `--container=${container}`, '--', ...command]),
+    seconds,
+  );
   const own = stderr.replace(/command terminated with exit code \d+\n$/, '');
   return { status: status === 0 || own !== stderr ? status : null, stdout, stderr: own };
 }

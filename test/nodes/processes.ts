@@ -1,13 +1,18 @@
 import { ChildProcess, spawn, SpawnOptions } from 'node:child_process';
 
 /** `status` is null if the command could not start, or ran out of time. */
-export interface Result { readonly status: number | null; readonly stdout: string; readonly stderr: string }
+export interface Result {
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
 
-export const pause = (seconds: number): Promise<void> => new Promise(resolve => setTimeout(resolve, seconds * 1000));
+export const pause = (seconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, seconds * 1000));
 
 /** Starts a process that is killed when this one ends for any reason. */
 export function spawnTied(command: readonly string[], options: SpawnOptions = {}): ChildProcess {
-  const [program, ...args] = process.platform === 'linux' ? ['setpriv', '--pdeathsig', 'KILL', '--', ...command] : command;
+  const [program, ...args] =
+    process.platform === 'linux' ? ['setpriv', '--pdeathsig', 'KILL', '--', ...command] : command;
   return spawn(program, args, options);
 }
 
@@ -15,7 +20,10 @@ export function spawnTied(command: readonly string[], options: SpawnOptions = {}
 export function resultOf(child: ChildProcess, seconds: number, input = ''): Promise<Result> {
   const texts = { stdout: '', stderr: '' };
   const streams = ['stdout', 'stderr'] as const;
-  for (const stream of streams) child[stream]!.setEncoding('utf8').on('data', (text: string) => { texts[stream] += text; });
+  for (const stream of streams)
+    child[stream]!.setEncoding('utf8').on('data', (text: string) => {
+      texts[stream] += text;
+    });
   child.stdin!.on('error', () => undefined).end(input);
   const timer = setTimeout(() => {
     texts.stderr += `killed, because it did not end within ${seconds} seconds`;
@@ -23,8 +31,10 @@ export function resultOf(child: ChildProcess, seconds: number, input = ''): Prom
     // Its children may keep the streams open.
     for (const stream of streams) child[stream]!.destroy();
   }, seconds * 1000);
-  return new Promise(resolve => child.on('close', (status) => {
-    clearTimeout(timer);
-    resolve({ status, ...texts });
-  }));
+  return new Promise((resolve) =>
+    child.on('close', (status) => {
+      clearTimeout(timer);
+      resolve({ status, ...texts });
+    }),
+  );
 }

@@ -1,7 +1,16 @@
 import { Run } from './record';
 import { cellOf } from '../../projenrc/record-tables';
 
-const run = (more: Partial<Run>): Run => ({ date: '', commit: '', table: 'disasters', server: '', event: '', load: 1, cores: 2, ...more });
+const run = (more: Partial<Run>): Run => ({
+  date: '',
+  commit: '',
+  table: 'disasters',
+  server: '',
+  event: '',
+  load: 1,
+  cores: 2,
+  ...more,
+});
 
 test.each<[string, Partial<Run>[]]>([
   ['not run', []],
@@ -14,4 +23,6 @@ test.each<[string, Partial<Run>[]]>([
   ['2 of 2', [{ manifests: 'earlier' }, { manifests: 'present' }]],
   ['1 of 1, outdated', [{ manifests: 'earlier' }]],
   ['**1 of 2**, outdated', [{ manifests: 'earlier' }, { manifests: 'present', error: 'lost' }]],
-])('a cell is outdated unless a run has passed with the present manifests: %s', (cell, runs) => expect(cellOf(runs.map(run), 'present')).toBe(cell));
+])('a cell is outdated unless a run has passed with the present manifests: %s', (cell, runs) =>
+  expect(cellOf(runs.map(run), 'present')).toBe(cell),
+);

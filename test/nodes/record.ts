@@ -51,8 +51,12 @@ const ROOT = join(__dirname, '../..');
 const git = (...args: string[]): string => execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).trim();
 
 /** The oldest first. */
-export const recordedRuns = (): Run[] => readFileSync(join(ROOT, RECORD), 'utf8').split('\n').filter(line => line !== '')
-  .map(line => JSON.parse(line) as Run).sort((a, b) => a.date.localeCompare(b.date));
+export const recordedRuns = (): Run[] =>
+  readFileSync(join(ROOT, RECORD), 'utf8')
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => JSON.parse(line) as Run)
+    .sort((a, b) => a.date.localeCompare(b.date));
 
 /**
  * Runs an event, and appends it to the record whether it passes or fails.
@@ -60,14 +64,23 @@ export const recordedRuns = (): Run[] => readFileSync(join(ROOT, RECORD), 'utf8'
  * @param cluster undefined if the event failed before there was one
  */
 export async function recorded(
-  event: Event, cluster: () => Cluster | undefined, run: (measured: (facts: Measurement) => void) => Promise<void>,
+  event: Event,
+  cluster: () => Cluster | undefined,
+  run: (measured: (facts: Measurement) => void) => Promise<void>,
 ): Promise<void> {
-  const commit = git('rev-parse', '--short', 'HEAD') + (git('status', '--porcelain', 'src', 'test', `:!${RECORD}`) === '' ? '' : '-dirty');
+  const commit =
+    git('rev-parse', '--short', 'HEAD') +
+    (git('status', '--porcelain', 'src', 'test', `:!${RECORD}`) === '' ? '' : '-dirty');
   let facts: Measurement & { error?: string } = {};
   try {
-    await run((more) => { facts = { ...facts, ...more }; });
+    await run((more) => {
+      facts = { ...facts, ...more };
+    });
   } catch (error) {
-    const first = String(error).split('\n').find(line => /\w/.test(line.replace('Error:', ''))) ?? 'failed';
+    const first =
+      String(error)
+        .split('\n')
+        .find((line) => /\w/.test(line.replace('Error:', ''))) ?? 'failed';
     // Without colours, and without the folders of this machine.
     facts.error = first.replace(/\u001b\[\d+m|(?<= )\/\S*\//g, '').slice(0, 200);
     throw error;

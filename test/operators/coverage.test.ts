@@ -7,7 +7,9 @@ import { planOf } from '../plan/manifests';
 
 const other = (kind: string, metadata: object = {}, spec: object = {}): string =>
   resource('example.com/v1', kind, { name: 'one', ...metadata }, spec);
-const chart = (version: string) => ({ labels: { 'helm.sh/chart': `app-${version}`, 'app.kubernetes.io/version': version } });
+const chart = (version: string) => ({
+  labels: { 'helm.sh/chart': `app-${version}`, 'app.kubernetes.io/version': version },
+});
 
 test('a field without a row is named, and leaves the object unchecked', () => {
   expect(answerOf(cluster(), cluster({ instances: 4, plugins: [{ name: 'archive' }] }))).toEqual({
@@ -24,12 +26,18 @@ test('values that can be secrets are not shown', () => {
 });
 
 test('a renamed Cluster has one row', () => {
-  expect(answerOf(cluster(), cluster({}, { name: 'main' })))
-    .toMatchObject({ headlines: ['DATA LOSS'], exitCode: 1, text: expect.stringContaining('Cluster main starts empty') });
+  expect(answerOf(cluster(), cluster({}, { name: 'main' }))).toMatchObject({
+    headlines: ['DATA LOSS'],
+    exitCode: 1,
+    text: expect.stringContaining('Cluster main starts empty'),
+  });
 });
 
 test('a Cluster that is restored under a new name does not start empty, but the old claims still go', () => {
-  const { text, headlines } = answerOf(cluster(), cluster({ bootstrap: { recovery: { source: 'db' } } }, { name: 'main' }));
+  const { text, headlines } = answerOf(
+    cluster(),
+    cluster({ bootstrap: { recovery: { source: 'db' } } }, { name: 'main' }),
+  );
   expect(headlines).toEqual(['DATA LOSS']);
   expect(text).toContain('has only what it can copy or restore');
 });
@@ -60,24 +68,42 @@ test.each([
 });
 
 test('a label that a selector reads is not only a description', () => {
-  const reader = other('Scraper', { name: 'reader' }, { monitorSelector: { matchLabels: { 'helm.sh/chart': 'app-1' } } });
-  expect(answerOf(other('Monitor', chart('1')) + reader, other('Monitor', chart('2')) + reader).unchecked).toEqual(['one']);
+  const reader = other(
+    'Scraper',
+    { name: 'reader' },
+    { monitorSelector: { matchLabels: { 'helm.sh/chart': 'app-1' } } },
+  );
+  expect(answerOf(other('Monitor', chart('1')) + reader, other('Monitor', chart('2')) + reader).unchecked).toEqual([
+    'one',
+  ]);
 });
 
 test('objects without a name are compared by their contents', () => {
-  const [a, b, c, d] = [1, 2, 3, 4].map((nodes) => `---\nkind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes: ${nodes}\n`);
-  const outcomes = (old: string, written: string): string[] => planOf(old, written).objects.map(({ outcome }) => outcome);
+  const [a, b, c, d] = [1, 2, 3, 4].map(
+    (nodes) => `---\nkind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes: ${nodes}\n`,
+  );
+  const outcomes = (old: string, written: string): string[] =>
+    planOf(old, written).objects.map(({ outcome }) => outcome);
   expect(outcomes(a + b + c, c + a + b)).toEqual(['unchanged', 'unchanged', 'unchanged']);
   expect(outcomes(a + b + c, d + c + a)).toEqual(['configured', 'unchanged', 'unchanged']);
 });
 
 test.each([null, 7, 'text', [1], { instances: 2e9, storage: [], nodeSets: 3, kafka: 'x', tablespaces: [null] }])(
-  'a spec of %j is no crash', (spec) => {
+  'a spec of %j is no crash',
+  (spec) => {
     for (const { group, kind } of RESOURCES) {
-      const [odd, plain] = [spec, { replicas: 1 }].map((each) => resource(`${group}/v1`, kind, { name: 'x' }, each as object));
-      for (const [old, written] of [[odd, plain], [plain, odd], [odd, '']]) expect(answerOf(old, written).exitCode).toBeLessThan(2);
+      const [odd, plain] = [spec, { replicas: 1 }].map((each) =>
+        resource(`${group}/v1`, kind, { name: 'x' }, each as object),
+      );
+      for (const [old, written] of [
+        [odd, plain],
+        [plain, odd],
+        [odd, ''],
+      ])
+        expect(answerOf(old, written).exitCode).toBeLessThan(2);
     }
-  });
+  },
+);
 
 test('the reference names every kind', () => {
   const page = readFileSync(join(__dirname, '../../docs/reference/tools.md'), 'utf8');

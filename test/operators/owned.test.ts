@@ -2,8 +2,10 @@ import { cluster, resource } from './resources';
 import { ownedBy } from '../../src/plan/operators/owned';
 import { planOf, read } from '../plan/manifests';
 
-const RETAINING = resource('storage.k8s.io/v1', 'StorageClass', { name: 'safe' }, {})
-  .replace('"spec":{}', '"provisioner":"example.com/disk","reclaimPolicy":"Retain"');
+const RETAINING = resource('storage.k8s.io/v1', 'StorageClass', { name: 'safe' }, {}).replace(
+  '"spec":{}',
+  '"provisioner":"example.com/disk","reclaimPolicy":"Retain"',
+);
 
 function owned(text: string) {
   const { others, storageClasses } = read(text).manifests;
@@ -21,8 +23,11 @@ test('a Cluster owns the claims of its data, WAL and tablespaces', () => {
 });
 
 test('no data are lost if the class retains the volumes', () => {
-  expect(owned(cluster({ instances: 2, storage: { size: '1Gi', storageClass: 'safe' } }) + RETAINING))
-    .toEqual({ lost: [], released: ['db-1', 'db-2'], kept: [] });
+  expect(owned(cluster({ instances: 2, storage: { size: '1Gi', storageClass: 'safe' } }) + RETAINING)).toEqual({
+    lost: [],
+    released: ['db-1', 'db-2'],
+    kept: [],
+  });
 });
 
 test('nothing is known of a Cluster of another group', () => {

@@ -8,12 +8,17 @@ export const resource = (apiVersion: string, kind: string, metadata: object, spe
 export const IMAGE = 'ghcr.io/cloudnative-pg/postgresql';
 
 export const cluster = (spec: object = {}, metadata: object = {}): string =>
-  resource('postgresql.cnpg.io/v1', 'Cluster', { name: 'db', ...metadata }, {
-    instances: 3,
-    imageName: `${IMAGE}:17.6-standard-bookworm`,
-    storage: { size: '20Gi' },
-    ...spec,
-  });
+  resource(
+    'postgresql.cnpg.io/v1',
+    'Cluster',
+    { name: 'db', ...metadata },
+    {
+      instances: 3,
+      imageName: `${IMAGE}:17.6-standard-bookworm`,
+      storage: { size: '20Gi' },
+      ...spec,
+    },
+  );
 
 /** The headlines of a plan, its exit code, its text in one line, and the objects that are not checked. */
 export function answerOf(old: string, written: string) {

@@ -9,13 +9,18 @@ import { snippet } from '../docs/manual';
 
 // Installs the package from its git repository, as npm clones and builds it. npm uses the last commit, not the work tree.
 const source = { 'github:cdk8s-stateful/cdk8s-stateful': `git+${pathToFileURL(ROOT).href}` };
-const folder = project([...snippet('how-to/install', 'npm install github:', source).split(' ').slice(2), ...peers('lowest')]);
+const folder = project([
+  ...snippet('how-to/install', 'npm install github:', source).split(' ').slice(2),
+  ...peers('lowest'),
+]);
 
 test('the package installed from git synthesizes the expected manifest and runs `prove`', () => {
   writeFileSync(join(folder, 'main.cjs'), COMMON_JS);
   succeed(process.execPath, ['main.cjs'], folder);
   expect(readFileSync(join(folder, SYNTHESIZED), 'utf8')).toBe(expectedManifest());
-  expect(succeed(join(folder, 'node_modules/.bin/cdk8s-stateful'), ['prove', 'dist', '--scenario', 'bootstrap'], folder)).toMatch(/^Exit 0: /m);
+  expect(
+    succeed(join(folder, 'node_modules/.bin/cdk8s-stateful'), ['prove', 'dist', '--scenario', 'bootstrap'], folder),
+  ).toMatch(/^Exit 0: /m);
 });
 
 test('a construct library can depend on it', () => {

@@ -11,7 +11,14 @@ export const QUIET = { JSII_SILENCE_WARNING_END_OF_LIFE_NODE_VERSION: '20' };
 export function build(language: 'python' | 'go' | 'java', ...others: string[]): string {
   const folder = emptyFolder();
   // Go compiles the module together with the program that uses it, which resolves the dependencies.
-  const settings = ['--target', language, '--outdir', folder, '--no-npmignore', ...(language === 'go' ? ['--code-only'] : [])];
+  const settings = [
+    '--target',
+    language,
+    '--outdir',
+    folder,
+    '--no-npmignore',
+    ...(language === 'go' ? ['--code-only'] : []),
+  ];
   succeed(toolProgram('jsii', 'jsii-pacmak'), [...settings, ...others, '.'], ROOT, QUIET);
   return `${folder}/${language}`;
 }

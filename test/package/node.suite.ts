@@ -10,7 +10,9 @@ const VERSIONS = { first: '20.16.0', maintained: '22', newest: '24' };
 const expected = expectedManifest();
 const folder = project([pack(), ...peers('highest')]);
 // Use the packages that contain the binaries: the install script of the `node` package would keep only one version.
-const binaries = Object.entries(VERSIONS).map(([name, version]) => `node-${name}@npm:node-${process.platform}-${process.arch}@${version}`);
+const binaries = Object.entries(VERSIONS).map(
+  ([name, version]) => `node-${name}@npm:node-${process.platform}-${process.arch}@${version}`,
+);
 const nodes = project(binaries);
 writeFileSync(join(folder, 'main.js'), COMMON_JS);
 

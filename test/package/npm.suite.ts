@@ -56,7 +56,16 @@ test('proved', () => {
 `;
 
 describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (versions) => {
-  const folder = project([tarball, ...peers(versions), 'typescript@5.9', '@types/node@20', 'jest@30', '@types/jest@30', '@jest/globals@30', 'expect@30']);
+  const folder = project([
+    tarball,
+    ...peers(versions),
+    'typescript@5.9',
+    '@types/node@20',
+    'jest@30',
+    '@types/jest@30',
+    '@jest/globals@30',
+    'expect@30',
+  ]);
 
   /** Runs a file of the project and returns the manifest that it synthesized. */
   function synthesized(file: string): string {
@@ -80,7 +89,10 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     writeFileSync(join(folder, source), TYPESCRIPT);
     writeFileSync(join(folder, `types-${source}`), TYPESCRIPT + SUBPATHS);
     const compilerOptions = { ...settings, strict: true, target: 'es2022', types: ['node', 'jest'] };
-    writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: [source, `types-${source}`] }));
+    writeFileSync(
+      join(folder, 'tsconfig.json'),
+      JSON.stringify({ compilerOptions, files: [source, `types-${source}`] }),
+    );
     succeed(join(folder, 'node_modules/.bin/tsc'), [], folder);
     expect(synthesized(source.replace(/ts$/, 'js'))).toBe(expected);
   });
@@ -91,7 +103,9 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     const bin = join(folder, 'node_modules/.bin/cdk8s-stateful');
     expect(succeed(bin, ['prove', 'dist', '--scenario', 'bootstrap'], folder)).toMatch(/^Exit 0: /m);
     expect(succeed(bin, ['explain', 'order/update'], folder)).toMatch(/order\/update/);
-    expect(succeed(bin, ['--version'], folder)).toBe(`${JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).version}\n`);
+    expect(succeed(bin, ['--version'], folder)).toBe(
+      `${JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).version}\n`,
+    );
     const refused = run(bin, ['prove', 'nowhere'], folder);
     expect(refused.status).toBe(2);
     expect(refused.stderr).toMatch(/nowhere/);
@@ -105,7 +119,11 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     const manifest = (): unknown => loadAll(readFileSync(join(adopted, 'dist/shop-postgresql.k8s.yaml'), 'utf8'));
     const written = manifest();
     rmSync(join(adopted, 'dist'), { recursive: true });
-    succeed(join(folder, 'node_modules/.bin/tsc'), ['--strict', '--skipLibCheck', '--module', 'node16', '--target', 'es2022', 'main.ts'], adopted);
+    succeed(
+      join(folder, 'node_modules/.bin/tsc'),
+      ['--strict', '--skipLibCheck', '--module', 'node16', '--target', 'es2022', 'main.ts'],
+      adopted,
+    );
     succeed(process.execPath, ['main.js'], adopted);
     expect(manifest()).toEqual(written);
   });
@@ -122,13 +140,20 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
 
     test('programs written for the first release still compile and run, and their snapshots match', () => {
       const released = join(ROOT, 'test/released/0.0.0');
-      for (const [from, to] of [['program', '.'], ['../manifests', 'manifests'], ['tokens.tsv', 'tokens.tsv']]) {
+      for (const [from, to] of [
+        ['program', '.'],
+        ['../manifests', 'manifests'],
+        ['tokens.tsv', 'tokens.tsv'],
+      ]) {
         cpSync(join(released, from), join(folder, to), { recursive: true });
       }
       mkdirSync(join(folder, '__snapshots__'), { recursive: true });
       cpSync(join(released, 'timelines.snap.txt'), join(folder, '__snapshots__/matchers.test.cjs.snap'));
       const compilerOptions = { module: 'node16', strict: true, target: 'es2022', types: ['node', 'jest'] };
-      writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['main.cts', 'matchers.test.cts'] }));
+      writeFileSync(
+        join(folder, 'tsconfig.json'),
+        JSON.stringify({ compilerOptions, files: ['main.cts', 'matchers.test.cts'] }),
+      );
       succeed(join(folder, 'node_modules/.bin/tsc'), [], folder);
       expect(succeed(process.execPath, ['main.cjs'], folder)).toBe('all of it works with cdk8s-stateful\n');
       succeed(join(folder, 'node_modules/.bin/jest'), ['--ci', '--testMatch', '**/matchers.test.cjs'], folder);
@@ -139,14 +164,24 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     test("the vitest matchers work in a user's project without globals", () => {
       const tests = project([tarball, ...peers(versions), 'typescript@5.9', '@types/node@20', 'vitest@4']);
       writeFileSync(join(tests, 'database.test.mts'), VITEST_TEST);
-      const compilerOptions = { module: 'node16', strict: true, noEmit: true, skipLibCheck: true, target: 'es2022', types: ['node'] };
+      const compilerOptions = {
+        module: 'node16',
+        strict: true,
+        noEmit: true,
+        skipLibCheck: true,
+        target: 'es2022',
+        types: ['node'],
+      };
       writeFileSync(join(tests, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['database.test.mts'] }));
       succeed(join(tests, 'node_modules/.bin/tsc'), [], tests);
       // In CI vitest does not write missing snapshots, so write them first, as a user does before the commit.
-      const vitest = (...more: string[]) => succeed(join(tests, 'node_modules/.bin/vitest'), ['run', 'database.test.mts', ...more], tests, { CI: 'true' });
+      const vitest = (...more: string[]) =>
+        succeed(join(tests, 'node_modules/.bin/vitest'), ['run', 'database.test.mts', ...more], tests, { CI: 'true' });
       vitest('--update');
       vitest();
-      expect(readFileSync(join(tests, '__snapshots__/database.test.mts.snap'), 'utf8')).toMatch(/^exports\[[^]*statefulset-controller/m);
+      expect(readFileSync(join(tests, '__snapshots__/database.test.mts.snap'), 'utf8')).toMatch(
+        /^exports\[[^]*statefulset-controller/m,
+      );
     });
   }
 
@@ -157,7 +192,10 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     writeFileSync(join(folder, 'proved.cjs'), proved(''));
     expect(synthesized('proved.cjs')).toBe(expected);
     const noService = "require('cdk8s').JsonPatch.replace('/spec/serviceName', 'nowhere')";
-    writeFileSync(join(folder, 'refuted.cjs'), proved(`require('cdk8s').ApiObject.of(chart.node.findChild('db')).addJsonPatch(${noService});`));
+    writeFileSync(
+      join(folder, 'refuted.cjs'),
+      proved(`require('cdk8s').ApiObject.of(chart.node.findChild('db')).addJsonPatch(${noService});`),
+    );
     const refuted = run(process.execPath, ['refuted.cjs'], folder);
     expect(refuted.status).not.toBe(0);
     expect(refuted.stderr).toContain('network/governing-service');
@@ -165,7 +203,10 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
 
   test('`cdk8s synth` runs the validation plugin', () => {
     writeFileSync(join(folder, 'main.cjs'), COMMON_JS);
-    writeFileSync(join(folder, 'cdk8s.yaml'), snippet('how-to/prove-a-repository', 'cdk8s.yaml', { 'main.js': 'main.cjs' }));
+    writeFileSync(
+      join(folder, 'cdk8s.yaml'),
+      snippet('how-to/prove-a-repository', 'cdk8s.yaml', { 'main.js': 'main.cjs' }),
+    );
     writeFileSync(join(folder, 'cluster.yaml'), 'nodes: [{name: a, count: 4}]');
     const cli = toolProgram('cdk8s', 'cdk8s');
     expect(succeed(cli, ['synth'], folder)).toMatch(/Status +│ success[^]*Stateful sets │ 1 /);
@@ -181,12 +222,29 @@ test('the packed file can be installed globally', () => {
 
 describe('the tarball', () => {
   const folder = project(['publint@0.3.25', '@arethetypeswrong/cli@0.18.5']);
-  const files = succeed('tar', ['-tzf', tarball], ROOT).trim().split('\n').map((file) => file.replace(/^package\//, ''));
+  const files = succeed('tar', ['-tzf', tarball], ROOT)
+    .trim()
+    .split('\n')
+    .map((file) => file.replace(/^package\//, ''));
 
   test('contains the code, its types and its documentation, and nothing else', () => {
-    const known = /^(package\.json|README\.md|CHANGELOG\.md|API\.md|LICENSE|\.jsii|lib\/.*\.(js|d\.ts)|vitest\/index\.(mjs|d\.mts)|node_modules\/(argparse|commander|js-yaml)\/.*|docs\/reference\/(guarantees\/.*\.md|settings\.schema\.json))$/;
+    const known =
+      /^(package\.json|README\.md|CHANGELOG\.md|API\.md|LICENSE|\.jsii|lib\/.*\.(js|d\.ts)|vitest\/index\.(mjs|d\.mts)|node_modules\/(argparse|commander|js-yaml)\/.*|docs\/reference\/(guarantees\/.*\.md|settings\.schema\.json))$/;
     expect(files.filter((file) => !known.test(file))).toEqual([]);
-    expect(files).toEqual(expect.arrayContaining(['package.json', 'README.md', 'LICENSE', '.jsii', 'lib/index.js', 'lib/index.d.ts', 'lib/cli/index.js', 'lib/cli/command-line.js', 'lib/library/index.js', 'lib/prover.js']));
+    expect(files).toEqual(
+      expect.arrayContaining([
+        'package.json',
+        'README.md',
+        'LICENSE',
+        '.jsii',
+        'lib/index.js',
+        'lib/index.d.ts',
+        'lib/cli/index.js',
+        'lib/cli/command-line.js',
+        'lib/library/index.js',
+        'lib/prover.js',
+      ]),
+    );
   });
 
   test('does not contain paths of the machine that built it', () => {
@@ -196,12 +254,18 @@ describe('the tarball', () => {
   });
 
   test('passes publint without warnings', () => {
-    expect(succeed(join(folder, 'node_modules/.bin/publint'), ['run', tarball, '--strict'], folder)).toMatch(/All good!/);
+    expect(succeed(join(folder, 'node_modules/.bin/publint'), ['run', tarball, '--strict'], folder)).toMatch(
+      /All good!/,
+    );
   });
 
   test('provides types for every module system', () => {
     // Only jsii reads ./.jsii, as a file. ./vitest is for ES modules only, like vitest itself.
-    const answer = succeed(join(folder, 'node_modules/.bin/attw'), [tarball, '--exclude-entrypoints', './.jsii', './vitest', '--format', 'json'], folder);
+    const answer = succeed(
+      join(folder, 'node_modules/.bin/attw'),
+      [tarball, '--exclude-entrypoints', './.jsii', './vitest', '--format', 'json'],
+      folder,
+    );
     expect(JSON.parse(answer).analysis.problems).toEqual([]);
     expect(existsSync(tarball)).toBe(true);
   });

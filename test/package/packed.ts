@@ -32,7 +32,9 @@ export type PeerVersions = 'lowest' | 'highest';
  */
 export function peers(versions: PeerVersions): string[] {
   const ranges: Record<string, string> = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).peerDependencies;
-  return Object.entries(ranges).map(([name, range]) => `${name}@${versions === 'lowest' ? range.replace(/^\^/, '') : range}`);
+  return Object.entries(ranges).map(
+    ([name, range]) => `${name}@${versions === 'lowest' ? range.replace(/^\^/, '') : range}`,
+  );
 }
 
 /** Creates a project that has only these packages installed. */
@@ -50,6 +52,13 @@ export function project(packages: readonly string[], fields: object = {}): strin
  */
 export function testConstructs(folder: string): void {
   const mapped = JSON.stringify({ '^(cdk8s|constructs|cdk8s-plus-28)$': join(folder, 'node_modules/$1') });
-  const ours = ['--ci', 'test/constructs', 'test/engines', '--testPathIgnorePatterns', '(proof|proved).test', `--moduleNameMapper=${mapped}`];
+  const ours = [
+    '--ci',
+    'test/constructs',
+    'test/engines',
+    '--testPathIgnorePatterns',
+    '(proof|proved).test',
+    `--moduleNameMapper=${mapped}`,
+  ];
   succeed(join(ROOT, 'node_modules/.bin/jest'), ours, ROOT);
 }

@@ -29,7 +29,13 @@ describe.each(['29', '30', '31', '32', '33', '34'])('cdk8s-plus-%s instead of cd
 
   test('compiles with the program in the README', () => {
     writeFileSync(join(folder, 'main.ts'), TYPESCRIPT);
-    const compilerOptions = { module: 'commonjs', moduleResolution: 'node10', strict: true, target: 'es2022', noEmit: true };
+    const compilerOptions = {
+      module: 'commonjs',
+      moduleResolution: 'node10',
+      strict: true,
+      target: 'es2022',
+      noEmit: true,
+    };
     writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, files: ['main.ts'] }));
     succeed(join(folder, 'node_modules/.bin/tsc'), [], folder);
   });
@@ -38,8 +44,11 @@ describe.each(['29', '30', '31', '32', '33', '34'])('cdk8s-plus-%s instead of cd
     writeFileSync(join(folder, 'main.cjs'), COMMON_JS);
     succeed(process.execPath, ['main.cjs'], folder);
     const documents = readFileSync(join(folder, SYNTHESIZED), 'utf8').split(/^(?=---$)/m);
-    const withoutDefault = (text: string) => text.replace(/^ +(shareProcessNamespace: false|revisionHistoryLimit: 10)\n/gm, '');
-    expect(documents.map((each) => /^kind: StatefulSet$/m.test(each) ? each : withoutDefault(each)).join('')).toBe(expected);
+    const withoutDefault = (text: string) =>
+      text.replace(/^ +(shareProcessNamespace: false|revisionHistoryLimit: 10)\n/gm, '');
+    expect(documents.map((each) => (/^kind: StatefulSet$/m.test(each) ? each : withoutDefault(each))).join('')).toBe(
+      expected,
+    );
   });
 
   test('passes the tests of the constructs', () => testConstructs(folder));

@@ -28,11 +28,14 @@ test('a missing property is reported by name', () => {
 });
 
 test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken one', () => {
-  const proved = (edit: string) => PROGRAM.replace('import App,', 'import ApiObject, App, JsonPatch,').replace('import Engine,', 'import Engine, Proof,')
-    .replace('app.synth()', `${edit}\nProof.in_synth(chart, scenarios=["bootstrap"])\napp.synth()`);
+  const proved = (edit: string) =>
+    PROGRAM.replace('import App,', 'import ApiObject, App, JsonPatch,')
+      .replace('import Engine,', 'import Engine, Proof,')
+      .replace('app.synth()', `${edit}\nProof.in_synth(chart, scenarios=["bootstrap"])\napp.synth()`);
   writeFileSync(join(folder, 'proved.py'), proved(''));
   expect(run(inside('python'), ['proved.py'], folder, QUIET)).toEqual({ status: 0, stdout: '', stderr: '' });
-  const noService = 'ApiObject.of(chart.node.find_child("db")).add_json_patch(JsonPatch.replace("/spec/serviceName", "nowhere"))';
+  const noService =
+    'ApiObject.of(chart.node.find_child("db")).add_json_patch(JsonPatch.replace("/spec/serviceName", "nowhere"))';
   writeFileSync(join(folder, 'refuted.py'), proved(noService));
   const refuted = run(inside('python'), ['refuted.py'], folder, QUIET);
   expect(refuted.status).toBe(1);
@@ -40,5 +43,7 @@ test('Proof.in_synth accepts a correct chart and fails the synthesis of a broken
 });
 
 test('the wheel installs the command line', () => {
-  expect(succeed(inside('cdk8s-stateful'), ['prove', 'dist', '--scenario', 'bootstrap'], folder, QUIET)).toMatch(/^Exit 0: /m);
+  expect(succeed(inside('cdk8s-stateful'), ['prove', 'dist', '--scenario', 'bootstrap'], folder, QUIET)).toMatch(
+    /^Exit 0: /m,
+  );
 });

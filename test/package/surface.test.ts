@@ -24,13 +24,15 @@ test('every addition to the public API is recorded', () => {
 });
 
 test('the public API contains the main classes, and no private or internal members', () => {
-  expect(now).toEqual(expect.arrayContaining([
-    'cdk8s-stateful: class StatefulDatabase extends Construct',
-    'cdk8s-stateful: StatefulDatabaseProps readonly storage: Size',
-    'cdk8s-stateful: ClaimRetention RETAIN = "Retain"',
-    expect.stringContaining('cdk8s-stateful/jest: function toBeProved('),
-    expect.stringContaining('cdk8s-stateful/plugin: class StatefulValidation'),
-  ]));
+  expect(now).toEqual(
+    expect.arrayContaining([
+      'cdk8s-stateful: class StatefulDatabase extends Construct',
+      'cdk8s-stateful: StatefulDatabaseProps readonly storage: Size',
+      'cdk8s-stateful: ClaimRetention RETAIN = "Retain"',
+      expect.stringContaining('cdk8s-stateful/jest: function toBeProved('),
+      expect.stringContaining('cdk8s-stateful/plugin: class StatefulValidation'),
+    ]),
+  );
   expect(now.filter((line) => /_toKube|_toPodSpec|\bprivate\b/.test(line))).toEqual([]);
 });
 
@@ -38,12 +40,16 @@ describe('a change is breaking', () => {
   test('if a member is removed', () => {
     const without = now.filter((line) => !line.includes('StatefulDatabase accept('));
     expect(without).toHaveLength(now.length - 1);
-    expect(compareSurfaces(now, without).breaking).toEqual([expect.stringMatching(/^gone or changed: cdk8s-stateful: StatefulDatabase accept\(/)]);
+    expect(compareSurfaces(now, without).breaking).toEqual([
+      expect.stringMatching(/^gone or changed: cdk8s-stateful: StatefulDatabase accept\(/),
+    ]);
   });
 
   test('if a property is renamed in the source', () => {
     expect(edited(RETENTION, 'whenScaled?:', 'onScale?:')).toEqual({
-      breaking: ['gone or changed: cdk8s-stateful: PersistentVolumeClaimRetentionPolicy readonly whenScaled?: ClaimRetention'],
+      breaking: [
+        'gone or changed: cdk8s-stateful: PersistentVolumeClaimRetentionPolicy readonly whenScaled?: ClaimRetention',
+      ],
       added: ['cdk8s-stateful: PersistentVolumeClaimRetentionPolicy readonly onScale?: ClaimRetention'],
     });
   });
@@ -56,14 +62,24 @@ describe('a change is breaking', () => {
   });
 
   test('if a class that users extend gets another abstract member', () => {
-    expect(edited(ENGINE, 'public abstract readonly image: string;', 'public abstract readonly image: string; public abstract readonly port: number;')).toEqual({
-      breaking: ['newly demanded: cdk8s-stateful: DatabaseEngine abstract readonly port: number'], added: [],
+    expect(
+      edited(
+        ENGINE,
+        'public abstract readonly image: string;',
+        'public abstract readonly image: string; public abstract readonly port: number;',
+      ),
+    ).toEqual({
+      breaking: ['newly demanded: cdk8s-stateful: DatabaseEngine abstract readonly port: number'],
+      added: [],
     });
   });
 });
 
 test('a new optional property is not breaking', () => {
-  expect(edited(RETENTION, 'readonly whenScaled?:', 'readonly whenRenamed?: ClaimRetention; readonly whenScaled?:')).toEqual({
-    breaking: [], added: ['cdk8s-stateful: PersistentVolumeClaimRetentionPolicy readonly whenRenamed?: ClaimRetention'],
+  expect(
+    edited(RETENTION, 'readonly whenScaled?:', 'readonly whenRenamed?: ClaimRetention; readonly whenScaled?:'),
+  ).toEqual({
+    breaking: [],
+    added: ['cdk8s-stateful: PersistentVolumeClaimRetentionPolicy readonly whenRenamed?: ClaimRetention'],
   });
 });

@@ -26,17 +26,26 @@ export function surface(replacement?: Replacement): string[] {
   const checker = program.getTypeChecker();
   return [...ENTRIES].flatMap(([entry, file]) => {
     const module = checker.getSymbolAtLocation(program.getSourceFile(file)!)!;
-    return checker.getExportsOfModule(module).sort(byName).flatMap((symbol) => linesOf(symbol, checker)).map((line) => `${entry}: ${line}`);
+    return checker
+      .getExportsOfModule(module)
+      .sort(byName)
+      .flatMap((symbol) => linesOf(symbol, checker))
+      .map((line) => `${entry}: ${line}`);
   });
 }
 
 function programOf(replacement: Replacement | undefined): ts.Program {
   const path = join(ROOT, 'tsconfig.json');
-  const { options } = ts.parseJsonConfigFileContent(ts.readConfigFile(path, ts.sys.readFile).config, ts.sys, dirname(path));
+  const { options } = ts.parseJsonConfigFileContent(
+    ts.readConfigFile(path, ts.sys.readFile).config,
+    ts.sys,
+    dirname(path),
+  );
   const host = ts.createCompilerHost(options);
   const parse = host.getSourceFile;
   host.getSourceFile = (file, language) => {
-    if (replacement !== undefined && resolve(file) === replacement.file) return ts.createSourceFile(file, replacement.text, language);
+    if (replacement !== undefined && resolve(file) === replacement.file)
+      return ts.createSourceFile(file, replacement.text, language);
     if (!parsed.has(file)) parsed.set(file, parse(file, language));
     return parsed.get(file);
   };
@@ -50,8 +59,19 @@ function linesOf(exported: ts.Symbol, checker: ts.TypeChecker): string[] {
   const symbol = exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
   const declaration = symbol.declarations![0];
   const head = headOf(exported.name, declaration, checker);
-  if (!ts.isClassDeclaration(declaration) && !ts.isInterfaceDeclaration(declaration) && !ts.isEnumDeclaration(declaration)) return [head];
-  return [head, ...declaration.members.filter(isPublished).map((member) => `${exported.name} ${memberText(member, checker)}`).sort()];
+  if (
+    !ts.isClassDeclaration(declaration) &&
+    !ts.isInterfaceDeclaration(declaration) &&
+    !ts.isEnumDeclaration(declaration)
+  )
+    return [head];
+  return [
+    head,
+    ...declaration.members
+      .filter(isPublished)
+      .map((member) => `${exported.name} ${memberText(member, checker)}`)
+      .sort(),
+  ];
 }
 
 function byName(one: ts.Symbol, other: ts.Symbol): number {
@@ -91,9 +111,17 @@ function memberText(member: Member, checker: ts.TypeChecker): string {
  * modifier.
  */
 function modifiersOf(declaration: ts.Declaration): string {
-  const listed = [ts.SyntaxKind.ProtectedKeyword, ts.SyntaxKind.StaticKeyword, ts.SyntaxKind.AbstractKeyword, ts.SyntaxKind.ReadonlyKeyword];
-  const modifiers = ts.canHaveModifiers(declaration) ? ts.getModifiers(declaration) ?? [] : [];
-  return modifiers.filter(({ kind }) => listed.includes(kind)).map((modifier) => `${modifier.getText()} `).join('');
+  const listed = [
+    ts.SyntaxKind.ProtectedKeyword,
+    ts.SyntaxKind.StaticKeyword,
+    ts.SyntaxKind.AbstractKeyword,
+    ts.SyntaxKind.ReadonlyKeyword,
+  ];
+  const modifiers = ts.canHaveModifiers(declaration) ? (ts.getModifiers(declaration) ?? []) : [];
+  return modifiers
+    .filter(({ kind }) => listed.includes(kind))
+    .map((modifier) => `${modifier.getText()} `)
+    .join('');
 }
 
 /** The signature as the compiler would declare it, but without default values, which are not part of the type. */
@@ -131,7 +159,14 @@ export function compareSurfaces(recorded: readonly string[], now: readonly strin
   const present = new Set(now);
   const gone = recorded.filter((line) => !present.has(line)).map((line) => `gone or changed: ${line}`);
   const added = now.filter((line) => !known.has(line));
-  const types = new Map(recorded.flatMap((line) => [...line.matchAll(/^(\S+: )(abstract class|interface) (\w+)/g)].map(([, entry, kind, name]) => [entry + name, kind])));
+  const types = new Map(
+    recorded.flatMap((line) =>
+      [...line.matchAll(/^(\S+: )(abstract class|interface) (\w+)/g)].map(([, entry, kind, name]) => [
+        entry + name,
+        kind,
+      ]),
+    ),
+  );
   const demanded = added.filter((line) => demands(line, types)).map((line) => `newly demanded: ${line}`);
   return { breaking: [...gone, ...demanded], added: added.filter((line) => !demands(line, types)) };
 }
@@ -143,5 +178,7 @@ export function compareSurfaces(recorded: readonly string[], now: readonly strin
 function demands(line: string, types: ReadonlyMap<string, string>): boolean {
   const [, owner, member] = /^(\S+: \w+) (.*)$/.exec(line) ?? [];
   const kind = types.get(owner);
-  return kind === 'interface' ? !/^(readonly )?\w+\?/.test(member) : kind === 'abstract class' && member.startsWith('abstract ');
+  return kind === 'interface'
+    ? !/^(readonly )?\w+\?/.test(member)
+    : kind === 'abstract class' && member.startsWith('abstract ');
 }

@@ -17,18 +17,25 @@ function steps(document: string): Step[] {
   return [...text.matchAll(BLOCK)].flatMap(([, file, language, code]): Step[] => {
     if (language === 'diff') return [{ kind: 'edit', diff: code }];
     if (language !== 'console') return [{ kind: 'write', file, text: code }];
-    return code.split(/^\$ /m).slice(1).filter((each) => !each.startsWith('kubectl')).map((each) => {
-      const [command, ...shown] = each.trimEnd().split('\n');
-      return { kind: 'run', command, shown };
-    });
+    return code
+      .split(/^\$ /m)
+      .slice(1)
+      .filter((each) => !each.startsWith('kubectl'))
+      .map((each) => {
+        const [command, ...shown] = each.trimEnd().split('\n');
+        return { kind: 'run', command, shown };
+      });
   });
 }
 
 /** Performs a step in a folder, and installs a packed file in place of the repository. */
 function perform(step: Step, folder: string, packed: string): void {
   if (step.kind === 'write') return writeFileSync(join(folder, step.file), step.text);
-  if (step.kind === 'edit') return writeFileSync(join(folder, 'main.ts'), applied(step.diff, readFileSync(join(folder, 'main.ts'), 'utf8')));
-  const command = /\binstall\b/.test(step.command) ? step.command.replace(/ (github:cdk8s-stateful\/)?cdk8s-stateful/, ` ${packed}`) : step.command;
+  if (step.kind === 'edit')
+    return writeFileSync(join(folder, 'main.ts'), applied(step.diff, readFileSync(join(folder, 'main.ts'), 'utf8')));
+  const command = /\binstall\b/.test(step.command)
+    ? step.command.replace(/ (github:cdk8s-stateful\/)?cdk8s-stateful/, ` ${packed}`)
+    : step.command;
   const { stdout, stderr } = run('bash', ['-c', command], folder);
   // Ignore the warnings of npm about its own settings.
   expectShown(step, `${stdout}${stderr}`.replace(/^npm warn .*\n/gm, ''));
@@ -37,7 +44,11 @@ function perform(step: Step, folder: string, packed: string): void {
 /** Applies a diff without line numbers. Its context and removed lines must occur in the text together. */
 function applied(diff: string, text: string): string {
   const lines = diff.trimEnd().split('\n');
-  const side = (marks: string) => lines.filter((line) => marks.includes(line[0])).map((line) => `${line.slice(1)}\n`).join('');
+  const side = (marks: string) =>
+    lines
+      .filter((line) => marks.includes(line[0]))
+      .map((line) => `${line.slice(1)}\n`)
+      .join('');
   expect(text).toContain(side(' -'));
   return text.replace(side(' -'), () => side(' +'));
 }
@@ -51,7 +62,14 @@ function expectShown({ command, shown }: Extract<Step, { kind: 'run' }>, printed
     if (!command.startsWith('npm ')) expect({ command, printed }).toEqual({ command, printed: '' });
     return;
   }
-  const pattern = shown.map((line) => line === '...' ? '[^]*?' : line.split('...').map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')).join('.*'));
+  const pattern = shown.map((line) =>
+    line === '...'
+      ? '[^]*?'
+      : line
+          .split('...')
+          .map((part) => part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
+          .join('.*'),
+  );
   expect(printed).toMatch(new RegExp(pattern.join('\n?')));
 }
 

@@ -10,7 +10,9 @@ test('standbys of Engine.postgresql start with fewer connections than the primar
     const engine = Engine.postgresql({ version: '17', parameters: { max_connections: String(connections) } });
     const storage = Size.gibibytes(10);
     new StatefulDatabase(chart, 'db', { name: 'db', engine, replicas: 3, storage, credentialsSecretName: 'c' });
-    return Testing.synth(chart).map((each) => JSON.stringify(each)).join('\n---\n');
+    return Testing.synth(chart)
+      .map((each) => JSON.stringify(each))
+      .join('\n---\n');
   });
   const plan = planOf(old, wanted);
   expect(planText(plan)).toMatch(/^ROLLS     db  max_connections 200 -> 50\n/);
@@ -27,7 +29,11 @@ test('guarantees are proved while a change is applied and reverted, and for the 
 });
 
 test('an accepted consequence is shown with its reason, and an acceptance that matches nothing is an error', () => {
-  const etcd = changed(changed(SET, 'example.com/server:1.0', 'quay.io/coreos/etcd:v3.5.1'), 'replicas: 3', 'replicas: 5');
+  const etcd = changed(
+    changed(SET, 'example.com/server:1.0', 'quay.io/coreos/etcd:v3.5.1'),
+    'replicas: 3',
+    'replicas: 5',
+  );
   const written = changed(etcd, 'replicas: 5', 'replicas: 3');
   const accepted = planOf(etcd, written, { accept: [{ id: 'db/quorum', reason: 'removed before' }] });
   expect(accepted.exitCode).toBe(0);
@@ -57,7 +63,13 @@ test('what a refused change does after the steps that replace it is accepted on 
 test('a higher first ordinal removes the pod that the standbys of Engine.postgresql follow', () => {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17' });
-  new StatefulDatabase(chart, 'db', { name: 'db', engine, replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'c' });
+  new StatefulDatabase(chart, 'db', {
+    name: 'db',
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(10),
+    credentialsSecretName: 'c',
+  });
   const [old, wanted] = [{}, { ordinals: { start: 1 } }].map((more) =>
     Testing.synth(chart)
       .map((each) => JSON.stringify(each.kind === 'StatefulSet' ? { ...each, spec: { ...each.spec, ...more } } : each))

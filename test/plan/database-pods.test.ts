@@ -8,18 +8,32 @@ const SHOP = shop();
 
 /** The lines of the consequences that fail. */
 function failures(old: string, written: string): string {
-  const failing = affectedBy(planOf(old, written)).flatMap(({ consequences }) => consequences).filter(({ fails }) => fails);
-  return failing.flatMap(({ rule, details }) => details.map(({ label, lines }) => `${rule} ${label}: ${lines.join('; ')}`)).join('\n');
+  const failing = affectedBy(planOf(old, written))
+    .flatMap(({ consequences }) => consequences)
+    .filter(({ fails }) => fails);
+  return failing
+    .flatMap(({ rule, details }) => details.map(({ label, lines }) => `${rule} ${label}: ${lines.join('; ')}`))
+    .join('\n');
 }
 
 describe('a NetworkPolicy', () => {
   const CLOSED = shop({ props: { clients: [] } });
   const CLIENT = reports('db-read-write');
-  const ADMIT = policy('reports', { podSelector: { matchLabels: { 'app.kubernetes.io/instance': 'db' } }, ingress: [{ from: [{ podSelector: { matchLabels: { app: 'reports' } } }] }] });
+  const ADMIT = policy('reports', {
+    podSelector: { matchLabels: { 'app.kubernetes.io/instance': 'db' } },
+    ingress: [{ from: [{ podSelector: { matchLabels: { app: 'reports' } } }] }],
+  });
   const LISTED = shop({ typed: "clients: [Pods.select(chart, 'reports', { labels: { app: 'reports' } })]" });
-  const ALIASED = reports('orders', 'other') + yamlOf([
-    { apiVersion: 'v1', kind: 'Service', metadata: { name: 'orders', namespace: 'other' }, spec: { type: 'ExternalName', externalName: 'db-read-write.shop.svc.cluster.local' } },
-  ]);
+  const ALIASED =
+    reports('orders', 'other') +
+    yamlOf([
+      {
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata: { name: 'orders', namespace: 'other' },
+        spec: { type: 'ExternalName', externalName: 'db-read-write.shop.svc.cluster.local' },
+      },
+    ]);
 
   test.each([
     ['loses a rule', LISTED + CLIENT, CLOSED + CLIENT],
@@ -38,9 +52,16 @@ describe('a NetworkPolicy', () => {
 });
 
 test('a new pod without a way to the API server is stuck', () => {
-  const local = policy('local', { policyTypes: ['Egress'], egress: [{ to: [{ podSelector: {} }] }, { ports: [{ port: 53, protocol: 'UDP' }] }] });
-  const without = SHOP.split('---\n').filter((text) => !(text.includes('"kind":"Deployment"') && text.includes('"name":"db-accounts"'))).join('---\n');
-  expect(failures(without + local, SHOP + local)).toMatch(/^platform stuck: Deployment db-accounts cannot reach the API server.*\n.*defaultDeny: true/);
+  const local = policy('local', {
+    policyTypes: ['Egress'],
+    egress: [{ to: [{ podSelector: {} }] }, { ports: [{ port: 53, protocol: 'UDP' }] }],
+  });
+  const without = SHOP.split('---\n')
+    .filter((text) => !(text.includes('"kind":"Deployment"') && text.includes('"name":"db-accounts"')))
+    .join('---\n');
+  expect(failures(without + local, SHOP + local)).toMatch(
+    /^platform stuck: Deployment db-accounts cannot reach the API server.*\n.*defaultDeny: true/,
+  );
   expect(failures(SHOP + local, SHOP + local)).toBe('');
 });
 
@@ -78,7 +99,9 @@ describe('a tag that is set after synthesis', () => {
   });
 
   test('fails also if the Job gets another name', () => {
-    expect(failures(SHOP, changed(retagged, 'db-orders-migrate-', 'db-orders-migrate-43-'))).toContain('before the migration');
+    expect(failures(SHOP, changed(retagged, 'db-orders-migrate-', 'db-orders-migrate-43-'))).toContain(
+      'before the migration',
+    );
   });
 
   test('passes with the new key that synthesis writes', () => {
@@ -88,9 +111,14 @@ describe('a tag that is set after synthesis', () => {
 });
 
 describe('a variable that several containers have', () => {
-  const variable = (key: string, name = 'passwords') => `env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: ${name}, key: ${key}}}}]`;
+  const variable = (key: string, name = 'passwords') =>
+    `env: [{name: PASSWORD, valueFrom: {secretKeyRef: {name: ${name}, key: ${key}}}}]`;
   function set(secret: string, server: string, exporter: string): string {
-    const annotated = changed(SET, '{ name: db }', `{name: db, annotations: {cdk8s-stateful/engine: mysql, cdk8s-stateful/credentials: ${secret}}}`);
+    const annotated = changed(
+      SET,
+      '{ name: db }',
+      `{name: db, annotations: {cdk8s-stateful/engine: mysql, cdk8s-stateful/credentials: ${secret}}}`,
+    );
     const containers = `containers:\n        - {name: first, image: "first:1", ${server}}\n        - {name: exporter, image: "exporter:1", ${exporter}}`;
     return changed(annotated, 'containers:', containers);
   }
@@ -105,6 +133,8 @@ describe('a variable that several containers have', () => {
   });
 
   test('moves with its own container', () => {
-    expect(failures(old, set('other', variable('password', 'other'), ''))).toMatch(/: passwords\/password to other\/password$/);
+    expect(failures(old, set('other', variable('password', 'other'), ''))).toMatch(
+      /: passwords\/password to other\/password$/,
+    );
   });
 });

@@ -31,7 +31,8 @@ export function changed(text: string, from: string, to: string): string {
   return text.replace(from, to);
 }
 
-export const read = (text: string, path = 'db.yaml') => readManifests([{ path, bytes: new TextEncoder().encode(text) }]);
+export const read = (text: string, path = 'db.yaml') =>
+  readManifests([{ path, bytes: new TextEncoder().encode(text) }]);
 
 export const planOf = (old: string, written: string, options: PlanOptions = {}): Plan =>
   plan(read(old, 'old.yaml'), read(written, 'new.yaml'), options);

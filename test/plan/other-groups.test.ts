@@ -19,8 +19,13 @@ test.each([
   ['a changed one', KNATIVE, changed(KNATIVE, 'web:1.0', 'web:2.0'), 'configured'],
   ['a larger claim of a StatefulSet of OpenKruise', KRUISE, changed(KRUISE, '10Gi', '20Gi'), 'configured'],
   ['one that goes', KRUISE, '', 'left'],
-  ['a Secret of another group', ...['a', 'b'].map((type) =>
-    `apiVersion: vault.example.com/v1\nkind: Secret\nmetadata: { name: web }\ntype: ${type}\n`) as [string, string], 'configured'],
+  [
+    'a Secret of another group',
+    ...(['a', 'b'].map(
+      (type) => `apiVersion: vault.example.com/v1\nkind: Secret\nmetadata: { name: web }\ntype: ${type}\n`,
+    ) as [string, string]),
+    'configured',
+  ],
 ])('%s: no rule of the API server for its own kinds applies', (_, old, written, outcome) => {
   const { sets, objects, coverage, exitCode } = planOf(old, written);
   expect(sets).toEqual([]);

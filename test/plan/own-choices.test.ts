@@ -6,8 +6,17 @@ import { deployment } from '../connections/clients';
 
 function manifests(props: Partial<StatefulDatabaseProps> = {}, names = ['shop']): string {
   const chart = Testing.chart();
-  const engine = Engine.postgresql({ version: '17', databases: names.map((name) => ({ name, credentialsSecretName: name })) });
-  new StatefulDatabase(chart, 'orders', { engine, replicas: 1, storage: Size.gibibytes(1), credentialsSecretName: 'passwords', ...props });
+  const engine = Engine.postgresql({
+    version: '17',
+    databases: names.map((name) => ({ name, credentialsSecretName: name })),
+  });
+  new StatefulDatabase(chart, 'orders', {
+    engine,
+    replicas: 1,
+    storage: Size.gibibytes(1),
+    credentialsSecretName: 'passwords',
+    ...props,
+  });
   return Yaml.stringify(...Testing.synth(chart));
 }
 
@@ -19,8 +28,14 @@ function planned(rule: string, before: string, after: string): { exitCode: numbe
 
 test('other defaults pass, with what they add or remove', () => {
   const latest = manifests({ defaults: Defaults.V1_3 });
-  expect(planned('defaults', manifests(), latest)).toEqual({ exitCode: 0, text: expect.stringContaining('1.2 -> 1.3\nadds: requests of CPU') });
-  expect(planned('defaults', latest, manifests())).toEqual({ exitCode: 0, text: expect.stringContaining('1.3 -> 1.2\nremoves: requests of CPU') });
+  expect(planned('defaults', manifests(), latest)).toEqual({
+    exitCode: 0,
+    text: expect.stringContaining('1.2 -> 1.3\nadds: requests of CPU'),
+  });
+  expect(planned('defaults', latest, manifests())).toEqual({
+    exitCode: 0,
+    text: expect.stringContaining('1.3 -> 1.2\nremoves: requests of CPU'),
+  });
 });
 
 test('a new entry of databases names `accounts: {}`, with which it restarts no server', () => {
@@ -34,13 +49,21 @@ test('the loss of the Deployment names `accounts: {}`, and fails if a pod reads 
   const env = [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'orders-login-shop', key: 'password' } } }];
   const reader = `---\n${Yaml.stringify(deployment(Testing.chart(), 'api', env).toJson())}`;
   const before = manifests({ accounts: {} });
-  expect(planned('accounts-deployment', before, manifests())).toEqual({ exitCode: 0, text: expect.stringContaining('add accounts: {}') });
-  expect(planned('accounts-deployment', before + reader, manifests() + reader)).toEqual({ exitCode: 1, text: expect.stringContaining('Deployment api would keep') });
+  expect(planned('accounts-deployment', before, manifests())).toEqual({
+    exitCode: 0,
+    text: expect.stringContaining('add accounts: {}'),
+  });
+  expect(planned('accounts-deployment', before + reader, manifests() + reader)).toEqual({
+    exitCode: 1,
+    text: expect.stringContaining('Deployment api would keep'),
+  });
 });
 
 test("a Deployment that leaves the user's ServiceAccount names imagePullSecretNames, until that is set", () => {
   const after = manifests({ accounts: {} });
   const before = after.replace('serviceAccountName: orders-accounts', 'serviceAccountName: application');
   expect(planned('accounts-deployment', before, after).text).toContain('add imagePullSecretNames');
-  expect(planned('accounts-deployment', before, manifests({ accounts: {}, imagePullSecretNames: ['registry'] })).text).toBe('');
+  expect(
+    planned('accounts-deployment', before, manifests({ accounts: {}, imagePullSecretNames: ['registry'] })).text,
+  ).toBe('');
 });

@@ -2,7 +2,15 @@
 import { Size, Testing } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-28';
 import { SET, changed, planOf } from './manifests';
-import { Claim, DatabaseEngine, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps, StatefulWorkload } from '../../src';
+import {
+  Claim,
+  DatabaseEngine,
+  Engine,
+  PostgresqlOptions,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+  StatefulWorkload,
+} from '../../src';
 import { ENGINES } from '../engines';
 import { engineOf, secretsOf } from '../engines/shared/descriptor';
 import { frozenText } from '../released/frozen';
@@ -12,27 +20,42 @@ type Props = Partial<StatefulDatabaseProps>;
 function database(props: Props = {}): string {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17' });
-  new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'passwords', ...props });
-  return Testing.synth(chart).map((each) => JSON.stringify(each)).join('\n---\n');
+  new StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(10),
+    credentialsSecretName: 'passwords',
+    ...props,
+  });
+  return Testing.synth(chart)
+    .map((each) => JSON.stringify(each))
+    .join('\n---\n');
 }
 
 /** The lines of all consequences, each with its headline. */
 function rowsOf(old: string, written: string): string[] {
   const { sets, objects } = planOf(old, written);
-  return [...sets, ...objects].flatMap(({ name, consequences = [] }) => consequences.flatMap(({ headline, details }) => (
-    details.map(({ label, lines }) => `${headline} ${name} ${label}: ${lines.join('; ')}`)
-  )));
+  return [...sets, ...objects].flatMap(({ name, consequences = [] }) =>
+    consequences.flatMap(({ headline, details }) =>
+      details.map(({ label, lines }) => `${headline} ${name} ${label}: ${lines.join('; ')}`),
+    ),
+  );
 }
 
-const passes = (old: string, written: string): boolean => !rowsOf(old, written).some((row) => /^(REJECTED|DATA LOSS|BREAKS|STUCK|QUORUM|RENAMED)/.test(row));
+const passes = (old: string, written: string): boolean =>
+  !rowsOf(old, written).some((row) => /^(REJECTED|DATA LOSS|BREAKS|STUCK|QUORUM|RENAMED)/.test(row));
 
 describe('a larger storage', () => {
   const GROWN = { storage: Size.gibibytes(20), initialStorage: Size.gibibytes(10) };
-  const grows = (from: string, to: string) => [0, 1, 2].map((ordinal) => `CHANGES data-db-${ordinal} grows: from ${from} to ${to}, if its class has allowVolumeExpansion`);
+  const grows = (from: string, to: string) =>
+    [0, 1, 2].map(
+      (ordinal) => `CHANGES data-db-${ordinal} grows: from ${from} to ${to}, if its class has allowVolumeExpansion`,
+    );
 
   test('is refused, and the plan names the property', () => {
-    expect(rowsOf(database(), database({ storage: GROWN.storage })))
-      .toContain('REJECTED db better: add initialStorage: Size.gibibytes(10) to the database, and the claims grow with the merge');
+    expect(rowsOf(database(), database({ storage: GROWN.storage }))).toContain(
+      'REJECTED db better: add initialStorage: Size.gibibytes(10) to the database, and the claims grow with the merge',
+    );
   });
 
   test.each(ENGINES)('with initialStorage grows the claims of $name, and restarts nothing', (descriptor) => {
@@ -45,20 +68,28 @@ describe('a larger storage', () => {
   });
 
   test('is refused in a class that lets no claim grow', () => {
-    const fixed = '\n---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fixed}, provisioner: example.com/disks}';
-    const rows = rowsOf(database({ storageClassName: 'fixed' }) + fixed, database({ storageClassName: 'fixed', ...GROWN }) + fixed);
+    const fixed =
+      '\n---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fixed}, provisioner: example.com/disks}';
+    const rows = rowsOf(
+      database({ storageClassName: 'fixed' }) + fixed,
+      database({ storageClassName: 'fixed', ...GROWN }) + fixed,
+    );
     expect(rows[0]).toMatch(/^REJECTED data-db-0 error: .* must support resize$/);
   });
 
   test('no tool deletes the claim of a server that leaves', () => {
-    expect(rowsOf(database(GROWN), database({ ...GROWN, replicas: 2 }))).toContainEqual(expect.stringMatching(/^REMOVED data-db-2 effect: it stays: Argo CD .* Flux .* Helm/));
+    expect(rowsOf(database(GROWN), database({ ...GROWN, replicas: 2 }))).toContainEqual(
+      expect.stringMatching(/^REMOVED data-db-2 effect: it stays: Argo CD .* Flux .* Helm/),
+    );
   });
 
   test('a workload has the claims of its own ordinals, before its set', () => {
     const chart = Testing.chart();
     const workload = new StatefulWorkload(chart, 'db', { replicas: 2, ordinalsStart: 5 });
     workload.addContainer({ image: 'db:1' }).mount('/data', workload.addClaim('files', GROWN));
-    const order = Testing.synth(chart).filter(({ kind }) => /Claim|Set/.test(kind)).map(({ metadata }) => metadata.name);
+    const order = Testing.synth(chart)
+      .filter(({ kind }) => /Claim|Set/.test(kind))
+      .map(({ metadata }) => metadata.name);
     expect(order).toEqual(['files-db-5', 'files-db-6', 'db']);
   });
 
@@ -80,9 +111,13 @@ describe('a certificate', () => {
     return [rowsOf(plain, encrypted), rowsOf(encrypted, plain)];
   }
 
-  test.each(withTls.filter(({ name }) => name !== 'postgresql'))('for a running $name stops the plan, in both directions', (descriptor) => {
-    for (const rows of switches({ engine: engineOf(descriptor), ...secretsOf(descriptor) })) expect(rows[0]).toMatch(/^BREAKS db members: /);
-  });
+  test.each(withTls.filter(({ name }) => name !== 'postgresql'))(
+    'for a running $name stops the plan, in both directions',
+    (descriptor) => {
+      for (const rows of switches({ engine: engineOf(descriptor), ...secretsOf(descriptor) }))
+        expect(rows[0]).toMatch(/^BREAKS db members: /);
+    },
+  );
 
   test('stops the plan for PostgreSQL with failover only if it is added', () => {
     const [added, removed] = switches({ engine: Engine.postgresql({ version: '17', ...FAILOVER }) });
@@ -92,7 +127,10 @@ describe('a certificate', () => {
 
   test('rolls for PostgreSQL without failover, and the plan says when clients can encrypt', () => {
     const [added, removed] = switches({}).map((rows) => rows.filter((row) => !row.startsWith('ROLLS')));
-    expect(added).toEqual([expect.stringMatching(/^CHANGES db members: /), expect.stringMatching(/^CHANGES db clients: /)]);
+    expect(added).toEqual([
+      expect.stringMatching(/^CHANGES db members: /),
+      expect.stringMatching(/^CHANGES db clients: /),
+    ]);
     expect(removed.filter((row) => !row.startsWith('CHANGES db config: '))).toEqual([]);
   });
 
@@ -103,14 +141,21 @@ describe('a certificate', () => {
   });
 
   test('only restarts a single server, or one that has another', () => {
-    const edits = [[{ replicas: 1 }, { replicas: 1, tlsSecretName: 'a' }], [{ tlsSecretName: 'a' }, { tlsSecretName: 'b' }]];
+    const edits = [
+      [{ replicas: 1 }, { replicas: 1, tlsSecretName: 'a' }],
+      [{ tlsSecretName: 'a' }, { tlsSecretName: 'b' }],
+    ];
     for (const [old, written] of edits) expect(passes(database(old), database(written))).toBe(true);
   });
 });
 
 describe('the C library under PostgreSQL', () => {
-  const withImage = (image: string, more = '') => changed(changed(changed(SET, 'example.com/server:1.0', image), 'mountPath: /data', 'mountPath: /var/lib/postgresql/data'),
-    '{ name: MODE, value: fast }', `{ name: POSTGRES_INITDB_ARGS, value: "${more}" }`);
+  const withImage = (image: string, more = '') =>
+    changed(
+      changed(changed(SET, 'example.com/server:1.0', image), 'mountPath: /data', 'mountPath: /var/lib/postgresql/data'),
+      '{ name: MODE, value: fast }',
+      `{ name: POSTGRES_INITDB_ARGS, value: "${more}" }`,
+    );
 
   test.each([
     ['postgres:17-bookworm', 'postgres:17-trixie', true],
@@ -134,11 +179,14 @@ describe('the C library under PostgreSQL', () => {
 });
 
 describe('the next release of PostgreSQL', () => {
-  const at = (options: PostgresqlOptions, more: Props = {}) => database({ engine: Engine.postgresql(options), ...more });
+  const at = (options: PostgresqlOptions, more: Props = {}) =>
+    database({ engine: Engine.postgresql(options), ...more });
   const UPGRADE = { version: '18', upgradeFrom: { version: '17' } };
 
   test('is refused by itself, and the plan names the property', () => {
-    expect(rowsOf(database(), at({ version: '18' }))).toContain("BREAKS db instead: add upgradeFrom: { version: '17' } to the options of the engine");
+    expect(rowsOf(database(), at({ version: '18' }))).toContain(
+      "BREAKS db instead: add upgradeFrom: { version: '17' } to the options of the engine",
+    );
   });
 
   test('passes with upgradeFrom, and so does the removal of that', () => {
@@ -147,12 +195,24 @@ describe('the next release of PostgreSQL', () => {
   });
 
   test.each<[string, PostgresqlOptions, PostgresqlOptions, RegExp]>([
-    ['from another release than the data have', { version: '16' }, UPGRADE, /instead: add upgradeFrom: { version: '16' }/],
+    [
+      'from another release than the data have',
+      { version: '16' },
+      UPGRADE,
+      /instead: add upgradeFrom: { version: '16' }/,
+    ],
     ['on another Debian', { version: '17-bookworm' }, UPGRADE, /may sort text otherwise/],
     ['back', UPGRADE, { version: '17' }, /first: kubectl exec db-0 .* back/],
-    ['with failover', { version: '17', failover: { image: 'patroni/postgres:17' } }, { version: '18', failover: { image: 'patroni/postgres:18' } }, /restore into a new set/],
+    [
+      'with failover',
+      { version: '17', failover: { image: 'patroni/postgres:17' } },
+      { version: '18', failover: { image: 'patroni/postgres:18' } },
+      /restore into a new set/,
+    ],
   ])('is stopped %s', (_name, old, written, row) => {
-    expect(rowsOf(at(old), at(written)).filter((each) => each.startsWith('BREAKS'))).toContainEqual(expect.stringMatching(row));
+    expect(rowsOf(at(old), at(written)).filter((each) => each.startsWith('BREAKS'))).toContainEqual(
+      expect.stringMatching(row),
+    );
   });
 
   test.each<[Partial<PostgresqlOptions>, Props, string]>([
@@ -167,11 +227,14 @@ describe('the next release of PostgreSQL', () => {
 
 describe('accounts', () => {
   const shop = { name: 'shop', credentialsSecretName: 'shop' };
-  const at = (options: Partial<PostgresqlOptions>, more: Props = {}) => database({ engine: Engine.postgresql({ version: '17', ...options }), ...more });
+  const at = (options: Partial<PostgresqlOptions>, more: Props = {}) =>
+    database({ engine: Engine.postgresql({ version: '17', ...options }), ...more });
 
   test('another name of a database is stopped, and a second one is not', () => {
     const store = { ...shop, name: 'store' };
-    expect(rowsOf(at({ databases: [shop] }), at({ databases: [store] }))[0]).toMatch(/^BREAKS db data: the database store starts empty/);
+    expect(rowsOf(at({ databases: [shop] }), at({ databases: [store] }))[0]).toMatch(
+      /^BREAKS db data: the database store starts empty/,
+    );
     expect(passes(at({ databases: [shop] }), at({ databases: [shop, store] }))).toBe(true);
     expect(passes(at({ databases: [shop, store] }), at({ databases: [store] }))).toBe(true);
   });
@@ -185,14 +248,17 @@ describe('accounts', () => {
 });
 
 test('passwords from another Secret are stopped until they are copied', () => {
-  expect(rowsOf(database(), database({ credentialsSecretName: 'other' })))
-    .toContain('BREAKS db first: copy these keys of Secrets, and then accept the change: passwords/password to other/password, passwords/replication-password to other/replication-password');
+  expect(rowsOf(database(), database({ credentialsSecretName: 'other' }))).toContain(
+    'BREAKS db first: copy these keys of Secrets, and then accept the change: passwords/password to other/password, passwords/replication-password to other/replication-password',
+  );
 });
 
 test('etcd grows only with isFormed, and with steps by hand', () => {
-  const etcd = (replicas: number, isFormed: boolean) => database({ engine: Engine.etcd({ version: '3.6.7', isFormed }), replicas, credentialsSecretName: undefined });
-  expect([false, true].map((isFormed) => JSON.stringify(planOf(etcd(3, false), etcd(5, isFormed)).sets[0].consequences[0])))
-    .toEqual([expect.stringContaining('add isFormed: true'), expect.stringContaining('etcdctl member add')]);
+  const etcd = (replicas: number, isFormed: boolean) =>
+    database({ engine: Engine.etcd({ version: '3.6.7', isFormed }), replicas, credentialsSecretName: undefined });
+  expect(
+    [false, true].map((isFormed) => JSON.stringify(planOf(etcd(3, false), etcd(5, isFormed)).sets[0].consequences[0])),
+  ).toEqual([expect.stringContaining('add isFormed: true'), expect.stringContaining('etcdctl member add')]);
 });
 
 test('the name of the primary of Valkey stays, however it is written', () => {
@@ -202,41 +268,73 @@ test('the name of the primary of Valkey stays, however it is written', () => {
 
 test('Valkey gets or loses its password only if all servers restart at once', () => {
   const valkey = (authentication: boolean, replicas: number) =>
-    database({ engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }), replicas, credentialsSecretName: authentication ? 'passwords' : undefined });
+    database({
+      engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }),
+      replicas,
+      credentialsSecretName: authentication ? 'passwords' : undefined,
+    });
   for (const from of [true, false]) {
-    expect(rowsOf(valkey(from, 2), valkey(!from, 2))).toContainEqual(expect.stringMatching(/^BREAKS db instead: .*delete db-0.* db-1 at once/));
+    expect(rowsOf(valkey(from, 2), valkey(!from, 2))).toContainEqual(
+      expect.stringMatching(/^BREAKS db instead: .*delete db-0.* db-1 at once/),
+    );
     expect(passes(valkey(from, 1), valkey(!from, 1))).toBe(true);
   }
 });
 
 test.each([
   ['an image of another maker', { image: 'example.com/postgres:17-trixie' }, {}],
-  ['failover', { engine: Engine.postgresql({ version: '17', failover: { image: 'example.com/patroni:17' } }) }, undefined],
+  [
+    'failover',
+    { engine: Engine.postgresql({ version: '17', failover: { image: 'example.com/patroni:17' } }) },
+    undefined,
+  ],
 ])('another user is stopped for PostgreSQL with %s', (_, props, old) => {
-  expect(rowsOf(database(old ?? props), database({ ...props, securityContext: { user: 26, fsGroup: 26 } })))
-    .toContainEqual(expect.stringMatching(/^BREAKS db instead: write runAsUser: 999, or run chown -R 26 \/var\/lib\/postgresql\/data/));
+  expect(
+    rowsOf(database(old ?? props), database({ ...props, securityContext: { user: 26, fsGroup: 26 } })),
+  ).toContainEqual(
+    expect.stringMatching(/^BREAKS db instead: write runAsUser: 999, or run chown -R 26 \/var\/lib\/postgresql\/data/),
+  );
 });
 
 test('another user is stopped for MariaDB with Galera, and not without', () => {
   const mariadb = (asynchronous: boolean, user: number) =>
-    database({ engine: Engine.mariadb({ version: '11.8', asynchronous }), image: 'example.com/mariadb:11.8', securityContext: { user, fsGroup: user } });
-  expect([false, true].map((asynchronous) => passes(mariadb(asynchronous, 999), mariadb(asynchronous, 2000)))).toEqual([false, true]);
+    database({
+      engine: Engine.mariadb({ version: '11.8', asynchronous }),
+      image: 'example.com/mariadb:11.8',
+      securityContext: { user, fsGroup: user },
+    });
+  expect([false, true].map((asynchronous) => passes(mariadb(asynchronous, 999), mariadb(asynchronous, 2000)))).toEqual([
+    false,
+    true,
+  ]);
 });
 
 test('the Secret of a side-car is not taken for the passwords of the servers', () => {
   const withAgent = (name: string) => {
     const chart = Testing.chart();
-    const props = { engine: Engine.postgresql({ version: '17' }), replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'passwords' };
+    const props = {
+      engine: Engine.postgresql({ version: '17' }),
+      replicas: 3,
+      storage: Size.gibibytes(10),
+      credentialsSecretName: 'passwords',
+    };
     const TOKEN = Secret.fromSecretName(chart, 'token', name).envValue('token');
-    new StatefulDatabase(chart, 'db', props).workload.addContainer({ name: 'agent', image: 'agent:1', envVariables: { TOKEN } });
-    return Testing.synth(chart).map((each) => JSON.stringify(each)).join('\n---\n');
+    new StatefulDatabase(chart, 'db', props).workload.addContainer({
+      name: 'agent',
+      image: 'agent:1',
+      envVariables: { TOKEN },
+    });
+    return Testing.synth(chart)
+      .map((each) => JSON.stringify(each))
+      .join('\n---\n');
   };
   expect(passes(withAgent('one'), withAgent('other'))).toBe(true);
 });
 
 describe('an edit in the same merge as the update from release 1.1.0', () => {
   const released = (engine: string) => frozenText(`${__dirname}/../engines/${engine}/testdata/released-1.1.0.yaml.gz`);
-  const edited = (old: string, engine: DatabaseEngine) => database({ engine, name: /name: (.*)-headless/.exec(old)![1], credentialsSecretName: 'credentials' });
+  const edited = (old: string, engine: DatabaseEngine) =>
+    database({ engine, name: /name: (.*)-headless/.exec(old)![1], credentialsSecretName: 'credentials' });
   const shop = { name: 'shop', credentialsSecretName: 'shop' };
 
   test.each<[string, DatabaseEngine, RegExp]>([
@@ -244,20 +342,32 @@ describe('an edit in the same merge as the update from release 1.1.0', () => {
     ['valkey', Engine.valkey({ version: '9.1', primaryName: 'other' }), /members: primaryName: /],
     ['valkey', Engine.valkey({ version: '9.1', domain: 'shop.svc' }), /members: domain: /],
   ])('is stopped for %s (%#)', (name, engine, row) => {
-    expect(rowsOf(released(name), edited(released(name), engine)).filter((each) => each.startsWith('BREAKS'))).toContainEqual(expect.stringMatching(row));
+    expect(
+      rowsOf(released(name), edited(released(name), engine)).filter((each) => each.startsWith('BREAKS')),
+    ).toContainEqual(expect.stringMatching(row));
   });
 
   test('is stopped for a Valkey that loses its password, and not for one that keeps it', () => {
     const old = frozenText(`${__dirname}/../engines/valkey/testdata/released-1.1.0-without-sentinel.yaml.gz`);
-    const isStopped = (authentication: boolean) => rowsOf(old, database({
-      name: 'cache', engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }), credentialsSecretName: authentication ? 'credentials' : undefined,
-    })).some((row) => row.includes('with and without a password'));
+    const isStopped = (authentication: boolean) =>
+      rowsOf(
+        old,
+        database({
+          name: 'cache',
+          engine: Engine.valkey({ version: '9.1', sentinel: false, authentication }),
+          credentialsSecretName: authentication ? 'credentials' : undefined,
+        }),
+      ).some((row) => row.includes('with and without a password'));
     expect([isStopped(false), isStopped(true)]).toEqual([true, false]);
   });
 
   test('is stopped for another name of a database', () => {
-    const old = released('mysql').replaceAll(/^( +)- name: POD_NAME$/gm, '$1- { name: DATABASE_1_NAME, value: store }\n$&');
-    expect(rowsOf(old, edited(old, Engine.mysql({ version: '8.4', databases: [shop] }))))
-      .toContainEqual(expect.stringMatching(/^BREAKS \S+ data: the database shop starts empty, and the data stay in store/));
+    const old = released('mysql').replaceAll(
+      /^( +)- name: POD_NAME$/gm,
+      '$1- { name: DATABASE_1_NAME, value: store }\n$&',
+    );
+    expect(rowsOf(old, edited(old, Engine.mysql({ version: '8.4', databases: [shop] })))).toContainEqual(
+      expect.stringMatching(/^BREAKS \S+ data: the database shop starts empty, and the data stay in store/),
+    );
   });
 });

@@ -32,7 +32,11 @@ spec:
 `;
 
 const COPIED = 'pvc-0b1c2d3e-0000-4000-8000-000000000000';
-const [ACCEPTED, UNKNOWN, REFUSED] = [['configured', undefined, 0], ['configured', true, 0], ['refused', undefined, 1]];
+const [ACCEPTED, UNKNOWN, REFUSED] = [
+  ['configured', undefined, 0],
+  ['configured', true, 0],
+  ['refused', undefined, 1],
+];
 
 test.each([
   ['a volume that is reserved for the claim', 'disk', volume('disk', 'data'), '', ACCEPTED],

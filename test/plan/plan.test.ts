@@ -89,10 +89,14 @@ test('an object that is too large for the annotation of kubectl apply is refused
   expect(outcome(config(262_200), config(262_201))).toEqual(['configured']);
 
   // The generator of an ApplicationSet may name the unit, which then has no known tool.
-  const beside = (option: string) => planOfUnits([{ old: read(config(10)), new: read(config(262_200)) }], {
-    untouched: (kind) => read(`apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nmetadata: {name: all}
-spec: {template: {spec: {syncPolicy: {syncOptions: [${option}]}}}}`).manifests.others.filter((each) => each.kind === kind),
-  }).objects.map((each) => each.outcome);
+  const beside = (option: string) =>
+    planOfUnits([{ old: read(config(10)), new: read(config(262_200)) }], {
+      untouched: (kind) =>
+        read(`apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nmetadata: {name: all}
+spec: {template: {spec: {syncPolicy: {syncOptions: [${option}]}}}}`).manifests.others.filter(
+          (each) => each.kind === kind,
+        ),
+    }).objects.map((each) => each.outcome);
   expect(beside('ServerSideApply=true')).toEqual(['configured']);
   expect(beside('CreateNamespace=true')).toEqual(['refused']);
 });
@@ -102,7 +106,7 @@ test('a container without a name is refused in the words of kubectl', () => {
   const { errors } = setPlanOf(SET, nameless);
   expect(errors.map(({ message }) => message)).toEqual([
     'map: map[env:[map[name:MODE value:fast]] image:example.com/server:1.0 resources:map[requests:map[cpu:1 memory:64Mi]] ' +
-    'volumeMounts:[map[mountPath:/data name:data]]] does not contain declared merge key: name',
+      'volumeMounts:[map[mountPath:/data name:data]]] does not contain declared merge key: name',
   ]);
 });
 
@@ -115,8 +119,17 @@ test.each([
   ['', 'null'],
 ])('the removal of claim templates is refused with the message of the API server: %j', (written, printed) => {
   const without = SET.slice(0, SET.indexOf('  volumeClaimTemplates')) + written;
-  const { errors } = setPlanOf(SET, changed(without, 'volumeMounts: [{ name: data, mountPath: /data }]', 'volumeMounts: []'), { kubernetes: '1.37' });
-  expect(errors).toContainEqual(expect.objectContaining({ field: 'spec.volumeClaimTemplates', message: `Invalid value: ${printed}: field is immutable` }));
+  const { errors } = setPlanOf(
+    SET,
+    changed(without, 'volumeMounts: [{ name: data, mountPath: /data }]', 'volumeMounts: []'),
+    { kubernetes: '1.37' },
+  );
+  expect(errors).toContainEqual(
+    expect.objectContaining({
+      field: 'spec.volumeClaimTemplates',
+      message: `Invalid value: ${printed}: field is immutable`,
+    }),
+  );
 });
 
 test.each([

@@ -4,16 +4,24 @@ import { planSummary } from '../../src/report/plan-summary';
 import { randomFrom } from '../cluster/problems';
 
 type Edit = readonly [from: string, to: string];
-const edited = (text: string, edits: readonly Edit[]): string => edits.reduce((all, [from, to]) => changed(all, from, to), text);
+const edited = (text: string, edits: readonly Edit[]): string =>
+  edits.reduce((all, [from, to]) => changed(all, from, to), text);
 const summaryOf = (old: string, written: string): string => planSummary(planOf(old, written), PLAIN).join(' ');
 const inPod = (field: string): Edit => ['      containers:', `      ${field}\n      containers:`];
 const inContainer = (field: string): Edit => ['          env:', `          ${field}\n          env:`];
 
 const ONE = changed(SET, 'replicas: 3', 'replicas: 1');
-const HARMLESS: readonly Edit[] = [['64Mi', '128Mi'], inPod('priorityClassName: high'), inContainer('readinessProbe: {tcpSocket: {port: 80}}')];
+const HARMLESS: readonly Edit[] = [
+  ['64Mi', '128Mi'],
+  inPod('priorityClassName: high'),
+  inContainer('readinessProbe: {tcpSocket: {port: 80}}'),
+];
 const UNKNOWN: readonly Edit[] = [
-  ['server:1.0', 'server:2.0'], ['value: fast', 'value: slow'], ['mountPath: /data', 'mountPath: /data, subPath: a'],
-  inContainer('args: [--wipe]'), inPod('securityContext: {runAsUser: 7}'),
+  ['server:1.0', 'server:2.0'],
+  ['value: fast', 'value: slow'],
+  ['mountPath: /data', 'mountPath: /data, subPath: a'],
+  inContainer('args: [--wipe]'),
+  inPod('securityContext: {runAsUser: 7}'),
   inPod('initContainers: [{name: a, image: "a:1", volumeMounts: [{name: data, mountPath: /d}]}]'),
 ];
 
@@ -27,7 +35,11 @@ test.each(Array.from({ length: 12 }, (_, seed) => seed))('the promise about data
   expect(summary).not.toContain('loses data');
 });
 
-const server = (image: string, folder: string): string => edited(ONE, [['example.com/server:1.0', image], ['/data', folder]]);
+const server = (image: string, folder: string): string =>
+  edited(ONE, [
+    ['example.com/server:1.0', image],
+    ['/data', folder],
+  ]);
 const [MYSQL, POSTGRES] = [server('mysql:8.4.1', '/var/lib/mysql'), server('postgres:18.1', '/var/lib/postgresql')];
 
 test('a version that the rules for upgrades cover keeps the promise', () => {
@@ -36,7 +48,13 @@ test('a version that the rules for upgrades cover keeps the promise', () => {
 
 test('a restart of a database without a volume loses its data', () => {
   const old = edited(MYSQL.split('  volumeClaimTemplates')[0], [inPod('volumes: [{name: data, emptyDir: {}}]')]);
-  for (const each of [old, edited(old, [['StatefulSet', 'Deployment'], ['  serviceName: db\n', '']])]) {
+  for (const each of [
+    old,
+    edited(old, [
+      ['StatefulSet', 'Deployment'],
+      ['  serviceName: db\n', ''],
+    ]),
+  ]) {
     const written = changed(each, '64Mi', '128Mi');
     expect(JSON.stringify(planOf(each, written))).toContain('the data of each pod are lost when it is replaced');
     expect(summaryOf(each, written)).not.toContain('loses data');
@@ -45,9 +63,12 @@ test('a restart of a database without a volume loses its data', () => {
 
 test('RabbitMQ in a Deployment finds its data only with a fixed host name', () => {
   const old = edited(server('rabbitmq:4.1.3', '/var/lib/rabbitmq').split('  volumeClaimTemplates')[0], [
-    ['StatefulSet', 'Deployment'], ['  serviceName: db\n', ''], inPod('volumes: [{name: data, persistentVolumeClaim: {claimName: a}}]'),
+    ['StatefulSet', 'Deployment'],
+    ['  serviceName: db\n', ''],
+    inPod('volumes: [{name: data, persistentVolumeClaim: {claimName: a}}]'),
   ]);
-  const isLost = (text: string): boolean => JSON.stringify(planOf(text, changed(text, '64Mi', '128Mi'))).includes('starts with an empty one');
+  const isLost = (text: string): boolean =>
+    JSON.stringify(planOf(text, changed(text, '64Mi', '128Mi'))).includes('starts with an empty one');
   expect([isLost(old), isLost(edited(old, [inPod('hostname: mq')]))]).toEqual([true, false]);
 });
 
@@ -57,7 +78,9 @@ test('Redis forgets its snapshot when the append-only file is turned on, and not
   expect([planOf(off, on).exitCode, planOf(on, off).exitCode]).toEqual([1, 0]);
 });
 
-const CHOWN = inPod('initContainers: [{name: a, image: "a:1", securityContext: {runAsUser: 0}, volumeMounts: [{name: data, mountPath: /d}]}]');
+const CHOWN = inPod(
+  'initContainers: [{name: a, image: "a:1", securityContext: {runAsUser: 0}, volumeMounts: [{name: data, mountPath: /d}]}]',
+);
 const as = (context: string): Edit => inPod(`securityContext: {${context}}`);
 
 test.each<[string, string, Edit[], boolean]>([
@@ -66,8 +89,18 @@ test.each<[string, string, Edit[], boolean]>([
   ['another user with an fsGroup', MYSQL, [as('runAsUser: 1000, fsGroup: 1000')], false],
   ['another user after chown', MYSQL, [as('runAsUser: 1000'), CHOWN], false],
   ['another user of PostgreSQL, which has to own its folder', POSTGRES, [as('runAsUser: 1000, fsGroup: 1000')], true],
-  ['another user of MongoDB, which has to own its files', server('mongo:8.0.4', '/data/db'), [as('runAsUser: 1000, fsGroup: 1000')], true],
-  ['an fsGroup without the entry point', edited(POSTGRES, [inContainer('command: [postgres]')]), [as('fsGroup: 999')], true],
+  [
+    'another user of MongoDB, which has to own its files',
+    server('mongo:8.0.4', '/data/db'),
+    [as('runAsUser: 1000, fsGroup: 1000')],
+    true,
+  ],
+  [
+    'an fsGroup without the entry point',
+    edited(POSTGRES, [inContainer('command: [postgres]')]),
+    [as('fsGroup: 999')],
+    true,
+  ],
 ])('file-owner: %s', (_, old, edits, breaks) => {
   expect(setPlanOf(old, edited(old, edits)).consequences.some(({ rule }) => rule === 'file-owner')).toBe(breaks);
 });
@@ -86,5 +119,7 @@ test.each([
 ])('a claim with {%s}, applied with {%s}, is %s', (old, written, outcome) => {
   const [plan] = planOf(claim(old), claim(written)).objects;
   expect(plan.outcome).toBe(outcome);
-  expect(plan.instead?.[0].includes('write the class that kubectl get pvc a shows') ?? false).toBe(outcome === 'refused');
+  expect(plan.instead?.[0].includes('write the class that kubectl get pvc a shows') ?? false).toBe(
+    outcome === 'refused',
+  );
 });

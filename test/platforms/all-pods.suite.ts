@@ -10,13 +10,24 @@ import { backupClaim } from '../engines/shared/synthesized';
 import { Cluster } from '../nodes/cluster';
 import { pause } from '../nodes/processes';
 
-const [SERVER, PATRONI, CURL, POOLER, EXPORTER] = ['postgres:17', 'patroni:17', 'curl:8', 'pgbouncer:1', 'exporter:1'].map((name) => `mirror.example.com/${name}`);
+const [SERVER, PATRONI, CURL, POOLER, EXPORTER] = [
+  'postgres:17',
+  'patroni:17',
+  'curl:8',
+  'pgbouncer:1',
+  'exporter:1',
+].map((name) => `mirror.example.com/${name}`);
 const TAINTED = Node.tainted(NodeTaintQuery.is('dedicated', 'databases'));
 const claim = backupClaim();
 
 let cluster: Cluster;
 
-function deploy(name: string, options: Partial<PostgresqlOptions>, props: Partial<StatefulDatabaseProps>, more?: (servers: StatefulDatabase) => void): void {
+function deploy(
+  name: string,
+  options: Partial<PostgresqlOptions>,
+  props: Partial<StatefulDatabaseProps>,
+  more?: (servers: StatefulDatabase) => void,
+): void {
   const chart = Testing.chart();
   const servers = new StatefulDatabase(chart, name, {
     defaults: Defaults.V1_3,
@@ -38,9 +49,12 @@ function deploy(name: string, options: Partial<PostgresqlOptions>, props: Partia
   applyAsItIs(cluster, withRandomUser(substituted(objects, { DOMAIN: 'example.com' })));
 }
 
-const ask = async (pod: string, sql: string) => (await cluster.exec(pod, 'postgresql', ['psql', '--username=postgres', '-Atc', sql, 'shop'])).stdout;
+const ask = async (pod: string, sql: string) =>
+  (await cluster.exec(pod, 'postgresql', ['psql', '--username=postgres', '-Atc', sql, 'shop'])).stdout;
 const succeeds = (job: string) =>
-  cluster.until(`${job} has succeeded`, () => [...cluster.pods.values()].some(({ name, status }) => name.startsWith(job) && status.phase === 'Succeeded'));
+  cluster.until(`${job} has succeeded`, () =>
+    [...cluster.pods.values()].some(({ name, status }) => name.startsWith(job) && status.phase === 'Succeeded'),
+  );
 
 beforeAll(() => {
   cluster = new Cluster({ imageOf: postgresqlImage });
@@ -59,8 +73,15 @@ afterAll(async () => {
 
 test('accounts, migration and pooler give an application its table, and the exporter logs in', async () => {
   deploy('orders', {}, { metrics: true, backup: { schedule: Cron.annually(), claim } }, (orders) => {
-    const command = ['sh', '-c', 'until PGCONNECT_TIMEOUT=3 psql -c "INSERT INTO items VALUES (\'$PGHOST\')"; do sleep 1; done'];
-    const securityContext = { capabilities: { drop: [Capability.ALL] }, seccompProfile: { type: SeccompProfileType.RUNTIME_DEFAULT } };
+    const command = [
+      'sh',
+      '-c',
+      'until PGCONNECT_TIMEOUT=3 psql -c "INSERT INTO items VALUES (\'$PGHOST\')"; do sleep 1; done',
+    ];
+    const securityContext = {
+      capabilities: { drop: [Capability.ALL] },
+      seccompProfile: { type: SeccompProfileType.RUNTIME_DEFAULT },
+    };
     const containers = [{ image: SERVER, imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT, command, securityContext }];
     const writer = new Job(orders.node.scope!, 'writer', { metadata: { name: 'writer' }, containers });
     writer.scheduling.tolerate(TAINTED);
@@ -77,13 +98,28 @@ test('accounts, migration and pooler give an application its table, and the expo
 });
 
 test('the pooler can read no Secret with the password of the administrator', () => {
-  const read = (secret: string) => cluster.kubectl(['get', 'secret', secret, '--output=jsonpath={.data}', `--as=system:serviceaccount:${cluster.namespace}:orders-pooler`]);
+  const read = (secret: string) =>
+    cluster.kubectl([
+      'get',
+      'secret',
+      secret,
+      '--output=jsonpath={.data}',
+      `--as=system:serviceaccount:${cluster.namespace}:orders-pooler`,
+    ]);
   for (const secret of ['orders-accounts', 'orders-credentials']) expect(() => read(secret)).toThrow('Forbidden');
-  expect(Object.keys(JSON.parse(read('orders-pooler-logins')))).toEqual(['login.shop', 'login.shop.migration', 'user.login.shop', 'user.login.shop.migration']);
+  expect(Object.keys(JSON.parse(read('orders-pooler-logins')))).toEqual([
+    'login.shop',
+    'login.shop.migration',
+    'user.login.shop',
+    'user.login.shop.migration',
+  ]);
 });
 
 test('at rest the accounts read no Secret, and a new password comes into force', async () => {
-  const reads = () => /^apiserver_request_total\{code="200".*resource="secrets".*verb="GET".* (\d+)$/m.exec(cluster.kubectl(['get', '--raw', '/metrics']))![1];
+  const reads = () =>
+    /^apiserver_request_total\{code="200".*resource="secrets".*verb="GET".* (\d+)$/m.exec(
+      cluster.kubectl(['get', '--raw', '/metrics']),
+    )![1];
   await cluster.type('kubectl delete deployment orders-pooler --cascade=foreground');
   await cluster.until('half a minute passes without a read', async () => {
     const before = reads();
@@ -91,7 +127,9 @@ test('at rest the accounts read no Secret, and a new password comes into force',
     return reads() === before;
   });
   cluster.kubectl(['patch', 'secret', 'orders-login-shop', '--patch={"stringData":{"password":"second"}}']);
-  await cluster.untilSucceeds('it works', () => cluster.exec('orders-0', 'postgresql', ['psql', 'host=127.0.0.1 user=shop password=second', '-c', '']));
+  await cluster.untilSucceeds('it works', () =>
+    cluster.exec('orders-0', 'postgresql', ['psql', 'host=127.0.0.1 user=shop password=second', '-c', '']),
+  );
 });
 
 test('a backup is restored into a standalone server', async () => {

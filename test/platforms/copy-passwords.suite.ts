@@ -24,7 +24,10 @@ let log: string;
 const write = (file: string, text: string) => writeFileSync(join(folder, file), text);
 const read = (file: string) => readFileSync(join(folder, file), 'utf8');
 const isReady = () => existsSync(join(folder, 'logins/ready'));
-const secondsSlept = () => read('slept').split('\n').reduce((sum, line) => sum + Number(line), 0);
+const secondsSlept = () =>
+  read('slept')
+    .split('\n')
+    .reduce((sum, line) => sum + Number(line), 0);
 
 async function sleeps(seconds: number): Promise<void> {
   const end = secondsSlept() + seconds;
@@ -40,7 +43,10 @@ async function until(condition: () => boolean): Promise<void> {
 
 async function start(): Promise<void> {
   // The script runs outside of a container, so its folders are relative.
-  const code = script('shared/copy-passwords.sh', { token_folder: 'token' }).replace(/(?<!\w)\/(logins|accounts)\//g, '$1/');
+  const code = script('shared/copy-passwords.sh', { token_folder: 'token' }).replace(
+    /(?<!\w)\/(logins|accounts)\//g,
+    '$1/',
+  );
   const env = {
     PATH: `${folder}/bin:${process.env.PATH}`,
     KUBERNETES_SERVICE_HOST: '127.0.0.1',
@@ -59,7 +65,8 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'passwords-'));
   for (const name of ['accounts', 'bin', 'logins', 'token']) mkdirSync(join(folder, name));
   execFileSync('busybox', ['--install', '-s', join(folder, 'bin')]);
-  const request = 'req -x509 -newkey ed25519 -nodes -subj /CN=api -addext subjectAltName=IP:127.0.0.1 -keyout key -out token/ca.crt';
+  const request =
+    'req -x509 -newkey ed25519 -nodes -subj /CN=api -addext subjectAltName=IP:127.0.0.1 -keyout key -out token/ca.crt';
   execFileSync('openssl', request.split(' '), { cwd: folder, stdio: 'pipe' });
   write('token/token', 'token');
   write('token/namespace', 'shop');
@@ -81,12 +88,23 @@ afterEach(async () => {
 test.each<[string, (secret: any) => string]>([
   ['one line', (secret) => JSON.stringify(secret)],
   ['tabs and CRLF', (secret) => JSON.stringify(secret, undefined, '\t').replaceAll('\n', '\r\n')],
-  ['other data in its metadata', (secret) => JSON.stringify({ ...secret, metadata: { ...secret.metadata, annotations: { data: '"data": {"password": "eA==\\', empty: '' } } })],
+  [
+    'other data in its metadata',
+    (secret) =>
+      JSON.stringify({
+        ...secret,
+        metadata: { ...secret.metadata, annotations: { data: '"data": {"password": "eA==\\', empty: '' } },
+      }),
+  ],
 ])('an answer with %s is read', async (_name, format) => {
   api.answer = (secret) => [200, format(secret)];
   await start();
   await sleeps(1);
-  expect(api.get('db-accounts')).toEqual({ 'admin.password': 'of the administrator', 'login.shop': 'of shop', 'login.reports': 'of reports' });
+  expect(api.get('db-accounts')).toEqual({
+    'admin.password': 'of the administrator',
+    'login.shop': 'of shop',
+    'login.reports': 'of reports',
+  });
 });
 
 test.each<[string, (secret: any) => [number, string]]>([

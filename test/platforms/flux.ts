@@ -5,5 +5,7 @@ import { dump, loadAll } from 'js-yaml';
 export function substituted(objects: readonly any[], variables: { readonly [name: string]: string }): any[] {
   const input = objects.map((object) => dump(object, { lineWidth: -1, noRefs: true })).join('---\n');
   const env = { PATH: process.env.PATH, ...variables };
-  return loadAll(execFileSync('flux', ['envsubst', '--strict'], { input, env, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 }));
+  return loadAll(
+    execFileSync('flux', ['envsubst', '--strict'], { input, env, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 }),
+  );
 }

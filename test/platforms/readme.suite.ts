@@ -49,7 +49,11 @@ function synthesize(program: string): void {
 }
 
 async function firstOutput(): Promise<string> {
-  const output = () => [...cluster.pods.values()].find(({ name }) => name.startsWith('shop-api'))?.log('main').trim() ?? '';
+  const output = () =>
+    [...cluster.pods.values()]
+      .find(({ name }) => name.startsWith('shop-api'))
+      ?.log('main')
+      .trim() ?? '';
   await cluster.until('the application prints', () => output() !== '');
   return output();
 }
@@ -96,7 +100,10 @@ describe.each(Object.entries(INSTALL))('with %s', (_manager, install) => {
 
     cluster.enforcesPolicies = true;
     applyAsItIs(cluster, [QUOTA, DEFAULT_DENY]);
-    applyAsItIs(cluster, withRandomUser(substituted(Yaml.load(join(folder, 'dist/shop.k8s.yaml')), { DOMAIN: 'example.com' })));
+    applyAsItIs(
+      cluster,
+      withRandomUser(substituted(Yaml.load(join(folder, 'dist/shop.k8s.yaml')), { DOMAIN: 'example.com' })),
+    );
     expect(await firstOutput()).toBe(`user ${RANDOM_USER} reads a teapot`);
     await cluster.settled('db');
     expect(new Set(['db-0', 'db-1', 'db-2'].map((name) => cluster.pod(name).spec.nodeName)).size).toBe(3);
@@ -113,7 +120,12 @@ test('three servers on one node say why they are closed, and open after the step
   await cluster.until('db-0 has the event', async () => (await describePod()).includes(remedy));
   expect(cluster.pod('db-0').ready).toBe(true);
 
-  synthesize(PROGRAM.replace('replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED').replace('{ Credentials', '{ AntiAffinity, Credentials'));
+  synthesize(
+    PROGRAM.replace('replicas: 1', 'replicas: 3, antiAffinity: AntiAffinity.PREFERRED').replace(
+      '{ Credentials',
+      '{ AntiAffinity, Credentials',
+    ),
+  );
   await apply();
   await cluster.type(remedy);
   expect(await firstOutput()).toBe('user 1000 reads a teapot');

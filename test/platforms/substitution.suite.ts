@@ -31,13 +31,16 @@ test("the user's variables are filled in, also in the objects that have scripts"
     return Testing.synth(chart);
   };
   const withoutChecksums = (objects: any[]) =>
-    JSON.parse(JSON.stringify(objects, (key, value) => (/^cdk8s-stateful\/(start|accounts)$/.test(key) ? undefined : value)));
+    JSON.parse(
+      JSON.stringify(objects, (key, value) => (/^cdk8s-stateful\/(start|accounts)$/.test(key) ? undefined : value)),
+    );
   const filled = substituted(synthesize('${STAGE}', '${MINOR}'), { STAGE: 'staging', MINOR: '10' });
   expect(withoutChecksums(filled)).toEqual(withoutChecksums(synthesize('staging', '10')));
 });
 
 describe('a shell joins the lines that hideFromFlux has split', () => {
-  const parsed = (code: string) => execFileSync('bash', ['-c', `parsed() {\n${code}\n}; declare -f parsed`], { encoding: 'utf8' });
+  const parsed = (code: string) =>
+    execFileSync('bash', ['-c', `parsed() {\n${code}\n}; declare -f parsed`], { encoding: 'utf8' });
 
   test.each(Object.entries(SCRIPT_CODE).filter(([path]) => path.endsWith('.sh')))('in %s', (_path, code) => {
     expect(parsed(hideFromFlux(code))).toBe(parsed(code));
@@ -57,6 +60,8 @@ describe('a shell joins the lines that hideFromFlux has split', () => {
       'END',
     ].join('\n');
     const [program, ...args] = shell.split(' ');
-    expect(execFileSync(program, [...args, '-c', hideFromFlux(code)], { encoding: 'utf8' })).toBe('db 2 3 4 db-2 1\nmatches\nset db-2\n');
+    expect(execFileSync(program, [...args, '-c', hideFromFlux(code)], { encoding: 'utf8' })).toBe(
+      'db 2 3 4 db-2 1\nmatches\nset db-2\n',
+    );
   });
 });

@@ -14,8 +14,10 @@ function synth(readiness: string) {
   const at = (...path: string[]) => join(folder(), ...path);
   mkdirSync(at('plugin'));
   compiledInto(at('plugin'));
-  writeFileSync(at('plugin', 'index.js'), 'module.exports = require(\'./lib/library\');\n');
-  writeFileSync(at('main.js'), `
+  writeFileSync(at('plugin', 'index.js'), "module.exports = require('./lib/library');\n");
+  writeFileSync(
+    at('main.js'),
+    `
 const { ApiObject, App, Chart } = require('${ROOT}/node_modules/cdk8s');
 const app = new App();
 const chart = new Chart(app, 'shop', { disableResourceNameHashes: true });
@@ -32,8 +34,11 @@ new ApiObject(chart, 'db', {
   },
 });
 app.synth();
-`);
-  writeFileSync(at('cdk8s.yaml'), `
+`,
+  );
+  writeFileSync(
+    at('cdk8s.yaml'),
+    `
 language: typescript
 app: node main.js
 validations:
@@ -41,10 +46,17 @@ validations:
     version: 0.0.0
     class: StatefulValidation
     properties: { scenarios: [bootstrap] }
-`);
-  const ran = spawnSync(process.execPath, [toolProgram('cdk8s', 'cdk8s'), 'synth', '--validation-reports-output-file', 'validation.json'], {
-    cwd: folder(), encoding: 'utf8', env: ENVIRONMENT,
-  });
+`,
+  );
+  const ran = spawnSync(
+    process.execPath,
+    [toolProgram('cdk8s', 'cdk8s'), 'synth', '--validation-reports-output-file', 'validation.json'],
+    {
+      cwd: folder(),
+      encoding: 'utf8',
+      env: ENVIRONMENT,
+    },
+  );
   return { ...ran, reports: JSON.parse(readFileSync(at('validation.json'), 'utf8')).reports };
 }
 
@@ -53,7 +65,10 @@ test('cdk8s synth fails with the counterexample where a guarantee is refuted', (
   expect(status).toBe(2);
   expect(stdout).toContain('rule     boot/completes');
   expect(stdout).toContain('(construct shop/db)');
-  expect(reports[0].violations[0]).toMatchObject({ ruleName: 'boot/completes', violatingConstructs: [{ resourceName: 'db', constructPath: 'shop/db' }] });
+  expect(reports[0].violations[0]).toMatchObject({
+    ruleName: 'boot/completes',
+    violatingConstructs: [{ resourceName: 'db', constructPath: 'shop/db' }],
+  });
 });
 
 test('cdk8s synth succeeds where all is proved', () => {

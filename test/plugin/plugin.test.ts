@@ -23,7 +23,12 @@ async function validated(properties: object = {}, changed: Partial<ValidationCon
     manifests: [manifest],
     metadata: {},
     logger: { log: (message) => logs.push(message) },
-    report: { addViolation: (violation) => violations.push(violation), submit: (status, metadata) => { submitted = { status, metadata }; } },
+    report: {
+      addViolation: (violation) => violations.push(violation),
+      submit: (status, metadata) => {
+        submitted = { status, metadata };
+      },
+    },
     ...changed,
   });
   return { violations, logs, submitted };
@@ -31,32 +36,48 @@ async function validated(properties: object = {}, changed: Partial<ValidationCon
 
 test('a proved app succeeds in silence', async () => {
   proveMock.mockReturnValue(sound);
-  expect(await validated()).toEqual({ violations: [], logs: [], submitted: { status: 'success', metadata: { 'Stateful sets': '1', 'Kubernetes': '1.34.4' } } });
+  expect(await validated()).toEqual({
+    violations: [],
+    logs: [],
+    submitted: { status: 'success', metadata: { 'Stateful sets': '1', 'Kubernetes': '1.34.4' } },
+  });
 });
 
 test('a refuted guarantee is a violation, with what to do', async () => {
   proveMock.mockReturnValue(refuted);
   const { violations, logs, submitted } = await validated();
   expect(submitted?.status).toBe('failure');
-  expect(violations).toEqual([{
-    ruleName: 'boot/completes',
-    recommendation: `${error.diagnostic?.message}: ${error.diagnostic?.reason}`,
-    fix: 'set podManagementPolicy: Parallel',
-    violatingResources: [{ resourceName: 'db', locations: ['dist/db.k8s.yaml:6:3'], manifestPath: 'dist/db.k8s.yaml' }],
-  }]);
+  expect(violations).toEqual([
+    {
+      ruleName: 'boot/completes',
+      recommendation: `${error.diagnostic?.message}: ${error.diagnostic?.reason}`,
+      fix: 'set podManagementPolicy: Parallel',
+      violatingResources: [
+        { resourceName: 'db', locations: ['dist/db.k8s.yaml:6:3'], manifestPath: 'dist/db.k8s.yaml' },
+      ],
+    },
+  ]);
   expect(logs.join()).toContain('kubectl  prints "Waiting for 1 pods to be ready..."');
 });
 
 test('limits and warnings are violations only where they fail the run', async () => {
   proveMock.mockReturnValue(refuted);
-  expect((await validated({ failOn: 'warning' })).violations.map((violation) => violation.ruleName)).toEqual(['boot/completes', 'rollout/recovers', 'hygiene/probes']);
+  expect((await validated({ failOn: 'warning' })).violations.map((violation) => violation.ruleName)).toEqual([
+    'boot/completes',
+    'rollout/recovers',
+    'hygiene/probes',
+  ]);
 });
 
 test('what is neither proved nor refuted fails too, and says why', async () => {
-  proveMock.mockReturnValue(report({ sets: [set({ cells: [cell('storage/kept', 'scale-down', { verdict: 'BOUNDED' })] })], exitCode: 3 }));
+  proveMock.mockReturnValue(
+    report({ sets: [set({ cells: [cell('storage/kept', 'scale-down', { verdict: 'BOUNDED' })] })], exitCode: 3 }),
+  );
   const { violations, submitted } = await validated();
   expect(submitted?.status).toBe('failure');
-  expect(violations.map((violation) => violation.recommendation)).toEqual(['BOUNDED, so not proved: storage/kept holds in scale-down']);
+  expect(violations.map((violation) => violation.recommendation)).toEqual([
+    'BOUNDED, so not proved: storage/kept holds in scale-down',
+  ]);
 });
 
 test('nothing but manifests goes to standard output where the manifests go there', async () => {
@@ -76,14 +97,23 @@ test('places name the construct that cdk8s-cli has on record', async () => {
 });
 
 test('a set whose name another object has too is not reported under the construct of that object', async () => {
-  proveMock.mockReturnValue({ ...refuted, sets: refuted.sets.map((each) => ({ ...each, where: { ...each.where, construct: undefined } })) });
+  proveMock.mockReturnValue({
+    ...refuted,
+    sets: refuted.sets.map((each) => ({ ...each, where: { ...each.where, construct: undefined } })),
+  });
   const { violations } = await validated({}, { metadata: { db: { path: 'shop/db/NetworkPolicy/Resource' } } });
   expect(violations[0].violatingResources[0].resourceName).toBe('StatefulSet/db');
 });
 
 test('the properties reach the prover', async () => {
   proveMock.mockReturnValue(sound);
-  const properties = { failOn: 'limit', scenarios: ['canary'], faults: 0, kubernetes: '1.35', featureGates: { MaxUnavailableStatefulSet: true } };
+  const properties = {
+    failOn: 'limit',
+    scenarios: ['canary'],
+    faults: 0,
+    kubernetes: '1.35',
+    featureGates: { MaxUnavailableStatefulSet: true },
+  };
   await validated(properties);
   expect(proveMock.mock.calls[0][1]).toEqual({ ...properties, explorer: KNOWING });
 });
@@ -93,7 +123,11 @@ test('a cluster profile is read, from the path that is given', async () => {
   const path = join(folder(), 'cluster.yaml');
   writeFileSync(path, 'nodes: [{name: a}]');
   await validated({ cluster: path });
-  expect(proveMock.mock.calls[0][1]).toEqual({ explorer: KNOWING, failOn: 'avoidable', cluster: { path, bytes: Buffer.from('nodes: [{name: a}]') } });
+  expect(proveMock.mock.calls[0][1]).toEqual({
+    explorer: KNOWING,
+    failOn: 'avoidable',
+    cluster: { path, bytes: Buffer.from('nodes: [{name: a}]') },
+  });
   await expect(validated({ cluster: join(folder(), 'none.yaml') })).rejects.toThrow('none.yaml');
 });
 
@@ -104,7 +138,10 @@ test.each([
   [{ scenarios: 'canary' }, 'the property scenarios is "canary": write a list of names'],
   [{ faults: -1 }, 'the property faults is -1: write a whole number from 0 on'],
   [{ kubernetes: 1.35 }, 'the property kubernetes is 1.35: write a version in quotes, such as "1.35"'],
-  [{ featureGates: { A: 'true' } }, 'the property featureGates is {"A":"true"}: write a map from names to true or false'],
+  [
+    { featureGates: { A: 'true' } },
+    'the property featureGates is {"A":"true"}: write a map from names to true or false',
+  ],
   [{ featureGates: 'A=true' }, 'the property featureGates is "A=true": write a map from names to true or false'],
 ])('the properties %j are refused', async (properties, message) => {
   await expect(validated(properties)).rejects.toThrow(message);
@@ -114,6 +151,11 @@ test('no text of the user reaches the terminal unescaped', async () => {
   const diagnostic = { ...error.diagnostic!, message: HOSTILE, advice: HOSTILE };
   proveMock.mockReturnValue(report({ exitCode: 1, sets: [set({ name: HOSTILE, cells: [{ ...error, diagnostic }] })] }));
   const { violations, logs } = await validated();
-  const words = violations.flatMap((each) => [each.ruleName, each.recommendation, each.fix, each.violatingResources[0].resourceName]);
+  const words = violations.flatMap((each) => [
+    each.ruleName,
+    each.recommendation,
+    each.fix,
+    each.violatingResources[0].resourceName,
+  ]);
   for (const text of [...words, ...logs]) expect(text).not.toMatch(/[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202e]/);
 });

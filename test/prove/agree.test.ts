@@ -11,7 +11,8 @@ test.each([
 });
 
 test('a replay schedules a pod to the node whose disk has its volume', () => {
-  const local = '---\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: standard}\nprovisioner: rancher.io/local-path\nvolumeBindingMode: WaitForFirstConsumer\n';
+  const local =
+    '---\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: standard}\nprovisioner: rancher.io/local-path\nvolumeBindingMode: WaitForFirstConsumer\n';
   const { start, steps } = replay(read(web('', { replicas: 2 }) + local), { scenario: 'drain-each-node' });
   const nodes = ({ pods }: typeof start) => pods.map(({ name, node }) => `${name} on ${node}`);
   expect(nodes(steps.at(-1)!.after)).toEqual(nodes(start));

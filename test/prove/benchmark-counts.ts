@@ -2,7 +2,13 @@ import { bootstrap } from '../../benchmarks/problems';
 import type { Problem } from '../../src/cluster/problem';
 
 /** The sizes of the graphs that the benchmark explores. */
-export const COUNTS: readonly (readonly [replicas: number, faults: number, caches: string, states: number, transitions: number])[] = [
+export const COUNTS: readonly (readonly [
+  replicas: number,
+  faults: number,
+  caches: string,
+  states: number,
+  transitions: number,
+])[] = [
   [1, 0, 'stale', 15, 20],
   [2, 1, 'stale', 414, 1126],
   [3, 0, 'stale', 43, 60],
@@ -14,4 +20,7 @@ export const COUNTS: readonly (readonly [replicas: number, faults: number, cache
   [5, 3, 'fresh', 10079, 50055],
 ];
 
-export const problemOf = (replicas: number, faults: number, caches: string): Problem => ({ ...bootstrap(replicas, faults), staleCaches: caches === 'stale' });
+export const problemOf = (replicas: number, faults: number, caches: string): Problem => ({
+  ...bootstrap(replicas, faults),
+  staleCaches: caches === 'stale',
+});

@@ -23,36 +23,59 @@ spec: {scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: web}, minR
 
 describe('digests of objects', () => {
   const digests = (text: string) => digestsOf(read(text).manifests, sha256);
-  const budget = (spec: string) => `apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: ${spec}\n`;
+  const budget = (spec: string) =>
+    `apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: ${spec}\n`;
 
   test('cover the kinds that proofs read, sorted by kind and name, without Secrets', () => {
-    const [service, ...sets] = [...web('', { name: 'b' }).split('---'), ...['a', 'c'].map((name) => web('', { name }).split('---')[1])];
+    const [service, ...sets] = [
+      ...web('', { name: 'b' }).split('---'),
+      ...['a', 'c'].map((name) => web('', { name }).split('---')[1]),
+    ];
     const objects = digests([service, ...sets].join('---') + secret);
     expect(objects.map(({ kind, namespace, name }) => `${kind} ${namespace}/${name}`)).toEqual([
-      'Service default/nginx', 'StatefulSet default/a', 'StatefulSet default/b', 'StatefulSet default/c',
+      'Service default/nginx',
+      'StatefulSet default/a',
+      'StatefulSet default/b',
+      'StatefulSet default/c',
     ]);
     for (const each of objects) expect(each.sha256).toMatch(/^[0-9a-f]{64}$/);
   });
 
   test('ignore the order of fields, and depend on every value and on the order of lists', () => {
-    const expected = digests(budget('{minAvailable: 1, selector: {matchExpressions: [{key: a, operator: Exists}, {key: b, operator: Exists}]}}'));
-    expect(digests(budget('{selector: {matchExpressions: [{operator: Exists, key: a}, {operator: Exists, key: b}]}, minAvailable: 1}'))).toEqual(expected);
+    const expected = digests(
+      budget(
+        '{minAvailable: 1, selector: {matchExpressions: [{key: a, operator: Exists}, {key: b, operator: Exists}]}}',
+      ),
+    );
+    expect(
+      digests(
+        budget(
+          '{selector: {matchExpressions: [{operator: Exists, key: a}, {operator: Exists, key: b}]}, minAvailable: 1}',
+        ),
+      ),
+    ).toEqual(expected);
     for (const other of [
       '{minAvailable: 2, selector: {matchExpressions: [{key: a, operator: Exists}, {key: b, operator: Exists}]}}',
       '{minAvailable: 1, selector: {matchExpressions: [{key: b, operator: Exists}, {key: a, operator: Exists}]}}',
       '{minAvailable: 1, selector: {matchExpressions: [{key: a, operator: Exists}]}}',
       '{minAvailable: 1, selector: null}',
-    ]) expect(digests(budget(other))).not.toEqual(expected);
+    ])
+      expect(digests(budget(other))).not.toEqual(expected);
   });
 });
 
 describe('the fields of a set in a certificate', () => {
   test('are copied from the manifest and its autoscaler', () => {
-    const subject = subjectIn(web(`podManagementPolicy: Parallel
+    const subject = subjectIn(
+      web(
+        `podManagementPolicy: Parallel
   minReadySeconds: 5
   updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 2, maxUnavailable: 30%}}
-  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Retain}`, { pod: 'terminationGracePeriodSeconds: 60' }) + autoscaler,
-    { kubernetes: '1.35', featureGates: { MaxUnavailableStatefulSet: true } });
+  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Retain}`,
+        { pod: 'terminationGracePeriodSeconds: 60' },
+      ) + autoscaler,
+      { kubernetes: '1.35', featureGates: { MaxUnavailableStatefulSet: true } },
+    );
     expect(fieldsOf(subject)).toEqual({
       replicas: 3,
       claimTemplates: 1,
@@ -84,7 +107,11 @@ describe('the fields of a set in a certificate', () => {
       minReplicas: null,
       maxReplicas: null,
     });
-    expect(fieldsOf(subjectIn(web('updateStrategy: {type: OnDelete}')))).toMatchObject({ updateStrategy: 'OnDelete', partition: null, maxUnavailable: null });
+    expect(fieldsOf(subjectIn(web('updateStrategy: {type: OnDelete}')))).toMatchObject({
+      updateStrategy: 'OnDelete',
+      partition: null,
+      maxUnavailable: null,
+    });
     const withoutPolicy = { kubernetes: '1.30', featureGates: { StatefulSetAutoDeletePVC: false } };
     expect(fieldsOf(subjectIn(web(), withoutPolicy))).toMatchObject({ whenScaled: null, whenDeleted: null });
   });
@@ -105,21 +132,46 @@ describe('a certificate', () => {
   const [subject, other] = [subjectIn(manifest), subjectIn(manifest)];
   const report = { tool: { name: 'cdk8s-stateful', version: '0' }, kubernetes: '1.34.4', featureGates: {} } as const;
   const proved = (scenario: string): Answer => ({
-    guarantee: 'rollout/converges', scenario, verdict: 'PROVED', problem: problemOf(subject, SCENARIOS.find(({ name }) => name === scenario)!, 0),
+    guarantee: 'rollout/converges',
+    scenario,
+    verdict: 'PROVED',
+    problem: problemOf(
+      subject,
+      SCENARIOS.find(({ name }) => name === scenario)!,
+      0,
+    ),
   });
   const certificate = (answers: Proved['answers'], maxStates?: number) =>
-    readCertificate(certificateOf({ report, answers, manifests: read(manifest).manifests, faults: 0 }, sha256, maxStates));
+    readCertificate(
+      certificateOf({ report, answers, manifests: read(manifest).manifests, faults: 0 }, sha256, maxStates),
+    );
   const [deleted, rolled] = ['pod-deleted', 'roll-image'].map(proved);
 
   test('writes the proof of a problem once, even if several claims refer to it', () => {
-    const { sets, problems, proofs, claims } = certificate([{ subject, answer: rolled }, { subject, answer: deleted }, { subject: other, answer: rolled }]);
-    expect([sets.length, problems, proofs.map(({ problem }) => problem)]).toEqual([2, [rolled.problem, deleted.problem], [0, 1]]);
-    expect(claims.map(({ set, scenario, proof }) => [set, scenario, proof])).toEqual([[0, 'roll-image', 0], [0, 'pod-deleted', 1], [1, 'roll-image', 0]]);
+    const { sets, problems, proofs, claims } = certificate([
+      { subject, answer: rolled },
+      { subject, answer: deleted },
+      { subject: other, answer: rolled },
+    ]);
+    expect([sets.length, problems, proofs.map(({ problem }) => problem)]).toEqual([
+      2,
+      [rolled.problem, deleted.problem],
+      [0, 1],
+    ]);
+    expect(claims.map(({ set, scenario, proof }) => [set, scenario, proof])).toEqual([
+      [0, 'roll-image', 0],
+      [0, 'pod-deleted', 1],
+      [1, 'roll-image', 0],
+    ]);
   });
 
   test('passes the checker', () => {
     const input = read(web('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}', { replicas: 3 }));
-    const asked = { scenarios: ['bootstrap', 'bad-roll-then-fix', 'retention-changes'], guarantees: ['boot/completes', 'rollout/recovers', 'storage/kept'], faults: 0 };
+    const asked = {
+      scenarios: ['bootstrap', 'bad-roll-then-fix', 'retention-changes'],
+      guarantees: ['boot/completes', 'rollout/recovers', 'storage/kept'],
+      faults: 0,
+    };
     const { claims, otherwise } = verify(certify(input, asked), sha256, input.manifests);
     expect(otherwise).toEqual([]);
     expect(new Set(claims.map(({ verdict }) => verdict))).toEqual(new Set(['PROVED', 'REFUTED']));
@@ -128,29 +180,45 @@ describe('a certificate', () => {
 
   test('omits answers that are neither proved nor refuted', () => {
     const open = { ...rolled, verdict: 'BOUNDED' } as const;
-    expect(certificate([{ subject, answer: open }])).toMatchObject({ sets: [], problems: [], proofs: [], runs: [], claims: [] });
+    expect(certificate([{ subject, answer: open }])).toMatchObject({
+      sets: [],
+      problems: [],
+      proofs: [],
+      runs: [],
+      claims: [],
+    });
   });
 
   test('limits the number of states of all problems together', () => {
     const answers = [deleted, rolled].map((answer) => ({ subject, answer }));
     const states = certificate(answers).proofs.reduce((sum, proof) => sum + proof.states, 0);
     expect(certificate(answers, states).proofs).toHaveLength(2);
-    for (const fewer of [states - 1, 5]) expect(() => certificate(answers, fewer)).toThrow(`the proofs of this run have more than ${fewer} states, and no certificate is larger`);
+    for (const fewer of [states - 1, 5])
+      expect(() => certificate(answers, fewer)).toThrow(
+        `the proofs of this run have more than ${fewer} states, and no certificate is larger`,
+      );
   });
 });
 
 describe('certificates of models with cycles, which the sound model does not have', () => {
   const TWO: Problem = { ...ORDINARY, slots: 2, replicas: 2, peers: 2, leftovers: false };
-  const loopsWith = (rule: string, file: string, right: string, wrong: string): typeof Loops => programWith('test/prove/loops.ts', { rule, file, right, wrong });
+  const loopsWith = (rule: string, file: string, right: string, wrong: string): typeof Loops =>
+    programWith('test/prove/loops.ts', { rule, file, right, wrong });
   /** Readiness probes that fail after they have succeeded. The failure is a step of this actor. */
   const flapping = (when: string, actor: string): typeof Loops => {
     const failing = (condition: string, by: string) =>
       `${condition}) { begin(); put(f.ready(i), 0); put(f.available(i), 0); wake(); end(label(${by}, i, 0));`;
-    const right = failing('problem.readiness === READY_MAJORITY && get(f.ready(i)) === 1 && !canBeReady(i, true)', 'KUBELET_UNREADY');
+    const right = failing(
+      'problem.readiness === READY_MAJORITY && get(f.ready(i)) === 1 && !canBeReady(i, true)',
+      'KUBELET_UNREADY',
+    );
     return loopsWith(`${actor} ${when}`, 'src/cluster/kubelet.ts', right, failing(when, actor));
   };
   const always = flapping('get(f.ready(i)) === 1', 'KUBELET_READY');
-  const again = ['revisionAt(i) !== found.update && get(f.viewDeleting(p)) === 0', 'get(f.viewDeleting(p)) === 0'] as const;
+  const again = [
+    'revisionAt(i) !== found.update && get(f.viewDeleting(p)) === 0',
+    'get(f.viewDeleting(p)) === 0',
+  ] as const;
 
   test.each([
     ['two probes that succeed and fail in turn', flapping('get(f.ready(i)) === 1', 'KUBELET_UNREADY'), 4],
@@ -162,7 +230,10 @@ describe('certificates of models with cycles, which the sound model does not hav
   });
 
   test('prove that all runs can end well if each cycle can be left', () => {
-    const flappingUntilOtherReady = flapping('i === 0 && get(f.ready(i)) === 1 && get(f.ready(1)) === 0', 'KUBELET_READY');
+    const flappingUntilOtherReady = flapping(
+      'i === 0 && get(f.ready(i)) === 1 && get(f.ready(1)) === 0',
+      'KUBELET_READY',
+    );
     const created = { ...TWO, settled: false, parallel: true };
     expect(flappingUntilOtherReady.flawsIn(created)).toEqual({ hasCycle: true, flaws: [] });
     expect(always.flawsIn(created)).toBeUndefined();

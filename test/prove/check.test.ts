@@ -10,9 +10,15 @@ import { ORDINARY } from '../cluster/problems';
 
 const TWO: Problem = { ...ORDINARY, slots: 2, replicas: 2, peers: 2, settled: false };
 const ALL = { maxStates: 100_000 };
-const outcome = (change: Partial<Problem>, ids: readonly string[] = [], options = ALL) => check({ ...TWO, ...change }, monitorsFor(ids), options);
+const outcome = (change: Partial<Problem>, ids: readonly string[] = [], options = ALL) =>
+  check({ ...TWO, ...change }, monitorsFor(ids), options);
 
-const RESCALED = { settled: true, workQueue: true, whenScaledDelete: true, edits: [1, 2].map((argument) => ({ kind: EDIT_REPLICAS, argument })) };
+const RESCALED = {
+  settled: true,
+  workQueue: true,
+  whenScaledDelete: true,
+  edits: [1, 2].map((argument) => ({ kind: EDIT_REPLICAS, argument })),
+};
 
 test('a set completes if some run meets the spec after all edits', () => {
   const roll = { settled: true, templates: 2, edits: [{ kind: EDIT_TEMPLATE, argument: 1 }] };
@@ -24,7 +30,11 @@ test('a set completes if some run meets the spec after all edits', () => {
 
 test('a deadlock is reported with its cause and a shortest run', () => {
   const { exploration, stuck, completes, asleep } = outcome({ readiness: READY_MAJORITY });
-  expect({ causes: [...stuck.keys()], completes, asleep }).toEqual({ causes: [WAITS], completes: false, asleep: false });
+  expect({ causes: [...stuck.keys()], completes, asleep }).toEqual({
+    causes: [WAITS],
+    completes: false,
+    asleep: false,
+  });
   // The deadlock is the last state of the exploration, because nothing else can happen.
   expect(stuck.get(WAITS)!.steps).toHaveLength(exploration.depth);
 });

@@ -10,8 +10,10 @@ import { randomFrom } from '../cluster/problems';
 function graph(seed: number): Search {
   const random = randomFrom(seed);
   const states = 1 + random(12);
-  const steps = Array.from({ length: random(states + 4) }, () => [random(states), random(states)]).filter(([from, to]) => from !== to);
-  const of = (state: number) => steps.flatMap(([from, to]) => from === state ? [to] : []);
+  const steps = Array.from({ length: random(states + 4) }, () => [random(states), random(states)]).filter(
+    ([from, to]) => from !== to,
+  );
+  const of = (state: number) => steps.flatMap(([from, to]) => (from === state ? [to] : []));
   const edges = [...Array(states).keys()].map(of);
   const edgeStart = edges.reduce((starts, targets) => [...starts, starts[starts.length - 1] + targets.length], [0]);
   return { states, edges: Int32Array.from(edges.flat()), edgeStart: Int32Array.from(edgeStart) } as unknown as Search;

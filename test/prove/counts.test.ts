@@ -12,13 +12,20 @@ import { endsOf } from '../../src/prove/verdict/every-count/ends';
 const OPTIONS = { maxStates: 1_000_000, keepEdges: false };
 const subject = (spec = '') => subjectIn(web(spec));
 
-const countsOf = (spec: string) => Object.fromEntries(SCENARIOS.flatMap((scenario) => partsOf(scenario, subject(spec))).map((scenario) => {
-  const { states, transitions, levels, frontier } = explore(problemOf(subject(spec), scenario, 1), [], OPTIONS);
-  return [scenario.title.startsWith('a replica is created') ? `${scenario.name}, one replica` : scenario.name, [states, transitions, levels.length - 1, frontier].join(' ')];
-}));
+const countsOf = (spec: string) =>
+  Object.fromEntries(
+    SCENARIOS.flatMap((scenario) => partsOf(scenario, subject(spec))).map((scenario) => {
+      const { states, transitions, levels, frontier } = explore(problemOf(subject(spec), scenario, 1), [], OPTIONS);
+      return [
+        scenario.title.startsWith('a replica is created') ? `${scenario.name}, one replica` : scenario.name,
+        [states, transitions, levels.length - 1, frontier].join(' '),
+      ];
+    }),
+  );
 
 describe('states, transitions, depth and frontier, for three replicas and one fault', () => {
-  test('OrderedReady', () => expect(countsOf('')).toMatchInlineSnapshot(`
+  test('OrderedReady', () =>
+    expect(countsOf('')).toMatchInlineSnapshot(`
 {
   "bad-roll-then-fix": "431 933 25 0",
   "bootstrap": "149 321 19 0",
@@ -47,7 +54,8 @@ describe('states, transitions, depth and frontier, for three replicas and one fa
   "stale-caches, one replica": "8384 36217 23 0",
 }
 `));
-  test('Parallel', () => expect(countsOf('podManagementPolicy: Parallel')).toMatchInlineSnapshot(`
+  test('Parallel', () =>
+    expect(countsOf('podManagementPolicy: Parallel')).toMatchInlineSnapshot(`
 {
   "bad-roll-then-fix": "528 1249 25 0",
   "bootstrap": "994 3358 16 0",
@@ -76,7 +84,8 @@ describe('states, transitions, depth and frontier, for three replicas and one fa
   "stale-caches, one replica": "8612 38628 22 0",
 }
 `));
-  test('whenScaled: Delete', () => expect(countsOf('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')).toMatchInlineSnapshot(`
+  test('whenScaled: Delete', () =>
+    expect(countsOf('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')).toMatchInlineSnapshot(`
 {
   "bad-roll-then-fix": "740 1868 26 0",
   "bootstrap": "247 641 20 0",
@@ -116,7 +125,11 @@ describe('states, transitions and depth of the windows for every replica count',
   const oneOrdinal = windowOf(GUARANTEES.find(({ id }) => id === 'storage/kept')!);
 
   test('two ordinals', () => {
-    expect({ ordered: counts(''), parallel: counts('podManagementPolicy: Parallel'), minReady: counts('minReadySeconds: 5') }).toMatchInlineSnapshot(`
+    expect({
+      ordered: counts(''),
+      parallel: counts('podManagementPolicy: Parallel'),
+      minReady: counts('minReadySeconds: 5'),
+    }).toMatchInlineSnapshot(`
 {
   "minReady": "156816 2010420 22 0",
   "ordered": "121104 1469664 20 0",
@@ -126,7 +139,11 @@ describe('states, transitions and depth of the windows for every replica count',
   });
 
   test('one ordinal', () => {
-    expect({ ordered: counts('', oneOrdinal), parallel: counts('podManagementPolicy: Parallel', oneOrdinal), deletes: counts(DELETE, oneOrdinal) }).toMatchInlineSnapshot(`
+    expect({
+      ordered: counts('', oneOrdinal),
+      parallel: counts('podManagementPolicy: Parallel', oneOrdinal),
+      deletes: counts(DELETE, oneOrdinal),
+    }).toMatchInlineSnapshot(`
 {
   "deletes": "3048 20342 18 0",
   "ordered": "1452 9200 16 0",
@@ -137,7 +154,9 @@ describe('states, transitions and depth of the windows for every replica count',
 
   test('the end of all runs: states, transitions and rank of one ordinal', () => {
     const ends = (window: EndsWindow) => {
-      const { states, transitions, rank } = endsOf(endsProblem(subject(), window), 2, OPTIONS.maxStates, (_, make) => make())!;
+      const { states, transitions, rank } = endsOf(endsProblem(subject(), window), 2, OPTIONS.maxStates, (_, make) =>
+        make(),
+      )!;
       return [states, transitions, rank].join(' ');
     };
     expect({ boot: ends('boot'), converges: ends('converges'), recovers: ends('recovers') }).toMatchInlineSnapshot(`

@@ -25,7 +25,17 @@ jest.setTimeout(120_000);
 /** The compared fields of two ordinals: their pods and revisions. */
 const OF_TWO = [f.phase, f.ready, f.available, f.deleting, f.revision];
 /** The compared fields of one ordinal: its pod, whether an earlier process still runs, and its claim. */
-const OF_ONE = [f.phase, f.ready, f.available, f.deleting, f.leftover, f.claim, f.claimDeleting, f.claimOwner, f.claimData];
+const OF_ONE = [
+  f.phase,
+  f.ready,
+  f.available,
+  f.deleting,
+  f.leftover,
+  f.claim,
+  f.claimDeleting,
+  f.claimOwner,
+  f.claimData,
+];
 
 /** The states that a problem reaches, reduced to each choice of `ordinals` ordinals. */
 function projectedStates(problem: Problem, ordinals: number): Set<string> {
@@ -39,7 +49,9 @@ function projectedStates(problem: Problem, ordinals: number): Set<string> {
     for (const kept of choices) {
       const counts = [f.REPLICAS, f.PARTITION].map((count) => kept.filter((i) => i < value(count)).length);
       const fields = ordinals === 2 ? OF_TWO : OF_ONE;
-      const pods = kept.flatMap((i) => fields.map((field) => field === f.leftover ? Math.min(1, value(field(i))) : value(field(i))));
+      const pods = kept.flatMap((i) =>
+        fields.map((field) => (field === f.leftover ? Math.min(1, value(field(i))) : value(field(i)))),
+      );
       keys.add([...counts, ...spec, ...pods].join());
     }
   }
@@ -52,7 +64,9 @@ function uncovered(subject: Subject, window: Window): { readonly covered: string
   const problems = SCENARIOS.filter(({ name, excludes }) => name !== 'placement' && excludes?.(subject) === undefined)
     .map((scenario) => ({ name: scenario.name, problem: problemOf(subject, scenario, 1) }))
     .filter(({ problem }) => window.covers(problem));
-  const missed = problems.filter(({ problem }) => [...projectedStates(problem, window.ordinals)].some((key) => !reached.has(key)));
+  const missed = problems.filter(({ problem }) =>
+    [...projectedStates(problem, window.ordinals)].some((key) => !reached.has(key)),
+  );
   return { covered: problems.map(({ name }) => name), missed: missed.map(({ name }) => name) };
 }
 
@@ -71,15 +85,24 @@ describe('the window reaches all states of the covered scenarios, with', () => {
     expect(covered).not.toContain('stale-caches');
   });
 
-  test.each([['OrderedReady', ''], ['Parallel, whenScaled: Delete', `${PARALLEL}\n  ${DELETE}`]])('one ordinal: %s', (_, spec) => {
+  test.each([
+    ['OrderedReady', ''],
+    ['Parallel, whenScaled: Delete', `${PARALLEL}\n  ${DELETE}`],
+  ])('one ordinal: %s', (_, spec) => {
     const { covered, missed } = uncovered(subjectIn(web(spec)), ONE_ORDINAL);
     expect(missed).toEqual([]);
-    expect(covered).toEqual(expect.arrayContaining(['bootstrap', 'rescale-during-termination', 'node-lost', 'drain-each-node', 'canary']));
+    expect(covered).toEqual(
+      expect.arrayContaining(['bootstrap', 'rescale-during-termination', 'node-lost', 'drain-each-node', 'canary']),
+    );
   });
 
   test('the window does not reach all states of a scenario that it does not cover', () => {
     const subject = subjectIn(web());
-    const problem = problemOf(subject, SCENARIOS.find(({ name }) => name === 'claim-deleted')!, 1);
+    const problem = problemOf(
+      subject,
+      SCENARIOS.find(({ name }) => name === 'claim-deleted')!,
+      1,
+    );
     expect(problem.edits[0].kind).toBe(EDIT_DELETE_ANY_CLAIM);
     expect(ONE_ORDINAL.covers(problem)).toBe(false);
     const reached = projectedStates(windowProblem(subject, ONE_ORDINAL), 1);

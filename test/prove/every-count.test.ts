@@ -17,7 +17,8 @@ import { SetExplorer } from '../../src/prove/verdict/set-explorer';
 const ORDERED = subjectIn(web());
 
 describe('endsOf, which examines how all runs end,', () => {
-  const endsIn = (window: EndsWindow, spec = '', maxStates = 10_000) => endsOf(endsProblem(subjectIn(web(spec)), window), 2, maxStates, (_, make) => make());
+  const endsIn = (window: EndsWindow, spec = '', maxStates = 10_000) =>
+    endsOf(endsProblem(subjectIn(web(spec)), window), 2, maxStates, (_, make) => make());
 
   test.each<[string, string, EndsWindow, boolean, boolean]>([
     ['finds no stuck end when a set is created', '', 'boot', false, false],
@@ -41,7 +42,8 @@ describe('endsOf, which examines how all runs end,', () => {
       texts.set(key, make());
       return texts.get(key)!;
     };
-    const ends = (together: number, maxStates: number) => endsOf(endsProblem(ORDERED, 'boot'), together, maxStates, recall);
+    const ends = (together: number, maxStates: number) =>
+      endsOf(endsProblem(ORDERED, 'boot'), together, maxStates, recall);
     const first = ends(2, 77);
     expect(ends(2, 77)).toBe(first);
     expect([...texts.values()]).toEqual([JSON.stringify(first)]);
@@ -56,19 +58,30 @@ describe('a proof that runs end well', () => {
   const scenarios = SCENARIOS.map(({ name }) => name);
   function cellsOf(query: Partial<RunQuery>, set = subjectIn(web(PARALLEL))): readonly Partial<Cell>[] {
     const all = { scenarios, guarantees: GUARANTEES.map(({ id }) => id), faults: 1, maxStates: 10_000, reduces: true };
-    return endsCells(set, new SetExplorer({ ...all, ...query }, set, explorationsBy(EXPLORER, () => undefined))).map(({ cell }) => cell);
+    return endsCells(
+      set,
+      new SetExplorer(
+        { ...all, ...query },
+        set,
+        explorationsBy(EXPLORER, () => undefined),
+      ),
+    ).map(({ cell }) => cell);
   }
 
   test('names the events that may happen any number of times', () => {
     const cells = cellsOf({});
     const FAULTS = 'faults among {container crashed, readiness lost, pod failed, pod deleted, sync interrupted}';
-    expect(cells.map(({ guarantee, claim }) => [guarantee, /with any number of (.*), fresh caches/.exec(claim!)![1]])).toEqual([
+    expect(
+      cells.map(({ guarantee, claim }) => [guarantee, /with any number of (.*), fresh caches/.exec(claim!)![1]]),
+    ).toEqual([
       ['boot/completes', FAULTS],
       ['boot/restarts', FAULTS],
       ['rollout/converges', `scalings, partitions, template changes and ${FAULTS}`],
       ['rollout/recovers', `scalings, template changes, also to broken ones, and ${FAULTS}`],
     ]);
-    const { rank, states, transitions } = endsOf(endsProblem(subjectIn(web(PARALLEL)), 'boot'), 2, 10_000, (_, make) => make())!;
+    const { rank, states, transitions } = endsOf(endsProblem(subjectIn(web(PARALLEL)), 'boot'), 2, 10_000, (_, make) =>
+      make(),
+    )!;
     expect(cells[0]).toMatchObject({
       scenario: 'every replica count',
       verdict: 'PROVED',
@@ -89,21 +102,44 @@ describe('a proof that runs end well', () => {
 });
 
 describe('provedForEveryCount', () => {
-  const decided = (guarantee: string, verdict: Cell['verdict'], more: object = {}): Decision => ({ cell: { guarantee, verdict } as Decision['cell'], ...more }) as Decision;
-  const problemIn = (name: string) => problemOf(ORDERED, SCENARIOS.find((scenario) => scenario.name === name)!, 1);
+  const decided = (guarantee: string, verdict: Cell['verdict'], more: object = {}): Decision =>
+    ({ cell: { guarantee, verdict } as Decision['cell'], ...more }) as Decision;
+  const problemIn = (name: string) =>
+    problemOf(
+      ORDERED,
+      SCENARIOS.find((scenario) => scenario.name === name)!,
+      1,
+    );
   const coveredOf = (guarantee: string, ...decisions: readonly Decision[]): string[] =>
-    ['roll-image', 'scale-down', 'drain-each-node', 'stale-caches', 'delete'].filter((name) => provedForEveryCount(decisions)(guarantee, problemIn(name)));
+    ['roll-image', 'scale-down', 'drain-each-node', 'stale-caches', 'delete'].filter((name) =>
+      provedForEveryCount(decisions)(guarantee, problemIn(name)),
+    );
   const isWhole = (guarantee: string): boolean => provedForEveryCount([decided(guarantee, 'PROVED')])(guarantee);
 
   test('returns the guarantees that the window proved, in the scenarios that it covers', () => {
-    expect(coveredOf('order/create', decided('order/create', 'PROVED'))).toEqual(['roll-image', 'scale-down', 'drain-each-node', 'delete']);
-    expect(coveredOf('storage/kept', decided('storage/kept', 'PROVED'))).toEqual(['roll-image', 'scale-down', 'drain-each-node']);
-    expect(coveredOf('order/create', decided('order/update', 'PROVED'), decided('order/create', 'BOUNDED'))).toEqual([]);
-    expect(coveredOf('storage/kept', decided('storage/kept', 'PROVED'), decided('storage/kept', 'REFUTED'))).toEqual([]);
+    expect(coveredOf('order/create', decided('order/create', 'PROVED'))).toEqual([
+      'roll-image',
+      'scale-down',
+      'drain-each-node',
+      'delete',
+    ]);
+    expect(coveredOf('storage/kept', decided('storage/kept', 'PROVED'))).toEqual([
+      'roll-image',
+      'scale-down',
+      'drain-each-node',
+    ]);
+    expect(coveredOf('order/create', decided('order/update', 'PROVED'), decided('order/create', 'BOUNDED'))).toEqual(
+      [],
+    );
+    expect(coveredOf('storage/kept', decided('storage/kept', 'PROVED'), decided('storage/kept', 'REFUTED'))).toEqual(
+      [],
+    );
   });
 
   test('returns only scenarios with a constant number of replicas if only scaling violates the guarantee', () => {
-    expect(coveredOf('rollout/converges', decided('rollout/converges', 'REFUTED', { holdsUnscaled: true }))).toEqual(['roll-image']);
+    expect(coveredOf('rollout/converges', decided('rollout/converges', 'REFUTED', { holdsUnscaled: true }))).toEqual([
+      'roll-image',
+    ]);
     expect(coveredOf('rollout/converges', decided('rollout/converges', 'REFUTED'))).toEqual([]);
   });
 
@@ -112,6 +148,8 @@ describe('provedForEveryCount', () => {
   });
 
   test('needs no other scenarios for the order of pods and for the first boot', () => {
-    expect(['order/create', 'boot/completes', 'storage/kept', 'rollout/converges', 'availability/quorum'].filter(isWhole)).toEqual(['order/create', 'boot/completes']);
+    expect(
+      ['order/create', 'boot/completes', 'storage/kept', 'rollout/converges', 'availability/quorum'].filter(isWhole),
+    ).toEqual(['order/create', 'boot/completes']);
   });
 });

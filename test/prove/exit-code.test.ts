@@ -6,9 +6,15 @@ import type { Cell } from '../../src/prove/report';
 import { exitCodeOf } from '../../src/prove/verdict/exit-code';
 import { cell, set } from '../report/fixture';
 
-const finding = (changed: Partial<Diagnostic> = {}): Diagnostic => ({ rule: 'hygiene/x', severity: 'error', message: 'it is wrong', ...changed });
+const finding = (changed: Partial<Diagnostic> = {}): Diagnostic => ({
+  rule: 'hygiene/x',
+  severity: 'error',
+  message: 'it is wrong',
+  ...changed,
+});
 const answer = (changed: Partial<Cell>): Cell => cell('order/create', 'bootstrap', changed);
-const exitOf = (cells: Cell[], failOn: FailOn = 'avoidable', diagnostics: Diagnostic[] = []) => exitCodeOf(diagnostics, [set({ cells })], failOn);
+const exitOf = (cells: Cell[], failOn: FailOn = 'avoidable', diagnostics: Diagnostic[] = []) =>
+  exitCodeOf(diagnostics, [set({ cells })], failOn);
 const PROVED = answer({});
 
 test.each<[string, Partial<Cell>, FailOn, number]>([
@@ -18,8 +24,18 @@ test.each<[string, Partial<Cell>, FailOn, number]>([
   ['refuted, as for every set of its kind', { verdict: 'REFUTED', everySet: true }, 'warning', 0],
   ['a limit', { verdict: 'REFUTED', severity: 'limit' }, 'avoidable', 0],
   ['a limit, with failOn: limit', { verdict: 'REFUTED', severity: 'limit' }, 'limit', 1],
-  ['a limit that the manifest can avoid', { verdict: 'REFUTED', severity: 'limit', diagnostic: finding({ severity: 'limit', avoidable: true }) }, 'avoidable', 1],
-  ['a finding that is milder than its guarantee', { verdict: 'REFUTED', diagnostic: finding({ severity: 'warning' }) }, 'error', 0],
+  [
+    'a limit that the manifest can avoid',
+    { verdict: 'REFUTED', severity: 'limit', diagnostic: finding({ severity: 'limit', avoidable: true }) },
+    'avoidable',
+    1,
+  ],
+  [
+    'a finding that is milder than its guarantee',
+    { verdict: 'REFUTED', diagnostic: finding({ severity: 'warning' }) },
+    'error',
+    0,
+  ],
   ['invalid', { verdict: 'INVALID' }, 'error', 1],
   ['bounded', { verdict: 'BOUNDED' }, 'avoidable', 3],
   ['vacuous', { verdict: 'VACUOUS' }, 'avoidable', 3],

@@ -76,7 +76,7 @@ test('a stop request ends the search within a batch, and the remaining states ar
 test('full memory stops the search and is reported, and the next search can use the memory again', () => {
   const whole = explore(ROLL, [], ALL);
   const { reserveBytes } = kernel;
-  const room = HEAP + 4 * 2 ** 12 + 8 * whole.states / 2;
+  const room = HEAP + 4 * 2 ** 12 + (8 * whole.states) / 2;
   const spy = jest.spyOn(kernel, 'reserveBytes').mockImplementation((bytes) => bytes <= room && reserveBytes(bytes));
   const cut = explore(ROLL, [], ALL);
   const outcome = exploreShape(shapeOf(ROLL, [], ALL.maxStates, false), () => undefined);
@@ -85,30 +85,62 @@ test('full memory stops the search and is reported, and the next search can use 
   expect(cut.states).toBeLessThan(whole.states);
   expect(cut.rows).toEqual(whole.rows.slice(0, cut.rows.length));
   expect(cut.frontier).toBeGreaterThan(0);
-  expect(outcome).toMatchObject({ whole: false, outcome: { exploration: { stopped: 'out of memory', states: cut.states, frontier: cut.frontier } } });
+  expect(outcome).toMatchObject({
+    whole: false,
+    outcome: { exploration: { stopped: 'out of memory', states: cut.states, frontier: cut.frontier } },
+  });
   expect(explore(ROLL, [], ALL)).toEqual(whole);
 });
 
 /** The reachable states without the given fields, as a set. */
 function projected(search: Search, without: readonly number[]): Set<string> {
-  const fields = Array.from({ length: f.FIELDS }, (_, id) => id).filter((id) => search.layout.mask[id] !== 0 && !without.includes(id) && id !== f.QUEUED);
-  return new Set(Array.from({ length: search.states }, (_, s) => fields.map((id) => fieldOf(search.layout, search.rows, s * search.layout.words, id)).join()));
+  const fields = Array.from({ length: f.FIELDS }, (_, id) => id).filter(
+    (id) => search.layout.mask[id] !== 0 && !without.includes(id) && id !== f.QUEUED,
+  );
+  return new Set(
+    Array.from({ length: search.states }, (_, s) =>
+      fields.map((id) => fieldOf(search.layout, search.rows, s * search.layout.words, id)).join(),
+    ),
+  );
 }
 
 describe('if claims cannot vanish, the work queue can be left out', () => {
   test.each([
     ['bootstrap', { settled: false, faults: 2 }],
     ['a new image', ROLL],
-    ['scaling down and up', { faults: 1, edits: [{ kind: EDIT_REPLICAS, argument: 1 }, { kind: EDIT_REPLICAS, argument: 3 }] }],
-    ['a broken image under OrderedReady', { ...ROLL, templates: 3, brokenTemplates: 0b010, edits: [{ kind: EDIT_TEMPLATE, argument: 1 }, { kind: EDIT_TEMPLATE, argument: 2 }] }],
+    [
+      'scaling down and up',
+      {
+        faults: 1,
+        edits: [
+          { kind: EDIT_REPLICAS, argument: 1 },
+          { kind: EDIT_REPLICAS, argument: 3 },
+        ],
+      },
+    ],
+    [
+      'a broken image under OrderedReady',
+      {
+        ...ROLL,
+        templates: 3,
+        brokenTemplates: 0b010,
+        edits: [
+          { kind: EDIT_TEMPLATE, argument: 1 },
+          { kind: EDIT_TEMPLATE, argument: 2 },
+        ],
+      },
+    ],
     ['Parallel', { ...ROLL, parallel: true, slots: 2, replicas: 2 }],
-  ] as [string, Partial<Problem>][])('%s: the states and the stuck states are the same with the work queue', (_, change) => {
-    const without = explore({ ...ORDINARY, ...change, workQueue: false }, [], ALL);
-    const within = explore({ ...ORDINARY, ...change, workQueue: true }, [], ALL);
-    expect(projected(within, [])).toEqual(projected(without, []));
-    expect(within.states).toBeGreaterThan(without.states);
-    expect([...findStuck(within).keys()]).toEqual([...findStuck(without).keys()]);
-  });
+  ] as [string, Partial<Problem>][])(
+    '%s: the states and the stuck states are the same with the work queue',
+    (_, change) => {
+      const without = explore({ ...ORDINARY, ...change, workQueue: false }, [], ALL);
+      const within = explore({ ...ORDINARY, ...change, workQueue: true }, [], ALL);
+      expect(projected(within, [])).toEqual(projected(without, []));
+      expect(within.states).toBeGreaterThan(without.states);
+      expect([...findStuck(within).keys()]).toEqual([...findStuck(without).keys()]);
+    },
+  );
 });
 
 test('a settled set starts in the last state of a bootstrap without faults', () => {

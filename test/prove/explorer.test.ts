@@ -25,16 +25,25 @@ test('an exploration that ends, or reaches maxStates, is whole', () => {
   expect(cut.outcome.exploration.frontier).toBeGreaterThan(0);
 });
 
-test.each<Stopped>(['interrupted', 'out of time'])('an exploration that is %s before it begins has no states', (why) => {
-  expect(exploreShape(SHAPE, () => why)).toMatchObject({ whole: false, outcome: { exploration: { states: 0, frontier: 1, stopped: why }, completes: false } });
-});
+test.each<Stopped>(['interrupted', 'out of time'])(
+  'an exploration that is %s before it begins has no states',
+  (why) => {
+    expect(exploreShape(SHAPE, () => why)).toMatchObject({
+      whole: false,
+      outcome: { exploration: { states: 0, frontier: 1, stopped: why }, completes: false },
+    });
+  },
+);
 
 test('an exploration starts if memory that was full becomes free', () => {
   expect(exploreShape(SHAPE, answering('out of memory', undefined))).toEqual(WHOLE);
 });
 
 test('an exploration that is stopped keeps the states that it has found, and reports the reason', () => {
-  const { whole, outcome: { exploration } } = exploreShape(SHAPE, answering(undefined, undefined, 'out of time'));
+  const {
+    whole,
+    outcome: { exploration },
+  } = exploreShape(SHAPE, answering(undefined, undefined, 'out of time'));
   expect([whole, exploration.stopped]).toEqual([false, 'out of time']);
   expect(exploration.states).toBeGreaterThan(0);
   expect(exploration.frontier).toBeGreaterThan(0);
@@ -45,12 +54,18 @@ test.each([
   ['an array that is too long', new RangeError('Invalid array length')],
   ['an exhausted address space', new NoAddressSpace()],
 ])('%s is reported as "out of memory"', (_, error) => {
-  expect(exploreShape(SHAPE, throwing(error))).toMatchObject({ whole: false, outcome: { exploration: { states: 0, stopped: 'out of memory' } } });
+  expect(exploreShape(SHAPE, throwing(error))).toMatchObject({
+    whole: false,
+    outcome: { exploration: { states: 0, stopped: 'out of memory' } },
+  });
 });
 
-test.each([new RangeError('toString() radix must be between 2 and 36'), new TypeError('allocation failed')])('any other error is thrown: %s', (error) => {
-  expect(() => exploreShape(SHAPE, throwing(error))).toThrow(error);
-});
+test.each([new RangeError('toString() radix must be between 2 and 36'), new TypeError('allocation failed')])(
+  'any other error is thrown: %s',
+  (error) => {
+    expect(() => exploreShape(SHAPE, throwing(error))).toThrow(error);
+  },
+);
 
 /** Fails after the exploration has begun. */
 function throwing(error: Error): Stop {
@@ -64,7 +79,11 @@ function throwing(error: Error): Stop {
 
 test('the listener gets the number of states from time to time', () => {
   const counts: number[] = [];
-  exploreShape(shapeOf(LARGE, [], 60_000, false), () => undefined, (states) => counts.push(states));
+  exploreShape(
+    shapeOf(LARGE, [], 60_000, false),
+    () => undefined,
+    (states) => counts.push(states),
+  );
   expect(counts.every((states) => states > 50_000)).toBe(true);
   expect(counts).toHaveLength(1);
 });

@@ -12,7 +12,8 @@ const inNamespace = (namespace: string, text: string, objects = ''): string =>
   `${text}${objects}`.replace(/^metadata: \{name/gm, `metadata: {namespace: ${namespace}, name`);
 
 const two = (spec = '', rest: Parameters<typeof web>[1] = {}): string => web(spec, { replicas: 2, ...rest });
-const budget = 'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: pdb}\nspec: {maxUnavailable: 1, selector: {matchLabels: {app: nginx}}}\n';
+const budget =
+  'apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: pdb}\nspec: {maxUnavailable: 1, selector: {matchLabels: {app: nginx}}}\n';
 const deployment = `---
 apiVersion: apps/v1
 kind: Deployment
@@ -27,9 +28,12 @@ spec: {scaleTargetRef: {apiVersion: apps/v1, kind: StatefulSet, name: web}, minR
 `;
 const readiness = (model: string): string => `cdk8s-stateful/readiness: ${model}`;
 const PROBE = '{exec: {command: [sh, -c, redis-cli cluster info | grep cluster_state:ok]}}';
-const ofVoters = (image: string): string => two('', {
-  image, annotations: 'cdk8s-stateful/quorum: majority', service: 'clusterIP: None, publishNotReadyAddresses: true',
-}).replace('{tcpSocket: {port: 80}}', PROBE);
+const ofVoters = (image: string): string =>
+  two('', {
+    image,
+    annotations: 'cdk8s-stateful/quorum: majority',
+    service: 'clusterIP: None, publishNotReadyAddresses: true',
+  }).replace('{tcpSocket: {port: 80}}', PROBE);
 
 /** Each set differs in one trait only from the first or from another one. */
 const DIFFERENT: { readonly [name: string]: string } = {
@@ -55,8 +59,9 @@ const DIFFERENT: { readonly [name: string]: string } = {
 };
 const NAMES = Object.keys(DIFFERENT);
 
-const CLUSTER = 'nodes:\n- {name: a, labels: {disk: ssd}}\n- {name: b, labels: {disk: hdd}}\n- {name: c, labels: {disk: hdd}}\nstorageClasses:\n'
-  + '- {name: standard, provisioner: x}\n- {name: fast, provisioner: x}\n';
+const CLUSTER =
+  'nodes:\n- {name: a, labels: {disk: ssd}}\n- {name: b, labels: {disk: hdd}}\n- {name: c, labels: {disk: hdd}}\nstorageClasses:\n' +
+  '- {name: standard, provisioner: x}\n- {name: fast, provisioner: x}\n';
 const profile = { path: 'cluster.yaml', bytes: new TextEncoder().encode(CLUSTER) };
 
 /** Outcomes of all runs of this test. */
@@ -70,22 +75,38 @@ const explorer: Explorer = {
   },
 };
 
-const SCENARIOS = ['bootstrap', 'scale-down', 'roll-image', 'node-lost', 'drain-each-node', 'autoscale', 'claim-deleted'];
+const SCENARIOS = [
+  'bootstrap',
+  'scale-down',
+  'roll-image',
+  'node-lost',
+  'drain-each-node',
+  'autoscale',
+  'claim-deleted',
+];
 
 const proved = (texts: readonly string[], options: ProveOptions = {}): Report =>
-  prove(read(texts.join('---\n')), { scenarios: SCENARIOS, faults: 0, cluster: profile, ...options, explorer } as RunOptions);
+  prove(read(texts.join('---\n')), {
+    scenarios: SCENARIOS,
+    faults: 0,
+    cluster: profile,
+    ...options,
+    explorer,
+  } as RunOptions);
 
 test('the report of a set is the same if other sets are proved with it', () => {
   const texts = NAMES.map((name) => inNamespace(name, DIFFERENT[name]));
   const together = proved(texts);
   const alone = texts.map((text) => proved([text]));
   // The locations differ, because the text is longer.
-  const unplaced = (sets: readonly SetReport[]) => JSON.parse(JSON.stringify(sets, (name, value: unknown) => name === 'where' ? undefined : value)) as unknown;
+  const unplaced = (sets: readonly SetReport[]) =>
+    JSON.parse(JSON.stringify(sets, (name, value: unknown) => (name === 'where' ? undefined : value))) as unknown;
   expect(unplaced(together.sets)).toEqual(unplaced(alone.flatMap(({ sets }) => sets)));
   expect(together.shapes + together.hits).toBe(alone.reduce((sum, { shapes, hits }) => sum + shapes + hits, 0));
 });
 
-const provedIn = ({ sets }: Report, set: number) => sets[set].cells.filter(({ verdict, scenario }) => verdict !== 'REFUTED' && scenario !== 'static');
+const provedIn = ({ sets }: Report, set: number) =>
+  sets[set].cells.filter(({ verdict, scenario }) => verdict !== 'REFUTED' && scenario !== 'static');
 
 test('sets that differ in names only share the proved cells', () => {
   const report = proved(['plain', 'other-names', 'one-replica'].map((name) => inNamespace(name, DIFFERENT[name])));
@@ -96,7 +117,10 @@ test('sets that differ in names only share the proved cells', () => {
 });
 
 test('sets do not share cells if the state limit reduced the number of replicas', () => {
-  const report = proved(['plain', 'other-names'].map((name) => inNamespace(name, DIFFERENT[name])), { maxStates: 40 });
+  const report = proved(
+    ['plain', 'other-names'].map((name) => inNamespace(name, DIFFERENT[name])),
+    { maxStates: 40 },
+  );
   const [plain, other] = [0, 1].map((set) => provedIn(report, set));
   expect(plain.some(({ bounded }) => bounded !== undefined)).toBe(true);
   expect(other).toEqual(plain);

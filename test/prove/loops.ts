@@ -31,19 +31,38 @@ function loopFrom(problem: Problem, first: Int32Array): Loop {
   const model = modelOf(problem);
   const loop = loopOf(problem, { first, steps: [] });
   const states = [first, ...loop.map(({ row }) => row)];
-  const enabled = states.map((row) => new Set(stepsFrom(model, row).map(({ label }) => label).filter((label) => isFair(actorOf(label))).map(takerOf)));
+  const enabled = states.map(
+    (row) =>
+      new Set(
+        stepsFrom(model, row)
+          .map(({ label }) => label)
+          .filter((label) => isFair(actorOf(label)))
+          .map(takerOf),
+      ),
+  );
   return {
     steps: loop.length,
-    written: ['boot/completes', 'order/create'].map((guarantee) =>
-      writeRun({ guarantee, scenario: 'bootstrap', verdict: 'REFUTED', problem, run: { first, steps: [] } }, numbers()).loop),
-    isRun: loop.every(({ label, row }, at) => stepsFrom(model, states[at]).some((step) => step.label === label && isSameRow(step.row, row))),
+    written: ['boot/completes', 'order/create'].map(
+      (guarantee) =>
+        writeRun(
+          { guarantee, scenario: 'bootstrap', verdict: 'REFUTED', problem, run: { first, steps: [] } },
+          numbers(),
+        ).loop,
+    ),
+    isRun: loop.every(({ label, row }, at) =>
+      stepsFrom(model, states[at]).some((step) => step.label === label && isSameRow(step.row, row)),
+    ),
     returnsToStart: isSameRow(states.at(-1)!, first),
-    waiting: [...enabled[0]].filter((taker) => enabled.every((takers) => takers.has(taker)) && !loop.some(({ label }) => takerOf(label) === taker)),
+    waiting: [...enabled[0]].filter(
+      (taker) => enabled.every((takers) => takers.has(taker)) && !loop.some(({ label }) => takerOf(label) === taker),
+    ),
   };
 }
 
 /** The checker's objections to the evidence that all runs of a problem end well; undefined without evidence. */
-export function flawsIn(problem: Problem): { readonly hasCycle: boolean; readonly flaws: readonly string[] } | undefined {
+export function flawsIn(
+  problem: Problem,
+): { readonly hasCycle: boolean; readonly flaws: readonly string[] } | undefined {
   const search = explore(problem, [], { maxStates: 10_000, keepEdges: true });
   const progress = progressOf(search);
   if (progress === undefined) return undefined;

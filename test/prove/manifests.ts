@@ -6,14 +6,27 @@ import type { ProveInput, ProveOptions } from '../../src/prove';
 import { Subject, subjectOf } from '../../src/subject';
 
 /** Fields of a pod: required anti-affinity by node. */
-export const APART = 'affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: nginx}}}]}}';
+export const APART =
+  'affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: nginx}}}]}}';
 
 /** The option for a cluster with this profile. */
-export const profile = (text: string): Required<Pick<ProveOptions, 'cluster'>> => ({ cluster: { path: 'cluster.yaml', bytes: new TextEncoder().encode(text) } });
+export const profile = (text: string): Required<Pick<ProveOptions, 'cluster'>> => ({
+  cluster: { path: 'cluster.yaml', bytes: new TextEncoder().encode(text) },
+});
 
 /** A sound manifest of three ordinary pods. `spec` adds fields to the set's spec, `pod` to the pod's; `service` has the first fields of the Service's spec. */
 export function web(
-  spec = '', { annotations = '', image = 'nginx:1.21', name = 'web', replicas = 3, pod = '', claims = true, service = 'clusterIP: None', serviceName = 'nginx' } = {},
+  spec = '',
+  {
+    annotations = '',
+    image = 'nginx:1.21',
+    name = 'web',
+    replicas = 3,
+    pod = '',
+    claims = true,
+    service = 'clusterIP: None',
+    serviceName = 'nginx',
+  } = {},
 ): string {
   return `
 apiVersion: v1
@@ -38,22 +51,33 @@ spec:
         image: ${image}
         readinessProbe: {tcpSocket: {port: 80}}
         volumeMounts: [${claims ? '{name: www, mountPath: /usr/share/nginx/html}' : ''}]
-  volumeClaimTemplates:${claims ? `
+  volumeClaimTemplates:${
+    claims
+      ? `
   - metadata: {name: www}
-    spec: {accessModes: [ReadWriteOnce], storageClassName: standard, resources: {requests: {storage: 1Gi}}}` : ' []'}
+    spec: {accessModes: [ReadWriteOnce], storageClassName: standard, resources: {requests: {storage: 1Gi}}}`
+      : ' []'
+  }
 `;
 }
 
 export function read(text: string, path = 'web.yaml'): ProveInput {
   const result = readManifests([{ path, bytes: new TextEncoder().encode(text) }]);
-  if (result.diagnostics.some(({ severity }) => severity === 'error')) throw new Error(result.diagnostics.map(({ message }) => message).join('\n'));
+  if (result.diagnostics.some(({ severity }) => severity === 'error'))
+    throw new Error(result.diagnostics.map(({ message }) => message).join('\n'));
   return { ...result, files: 1 };
 }
 
 /** The input after admission. */
 export function admittedBy(text: string, options: KubernetesOptions = {}): Manifests {
   const { manifests, refusals } = admitted(read(text).manifests, kubernetesOf(options));
-  if (refusals.length > 0) throw new Error(refusals.flatMap(({ diagnostics }) => diagnostics).map(({ message }) => message).join('\n'));
+  if (refusals.length > 0)
+    throw new Error(
+      refusals
+        .flatMap(({ diagnostics }) => diagnostics)
+        .map(({ message }) => message)
+        .join('\n'),
+    );
   return manifests;
 }
 

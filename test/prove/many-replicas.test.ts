@@ -3,29 +3,64 @@ import { prove } from '../../src/prove';
 import { sampled } from '../breadth';
 
 /** Goal: an ordinary set is proved for any number of replicas, with few more states than three replicas need. */
-const budget = '---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: {maxUnavailable: 1, selector: {matchLabels: {app: nginx}}}\n';
-const proved = (spec: string, pod: string, replicas: number, annotations: string) => prove(read(web(spec, { pod, replicas, annotations }) + budget));
+const budget =
+  '---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: {maxUnavailable: 1, selector: {matchLabels: {app: nginx}}}\n';
+const proved = (spec: string, pod: string, replicas: number, annotations: string) =>
+  prove(read(web(spec, { pod, replicas, annotations }) + budget));
 const PARALLEL = 'podManagementPolicy: Parallel';
 
-test.each(sampled(2, [
-  ['OrderedReady, each waits for ordinal 0', '', '', 'cdk8s-stateful/readiness: ordinal-0'], ['Parallel, each on a node of its own', PARALLEL, APART, ''],
-  ['OrderedReady', '', '', ''], ['Parallel', PARALLEL, '', ''], ['OrderedReady, each on a node of its own', '', APART, ''],
-]))('30 replicas get the same verdicts as 3, with at most three times as many states: %s', (_, spec, pod, annotations) => {
-  const [few, many] = [proved(spec, pod, 3, annotations), proved(spec, pod, 30, annotations)];
-  expect(few.exitCode).toBe(0);
-  expect(many.exitCode).toBe(0);
-  expect(many.sets[0].cells.filter(({ verdict }) => !['PROVED', 'REFUTED'].includes(verdict))).toEqual([]);
-  // Both replica counts have the same verdicts.
-  const guarantees = ({ sets }: typeof few) => [...new Set(sets[0].cells.map(({ guarantee, verdict }) => `${guarantee} ${verdict}`))].sort();
-  expect(guarantees(many)).toEqual(guarantees(few));
-  expect(many.explored).toBeLessThan(3 * few.explored);
-});
+test.each(
+  sampled(2, [
+    ['OrderedReady, each waits for ordinal 0', '', '', 'cdk8s-stateful/readiness: ordinal-0'],
+    ['Parallel, each on a node of its own', PARALLEL, APART, ''],
+    ['OrderedReady', '', '', ''],
+    ['Parallel', PARALLEL, '', ''],
+    ['OrderedReady, each on a node of its own', '', APART, ''],
+  ]),
+)(
+  '30 replicas get the same verdicts as 3, with at most three times as many states: %s',
+  (_, spec, pod, annotations) => {
+    const [few, many] = [proved(spec, pod, 3, annotations), proved(spec, pod, 30, annotations)];
+    expect(few.exitCode).toBe(0);
+    expect(many.exitCode).toBe(0);
+    expect(many.sets[0].cells.filter(({ verdict }) => !['PROVED', 'REFUTED'].includes(verdict))).toEqual([]);
+    // Both replica counts have the same verdicts.
+    const guarantees = ({ sets }: typeof few) =>
+      [...new Set(sets[0].cells.map(({ guarantee, verdict }) => `${guarantee} ${verdict}`))].sort();
+    expect(guarantees(many)).toEqual(guarantees(few));
+    expect(many.explored).toBeLessThan(3 * few.explored);
+  },
+);
 
-test.each(['readiness: majority', 'quorum: majority'])('30 Parallel members with %s have verdicts for all scenarios within 50,000 states each', (annotation) => {
-  const members = web(PARALLEL, { replicas: 30, annotations: `cdk8s-stateful/${annotation}`, service: 'clusterIP: None, publishNotReadyAddresses: true' });
-  const scenarios = ['bootstrap', 'restart-all', 'rollback', 'claim-deleted', 'node-lost', 'drain-each-node', 'delete', 'delete-foreground', 'delete-and-recreate'];
-  const { sets: [{ cells }] } = prove(read(members + budget), { guarantees: ['boot/completes', 'boot/restarts', 'rollout/converges', 'availability/quorum'], scenarios });
-  expect(cells.filter(({ verdict }) => !['PROVED', 'REFUTED'].includes(verdict))).toEqual([]);
-  expect(cells).toContainEqual(expect.objectContaining({ guarantee: 'availability/quorum', scenario: 'rollback', verdict: 'PROVED' }));
-  for (const { exploration } of cells) expect(exploration!.states).toBeLessThan(50_000);
-});
+test.each(['readiness: majority', 'quorum: majority'])(
+  '30 Parallel members with %s have verdicts for all scenarios within 50,000 states each',
+  (annotation) => {
+    const members = web(PARALLEL, {
+      replicas: 30,
+      annotations: `cdk8s-stateful/${annotation}`,
+      service: 'clusterIP: None, publishNotReadyAddresses: true',
+    });
+    const scenarios = [
+      'bootstrap',
+      'restart-all',
+      'rollback',
+      'claim-deleted',
+      'node-lost',
+      'drain-each-node',
+      'delete',
+      'delete-foreground',
+      'delete-and-recreate',
+    ];
+    const {
+      sets: [{ cells }],
+    } = prove(read(members + budget), {
+      guarantees: ['boot/completes', 'boot/restarts', 'rollout/converges', 'availability/quorum'],
+      scenarios,
+    });
+    expect(cells.filter(({ verdict }) => !['PROVED', 'REFUTED'].includes(verdict))).toEqual([]);
+    expect(cells).toContainEqual(
+      expect.objectContaining({ guarantee: 'availability/quorum', scenario: 'rollback', verdict: 'PROVED' }),
+    );
+    for (const { exploration } of cells) expect(exploration!.states).toBeLessThan(50_000);
+  },
+);

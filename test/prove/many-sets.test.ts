@@ -10,20 +10,28 @@ const KUBERNETES = kubernetesOf({});
 
 /** The same objects with a callback for each read of their manifests. */
 function watched(manifests: Manifests, look: () => void): Manifests {
-  const watch = <T extends WrittenObject>(each: T): T => new Proxy(each, {
-    get(object, name) {
-      if (name === 'object' || name === 'raw') look();
-      return Reflect.get(object, name) as unknown;
-    },
-  });
+  const watch = <T extends WrittenObject>(each: T): T =>
+    new Proxy(each, {
+      get(object, name) {
+        if (name === 'object' || name === 'raw') look();
+        return Reflect.get(object, name) as unknown;
+      },
+    });
   const { statefulSets, services, disruptionBudgets } = manifests;
-  return { ...manifests, statefulSets: statefulSets.map(watch), services: services.map(watch), disruptionBudgets: disruptionBudgets.map(watch) };
+  return {
+    ...manifests,
+    statefulSets: statefulSets.map(watch),
+    services: services.map(watch),
+    disruptionBudgets: disruptionBudgets.map(watch),
+  };
 }
 
 /** The number of reads per set while all rules check `count` sets. */
 function looksAt(count: number): number {
   let looks = 0;
-  const manifests = watched(admittedBy(manyManifests(count).join('---\n')), () => { looks++; });
+  const manifests = watched(admittedBy(manyManifests(count).join('---\n')), () => {
+    looks++;
+  });
   for (const set of manifests.statefulSets) {
     const subject = subjectOf(set, KUBERNETES, manifests);
     for (const { check } of STATIC_RULES) check(subject, manifests);

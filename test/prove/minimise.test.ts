@@ -1,5 +1,17 @@
 import { subjectIn, web } from './manifests';
-import { CONTROLLER, FAULT_DELETED, FAULT_INTERRUPTED, FAULT_UNREADY, KUBELET_READY, KUBELET_START, SCHEDULER, USER, actorOf, isFault, label as labelOf } from '../../src/cluster/label';
+import {
+  CONTROLLER,
+  FAULT_DELETED,
+  FAULT_INTERRUPTED,
+  FAULT_UNREADY,
+  KUBELET_READY,
+  KUBELET_START,
+  SCHEDULER,
+  USER,
+  actorOf,
+  isFault,
+  label as labelOf,
+} from '../../src/cluster/label';
 import { modelOf } from '../../src/cluster/model';
 import { EDIT_DELETE_POD, type Problem } from '../../src/cluster/problem';
 import { minimised, leaveOut } from '../../src/prove/counterexample/minimise';
@@ -24,10 +36,18 @@ const IDS = GUARANTEES.map(({ id }) => id);
 const SETS: readonly (readonly [string, string])[] = [
   ['OrderedReady', ''],
   ['Parallel', 'podManagementPolicy: Parallel'],
-  ['whenScaled and whenDeleted: Delete', 'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}'],
+  [
+    'whenScaled and whenDeleted: Delete',
+    'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}',
+  ],
 ];
 
-interface Counterexample { readonly name: string; readonly problem: Problem; readonly run: Run; readonly goal: Goal }
+interface Counterexample {
+  readonly name: string;
+  readonly problem: Problem;
+  readonly run: Run;
+  readonly goal: Goal;
+}
 
 function counterexamplesOf(spec: string, faults: number): Counterexample[] {
   const subject = subjectIn(web(spec));
@@ -35,7 +55,12 @@ function counterexamplesOf(spec: string, faults: number): Counterexample[] {
     const problem = problemOf(subject, scenario, faults);
     const { violations, stuck } = check(problem, monitorsFor(IDS), { maxStates: 40_000 });
     return [
-      ...[...violations].map(([id, run]) => ({ name: `${scenario.name} ${id}`, problem, run, goal: { monitor: monitorsFor([id])[0] } })),
+      ...[...violations].map(([id, run]) => ({
+        name: `${scenario.name} ${id}`,
+        problem,
+        run,
+        goal: { monitor: monitorsFor([id])[0] },
+      })),
       ...[...stuck].map(([cause, run]) => ({ name: `${scenario.name} ${cause}`, problem, run, goal: { cause } })),
     ];
   });
@@ -52,7 +77,8 @@ function isBehaviour(problem: Problem, { first, steps }: Run): boolean {
 
 function reachesGoal(problem: Problem, run: Run, goal: Goal): boolean {
   const model = modelOf(problem);
-  if ('cause' in goal) return missesSpec(model, lastRowOf(run), goal.cause) && canStay(model, lastRowOf(run), 100_000) === true;
+  if ('cause' in goal)
+    return missesSpec(model, lastRowOf(run), goal.cause) && canStay(model, lastRowOf(run), 100_000) === true;
   const { label } = run.steps.at(-1)!;
   return watchedStepWith(model, run.steps.at(-2)?.row ?? run.first, label, goal.monitor)!.violates;
 }
@@ -126,7 +152,10 @@ describe.each(SETS)('%s', (_, spec) => {
 
   test('minimising is deterministic', () => {
     for (const { problem, run, goal } of found) {
-      const copy = { first: run.first.slice(), steps: run.steps.map(({ label, row }) => ({ label, row: row.slice() })) };
+      const copy = {
+        first: run.first.slice(),
+        steps: run.steps.map(({ label, row }) => ({ label, row: row.slice() })),
+      };
       expect(minimised(problem, copy, goal)).toEqual(minimised(problem, run, goal));
     }
   });
@@ -137,7 +166,15 @@ describe.each(SETS)('%s', (_, spec) => {
       const aim = { ...modelOf(problem), goal };
       const { first, steps } = leaveOut(aim, long);
       expect(steps.length).toBeLessThanOrEqual(long.steps.length);
-      steps.forEach((_step, left) => expect(runFor(aim, startAt(first), steps.filter((__, at) => at !== left).map(({ label }) => label))).toBeUndefined());
+      steps.forEach((_step, left) =>
+        expect(
+          runFor(
+            aim,
+            startAt(first),
+            steps.filter((__, at) => at !== left).map(({ label }) => label),
+          ),
+        ).toBeUndefined(),
+      );
     }
   });
 });
@@ -150,7 +187,9 @@ test.each([
   ['', 'node-lost stuck', 1, [0]],
   ['podManagementPolicy: Parallel', 'claim-deleted stuck', 1, [0]],
 ])('%s, %s with %i faults: the minimised run involves ordinals %j only', (spec, name, faults, ordinals) => {
-  const found = counterexamplesOf(spec, faults).filter((each) => ('cause' in each.goal ? `${each.name.split(' ')[0]} stuck` : each.name) === name);
+  const found = counterexamplesOf(spec, faults).filter(
+    (each) => ('cause' in each.goal ? `${each.name.split(' ')[0]} stuck` : each.name) === name,
+  );
   expect(found.map(({ problem, run, goal }) => ordinalsIn(problem, minimised(problem, run, goal)))).toEqual([ordinals]);
 });
 
@@ -165,17 +204,26 @@ function runOf(problem: Problem, labels: readonly number[]): Run {
 
 describe('the order of the steps of a counterexample', () => {
   const subject = subjectIn(web('podManagementPolicy: Parallel', { replicas: 2, claims: false }));
-  const problem = problemOf(subject, { change: () => ({ settled: false, edits: [{ kind: EDIT_DELETE_POD, argument: 0 }] }) }, 1);
-  const ordered = (...labels: readonly number[]): number[] => inOrder(modelOf(problem), runOf(problem, labels), 0).steps.map((step) => step.label);
+  const problem = problemOf(
+    subject,
+    { change: () => ({ settled: false, edits: [{ kind: EDIT_DELETE_POD, argument: 0 }] }) },
+    1,
+  );
+  const ordered = (...labels: readonly number[]): number[] =>
+    inOrder(modelOf(problem), runOf(problem, labels), 0).steps.map((step) => step.label);
   const sync = labelOf(CONTROLLER, 0, 0);
   const [node0, node1] = [labelOf(SCHEDULER, 0, 0), labelOf(SCHEDULER, 1, 0)];
-  const [start0, start1, ready0] = [labelOf(KUBELET_START, 0, 0), labelOf(KUBELET_START, 1, 0), labelOf(KUBELET_READY, 0, 0)];
+  const [start0, start1, ready0] = [
+    labelOf(KUBELET_START, 0, 0),
+    labelOf(KUBELET_START, 1, 0),
+    labelOf(KUBELET_READY, 0, 0),
+  ];
 
   test('puts the steps of one pod together, the lowest pod first', () => {
     expect(ordered(sync, node1, node0, start1, start0)).toEqual([sync, node0, start0, node1, start1]);
   });
 
-  test('puts a user\'s action after the cluster has reacted, and a fault last', () => {
+  test("puts a user's action after the cluster has reacted, and a fault last", () => {
     const [deletes, fails] = [labelOf(USER, 0, 0), labelOf(FAULT_DELETED, 0, 0)];
     expect(ordered(sync, deletes, node1, start1)).toEqual([sync, node1, start1, deletes]);
     expect(ordered(sync, fails, node1, start1)).toEqual([sync, node1, start1, fails]);

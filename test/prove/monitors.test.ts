@@ -15,7 +15,11 @@ const MONITORS = monitorsFor(GUARANTEES.map(({ id }) => id));
 
 /** Whether each monitor is exercised, and the first state with a violation. */
 function seenInEveryState(search: Search): string[] {
-  const { rows, states, layout: { words } } = search;
+  const {
+    rows,
+    states,
+    layout: { words },
+  } = search;
   const exercised = new Set<string>();
   const violations = new Map<string, number>();
   for (let state = 0; state < states; state++) {

@@ -2,7 +2,11 @@ import { programWith } from '../../conformance/mutants/program';
 import type * as Prove from '../../src/prove';
 
 /** One wrong line: `wrong` replaces `right` in `file`, a path below src. */
-export interface Mutant { readonly file: string; readonly right: string; readonly wrong: string }
+export interface Mutant {
+  readonly file: string;
+  readonly right: string;
+  readonly wrong: string;
+}
 
 /** The prover with a broken reconciler. */
 export function proverWith({ file, right, wrong }: Mutant): typeof Prove {

@@ -7,9 +7,17 @@ const rolled = (image: string) => replay(read(POSTGRES), { scenario: 'roll-image
 
 test('a server that cannot read the data of an older version crashes, and the replay names the remedy', () => {
   const { steps, troubles } = rolled('postgres:17.4');
-  expect(steps.at(-1)!.after.pods).toEqual([expect.objectContaining({ status: 'CrashLoopBackOff', image: 'postgres:17.4', ready: '0/1' })]);
-  expect(steps.flatMap(({ events }) => events).map(({ reason }) => reason)).toEqual(expect.arrayContaining(['Started', 'BackOff']));
-  expect(troubles!.map(({ problem }) => problem)).toEqual([expect.stringMatching(/^web-0 crashes with postgres:17.4: .*"database files are incompatible with server"; pg_dumpall/)]);
+  expect(steps.at(-1)!.after.pods).toEqual([
+    expect.objectContaining({ status: 'CrashLoopBackOff', image: 'postgres:17.4', ready: '0/1' }),
+  ]);
+  expect(steps.flatMap(({ events }) => events).map(({ reason }) => reason)).toEqual(
+    expect.arrayContaining(['Started', 'BackOff']),
+  );
+  expect(troubles!.map(({ problem }) => problem)).toEqual([
+    expect.stringMatching(
+      /^web-0 crashes with postgres:17.4: .*"database files are incompatible with server"; pg_dumpall/,
+    ),
+  ]);
 });
 
 test('an image that cannot be pulled fails before it reads the data', () => {
@@ -18,7 +26,10 @@ test('an image that cannot be pulled fails before it reads the data', () => {
 });
 
 test('without claims there are no old data that fail', () => {
-  const { steps } = replay(read(web('', { image: 'postgres:16.4', replicas: 1, claims: false })), { scenario: 'roll-image', image: 'postgres:17.4' });
+  const { steps } = replay(read(web('', { image: 'postgres:16.4', replicas: 1, claims: false })), {
+    scenario: 'roll-image',
+    image: 'postgres:17.4',
+  });
   expect(steps.at(-1)!.after.pods).toEqual([expect.objectContaining({ status: 'Running', ready: '1/1' })]);
 });
 
@@ -28,17 +39,32 @@ test.each(['postgres:16.9', 'postgres:next'])('%s starts with the data of 16.4',
   expect(troubles).toEqual([]);
 });
 
-const secret = (labels: string) => `---\napiVersion: v1\nkind: Secret\nmetadata: {name: db, labels: {${labels}}}\ndata: {password: ZXhhbXBsZQ==}\n`;
-const withPassword = POSTGRES.replace('image: postgres:16.4', 'image: postgres:16.4\n        env: [{name: POSTGRES_PASSWORD, valueFrom: {secretKeyRef: {name: db, key: password}}}]');
+const secret = (labels: string) =>
+  `---\napiVersion: v1\nkind: Secret\nmetadata: {name: db, labels: {${labels}}}\ndata: {password: ZXhhbXBsZQ==}\n`;
+const withPassword = POSTGRES.replace(
+  'image: postgres:16.4',
+  'image: postgres:16.4\n        env: [{name: POSTGRES_PASSWORD, valueFrom: {secretKeyRef: {name: db, key: password}}}]',
+);
 
 test('a password that a chart generates again does not match the data that stayed', () => {
-  const troubledObjects = (text: string, scenario = 'delete-set') => replay(read(text), { scenario }).troubles!.map(({ object }) => object);
+  const troubledObjects = (text: string, scenario = 'delete-set') =>
+    replay(read(text), { scenario }).troubles!.map(({ object }) => object);
   const byHelm = withPassword + secret('app.kubernetes.io/managed-by: Helm');
   expect(troubledObjects(byHelm)).toEqual(['secret/db']);
-  expect(replay(read(byHelm), { scenario: 'delete-set' }).troubles![0].look).toEqual(['kubectl get secret db', 'kubectl get pvc']);
+  expect(replay(read(byHelm), { scenario: 'delete-set' }).troubles![0].look).toEqual([
+    'kubectl get secret db',
+    'kubectl get pvc',
+  ]);
   expect(troubledObjects(byHelm, 'delete-and-recreate')).toEqual(['secret/db']);
   expect(troubledObjects(byHelm, 'pod-deleted')).toEqual([]);
-  expect(troubledObjects(byHelm.replace('selector: {matchLabels', 'persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}\n  selector: {matchLabels'))).toEqual([]);
+  expect(
+    troubledObjects(
+      byHelm.replace(
+        'selector: {matchLabels',
+        'persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}\n  selector: {matchLabels',
+      ),
+    ),
+  ).toEqual([]);
   expect(troubledObjects(withPassword + secret(''))).toEqual([]);
   expect(troubledObjects(withPassword)).toEqual([]);
 });

@@ -5,9 +5,25 @@ import { isFault } from '../../src/cluster/label';
 import { layoutOf } from '../../src/cluster/layout';
 import type { Layout } from '../../src/cluster/layout';
 import { type Model, modelOf } from '../../src/cluster/model';
-import { EDIT_DELETE_ALL_PODS, EDIT_PARTITION, EDIT_REPLICAS, EDIT_TEMPLATE, READY_MAJORITY } from '../../src/cluster/problem';
+import {
+  EDIT_DELETE_ALL_PODS,
+  EDIT_PARTITION,
+  EDIT_REPLICAS,
+  EDIT_TEMPLATE,
+  READY_MAJORITY,
+} from '../../src/cluster/problem';
 import type { Problem } from '../../src/cluster/problem';
-import { MERGE_BUDGETS, MERGE_VIEWS, NO_REDUCTIONS, PLAIN, SCHEDULE_AT_ONCE, START_AT_ONCE, mergesViews, schedulesAtOnce, startsAtOnce } from '../../src/cluster/reductions';
+import {
+  MERGE_BUDGETS,
+  MERGE_VIEWS,
+  NO_REDUCTIONS,
+  PLAIN,
+  SCHEDULE_AT_ONCE,
+  START_AT_ONCE,
+  mergesViews,
+  schedulesAtOnce,
+  startsAtOnce,
+} from '../../src/cluster/reductions';
 import { begin, clear, end, fieldOf, get, put, read, successorRows } from '../../src/cluster/row';
 import { showPod } from '../../src/cluster/show';
 import { GUARANTEES, monitorsFor } from '../../src/prove/question/guarantees';
@@ -27,10 +43,23 @@ const IDS = GUARANTEES.map(({ id }) => id);
 /** The guarantees whose monitors do not check the starts of containers. */
 const WITHOUT_STARTS = IDS.filter((id) => !monitorsFor([id]).some(({ starts }) => starts));
 const MOST = 400_000;
-const FAULTS_SEEN = [...Array(31).keys()].filter(isFault).reduce((bits, actor) => bits | 1 << actor, 0);
+const FAULTS_SEEN = [...Array(31).keys()].filter(isFault).reduce((bits, actor) => bits | (1 << actor), 0);
 
-const roll = { templates: 2, edits: [{ kind: EDIT_TEMPLATE, argument: 1 }, { kind: EDIT_REPLICAS, argument: 1 }] };
-const badRoll = { templates: 3, brokenTemplates: 0b010, edits: [{ kind: EDIT_TEMPLATE, argument: 1 }, { kind: EDIT_TEMPLATE, argument: 2 }] };
+const roll = {
+  templates: 2,
+  edits: [
+    { kind: EDIT_TEMPLATE, argument: 1 },
+    { kind: EDIT_REPLICAS, argument: 1 },
+  ],
+};
+const badRoll = {
+  templates: 3,
+  brokenTemplates: 0b010,
+  edits: [
+    { kind: EDIT_TEMPLATE, argument: 1 },
+    { kind: EDIT_TEMPLATE, argument: 2 },
+  ],
+};
 const bare = { claims: 0, leftovers: false };
 
 const PROBLEMS: readonly (readonly [string, Partial<Problem>])[] = [
@@ -41,29 +70,85 @@ const PROBLEMS: readonly (readonly [string, Partial<Problem>])[] = [
   ['rolled and scaled down under Parallel', { ...bare, ...roll, parallel: true, faults: 1 }],
   ['a broken image, then a sound one', { ...bare, ...badRoll, faults: 1 }],
   ['a broken image, then a sound one, under Parallel', { ...bare, ...badRoll, parallel: true, faults: 1 }],
-  ['no rollingUpdate block under Parallel', { ...bare, ...roll, noRollingUpdateBlock: true, parallel: true, faults: 1 }],
-  ['a partition, and all pods deleted', { ...bare, templates: 2, edits: [{ kind: EDIT_PARTITION, argument: 1 }, { kind: EDIT_TEMPLATE, argument: 1 }, { kind: EDIT_DELETE_ALL_PODS, argument: 0 }] }],
+  [
+    'no rollingUpdate block under Parallel',
+    { ...bare, ...roll, noRollingUpdateBlock: true, parallel: true, faults: 1 },
+  ],
+  [
+    'a partition, and all pods deleted',
+    {
+      ...bare,
+      templates: 2,
+      edits: [
+        { kind: EDIT_PARTITION, argument: 1 },
+        { kind: EDIT_TEMPLATE, argument: 1 },
+        { kind: EDIT_DELETE_ALL_PODS, argument: 0 },
+      ],
+    },
+  ],
   ['minReadySeconds', { ...bare, ...roll, minReady: true, faults: 1 }],
   ['OnDelete', { ...bare, ...roll, onDelete: true, faults: 2 }],
   ['maxUnavailable', { ...bare, ...roll, maxUnavailable: 2, faults: 1 }],
   ['readiness of a majority under OrderedReady', { ...bare, settled: false, readiness: READY_MAJORITY, faults: 1 }],
   ['grace period 0, with processes', { claims: 1, ...roll, noGracePeriod: true, faults: 1 }],
   ['stale caches, created', { ...bare, settled: false, faults: 2, staleCaches: true }],
-  ['stale caches, rolled and scaled down', { ...bare, ...roll, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 }],
-  ['stale caches under Parallel', { ...bare, ...roll, parallel: true, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 }],
-  ['stale caches, before 1.34, with minReadySeconds', { ...bare, ...roll, healthIsAvailability: false, minReady: true, staleCaches: true, slots: 2, replicas: 2, peers: 2 }],
-  ['stale caches, 1.36', { ...bare, ...roll, waitsForOwnWrites: true, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 }],
-  ['stale caches, with claims', { leftovers: false, ...roll, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 }],
-  ['stale caches under Parallel, with claims, created', {
-    leftovers: false, settled: false, parallel: true, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2,
-  }],
-  ['stale caches, a broken image', { ...bare, ...badRoll, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 }],
+  [
+    'stale caches, rolled and scaled down',
+    { ...bare, ...roll, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 },
+  ],
+  [
+    'stale caches under Parallel',
+    { ...bare, ...roll, parallel: true, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 },
+  ],
+  [
+    'stale caches, before 1.34, with minReadySeconds',
+    {
+      ...bare,
+      ...roll,
+      healthIsAvailability: false,
+      minReady: true,
+      staleCaches: true,
+      slots: 2,
+      replicas: 2,
+      peers: 2,
+    },
+  ],
+  [
+    'stale caches, 1.36',
+    { ...bare, ...roll, waitsForOwnWrites: true, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 },
+  ],
+  [
+    'stale caches, with claims',
+    { leftovers: false, ...roll, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 },
+  ],
+  [
+    'stale caches under Parallel, with claims, created',
+    {
+      leftovers: false,
+      settled: false,
+      parallel: true,
+      staleCaches: true,
+      faults: 1,
+      slots: 2,
+      replicas: 2,
+      peers: 2,
+    },
+  ],
+  [
+    'stale caches, a broken image',
+    { ...bare, ...badRoll, staleCaches: true, faults: 1, slots: 2, replicas: 2, peers: 2 },
+  ],
   ['the window for every replica count', windowProblem(subjectIn(web('')))],
 ];
 
 /** The reachable states of a problem, each transformed by `change`. */
 function reached(problem: Problem, change: (row: Int32Array) => Int32Array): Set<string> {
-  const { rows, states, frontier, layout: { words } } = explore(problem, [], { maxStates: MOST, keepEdges: false });
+  const {
+    rows,
+    states,
+    frontier,
+    layout: { words },
+  } = explore(problem, [], { maxStates: MOST, keepEdges: false });
   expect(frontier).toBe(0);
   return new Set(Array.from({ length: states }, (_, s) => change(rows.slice(s * words, (s + 1) * words)).join()));
 }
@@ -77,7 +162,8 @@ function merged(problem: Problem): (row: Int32Array) => Int32Array {
     read(model, row, 0);
     begin();
     // A scheduled pod also starts at once, even if it is already terminating.
-    for (let i = 0; i < problem.slots && startsAtOnce(problem); i++) if (get(f.phase(i)) === f.SCHEDULED) put(f.phase(i), f.PENDING);
+    for (let i = 0; i < problem.slots && startsAtOnce(problem); i++)
+      if (get(f.phase(i)) === f.SCHEDULED) put(f.phase(i), f.PENDING);
     scheduleAtOnce();
     end(0);
     return views ? mergedViews(model, successorRows().slice(0, row.length)) : successorRows().slice(0, row.length);
@@ -85,7 +171,11 @@ function merged(problem: Problem): (row: Int32Array) => Int32Array {
 }
 
 const SHOWN = [
-  [f.phase, f.viewPhase], [f.ready, f.viewReady], [f.available, f.viewAvailable], [f.deleting, f.viewDeleting], [f.revision, f.viewRevision],
+  [f.phase, f.viewPhase],
+  [f.ready, f.viewReady],
+  [f.available, f.viewAvailable],
+  [f.deleting, f.viewDeleting],
+  [f.revision, f.viewRevision],
 ] as const;
 
 /** The state with merged views: each view is replaced by the one that showPod gives for a pod in the viewed state. */
@@ -113,7 +203,7 @@ function verdictsOf(problem: Problem, ids: readonly string[]): string[] {
   return [
     ...monitors.filter((_, m) => search.violations[m] >= 0).map(({ guarantee }) => `breaks ${guarantee}`),
     ...monitors.filter((_, m) => search.exercised[m]).map(({ guarantee }) => `tests ${guarantee}`),
-    ...problem.everyStart ? [] : [...findStuck(search).keys()].map((cause) => `stuck by ${cause}`),
+    ...(problem.everyStart ? [] : [...findStuck(search).keys()].map((cause) => `stuck by ${cause}`)),
     `faults: ${search.actors & FAULTS_SEEN}`,
   ].sort();
 }
@@ -146,7 +236,11 @@ describe.each([
 function withoutBudget(problem: Problem, { word, mask }: Layout): Set<string> {
   const { rows, states, layout } = explore(problem, [], { maxStates: MOST, keepEdges: false });
   const fields = [...word.keys()].filter((field) => mask[field] !== 0);
-  return new Set(Array.from({ length: states }, (_, s) => fields.map((field) => fieldOf(layout, rows, s * layout.words, field)).join()));
+  return new Set(
+    Array.from({ length: states }, (_, s) =>
+      fields.map((field) => fieldOf(layout, rows, s * layout.words, field)).join(),
+    ),
+  );
 }
 
 describe('the same states and verdicts with merged fault budgets', () => {
@@ -162,7 +256,8 @@ describe('the same states and verdicts with merged fault budgets', () => {
   test('an incomplete search has a frontier', () => {
     const less: Problem = { ...ORDINARY, ...roll, faults: 2, reductions: PLAIN | MERGE_BUDGETS };
     const { states } = explore(less, [], { maxStates: MOST, keepEdges: false });
-    for (const maxStates of [1, 10, 100, states - 1]) expect(explore(less, [], { maxStates, keepEdges: false }).frontier).toBeGreaterThan(0);
+    for (const maxStates of [1, 10, 100, states - 1])
+      expect(explore(less, [], { maxStates, keepEdges: false }).frontier).toBeGreaterThan(0);
     expect(explore(less, [], { maxStates: states + 1, keepEdges: false }).frontier).toBe(0);
   });
 });
@@ -173,13 +268,14 @@ function exchanged(problem: Problem, layout: Layout, row: Int32Array): Int32Arra
   const seen = (field: number) => fieldOf(layout, row, 0, field);
   const set = (field: number, value: number) => {
     const { word, shift, mask } = layout;
-    other[word[field]] = other[word[field]] & ~(mask[field] << shift[field]) | (value & mask[field]) << shift[field];
+    other[word[field]] =
+      (other[word[field]] & ~(mask[field] << shift[field])) | ((value & mask[field]) << shift[field]);
   };
-  const theOther = (node: number) => node === 0 ? 0 : 3 - node;
+  const theOther = (node: number) => (node === 0 ? 0 : 3 - node);
   for (let i = 0; i < problem.slots; i++) {
     set(f.node(i), theOther(seen(f.node(i))));
     set(f.attached(i), theOther(seen(f.attached(i))));
-    set(f.leftover(i), seen(f.leftover(i)) >>> 1 | (seen(f.leftover(i)) & 1) << 1);
+    set(f.leftover(i), (seen(f.leftover(i)) >>> 1) | ((seen(f.leftover(i)) & 1) << 1));
   }
   set(f.nodeState(0), seen(f.nodeState(1)));
   set(f.nodeState(1), seen(f.nodeState(0)));
@@ -189,20 +285,31 @@ function exchanged(problem: Problem, layout: Layout, row: Int32Array): Int32Arra
 
 describe('interchangeable nodes', () => {
   const subject = subjectIn(web(''));
-  test.each(['node-lost', 'drain-each-node', 'force-deletion', 'node-out-of-service'])('%s: exchanging the two nodes of each explored state gives all states', (name) => {
-    const alike: Problem = problemOf(subject, SCENARIOS.find((scenario) => scenario.name === name)!, 1);
-    expect(alike.placement.zones).toHaveLength(2);
-    const layout = layoutOf(alike);
-    const statesOf = (problem: Problem): Int32Array[] => {
-      const { rows, states, layout: { words } } = explore(problem, [], { maxStates: MOST, keepEdges: false });
-      return Array.from({ length: states }, (_, s) => rows.slice(s * words, (s + 1) * words));
-    };
-    const few = statesOf(alike);
-    const whole = new Set(statesOf({ ...alike, reductions: NO_REDUCTIONS }).map((row) => row.join()));
-    expect(few.length).toBeLessThan(whole.size);
-    expect(new Set(few.flatMap((row) => [row.join(), exchanged(alike, layout, row).join()]))).toEqual(whole);
-    expect(verdictsOf(alike, IDS)).toEqual(verdictsOf({ ...alike, reductions: NO_REDUCTIONS }, IDS));
-  });
+  test.each(['node-lost', 'drain-each-node', 'force-deletion', 'node-out-of-service'])(
+    '%s: exchanging the two nodes of each explored state gives all states',
+    (name) => {
+      const alike: Problem = problemOf(
+        subject,
+        SCENARIOS.find((scenario) => scenario.name === name)!,
+        1,
+      );
+      expect(alike.placement.zones).toHaveLength(2);
+      const layout = layoutOf(alike);
+      const statesOf = (problem: Problem): Int32Array[] => {
+        const {
+          rows,
+          states,
+          layout: { words },
+        } = explore(problem, [], { maxStates: MOST, keepEdges: false });
+        return Array.from({ length: states }, (_, s) => rows.slice(s * words, (s + 1) * words));
+      };
+      const few = statesOf(alike);
+      const whole = new Set(statesOf({ ...alike, reductions: NO_REDUCTIONS }).map((row) => row.join()));
+      expect(few.length).toBeLessThan(whole.size);
+      expect(new Set(few.flatMap((row) => [row.join(), exchanged(alike, layout, row).join()]))).toEqual(whole);
+      expect(verdictsOf(alike, IDS)).toEqual(verdictsOf({ ...alike, reductions: NO_REDUCTIONS }, IDS));
+    },
+  );
 });
 
 describe('a large graph', () => {

@@ -2,8 +2,18 @@ import * as f from '../../src/cluster/fields';
 import { USER, actorOf, choiceOf } from '../../src/cluster/label';
 import { type Model, modelOf } from '../../src/cluster/model';
 import {
-  CASCADE_ORPHAN, EDIT_CREATE_SET, EDIT_DELETE_ANY_CLAIM, EDIT_DELETE_POD, EDIT_DELETE_SET, EDIT_PARTITION, EDIT_TAINT_LOST_NODE,
-  MAX_UNAVAILABLE, NAMES_PUBLISHED, type Edit, type EditKind, type Problem,
+  CASCADE_ORPHAN,
+  EDIT_CREATE_SET,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_POD,
+  EDIT_DELETE_SET,
+  EDIT_PARTITION,
+  EDIT_TAINT_LOST_NODE,
+  MAX_UNAVAILABLE,
+  NAMES_PUBLISHED,
+  type Edit,
+  type EditKind,
+  type Problem,
 } from '../../src/cluster/problem';
 import { begin, clear, end, fieldOf, put, read, successorRows } from '../../src/cluster/row';
 import { isConvergedRow } from '../../src/prove/search/converged';
@@ -34,9 +44,16 @@ function effectOf(command: string, { name, start }: Subject): Effect {
     [/ patch poddisruptionbudget .*"maxUnavailable":1/, { problem: { budget: MAX_UNAVAILABLE, budgetAmount: 1 } }],
     [/ delete poddisruptionbudget /, { problem: { budget: MAX_UNAVAILABLE, budgetAmount: 1 } }],
     [/ patch statefulset .*"partition":0/, { edits: [edit(EDIT_PARTITION, 0)] }],
-    [/ delete statefulset .*--cascade=orphan, then apply it with podManagementPolicy: Parallel/, {
-      edits: [edit(EDIT_DELETE_SET, CASCADE_ORPHAN), edit(EDIT_CREATE_SET)], problem: { parallel: true, ...(command.includes('publishNotReadyAddresses: true') ? { names: NAMES_PUBLISHED } : {}) },
-    }],
+    [
+      / delete statefulset .*--cascade=orphan, then apply it with podManagementPolicy: Parallel/,
+      {
+        edits: [edit(EDIT_DELETE_SET, CASCADE_ORPHAN), edit(EDIT_CREATE_SET)],
+        problem: {
+          parallel: true,
+          ...(command.includes('publishNotReadyAddresses: true') ? { names: NAMES_PUBLISHED } : {}),
+        },
+      },
+    ],
   ];
   const known = kinds.find(([pattern]) => pattern.test(command));
   if (known === undefined) throw new Error(`no effect is known of: ${command}`);
@@ -49,7 +66,8 @@ function movedTo(to: Model, from: Model, row: Int32Array, fields: Effect['fields
   clear();
   read(to, new Int32Array(layout.words), 0);
   begin();
-  for (let field = 0; field < f.FIELDS; field++) if (layout.mask[field] !== 0) put(field, fieldOf(from.layout, row, 0, field));
+  for (let field = 0; field < f.FIELDS; field++)
+    if (layout.mask[field] !== 0) put(field, fieldOf(from.layout, row, 0, field));
   put(f.EDIT, from.problem.edits.length);
   for (const [field, value] of fields) put(field, value);
   end(0);
@@ -70,7 +88,7 @@ export function isRemedied(subject: Subject, remedy: string, stuck: Problem, row
     model = next;
   }
   const { rows, steps } = fairGraphFrom(model, state)!;
-  const good = new Set(rows.flatMap((each, index) => isConvergedRow(model, each, 0) ? [index] : []));
+  const good = new Set(rows.flatMap((each, index) => (isConvergedRow(model, each, 0) ? [index] : [])));
   const before = rows.map((): number[] => []);
   for (const { from, to } of steps.flat()) before[to].push(from);
   for (const index of good) for (const from of before[index]) good.add(from);

@@ -4,7 +4,7 @@ import { runScript } from './script';
 
 /**
  * Goal: a replay shows what a real cluster does.
-  * Method: scenario files with commands and all their consequences. `npm run -s generate -- answers` rewrites them: review the diff.
+ * Method: scenario files with commands and all their consequences. `npm run -s generate -- answers` rewrites them: review the diff.
  */
 const FOLDER = join(__dirname, 'testdata');
 

@@ -7,18 +7,27 @@ import type { ClaimLine } from '../../src/prove/timeline';
  * Goal: scenarios that exist only for replays end as in a real cluster, with the same claims and revisions, and with the API server's words for a refused change.
  * Method: replays through the public function. testdata has the same runs step by step.
  */
-const run = (scenario: string, spec = '', options: Partial<ReplayOptions> = {}) => replay(read(web(spec)), { scenario, ...options });
+const run = (scenario: string, spec = '', options: Partial<ReplayOptions> = {}) =>
+  replay(read(web(spec)), { scenario, ...options });
 
 test('claims have the columns of `kubectl get pvc`, with class and size once they are bound', () => {
   const { steps } = run('bootstrap');
-  const columns = ({ name, status, capacity, accessModes, storageClass }: ClaimLine) => [name, status, capacity, accessModes, storageClass].join('|');
+  const columns = ({ name, status, capacity, accessModes, storageClass }: ClaimLine) =>
+    [name, status, capacity, accessModes, storageClass].join('|');
   const pending = (ordinal: number) => `www-web-${ordinal}|Pending|||standard`;
   const bound = (ordinal: number) => `www-web-${ordinal}|Bound|1Gi|RWO|standard`;
-  expect([...new Set(steps.flatMap(({ claims }) => claims.map(columns)))]).toEqual([pending(0), bound(0), pending(1), bound(1), pending(2), bound(2)]);
+  expect([...new Set(steps.flatMap(({ claims }) => claims.map(columns)))]).toEqual([
+    pending(0),
+    bound(0),
+    pending(1),
+    bound(1),
+    pending(2),
+    bound(2),
+  ]);
   expect(steps.at(-1)!.after.claims.map(columns)).toEqual([0, 1, 2].map(bound));
 });
 
-test('claims show the normalized size, access modes in kubectl\'s order, and the default class', () => {
+test("claims show the normalized size, access modes in kubectl's order, and the default class", () => {
   const claims = 'accessModes: [ReadWriteMany, ReadWriteOnce], resources: {requests: {storage: 2048Mi}}';
   const text = web().replace(/accessModes: .*(?=\})/, claims);
   const [claim] = replay(read(text), { scenario: 'bootstrap' }).steps.at(-1)!.after.claims;
@@ -26,37 +35,64 @@ test('claims show the normalized size, access modes in kubectl\'s order, and the
 });
 
 describe('delete-set', () => {
-  test.each([['Retain', true], ['Delete', false]])('whenDeleted: %s: the data are kept: %s', (whenDeleted, kept) => {
+  test.each([
+    ['Retain', true],
+    ['Delete', false],
+  ])('whenDeleted: %s: the data are kept: %s', (whenDeleted, kept) => {
     const { start, steps } = run('delete-set', `persistentVolumeClaimRetentionPolicy: {whenDeleted: ${whenDeleted}}`);
     const gone = steps[steps.findIndex(({ command }) => command?.startsWith('kubectl create')) - 1].after;
     expect(gone.pods).toEqual([]);
     expect(gone.claims).toEqual(kept ? start.claims : []);
-    expect(steps[steps.length - 1].after.pods.map(({ name, ready }) => `${name} ${ready}`)).toEqual(['web-0 1/1', 'web-1 1/1', 'web-2 1/1']);
+    expect(steps[steps.length - 1].after.pods.map(({ name, ready }) => `${name} ${ready}`)).toEqual([
+      'web-0 1/1',
+      'web-1 1/1',
+      'web-2 1/1',
+    ]);
     expect(steps.some(({ events }) => events.some(({ message }) => message.includes('Claim www-web-0')))).toBe(!kept);
   });
 
   test('does not apply to a set without pods', () => {
-    expect(() => replay(read(web('', { replicas: 0 })), { scenario: 'delete-set' })).toThrow('the scenario delete-set does not apply to web: replicas is 0');
+    expect(() => replay(read(web('', { replicas: 0 })), { scenario: 'delete-set' })).toThrow(
+      'the scenario delete-set does not apply to web: replicas is 0',
+    );
   });
 });
 
 describe('immutable-fields', () => {
-  const FIELDS = /for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', (.*)'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden$/;
+  const FIELDS =
+    /for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', (.*)'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden$/;
 
-  test.each([['1.32', ''], ['1.33', "'revisionHistoryLimit', "]])('in %s, each change is refused in the API server\'s words, and the new set adopts the pods', (kubernetes, more) => {
+  test.each([
+    ['1.32', ''],
+    ['1.33', "'revisionHistoryLimit', "],
+  ])("in %s, each change is refused in the API server's words, and the new set adopts the pods", (kubernetes, more) => {
     const { start, steps } = run('immutable-fields', '', { kubernetes });
     const refused = steps.filter(({ note }) => note !== undefined);
-    expect(refused.map(({ command }) => /"spec":{"(\w+)"/.exec(command!)![1])).toEqual(['serviceName', 'podManagementPolicy', 'selector', 'volumeClaimTemplates']);
+    expect(refused.map(({ command }) => /"spec":{"(\w+)"/.exec(command!)![1])).toEqual([
+      'serviceName',
+      'podManagementPolicy',
+      'selector',
+      'volumeClaimTemplates',
+    ]);
     for (const { note } of refused) expect(FIELDS.exec(note!)![1]).toBe(more);
     expect(refused[0].note).toMatch(/^The StatefulSet "web" is invalid: spec: Forbidden: updates to statefulset spec /);
-    expect(steps.map(({ command }) => command).filter((command) => command !== undefined).slice(-2)).toEqual(['kubectl delete statefulset/web --cascade=orphan', 'kubectl create -f web.yaml']);
-    expect(steps.find(({ action }) => action.startsWith('adopt'))!.action).toBe('adopt web-0, adopt web-1, adopt web-2');
+    expect(
+      steps
+        .map(({ command }) => command)
+        .filter((command) => command !== undefined)
+        .slice(-2),
+    ).toEqual(['kubectl delete statefulset/web --cascade=orphan', 'kubectl create -f web.yaml']);
+    expect(steps.find(({ action }) => action.startsWith('adopt'))!.action).toBe(
+      'adopt web-0, adopt web-1, adopt web-2',
+    );
     expect(steps[steps.length - 1].after.pods).toEqual(start.pods);
   });
 
   test('each field is changed to a value that it does not have', () => {
-    const tried = (spec: string): { spec: object }[] => run('immutable-fields', spec).steps.filter(({ note }) => note !== undefined)
-      .map(({ command }) => JSON.parse(/-p '(.*)'$/.exec(command!)![1]));
+    const tried = (spec: string): { spec: object }[] =>
+      run('immutable-fields', spec)
+        .steps.filter(({ note }) => note !== undefined)
+        .map(({ command }) => JSON.parse(/-p '(.*)'$/.exec(command!)![1]));
     const labels = { app: 'nginx-next' };
     expect(tried('')).toEqual([
       { spec: { serviceName: 'nginx-next' } },
@@ -64,9 +100,16 @@ describe('immutable-fields', () => {
       { spec: { selector: { matchLabels: labels }, template: { metadata: { labels } } } },
       {
         spec: {
-          volumeClaimTemplates: [{
-            metadata: { name: 'www' }, spec: { accessModes: ['ReadWriteOnce'], storageClassName: 'standard', resources: { requests: { storage: '2Ti' } } },
-          }],
+          volumeClaimTemplates: [
+            {
+              metadata: { name: 'www' },
+              spec: {
+                accessModes: ['ReadWriteOnce'],
+                storageClassName: 'standard',
+                resources: { requests: { storage: '2Ti' } },
+              },
+            },
+          ],
         },
       },
     ]);
@@ -91,7 +134,10 @@ describe('failed-update', () => {
   });
 
   test('the highest and the lowest pod are deleted by hand, or the only one', () => {
-    const deleted = (replicas: number) => replay(read(web('', { replicas })), { scenario: 'failed-update' }).steps.flatMap(({ command }) => /delete pod (\S+)/.exec(command ?? '')?.[1] ?? []);
+    const deleted = (replicas: number) =>
+      replay(read(web('', { replicas })), { scenario: 'failed-update' }).steps.flatMap(
+        ({ command }) => /delete pod (\S+)/.exec(command ?? '')?.[1] ?? [],
+      );
     expect([deleted(3), deleted(1)]).toEqual([['web-2', 'web-0'], ['web-0']]);
   });
 });
@@ -114,18 +160,30 @@ describe('the nodes in a replay', () => {
     expect(ended(web('', { replicas: 5 }), profile(cluster)).nodes).toEqual(['a1', 'b1', 'a2', 'b1', 'a1']);
   });
 
-  const SPREAD = 'topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: nginx}}}]';
+  const SPREAD =
+    'topologySpreadConstraints: [{maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: nginx}}}]';
   test.each<[string, boolean, string, Partial<ReplayOptions>?]>([
     ['the cluster is not described', false, web()],
     ['a profile describes them', true, web(), profile('nodes: [{name: a}]')],
     ['the pods have anti-affinity by node', true, web('', { pod: APART })],
     ['the model has fewer nodes than there are pods', false, web('', { pod: APART, replicas: 15 })],
-    ['each pod takes a port of its node', true, web().replace('readinessProbe:', 'ports: [{containerPort: 80, hostPort: 80}]\n        readinessProbe:')],
+    [
+      'each pod takes a port of its node',
+      true,
+      web().replace('readinessProbe:', 'ports: [{containerPort: 80, hostPort: 80}]\n        readinessProbe:'),
+    ],
     ['the pods have a topology spread by node', true, web('', { pod: SPREAD })],
     ['the storage class is missing', true, web(), profile('storageClasses: [{name: other}]')],
-    ['the driver cannot provide the volumes', true, web().replace('ReadWriteOnce', 'ReadWriteMany'), profile('storageClasses: [{name: standard, provisioner: ebs.csi.aws.com}]')],
+    [
+      'the driver cannot provide the volumes',
+      true,
+      web().replace('ReadWriteOnce', 'ReadWriteMany'),
+      profile('storageClasses: [{name: standard, provisioner: ebs.csi.aws.com}]'),
+    ],
     ['a node is lost', true, web(), { scenario: 'node-lost' }],
-  ])('are shown if needed: %s: %s', (_, shown, text, options = {}) => expect(ended(text, options).cluster !== undefined).toBe(shown));
+  ])('are shown if needed: %s: %s', (_, shown, text, options = {}) =>
+    expect(ended(text, options).cluster !== undefined).toBe(shown),
+  );
 });
 
 test('the note that the set is stuck is at the last step', () => {
@@ -136,9 +194,14 @@ test('the note that the set is stuck is at the last step', () => {
 
 test('a wrong serviceName is reported with commands that show it', () => {
   const { troubles } = replay(read(web('', { serviceName: 'web' })), { scenario: 'bootstrap' });
-  expect(troubles).toEqual([{
-    object: 'statefulset/web',
-    problem: expect.stringContaining('; write serviceName: nginx'),
-    look: expect.arrayContaining(['kubectl get service,endpointslices -o wide', 'kubectl exec web-0 -- nslookup web-0.web']),
-  }]);
+  expect(troubles).toEqual([
+    {
+      object: 'statefulset/web',
+      problem: expect.stringContaining('; write serviceName: nginx'),
+      look: expect.arrayContaining([
+        'kubectl get service,endpointslices -o wide',
+        'kubectl exec web-0 -- nslookup web-0.web',
+      ]),
+    },
+  ]);
 });

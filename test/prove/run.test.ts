@@ -7,23 +7,36 @@ import type { Progress } from '../../src/prove/verdict/explorations';
 
 const ASKED = { scenarios: ['pod-deleted', 'roll-image'], guarantees: ['rollout/converges'], faults: 0 };
 const [SERVICE, SET] = web('', { replicas: 1 }).split('---');
-const named = (name: string, replicas = 1): string => SET.replace('name: web', `name: ${name}`).replace('replicas: 1', `replicas: ${replicas}`);
+const named = (name: string, replicas = 1): string =>
+  SET.replace('name: web', `name: ${name}`).replace('replicas: 1', `replicas: ${replicas}`);
 const together = (...sets: readonly string[]): string => [SERVICE, ...sets].join('---');
-const budget = (spec: string): string => `\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: ${spec}\n`;
+const budget = (spec: string): string =>
+  `\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {name: b}\nspec: ${spec}\n`;
 /** A claim with an amount that the API server accepts with a warning. */
-const CLAIM = '\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: c}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1500m}}}\n';
+const CLAIM =
+  '\napiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: c}\nspec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1500m}}}\n';
 
 describe('a run', () => {
   test('reports the sets of each unit, and refused sets last', () => {
     const units = [
-      { unit: 'staging', manifests: read(together(named('refused').replace('serviceName: nginx', 'podManagementPolicy: Sometimes'), named('a'))).manifests },
+      {
+        unit: 'staging',
+        manifests: read(
+          together(named('refused').replace('serviceName: nginx', 'podManagementPolicy: Sometimes'), named('a')),
+        ).manifests,
+      },
       { unit: 'prod', manifests: read(together(named('a'), budget('{minAvailable: -1}'), CLAIM)).manifests },
     ];
     const broken = { rule: 'manifest/yaml', severity: 'warning', message: 'said by the reader' } as const;
     const report = prove({ ...read(''), units, diagnostics: [broken], files: 2, passedOver: 1, objects: 5 }, ASKED);
-    expect(report.sets.map(({ unit, name, verdict }) => [unit, name, verdict])).toEqual([['staging', 'a', 'PROVED'], ['prod', 'a', 'PROVED'], ['staging', 'refused', 'INVALID']]);
+    expect(report.sets.map(({ unit, name, verdict }) => [unit, name, verdict])).toEqual([
+      ['staging', 'a', 'PROVED'],
+      ['prod', 'a', 'PROVED'],
+      ['staging', 'refused', 'INVALID'],
+    ]);
     expect(report.diagnostics.map(({ rule, message }) => [rule, message])).toEqual([
-      ['manifest/yaml', 'said by the reader'], ['rollout/admitted', expect.stringContaining('PodDisruptionBudget.policy "b" is invalid')],
+      ['manifest/yaml', 'said by the reader'],
+      ['rollout/admitted', expect.stringContaining('PodDisruptionBudget.policy "b" is invalid')],
       ['rollout/admitted', expect.stringContaining('fractional byte value "1500m" is invalid')],
     ]);
     expect(report).toMatchObject({ files: 2, passedOver: 1, objects: 5, exitCode: 1 });
@@ -39,10 +52,16 @@ describe('a run', () => {
       onProgress?.(7);
       return exploreShape(shape, stop).outcome;
     };
-    expect(prove(read(together(named('a'))), { ...ASKED, explorer: { explore }, onProgress: (each) => progress.push(each) }).exitCode).toBe(0);
+    expect(
+      prove(read(together(named('a'))), { ...ASKED, explorer: { explore }, onProgress: (each) => progress.push(each) })
+        .exitCode,
+    ).toBe(0);
     expect(progress).toContainEqual({ set: 'a', scenario: 'roll-image', states: 7 });
     const stopped = prove(read(together(named('a'))), { ...ASKED, stop: () => 'interrupted' });
-    expect(stopped).toMatchObject({ exitCode: 3, sets: [{ verdict: 'BOUNDED', cells: [{ exploration: { states: 0, stopped: 'interrupted' } }, {}] }] });
+    expect(stopped).toMatchObject({
+      exitCode: 3,
+      sets: [{ verdict: 'BOUNDED', cells: [{ exploration: { states: 0, stopped: 'interrupted' } }, {}] }],
+    });
   });
 
   test('explores with the number of faults, the state limit and the reductions of its options', () => {
@@ -52,7 +71,13 @@ describe('a run', () => {
         shapes.push(shape);
         return exploreShape(shape, stop).outcome;
       };
-      const report = prove(read(together(named('a'))), { scenarios: ['roll-image'], guarantees: ['order/terminate'], kubernetes: '1.34', ...options, explorer: { explore } });
+      const report = prove(read(together(named('a'))), {
+        scenarios: ['roll-image'],
+        guarantees: ['order/terminate'],
+        kubernetes: '1.34',
+        ...options,
+        explorer: { explore },
+      });
       expect(report).not.toHaveProperty('notes');
       return shapes.map(({ problem: { faults }, maxStates, reduces }) => [faults, maxStates, reduces]).at(-1);
     };
@@ -62,8 +87,18 @@ describe('a run', () => {
 
   test('returns the answers behind its report, for a certificate', () => {
     const { report, answers } = proveWithAnswers(read(together(named('a'), named('b', 2))), ASKED);
-    expect(answers.map(({ subject, answer: { scenario, verdict, problem } }) => [subject.name, scenario, verdict, problem.replicas])).toEqual([
-      ['a', 'pod-deleted', 'PROVED', 1], ['a', 'roll-image', 'PROVED', 1], ['b', 'pod-deleted', 'PROVED', 2], ['b', 'roll-image', 'PROVED', 2],
+    expect(
+      answers.map(({ subject, answer: { scenario, verdict, problem } }) => [
+        subject.name,
+        scenario,
+        verdict,
+        problem.replicas,
+      ]),
+    ).toEqual([
+      ['a', 'pod-deleted', 'PROVED', 1],
+      ['a', 'roll-image', 'PROVED', 1],
+      ['b', 'pod-deleted', 'PROVED', 2],
+      ['b', 'roll-image', 'PROVED', 2],
     ]);
     expect(report.sets).toHaveLength(2);
   });
@@ -76,7 +111,12 @@ describe('a shard', () => {
 
   function shard(number: number, options: RunOptions = {}) {
     const expected: Shape[][] = [];
-    const explorer: Explorer = { explore: (shape, stop) => exploreShape(shape, stop).outcome, expect: (shapes) => { expected.push([...shapes]); } };
+    const explorer: Explorer = {
+      explore: (shape, stop) => exploreShape(shape, stop).outcome,
+      expect: (shapes) => {
+        expected.push([...shapes]);
+      },
+    };
     const report = prove(INPUT, { ...ASKED, ...options, shard: { ...RUN, number }, explorer });
     return { ...report, expected: expected.map((shapes) => shapes.map(({ problem }) => problem.replicas)) };
   }

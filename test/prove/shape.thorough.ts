@@ -16,16 +16,40 @@ const OTHERS: readonly Partial<Problem>[] = [
   { budget: MIN_AVAILABLE, budgetAmount: 2, evictsUnhealthy: true },
   { budgetAmount: 3, evictsUnhealthy: true },
   { waitsForOwnWrites: true, collectorChecksVersion: false },
-  { placement: { ...ANYWHERE, zones: [0, 1], room: [1, 1], eligible: 3, apart: 1, binding: BINDS_WITH_POD, places: [1, 2], singleNode: true } },
+  {
+    placement: {
+      ...ANYWHERE,
+      zones: [0, 1],
+      room: [1, 1],
+      eligible: 3,
+      apart: 1,
+      binding: BINDS_WITH_POD,
+      places: [1, 2],
+      singleNode: true,
+    },
+  },
   { parallel: true, noGracePeriod: true },
   { replacesUnavailableFirst: true, completesEveryUpdate: true },
 ];
 
 const PROBLEMS: readonly (readonly [string, Problem])[] = [
-  ...['placement', 'bootstrap', 'roll-image', 'drain-each-node', 'stale-caches', 'claim-deleted', 'delete-and-recreate'].map(
-    (name): [string, Problem] => [name, problemIn(subject(), name)]),
-  ['bootstrap with a majority', problemIn(subject('', { annotations: 'cdk8s-stateful/readiness: majority', replicas: 3 }), 'bootstrap')],
-  ['whenScaled: Delete', problemIn(subject('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}'), 'rescale-during-termination')],
+  ...[
+    'placement',
+    'bootstrap',
+    'roll-image',
+    'drain-each-node',
+    'stale-caches',
+    'claim-deleted',
+    'delete-and-recreate',
+  ].map((name): [string, Problem] => [name, problemIn(subject(), name)]),
+  [
+    'bootstrap with a majority',
+    problemIn(subject('', { annotations: 'cdk8s-stateful/readiness: majority', replicas: 3 }), 'bootstrap'),
+  ],
+  [
+    'whenScaled: Delete',
+    problemIn(subject('persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}'), 'rescale-during-termination'),
+  ],
 ];
 
 describe('unread fields', () => {
@@ -42,10 +66,16 @@ describe('unread fields', () => {
   });
 
   test('each entry of UNREAD_FIELDS is used by a test above', () => {
-    const used = UNREAD_FIELDS.filter((unread) => PROBLEMS.some(([, problem]) => unread.in(problem, []) && OTHERS.some((other) => {
-      const fields = Object.keys(unread.canonical) as (keyof Problem)[];
-      return fields.every((field) => field in other) && key({ ...problem, ...other }, []) === key(problem, []);
-    })));
+    const used = UNREAD_FIELDS.filter((unread) =>
+      PROBLEMS.some(
+        ([, problem]) =>
+          unread.in(problem, []) &&
+          OTHERS.some((other) => {
+            const fields = Object.keys(unread.canonical) as (keyof Problem)[];
+            return fields.every((field) => field in other) && key({ ...problem, ...other }, []) === key(problem, []);
+          }),
+      ),
+    );
     expect(used.map(({ why }) => why)).toEqual(UNREAD_FIELDS.map(({ why }) => why));
   });
 });

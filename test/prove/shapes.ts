@@ -13,6 +13,10 @@ export const subject = (spec = '', options: Parameters<typeof web>[1] = {}): Sub
   subjectIn(web(spec, { replicas: 2, ...options }));
 
 export const problemIn = (of: Subject, name: string, faults = 0): Problem =>
-  problemOf(of, SCENARIOS.find((scenario) => scenario.name === name)!, faults);
+  problemOf(
+    of,
+    SCENARIOS.find((scenario) => scenario.name === name)!,
+    faults,
+  );
 
 export const key = (problem: Problem, ids: readonly string[] = IDS): string => shapeText(shapeOf(problem, ids, MANY));

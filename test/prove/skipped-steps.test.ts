@@ -17,19 +17,37 @@ import { ORDINARY } from '../cluster/problems';
 const MONITORS = monitorsFor(GUARANTEES.map(({ id }) => id));
 
 function search(problem: Problem, keepEdges: boolean, maxStates: number) {
-  const { rows, states, transitions, levels, frontier, actors, exercised, violations } = explore(problem, MONITORS, { maxStates, keepEdges });
-  return { rows: createHash('sha256').update(rows).digest('hex'), states, transitions, levels, frontier, actors, exercised, violations };
+  const { rows, states, transitions, levels, frontier, actors, exercised, violations } = explore(problem, MONITORS, {
+    maxStates,
+    keepEdges,
+  });
+  return {
+    rows: createHash('sha256').update(rows).digest('hex'),
+    states,
+    transitions,
+    levels,
+    frontier,
+    actors,
+    exercised,
+    violations,
+  };
 }
 
 function compare(problem: Problem, maxStates = 400_000): void {
   expect(search(problem, false, maxStates)).toEqual(search(problem, true, maxStates));
 }
 
-const KINDS = ['', 'podManagementPolicy: Parallel', 'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}', 'minReadySeconds: 10'];
+const KINDS = [
+  '',
+  'podManagementPolicy: Parallel',
+  'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete, whenDeleted: Delete}',
+  'minReadySeconds: 10',
+];
 
 test.each(sampled(2, KINDS))('in every scenario: %s', (spec) => {
   const subject = subjectIn(web(spec));
-  for (const scenario of SCENARIOS) if (scenario.excludes?.(subject) === undefined) compare(problemOf(subject, scenario, 1));
+  for (const scenario of SCENARIOS)
+    if (scenario.excludes?.(subject) === undefined) compare(problemOf(subject, scenario, 1));
 });
 
 const roll = { templates: 2, edits: [{ kind: EDIT_TEMPLATE, argument: 1 }] };

@@ -7,9 +7,13 @@ import { rowAfter, startsOf } from '../../src/prove/search/walk';
 export type Values = readonly (readonly [field: number, value: number])[];
 
 /** Three running pods, each on a node of its own, with this number of claims. */
-export const runningOn = (claims: number): Values => [0, 1, 2].flatMap((i): Values => [
-  [f.phase(i), f.RUNNING], [f.ready(i), 1], [f.node(i), i + 1], ...Array.from({ length: claims }, (_, k) => [f.claim(i * claims + k), f.CLAIM_BOUND] as const),
-]);
+export const runningOn = (claims: number): Values =>
+  [0, 1, 2].flatMap((i): Values => [
+    [f.phase(i), f.RUNNING],
+    [f.ready(i), 1],
+    [f.node(i), i + 1],
+    ...Array.from({ length: claims }, (_, k) => [f.claim(i * claims + k), f.CLAIM_BOUND] as const),
+  ]);
 
 /** The first state of a problem with other values in some fields; the last value of a field counts. */
 export function stateWith(problem: Problem, values: Values): { readonly model: Model; readonly row: Int32Array } {

@@ -15,13 +15,17 @@ function resultsFor(text: string, guarantees: readonly string[]) {
 
 test('a guarantee has a cell with its first finding, and its other findings are diagnostics', () => {
   const { cells, diagnostics } = resultsFor(SOUND + pod('db-1') + pod('db-2'), ['identity/undisturbed']);
-  expect(cells.map(({ guarantee, verdict, severity, diagnostic }) => [guarantee, verdict, severity, diagnostic?.message]))
-    .toEqual([['identity/undisturbed', 'REFUTED', 'error', 'Pod db-1 has the name of a pod of StatefulSet db']]);
+  expect(
+    cells.map(({ guarantee, verdict, severity, diagnostic }) => [guarantee, verdict, severity, diagnostic?.message]),
+  ).toEqual([['identity/undisturbed', 'REFUTED', 'error', 'Pod db-1 has the name of a pod of StatefulSet db']]);
   expect(diagnostics.map(({ message }) => message)).toEqual(['Pod db-2 has the name of a pod of StatefulSet db']);
 });
 
 test('hygiene rules have diagnostics but no cell, and only if they are requested', () => {
   const untagged = SOUND.replace('db:17.2', 'db');
-  expect(resultsFor(untagged, ['hygiene/image-tag'])).toMatchObject({ cells: [], diagnostics: [{ rule: 'hygiene/image-tag' }] });
+  expect(resultsFor(untagged, ['hygiene/image-tag'])).toMatchObject({
+    cells: [],
+    diagnostics: [{ rule: 'hygiene/image-tag' }],
+  });
   expect(resultsFor(untagged, ['hygiene/resources'])).toEqual({ cells: [], diagnostics: [], isShortened: false });
 });

@@ -10,7 +10,12 @@ import { sampled } from '../breadth';
 test.each([
   ['OrderedReady', '', 'bad-roll-then-fix', 1],
   ['whenScaled: Delete', 'persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}', 'rescale-during-termination', 0],
-  ['Parallel without a rollingUpdate block', 'podManagementPolicy: Parallel\n  updateStrategy: {type: RollingUpdate}', 'roll-image', 1],
+  [
+    'Parallel without a rollingUpdate block',
+    'podManagementPolicy: Parallel\n  updateStrategy: {type: RollingUpdate}',
+    'roll-image',
+    1,
+  ],
   ['Parallel, which recovers', 'podManagementPolicy: Parallel', 'bad-roll-then-fix', 0],
 ])('both ways find the same stuck states: %s', (_, spec, name, faults) => {
   const { graph, states } = stuckStates(spec, name, faults);
@@ -33,7 +38,11 @@ test('both ways find the same stuck states if a cycle can go on for ever, as wit
 });
 
 test('canStay returns undefined if its limit is too small', () => {
-  const problem = problemOf(subjectIn(web()), SCENARIOS.find(({ name }) => name === 'bootstrap')!, 0);
+  const problem = problemOf(
+    subjectIn(web()),
+    SCENARIOS.find(({ name }) => name === 'bootstrap')!,
+    0,
+  );
   const search = explore(problem, [], { maxStates: 100, keepEdges: false });
   const first = search.rows.slice(0, search.layout.words);
   expect(canStay(search, first, 3)).toBeUndefined();

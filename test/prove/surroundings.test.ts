@@ -1,6 +1,14 @@
 import { subjectIn, web } from './manifests';
 import {
-  MAX_UNAVAILABLE, MAX_UNAVAILABLE_PERCENT, MIN_AVAILABLE, MIN_AVAILABLE_PERCENT, NAMES_NEVER, NAMES_PUBLISHED, NAMES_WHEN_READY, NO_BUDGET, SEVERAL_BUDGETS,
+  MAX_UNAVAILABLE,
+  MAX_UNAVAILABLE_PERCENT,
+  MIN_AVAILABLE,
+  MIN_AVAILABLE_PERCENT,
+  NAMES_NEVER,
+  NAMES_PUBLISHED,
+  NAMES_WHEN_READY,
+  NO_BUDGET,
+  SEVERAL_BUDGETS,
 } from '../../src/cluster/problem';
 
 /** Goal: the Services, budgets and workloads that concern a set are found by namespace and labels, and have the same effect as in a real cluster. */
@@ -16,7 +24,11 @@ spec: {selector: {matchLabels: {app: nginx}}, template: {metadata: {labels: {app
 
 test.each([
   ['a headless Service', { service: 'clusterIP: None' }, NAMES_WHEN_READY],
-  ['a headless Service with publishNotReadyAddresses', { service: 'clusterIP: None, publishNotReadyAddresses: true' }, NAMES_PUBLISHED],
+  [
+    'a headless Service with publishNotReadyAddresses',
+    { service: 'clusterIP: None, publishNotReadyAddresses: true' },
+    NAMES_PUBLISHED,
+  ],
   ['a Service with a cluster IP', { service: 'clusterIP: 10.96.0.9' }, NAMES_NEVER],
   ['a Service that is not among the files', { serviceName: 'elsewhere' }, NAMES_PUBLISHED],
   ['no Service', { serviceName: "''" }, NAMES_NEVER],
@@ -25,7 +37,9 @@ test.each([
 });
 
 test.each([', selector: {}', ''])('the names of pods resolve if the Service has manual endpoints: %j', (selector) => {
-  expect(subjectIn(web('', MAJORITY).replace(', selector: {app: nginx}', selector)).problem.names).toBe(NAMES_PUBLISHED);
+  expect(subjectIn(web('', MAJORITY).replace(', selector: {app: nginx}', selector)).problem.names).toBe(
+    NAMES_PUBLISHED,
+  );
 });
 
 test('names are not restricted if pods need no peers', () => {
@@ -39,14 +53,25 @@ test.each([
   ['maxUnavailable in percent', budget('maxUnavailable: 30%'), MAX_UNAVAILABLE_PERCENT, 30],
   ['minAvailable', budget('minAvailable: 2'), MIN_AVAILABLE, 2],
   ['minAvailable in percent', budget('minAvailable: 51%'), MIN_AVAILABLE_PERCENT, 51],
-  ['a budget without an amount, which allows no eviction', budget('unhealthyPodEvictionPolicy: IfHealthyBudget'), MAX_UNAVAILABLE, 0],
+  [
+    'a budget without an amount, which allows no eviction',
+    budget('unhealthyPodEvictionPolicy: IfHealthyBudget'),
+    MAX_UNAVAILABLE,
+    0,
+  ],
   ['two budgets', budget('maxUnavailable: 1') + budget('minAvailable: 2', 'second'), SEVERAL_BUDGETS, 0],
 ])('the budget of a problem: %s', (_, budgets, kind, amount) => {
-  expect(subjectIn(web() + budgets).problem).toMatchObject({ budget: kind, budgetAmount: amount, evictsUnhealthy: false });
+  expect(subjectIn(web() + budgets).problem).toMatchObject({
+    budget: kind,
+    budgetAmount: amount,
+    evictsUnhealthy: false,
+  });
 });
 
 test('unhealthyPodEvictionPolicy AlwaysAllow is part of the problem', () => {
-  expect(subjectIn(web() + budget('maxUnavailable: 1, unhealthyPodEvictionPolicy: AlwaysAllow')).problem.evictsUnhealthy).toBe(true);
+  expect(
+    subjectIn(web() + budget('maxUnavailable: 1, unhealthyPodEvictionPolicy: AlwaysAllow')).problem.evictsUnhealthy,
+  ).toBe(true);
 });
 
 test('sharesBudget is true if the budget also selects pods of another workload in the namespace', () => {

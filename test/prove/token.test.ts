@@ -5,7 +5,15 @@ import { RequestError } from '../../src/base/request';
 import * as labels from '../../src/cluster/label';
 import * as problems from '../../src/cluster/problem';
 import { bytesOf, readerOf, textOf, varint, crc32 } from '../../src/prove/counterexample/bytes';
-import { LONGEST_TOKEN, type PinnedRun, TOKEN_SCENARIOS, digestOf, numberOf, readToken, tokenOf } from '../../src/prove/counterexample/token';
+import {
+  LONGEST_TOKEN,
+  type PinnedRun,
+  TOKEN_SCENARIOS,
+  digestOf,
+  numberOf,
+  readToken,
+  tokenOf,
+} from '../../src/prove/counterexample/token';
 import { GUARANTEES } from '../../src/prove/question/guarantees';
 import { SCENARIOS, problemOf } from '../../src/prove/question/scenarios';
 import { randomFrom } from '../cluster/problems';
@@ -24,7 +32,10 @@ const RUN: PinnedRun = {
   asleep: false,
   digest: 0xdeadbeef,
   labels: [
-    labels.label(labels.USER, 0, 0), labels.label(labels.CONTROLLER, 0, 0), labels.label(labels.FAULT_REFUSED, 0, 3), labels.label(labels.USER, 255, 0xffff),
+    labels.label(labels.USER, 0, 0),
+    labels.label(labels.CONTROLLER, 0, 0),
+    labels.label(labels.FAULT_REFUSED, 0, 3),
+    labels.label(labels.USER, 255, 0xffff),
     labels.label(labels.KUBELET_STOP, 2, 0),
   ],
 };
@@ -39,7 +50,9 @@ function randomRun(next: (below: number) => number): PinnedRun {
     start: next(20_000),
     asleep: next(2) === 1,
     digest: next(2 ** 32),
-    labels: Array.from({ length: next(60) }, () => labels.label(next(32), next(2) * next(256), next(2) * next(0x10000))),
+    labels: Array.from({ length: next(60) }, () =>
+      labels.label(next(32), next(2) * next(256), next(2) * next(0x10000)),
+    ),
   };
 }
 
@@ -68,13 +81,17 @@ function isRefused(token: string): boolean {
 }
 
 test('a change, insertion, removal or swap of any characters is detected', () => {
-  const mistakes = [...TOKEN].flatMap((character, at) => [
-    ...[...ALPHABET].filter((other) => other !== character).map((other) => TOKEN.slice(0, at) + other + TOKEN.slice(at + 1)),
-    ...[...ALPHABET].map((other) => TOKEN.slice(0, at) + other + TOKEN.slice(at)),
-    TOKEN.slice(0, at),
-    TOKEN.slice(0, at) + TOKEN.slice(at + 1),
-    TOKEN.slice(0, at) + (TOKEN[at + 1] ?? '') + character + TOKEN.slice(at + 2),
-  ]).filter((token) => token !== TOKEN);
+  const mistakes = [...TOKEN]
+    .flatMap((character, at) => [
+      ...[...ALPHABET]
+        .filter((other) => other !== character)
+        .map((other) => TOKEN.slice(0, at) + other + TOKEN.slice(at + 1)),
+      ...[...ALPHABET].map((other) => TOKEN.slice(0, at) + other + TOKEN.slice(at)),
+      TOKEN.slice(0, at),
+      TOKEN.slice(0, at) + TOKEN.slice(at + 1),
+      TOKEN.slice(0, at) + (TOKEN[at + 1] ?? '') + character + TOKEN.slice(at + 2),
+    ])
+    .filter((token) => token !== TOKEN);
   expect(mistakes.length).toBeGreaterThan(4000);
   expect(mistakes.filter((token) => !isRefused(token))).toEqual([]);
   expect(isRefused(TOKEN)).toBe(false);
@@ -82,11 +99,19 @@ test('a change, insertion, removal or swap of any characters is detected', () =>
 
 test.each([
   ['an empty token', '', 'a token of this version begins with 1'],
-  ['another version', `2${TOKEN.slice(1)}`, 'a token of this version begins with 1, and this one does not: copy it whole from the report, or let prove make a new one'],
+  [
+    'another version',
+    `2${TOKEN.slice(1)}`,
+    'a token of this version begins with 1, and this one does not: copy it whole from the report, or let prove make a new one',
+  ],
   ['half a token', TOKEN.slice(0, 20), 'the token is mistyped or cut off: copy it whole from the report'],
   ['a blank at the end', `${TOKEN} `, 'mistyped or cut off'],
   ['characters outside the alphabet', `1${'\u0000\ud800'.repeat(9)}`, 'mistyped or cut off'],
-  ['a token that is too long', `1${'A'.repeat(LONGEST_TOKEN)}`, 'a token has at most 10000 characters, and this one has 10001'],
+  [
+    'a token that is too long',
+    `1${'A'.repeat(LONGEST_TOKEN)}`,
+    'a token has at most 10000 characters, and this one has 10001',
+  ],
 ])('the error names the mistake: %s', (_, token, message) => {
   expect(() => readToken(token)).toThrow(RequestError);
   expect(() => readToken(token)).toThrow(message);
@@ -102,7 +127,7 @@ test('a token of nearly the maximum length can be read', () => {
 const withChecksum = (bytes: readonly number[]): string => {
   const text = `1${textOf(bytes)}`;
   const check = crc32(new TextEncoder().encode(text));
-  return text + textOf([0, 8, 16, 24].map((by) => check >>> by & 0xff));
+  return text + textOf([0, 8, 16, 24].map((by) => (check >>> by) & 0xff));
 };
 
 test('an invented token with a valid checksum is refused, or encodes to the same text again', () => {
@@ -123,11 +148,14 @@ test('an invented token with a valid checksum is refused, or encodes to the same
     }
   }
   expect(read).toBeGreaterThan(200);
-  expect(() => readToken(withChecksum([1, 2, 3, 4, 0, 0, 0, 0, 0, 0, 0, 0]))).toThrow('this version does not know the content of the token');
+  expect(() => readToken(withChecksum([1, 2, 3, 4, 0, 0, 0, 0, 0, 0, 0, 0]))).toThrow(
+    'this version does not know the content of the token',
+  );
 });
 
 test('all scenarios and all guarantees have different numbers', () => {
-  for (const names of [TOKEN_SCENARIOS, GUARANTEES.map(({ id }) => id)]) expect(new Set(names.map(numberOf)).size).toBe(names.length);
+  for (const names of [TOKEN_SCENARIOS, GUARANTEES.map(({ id }) => id)])
+    expect(new Set(names.map(numberOf)).size).toBe(names.length);
 });
 
 test('the numbers in existing tokens are unchanged; changing one needs a new token version', () => {
@@ -141,9 +169,12 @@ describe('the digest of a problem', () => {
 
   test('differs between problems', () => {
     const others = [
-      ...SCENARIOS.filter(({ excludes }) => excludes?.(subject) === undefined)
-        .flatMap((scenario) => [0, 1, 2].map((faults) => problemOf(subject, scenario, faults))),
-      ...Object.entries(problem).filter(([, value]) => typeof value === 'boolean').map(([name, value]) => ({ ...problem, [name]: !value })),
+      ...SCENARIOS.filter(({ excludes }) => excludes?.(subject) === undefined).flatMap((scenario) =>
+        [0, 1, 2].map((faults) => problemOf(subject, scenario, faults)),
+      ),
+      ...Object.entries(problem)
+        .filter(([, value]) => typeof value === 'boolean')
+        .map(([name, value]) => ({ ...problem, [name]: !value })),
       { ...problem, placement: { ...problem.placement, apart: 1 } },
     ];
     const texts = new Set(others.map((each) => JSON.stringify(each)));
@@ -152,7 +183,9 @@ describe('the digest of a problem', () => {
 
   test('does not depend on new fields with empty values, or on the order of fields', () => {
     const reversed = Object.fromEntries(Object.entries(problem).reverse()) as unknown as typeof problem;
-    expect(digestOf({ ...reversed, ...{ someday: false, somewhere: 0, something: [], somehow: { no: false, never: 0 } } })).toBe(digestOf(problem));
+    expect(
+      digestOf({ ...reversed, ...{ someday: false, somewhere: 0, something: [], somehow: { no: false, never: 0 } } }),
+    ).toBe(digestOf(problem));
   });
 });
 
@@ -162,7 +195,7 @@ test('the checksum is the CRC-32 of gzip', () => {
 
 test('base64url is decoded only in its canonical form', () => {
   for (let length = 0; length < 9; length++) {
-    const bytes = Array.from({ length }, (_, at) => at * 37 + 200 & 0xff);
+    const bytes = Array.from({ length }, (_, at) => (at * 37 + 200) & 0xff);
     expect(textOf(bytes)).toBe(Buffer.from(bytes).toString('base64url'));
     expect(bytesOf(textOf(bytes))).toEqual(bytes);
   }
@@ -172,7 +205,8 @@ test('base64url is decoded only in its canonical form', () => {
 });
 
 test('varints encode numbers below 2^28', () => {
-  for (const value of [0, 1, 127, 128, 16_383, 16_384, 2 ** 28 - 1]) expect(readerOf(varint(value)).varint()).toBe(value);
+  for (const value of [0, 1, 127, 128, 16_383, 16_384, 2 ** 28 - 1])
+    expect(readerOf(varint(value)).varint()).toBe(value);
   expect(readerOf(varint(2 ** 28)).varint()).toBeNaN();
   expect(readerOf([0x80]).varint()).toBeNaN();
 });

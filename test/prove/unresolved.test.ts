@@ -5,12 +5,13 @@ import { prove } from '../../src/prove';
 
 /** Goal: members that need each other by names that do not resolve never become ready, and the finding says how to correct the names. */
 
-const etcd = (args: string, pod = ''): string => `${SET}${SERVICE}`
-  .replace('image: registry.example:5000/db:17.2', `image: quay.io/coreos/etcd:v3.6.4\n        args: ["${args}"]`)
-  .replace('{tcpSocket: {port: 5432}}', '{httpGet: {path: /readyz, port: 2379}}')
-  .replace('  replicas: 3\n', '  replicas: 3\n  podManagementPolicy: Parallel\n')
-  .replace('clusterIP: None', 'clusterIP: None\n  publishNotReadyAddresses: true')
-  .replace('      terminationGracePeriodSeconds: 60\n', `      terminationGracePeriodSeconds: 60\n${pod}`);
+const etcd = (args: string, pod = ''): string =>
+  `${SET}${SERVICE}`
+    .replace('image: registry.example:5000/db:17.2', `image: quay.io/coreos/etcd:v3.6.4\n        args: ["${args}"]`)
+    .replace('{tcpSocket: {port: 5432}}', '{httpGet: {path: /readyz, port: 2379}}')
+    .replace('  replicas: 3\n', '  replicas: 3\n  podManagementPolicy: Parallel\n')
+    .replace('clusterIP: None', 'clusterIP: None\n  publishNotReadyAddresses: true')
+    .replace('      terminationGracePeriodSeconds: 60\n', `      terminationGracePeriodSeconds: 60\n${pod}`);
 
 const peers = (text: string) => {
   const { cells } = prove(read(text), { scenarios: ['bootstrap'], guarantees: ['network/peers'] }).sets[0];

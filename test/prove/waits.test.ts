@@ -5,15 +5,31 @@ import { prove } from '../../src/prove';
  * Goal: if a script waits for something that needs its own pod first, a deadlock is reported with a remedy. A wait that ends is not reported.
  */
 
-interface Given { readonly script: string; readonly service?: string; readonly spec?: string; readonly replicas?: number; readonly field?: string }
+interface Given {
+  readonly script: string;
+  readonly service?: string;
+  readonly spec?: string;
+  readonly replicas?: number;
+  readonly field?: string;
+}
 
 const HEADLESS = 'clusterIP: None';
 const PUBLISHED = 'clusterIP: None, publishNotReadyAddresses: true';
 const PARALLEL = 'podManagementPolicy: Parallel';
 
-const manifest = ({ script, service = HEADLESS, spec = '', replicas = 3, field = 'initContainers' }: Given): string => web(spec, {
-  service, replicas, claims: false, pod: field === 'initContainers' ? `initContainers: [{name: wait, image: 'busybox:1.36.1', command: [sh, -c, ${JSON.stringify(script)}]}]` : '',
-}).replace('        image: nginx:1.21\n', `        image: nginx:1.21\n${field === 'containers' ? `        command: [sh, -c, ${JSON.stringify(script)}]\n` : ''}`);
+const manifest = ({ script, service = HEADLESS, spec = '', replicas = 3, field = 'initContainers' }: Given): string =>
+  web(spec, {
+    service,
+    replicas,
+    claims: false,
+    pod:
+      field === 'initContainers'
+        ? `initContainers: [{name: wait, image: 'busybox:1.36.1', command: [sh, -c, ${JSON.stringify(script)}]}]`
+        : '',
+  }).replace(
+    '        image: nginx:1.21\n',
+    `        image: nginx:1.21\n${field === 'containers' ? `        command: [sh, -c, ${JSON.stringify(script)}]\n` : ''}`,
+  );
 
 const waits = (given: Given): readonly string[] => subjectIn(manifest(given)).readiness.wait?.why ?? [];
 const until = (command: string): string => `until ${command}; do echo waiting; sleep 1; done`;
@@ -72,20 +88,27 @@ spec: {selector: {matchLabels: {app: ${name}}}, template: {metadata: {labels: {a
   expect(why(until('nslookup cache'), others('web'))).toBeUndefined();
 });
 
-const bootsWith = (given: Given) => prove(read(manifest(given)), { scenarios: ['bootstrap'], guarantees: ['boot/completes'] }).sets[0].cells
-  .filter(({ scenario }) => scenario === 'bootstrap').map(({ verdict, diagnostic }) => [verdict, diagnostic?.advice]);
+const bootsWith = (given: Given) =>
+  prove(read(manifest(given)), { scenarios: ['bootstrap'], guarantees: ['boot/completes'] })
+    .sets[0].cells.filter(({ scenario }) => scenario === 'bootstrap')
+    .map(({ verdict, diagnostic }) => [verdict, diagnostic?.advice]);
 
 it('an endless wait is refuted by the explorer, and its advice solves it', () => {
   const own = until('nslookup $(hostname).nginx');
   const later = until('nslookup web-2.nginx');
-  expect(bootsWith({ script: own })).toEqual([['REFUTED', 'write publishNotReadyAddresses: true in the Service nginx, or do not wait']]);
+  expect(bootsWith({ script: own })).toEqual([
+    ['REFUTED', 'write publishNotReadyAddresses: true in the Service nginx, or do not wait'],
+  ]);
   expect(bootsWith({ script: own, service: PUBLISHED })).toEqual([['PROVED', undefined]]);
-  expect(bootsWith({ script: later, service: PUBLISHED })).toEqual([['REFUTED', expect.stringContaining('write podManagementPolicy: Parallel')]]);
+  expect(bootsWith({ script: later, service: PUBLISHED })).toEqual([
+    ['REFUTED', expect.stringContaining('write podManagementPolicy: Parallel')],
+  ]);
   expect(bootsWith({ script: later, service: PUBLISHED, spec: PARALLEL })).toEqual([['PROVED', undefined]]);
 });
 
 it('an endless wait is reported at its container', () => {
   const text = manifest({ script: until('nslookup $(hostname).nginx') });
-  const [{ diagnostic }] = prove(read(text), { scenarios: ['bootstrap'], guarantees: ['boot/completes'] }).sets[0].cells;
+  const [{ diagnostic }] = prove(read(text), { scenarios: ['bootstrap'], guarantees: ['boot/completes'] }).sets[0]
+    .cells;
   expect(text.split('\n')[diagnostic!.where!.line - 1].slice(diagnostic!.where!.column - 1)).toMatch(/^\{name: wait/);
 });

@@ -5,7 +5,11 @@ import { Release, synthesize, Variation, VARIATIONS } from './comparison/synthes
 import * as library from '../../src';
 import { releasedLibrary, releasedSurface, VERSIONS } from '../disasters/released-library';
 
-const RELEASES: Release[] = VERSIONS.map((version) => ({ version, library: releasedLibrary(version), surface: releasedSurface(version) }));
+const RELEASES: Release[] = VERSIONS.map((version) => ({
+  version,
+  library: releasedLibrary(version),
+  surface: releasedSurface(version),
+}));
 const PRESENT: Release = { version: 'present', library };
 
 /** Differences that stay. Each pattern is for a line that begins with the release. */
@@ -24,7 +28,8 @@ const ACCEPTED: readonly { readonly pattern: RegExp; readonly reason: string }[]
   },
   {
     pattern: /^1\.2\.0 order: .* were \[etcd,members,patched\], and are \[etcd,patched,members\]/,
-    reason: 'The side-car has its index of 1.1.0 again. Patches with its index of 1.2.0 keep that order: container-order.test.ts.',
+    reason:
+      'The side-car has its index of 1.1.0 again. Patches with its index of 1.2.0 keep that order: container-order.test.ts.',
   },
   {
     pattern: /^1\.2\.0 right: (\S+)-(accounts may (create|get|patch)|pooler may get) secrets\/\1-pooler-logins /,
@@ -32,8 +37,12 @@ const ACCEPTED: readonly { readonly pattern: RegExp; readonly reason: string }[]
   },
 ];
 
-beforeAll(() => { jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined); });
-afterAll(() => { jest.restoreAllMocks(); });
+beforeAll(() => {
+  jest.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+});
+afterAll(() => {
+  jest.restoreAllMocks();
+});
 
 test.each(PROGRAMS)('$name', (program) => {
   const found: string[] = [];
@@ -44,14 +53,20 @@ test.each(PROGRAMS)('$name', (program) => {
     for (const release of RELEASES) {
       const before = synthesize(program, release, variation);
       if (before instanceof Error) continue;
-      found.push(...findRegressions(before, after).map((regression) => `${release.version} ${regression} (${variation})`));
+      found.push(
+        ...findRegressions(before, after).map((regression) => `${release.version} ${regression} (${variation})`),
+      );
     }
   }
   expect(found.filter((line) => !ACCEPTED.some(({ pattern }) => pattern.test(line)))).toEqual([]);
 });
 
 test.each<[string, Variation, RegExp]>([
-  ['postgresql, default, with an application', 'two stages', /^client: StatefulSet db:5432 loses Deployment production-api/],
+  [
+    'postgresql, default, with an application',
+    'two stages',
+    /^client: StatefulSet db:5432 loses Deployment production-api/,
+  ],
   ['valkey, default, with an application', 'kustomization', /^secret: .*generator-login/],
   ['postgresql, default, plain', 'placeholders', /^refusal: .*\$\{STAGE\}/],
   ['etcd, default, plain', 'patches', /^order: .*\[etcd,members,patched\]/],
@@ -63,7 +78,12 @@ test.each<[string, Variation, RegExp]>([
   ['a number as a parameter', 'as written', /^refusal: /],
 ])('the comparison finds what 1.2.0 broke of 1.1.0: %s, %s, %s', (name, variation, expected) => {
   const program = PROGRAMS.find((each) => each.name === name)!;
-  const withRelease = (wanted: string) => synthesize(program, RELEASES.find(({ version }) => version === wanted)!, variation);
+  const withRelease = (wanted: string) =>
+    synthesize(
+      program,
+      RELEASES.find(({ version }) => version === wanted)!,
+      variation,
+    );
   const before = withRelease('1.1.0');
   if (before instanceof Error) throw before;
   expect(findRegressions(before, withRelease('1.2.0'))).toContainEqual(expect.stringMatching(expected));

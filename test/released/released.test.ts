@@ -14,7 +14,10 @@ import { runCli, temporaryFolder } from '../cli/fake';
 
 const RELEASES = readdirSync(__dirname).filter((name) => /^\d+\.\d+\.\d+$/.test(name));
 const manifest = (name: string): string => join(__dirname, 'manifests', `${name}.yaml`);
-const linesOf = (release: string, file: string): string[] => readFileSync(join(__dirname, release, file), 'utf8').trim().split('\n');
+const linesOf = (release: string, file: string): string[] =>
+  readFileSync(join(__dirname, release, file), 'utf8')
+    .trim()
+    .split('\n');
 const CLUSTER = { path: 'cluster.yaml', bytes: readFileSync(manifest('cluster')) };
 const folder = temporaryFolder();
 
@@ -26,7 +29,9 @@ function inputOf(name: string, namespace?: string): ProveInput {
 }
 
 test('every release in the changelog but the next one has its files here', () => {
-  const described = [...readFileSync(join(__dirname, '../../CHANGELOG.md'), 'utf8').matchAll(/^## (\S+)$/gm)].map(([, version]) => version);
+  const described = [...readFileSync(join(__dirname, '../../CHANGELOG.md'), 'utf8').matchAll(/^## (\S+)$/gm)].map(
+    ([, version]) => version,
+  );
   expect(described[0]).toBe(TOOL_VERSION);
   expect(RELEASES).toEqual(expect.arrayContaining(described.slice(1)));
 });
@@ -47,11 +52,14 @@ describe.each(RELEASES)('release %s', (release) => {
     });
   });
 
-  test.each(linesOf(release, 'tokens.tsv').map((line) => line.split('\t')))('the released token of %s %s %s still gives the same counterexample', (name, set, token) => {
-    const input = inputOf(name, set.split('/')[0]);
-    const options = { token, set: set.split('/')[1], ...name === 'search' ? { cluster: CLUSTER } : {} };
-    expect(replayToken(input, options)).toMatchObject({ sameProblem: true, counterexample: { token } });
-  });
+  test.each(linesOf(release, 'tokens.tsv').map((line) => line.split('\t')))(
+    'the released token of %s %s %s still gives the same counterexample',
+    (name, set, token) => {
+      const input = inputOf(name, set.split('/')[0]);
+      const options = { token, set: set.split('/')[1], ...(name === 'search' ? { cluster: CLUSTER } : {}) };
+      expect(replayToken(input, options)).toMatchObject({ sameProblem: true, counterexample: { token } });
+    },
+  );
 
   test('merging the released shard reports gives the released merged report', () => {
     const shards = ['2.json', '1.json'].map((name) => {
@@ -61,7 +69,9 @@ describe.each(RELEASES)('release %s', (release) => {
     });
     const merged = runCli(['merge', ...shards, '--output', 'json']);
     expect(merged).toEqual({ exitCode: 1, error: '', out: frozenText(path('shards', 'merged.json.gz')) });
-    expect(runCli(['merge', ...shards]).out).toMatch(/^4 StatefulSets in 2 files, for Kubernetes 1\.34\.4: 3 passed, 1 failed\.$/m);
+    expect(runCli(['merge', ...shards]).out).toMatch(
+      /^4 StatefulSets in 2 files, for Kubernetes 1\.34\.4: 3 passed, 1 failed\.$/m,
+    );
   });
 
   describe('snapshots', () => {
@@ -71,7 +81,9 @@ describe.each(RELEASES)('release %s', (release) => {
 
     test.each(Object.entries(snapshots))('the released timeline still matches: %s', (title, written) => {
       const [name, set, scenario] = title.split(' ');
-      const objects = Yaml.load(manifest(name)).filter(({ metadata: { namespace = 'default' } }) => set.startsWith(`${namespace}/`));
+      const objects = Yaml.load(manifest(name)).filter(({ metadata: { namespace = 'default' } }) =>
+        set.startsWith(`${namespace}/`),
+      );
       expect(`\n${timeline(objects, scenario)}\n`).toBe(written);
     });
   });
@@ -83,14 +95,23 @@ describe('release 1.1.0', () => {
   test('`merge` reads all sets of a report in format 1.1', () => {
     const file = join(folder(), 'many.json');
     writeFileSync(file, frozenText(join(__dirname, '1.1.0/shards/many.json.gz')));
-    expect(runCli(['merge', file])).toMatchObject({ exitCode: 3, error: '', out: expect.stringContaining('101 StatefulSets in 1 file') });
+    expect(runCli(['merge', file])).toMatchObject({
+      exitCode: 3,
+      error: '',
+      out: expect.stringContaining('101 StatefulSets in 1 file'),
+    });
   });
 
   test('a program that `adopt` wrote synthesizes the same objects', () => {
-    const { outputText } = transpileModule(stored('adopted/main.ts.txt').toString(), { compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 } });
+    const { outputText } = transpileModule(stored('adopted/main.ts.txt').toString(), {
+      compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
+    });
     const replaced = jest.replaceProperty(process, 'env', { ...process.env, CDK8S_OUTDIR: folder() });
     try {
-      new Function('require', 'exports', outputText)((name: string) => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name), {});
+      new Function('require', 'exports', outputText)(
+        (name: string) => jest.requireActual(name === 'cdk8s-stateful' ? '../../src' : name),
+        {},
+      );
     } finally {
       replaced.restore();
     }
@@ -117,8 +138,14 @@ describe('release 1.2.0', () => {
   });
 
   test.each<[string, (objects: any[]) => unknown]>([
-    ['the names and keys of generated Secrets', (objects) => find(objects, 'ConfigMap', 'orders-accounts').data.sources],
-    ['the keys that the application reads', (objects) => find(objects, 'Deployment', 'api').spec.template.spec.containers[0].env],
+    [
+      'the names and keys of generated Secrets',
+      (objects) => find(objects, 'ConfigMap', 'orders-accounts').data.sources,
+    ],
+    [
+      'the keys that the application reads',
+      (objects) => find(objects, 'Deployment', 'api').spec.template.spec.containers[0].env,
+    ],
     ['the marks of migrations', (objects) => find(objects, 'Job', 'orders-shop').metadata.annotations],
   ])('%s stay', (_, read) => {
     expect(read(released)).toBeDefined();
@@ -135,17 +162,42 @@ function fieldsOf(value: unknown, at = ''): string[] {
 
 test('a report still has every field of the released reports', () => {
   const asked: [string, ProveOptions][] = [
-    ['queue', { scenarios: ['drain-each-node', 'force-deletion'], guarantees: ['availability/drainable', 'identity/at-most-one'] }],
+    [
+      'queue',
+      {
+        scenarios: ['drain-each-node', 'force-deletion'],
+        guarantees: ['availability/drainable', 'identity/at-most-one'],
+      },
+    ],
     ['search', { scenarios: ['placement'], cluster: CLUSTER }],
     ['shop', { scenarios: ['scale-down', 'rescale-during-termination'], guarantees: ['storage/kept'] }],
-    ['refused', { guarantees: ['boot/completes', 'rollout/recovers', 'rollout/admitted', 'network/governing-service'] }],
+    [
+      'refused',
+      { guarantees: ['boot/completes', 'rollout/recovers', 'rollout/admitted', 'network/governing-service'] },
+    ],
   ];
-  const shard = JSON.parse(runCli([
-    'prove', manifest('web'), '--scenario', 'bootstrap', '--guarantee', 'order/create', '--shard', '1/1', '--output', 'json',
-  ], CORE).out);
+  const shard = JSON.parse(
+    runCli(
+      [
+        'prove',
+        manifest('web'),
+        '--scenario',
+        'bootstrap',
+        '--guarantee',
+        'order/create',
+        '--shard',
+        '1/1',
+        '--output',
+        'json',
+      ],
+      CORE,
+    ).out,
+  );
   const reports = asked.map(([name, options]) => JSON.parse(JSON.stringify(prove(inputOf(name), options))));
   const fields = new Set([shard, ...reports].flatMap((report) => fieldsOf(report)));
-  expect(RELEASES.flatMap((release) => linesOf(release, 'report-fields.txt')).filter((field) => !fields.has(field))).toEqual([]);
+  expect(
+    RELEASES.flatMap((release) => linesOf(release, 'report-fields.txt')).filter((field) => !fields.has(field)),
+  ).toEqual([]);
 });
 
 test.each([
@@ -154,6 +206,8 @@ test.each([
 ])('a %s still has every field of the released ones', (name, command) => {
   const fields = new Set(fieldsOf(JSON.parse(runCli([...command, '--output', 'json'], CORE).out)));
   // 0.0.0 had neither command.
-  const released = RELEASES.filter((release) => release !== '0.0.0').flatMap((release) => linesOf(release, `${name}-fields.txt`));
+  const released = RELEASES.filter((release) => release !== '0.0.0').flatMap((release) =>
+    linesOf(release, `${name}-fields.txt`),
+  );
   expect(released.filter((field) => !fields.has(field))).toEqual([]);
 });

@@ -20,7 +20,10 @@ test('page-code.ts is the present bundle of web/page', () => {
 });
 
 test('unpacking restores a packed value, in which equal parts are written once', () => {
-  const pods = [{ name: 'db-0', ready: true, restarts: 0 }, { name: 'db-0', ready: true, restarts: 0 }];
+  const pods = [
+    { name: 'db-0', ready: true, restarts: 0 },
+    { name: 'db-0', ready: true, restarts: 0 },
+  ];
   const value = { pods, none: [], words: ['', 'db-0', '__proto__'], nothing: null };
   expect(unpack(JSON.parse(JSON.stringify(pack(value))))).toEqual(value);
   expect(JSON.stringify(pack(value)).match(/db-0/g)).toHaveLength(1);
@@ -34,14 +37,27 @@ test('a failure has its advice and its run, which ends where the guarantee break
   expect(card.rows[0]).toEqual({ label: 'fix', lines: [error.diagnostic!.advice] });
   const [{ lanes, moments }] = card.runs;
   expect(lanes.map(({ name }) => name)).toEqual(['db-0', 'db-1', 'db-2']);
-  expect(moments.map(({ states }) => states[2].word)).toEqual(['Ready', 'Ready', 'Terminating', '', 'Pending', 'ImagePullBackOff', 'ImagePullBackOff']);
+  expect(moments.map(({ states }) => states[2].word)).toEqual([
+    'Ready',
+    'Ready',
+    'Terminating',
+    '',
+    'Pending',
+    'ImagePullBackOff',
+    'ImagePullBackOff',
+  ]);
   expect(moments.at(-1)!.note).toMatch(/waits for db-2/);
-  expect(moments.at(-1)!.screens.map(({ command }) => command)).toContain('kubectl rollout status statefulset/db -n prod');
+  expect(moments.at(-1)!.screens.map(({ command }) => command)).toContain(
+    'kubectl rollout status statefulset/db -n prod',
+  );
 });
 
 test('if nothing has to change, the page says so first', () => {
   expect(proveView(sound)).toMatchObject({ tone: 'good', result: 'Nothing has to change.' });
-  expect(planView(planOf(SET, SET))).toMatchObject({ result: 'Exit 0: nothing changes (1 object checked).', sections: [] });
+  expect(planView(planOf(SET, SET))).toMatchObject({
+    result: 'Exit 0: nothing changes (1 object checked).',
+    sections: [],
+  });
 });
 
 test('a plan shows side by side the runs that differ after the change', () => {
@@ -51,11 +67,23 @@ test('a plan shows side by side the runs that differ after the change', () => {
   };
   const deleting = changed(SET, 'spec:', 'spec:\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}');
   const pairs = cardsOf(viewOf(deleting)).filter(({ runs }) => runs.length === 2);
-  const [{ title, runs: [before, after] }] = pairs;
-  expect([title, before.title, after.title]).toEqual(['when up to two replicas are removed', 'before the change', 'after the change']);
+  const [
+    {
+      title,
+      runs: [before, after],
+    },
+  ] = pairs;
+  expect([title, before.title, after.title]).toEqual([
+    'when up to two replicas are removed',
+    'before the change',
+    'after the change',
+  ]);
   const same = (run: typeof before): string[] => run.moments.slice(0, run.differsFrom).map(({ words }) => words);
   expect(same(before)).toEqual(same(after));
-  expect([before, after].map(({ moments }) => moments.at(-1)!.changes.join())).toEqual(['', expect.stringContaining('its data with it')]);
+  expect([before, after].map(({ moments }) => moments.at(-1)!.changes.join())).toEqual([
+    '',
+    expect.stringContaining('its data with it'),
+  ]);
   // For kubectl a pod is ready until its containers have stopped.
   expect(before.moments[2].screens[0].rows.at(-1)!.slice(0, 3)).toEqual(['db-2', '1/1', 'Terminating']);
   // A new image alone is not a change of behaviour.
@@ -64,10 +92,17 @@ test('a plan shows side by side the runs that differ after the change', () => {
 
 test('if many sets change, only the first are compared', () => {
   const [old, written] = ['1.0', '1.1'].map((tag) =>
-    Array.from({ length: 14 }, (_, i) => changed(SET, 'name: db', `name: db-${i}`).replace('server:1.0', `server:${tag}`)).join('---\n'),
+    Array.from({ length: 14 }, (_, i) =>
+      changed(SET, 'name: db', `name: db-${i}`).replace('server:1.0', `server:${tag}`),
+    ).join('---\n'),
   );
   const asked: string[] = [];
-  planView(planOf(old, written), { behaviours: ({ name }) => { asked.push(name); return []; } });
+  planView(planOf(old, written), {
+    behaviours: ({ name }) => {
+      asked.push(name);
+      return [];
+    },
+  });
   expect(asked).toHaveLength(12);
 });
 
@@ -79,13 +114,14 @@ test('text of a manifest is escaped', () => {
 });
 
 /** This number of sets, each with a run of its own. */
-const many = (count: number): Report => report({
-  exitCode: 1,
-  sets: Array.from({ length: count }, (_, i) => {
-    const own = (text: string): string => text.replaceAll('db', `database-${i}`);
-    return set({ name: `database-${i}`, cells: [JSON.parse(own(JSON.stringify(error))) as Cell] });
-  }),
-});
+const many = (count: number): Report =>
+  report({
+    exitCode: 1,
+    sets: Array.from({ length: count }, (_, i) => {
+      const own = (text: string): string => text.replaceAll('db', `database-${i}`);
+      return set({ name: `database-${i}`, cells: [JSON.parse(own(JSON.stringify(error))) as Cell] });
+    }),
+  });
 
 test('a page of many sets stays small: the last ones have a replay command in place of the run', () => {
   const view = proveView(many(300), { failOn: 'avoidable' });

@@ -11,13 +11,19 @@ const notProved = (name: string): Diagnostic => ({
   internal: { notProved: { name, because: 'there is no helm' } },
 });
 const notPromised = { 'order/create': 'podManagementPolicy is Parallel' };
-const whole = report({ sets: [set({ internal: { notPromised } })], diagnostics: ['a', 'b'].map(notProved), exitCode: 3 });
+const whole = report({
+  sets: [set({ internal: { notPromised } })],
+  diagnostics: ['a', 'b'].map(notProved),
+  exitCode: 3,
+});
 const shard: ShardReport = { number: 1, of: 1, run: '', failOn: 'avoidable', sets: 1, places: [0], shapes: [] };
 
 test('data for texts are no part of the published format', () => {
   expect(json(whole)).not.toContain('"internal"');
   expect(stableJson(whole)).not.toContain('"internal"');
-  expect(JSON.parse(json(whole))).toMatchObject({ diagnostics: [{ message: 'a is not proved, because there is no helm' }, {}] });
+  expect(JSON.parse(json(whole))).toMatchObject({
+    diagnostics: [{ message: 'a is not proved, because there is no helm' }, {}],
+  });
 });
 
 test('a shard keeps them, so that the text of merged reports is that of one run', () => {

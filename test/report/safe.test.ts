@@ -29,7 +29,10 @@ describe('safe', () => {
   });
 
   test('reaches every string of a record and leaves the rest', () => {
-    expect(harmless({ a: ['\r', 1, null, undefined, true], b: { c: '\u202e' } })).toEqual({ a: ['\\u{d}', 1, null, undefined, true], b: { c: '\\u{202e}' } });
+    expect(harmless({ a: ['\r', 1, null, undefined, true], b: { c: '\u202e' } })).toEqual({
+      a: ['\\u{d}', 1, null, undefined, true],
+      b: { c: '\\u{202e}' },
+    });
   });
 });
 

@@ -17,5 +17,7 @@ test('here-documents and variables with literal values are settings', () => {
 });
 
 test('a configuration file is read whole, also as the argument of a script', () => {
-  expect(settingsText('/etc/redis.conf', 'appendonly yes\n', ['sh', '/scripts/start', '/etc/redis.conf'])).toBe('appendonly yes\n');
+  expect(settingsText('/etc/redis.conf', 'appendonly yes\n', ['sh', '/scripts/start', '/etc/redis.conf'])).toBe(
+    'appendonly yes\n',
+  );
 });

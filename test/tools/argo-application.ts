@@ -8,9 +8,12 @@ import type { Cluster } from '../nodes/cluster';
 import { Machine } from '../nodes/machine';
 
 /** Creates CustomResourceDefinitions, and waits until they are served. */
-export const define = (cluster: Cluster, ...definitions: readonly object[]): Promise<string> => cluster.type(
-  `set -e; kubectl apply --server-side --force-conflicts -f -
-  until kubectl wait crd --all --for=condition=Established; do sleep 1; done`, yamlOf(definitions));
+export const define = (cluster: Cluster, ...definitions: readonly object[]): Promise<string> =>
+  cluster.type(
+    `set -e; kubectl apply --server-side --force-conflicts -f -
+  until kubectl wait crd --all --for=condition=Established; do sleep 1; done`,
+    yamlOf(definitions),
+  );
 
 /**
  * A git repository that the real controllers of Argo CD deploy to a namespace on the nodes, with automated sync,
@@ -23,7 +26,10 @@ export class ArgoApplication {
   private stop?: () => void;
 
   /** @param folder with manifests or a chart */
-  constructor(private readonly cluster: Cluster, private readonly folder: string) {
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly folder: string,
+  ) {
     this.object = `application.argoproj.io ${cluster.namespace} -n argocd`;
   }
 
@@ -32,28 +38,38 @@ export class ArgoApplication {
     const { cluster } = this;
     await this.commit();
     const machine = Machine.start();
-    await define(cluster, ...['Application', 'AppProject', 'ApplicationSet']
-      .map((kind) => definitionOf('argoproj.io/v1alpha1', kind, kind === 'ApplicationSet')));
+    await define(
+      cluster,
+      ...['Application', 'AppProject', 'ApplicationSet'].map((kind) =>
+        definitionOf('argoproj.io/v1alpha1', kind, kind === 'ApplicationSet'),
+      ),
+    );
     const bench = { type: cluster.type.bind(cluster), kubeconfig: machine.kubeconfig };
     this.stop = await startArgoCd(bench, join(this.logs, 'run'), join(machine.programs, 'in-cluster'));
-    await cluster.type('kubectl apply -f -', yamlOf([{
-      apiVersion: 'argoproj.io/v1alpha1',
-      kind: 'Application',
-      metadata: { name: cluster.namespace, namespace: 'argocd' },
-      spec: {
-        project: 'default',
-        source: { repoURL: `file://${this.folder}`, path: '.', targetRevision: 'main' },
-        destination: { server: 'https://kubernetes.default.svc', namespace: cluster.namespace },
-        syncPolicy: { automated: { prune: true, selfHeal: true } },
-      },
-    }]));
+    await cluster.type(
+      'kubectl apply -f -',
+      yamlOf([
+        {
+          apiVersion: 'argoproj.io/v1alpha1',
+          kind: 'Application',
+          metadata: { name: cluster.namespace, namespace: 'argocd' },
+          spec: {
+            project: 'default',
+            source: { repoURL: `file://${this.folder}`, path: '.', targetRevision: 'main' },
+            destination: { server: 'https://kubernetes.default.svc', namespace: cluster.namespace },
+            syncPolicy: { automated: { prune: true, selfHeal: true } },
+          },
+        },
+      ]),
+    );
   }
 
   /** Commits the folder, and tells Argo CD as a webhook does. */
   public async commit(): Promise<void> {
     await this.cluster.type(`set -e; cd ${this.folder}; git init -q -b main 2> /dev/null; git add --all
       git -c user.name=test -c user.email=test@example.invalid commit -q --allow-empty -m change`);
-    if (this.stop) await this.cluster.type(`kubectl annotate --overwrite ${this.object} argocd.argoproj.io/refresh=normal`);
+    if (this.stop)
+      await this.cluster.type(`kubectl annotate --overwrite ${this.object} argocd.argoproj.io/refresh=normal`);
   }
 
   /** Waits until automated sync is on, and has applied the last commit. */
@@ -73,10 +89,12 @@ export class ArgoApplication {
   }
 
   private async reaches(fields: string, values: string): Promise<void> {
-    await this.cluster.type(`until [ "$(kubectl get ${this.object} -o 'jsonpath=${fields}')" = "${values}" ]; do
-      sleep 2; done`).catch(async (error) => {
-      const status = await this.cluster.type(`kubectl get ${this.object} -o jsonpath={.status}`);
-      throw new Error(`${error.message}\n${status}\n${this.cluster.describe()}`);
-    });
+    await this.cluster
+      .type(`until [ "$(kubectl get ${this.object} -o 'jsonpath=${fields}')" = "${values}" ]; do
+      sleep 2; done`)
+      .catch(async (error) => {
+        const status = await this.cluster.type(`kubectl get ${this.object} -o jsonpath={.status}`);
+        throw new Error(`${error.message}\n${status}\n${this.cluster.describe()}`);
+      });
   }
 }

@@ -7,8 +7,12 @@ import type { Bench } from '../cluster-bench/bench';
 import { freePorts } from '../cluster-bench/control-plane';
 import { spawnTied } from '../nodes/processes';
 
-const inArgoCd = (kind: string, name: string, fields: Manifest): Manifest =>
-  ({ apiVersion: 'v1', kind, metadata: { name, namespace: 'argocd', labels: { 'app.kubernetes.io/part-of': 'argocd' } }, ...fields });
+const inArgoCd = (kind: string, name: string, fields: Manifest): Manifest => ({
+  apiVersion: 'v1',
+  kind,
+  metadata: { name, namespace: 'argocd', labels: { 'app.kubernetes.io/part-of': 'argocd' } },
+  ...fields,
+});
 
 const CONFIGURATION: readonly Manifest[] = [
   { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'argocd' } },
@@ -16,7 +20,11 @@ const CONFIGURATION: readonly Manifest[] = [
   inArgoCd('Secret', 'argocd-secret', { stringData: { 'server.secretkey': 'test' } }),
   inArgoCd('AppProject', 'default', {
     apiVersion: 'argoproj.io/v1alpha1',
-    spec: { sourceRepos: ['*'], destinations: [{ server: '*', namespace: '*' }], clusterResourceWhitelist: [{ group: '*', kind: '*' }] },
+    spec: {
+      sourceRepos: ['*'],
+      destinations: [{ server: '*', namespace: '*' }],
+      clusterResourceWhitelist: [{ group: '*', kind: '*' }],
+    },
   }),
 ];
 
@@ -29,10 +37,19 @@ const CONFIGURATION: readonly Manifest[] = [
  * @returns the function that ends them
  */
 export async function startArgoCd(
-  bench: Pick<Bench, 'type' | 'kubeconfig'>, folder: string, network?: string,
+  bench: Pick<Bench, 'type' | 'kubeconfig'>,
+  folder: string,
+  network?: string,
 ): Promise<() => void> {
-  if (network === undefined && Object.values(networkInterfaces()).flat().some((address) => !address!.internal)) {
-    throw new Error('Argo CD would serve its metrics to the network. Run `npm run suite -- tools`, which has only loopback.');
+  if (
+    network === undefined &&
+    Object.values(networkInterfaces())
+      .flat()
+      .some((address) => !address!.internal)
+  ) {
+    throw new Error(
+      'Argo CD would serve its metrics to the network. Run `npm run suite -- tools`, which has only loopback.',
+    );
   }
   await bench.type('kubectl apply -f -', yamlOf(CONFIGURATION));
   // The first answer takes long, and the controller gives up on it.
@@ -52,21 +69,34 @@ export async function startArgoCd(
   };
   const start = (name: string, command: string): ChildProcess => {
     const log = openSync(join(folder, `${name}.log`), 'w');
-    return spawnTied([...network ? [network] : [], ...command.split(' ')], { env: { ...env, ARGOCD_BINARY_NAME: `argocd-${name}` }, cwd: folder, stdio: ['ignore', log, log] });
+    return spawnTied([...(network ? [network] : []), ...command.split(' ')], {
+      env: { ...env, ARGOCD_BINARY_NAME: `argocd-${name}` },
+      cwd: folder,
+      stdio: ['ignore', log, log],
+    });
   };
   const [redis, repositories, metrics, webhook, open] = await freePorts(5);
   const local = (port: number): string => `127.0.0.1:${port}`;
   const processes = [
     start('redis', `redis-server --bind 127.0.0.1 --port ${redis}`),
-    start('repo-server', `argocd --redis ${local(redis)} --address 127.0.0.1 --port ${repositories} ` +
-      `--metrics-address 127.0.0.1 --metrics-port ${metrics}`),
+    start(
+      'repo-server',
+      `argocd --redis ${local(redis)} --address 127.0.0.1 --port ${repositories} ` +
+        `--metrics-address 127.0.0.1 --metrics-port ${metrics}`,
+    ),
   ];
   await bench.type(`until (: < /dev/tcp/127.0.0.1/${repositories}) 2> /dev/null; do sleep 0.5; done`);
   processes.push(
     // Its metrics listen on all addresses, which no option changes.
-    start('application-controller', `argocd --namespace argocd --redis ${local(redis)} --repo-server ${local(repositories)} --metrics-port ${open}`),
-    start('applicationset-controller', `argocd --namespace argocd --argocd-repo-server ${local(repositories)} ` +
-      `--metrics-addr 0 --probe-addr 0 --webhook-addr ${local(webhook)}`),
+    start(
+      'application-controller',
+      `argocd --namespace argocd --redis ${local(redis)} --repo-server ${local(repositories)} --metrics-port ${open}`,
+    ),
+    start(
+      'applicationset-controller',
+      `argocd --namespace argocd --argocd-repo-server ${local(repositories)} ` +
+        `--metrics-addr 0 --probe-addr 0 --webhook-addr ${local(webhook)}`,
+    ),
   );
   return () => processes.forEach((each) => each.kill('SIGKILL'));
 }

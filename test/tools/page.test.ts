@@ -13,19 +13,28 @@ const SECTIONS: { [E in Event]: [title: string, effects: Record<Effects[E], stri
   ],
   reconfigured: ['The settings of a release change', { uninstalls: '**uninstalled**', fails: 'refused' }],
   uninstalled: ['An object is uninstalled', { keeps: 'stays', deletes: '**deleted**' }],
-  synced: ['Both versions have an object: it is updated, except in these cases', {
-    drops: 'treated as missing from the new manifests',
-    skips: 'unchanged',
-    recreates: '**deleted and created again** in every sync',
-    replaces: 'replaced as a whole, which fails for a bound claim',
-    fails: 'unchanged',
-  }],
-  refused: ['The API server or a webhook refuses an update as invalid', {
-    recreates: '**deleted and created again**',
-    uninstalls: 'the release is **uninstalled** and installed again',
-    fails: 'unchanged',
-  }],
-  install: ['The API server refuses an object of a new release', { uninstalls: 'the release is **uninstalled**', fails: 'not created' }],
+  synced: [
+    'Both versions have an object: it is updated, except in these cases',
+    {
+      drops: 'treated as missing from the new manifests',
+      skips: 'unchanged',
+      recreates: '**deleted and created again** in every sync',
+      replaces: 'replaced as a whole, which fails for a bound claim',
+      fails: 'unchanged',
+    },
+  ],
+  refused: [
+    'The API server or a webhook refuses an update as invalid',
+    {
+      recreates: '**deleted and created again**',
+      uninstalls: 'the release is **uninstalled** and installed again',
+      fails: 'unchanged',
+    },
+  ],
+  install: [
+    'The API server refuses an object of a new release',
+    { uninstalls: 'the release is **uninstalled**', fails: 'not created' },
+  ],
   large: ['An object is larger than 256 KiB: it is refused, except in these cases', { applies: 'applied' }],
 };
 
@@ -33,7 +42,7 @@ const SECTIONS: { [E in Event]: [title: string, effects: Record<Effects[E], stri
 const SUBJECTS: { [E in Event]?: string } = { removed: 'its objects', reconfigured: 'the old release' };
 
 const nameOf = (tools: readonly Controller[]): string =>
-  tools.includes('Helm') ? tools.length > 1 ? 'Helm' : 'helmfile' : tools.join(', ');
+  tools.includes('Helm') ? (tools.length > 1 ? 'Helm' : 'helmfile') : tools.join(', ');
 
 /** Neighbouring rows with the same tool and result share a line. */
 function linesOf(rows: readonly Row[], effects: Record<string, string>): string[] {
@@ -41,9 +50,15 @@ function linesOf(rows: readonly Row[], effects: Record<string, string>): string[
   for (const { tools, when, effect, unless, rest, isRead } of rows) {
     const isOnly = rows.filter((each) => each.tools.includes(tools[0])).length === 1;
     const condition = when.map(({ description }) => description).join('; and ') || (isOnly ? 'always' : 'otherwise');
-    const result = [effects[effect], rest, unless && `but ${unless}`].filter(Boolean).join('; ') + (isRead ? ' (*read*)' : '');
+    const result =
+      [effects[effect], rest, unless && `but ${unless}`].filter(Boolean).join('; ') + (isRead ? ' (*read*)' : '');
     const last = lines.at(-1);
-    if (last?.tool === nameOf(tools) && last.result === result && when.length === 1 && !last.conditions[0].includes(';')) {
+    if (
+      last?.tool === nameOf(tools) &&
+      last.result === result &&
+      when.length === 1 &&
+      !last.conditions[0].includes(';')
+    ) {
       last.conditions.push(condition);
     } else {
       lines.push({ tool: nameOf(tools), conditions: [condition], result });
@@ -52,14 +67,24 @@ function linesOf(rows: readonly Row[], effects: Record<string, string>): string[
   return lines.map(({ tool, conditions, result }) => `| ${tool} | ${conditions.join(', or ')} | ${result} |`);
 }
 
-const tables = (): string => Object.entries(SECTIONS).map(([event, [title, effects]]) => [
-  `### ${title}`, '', `| tool | if | ${SUBJECTS[event as Event] ?? 'the object'} |`, '|---|---|---|',
-  ...linesOf(TABLE[event as Event], effects),
-].join('\n')).join('\n\n');
+const tables = (): string =>
+  Object.entries(SECTIONS)
+    .map(([event, [title, effects]]) =>
+      [
+        `### ${title}`,
+        '',
+        `| tool | if | ${SUBJECTS[event as Event] ?? 'the object'} |`,
+        '|---|---|---|',
+        ...linesOf(TABLE[event as Event], effects),
+      ].join('\n'),
+    )
+    .join('\n\n');
 
 test('the page has all rows', () => {
-  const wanted = readFileSync(PAGE, 'utf8')
-    .replace(/(<!-- Generated .*\n)[^]*(<!-- End)/, (_, start, end) => `${start}\n${tables()}\n\n${end}`);
+  const wanted = readFileSync(PAGE, 'utf8').replace(
+    /(<!-- Generated .*\n)[^]*(<!-- End)/,
+    (_, start, end) => `${start}\n${tables()}\n\n${end}`,
+  );
   if (process.env.REWRITE) writeFileSync(PAGE, wanted);
   expect(readFileSync(PAGE, 'utf8')).toBe(wanted);
 });

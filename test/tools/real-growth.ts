@@ -10,20 +10,42 @@ const NAME = 'growth';
 function database(props: Partial<StatefulDatabaseProps>): Manifest[] {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17' });
-  new StatefulDatabase(chart, 'db', { engine, replicas: 2, storage: Size.gibibytes(1), credentialsSecretName: 'passwords', ...props });
-  const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'passwords' }, stringData: { 'password': 'a', 'replication-password': 'b' } };
+  new StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 2,
+    storage: Size.gibibytes(1),
+    credentialsSecretName: 'passwords',
+    ...props,
+  });
+  const secret = {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'passwords' },
+    stringData: { 'password': 'a', 'replication-password': 'b' },
+  };
   return inNamespace(NAME, [secret, ...Testing.synth(chart)]);
 }
 
 export async function growClaims(tools: Tools): Promise<void> {
-  const app = merged(application(NAME, join(tools.folder, NAME)), { spec: { syncPolicy: { automated: { prune: true, selfHeal: true } } } });
+  const app = merged(application(NAME, join(tools.folder, NAME)), {
+    spec: { syncPolicy: { automated: { prune: true, selfHeal: true } } },
+  });
   const merge = async (props: Partial<StatefulDatabaseProps>): Promise<void> => {
     const commit = await tools.commit(NAME, database(props));
     await tools.bench.apply(yamlOf([app]));
-    await tools.type(`kubectl annotate --overwrite application ${app.metadata.name} -n argocd argocd.argoproj.io/refresh=normal`);
-    await tools.until(app, (live) => live?.status?.sync?.revision === commit && live.status.sync.status === 'Synced' && live.status.health.status === 'Healthy');
+    await tools.type(
+      `kubectl annotate --overwrite application ${app.metadata.name} -n argocd argocd.argoproj.io/refresh=normal`,
+    );
+    await tools.until(
+      app,
+      (live) =>
+        live?.status?.sync?.revision === commit &&
+        live.status.sync.status === 'Synced' &&
+        live.status.health.status === 'Healthy',
+    );
   };
-  const get = (kind: string, field: string): Promise<string> => tools.type(`kubectl -n ${NAME} get ${kind} -o jsonpath='{.items[*].${field}}'`);
+  const get = (kind: string, field: string): Promise<string> =>
+    tools.type(`kubectl -n ${NAME} get ${kind} -o jsonpath='{.items[*].${field}}'`);
   await tools.createNamespace(NAME);
   await merge({});
   const [pods, claims] = [await get('pods', 'metadata.uid'), await get('pvc', 'metadata.uid')];

@@ -1,7 +1,17 @@
 /** Makes the changes of trials.ts, and some across units, with the real tools. */
 import { join } from 'node:path';
 import type { Tools } from './tools';
-import { type Call, KEEP, type Result, type Trial, claim, definition, namespaceOf, objectsOf, predicted } from './trials';
+import {
+  type Call,
+  KEEP,
+  type Result,
+  type Trial,
+  claim,
+  definition,
+  namespaceOf,
+  objectsOf,
+  predicted,
+} from './trials';
 import { type Manifest, applierOf, inNamespace, merged, sideOf, yamlOf } from './versions';
 import { type Plan, planOfUnits } from '../../src/plan';
 import { planText } from '../../src/report/plan-text';
@@ -30,7 +40,8 @@ const byFlux: Deploy = async (tools, trial, side) => {
   const isRelease = old!.release !== undefined;
   if (side === 'old') {
     // Flux does not create an object that it is told to ignore.
-    if (trial.name.endsWith('not-reconciled')) await tools.bench.apply(yamlOf([merged(before[0], { metadata: { labels: ownerLabels(trial) } })]));
+    if (trial.name.endsWith('not-reconciled'))
+      await tools.bench.apply(yamlOf([merged(before[0], { metadata: { labels: ownerLabels(trial) } })]));
     return tools.call(isRelease ? 'install' : 'apply', old!, before);
   }
   const usual: Call[] = now ? (isRelease ? ['upgrade'] : ['apply', 'prune']) : [isRelease ? 'uninstall' : 'finalize'];
@@ -38,15 +49,19 @@ const byFlux: Deploy = async (tools, trial, side) => {
   let applier = old!;
   for (const call of trial.calls ?? usual) {
     if (call !== 'uninstall') applier = now ?? applier;
-    const failed = await tools.call(call, applier, ['prune', 'finalize'].includes(call) ? dropped : after)
-      .then(() => false, (error) => unlessRefused(error) ?? true);
+    const failed = await tools.call(call, applier, ['prune', 'finalize'].includes(call) ? dropped : after).then(
+      () => false,
+      (error) => unlessRefused(error) ?? true,
+    );
     if (failed && !isRelease) break;
   }
   return undefined;
 };
 
-const ownerLabels = (trial: Trial): Manifest =>
-  ({ 'kustomize.toolkit.fluxcd.io/name': 'app', 'kustomize.toolkit.fluxcd.io/namespace': namespaceOf(trial) });
+const ownerLabels = (trial: Trial): Manifest => ({
+  'kustomize.toolkit.fluxcd.io/name': 'app',
+  'kustomize.toolkit.fluxcd.io/namespace': namespaceOf(trial),
+});
 
 const byArgoCd: Deploy = async (tools, trial, side) => {
   const name = namespaceOf(trial);
@@ -68,7 +83,10 @@ const byArgoCd: Deploy = async (tools, trial, side) => {
       await tools.until(merged(application, { metadata: { name: other } }), (live) => live !== undefined);
     }
   }
-  return tools.until(application, (live) => live === undefined || (!live.metadata.deletionTimestamp && !trial.removesSet));
+  return tools.until(
+    application,
+    (live) => live === undefined || (!live.metadata.deletionTimestamp && !trial.removesSet),
+  );
 };
 
 const REFRESH = { metadata: { annotations: { 'argocd.argoproj.io/refresh': 'normal' } } };
@@ -89,7 +107,9 @@ function resultOf(before: Manifest, after: Manifest | undefined): Result {
 }
 
 const exists = (live: Manifest | undefined): boolean =>
-  live !== undefined && (live.kind !== 'PersistentVolumeClaim' || live.status.phase === 'Bound') && live.status?.phase !== 'Pending';
+  live !== undefined &&
+  (live.kind !== 'PersistentVolumeClaim' || live.status.phase === 'Bound') &&
+  live.status?.phase !== 'Pending';
 
 export async function runTrial(tools: Tools, trial: Trial): Promise<void> {
   const namespace = namespaceOf(trial);
@@ -102,12 +122,16 @@ export async function runTrial(tools: Tools, trial: Trial): Promise<void> {
   const before = await look();
   await DEPLOY[trial.tool](tools, trial, 'new');
   const results = (await look()).map((after, at) => resultOf(before[at]!, after));
-  expect(results).toEqual([predicted(trial), ...trial.others ?? []]);
+  expect(results).toEqual([predicted(trial), ...(trial.others ?? [])]);
 }
 
 /** Installs a release with these objects, and returns the plan of an upgrade that drops them. */
-async function dropping(tools: Tools, name: string, objects: Manifest[], untouched: Manifest[] = []):
-Promise<{ plan: Plan; upgrade: () => Promise<void> }> {
+async function dropping(
+  tools: Tools,
+  name: string,
+  objects: Manifest[],
+  untouched: Manifest[] = [],
+): Promise<{ plan: Plan; upgrade: () => Promise<void> }> {
   const applier = applierOf('Helm', name, { objects });
   const others = Object.values(sideOf(untouched).manifests).flat();
   await tools.createNamespace(name);
@@ -123,7 +147,11 @@ Promise<{ plan: Plan; upgrade: () => Promise<void> }> {
 export async function annotateClaim(tools: Tools): Promise<void> {
   const objects = inNamespace('annotate', [claim()]);
   const { plan, upgrade } = await dropping(tools, 'annotate', objects);
-  await tools.type(detailsOf(plan).flatMap(({ commands = [] }) => commands).join('\n'));
+  await tools.type(
+    detailsOf(plan)
+      .flatMap(({ commands = [] }) => commands)
+      .join('\n'),
+  );
   const before = await tools.live(objects[0]);
   await upgrade();
   expect(resultOf(before!, await tools.live(objects[0]))).toBe('as it was');
@@ -131,7 +159,12 @@ export async function annotateClaim(tools: Tools): Promise<void> {
 
 export async function dropNamespace(tools: Tools): Promise<void> {
   const [other] = inNamespace('doomed', [claim(KEEP)]);
-  const { plan, upgrade } = await dropping(tools, 'namespaces', [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'doomed' } }], [other]);
+  const { plan, upgrade } = await dropping(
+    tools,
+    'namespaces',
+    [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'doomed' } }],
+    [other],
+  );
   await tools.bench.apply(yamlOf([other]));
   await upgrade();
   await tools.until(other, (live) => live === undefined);
@@ -139,11 +172,24 @@ export async function dropNamespace(tools: Tools): Promise<void> {
 }
 
 export async function dropDefinition(tools: Tools): Promise<void> {
-  const [cluster] = inNamespace('definitions', [{
-    apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', metadata: { name: 'db' }, spec: { instances: 1, storage: { size: '1Gi' } },
-  }]);
-  const { plan, upgrade } = await dropping(tools, 'definitions', [definition('postgresql.cnpg.io', 'Cluster')], [cluster]);
-  await tools.type('kubectl wait crd clusters.postgresql.cnpg.io --for=condition=Established; kubectl apply -f -', yamlOf([cluster]));
+  const [cluster] = inNamespace('definitions', [
+    {
+      apiVersion: 'postgresql.cnpg.io/v1',
+      kind: 'Cluster',
+      metadata: { name: 'db' },
+      spec: { instances: 1, storage: { size: '1Gi' } },
+    },
+  ]);
+  const { plan, upgrade } = await dropping(
+    tools,
+    'definitions',
+    [definition('postgresql.cnpg.io', 'Cluster')],
+    [cluster],
+  );
+  await tools.type(
+    'kubectl wait crd clusters.postgresql.cnpg.io --for=condition=Established; kubectl apply -f -',
+    yamlOf([cluster]),
+  );
   // The operator does not run, so the test creates its claim.
   const { uid } = (await tools.live(cluster))!.metadata;
   const ownerReferences = [{ apiVersion: cluster.apiVersion, kind: 'Cluster', name: 'db', uid }];

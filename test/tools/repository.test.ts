@@ -24,9 +24,15 @@ function renameParent(spec?: Manifest): ReturnType<typeof runCli> {
 }
 
 test('a renamed Kustomization takes the claim of its unchanged child along', () => {
-  expect(renameParent()).toMatchObject({ exitCode: 1, out: expect.stringContaining('DATA LOSS PersistentVolumeClaim data') });
+  expect(renameParent()).toMatchObject({
+    exitCode: 1,
+    out: expect.stringContaining('DATA LOSS PersistentVolumeClaim data'),
+  });
 });
 
 test('it does not if it orphans its objects', () => {
-  expect(renameParent({ deletionPolicy: 'Orphan' })).toMatchObject({ exitCode: 0, out: expect.not.stringContaining('DATA LOSS') });
+  expect(renameParent({ deletionPolicy: 'Orphan' })).toMatchObject({
+    exitCode: 0,
+    out: expect.not.stringContaining('DATA LOSS'),
+  });
 });

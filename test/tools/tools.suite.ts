@@ -13,11 +13,13 @@ afterAll(async () => (await started).end());
 test.concurrent('a definition takes the resource of another unit along, and the claim that this owns', async () =>
   dropDefinition(await started));
 
-test.concurrent('one merge grows the claims of a database under Argo CD, and none is pruned', async () => growClaims(await started));
+test.concurrent('one merge grows the claims of a database under Argo CD, and none is pruned', async () =>
+  growClaims(await started));
 
 test.concurrent.each(RECIPES)('a refused $change under $setup', async (recipe) => followRecipe(await started, recipe));
 
-test.concurrent('a Namespace takes the claim of another unit along, whatever its marks', async () => dropNamespace(await started));
+test.concurrent('a Namespace takes the claim of another unit along, whatever its marks', async () =>
+  dropNamespace(await started));
 
 test.concurrent('the printed command keeps a claim from Helm', async () => annotateClaim(await started));
 

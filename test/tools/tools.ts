@@ -53,7 +53,11 @@ export class Tools {
 
   private endArgoCd?: () => void;
 
-  private constructor(public readonly bench: Bench, public readonly folder: string, private readonly ssa: string) {}
+  private constructor(
+    public readonly bench: Bench,
+    public readonly folder: string,
+    private readonly ssa: string,
+  ) {}
 
   public async end(): Promise<void> {
     this.endArgoCd?.();
@@ -71,7 +75,8 @@ export class Tools {
 
   /** The object in the cluster. */
   public async live(object: Manifest): Promise<Manifest | undefined> {
-    return (await this.bench.api.get(`${collectionOf(object)}?fieldSelector=metadata.name=${object.metadata.name}`)).items[0];
+    return (await this.bench.api.get(`${collectionOf(object)}?fieldSelector=metadata.name=${object.metadata.name}`))
+      .items[0];
   }
 
   /** Waits until the object in the cluster, or its absence, meets the condition. */
@@ -93,25 +98,35 @@ export class Tools {
 
   /** Waits until Argo CD has tried to sync this commit. */
   public async synced(application: Manifest, commit: string): Promise<void> {
-    await this.until(application, (live) => live?.status?.operationState?.syncResult?.revision === commit &&
-      ['Succeeded', 'Failed'].includes(live.status.operationState.phase));
+    await this.until(
+      application,
+      (live) =>
+        live?.status?.operationState?.syncResult?.revision === commit &&
+        ['Succeeded', 'Failed'].includes(live.status.operationState.phase),
+    );
   }
 
   /** Runs `helmfile sync` for a helmfile with this release and one other. */
   public async helmfile(namespace: string, applier: Applier | undefined, objects: readonly Manifest[]): Promise<void> {
     this.writeChart(namespace, 'app', objects);
     const other = { name: 'absent', namespace, chart: './chart', installed: false };
-    const file = this.write(`${namespace}/helmfile.yaml`, stringify({
-      // Helm 4 forces only on the client side, which was the only side of Helm 3.
-      ...(applier?.object.force === true && { helmDefaults: { syncArgs: ['--server-side=false'] } }),
-      releases: [applier?.object ?? other],
-    }));
+    const file = this.write(
+      `${namespace}/helmfile.yaml`,
+      stringify({
+        // Helm 4 forces only on the client side, which was the only side of Helm 3.
+        ...(applier?.object.force === true && { helmDefaults: { syncArgs: ['--server-side=false'] } }),
+        releases: [applier?.object ?? other],
+      }),
+    );
     await this.type(`helmfile --file ${file} sync --skip-deps`);
   }
 
   /** Makes a call as Flux's controllers do. `prune` and `finalize` delete the objects. */
   public async call(call: Call, { object, release }: Applier, objects: readonly Manifest[]): Promise<void> {
-    const { metadata: { name, namespace }, spec } = object as Manifest;
+    const {
+      metadata: { name, namespace },
+      spec,
+    } = object as Manifest;
     if (release === undefined) {
       const verb = call === 'apply' ? `-force=${spec.force === true} apply` : 'delete';
       await this.type(`${this.ssa} -owner ${namespace}/${name} ${verb}`, yamlOf(objects));
@@ -124,7 +139,9 @@ export class Tools {
 
   private writeChart(namespace: string, name: string, objects: readonly Manifest[]): string {
     this.write(`${namespace}/chart/templates/objects.yaml`, yamlOf(objects));
-    return dirname(this.write(`${namespace}/chart/Chart.yaml`, JSON.stringify({ apiVersion: 'v2', name, version: '1.0.0' })));
+    return dirname(
+      this.write(`${namespace}/chart/Chart.yaml`, JSON.stringify({ apiVersion: 'v2', name, version: '1.0.0' })),
+    );
   }
 
   private write(path: string, text: string): string {

@@ -36,7 +36,12 @@ export const claim = (metadata: Manifest = {}, spec: Manifest = {}): Manifest =>
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
   metadata: merged({ name: 'data', labels: { version: 'old' } }, metadata),
-  spec: { storageClassName: 'immediate', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, ...spec },
+  spec: {
+    storageClassName: 'immediate',
+    accessModes: ['ReadWriteOnce'],
+    resources: { requests: { storage: '1Gi' } },
+    ...spec,
+  },
 });
 
 export const definition = (group: string, kind: string): Manifest => ({
@@ -47,12 +52,14 @@ export const definition = (group: string, kind: string): Manifest => ({
     group,
     scope: 'Namespaced',
     names: { kind, plural: `${kind.toLowerCase()}s` },
-    versions: [{
-      name: 'v1',
-      served: true,
-      storage: true,
-      schema: { openAPIV3Schema: { 'type': 'object', 'x-kubernetes-preserve-unknown-fields': true } },
-    }],
+    versions: [
+      {
+        name: 'v1',
+        served: true,
+        storage: true,
+        schema: { openAPIV3Schema: { 'type': 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+      },
+    ],
   },
 });
 
@@ -74,16 +81,24 @@ const DROPPED = claim({ name: 'dropped' });
 
 type Change = Pick<Trial, 'old' | 'new'>;
 
-const both = (old: Manifest[], now: Manifest[], settings?: Manifest): Change =>
-  ({ old: { objects: old, settings }, new: { objects: now, settings } });
+const both = (old: Manifest[], now: Manifest[], settings?: Manifest): Change => ({
+  old: { objects: old, settings },
+  new: { objects: now, settings },
+});
 const drop = (metadata?: Manifest, settings?: Manifest): Change => both([claim(metadata)], [], settings);
-const remove = (metadata?: Manifest, settings?: Manifest): Change => ({ old: { objects: [claim(metadata)], settings } });
+const remove = (metadata?: Manifest, settings?: Manifest): Change => ({
+  old: { objects: [claim(metadata)], settings },
+});
 const update = (metadata?: Manifest, settings?: Manifest): Change =>
   both([claim(metadata)], [changed(claim(metadata))], settings);
-const refuse = (metadata?: Manifest, settings?: Manifest): Change => both([claim(metadata)], [refused(metadata)], settings);
-const reconfigure = (now: Partial<Version>, metadata?: Manifest): Change =>
-  ({ old: { objects: [claim(metadata)] }, new: { objects: [changed(claim(metadata))], ...now } });
-const refuseAmongOthers = (settings?: Manifest): Change => both([claim(), OTHER, DROPPED], [refused(), changed(OTHER)], settings);
+const refuse = (metadata?: Manifest, settings?: Manifest): Change =>
+  both([claim(metadata)], [refused(metadata)], settings);
+const reconfigure = (now: Partial<Version>, metadata?: Manifest): Change => ({
+  old: { objects: [claim(metadata)] },
+  new: { objects: [changed(claim(metadata))], ...now },
+});
+const refuseAmongOthers = (settings?: Manifest): Change =>
+  both([claim(), OTHER, DROPPED], [refused(), changed(OTHER)], settings);
 
 const SMALL = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'large', labels: { version: 'old' } } };
 const enlarge = (settings?: Manifest): Change =>
@@ -101,9 +116,7 @@ const DELETES_NONE = { spec: { syncPolicy: { applicationsSync: 'create-update' }
 const NOT_INSTALLED = { new: { objects: [], settings: { installed: false } } };
 
 export const TRIALS: readonly Trial[] = [
-  ...trialsOf('kubectl', [
-    ['kubectl-dropped', drop(), 'as it was'],
-  ]),
+  ...trialsOf('kubectl', [['kubectl-dropped', drop(), 'as it was']]),
   ...trialsOf('Helm', [
     ['helm-dropped', drop(), 'deleted'],
     ['helm-dropped, with the mark of Flux', drop(flux('prune', 'disabled')), 'deleted'],
@@ -114,7 +127,11 @@ export const TRIALS: readonly Trial[] = [
     ['helmfile-force', update({}, { force: true }), 'as it was'],
     ['helmfile-other-owner', reconfigure({ settings: { name: 'other' } }), 'as it was'],
     ['helm-upgrade-hook', update(helmHook('pre-install,pre-upgrade')), 'recreated'],
-    ['helm-upgrade-hook, unchanged', both([claim(helmHook('pre-install,pre-upgrade'))], [claim(helmHook('pre-install,pre-upgrade'))]), 'recreated'],
+    [
+      'helm-upgrade-hook, unchanged',
+      both([claim(helmHook('pre-install,pre-upgrade'))], [claim(helmHook('pre-install,pre-upgrade'))]),
+      'recreated',
+    ],
     ['helm-other-hook', refuse(helmHook('pre-install')), 'as it was'],
     ['helm-becomes-hook', both([claim()], [claim(helmHook('pre-install'))]), 'deleted'],
     ['helm-refused', refuseAmongOthers(), 'as it was', { others: ['updated', 'as it was'] }],
@@ -123,35 +140,84 @@ export const TRIALS: readonly Trial[] = [
   ...trialsOf('Flux HelmRelease', [
     ['release-removed', remove(), 'deleted'],
     ['release-suspended', remove({}, { spec: { suspend: true } }), 'as it was', { calls: [] }],
-    ['helm-uninstalled, with keep only on the live object', remove(), 'deleted', {
-      prepare: 'kubectl annotate pvc data helm.sh/resource-policy=keep',
-    }],
+    [
+      'helm-uninstalled, with keep only on the live object',
+      remove(),
+      'deleted',
+      {
+        prepare: 'kubectl annotate pvc data helm.sh/resource-policy=keep',
+      },
+    ],
     ['helm-uninstalled-keep', remove(KEEP), 'as it was'],
     ['helm-uninstalled-hook', remove(helmHook('pre-install')), 'as it was'],
     ['release-name', reconfigure({ settings: { spec: { releaseName: 'other' } } }), 'recreated', REINSTALL],
-    ['release-name, with keep', reconfigure({ settings: { spec: { releaseName: 'other' } } }, KEEP), 'updated', REINSTALL],
+    [
+      'release-name, with keep',
+      reconfigure({ settings: { spec: { releaseName: 'other' } } }, KEEP),
+      'updated',
+      REINSTALL,
+    ],
     ['release-namespace', reconfigure({ settings: { spec: { targetNamespace: 'default' } } }), 'recreated', REINSTALL],
-    ['release-storage', reconfigure({ settings: { spec: { storageNamespace: 'kube-public' } } }), 'recreated', REINSTALL],
+    [
+      'release-storage',
+      reconfigure({ settings: { spec: { storageNamespace: 'kube-public' } } }),
+      'recreated',
+      REINSTALL,
+    ],
     ['release-chart', reconfigure({ chart: 'other' }), 'recreated', REINSTALL],
-    ['release-chart, in place', reconfigure({
-      chart: 'other', settings: { spec: { upgrade: { chartNameChangeStrategy: 'InPlaceUpdate' } } },
-    }), 'updated'],
-    ['release-remediation-uninstalls', refuseAmongOthers(UNINSTALLS), 'recreated', {
-      ...REMEDIATE, others: ['recreated', 'as it was'],
-    }],
-    ['release-remediation-uninstalls, with keep in the failed upgrade',
-      both([OTHER, claim()], [changed(merged(OTHER, { metadata: KEEP })), refused()], UNINSTALLS), 'updated', REMEDIATE],
-    ['release-install-remediation', {
-      old: { objects: [claim(KEEP)] },
-      new: { objects: [changed(claim()), INVALID], settings: { spec: { releaseName: 'other', install: { remediation: { retries: 1 } } } } },
-    }, 'recreated', { calls: ['uninstall', 'install', 'uninstall', 'install'] }],
-    ['helm-install-refused', {
-      old: { objects: [claim(KEEP)] },
-      new: { objects: [changed(claim()), INVALID], settings: { spec: { releaseName: 'other' } } },
-    }, 'updated', REINSTALL],
-    ['release-rolls-back', refuseAmongOthers(remediation({ retries: 1 })), 'as it was', {
-      calls: ['upgrade', 'rollback'], others: ['as it was', 'as it was'],
-    }],
+    [
+      'release-chart, in place',
+      reconfigure({
+        chart: 'other',
+        settings: { spec: { upgrade: { chartNameChangeStrategy: 'InPlaceUpdate' } } },
+      }),
+      'updated',
+    ],
+    [
+      'release-remediation-uninstalls',
+      refuseAmongOthers(UNINSTALLS),
+      'recreated',
+      {
+        ...REMEDIATE,
+        others: ['recreated', 'as it was'],
+      },
+    ],
+    [
+      'release-remediation-uninstalls, with keep in the failed upgrade',
+      both([OTHER, claim()], [changed(merged(OTHER, { metadata: KEEP })), refused()], UNINSTALLS),
+      'updated',
+      REMEDIATE,
+    ],
+    [
+      'release-install-remediation',
+      {
+        old: { objects: [claim(KEEP)] },
+        new: {
+          objects: [changed(claim()), INVALID],
+          settings: { spec: { releaseName: 'other', install: { remediation: { retries: 1 } } } },
+        },
+      },
+      'recreated',
+      { calls: ['uninstall', 'install', 'uninstall', 'install'] },
+    ],
+    [
+      'helm-install-refused',
+      {
+        old: { objects: [claim(KEEP)] },
+        new: { objects: [changed(claim()), INVALID], settings: { spec: { releaseName: 'other' } } },
+      },
+      'updated',
+      REINSTALL,
+    ],
+    [
+      'release-rolls-back',
+      refuseAmongOthers(remediation({ retries: 1 })),
+      'as it was',
+      {
+        calls: ['upgrade', 'rollback'],
+        others: ['as it was', 'as it was'],
+      },
+    ],
   ]),
   ...trialsOf('Flux Kustomization', [
     ['flux-dropped-deletes', drop(), 'deleted'],
@@ -170,8 +236,11 @@ export const TRIALS: readonly Trial[] = [
     ['flux-force', refuse(flux('force', 'Enabled')), 'recreated'],
     ['flux-force, on the live object', both([claim(asLabels(flux('force', 'enabled')))], [refused()]), 'recreated'],
     ['flux-force, of the Kustomization', refuse({}, { spec: { force: true } }), 'recreated'],
-    ['flux-force, for an invalid object',
-      both([claim()], [changed(claim({}, { accessModes: ['Often'] }))], { spec: { force: true } }), 'deleted'],
+    [
+      'flux-force, for an invalid object',
+      both([claim()], [changed(claim({}, { accessModes: ['Often'] }))], { spec: { force: true } }),
+      'deleted',
+    ],
     ['flux-refused', refuseAmongOthers(), 'as it was', { others: ['as it was', 'as it was'] }],
     ['flux-refused, with the mark of Argo CD', refuse(argo('Force=true')), 'as it was'],
     ['flux-large', enlarge(), 'updated'],
@@ -192,23 +261,44 @@ export const TRIALS: readonly Trial[] = [
     ['argo-skips', both([claim()], [changed(claim(argoHook('Skip')))]), 'as it was'],
     ['argo-becomes-hook', both([claim()], [claim(helmHook('pre-rollback'))]), 'deleted'],
     ['argo-hook', update(argoHook('PreSync')), 'recreated'],
-    ['argo-hook, of Helm, unchanged, and beside one of Argo CD', both(
-      [claim(helmHook('pre-install')), merged(SMALL, { metadata: argoHook('PreSync') })],
-      [claim(helmHook('pre-install')), merged(SMALL, { metadata: argoHook('PreSync') })],
-    ), 'recreated'],
+    [
+      'argo-hook, of Helm, unchanged, and beside one of Argo CD',
+      both(
+        [claim(helmHook('pre-install')), merged(SMALL, { metadata: argoHook('PreSync') })],
+        [claim(helmHook('pre-install')), merged(SMALL, { metadata: argoHook('PreSync') })],
+      ),
+      'recreated',
+    ],
     ['argo-force-replace', both([claim(argo('Force=true'))], [changed(claim(argo('Replace=true')))]), 'recreated'],
-    ['argo-force-replace, unchanged', both([claim(argo('Force=true'))], [claim(argo('Force=true'))], options('Replace=true')), 'recreated'],
+    [
+      'argo-force-replace, unchanged',
+      both([claim(argo('Force=true'))], [claim(argo('Force=true'))], options('Replace=true')),
+      'recreated',
+    ],
     ['argo-replace', update({}, options('Replace=true')), 'as it was'],
     ['argo-force-server-side', both([claim()], [changed(claim(argo('Force=true,ServerSideApply=true')))]), 'as it was'],
-    ['argo-force-server-side, of the Application',
-      both([claim()], [changed(claim(argo('Force=true')))], options('ServerSideApply=true')), 'as it was'],
-    ['argo-force-server-side, with Force on the live object',
-      both([claim(argo('Force=true'))], [changed(claim(argo('ServerSideApply=true')))]), 'as it was'],
-    ['argo-force-server-side, without Force as advised',
-      both([claim()], [changed(claim(argo('ServerSideApply=true')))]), 'updated'],
+    [
+      'argo-force-server-side, of the Application',
+      both([claim()], [changed(claim(argo('Force=true')))], options('ServerSideApply=true')),
+      'as it was',
+    ],
+    [
+      'argo-force-server-side, with Force on the live object',
+      both([claim(argo('Force=true'))], [changed(claim(argo('ServerSideApply=true')))]),
+      'as it was',
+    ],
+    [
+      'argo-force-server-side, without Force as advised',
+      both([claim()], [changed(claim(argo('ServerSideApply=true')))]),
+      'updated',
+    ],
     ['argo-force', refuse(argo('Force=true')), 'recreated'],
     ['argo-refused', refuseAmongOthers(options('Force=true')), 'as it was', { others: ['updated', 'deleted'] }],
-    ['argo-refused, with Force on the server side', both([claim()], [refused(argo('Force=true,ServerSideApply=true'))]), 'as it was'],
+    [
+      'argo-refused, with Force on the server side',
+      both([claim()], [refused(argo('Force=true,ServerSideApply=true'))]),
+      'as it was',
+    ],
     ['argo-large', enlarge(options('ServerSideApply=true')), 'updated'],
     ['argo-large, on the client side', enlarge(), 'as it was'],
   ]),
@@ -223,12 +313,13 @@ export const TRIALS: readonly Trial[] = [
 export const namespaceOf = (trial: Trial): string => `trial-${TRIALS.indexOf(trial)}`;
 
 /** With a ConfigMap that changes, so that every tool has something to apply. */
-export const objectsOf = (trial: Trial, side: 'old' | 'new'): Manifest[] => inNamespace(namespaceOf(trial), [
-  ...trial[side]!.objects,
-  ...(trial[side]!.settings?.installed === false
-    ? []
-    : [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'version' }, data: { side } }]),
-]);
+export const objectsOf = (trial: Trial, side: 'old' | 'new'): Manifest[] =>
+  inNamespace(namespaceOf(trial), [
+    ...trial[side]!.objects,
+    ...(trial[side]!.settings?.installed === false
+      ? []
+      : [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'version' }, data: { side } }]),
+  ]);
 
 export function planOf(trial: Trial): Plan {
   const { tool, old, new: now, removesSet: isRemoved } = trial;
@@ -236,19 +327,32 @@ export function planOf(trial: Trial): Plan {
   const parent = before.parent && { ...before.parent, isRemoved };
   // An entry of a helmfile is known by its name.
   const isGone = now === undefined || (tool === 'Helm' && now.settings?.name !== undefined);
-  return planOfUnits([{
-    old: sideOf(objectsOf(trial, 'old'), isGone ? { ...before, parent, isRemoved: true } : before),
-    new: now === undefined ? sideOf([]) : sideOf(objectsOf(trial, 'new'), applierOf(tool, namespaceOf(trial), now)),
-  }]);
+  return planOfUnits([
+    {
+      old: sideOf(objectsOf(trial, 'old'), isGone ? { ...before, parent, isRemoved: true } : before),
+      new: now === undefined ? sideOf([]) : sideOf(objectsOf(trial, 'new'), applierOf(tool, namespaceOf(trial), now)),
+    },
+  ]);
 }
 
 /** The result for the first old object, as a reader of the plan takes it. */
 export function predicted(trial: Trial): Result {
-  const { kind, metadata: { name } } = trial.old.objects[0];
-  const { outcome, data, consequences = [] } = planOf(trial).objects.find((each) => each.kind === kind && each.name === name)!;
-  const lines = consequences.flatMap(({ details }) => details).flatMap((each) => each.lines).join('\n');
+  const {
+    kind,
+    metadata: { name },
+  } = trial.old.objects[0];
+  const {
+    outcome,
+    data,
+    consequences = [],
+  } = planOf(trial).objects.find((each) => each.kind === kind && each.name === name)!;
+  const lines = consequences
+    .flatMap(({ details }) => details)
+    .flatMap((each) => each.lines)
+    .join('\n');
   const has = (rule: string): boolean => consequences.some((each) => each.rule === rule);
-  if (outcome === 'left') return (data === undefined ? !lines.includes('it stays') : data === 'deleted') ? 'deleted' : 'as it was';
+  if (outcome === 'left')
+    return (data === undefined ? !lines.includes('it stays') : data === 'deleted') ? 'deleted' : 'as it was';
   if (has('recreated')) return lines.includes('cannot create it again') ? 'deleted' : 'recreated';
   return has('rejected') || has('waiting') || outcome === 'unchanged' ? 'as it was' : 'updated';
 }

@@ -7,8 +7,14 @@ import { pauseSteps, resumeSteps } from '../../src/plan/tools/pause';
 import { planText } from '../../src/report/plan-text';
 
 const side = (objects: Manifest[], by?: Applier) => sideOf(inNamespace('shop', objects), by);
-const unit = (old: Manifest[], now: Manifest[], by?: Applier, after = by): PlanUnit => ({ old: side(old, by), new: side(now, after) });
-const removed = (objects: Manifest[], by: Applier): PlanUnit => ({ old: side(objects, { ...by, isRemoved: true }), new: side([]) });
+const unit = (old: Manifest[], now: Manifest[], by?: Applier, after = by): PlanUnit => ({
+  old: side(old, by),
+  new: side(now, after),
+});
+const removed = (objects: Manifest[], by: Applier): PlanUnit => ({
+  old: side(objects, { ...by, isRemoved: true }),
+  new: side([]),
+});
 
 /** The text without its line wraps. */
 function answer(units: PlanUnit[], untouched: Manifest[] = []): string {
@@ -19,7 +25,8 @@ function answer(units: PlanUnit[], untouched: Manifest[] = []): string {
 
 const by = (tool: Applier['tool'], settings?: Manifest): Applier => applierOf(tool, 'shop', { objects: [], settings });
 const annotated = (annotations: Manifest): Manifest => ({ metadata: { annotations } });
-const flux = (spec: Manifest = {}): Applier => applier('Flux Kustomization', merged(kustomization('root', 'flux-system'), { spec }));
+const flux = (spec: Manifest = {}): Applier =>
+  applier('Flux Kustomization', merged(kustomization('root', 'flux-system'), { spec }));
 
 const set = (spec: Manifest = {}, container: Manifest = {}, storage = '1Gi'): Manifest => ({
   apiVersion: 'apps/v1',
@@ -28,8 +35,13 @@ const set = (spec: Manifest = {}, container: Manifest = {}, storage = '1Gi'): Ma
   spec: {
     replicas: 2,
     selector: { matchLabels: { app: 'db' } },
-    template: { metadata: { labels: { app: 'db' } }, spec: { containers: [{ name: 'db', image: 'example.com/db:1', ...container }] } },
-    volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } } }],
+    template: {
+      metadata: { labels: { app: 'db' } },
+      spec: { containers: [{ name: 'db', image: 'example.com/db:1', ...container }] },
+    },
+    volumeClaimTemplates: [
+      { metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } } },
+    ],
     ...spec,
   },
 });
@@ -43,7 +55,11 @@ describe('the parent decides whether a removed applier is deleted', () => {
 
   test.each([
     ['it does not prune', release(flux({ prune: false })), 'prune: false'],
-    ['the child has its mark', release(flux(), annotated({ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' })), 'annotation prune: disabled'],
+    [
+      'the child has its mark',
+      release(flux(), annotated({ 'kustomize.toolkit.fluxcd.io/prune': 'disabled' })),
+      'annotation prune: disabled',
+    ],
   ])('%s', (_, child, reason) => {
     expect(answer([removed([claim()], child)])).toContain(`it stays: Flux does not delete HelmRelease app (${reason})`);
   });
@@ -55,7 +71,9 @@ describe('the parent decides whether a removed applier is deleted', () => {
 
   test('it is removed too, and orphans its objects', () => {
     const parent = { ...flux({ deletionPolicy: 'Orphan' }), isRemoved: true as const };
-    expect(answer([removed([claim()], release(parent))])).toMatch(/it stays.*deletionPolicy: Orphan[^]*Exit 0.*loses data/);
+    expect(answer([removed([claim()], release(parent))])).toMatch(
+      /it stays.*deletionPolicy: Orphan[^]*Exit 0.*loses data/,
+    );
   });
 
   test('it is renamed, so a child that stays is deleted and created again', () => {
@@ -66,8 +84,9 @@ describe('the parent decides whether a removed applier is deleted', () => {
 
   test('an applier that moves to another parent is a risk to data', () => {
     const child = by('Flux HelmRelease').object;
-    expect(answer([unit([child], [], flux()), unit([], [child], by('Flux Kustomization'))]))
-      .toMatch(/if one tool prunes here before.*Flux uninstalls its release/);
+    expect(answer([unit([child], [], flux()), unit([], [child], by('Flux Kustomization'))])).toMatch(
+      /if one tool prunes here before.*Flux uninstalls its release/,
+    );
   });
 
   test('a removed applier whose objects were not read is a risk to data', () => {
@@ -91,7 +110,8 @@ describe('a claim that moves to another unit', () => {
   const move = (tool: Applier['tool']): string => answer([unit([claim()], [], by(tool)), unit([], [claim()], flux())]);
 
   test('is deleted by Helm', () => expect(move('Flux HelmRelease')).toMatch(LOSS));
-  test('is at risk under Flux', () => expect(move('Flux Kustomization')).toContain('Exit 0: nothing is refused or gets stuck'));
+  test('is at risk under Flux', () =>
+    expect(move('Flux Kustomization')).toContain('Exit 0: nothing is refused or gets stuck'));
 });
 
 describe('objects of other units', () => {
@@ -101,15 +121,21 @@ describe('objects of other units', () => {
 
   test('go with their Namespace, with the claims of sets', () => {
     const text = answer([unit([namespace], [], flux())], [claim(KEEP), set()]);
-    expect(text).toMatch(/^DATA LOSS Namespace shop[^]*claim data is deleted[^]*StatefulSet db: its claims data-db-0 to -1 are/);
+    expect(text).toMatch(
+      /^DATA LOSS Namespace shop[^]*claim data is deleted[^]*StatefulSet db: its claims data-db-0 to -1 are/,
+    );
   });
 
   test('are not counted if the Namespace is also declared elsewhere, as for another cluster', () => {
-    expect(answer([unit([namespace], [], flux())], [claim(), namespace])).toContain('Exit 0: nothing is refused or gets stuck');
+    expect(answer([unit([namespace], [], flux())], [claim(), namespace])).toContain(
+      'Exit 0: nothing is refused or gets stuck',
+    );
   });
 
   test('go with their definition', () => {
-    expect(answer([unit([widgets], [], flux())], [widget])).toMatch(/^BREAKS +CustomResourceDefinition[^]*Widget first[^]*Exit 1/);
+    expect(answer([unit([widgets], [], flux())], [widget])).toMatch(
+      /^BREAKS +CustomResourceDefinition[^]*Widget first[^]*Exit 1/,
+    );
   });
 
   test('have no mark blamed that they lack', () => {
@@ -118,20 +144,28 @@ describe('objects of other units', () => {
 
   test('go with a definition that is installed again', () => {
     const renamed = by('Flux HelmRelease', { spec: { releaseName: 'other' } });
-    expect(answer([unit([widgets], [widgets], by('Flux HelmRelease'), renamed)], [widget])).toMatch(/^BREAKS[^]*Widget first/);
+    expect(answer([unit([widgets], [widgets], by('Flux HelmRelease'), renamed)], [widget])).toMatch(
+      /^BREAKS[^]*Widget first/,
+    );
   });
 
   test('go with a definition that leaves its release for another unit', () => {
-    expect(answer([unit([widgets], [], by('Helm')), unit([], [widgets], flux())], [widget])).toMatch(/^BREAKS[^]*Widget first/);
+    expect(answer([unit([widgets], [], by('Helm')), unit([], [widgets], flux())], [widget])).toMatch(
+      /^BREAKS[^]*Widget first/,
+    );
   });
 
   test('stay with a definition that is kept', () => {
-    expect(answer([unit([merged(widgets, { metadata: KEEP })], [], by('Helm'))], [widget])).toMatch(/it stays[^]*Exit 0.*loses data/);
+    expect(answer([unit([merged(widgets, { metadata: KEEP })], [], by('Helm'))], [widget])).toMatch(
+      /it stays[^]*Exit 0.*loses data/,
+    );
   });
 });
 
 describe('a set that is uninstalled after a refused upgrade', () => {
-  const remediates = by('Flux HelmRelease', { spec: { upgrade: { remediation: { retries: 3, strategy: 'uninstall' } } } });
+  const remediates = by('Flux HelmRelease', {
+    spec: { upgrade: { remediation: { retries: 3, strategy: 'uninstall' } } },
+  });
   const grown = (spec?: Manifest): string => answer([unit([set(spec)], [set(spec, {}, '2Gi')], remediates)]);
 
   test('stops, and keeps its claims', () => {
@@ -144,10 +178,15 @@ describe('a set that is uninstalled after a refused upgrade', () => {
 });
 
 test('force deletes the resource of an operator whose webhook refuses the change', () => {
-  const cluster = (size: string): Manifest =>
-    ({ apiVersion: 'postgresql.cnpg.io/v1', kind: 'Cluster', metadata: { name: 'db' }, spec: { instances: 2, storage: { size } } });
-  expect(answer([unit([cluster('2Gi')], [cluster('1Gi')], flux({ force: true }))]))
-    .toMatch(/^DATA LOSS Cluster db[^]*force: true[^]*db-1, db-2.* are deleted with their data/);
+  const cluster = (size: string): Manifest => ({
+    apiVersion: 'postgresql.cnpg.io/v1',
+    kind: 'Cluster',
+    metadata: { name: 'db' },
+    spec: { instances: 2, storage: { size } },
+  });
+  expect(answer([unit([cluster('2Gi')], [cluster('1Gi')], flux({ force: true }))])).toMatch(
+    /^DATA LOSS Cluster db[^]*force: true[^]*db-1, db-2.* are deleted with their data/,
+  );
 });
 
 test.each<[Applier['tool'] | undefined, Manifest, boolean, Manifest?]>([
@@ -168,7 +207,10 @@ test.each<[Applier['tool'] | undefined, Manifest, boolean, Manifest?]>([
 });
 
 test.each<[Applier['tool'] | undefined, string]>([
-  ['Flux HelmRelease', 'post-install'], ['Helm', 'pre-delete'], ['Argo CD', 'pre-delete'], [undefined, 'pre-delete'],
+  ['Flux HelmRelease', 'post-install'],
+  ['Helm', 'pre-delete'],
+  ['Argo CD', 'pre-delete'],
+  [undefined, 'pre-delete'],
 ])('under %s, a Job that is a %s hook may change, because no upgrade runs it', (tool, hook) => {
   const job = (image: string): Manifest => ({
     apiVersion: 'batch/v1',
@@ -180,23 +222,29 @@ test.each<[Applier['tool'] | undefined, string]>([
 });
 
 describe('pause and resume', () => {
-  const commandsOf = (steps: ReturnType<typeof pauseSteps>): unknown[] => steps.flatMap(({ commands, words }) => commands ?? words);
+  const commandsOf = (steps: ReturnType<typeof pauseSteps>): unknown[] =>
+    steps.flatMap(({ commands, words }) => commands ?? words);
 
   test('name the parent first', () => {
     const release = { ...by('Flux HelmRelease'), parent: flux() };
     expect(commandsOf([...pauseSteps(release), ...resumeSteps(release)])).toEqual([
-      'flux suspend kustomization root -n flux-system', 'flux suspend helmrelease app -n shop',
-      'flux resume kustomization root -n flux-system', 'flux resume helmrelease app -n shop',
+      'flux suspend kustomization root -n flux-system',
+      'flux suspend helmrelease app -n shop',
+      'flux resume kustomization root -n flux-system',
+      'flux resume helmrelease app -n shop',
     ]);
   });
 
   test('leave an Application alone that is synced by hand', () => {
     const manual = applier('Argo CD', merged(application('shop', ''), { spec: { syncPolicy: null } }));
-    expect(commandsOf([...pauseSteps(manual), ...resumeSteps(manual)])).toEqual(['sync Application shop, without Force']);
+    expect(commandsOf([...pauseSteps(manual), ...resumeSteps(manual)])).toEqual([
+      'sync Application shop, without Force',
+    ]);
   });
 
   test('quote names', () => {
-    expect(commandsOf(pauseSteps(applier('Flux Kustomization', kustomization('a $(b)', 'c;d')))))
-      .toEqual(["flux suspend kustomization 'a $(b)' -n 'c;d'"]);
+    expect(commandsOf(pauseSteps(applier('Flux Kustomization', kustomization('a $(b)', 'c;d'))))).toEqual([
+      "flux suspend kustomization 'a $(b)' -n 'c;d'",
+    ]);
   });
 });

@@ -17,8 +17,12 @@ export interface Version {
 
 export const merged = (under: Manifest, over: Manifest = {}): Manifest => ({
   ...under,
-  ...Object.fromEntries(Object.entries(over).map(([key, value]) =>
-    [key, value?.constructor === Object && under[key] !== undefined ? merged(under[key], value) : value])),
+  ...Object.fromEntries(
+    Object.entries(over).map(([key, value]) => [
+      key,
+      value?.constructor === Object && under[key] !== undefined ? merged(under[key], value) : value,
+    ]),
+  ),
 });
 
 export const yamlOf = (objects: readonly Manifest[]): string =>
@@ -66,8 +70,12 @@ const helmRelease = (name: string): Manifest => ({
   spec: { interval: '1h' },
 });
 
-export const applier = (tool: Applier['tool'], object: Manifest, more: Partial<Applier> = {}): Applier =>
-  ({ tool, object, where: { file: 'applier.yaml', line: 1, column: 1 }, ...more });
+export const applier = (tool: Applier['tool'], object: Manifest, more: Partial<Applier> = {}): Applier => ({
+  tool,
+  object,
+  where: { file: 'applier.yaml', line: 1, column: 1 },
+  ...more,
+});
 
 /** @param name of the trial, and of its namespace */
 export function applierOf(tool: Controller, name: string, version: Version, repository = '/repository'): Applier {
@@ -96,5 +104,8 @@ export function applierOf(tool: Controller, name: string, version: Version, repo
   }
 }
 
-export const sideOf = (objects: readonly Manifest[], by?: Applier): PlanUnit['old'] =>
-  ({ ...read(yamlOf(objects)), ...(objects.length === 0 && { diagnostics: [] }), ...(by && { applier: by }) });
+export const sideOf = (objects: readonly Manifest[], by?: Applier): PlanUnit['old'] => ({
+  ...read(yamlOf(objects)),
+  ...(objects.length === 0 && { diagnostics: [] }),
+  ...(by && { applier: by }),
+});

@@ -18,7 +18,10 @@ export const SOUND: Prover = { proveWithAnswers, certificateOf };
 
 /** The certificate of a run. `change` can forge the answers before they are written. */
 export function certify(
-  input: ProveInput, options: ProveOptions = {}, change: (answer: Answer) => Answer = (answer) => answer, prover: Prover = SOUND,
+  input: ProveInput,
+  options: ProveOptions = {},
+  change: (answer: Answer) => Answer = (answer) => answer,
+  prover: Prover = SOUND,
 ): Uint8Array {
   const { report, answers: found } = prover.proveWithAnswers(input, options);
   const answers = found.map(({ subject, answer }) => ({ subject, answer: change(answer) }));

@@ -7,14 +7,18 @@ import { launchChromium } from '../../web/chromium';
 export const inBrowser = (name: string, tests: (open: Open) => void): void => {
   describe(name, () => {
     let browser: Browser;
-    beforeAll(async () => { browser = await launchChromium(); });
+    beforeAll(async () => {
+      browser = await launchChromium();
+    });
     afterAll(() => browser.close());
     tests(async (url, options) => {
       const page = await browser.newPage(options);
       const complaints: string[] = [];
       page.on('console', (message) => complaints.push(message.text()));
       page.on('pageerror', ({ message }) => complaints.push(message));
-      page.on('request', (request) => { if (new URL(request.url()).origin !== new URL(url).origin) complaints.push(`asks for ${request.url()}`); });
+      page.on('request', (request) => {
+        if (new URL(request.url()).origin !== new URL(url).origin) complaints.push(`asks for ${request.url()}`);
+      });
       await page.goto(url);
       return { page, complaints };
     });
@@ -22,7 +26,10 @@ export const inBrowser = (name: string, tests: (open: Open) => void): void => {
 };
 
 /** Opens a page, and collects errors, violations of the content security policy, and requests to other hosts. */
-type Open = (url: string, options?: BrowserContextOptions) => Promise<{ readonly page: Page; readonly complaints: readonly string[] }>;
+type Open = (
+  url: string,
+  options?: BrowserContextOptions,
+) => Promise<{ readonly page: Page; readonly complaints: readonly string[] }>;
 
 export const LOOKS: [string, BrowserContextOptions][] = [
   ['light and wide', { colorScheme: 'light', viewport: { width: 1280, height: 900 } }],
@@ -39,7 +46,13 @@ export async function faultsOf(page: Page): Promise<string[]> {
     const { violations } = await (globalThis as any).axe.run();
     const root = (globalThis as any).document.documentElement;
     return [
-      ...violations.map(({ id, nodes }: any) => `${id}: ${nodes.map(({ html, failureSummary }: any) => `${html} ${failureSummary}`).slice(0, 3).join('; ')}`),
+      ...violations.map(
+        ({ id, nodes }: any) =>
+          `${id}: ${nodes
+            .map(({ html, failureSummary }: any) => `${html} ${failureSummary}`)
+            .slice(0, 3)
+            .join('; ')}`,
+      ),
       ...(root.scrollWidth > root.clientWidth ? [`${root.scrollWidth} wide`] : []),
     ];
   });

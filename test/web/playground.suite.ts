@@ -19,7 +19,9 @@ beforeAll(async () => {
     response.setHeader('content-type', TYPES[file.split('.')[1] as keyof typeof TYPES]);
     response.end(readFileSync(join(folder, file)));
   }).listen(0, '127.0.0.1');
-  await new Promise((resolve) => { server.once('listening', resolve); });
+  await new Promise((resolve) => {
+    server.once('listening', resolve);
+  });
   home = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
 });
 afterAll(() => server.close());

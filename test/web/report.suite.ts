@@ -19,15 +19,31 @@ function written(name: string, page: Iterable<string> | string): string {
   return pathToFileURL(path).href;
 }
 
-const QUORUM = changed(SET, 'example.com/server:1.0', 'quay.io/coreos/etcd:v3.6.4')
-  .replace('          env:', '          readinessProbe: {httpGet: {path: /readyz, port: 2379}}\n          env:');
-const refuted = written('refuted', renderReport(prove({ ...read(QUORUM), files: 1 }, { scenarios: ['bootstrap', 'bad-roll-then-fix'] }), 'html', {}));
+const QUORUM = changed(SET, 'example.com/server:1.0', 'quay.io/coreos/etcd:v3.6.4').replace(
+  '          env:',
+  '          readinessProbe: {httpGet: {path: /readyz, port: 2379}}\n          env:',
+);
+const refuted = written(
+  'refuted',
+  renderReport(prove({ ...read(QUORUM), files: 1 }, { scenarios: ['bootstrap', 'bad-roll-then-fix'] }), 'html', {}),
+);
 
-const units = [{ old: read(SET), new: read(changed(SET, 'spec:', 'spec:\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')) }];
-const planned = written('planned', renderPlan(planOfUnits(units), 'html', { behaviours: (each) => behavioursOf(units, {}, each) }));
+const units = [
+  {
+    old: read(SET),
+    new: read(changed(SET, 'spec:', 'spec:\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')),
+  },
+];
+const planned = written(
+  'planned',
+  renderPlan(planOfUnits(units), 'html', { behaviours: (each) => behavioursOf(units, {}, each) }),
+);
 
 const name = `${HOSTILE}</script><img src=x onerror=alert(1)><script>alert(1)</script>`;
-const hostile = written('hostile', renderReport(report({ sets: [set({ name, cells: [error] })], exitCode: 1 }), 'html', {}));
+const hostile = written(
+  'hostile',
+  renderReport(report({ sets: [set({ name, cells: [error] })], exitCode: 1 }), 'html', {}),
+);
 
 const SHOWN = '[aria-current=step]';
 
@@ -52,7 +68,10 @@ inBrowser('the page of a report', (open) => {
     const pair = page.locator('article', { has: page.getByText('before the change') }).first();
     expect(await pair.locator('h4').allInnerTexts()).toEqual(['before the change', 'after the change']);
     await pair.locator('a', { hasText: 'kubectl scale' }).last().click();
-    expect(await pair.locator(SHOWN).allInnerTexts()).toEqual([expect.stringContaining('kubectl scale'), expect.stringContaining('kubectl scale')]);
+    expect(await pair.locator(SHOWN).allInnerTexts()).toEqual([
+      expect.stringContaining('kubectl scale'),
+      expect.stringContaining('kubectl scale'),
+    ]);
     expect(complaints).toEqual([]);
   });
 
@@ -61,7 +80,9 @@ inBrowser('the page of a report', (open) => {
     expect(await page.locator('h2').first().innerText()).toContain('<img src=x onerror=alert(1)>');
     expect(await page.locator('img').count()).toBe(0);
     expect(complaints).toEqual([]);
-    await page.evaluate('document.body.append(Object.assign(document.createElement("script"), { textContent: "window.hasRun = 1" }))');
+    await page.evaluate(
+      'document.body.append(Object.assign(document.createElement("script"), { textContent: "window.hasRun = 1" }))',
+    );
     expect(await page.evaluate('window.hasRun')).toBeUndefined();
     expect(complaints.join()).toMatch(/Content Security Policy/);
   });

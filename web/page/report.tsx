@@ -44,15 +44,28 @@ export function Report({ view }: { readonly view: View }): JSX.Element {
       <header>
         <h1>{title}</h1>
         <p class={`result ${tone}`}>{result}</p>
-        {hasRuns && <p class="keys"><kbd>←</kbd> <kbd>→</kbd> step through a run; each step is a link.</p>}
+        {hasRuns && (
+          <p class="keys">
+            <kbd>←</kbd> <kbd>→</kbd> step through a run; each step is a link.
+          </p>
+        )}
       </header>
-      {sections.map((section) => <Section key={section.title} section={section} position={position} />)}
-      <footer>{remarks.map((remark) => <p key={remark}>{remark}</p>)}</footer>
+      {sections.map((section) => (
+        <Section key={section.title} section={section} position={position} />
+      ))}
+      <footer>
+        {remarks.map((remark) => (
+          <p key={remark}>{remark}</p>
+        ))}
+      </footer>
     </>
   );
 }
 
-const Section = ({ section, position }: {
+const Section = ({
+  section,
+  position,
+}: {
   readonly section: SectionView;
   readonly position: Position | undefined;
 }): JSX.Element => (
@@ -66,7 +79,13 @@ const Section = ({ section, position }: {
     {section.cards.map((card) => (
       <Card key={card.id} card={card} at={position?.card === card.id ? position.moment : undefined} />
     ))}
-    {section.remarks.length > 0 && <ul class="remarks">{section.remarks.map((each) => <li key={each}>{each}</li>)}</ul>}
+    {section.remarks.length > 0 && (
+      <ul class="remarks">
+        {section.remarks.map((each) => (
+          <li key={each}>{each}</li>
+        ))}
+      </ul>
+    )}
   </section>
 );
 
@@ -75,14 +94,23 @@ const Card = ({ card, at }: { readonly card: CardView; readonly at: number | und
   const { id, tone, title, rows, runs, more, isFolded } = card;
   const shown = (
     <div class="runs">
-      {runs.map((run) => <Run key={run.title} run={run} card={id} at={at ?? lastOf(card)} isBesideAnother={runs.length > 1} />)}
+      {runs.map((run) => (
+        <Run key={run.title} run={run} card={id} at={at ?? lastOf(card)} isBesideAnother={runs.length > 1} />
+      ))}
     </div>
   );
   return (
     <article class={tone} id={id}>
       <h3>{title}</h3>
       <Rows rows={rows} />
-      {isFolded && runs.length > 0 ? <details open={at !== undefined}><summary>show the steps</summary>{shown}</details> : shown}
+      {isFolded && runs.length > 0 ? (
+        <details open={at !== undefined}>
+          <summary>show the steps</summary>
+          {shown}
+        </details>
+      ) : (
+        shown
+      )}
       <Rows rows={more} />
     </article>
   );

@@ -45,7 +45,11 @@ const Heads = ({ lanes }: { readonly lanes: readonly Lane[] }): JSX.Element => (
   <div class="row heads" aria-hidden="true">
     <span />
     <span />
-    {lanes.map(({ group, name }) => <span key={name} class={group} title={`${group}: ${name}`}><span>{name}</span></span>)}
+    {lanes.map(({ group, name }) => (
+      <span key={name} class={group} title={`${group}: ${name}`}>
+        <span>{name}</span>
+      </span>
+    ))}
   </div>
 );
 
@@ -75,7 +79,9 @@ function Step({ moment, before, index, link, isShown, differs }: StepProps): JSX
           {changes.length > 0 && <span class="changes">{changes.join('; ')}</span>}
           {note !== undefined && <span class="note">{note}</span>}
         </span>
-        {states.map((state, lane) => <State key={lane} state={state} before={before?.states[lane]} />)}
+        {states.map((state, lane) => (
+          <State key={lane} state={state} before={before?.states[lane]} />
+        ))}
       </a>
       {isShown && <Details moment={moment} before={before} />}
     </li>
@@ -83,7 +89,10 @@ function Step({ moment, before, index, link, isShown, differs }: StepProps): JSX
 }
 
 /** A state has its text only where it changes, and its colour below. Screen readers skip it, because the step says the same. */
-const State = ({ state: { look, word }, before }: {
+const State = ({
+  state: { look, word },
+  before,
+}: {
   readonly state: LaneState;
   readonly before: LaneState | undefined;
 }): JSX.Element => (
@@ -94,9 +103,12 @@ const State = ({ state: { look, word }, before }: {
 
 /** Lets a word such as `ContainerCreating` break before its second capital. */
 const breakable = (word: string): (string | JSX.Element)[] =>
-  word.split(/(?<=[a-z])(?=[A-Z])/).flatMap((part, at) => at === 0 ? [part] : [<wbr key={at} />, part]);
+  word.split(/(?<=[a-z])(?=[A-Z])/).flatMap((part, at) => (at === 0 ? [part] : [<wbr key={at} />, part]));
 
-function Details({ moment: { screens, otherWays }, before }: {
+function Details({
+  moment: { screens, otherWays },
+  before,
+}: {
   readonly moment: Moment;
   readonly before: Moment | undefined;
 }): JSX.Element {
@@ -113,7 +125,11 @@ function Details({ moment: { screens, otherWays }, before }: {
       {otherWays.length > 0 && (
         <details>
           <summary>other possible next steps</summary>
-          <ul>{otherWays.map((way) => <li key={way}>{way}</li>)}</ul>
+          <ul>
+            {otherWays.map((way) => (
+              <li key={way}>{way}</li>
+            ))}
+          </ul>
         </details>
       )}
     </div>

@@ -21,7 +21,12 @@ export function Playground({ examples, chosen, versions }: Props): JSX.Element {
     <>
       <h1>Prove a StatefulSet</h1>
       <p>Paste your manifests, or change the example. Nothing leaves this browser.</p>
-      <form onSubmit={(event) => { event.preventDefault(); prove(question); }}>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          prove(question);
+        }}
+      >
         <textarea
           aria-label="Manifests"
           spellcheck={false}
@@ -30,23 +35,50 @@ export function Playground({ examples, chosen, versions }: Props): JSX.Element {
         />
         <p class="buttons">
           <button type="submit">Prove</button>
-          <button type="button" disabled={!isRunning} onClick={stop}>Stop</button>
-          <Choice label="Kubernetes" all={versions} value={question.kubernetes} onChoice={(kubernetes) => change({ kubernetes })} />
-          <Choice label="Fail on" all={FAIL_ON} value={question.failOn} onChoice={(failOn) => change({ failOn: failOn as FailOn })} />
-          <output>{isRunning ? answer && 'progress' in answer ? answer.progress : 'proving ...' : ''}</output>
+          <button type="button" disabled={!isRunning} onClick={stop}>
+            Stop
+          </button>
+          <Choice
+            label="Kubernetes"
+            all={versions}
+            value={question.kubernetes}
+            onChoice={(kubernetes) => change({ kubernetes })}
+          />
+          <Choice
+            label="Fail on"
+            all={FAIL_ON}
+            value={question.failOn}
+            onChoice={(failOn) => change({ failOn: failOn as FailOn })}
+          />
+          <output>{isRunning ? (answer && 'progress' in answer ? answer.progress : 'proving ...') : ''}</output>
         </p>
       </form>
       <details>
         <summary>{examples.length} examples, one for each broken rule</summary>
-        <ul class="examples">{examples.map(({ id, rule, title }) => <li key={id}><a href={`?${id}`}>{rule}</a> {title}</li>)}</ul>
+        <ul class="examples">
+          {examples.map(({ id, rule, title }) => (
+            <li key={id}>
+              <a href={`?${id}`}>{rule}</a> {title}
+            </li>
+          ))}
+        </ul>
       </details>
-      {answer && 'refusal' in answer && <p class="result bad" role="alert">{answer.refusal}</p>}
+      {answer && 'refusal' in answer && (
+        <p class="result bad" role="alert">
+          {answer.refusal}
+        </p>
+      )}
       {answer && 'view' in answer && <Report view={answer.view} />}
     </>
   );
 }
 
-const Choice = ({ label, all, value, onChoice }: {
+const Choice = ({
+  label,
+  all,
+  value,
+  onChoice,
+}: {
   readonly label: string;
   readonly all: readonly string[];
   readonly value: string | undefined;
@@ -56,7 +88,9 @@ const Choice = ({ label, all, value, onChoice }: {
     {label}{' '}
     <select value={value ?? ''} onChange={({ currentTarget }) => onChoice(currentTarget.value || undefined)}>
       <option value="">default</option>
-      {all.map((each) => <option key={each}>{each}</option>)}
+      {all.map((each) => (
+        <option key={each}>{each}</option>
+      ))}
     </select>
   </label>
 );

@@ -30,12 +30,15 @@ export interface PodContainer {
 const allContainers = (spec: JsonObject): PodContainer[] =>
   ['initContainers', 'containers'].flatMap((field) =>
     list(spec, field).map((container, index) => ({
-      name: text(container, 'name'), container, security: object(container, 'securityContext'), path: [field, index],
+      name: text(container, 'name'),
+      container,
+      security: object(container, 'securityContext'),
+      path: [field, index],
     })),
   );
 
 export const quoted = (items: readonly string[]): string => items.map((item) => `"${item}"`).join(', ');
-export const counted = (noun: string, items: readonly unknown[]): string => items.length === 1 ? noun : `${noun}s`;
+export const counted = (noun: string, items: readonly unknown[]): string => (items.length === 1 ? noun : `${noun}s`);
 export const inOrder = (items: readonly string[]): string[] => [...new Set(items)].sort();
 
 export const named = (found: readonly PodContainer[]): string =>
@@ -58,12 +61,14 @@ export function settersOf(
 ): { readonly who: string; readonly path: SpecPath; readonly securities: readonly JsonObject[] } | undefined {
   const ofPod = object(spec, 'securityContext');
   const bad = allContainers(spec).filter(({ security }) => isBad(security));
-  const who = [...isBad(ofPod) ? ['pod'] : [], ...bad.length === 0 ? [] : [named(bad)]];
-  return who.length === 0 ? undefined : {
-    who: who.join(' and '),
-    path: isBad(ofPod) ? ['securityContext'] : bad[0].path,
-    securities: [...isBad(ofPod) ? [ofPod] : [], ...bad.map(({ security }) => security)],
-  };
+  const who = [...(isBad(ofPod) ? ['pod'] : []), ...(bad.length === 0 ? [] : [named(bad)])];
+  return who.length === 0
+    ? undefined
+    : {
+        who: who.join(' and '),
+        path: isBad(ofPod) ? ['securityContext'] : bad[0].path,
+        securities: [...(isBad(ofPod) ? [ofPod] : []), ...bad.map(({ security }) => security)],
+      };
 }
 
 /** Whether the field is an object, even an empty one. */

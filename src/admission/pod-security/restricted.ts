@@ -8,18 +8,34 @@ import type { JsonObject } from '../../manifest/objects';
 import { list, object, text, texts } from '../../manifest/values';
 
 const escalation = ({ spec }: CheckedPod): Objection | undefined =>
-  containersThat(spec, ({ security }) => security.allowPrivilegeEscalation !== false, (found) =>
-    `${named(found)} must set securityContext.allowPrivilegeEscalation=false`);
+  containersThat(
+    spec,
+    ({ security }) => security.allowPrivilegeEscalation !== false,
+    (found) => `${named(found)} must set securityContext.allowPrivilegeEscalation=false`,
+  );
 
 function capabilities({ spec }: CheckedPod): Objection | undefined {
-  const keeping = containersThat(spec, ({ security }) => !texts(object(security, 'capabilities'), 'drop').includes('ALL'), (found) =>
-    `${named(found)} must set securityContext.capabilities.drop=["ALL"]`);
+  const keeping = containersThat(
+    spec,
+    ({ security }) => !texts(object(security, 'capabilities'), 'drop').includes('ALL'),
+    (found) => `${named(found)} must set securityContext.capabilities.drop=["ALL"]`,
+  );
   const objections = [keeping, addedCapabilities(spec, ['NET_BIND_SERVICE'])].filter((each) => each !== undefined);
-  return objections.length === 0 ? undefined : { detail: objections.map(({ detail }) => detail).join('; '), path: objections[0].path };
+  return objections.length === 0
+    ? undefined
+    : { detail: objections.map(({ detail }) => detail).join('; '), path: objections[0].path };
 }
 
 const VOLUMES = [
-  'configMap', 'csi', 'downwardAPI', 'emptyDir', 'ephemeral', 'image', 'persistentVolumeClaim', 'projected', 'secret',
+  'configMap',
+  'csi',
+  'downwardAPI',
+  'emptyDir',
+  'ephemeral',
+  'image',
+  'persistentVolumeClaim',
+  'projected',
+  'secret',
 ];
 
 function volumes({ spec }: CheckedPod): Objection | undefined {
@@ -35,10 +51,14 @@ function volumes({ spec }: CheckedPod): Objection | undefined {
 
 function nonRoot({ spec }: CheckedPod): Objection | undefined {
   const setters = settersOf(spec, ({ runAsNonRoot }) => runAsNonRoot === false);
-  if (setters !== undefined) return { detail: `${setters.who} must not set securityContext.runAsNonRoot=false`, path: setters.path };
+  if (setters !== undefined)
+    return { detail: `${setters.who} must not set securityContext.runAsNonRoot=false`, path: setters.path };
   if (object(spec, 'securityContext').runAsNonRoot === true) return undefined;
-  return containersThat(spec, ({ security }) => security.runAsNonRoot !== true, (found) =>
-    `pod or ${named(found)} must set securityContext.runAsNonRoot=true`);
+  return containersThat(
+    spec,
+    ({ security }) => security.runAsNonRoot !== true,
+    (found) => `pod or ${named(found)} must set securityContext.runAsNonRoot=true`,
+  );
 }
 
 function rootUser({ spec }: CheckedPod): Objection | undefined {
@@ -48,18 +68,27 @@ function rootUser({ spec }: CheckedPod): Objection | undefined {
 
 function seccompSet(pod: CheckedPod): Objection | undefined {
   const hasProfile = (security: JsonObject) => has(security, 'seccompProfile');
-  return seccomp(pod) ?? (hasProfile(object(pod.spec, 'securityContext')) ? undefined : containersThat(
-    pod.spec, ({ security }) => !hasProfile(security), (found) =>
-      `pod or ${named(found)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
-  ));
+  return (
+    seccomp(pod) ??
+    (hasProfile(object(pod.spec, 'securityContext'))
+      ? undefined
+      : containersThat(
+          pod.spec,
+          ({ security }) => !hasProfile(security),
+          (found) =>
+            `pod or ${named(found)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,
+        ))
+  );
 }
 
 /**
  * Skips the check for pods that declare Windows as their system, which they can from 1.25 on: Windows does not have
  * these fields.
  */
-const unlessOnWindows = (check: Check['find']): Check['find'] => (pod, minor) =>
-  minor >= 25 && text(object(pod.spec, 'os'), 'name') === 'windows' ? undefined : check(pod, minor);
+const unlessOnWindows =
+  (check: Check['find']): Check['find'] =>
+  (pod, minor) =>
+    minor >= 25 && text(object(pod.spec, 'os'), 'name') === 'windows' ? undefined : check(pod, minor);
 
 export const RESTRICTED: readonly Check[] = [
   { reason: 'allowPrivilegeEscalation != false', find: unlessOnWindows(escalation), since: 8 },

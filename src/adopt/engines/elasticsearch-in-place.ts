@@ -6,7 +6,13 @@ import { isYes } from './bitnami';
 import { CONFIGURATION, DATA, isSecure, settingsOf, urlOf } from './elasticsearch-settings';
 import { positionSteps } from './positions';
 import {
-  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod,
+  fromSecret,
+  isKeptVariable,
+  isReplacedWhileRunning,
+  sameUser,
+  startsTogether,
+  strategyObstacle,
+  withPod,
 } from './rewritten-pod';
 import { exactVersion, requireOneVersion, requireSameServer, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
@@ -21,31 +27,37 @@ const SCRIPT = 'elasticsearch.sh';
 const HOME = '/usr/share/elasticsearch';
 
 /** A shell function that asks the local node: ask PATH. With `curl -u`, the password would be in the process list. */
-const ask = (server: ChartWorkload, password: string): string => isSecure(server)
-  ? `ask() { echo "Authorization: Basic $(printf %s "elastic:${password}" | base64 | tr -d '\\n')" | curl -H @- -fksS `
-    + `"${urlOf(server)}/$1"; }`
-  : `ask() { curl -fsS "${urlOf(server)}/$1" < /dev/null; }`;
+const ask = (server: ChartWorkload, password: string): string =>
+  isSecure(server)
+    ? `ask() { echo "Authorization: Basic $(printf %s "elastic:${password}" | base64 | tr -d '\\n')" | curl -H @- -fksS ` +
+      `"${urlOf(server)}/$1"; }`
+    : `ask() { curl -fsS "${urlOf(server)}/$1" < /dev/null; }`;
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function obstacleOf(server: ChartWorkload): string | undefined {
   const names = list(server.container, 'env').map((each) => text(each, 'name'));
   const has = (pattern: RegExp): boolean => names.some((name) => pattern.test(name));
-  const keepsData = !isYes(server.peek('ELASTICSEARCH_IS_DEDICATED_NODE'))
-    || /master|data/.test(server.peek('ELASTICSEARCH_NODE_ROLES') ?? '');
+  const keepsData =
+    !isYes(server.peek('ELASTICSEARCH_IS_DEDICATED_NODE')) ||
+    /master|data/.test(server.peek('ELASTICSEARCH_NODE_ROLES') ?? '');
   if (has(/^ELASTICSEARCH_NODE_TYPE$/)) return 'its chart is older than release 18';
-  if (keepsData && storageIf(server, DATA) === undefined || has(/_DATA_DIR_LIST$/)) {
+  if ((keepsData && storageIf(server, DATA) === undefined) || has(/_DATA_DIR_LIST$/)) {
     return 'its data are not on one claim';
   }
   if (server.peek('ELASTICSEARCH_PLUGINS')) return 'it downloads plugins that the official image lacks';
-  if (has(/^ELASTICSEARCH_(?:KEYS|\w+_LOCATION|CERTS_DIR|\w*(?:KEY|STORE)_PASSWORD\w*|\w+_TLS_USE_PEM)$/)
-    || isYes(server.peek('ELASTICSEARCH_ENABLE_FIPS_MODE'))
-    || isSecure(server)
-      && !(isYes(server.peek('ELASTICSEARCH_TLS_USE_PEM')) && server.secret('ELASTICSEARCH_PASSWORD'))) {
+  if (
+    has(/^ELASTICSEARCH_(?:KEYS|\w+_LOCATION|CERTS_DIR|\w*(?:KEY|STORE)_PASSWORD\w*|\w+_TLS_USE_PEM)$/) ||
+    isYes(server.peek('ELASTICSEARCH_ENABLE_FIPS_MODE')) ||
+    (isSecure(server) && !(isYes(server.peek('ELASTICSEARCH_TLS_USE_PEM')) && server.secret('ELASTICSEARCH_PASSWORD')))
+  ) {
     return 'the image fills its keystore, or its certificates are not plain PEM files';
   }
   const own = server.file(`${CONFIGURATION}/my_elasticsearch.yml`);
-  const isOwn = server.file(`${CONFIGURATION}/elasticsearch.yml`) || own && own.text === undefined
-    || server.commandLine.length > 0 || server.container.envFrom;
+  const isOwn =
+    server.file(`${CONFIGURATION}/elasticsearch.yml`) ||
+    (own && own.text === undefined) ||
+    server.commandLine.length > 0 ||
+    server.container.envFrom;
   return isOwn ? 'not all of its settings are in the input as the chart writes them' : strategyObstacle(server);
 }
 
@@ -53,13 +65,12 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
   const version = requireOneVersion(servers.map(exactVersion), servers);
   return {
     sets: servers.map((server) => ({ server, set: rewritten(server, version) })),
-    added: servers.map((server) =>
-      ({
-        apiVersion: 'v1',
-        kind: 'ConfigMap',
-        metadata: { name: settingsName(server) },
-        data: { 'elasticsearch.yml': settingsOf(server) },
-      })),
+    added: servers.map((server) => ({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: settingsName(server) },
+      data: { 'elasticsearch.yml': settingsOf(server) },
+    })),
     isRolling: servers.every(isReplacedWhileRunning),
     dataPath: DATA,
     steps: positionSteps(servers, {
@@ -89,24 +100,32 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
     image: `docker.elastic.co/elasticsearch/elasticsearch:${version}`,
     securityContext: sameUser(server),
     // The entry point of the image expects its own folder of settings, and the node reads certificates only below it.
-    command: ['bash', '-ec', [
-      'rm -f /tmp/joined "$ES_PATH_CONF/elasticsearch.keystore"',
-      `for file in jvm.options log4j2.properties; do [ -e "$ES_PATH_CONF/$file" ] || cp "${HOME}/config/$file" `
-        + '"$ES_PATH_CONF"; done',
-      ...password ? ['echo "$PASSWORD" | elasticsearch-keystore add --force --stdin bootstrap.password'] : [],
-      'exec elasticsearch',
-    ].join('\n')],
+    command: [
+      'bash',
+      '-ec',
+      [
+        'rm -f /tmp/joined "$ES_PATH_CONF/elasticsearch.keystore"',
+        `for file in jvm.options log4j2.properties; do [ -e "$ES_PATH_CONF/$file" ] || cp "${HOME}/config/$file" ` +
+          '"$ES_PATH_CONF"; done',
+        ...(password ? ['echo "$PASSWORD" | elasticsearch-keystore add --force --stdin bootstrap.password'] : []),
+        'exec elasticsearch',
+      ].join('\n'),
+    ],
     env: [
-      ...list(container, 'env').filter((each) =>
-        isKeptVariable(each, /ELASTICSEARCH_\w+|ES_JAVA_OPTS/) || text(each, 'name').startsWith('MY_POD_')),
+      ...list(container, 'env').filter(
+        (each) => isKeptVariable(each, /ELASTICSEARCH_\w+|ES_JAVA_OPTS/) || text(each, 'name').startsWith('MY_POD_'),
+      ),
       { name: 'ES_PATH_CONF', value: CONFIGURATION },
       { name: 'ES_JAVA_OPTS', value: `-Xms${heap} -Xmx${heap} ${server.take('ES_JAVA_OPTS') ?? ''}`.trim() },
-      ...host ? [{ name: 'PUBLISH_HOST', value: host }] : [],
-      ...password ? [fromSecret('PASSWORD', password)] : [],
+      ...(host ? [{ name: 'PUBLISH_HOST', value: host }] : []),
+      ...(password ? [fromSecret('PASSWORD', password)] : []),
     ],
     volumeMounts: [
-      ...[['tmp', '/tmp'], ['logs', `${HOME}/logs`], ['config', CONFIGURATION]]
-        .map(([subPath, mountPath]) => ({ name: 'scratch', mountPath, subPath })),
+      ...[
+        ['tmp', '/tmp'],
+        ['logs', `${HOME}/logs`],
+        ['config', CONFIGURATION],
+      ].map(([subPath, mountPath]) => ({ name: 'scratch', mountPath, subPath })),
       { name: 'settings', mountPath: `${CONFIGURATION}/elasticsearch.yml`, subPath: 'elasticsearch.yml' },
       ...list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
     ],
@@ -118,30 +137,44 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
   server.variables(/MY_POD_\w+/, 'taken');
   server.mounts(/^\/docker-entrypoint-initdb\.d/, 'replaced', 'these scripts ran at the first start');
   server.mounts(ofImage, 'replaced', 'the new container has its own');
-  const dropped = server.containers(/^(?:copy-default-plugins|volume-permissions)$/, 'replaced',
-    'only the image needed it');
+  const dropped = server.containers(
+    /^(?:copy-default-plugins|volume-permissions)$/,
+    'replaced',
+    'only the image needed it',
+  );
   const [sysctl] = server.containers(/^sysctl$/, 'replaced', 'it runs the same script in busybox');
-  const inBusybox = (each: JsonObject): JsonObject =>
-    ({ ...each, image: 'busybox:1.37', command: ['sh', ...texts(each, 'command').slice(1)] });
+  const inBusybox = (each: JsonObject): JsonObject => ({
+    ...each,
+    image: 'busybox:1.37',
+    command: ['sh', ...texts(each, 'command').slice(1)],
+  });
   return withPod(server, {
-    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each))
-      .map((each) => each === sysctl ? inBusybox(each) : each),
-    containers: list(pod, 'containers').map((each) => each === container ? own : each),
-    volumes: [{ name: 'scratch', emptyDir: {} }, { name: 'settings', configMap: { name: settingsName(server) } }],
+    initContainers: list(pod, 'initContainers')
+      .filter((each) => !dropped.includes(each))
+      .map((each) => (each === sysctl ? inBusybox(each) : each)),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    volumes: [
+      { name: 'scratch', emptyDir: {} },
+      { name: 'settings', configMap: { name: settingsName(server) } },
+    ],
   });
 }
 
 /** After a start, a node is ready when the shards have recovered, so that the next may stop. Then it has to answer. */
-const ready = (server: ChartWorkload): string => [
-  ask(server, '$PASSWORD'),
-  ...startsTogether(server)
-    ? ['[ -e /tmp/joined ] || ask \'_cluster/health?wait_for_events=high&wait_for_no_initializing_shards=true'
-      + '&timeout=5s\'', 'touch /tmp/joined']
-    : [],
-  "ask '_cluster/health?local=true'",
-].join('\n');
+const ready = (server: ChartWorkload): string =>
+  [
+    ask(server, '$PASSWORD'),
+    ...(startsTogether(server)
+      ? [
+          "[ -e /tmp/joined ] || ask '_cluster/health?wait_for_events=high&wait_for_no_initializing_shards=true" +
+            "&timeout=5s'",
+          'touch /tmp/joined',
+        ]
+      : []),
+    "ask '_cluster/health?local=true'",
+  ].join('\n');
 
-const RUNNING_VERSION = '$(ask \'_nodes/_local/_none?filter_path=nodes.*.version\' | cut -d \'"\' -f 8)';
+const RUNNING_VERSION = "$(ask '_nodes/_local/_none?filter_path=nodes.*.version' | cut -d '\"' -f 8)";
 
 const script = (server: ChartWorkload, version: string, nodes: number): string =>
   String.raw`# Runs in a pod of the cluster: bash -s check | positions

@@ -25,7 +25,9 @@ export function settingsOf(server: ChartWorkload): string {
   const take = (name: string): string | undefined => server.take(`ELASTICSEARCH_${name}`) || undefined;
   const words = (name: string): string[] => (take(name) ?? '').split(/[\s,;]+/).filter((each) => each !== '');
   const [hosts, roles, destructive] = [
-    words('CLUSTER_HOSTS'), words('NODE_ROLES'), take('ACTION_DESTRUCTIVE_REQUIRES_NAME'),
+    words('CLUSTER_HOSTS'),
+    words('NODE_ROLES'),
+    take('ACTION_DESTRUCTIVE_REQUIRES_NAME'),
   ];
   const settings = {
     'cluster.name': take('CLUSTER_NAME'),
@@ -36,26 +38,32 @@ export function settingsOf(server: ChartWorkload): string {
     'network.publish_host': server.peek('ELASTICSEARCH_ADVERTISED_HOSTNAME') && '${PUBLISH_HOST}',
     'http.port': Number(take('HTTP_PORT_NUMBER') ?? 9200),
     'transport.port': Number(take('TRANSPORT_PORT_NUMBER') ?? 9300),
-    ...hosts.length > 0 ? { 'discovery.seed_hosts': hosts } : { 'discovery.type': 'single-node' },
+    ...(hosts.length > 0 ? { 'discovery.seed_hosts': hosts } : { 'discovery.type': 'single-node' }),
     'bootstrap.memory_lock': isYes(take('LOCK_ALL_MEMORY')) || undefined,
     'action.destructive_requires_name': destructive && isYes(destructive),
     ...ownSettings(server),
     // The image has removed the programs for it.
     'xpack.ml.enabled': false,
     'xpack.security.enabled': isSecure(server),
-    ...hasHttps(server) ? encryption('http') : {},
-    ...isSecure(server) && !isYes(take('SKIP_TRANSPORT_TLS'))
+    ...(hasHttps(server) ? encryption('http') : {}),
+    ...(isSecure(server) && !isYes(take('SKIP_TRANSPORT_TLS'))
       ? {
-        ...encryption('transport'),
-        'xpack.security.transport.ssl.verification_mode': take('TLS_VERIFICATION_MODE') ?? 'full',
-      }
-      : {},
+          ...encryption('transport'),
+          'xpack.security.transport.ssl.verification_mode': take('TLS_VERIFICATION_MODE') ?? 'full',
+        }
+      : {}),
   };
   server.variables(/ELASTICSEARCH_(?:ENABLE_(?:SECURITY|REST_TLS|FIPS_MODE)|TLS_USE_PEM)/, 'taken');
-  server.variables(/ELASTICSEARCH_(?:CLUSTER_MASTER_HOSTS|TOTAL_NODES|MINIMUM_MASTER_NODES)/, 'replaced',
-    'it was only for the first start. An empty cluster needs cluster.initial_master_nodes in elasticsearch.yml');
-  server.variables(/ELASTICSEARCH_\w+/, 'open',
-    'only the image of Bitnami reads it. If you need it, add its setting to elasticsearch.yml');
+  server.variables(
+    /ELASTICSEARCH_(?:CLUSTER_MASTER_HOSTS|TOTAL_NODES|MINIMUM_MASTER_NODES)/,
+    'replaced',
+    'it was only for the first start. An empty cluster needs cluster.initial_master_nodes in elasticsearch.yml',
+  );
+  server.variables(
+    /ELASTICSEARCH_\w+/,
+    'open',
+    'only the image of Bitnami reads it. If you need it, add its setting to elasticsearch.yml',
+  );
   return dump(settings, { lineWidth: -1, flowLevel: 1, skipInvalid: true });
 }
 
@@ -72,8 +80,9 @@ function ownSettings(server: ChartWorkload): JsonObject {
   if (file?.text === undefined) return {};
   const settings = dottedSettings(file.text);
   if (settings === undefined) {
-    throw new CannotAdopt(`my_elasticsearch.yml of ${server.name} is not a mapping in YAML without aliases. `
-      + 'Correct it in the input');
+    throw new CannotAdopt(
+      `my_elasticsearch.yml of ${server.name} is not a mapping in YAML without aliases. ` + 'Correct it in the input',
+    );
   }
   for (const name of Object.keys(settings)) file.note(name, 'taken');
   return settings;

@@ -1,7 +1,13 @@
 /** Bitnami's chart elasticsearch, with a set for each role: github.com/bitnami/charts, elasticsearch/templates. */
 import { isYes } from './bitnami';
 import {
-  accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, newSecret, supportedVersion,
+  accountForScripts,
+  configurationOf,
+  hasMetrics,
+  linesOf,
+  newCertificate,
+  newSecret,
+  supportedVersion,
 } from './carried-settings';
 import { inPlace, obstacleOf } from './elasticsearch-in-place';
 import { DATA, isSecure } from './elasticsearch-settings';
@@ -28,23 +34,35 @@ function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDat
   const holders = running.filter(holdsData);
   const primary = holders[0] ?? servers[0];
   // All sets of the chart mount the same files.
-  const settings = ['elasticsearch.yml', 'my_elasticsearch.yml']
-    .flatMap((name) => linesOf(primary, primary.file(`/opt/bitnami/elasticsearch/config/${name}`)));
-  const configuration = Object.entries(configurationOf(settings, OWN))
-    .map(([name, value]) => [name, value.replace(/^(["'])(.*)\1$/, '$2')]);
+  const settings = ['elasticsearch.yml', 'my_elasticsearch.yml'].flatMap((name) =>
+    linesOf(primary, primary.file(`/opt/bitnami/elasticsearch/config/${name}`)),
+  );
+  const configuration = Object.entries(configurationOf(settings, OWN)).map(([name, value]) => [
+    name,
+    value.replace(/^(["'])(.*)\1$/, '$2'),
+  ]);
   for (const server of servers) {
     server.mounts(/elasticsearch\.yml$/, 'replaced', 'its settings are in `configuration`');
     server.variables(/ELASTICSEARCH_PLUGINS/, 'open', 'build an image with these plugins, and write it as `image`');
-    server.variables(/ELASTICSEARCH_(?:NODE_(?:ROLES|TYPE)|IS_DEDICATED_NODE)/, 'replaced',
-      'each new server has all roles');
-    server.account.mark(server.set, ['spec', 'replicas'], 'replaced',
-      'there is one server for each that holds data, and three at least for a majority');
-    accountForScripts(server,
+    server.variables(
+      /ELASTICSEARCH_(?:NODE_(?:ROLES|TYPE)|IS_DEDICATED_NODE)/,
+      'replaced',
+      'each new server has all roles',
+    );
+    server.account.mark(
+      server.set,
+      ['spec', 'replicas'],
+      'replaced',
+      'there is one server for each that holds data, and three at least for a majority',
+    );
+    accountForScripts(
+      server,
       anyOf(
         /ELASTICSEARCH_(?:\w+_PORT_NUMBER|CLUSTER_\w+|TOTAL_NODES|MINIMUM_MASTER_NODES|ADVERTISED_HOSTNAME)/,
         /ELASTICSEARCH_(?:HEAP_SIZE|ENABLE_\w+|PASSWORD(?:_FILE)?|TLS_\w+)/,
       ),
-      /sysctl|copy-default-plugins/);
+      /sysctl|copy-default-plugins/,
+    );
   }
   const count = holders.reduce((sum, { replicas }) => sum + replicas, 0);
   return {
@@ -61,12 +79,16 @@ function beside(servers: readonly ChartWorkload[], obstacle: string): AsEmptyDat
     }),
     replicas: running.reduce((sum, { replicas }) => sum + replicas, 0) <= 1 ? 1 : Math.max(3, count),
     props: {
-      ...isSecure(primary) && { ...newSecret(primary, 'credentials', 'the key password'), ...newCertificate(primary) },
+      ...(isSecure(primary) && {
+        ...newSecret(primary, 'credentials', 'the key password'),
+        ...newCertificate(primary),
+      }),
       metrics: hasMetrics(primary),
     },
-    ownMeans: `Its claims cannot be taken over, because ${obstacle}. `
-      + 'Deploy the new cluster, take a snapshot with the old one, and restore it in the new one. '
-      + 'Stop the writers before the last snapshot.',
+    ownMeans:
+      `Its claims cannot be taken over, because ${obstacle}. ` +
+      'Deploy the new cluster, take a snapshot with the old one, and restore it in the new one. ' +
+      'Stop the writers before the last snapshot.',
   };
 }
 

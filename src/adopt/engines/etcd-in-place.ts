@@ -6,7 +6,12 @@
  */
 import { isYes } from './bitnami';
 import {
-  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod,
+  fromSecret,
+  isKeptVariable,
+  isReplacedWhileRunning,
+  sameUser,
+  strategyObstacle,
+  withPod,
 } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { shellWord } from '../../advice/kubectl';
@@ -40,8 +45,9 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
     return 'the image replaces the data with a snapshot if a majority is away';
   }
   if (portOf(server) === undefined) return 'its clients use TLS';
-  const hasFile = server.peek('ETCD_CONFIG_FILE') !== undefined
-    || list(server.container, 'env').some((each) => text(each, 'name').startsWith('ETCD_CFG_'));
+  const hasFile =
+    server.peek('ETCD_CONFIG_FILE') !== undefined ||
+    list(server.container, 'env').some((each) => text(each, 'name').startsWith('ETCD_CFG_'));
   return hasFile ? 'it has a configuration file' : strategyObstacle(server);
 }
 
@@ -59,27 +65,31 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     command: ['/usr/local/bin/etcd'],
     args: undefined,
     env: [
-      ...list(container, 'env')
-        .filter((each) => isKeptVariable(each, dropped) || text(each, 'name').startsWith('MY_POD_')),
+      ...list(container, 'env').filter(
+        (each) => isKeptVariable(each, dropped) || text(each, 'name').startsWith('MY_POD_'),
+      ),
       // Without data, a member then fails instead of founding a second cluster.
       { name: 'ETCD_INITIAL_CLUSTER_STATE', value: 'existing' },
-      ...password ? [{ name: 'ETCDCTL_USER', value: 'root' }, fromSecret('ETCDCTL_PASSWORD', password)] : [],
+      ...(password ? [{ name: 'ETCDCTL_USER', value: 'root' }, fromSecret('ETCDCTL_PASSWORD', password)] : []),
     ],
     volumeMounts: list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
     startupProbe: { tcpSocket: { port }, periodSeconds: 2, failureThreshold: 1800 },
     livenessProbe: { tcpSocket: { port }, failureThreshold: 6 },
     readinessProbe: { httpGet: { path: '/health', port }, timeoutSeconds: 5 },
   };
-  server.variables(/ETCD_ON_K8S/, 'open',
-    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, '
-      + 'and run `etcdctl member add`');
+  server.variables(
+    /ETCD_ON_K8S/,
+    'open',
+    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, ' +
+      'and run `etcdctl member add`',
+  );
   server.variables(dropped, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
   const unneeded = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
   const set = withPod(server, {
     initContainers: list(pod, 'initContainers').filter((each) => !unneeded.includes(each)),
-    containers: list(pod, 'containers').map((each) => each === container ? own : each),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
     volumes: [],
   });
   // The new image has no shell.
@@ -104,8 +114,9 @@ const field = (name: string): string => `$(echo "$fields" | sed -n 's/^"${name}"
 
 /** @param statuses the command for each member */
 const record = (statuses: readonly string[]): Step => ({
-  words: 'Check that all members answer, and have the version, user and folder of the input. '
-    + 'Record the id of the cluster, and its revision.',
+  words:
+    'Check that all members answer, and have the version, user and folder of the input. ' +
+    'Record the id of the cluster, and its revision.',
   commands: [
     ...statuses.map((each) => `fields=$(${each})`),
     `echo "${field('ClusterID')}" > cluster.txt`,
@@ -116,7 +127,8 @@ const record = (statuses: readonly string[]): Step => ({
 const proof = (statuses: readonly string[]): Step => ({
   words: 'Check that each member belongs to the same cluster, and has all revisions up to the recorded one.',
   commands: statuses.flatMap((each) => [
-    `fields=$(${each})`, `test "${field('ClusterID')}" = "$(cat cluster.txt)"`,
+    `fields=$(${each})`,
+    `test "${field('ClusterID')}" = "$(cat cluster.txt)"`,
     `test "${field('Revision')}" -ge "$(cat position.txt)"`,
   ]),
 });
@@ -127,7 +139,7 @@ set -eo pipefail
 if [ -f "$ETCD_ROOT_PASSWORD_FILE" ]; then ETCD_ROOT_PASSWORD=$(cat "$ETCD_ROOT_PASSWORD_FILE"); fi
 if [ -n "$ETCD_ROOT_PASSWORD" ]; then export ETCDCTL_USER=root ETCDCTL_PASSWORD="$ETCD_ROOT_PASSWORD"; fi
 check() {
-${requireSameServer(version, '$(etcd --version | sed -n \'s/^etcd Version: //p\')', userOf(server))}
+${requireSameServer(version, "$(etcd --version | sed -n 's/^etcd Version: //p')", userOf(server))}
   if [ ! -d ${shellWord(dataPathOf(server))}/member/wal ]; then
     echo 'The data are not in the folder of the input.' >&2; exit 1
   fi

@@ -1,7 +1,13 @@
 /** Bitnami's chart etcd: github.com/bitnami/charts, etcd/templates. */
 import { isYes } from './bitnami';
 import {
-  accountForScripts, configurationOf, hasMetrics, newCertificate, supportedVersion, variablesOf, voters,
+  accountForScripts,
+  configurationOf,
+  hasMetrics,
+  newCertificate,
+  supportedVersion,
+  variablesOf,
+  voters,
 } from './carried-settings';
 import { dataPathOf, inPlace, obstacleOf, OF_SCRIPTS } from './etcd-in-place';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -23,10 +29,14 @@ export const etcd: Adopter = {
 };
 
 function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
-  const settings = variablesOf(server, 'ETCD_',
-    (rest) => OF_SCRIPTS.test(`ETCD_${rest}`) ? undefined : rest.toLowerCase().replaceAll('_', '-'));
-  server.variables(/ETCD_ROOT_PASSWORD\w*/, 'open',
-    'the new cluster has no users, and asks for no password until you create them with etcdctl');
+  const settings = variablesOf(server, 'ETCD_', (rest) =>
+    OF_SCRIPTS.test(`ETCD_${rest}`) ? undefined : rest.toLowerCase().replaceAll('_', '-'),
+  );
+  server.variables(
+    /ETCD_ROOT_PASSWORD\w*/,
+    'open',
+    'the new cluster has no users, and asks for no password until you create them with etcdctl',
+  );
   server.variables(/ETCD_CONFIG_FILE/, 'open', 'the file was not read. Add its settings to `configuration`');
   if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) {
     server.variables(/ETCD_DISASTER_RECOVERY/, 'open', 'for snapshots, write `backup`');
@@ -38,12 +48,14 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
     primary: server,
     dataPath: dataPathOf(server),
     engine: call('Engine.etcd', {
-      version: supportedVersion(server, '3.6', '3.6.7'), configuration: unlessEmpty(configuration),
+      version: supportedVersion(server, '3.6', '3.6.7'),
+      configuration: unlessEmpty(configuration),
     }),
     replicas: voters(server),
-    props: { ...hasTls ? newCertificate(server) : {}, metrics: hasMetrics(server) },
-    ownMeans: `Its claims cannot be taken over, because ${obstacle}. `
-      + 'Deploy the new cluster, run `etcdctl make-mirror` from the old one to it, and switch the clients when it has '
-      + 'caught up. That copies keys, but no leases, revisions or users.',
+    props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) },
+    ownMeans:
+      `Its claims cannot be taken over, because ${obstacle}. ` +
+      'Deploy the new cluster, run `etcdctl make-mirror` from the old one to it, and switch the clients when it has ' +
+      'caught up. That copies keys, but no leases, revisions or users.',
   };
 }

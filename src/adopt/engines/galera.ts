@@ -28,17 +28,22 @@ export const galera: Adopter = {
     requireSince(server, version, '10.11');
     requireSupport(server);
     const settings = settingsOf(server, 'mariadb', version);
-    const certificate = certificateOf(server,
-      ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)));
+    const certificate = certificateOf(
+      server,
+      ['CERT', 'KEY', 'CA'].map((name) => server.take(`MARIADB_TLS_${name}_FILE`)),
+    );
     // The engine gives each setting a value, which this flag refuses.
     const { skip_host_cache: hasNoCache, ...written } = configurationOf(server, settings);
     const configuration = {
-      ...certificate ? { require_secure_transport: 'OFF' } : {},
-      ...hasNoCache ? { host_cache_size: '0' } : {},
+      ...(certificate ? { require_secure_transport: 'OFF' } : {}),
+      ...(hasNoCache ? { host_cache_size: '0' } : {}),
       ...written,
     };
-    server.variables(/MY_POD_NAME|MARIADB_(?:GALERA_\w+|ENABLE_TLS|ENABLE_LDAP)/, 'replaced',
-      'the servers find each other, and choose the first one, by themselves');
+    server.variables(
+      /MY_POD_NAME|MARIADB_(?:GALERA_\w+|ENABLE_TLS|ENABLE_LDAP)/,
+      'replaced',
+      'the servers find each other, and choose the first one, by themselves',
+    );
     server.mounts(/\/\.bootstrap$/, 'replaced', 'only the scripts of the image used it');
     if (server.commandLine.join(' ').includes('mariadb-galera/run.sh')) {
       server.mark(['command'], 'replaced', 'the construct has its own');
@@ -52,7 +57,7 @@ export const galera: Adopter = {
       credentials: { password: rootPassword(server, 'MARIADB') },
       certificate,
       props: { metrics: metrics || undefined },
-      ports: { mysql: 3306, galera: 4567, ist: 4568, sst: 4444, ...metrics ? { metrics: 9104 } : {} },
+      ports: { mysql: 3306, galera: 4567, ist: 4568, sst: 4444, ...(metrics ? { metrics: 9104 } : {}) },
       memberPorts: [POSITIONS],
       steps: {
         forth: {
@@ -86,9 +91,8 @@ export const galera: Adopter = {
         },
       },
       // Bitnami's image then does not start by itself in a rollback.
-      notTried: server.spec.podManagementPolicy === 'Parallel'
-        ? 'Galera with podManagementPolicy: Parallel'
-        : undefined,
+      notTried:
+        server.spec.podManagementPolicy === 'Parallel' ? 'Galera with podManagementPolicy: Parallel' : undefined,
     };
   },
 };
@@ -111,10 +115,14 @@ function requireSupport(server: ChartWorkload): void {
  */
 function leaveFirst(server: ChartWorkload): string[] {
   const set = `statefulset ${shellWord(server.name)}`;
-  const steps = server.pods.map((pod, ordinal) => [
-    `{ test "\${replicas:-0}" -le ${ordinal} || ${kubectlIn(server, `scale ${set} --replicas=${ordinal}`)}; }`,
-    kubectlIn(server, `wait pod ${shellWord(pod)} --for=delete --timeout=600s`),
-  ]).slice(1).reverse().flat();
+  const steps = server.pods
+    .map((pod, ordinal) => [
+      `{ test "\${replicas:-0}" -le ${ordinal} || ${kubectlIn(server, `scale ${set} --replicas=${ordinal}`)}; }`,
+      kubectlIn(server, `wait pod ${shellWord(pod)} --for=delete --timeout=600s`),
+    ])
+    .slice(1)
+    .reverse()
+    .flat();
   return steps.length === 0
     ? []
     : [`replicas=$(${kubectlIn(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];

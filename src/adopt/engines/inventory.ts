@@ -9,7 +9,9 @@ import { execFile } from '../exec';
 export class Inventory {
   /** @param contents names what the script prints, such as `the queues and users` */
   constructor(
-    private readonly server: ChartWorkload, private readonly file: string, private readonly contents: string,
+    private readonly server: ChartWorkload,
+    private readonly file: string,
+    private readonly contents: string,
   ) {}
 
   public run(action: string, pod = this.server.target): string {
@@ -26,10 +28,11 @@ export class Inventory {
   /** @param first another check, such as of the members */
   public proof(pod: string, first?: Step): Step {
     return {
-      words: `Check that ${first ? `${first.words}, and that ` : ''}${this.contents} are the recorded ones. `
-        + 'The only differences may be changes that your applications have made since.',
+      words:
+        `Check that ${first ? `${first.words}, and that ` : ''}${this.contents} are the recorded ones. ` +
+        'The only differences may be changes that your applications have made since.',
       commands: [
-        ...first?.commands ?? [],
+        ...(first?.commands ?? []),
         `inventory=$(${this.run('inventory', pod)})`,
         'printf \'%s\\n\' "$inventory" | diff inventory.txt -',
       ],

@@ -8,7 +8,13 @@ import { versionOf } from './bitnami';
 import { linesOf } from './carried-settings';
 import { positionSteps } from './positions';
 import {
-  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod,
+  fromSecret,
+  isKeptVariable,
+  isReplacedWhileRunning,
+  sameUser,
+  startsTogether,
+  strategyObstacle,
+  withPod,
 } from './rewritten-pod';
 import { exactVersion, requireOneVersion, requireSameServer, userOf } from './same-server';
 import { compared, parsed } from '../../images/versions';
@@ -46,7 +52,9 @@ const preparingValue = (server: ChartWorkload, variable: string): unknown =>
 function settingOf(server: ChartWorkload, wanted: string): string | undefined {
   const file = server.fileOfVolume('kafka-configmaps', 'server.properties');
   if (file?.text === undefined) return undefined;
-  return linesOf(server, file).filter(({ name }) => name === wanted).at(-1)?.value;
+  return linesOf(server, file)
+    .filter(({ name }) => name === wanted)
+    .at(-1)?.value;
 }
 
 /** The reason why the claims cannot be taken over, if there is one. */
@@ -58,12 +66,16 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   }
   if (compared(versionOf(server), [3, 7]) < 0) return 'the official image begins with 3.7';
   const preparing = [...texts(preparationOf(server)!, 'args'), server.fileOfVolume('scripts', 'kafka-init.sh')?.text];
-  if (preparingValue(server, 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP')
-    || preparing.some((each) => each?.includes('broker.rack'))) {
+  if (
+    preparingValue(server, 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP') ||
+    preparing.some((each) => each?.includes('broker.rack'))
+  ) {
     return 'it asks for its address or its rack with curl, which the official image lacks';
   }
-  const isOwn = server.commandLine.length > 0 || server.peek('KAFKA_EXTRA_FLAGS')
-    || server.mountAt('/opt/bitnami/kafka/config/kafka_jaas.conf');
+  const isOwn =
+    server.commandLine.length > 0 ||
+    server.peek('KAFKA_EXTRA_FLAGS') ||
+    server.mountAt('/opt/bitnami/kafka/config/kafka_jaas.conf');
   return isOwn ? 'it has a command, flags or a JAAS file of its own' : strategyObstacle(server);
 }
 
@@ -77,8 +89,9 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
       ...positionSteps(servers, {
         file: SCRIPT,
         script: script(servers[0], version),
-        check: 'Check that all servers have the version, user and folder of the input. '
-          + 'A partition with one copy is away while its server restarts.',
+        check:
+          'Check that all servers have the version, user and folder of the input. ' +
+          'A partition with one copy is away while its server restarts.',
         contents: 'the ids, the settings and the high watermarks of each server',
       }),
       // The chart converts PEM files with it, and only recent images have it.
@@ -106,52 +119,65 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
     env: [
       ...list(container, 'env').filter((each) => isKeptVariable(each, OF_THE_IMAGE)),
       { name: 'LOG_DIR', value: '/tmp' },
-      ...cluster ? [fromSecret('CLUSTER_ID', cluster)] : [],
+      ...(cluster ? [fromSecret('CLUSTER_ID', cluster)] : []),
     ],
     volumeMounts: list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
     livenessProbe: undefined,
     readinessProbe: waitsForOthers ? { tcpSocket: { port: 'client' } } : container.readinessProbe,
   };
   if (isDynamicController(server)) {
-    server.account.note(server.set, 'a controller without data', 'open',
-      'it becomes ready without a vote. Move the vote to its new volume with remove-controller and add-controller of '
-        + 'kafka-metadata-quorum.sh', server.path);
+    server.account.note(
+      server.set,
+      'a controller without data',
+      'open',
+      'it becomes ready without a vote. Move the vote to its new volume with remove-controller and add-controller of ' +
+        'kafka-metadata-quorum.sh',
+      server.path,
+    );
   }
   server.variables(/KAFKA_CFG_\w+/, 'replaced', 'it had no effect, because the chart mounts server.properties');
   server.variables(OF_THE_IMAGE, 'replaced', 'it was read only for the first start. Ids and users are in the data');
   server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'replaced', 'these scripts ran at the first start');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
-  const [preparation] = server.containers(PREPARATION, 'replaced',
-    'it runs the same script in the image of the server');
+  const [preparation] = server.containers(
+    PREPARATION,
+    'replaced',
+    'it runs the same script in the image of the server',
+  );
   const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
   const args = texts(preparation, 'args').map((each) => each.replace(LIBRARY, () => FUNCTIONS));
   const prepared = { ...preparation, image, securityContext, args };
   return withPod(server, {
-    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each))
-      .map((each) => each === preparation ? prepared : each),
-    containers: list(pod, 'containers').map((each) => each === container ? own : each),
+    initContainers: list(pod, 'initContainers')
+      .filter((each) => !dropped.includes(each))
+      .map((each) => (each === preparation ? prepared : each)),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
     volumes: [],
   });
 }
 
 /** Whether the voters are in the metadata, and not in server.properties: KIP-853. */
 const isDynamicController = (server: ChartWorkload): boolean =>
-  settingOf(server, 'process.roles')!.includes('controller')
-    && settingOf(server, 'controller.quorum.voters') === undefined;
+  settingOf(server, 'process.roles')!.includes('controller') &&
+  settingOf(server, 'controller.quorum.voters') === undefined;
 
 /** The usual settings of log4j write files into the container, which nobody deletes. */
 function start(server: ChartWorkload, version: string, canFormat: boolean): string {
   const isLog4j2 = compared(parsed(version), [4]) >= 0;
   const file = `/opt/bitnami/kafka/config/${isLog4j2 ? 'log4j2.yaml' : 'log4j.properties'}`;
   const logging = isLog4j2
-    ? server.mountAt(file) ? `-Dlog4j2.configurationFile=${file}` : '-Dlog4j2.level=INFO'
+    ? server.mountAt(file)
+      ? `-Dlog4j2.configurationFile=${file}`
+      : '-Dlog4j2.level=INFO'
     : `-Dlog4j.configuration=file:${server.mountAt(file) ? file : '/opt/kafka/config/tools-log4j.properties'}`;
   return [
-    ...canFormat
-      ? [`[ -e ${DATA}/meta.properties ] || /opt/kafka/bin/kafka-storage.sh format --cluster-id="$CLUSTER_ID" --config `
-        + `${PROPERTIES}`
-        + (isDynamicController(server) ? ' --no-initial-controllers' : '')]
-      : [],
+    ...(canFormat
+      ? [
+          `[ -e ${DATA}/meta.properties ] || /opt/kafka/bin/kafka-storage.sh format --cluster-id="$CLUSTER_ID" --config ` +
+            `${PROPERTIES}` +
+            (isDynamicController(server) ? ' --no-initial-controllers' : ''),
+        ]
+      : []),
     `export KAFKA_LOG4J_OPTS=\${KAFKA_LOG4J_OPTS:-${logging}} EXTRA_ARGS='-name kafkaServer'`,
     `exec /opt/kafka/bin/kafka-server-start.sh ${PROPERTIES}`,
   ].join('\n');
@@ -164,7 +190,7 @@ set -eo pipefail
 settings() { awk -F = '/^[a-z]/ { last[$1] = $0 } END { for (key in last) print last[key] }' ${PROPERTIES}; }
 
 check() {
-${requireSameServer(version, '$(ls /opt/bitnami/kafka/libs | sed -n \'s/^kafka-clients-//p\')', userOf(server))}
+${requireSameServer(version, "$(ls /opt/bitnami/kafka/libs | sed -n 's/^kafka-clients-//p')", userOf(server))}
   if [ "$(settings | sed -nE 's/^(metadata\.)?log\.dirs?=//p' | sort -u)" != ${DATA} ]; then
     echo 'Not all data are in ${DATA}.' >&2; exit 1
   fi

@@ -57,17 +57,20 @@ const OWN = anyOf(
 
 /** @throws CannotAdopt */
 export function optionsOf(server: ChartWorkload): Options {
-  const mounted = server.file('/opt/bitnami/mongodb/conf/mongodb.conf')
-    ?? server.file('/bitnami/mongodb/conf/mongodb.conf');
+  const mounted =
+    server.file('/opt/bitnami/mongodb/conf/mongodb.conf') ?? server.file('/bitnami/mongodb/conf/mongodb.conf');
   const fromVariables = settingsOfVariables(server);
   const settings = mounted ? settingsOfFile(server, mounted) : fromVariables;
   const kept = Object.entries(settings).filter(([name, value]) => !OWN.test(name) && value !== undefined);
   const extra = words(server.take('MONGODB_EXTRA_FLAGS'));
-  const foreign = [...extra, ...kept.map(([name, value]) => `${name}=${value}`)]
-    .find((each) => /\/bitnami\//.test(each));
+  const foreign = [...extra, ...kept.map(([name, value]) => `${name}=${value}`)].find((each) =>
+    /\/bitnami\//.test(each),
+  );
   if (foreign !== undefined) {
-    throw new CannotAdopt(`the option ${foreign.split('=')[0]} of ${server.name} has a path that only Bitnami's image `
-      + 'has. Mount the file in another folder, or leave the option out');
+    throw new CannotAdopt(
+      `the option ${foreign.split('=')[0]} of ${server.name} has a path that only Bitnami's image ` +
+        'has. Mount the file in another folder, or leave the option out',
+    );
   }
   const flag = (name: string): string | undefined =>
     new RegExp(`--${name}(?:[= ](?!-)(\\S+)|(?= |$))`).exec(extra.join(' '))?.map((each) => each ?? '')[1];
@@ -77,31 +80,34 @@ export function optionsOf(server: ChartWorkload): Options {
     ? settings['security.keyFile'] !== undefined
     : replicaSet !== undefined && settings['security.authorization'] === 'enabled';
   if (needsKey && key === undefined) {
-    throw new CannotAdopt(`no Secret has the key of the replica set of ${server.name}. Put it into one, `
-      + 'and name that in auth.existingSecret');
+    throw new CannotAdopt(
+      `no Secret has the key of the replica set of ${server.name}. Put it into one, ` +
+        'and name that in auth.existingSecret',
+    );
   }
   const port = Number(settings['net.port'] ?? 27017);
   const tls = words(server.take('MONGODB_CLIENT_EXTRA_FLAGS', 'MONGODB_SHELL_EXTRA_FLAGS'));
   return {
     flags: [
       '--bind_ip_all',
-      ...mounted ? [`--config=${SETTINGS}/mongod.conf`] : kept.flatMap(([name, value]) => FLAGS[name](value!) || []),
+      ...(mounted ? [`--config=${SETTINGS}/mongod.conf`] : kept.flatMap(([name, value]) => FLAGS[name](value!) || [])),
       // As the image sets it. Otherwise a server without users would let anybody in its pod create one.
-      ...!mounted && settings['security.authorization'] === 'enabled' && !extra.join().includes(BYPASS)
+      ...(!mounted && settings['security.authorization'] === 'enabled' && !extra.join().includes(BYPASS)
         ? [`--setParameter=${BYPASS}=false`]
-        : [],
-      ...needsKey ? [`--keyFile=${KEY_FILE}`] : [],
+        : []),
+      ...(needsKey ? [`--keyFile=${KEY_FILE}`] : []),
       ...extra,
     ],
     file: mounted && dump(Object.fromEntries(kept), { lineWidth: -1 }),
     // The certificate need not have the name localhost.
-    clientFlags: [`--port=${port}`, ...tls, ...tls.includes('--tls') ? ['--tlsAllowInvalidHostnames'] : []],
+    clientFlags: [`--port=${port}`, ...tls, ...(tls.includes('--tls') ? ['--tlsAllowInvalidHostnames'] : [])],
     port,
     storage: {
       dbPath: String(settings['storage.dbPath'] ?? DEFAULT_DATA),
       directoryPerDB: settings['storage.directoryPerDB'] === true || flag('directoryperdb') !== undefined,
-      directoryForIndexes: settings['storage.wiredTiger.engineConfig.directoryForIndexes'] === true
-        || flag('wiredTigerDirectoryForIndexes') !== undefined,
+      directoryForIndexes:
+        settings['storage.wiredTiger.engineConfig.directoryForIndexes'] === true ||
+        flag('wiredTigerDirectoryForIndexes') !== undefined,
     },
     replicaSet: replicaSet === undefined ? undefined : String(replicaSet),
     hasAuthorization: needsKey || settings['security.authorization'] === 'enabled' || flag('auth') !== undefined,
@@ -118,8 +124,7 @@ function settingsOfVariables(server: ChartWorkload): Settings {
     'MONGODB_INITIAL_PRIMARY_ROOT_PASSWORD',
     'MONGODB_PRIMARY_ROOT_PASSWORD',
     'MONGODB_PASSWORD',
-  ]
-    .some((name) => server.secret(name) !== undefined || Boolean(server.peek(name, `${name}_FILE`)));
+  ].some((name) => server.secret(name) !== undefined || Boolean(server.peek(name, `${name}_FILE`)));
   return {
     'net.port': Number(server.take('MONGODB_PORT_NUMBER') ?? 27017),
     'net.ipv6': isSet('MONGODB_ENABLE_IPV6'),
@@ -135,11 +140,14 @@ function settingsOfVariables(server: ChartWorkload): Settings {
 /** The image does not change a file that is mounted, so the variables above have no effect then. */
 function settingsOfFile(server: ChartWorkload, file: MountedFile): Settings {
   const refuse = (reason: string): never => {
-    throw new CannotAdopt(`${file.path} of ${server.name} ${reason}, and with other settings a server may not read its `
-      + 'data. Add the output of `kubectl get configmap NAME -o yaml` to the input');
+    throw new CannotAdopt(
+      `${file.path} of ${server.name} ${reason}, and with other settings a server may not read its ` +
+        'data. Add the output of `kubectl get configmap NAME -o yaml` to the input',
+    );
   };
-  const settings = dottedSettings(file.text ?? refuse('is not in the input'), 'setParameter')
-    ?? refuse('is not a mapping in YAML without aliases');
+  const settings =
+    dottedSettings(file.text ?? refuse('is not in the input'), 'setParameter') ??
+    refuse('is not a mapping in YAML without aliases');
   for (const name of Object.keys(settings)) {
     if (OWN.test(name)) file.note(name, 'replaced', 'the arguments of the new server have its own');
     else file.note(name, 'taken');

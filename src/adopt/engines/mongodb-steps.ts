@@ -14,10 +14,11 @@ export interface Expected extends Options {
 
 /** The shell reads the password from a variable, so that it is in no list of processes. */
 export function script({ version, user, root, clientFlags, storage, replicaSet, hasAuthorization }: Expected): string {
-  const login = root === undefined
-    ? ''
-    : `db.getSiblingDB('admin').auth(${JSON.stringify(root)}, typeof process === 'undefined' ? _getEnv('PASSWORD') : `
-      + 'process.env.PASSWORD);\n';
+  const login =
+    root === undefined
+      ? ''
+      : `db.getSiblingDB('admin').auth(${JSON.stringify(root)}, typeof process === 'undefined' ? _getEnv('PASSWORD') : ` +
+        'process.env.PASSWORD);\n';
   const { dbPath, directoryPerDB, directoryForIndexes } = storage;
   const expected = JSON.stringify([dbPath, directoryPerDB, directoryForIndexes, replicaSet ?? null, hasAuthorization]);
   return String.raw`# Runs in a pod of the database: bash -s check | inventory | members
@@ -32,7 +33,7 @@ shell=$(command -v mongosh || command -v mongo)
 run() { "$shell" --quiet ${clientFlags.map(shellWord).join(' ')} --eval "$login $1" < /dev/null; }
 
 check() {
-${requireSameServer(version, '$(run \'print(db.version())\')', user)}
+${requireSameServer(version, "$(run 'print(db.version())')", user)}
   found=$(run 'const { storage = {}, replication = {}, security = {} } = db.adminCommand({ getCmdLineOpts: 1 }).parsed;
     const { directoryForIndexes } = (storage.wiredTiger || {}).engineConfig || {};
     print(JSON.stringify([storage.dbPath, !!storage.directoryPerDB, !!directoryForIndexes,

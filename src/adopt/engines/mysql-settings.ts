@@ -35,26 +35,34 @@ export function settingsOf(server: ChartWorkload, product: Product, version: str
   const main = mounted ?? server.file('/bitnami/conf/my.cnf');
   const custom = mounted
     ? undefined
-    : server.file(`${folder}/my_custom.cnf`) ?? server.file(`${folder}/bitnami/my_custom.cnf`);
+    : (server.file(`${folder}/my_custom.cnf`) ?? server.file(`${folder}/bitnami/my_custom.cnf`));
   const more = product === 'mariadb' ? '|mariadbd?|galera|client-server' : '';
   const groups = new RegExp(`^(?:mysqld|server${more})(?:-${version.replace(/\.\d+$/, '')})?$`);
-  const read = (file?: MountedFile): Setting[] => file ? settingsIn(server, file, groups, [file.path]) : [];
+  const read = (file?: MountedFile): Setting[] => (file ? settingsIn(server, file, groups, [file.path]) : []);
   const fromVariables = Object.entries(VARIABLES).flatMap(([suffix, name]): Setting[] => {
     const note = (fate: Fate, words?: string): void => server.variables(new RegExp(`${prefix}_${suffix}`), fate, words);
     if (mounted) note('replaced', 'the server did not get it, because my.cnf is mounted');
     const value = server.peek(`${prefix}_${suffix}`);
     return mounted || !value ? [] : [{ name, value, note }];
   });
-  const flags = (server.take(`${prefix}_EXTRA_FLAGS`) ?? '').split(/\s+/)
-    .filter((word) => word !== '').flatMap((word, index): Setting[] => {
+  const flags = (server.take(`${prefix}_EXTRA_FLAGS`) ?? '')
+    .split(/\s+/)
+    .filter((word) => word !== '')
+    .flatMap((word, index): Setting[] => {
       const [, name, value] = /^--([\w.-]+)(?:=(.*))?$/.exec(word) ?? [];
-      const note = (fate: Fate, words?: string): void => server.account.note(server.set,
-        `${prefix}_EXTRA_FLAGS: ${name ?? `word ${index + 1}`}`, fate, words, server.path);
+      const note = (fate: Fate, words?: string): void =>
+        server.account.note(
+          server.set,
+          `${prefix}_EXTRA_FLAGS: ${name ?? `word ${index + 1}`}`,
+          fate,
+          words,
+          server.path,
+        );
       if (name === undefined) note('open', 'it is not of the form --name=value. Add the setting to `configuration`');
       return name === undefined ? [] : [{ name: nameOf(name), value, note }];
     });
   const defaults = Object.entries(DEFAULTS).map(([name, value]) => ({ name, value, note: (): void => undefined }));
-  return [...main ? read(main) : defaults, ...fromVariables, ...read(custom), ...flags];
+  return [...(main ? read(main) : defaults), ...fromVariables, ...read(custom), ...flags];
 }
 
 const nameOf = (written: string): string => written.replaceAll('-', '_');
@@ -62,24 +70,34 @@ const nameOf = (written: string): string => written.replaceAll('-', '_');
 /** https://dev.mysql.com/doc/refman/8.4/en/option-files.html */
 function settingsIn(server: ChartWorkload, file: MountedFile, groups: RegExp, parents: readonly string[]): Setting[] {
   if (file.text === undefined) {
-    throw new CannotAdopt(`the ConfigMap with ${file.path} of StatefulSet ${server.name} is not in the input, `
-      + 'and with other settings a server may not read its data. Add the output of `kubectl get configmap NAME -o '
-      + 'yaml` to the input');
+    throw new CannotAdopt(
+      `the ConfigMap with ${file.path} of StatefulSet ${server.name} is not in the input, ` +
+        'and with other settings a server may not read its data. Add the output of `kubectl get configmap NAME -o ' +
+        'yaml` to the input',
+    );
   }
   server.mark(['volumeMounts', server.mountAt(file.path)!.index], 'replaced', 'its settings are in `configuration`');
   let group = '';
-  return file.text.split('\n').map((line) => line.trim())
-    .filter((line) => /^[^#;]/.test(line)).flatMap((line): Setting[] => {
+  return file.text
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => /^[^#;]/.test(line))
+    .flatMap((line): Setting[] => {
       const [, directive, path] = /^(!\w+)\s+(.*)$/.exec(line) ?? [];
       if (directive !== undefined) {
-        const files = directive === '!include'
-          ? [server.file(path) ?? []].flat()
-          : server.filesIn(path).filter((each) => each.path.endsWith('.cnf'));
+        const files =
+          directive === '!include'
+            ? [server.file(path) ?? []].flat()
+            : server.filesIn(path).filter((each) => each.path.endsWith('.cnf'));
         if (files.length === 0) {
-          file.note(`${directive} ${path}`, 'open',
-            'no ConfigMap of the input has this. Add its settings to `configuration`');
+          file.note(
+            `${directive} ${path}`,
+            'open',
+            'no ConfigMap of the input has this. Add its settings to `configuration`',
+          );
         }
-        return files.filter((each) => !parents.includes(each.path))
+        return files
+          .filter((each) => !parents.includes(each.path))
           .flatMap((each) => settingsIn(server, each, groups, [...parents, each.path]));
       }
       if (line.startsWith('[')) group = line.slice(1).split(']')[0].trim().toLowerCase();
@@ -97,17 +115,32 @@ function settingsIn(server: ChartWorkload, file: MountedFile, groups: RegExp, pa
 function unquoted(written: string): string {
   const [, , quoted] = /^(["'])(.*)\1\s*(?:#.*)?$/.exec(written) ?? [];
   const escapes: { readonly [letter: string]: string } = { b: '\b', t: '\t', n: '\n', r: '\r', s: ' ' };
-  return (quoted ?? written.replace(/\s*#.*/, ''))
-    .replace(/\\([btnrs"'\\])/g, (_, letter: string) => escapes[letter] ?? letter);
+  return (quoted ?? written.replace(/\s*#.*/, '')).replace(
+    /\\([btnrs"'\\])/g,
+    (_, letter: string) => escapes[letter] ?? letter,
+  );
 }
 
 /** Settings that the engines choose. */
-const OWN = new RegExp(`^(?:${[
-  'basedir', 'datadir', 'plugin_dir', 'socket', 'tmpdir', 'pid_file', 'log_error', 'port', 'bind_address', 'user',
-  'server_id', 'skip_name_resolve',
-  'ssl_(?:ca|cert|key)', 'mysqlx_(?:port|socket)',
-  'wsrep_(?:on|provider|sst_method|sst_auth|cluster_address|cluster_name|node_name|node_address)',
-].join('|')})$`);
+const OWN = new RegExp(
+  `^(?:${[
+    'basedir',
+    'datadir',
+    'plugin_dir',
+    'socket',
+    'tmpdir',
+    'pid_file',
+    'log_error',
+    'port',
+    'bind_address',
+    'user',
+    'server_id',
+    'skip_name_resolve',
+    'ssl_(?:ca|cert|key)',
+    'mysqlx_(?:port|socket)',
+    'wsrep_(?:on|provider|sst_method|sst_auth|cluster_address|cluster_name|node_name|node_address)',
+  ].join('|')})$`,
+);
 
 /** With these, the data cannot be read without a file or a path that only the old pods have. */
 const ENCRYPTION = /key_management|keyring|early_plugin_load/;
@@ -118,7 +151,8 @@ const REPEATED = /^(?:binlog|replicate)_.*(?:_db|_table)$|^performance_schema_in
 
 /** Logs that need a file. */
 const LOGS: { readonly [file: string]: string } = {
-  slow_query_log_file: 'slow_query_log', general_log_file: 'general_log',
+  slow_query_log_file: 'slow_query_log',
+  general_log_file: 'general_log',
 };
 
 /** The `configuration` of the engine. @throws CannotAdopt if the data depend on something that the new pods lack */
@@ -128,13 +162,17 @@ export function configurationOf(server: ChartWorkload, settings: readonly Settin
   for (const { name: written, value, note } of settings) {
     const name = written.replace(/^loose_/, '');
     const isPath = /^\/(?!tmp(?:\/|$))/.test(value ?? '');
-    if (ENCRYPTION.test(name) || name.startsWith('plugin_load') && ENCRYPTION.test(value ?? '')) {
-      throw new CannotAdopt(`StatefulSet ${server.name} encrypts its data (${name}), and the new servers would not `
-        + 'have the keys. Deploy a StatefulDatabase under another name, and load a dump into it');
+    if (ENCRYPTION.test(name) || (name.startsWith('plugin_load') && ENCRYPTION.test(value ?? ''))) {
+      throw new CannotAdopt(
+        `StatefulSet ${server.name} encrypts its data (${name}), and the new servers would not ` +
+          'have the keys. Deploy a StatefulDatabase under another name, and load a dump into it',
+      );
     }
-    if (PATH_OF_DATA.test(name) && (isPath || value === undefined && /^(?:log_bin|relay_log)$/.test(name))) {
-      throw new CannotAdopt(`with the setting ${name} of StatefulSet ${server.name}, the names of its files depend on `
-        + 'the image. Deploy a StatefulDatabase under another name, and load a dump into it');
+    if (PATH_OF_DATA.test(name) && (isPath || (value === undefined && /^(?:log_bin|relay_log)$/.test(name)))) {
+      throw new CannotAdopt(
+        `with the setting ${name} of StatefulSet ${server.name}, the names of its files depend on ` +
+          'the image. Deploy a StatefulDatabase under another name, and load a dump into it',
+      );
     }
     if (OWN.test(name)) {
       note('replaced', 'the construct has its own');
@@ -144,12 +182,17 @@ export function configurationOf(server: ChartWorkload, settings: readonly Settin
       if (last === undefined || /^(?:0|off|false)$/i.test(last.value ?? '')) {
         note('replaced', 'this log is off');
       } else {
-        note('open', 'this log is off now, because the file does not exist. To read it in a table, '
-        + `set ${LOGS[name]} and log_output: 'TABLE'`);
+        note(
+          'open',
+          'this log is off now, because the file does not exist. To read it in a table, ' +
+            `set ${LOGS[name]} and log_output: 'TABLE'`,
+        );
       }
     } else if (isPath) {
-      note('open',
-        'the new servers do not have this path. Mount a volume there, and add the setting to `configuration`');
+      note(
+        'open',
+        'the new servers do not have this path. Mount a volume there, and add the setting to `configuration`',
+      );
     } else if (REPEATED.test(name) && configuration.has(written)) {
       note('open', '`configuration` takes each setting once, and has the first value');
     } else {

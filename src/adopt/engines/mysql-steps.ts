@@ -10,9 +10,15 @@ export const SCRIPT = 'mysql.sh';
 
 /** Settings that change what applications store or read, and those without which the server refuses its folder. */
 const COMPARED = [
-  'character_set_server', 'collation_server', 'sql_mode', 'time_zone', 'max_allowed_packet',
-  'explicit_defaults_for_timestamp', 'log_bin',
-  'lower_case_table_names', 'innodb_page_size',
+  'character_set_server',
+  'collation_server',
+  'sql_mode',
+  'time_zone',
+  'max_allowed_packet',
+  'explicit_defaults_for_timestamp',
+  'log_bin',
+  'lower_case_table_names',
+  'innodb_page_size',
 ];
 
 export interface Expected {
@@ -41,7 +47,7 @@ check() {
   if [ "${'$'}{folder%/}" != ${shellWord(dataPath)} ]; then
     echo "The data are in $folder, not in ${dataPath}." >&2; exit 1
   fi
-${requireSameServer(version, '$(sql -e \'SELECT VERSION()\')', user)}
+${requireSameServer(version, "$(sql -e 'SELECT VERSION()')", user)}
   if [ "$(sql -e 'SELECT @@lower_case_table_names')" != ${shellWord(lowerCase.replace(/^ON$/, '1'))} ]; then
     echo 'The input lacks the lower_case_table_names of the server. Add it to my.cnf there, and run adopt again.' >&2
     exit 1
@@ -112,13 +118,16 @@ export const checks = (primary: ChartWorkload): Step[] => [
 
 /** @param replicas the pods that have to follow the primary */
 export const proof = (primary: ChartWorkload, container: string, replicas: readonly string[]): Step => ({
-  words: `Check that ${replicas.length > 0 ? 'the replicas follow the primary, that ' : ''}the log goes on from the `
-    + 'recorded position, and that the tables, accounts and settings are the recorded ones. '
-    + 'The only differences may be changes that your applications have made since.',
+  words:
+    `Check that ${replicas.length > 0 ? 'the replicas follow the primary, that ' : ''}the log goes on from the ` +
+    'recorded position, and that the tables, accounts and settings are the recorded ones. ' +
+    'The only differences may be changes that your applications have made since.',
   commands: [
     ...replicas.map((pod) => run(primary, 'replica', pod, container)),
-    orSay(`test "$(${run(primary, 'position', undefined, container)})" -ge "$(cat position.txt)"`,
-      'The log is behind the recorded position, so this is an older copy of the data.'),
+    orSay(
+      `test "$(${run(primary, 'position', undefined, container)})" -ge "$(cat position.txt)"`,
+      'The log is behind the recorded position, so this is an older copy of the data.',
+    ),
     `${run(primary, 'inventory', undefined, container)} | diff inventory.txt -`,
   ],
 });

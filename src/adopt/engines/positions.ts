@@ -35,10 +35,12 @@ END {
 
 export function positionSteps(servers: readonly ChartWorkload[], positions: Positions): EngineSteps {
   const { file, script, check, contents, asksOne } = positions;
-  const pods = servers.flatMap((server) => server.pods.map((pod) => ({
-    run: (action: string): string => execFile(server, file, { pod }, `bash -s ${action}`),
-    record: shellWord(`${pod}.txt`),
-  })));
+  const pods = servers.flatMap((server) =>
+    server.pods.map((pod) => ({
+      run: (action: string): string => execFile(server, file, { pod }, `bash -s ${action}`),
+      record: shellWord(`${pod}.txt`),
+    })),
+  );
   const asked = asksOne ? pods.slice(0, 1) : pods;
   const checks: Step[] = [
     { words: check, commands: pods.map(({ run }) => run('check')) },
@@ -48,8 +50,9 @@ export function positionSteps(servers: readonly ChartWorkload[], positions: Posi
     },
   ];
   const proof: Step = {
-    words: `Check that ${contents} are the recorded ones, or later. Only what your applications have deleted since may `
-      + 'be missing.',
+    words:
+      `Check that ${contents} are the recorded ones, or later. Only what your applications have deleted since may ` +
+      'be missing.',
     commands: asked.map(({ run, record }) => `${run('positions')} | awk -v recorded=${record} -f ${COMPARE}`),
   };
   return { forth: { checks, proof }, back: { proof }, files: { [file]: script, [COMPARE]: AT_LEAST } };

@@ -4,9 +4,16 @@ import { shellWord } from '../../advice/kubectl';
 
 /** initdb writes these into postgresql.conf. Bitnami's image has another file, mostly with the built-in defaults. */
 const OF_INITDB = [
-  'DateStyle', 'TimeZone', 'default_text_search_config', 'lc_monetary', 'lc_numeric', 'lc_time',
+  'DateStyle',
+  'TimeZone',
+  'default_text_search_config',
+  'lc_monetary',
+  'lc_numeric',
+  'lc_time',
   'log_timezone',
-].map((name) => `'${name}'`).join(', ');
+]
+  .map((name) => `'${name}'`)
+  .join(', ');
 
 /**
  * `describe` prints the settings and the rights, and `count_rows` the exact number of rows of each table. MAINTAIN is

@@ -43,19 +43,22 @@ export const IN_EACH = String.raw`in_each() {
 }`;
 
 /** https://www.postgresql.org/docs/current/contrib.html: the official image has these and no others. */
-const CONTRIB = ('adminpack amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn '
-  + 'earthdistance file_fdw fuzzystrmatch hstore insert_username intagg intarray isn lo ltree moddatetime old_snapshot '
-  + 'pageinspect pg_buffercache pg_freespacemap pg_logicalinspect pg_prewarm pg_stat_statements pg_surgery pg_trgm '
-  + 'pg_visibility pg_walinspect pgcrypto pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc tcn '
-  + 'tsm_system_rows tsm_system_time unaccent uuid-ossp xml2').split(' ');
+const CONTRIB = (
+  'adminpack amcheck autoinc bloom btree_gin btree_gist citext cube dblink dict_int dict_xsyn ' +
+  'earthdistance file_fdw fuzzystrmatch hstore insert_username intagg intarray isn lo ltree moddatetime old_snapshot ' +
+  'pageinspect pg_buffercache pg_freespacemap pg_logicalinspect pg_prewarm pg_stat_statements pg_surgery pg_trgm ' +
+  'pg_visibility pg_walinspect pgcrypto pgrowlocks pgstattuple plpgsql postgres_fdw refint seg sslinfo tablefunc tcn ' +
+  'tsm_system_rows tsm_system_time unaccent uuid-ossp xml2'
+).split(' ');
 
 const NO_WAY =
   'These steps cannot take them over: restore a dump to a new StatefulDatabase with an image that has them.';
 
 /** The construct sets the last two, unless the program does. */
-const argumentsOf = ({ parameters }: Target): string => shellWord([
-  ...Object.entries(parameters).map((each) => each.join('=')), 'max_wal_size=', 'wal_keep_size=',
-].join('\n'));
+const argumentsOf = ({ parameters }: Target): string =>
+  shellWord(
+    [...Object.entries(parameters).map((each) => each.join('=')), 'max_wal_size=', 'wal_keep_size='].join('\n'),
+  );
 
 export const checkScript = (old: OldServer, target: Target): string => String.raw`${oldConnection(old)}
 ${IN_EACH}
@@ -87,16 +90,24 @@ found=$(ask -d postgres -c "SELECT name || '=' || setting FROM pg_file_settings 
 found=$(echo "$found" | grep -vxF "$arguments" | cut -d = -f 1 |
   grep -xF "$(echo "$arguments" | cut -d = -f 1)") || true
 none "$found" 'ALTER SYSTEM has set these, and the arguments of the new server would override them' \
-  'Write the values into parameters in the program, and use ALTER SYSTEM RESET.'${target.isEncrypted ? String.raw`
+  'Write the values into parameters in the program, and use ALTER SYSTEM RESET.'${
+    target.isEncrypted
+      ? String.raw`
 found=$(ask -d postgres -c "SELECT DISTINCT usename FROM pg_stat_ssl JOIN pg_stat_activity USING (pid)
   WHERE NOT ssl AND backend_type = 'client backend' AND client_addr <> '127.0.0.1'")
 none "$found" 'These roles are connected without TLS, which the new server refuses' \
-  'Change their sslmode.'` : ''}${target.debian === undefined ? String.raw`
+  'Change their sslmode.'`
+      : ''
+  }${
+    target.debian === undefined
+      ? String.raw`
 size=$(du -sk ${shellWord(old.data)} | cut -f 1)
 [ "$(df -Pk ${shellWord(old.data)} | awk 'NR == 2 { print $4 }')" -gt "$((size * 2))" ] ||
-  fail "The dump and the new folder need $((size / 512)) MiB of free space. Enlarge the claim."` : String.raw`
+  fail "The dump and the new folder need $((size / 512)) MiB of free space. Enlarge the claim."`
+      : String.raw`
 grep -qx 'VERSION_ID="${target.debian}"' /etc/os-release ||
-  fail 'The image is not Debian ${target.debian}, so the new one may sort text in another way.'`}
+  fail 'The image is not Debian ${target.debian}, so the new one may sort text in another way.'`
+  }
 echo 'The official image can take these data.'
 `;
 

@@ -52,8 +52,11 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
     const name = written.toLowerCase().replaceAll('-', '_');
     if (OWN.test(name)) return note('replaced', 'the construct has its own');
     if (NEEDS_FILES.test(name) || name.startsWith('pgaudit.') || value.includes('/bitnami/')) {
-      return note('open', 'it depends on files, programs or servers of the old pods. If the new ones have them, '
-        + 'add it to the parameters of the engine');
+      return note(
+        'open',
+        'it depends on files, programs or servers of the old pods. If the new ones have them, ' +
+          'add it to the parameters of the engine',
+      );
     }
     if (!name.endsWith('_preload_libraries')) {
       // Parameters become arguments of the container, in which Kubernetes replaces `$(NAME)`.
@@ -61,16 +64,21 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
       return note('taken');
     }
     const libraries = value.split(/[\s,]+/).filter((each) => each !== '');
-    const [known, missing] = [true, false]
-      .map((isKnown) => libraries.filter((each) => LIBRARIES.includes(each) === isKnown));
+    const [known, missing] = [true, false].map((isKnown) =>
+      libraries.filter((each) => LIBRARIES.includes(each) === isKnown),
+    );
     if (known.length > 0) parameters[name] = known.join(',');
     // The chart always loads pgaudit, which logs nothing without pgaudit.log.
     if (missing.every((each) => each === 'pgaudit')) {
-      return note(missing.length === 0 ? 'taken' : 'replaced',
-        missing.length === 0 ? '' : 'the official image has no pgaudit');
+      return note(
+        missing.length === 0 ? 'taken' : 'replaced',
+        missing.length === 0 ? '' : 'the official image has no pgaudit',
+      );
     }
-    return note('open',
-      `the official image lacks ${missing.join(', ')}. Give the construct an image that has it, and add the parameter`);
+    return note(
+      'open',
+      `the official image lacks ${missing.join(', ')}. Give the construct an image that has it, and add the parameter`,
+    );
   };
   const read = (file: MountedFile): void => {
     for (const line of (file.text ?? '').split(/\r?\n/).filter((each) => /^\s*[^\s#]/.test(each))) {
@@ -81,8 +89,9 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
       } else if (name === 'include_dir' && (inQuotes ?? bare) === 'conf.d') {
         file.note(name, 'taken');
       } else {
-        set(name, inQuotes?.replace(/''|\\(.)/g, (_, escaped?: string) => escaped ?? '\'') ?? bare,
-          (fate, words) => file.note(name, fate, words));
+        set(name, inQuotes?.replace(/''|\\(.)/g, (_, escaped?: string) => escaped ?? "'") ?? bare, (fate, words) =>
+          file.note(name, fate, words),
+        );
       }
     }
   };
@@ -101,10 +110,16 @@ export function parametersOf(server: ChartWorkload, volume: string): Parameters 
   const more = server.filesIn(`${volume}/conf/conf.d`).filter(({ path }) => path.endsWith('.conf'));
   more.forEach(read);
   for (const file of files.filter((each) => each !== main)) {
-    file.note('all lines', 'open',
-      'the construct lets every role log in from everywhere, with its password. Restrict that with `clients`');
+    file.note(
+      'all lines',
+      'open',
+      'the construct lets every role log in from everywhere, with its password. Restrict that with `clients`',
+    );
   }
-  for (const [folder, found] of [[`${volume}/conf`, files], [`${volume}/conf/conf.d`, more]] as const) {
+  for (const [folder, found] of [
+    [`${volume}/conf`, files],
+    [`${volume}/conf/conf.d`, more],
+  ] as const) {
     const mount = server.mountAt(`${folder}/any`);
     if (mount?.volume.configMap === undefined) continue;
     const unread = 'its ConfigMap is not in the input, so its settings are missing. Add it to the input';

@@ -7,8 +7,16 @@
 import { ifRunning, isYes, ownerOf, takeExporter, versionOf } from './bitnami';
 import { describeScript, dumpScript, restoreScript, trialRestoreScript, unrestoreScript } from './postgresql-dump';
 import {
-  checkScript, hurry, moveBackScript, moveScript, NEW_CONNECTION, oldConnection, type OldServer, proofScript,
-  type Target, trialScript,
+  checkScript,
+  hurry,
+  moveBackScript,
+  moveScript,
+  NEW_CONNECTION,
+  oldConnection,
+  type OldServer,
+  proofScript,
+  type Target,
+  trialScript,
 } from './postgresql-scripts';
 import { parametersOf, spellings } from './postgresql-settings';
 import { kubectlIn, shellWord } from '../../advice/kubectl';
@@ -37,17 +45,24 @@ const USER = 999;
 export const postgresql: Adopter = {
   images: ['postgresql'],
   takeOver(servers): AsDatabase {
-    const primaries = servers.filter((each) =>
-      !/^(?:slave|replica)$/.test(each.take(...spellings('REPLICATION_MODE')) ?? ''));
+    const primaries = servers.filter(
+      (each) => !/^(?:slave|replica)$/.test(each.take(...spellings('REPLICATION_MODE')) ?? ''),
+    );
     const [primary] = primaries;
     if (primaries.length !== 1 || primary.replicas > 1) {
-      throw new CannotAdopt(`${servers[0].name} has `
-        + `${primaries.length === 0 ? 'no primary in the input' : 'several primaries'}, and a StatefulDatabase has `
-        + 'one. Give the command the whole release of the primary');
+      throw new CannotAdopt(
+        `${servers[0].name} has ` +
+          `${primaries.length === 0 ? 'no primary in the input' : 'several primaries'}, and a StatefulDatabase has ` +
+          'one. Give the command the whole release of the primary',
+      );
     }
     const all = servers.map(read);
     const { old, password, replication, certificate, parameters, hasMetrics } = all[servers.indexOf(primary)];
-    noteOtherParameters(servers, all.map((each) => each.parameters), parameters);
+    noteOtherParameters(
+      servers,
+      all.map((each) => each.parameters),
+      parameters,
+    );
     const replicas = servers.reduce((sum, each) => sum + each.replicas, 0);
     const [major, minor] = versionOf(primary);
     const release = /-debian-(\d+)/.exec(primary.tag)?.[1] ?? '';
@@ -55,8 +70,12 @@ export const postgresql: Adopter = {
       major >= OLDEST && minor !== undefined && Object.hasOwn(DEBIAN, release) ? Number(release) : undefined;
     const target = major >= OLDEST ? major : UPGRADED;
     if (target !== major) {
-      primary.mark(['image'], 'open', `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. `
-        + 'Test your applications and parameters with it');
+      primary.mark(
+        ['image'],
+        'open',
+        `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. ` +
+          'Test your applications and parameters with it',
+      );
     }
     const synchronous = Number(primary.take(...spellings('NUM_SYNCHRONOUS_REPLICAS')) ?? 0);
     const isEncrypted = certificate !== undefined;
@@ -66,13 +85,16 @@ export const postgresql: Adopter = {
       primary,
       dataPath: old.data,
       engine: call('Engine.postgresql', {
-        version: debian === undefined
-          ? `${target}-trixie`
-          : commented('Another release of Debian sorts text differently, and breaks the indexes.',
-            `${major}.${minor}-${DEBIAN[debian]}`),
+        version:
+          debian === undefined
+            ? `${target}-trixie`
+            : commented(
+                'Another release of Debian sorts text differently, and breaks the indexes.',
+                `${major}.${minor}-${DEBIAN[debian]}`,
+              ),
         parameters: {
           jit: commented('As before: the old image has no compiler for queries.', 'off'),
-          ...storageOf(primary, old.data).spec === undefined && OLD_LOG_SIZES,
+          ...(storageOf(primary, old.data).spec === undefined && OLD_LOG_SIZES),
           ...parameters,
           synchronous_standby_names: synchronous > 0 ? `ANY ${synchronous} (*)` : undefined,
         },
@@ -83,11 +105,17 @@ export const postgresql: Adopter = {
         'replication-password': replication ?? { secret: password.secret, key: 'replication-password' },
       },
       generated: replication ? [] : ['replication-password'],
-      certificate: certificate
-        && { ...certificate, ...names.length > 0 && { 'ca.crt': { ...certificate['tls.crt'], key: 'ca.crt' } } },
+      certificate: certificate && {
+        ...certificate,
+        ...(names.length > 0 && { 'ca.crt': { ...certificate['tls.crt'], key: 'ca.crt' } }),
+      },
       props: { metrics: hasMetrics || undefined },
       roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
-      ports: { 'tcp-postgresql': 5432, 'postgresql': 5432, ...hasMetrics && { 'http-metrics': 9187, 'metrics': 9187 } },
+      ports: {
+        'tcp-postgresql': 5432,
+        'postgresql': 5432,
+        ...(hasMetrics && { 'http-metrics': 9187, 'metrics': 9187 }),
+      },
       steps: { ...steps, forth: { ...steps.forth, checks: [...steps.forth.checks!, ...names] } },
       notTried: [
         target >= 18 && 'PostgreSQL 18 and later',
@@ -110,8 +138,10 @@ interface Settings {
 function read(server: ChartWorkload): Settings {
   const variables = (names: string): RegExp => new RegExp(`POSTGRES(?:QL)?_(?:${names})`);
   if (isYes(server.take('POSTGRESQL_ENABLE_LDAP'))) {
-    throw new CannotAdopt(`the clients of ${server.name} log in through LDAP, and the construct knows only passwords. `
-      + 'Give their roles passwords first');
+    throw new CannotAdopt(
+      `the clients of ${server.name} log in through LDAP, and the construct knows only passwords. ` +
+        'Give their roles passwords first',
+    );
   }
   const volume = server.take('POSTGRESQL_VOLUME_DIR') ?? '/bitnami/postgresql';
   const data = server.take('POSTGRESQL_DATA_DIR', 'PGDATA') ?? `${volume}/data`;
@@ -119,8 +149,10 @@ function read(server: ChartWorkload): Settings {
   const passwords = spellings(user === 'postgres' ? 'PASSWORD' : 'POSTGRES_PASSWORD');
   const password = server.secret(...passwords);
   if (password === undefined && server.peek(...spellings('MASTER_HOST')) === undefined) {
-    throw new CannotAdopt(`the superuser postgres of ${server.name} has no password in a Secret. The construct needs `
-      + 'one, and so does the check of the data: set one, and name it in auth.existingSecret or auth.postgresPassword');
+    throw new CannotAdopt(
+      `the superuser postgres of ${server.name} has no password in a Secret. The construct needs ` +
+        'one, and so does the check of the data: set one, and name it in auth.existingSecret or auth.postgresPassword',
+    );
   }
   const inData = 'the data have the role, its password and its database';
   server.secret(...spellings('PASSWORD'));
@@ -130,11 +162,19 @@ function read(server: ChartWorkload): Settings {
   const ofReplication = 'REPLICATION_USER|CLUSTER_APP_NAME|POSTGRES_PASSWORD(?:_FILE)?|MASTER_(?:HOST|PORT_NUMBER)';
   server.variables(variables(ofReplication), 'replaced', 'the construct sets up the replication');
   server.variables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
-  server.variables(/POSTGRESQL_PGAUDIT_\w+/, 'open', 'the official image has no pgaudit, so the audit log ends. '
-    + 'Give the construct an image that has it, and add its parameters');
+  server.variables(
+    /POSTGRESQL_PGAUDIT_\w+/,
+    'open',
+    'the official image has no pgaudit, so the audit log ends. ' +
+      'Give the construct an image that has it, and add its parameters',
+  );
   return {
     old: {
-      volume, data, passwords, port: server.take(...spellings('PORT_NUMBER')) ?? '5432', major: versionOf(server)[0],
+      volume,
+      data,
+      passwords,
+      port: server.take(...spellings('PORT_NUMBER')) ?? '5432',
+      major: versionOf(server)[0],
     },
     password: password!,
     replication: server.secret(...spellings('REPLICATION_PASSWORD')),
@@ -147,14 +187,18 @@ function read(server: ChartWorkload): Settings {
 /** An init container of the chart copies the Secret to the folder that the variables name. */
 function certificateOf(server: ChartWorkload): Settings['certificate'] {
   if (server.peek('POSTGRESQL_TLS_CA_FILE') !== undefined) {
-    throw new CannotAdopt(`the clients of ${server.name} log in with certificates (tls.certCAFilename), `
-      + 'and the construct knows only passwords. Give their roles passwords, and remove that value first');
+    throw new CannotAdopt(
+      `the clients of ${server.name} log in with certificates (tls.certCAFilename), ` +
+        'and the construct knows only passwords. Give their roles passwords, and remove that value first',
+    );
   }
   const source = list(server.pod, 'volumes').find(({ name }) => name === 'raw-certificates') ?? {};
   const [certificate, key] = ['CERT', 'KEY'].map((name): SecretKey => {
     const path = server.take(`POSTGRESQL_TLS_${name}_FILE`) ?? '';
-    const found = server.secretAt(path)
-      ?? { secret: text(object(source, 'secret'), 'secretName'), key: path.replace(/.*\//, '') };
+    const found = server.secretAt(path) ?? {
+      secret: text(object(source, 'secret'), 'secretName'),
+      key: path.replace(/.*\//, ''),
+    };
     if (found.secret === '' || found.key === '') {
       throw new CannotAdopt(`the certificate of ${server.name} is not in a Secret. Put it into one first`);
     }
@@ -166,7 +210,9 @@ function certificateOf(server: ChartWorkload): Settings['certificate'] {
 }
 
 function noteOtherParameters(
-  servers: readonly ChartWorkload[], all: readonly Settings['parameters'][], taken: Settings['parameters'],
+  servers: readonly ChartWorkload[],
+  all: readonly Settings['parameters'][],
+  taken: Settings['parameters'],
 ): void {
   servers.forEach((server, index) => {
     for (const [name, value] of Object.entries(all[index])) {
@@ -180,11 +226,15 @@ function noteOtherParameters(
 /** Standbys verify the certificate of the primary, which those of the chart do not. */
 function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): Step {
   const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}`;
-  const get = (field: string): string => kubectlIn(primary, `get secret ${shellWord(secret)} -o`
-    + ` ${shellWord(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`);
+  const get = (field: string): string =>
+    kubectlIn(
+      primary,
+      `get secret ${shellWord(secret)} -o` + ` ${shellWord(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`,
+    );
   return {
-    words: `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that `
-      + 'name. Those that the chart generates lack it, so issue a new one.',
+    words:
+      `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that ` +
+      'name. Those that the chart generates lack it, so issue a new one.',
     commands: [
       `${get('ca.crt')} | grep -q .`,
       `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${shellWord(host)} | grep 'does match'`,
@@ -195,17 +245,22 @@ function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): S
 function engineSteps(primary: ChartWorkload, old: OldServer, target: Target): EngineSteps {
   const { within } = storageOf(primary, old.data);
   if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within) || storageIf(primary, old.volume)?.within !== '') {
-    throw new CannotAdopt(`the data of ${primary.name} lie in /${within} of their mount, where the steps cannot move `
-      + 'them aside. Restore a dump to a new database');
+    throw new CannotAdopt(
+      `the data of ${primary.name} lie in /${within} of their mount, where the steps cannot move ` +
+        'them aside. Restore a dump to a new database',
+    );
   }
   // The places of the engine, which follow the official image.
-  const [mount, folder] = target.major >= 18
-    ? ['/var/lib/postgresql', `${target.major}/docker`]
-    : ['/var/lib/postgresql/data', 'pgdata'];
+  const [mount, folder] =
+    target.major >= 18 ? ['/var/lib/postgresql', `${target.major}/docker`] : ['/var/lib/postgresql/data', 'pgdata'];
   const check: Step = {
-    words: 'Check that the official image can take the data: version, password, extensions, locales, tablespaces'
-      + `${target.debian === undefined ? ', room for the dump. Then dump the schema, for the next step' : ''}.`,
-    commands: [execFile(primary, 'check.sh'), ...target.debian === undefined ? [execFile(primary, 'describe.sh')] : []],
+    words:
+      'Check that the official image can take the data: version, password, extensions, locales, tablespaces' +
+      `${target.debian === undefined ? ', room for the dump. Then dump the schema, for the next step' : ''}.`,
+    commands: [
+      execFile(primary, 'check.sh'),
+      ...(target.debian === undefined ? [execFile(primary, 'describe.sh')] : []),
+    ],
   };
   const proof = (file: string, container?: string): Step => ({
     words: 'Prove that this is the same database, and that it goes on from the last checkpoint of the stopped server.',
@@ -242,10 +297,11 @@ function engineSteps(primary: ChartWorkload, old: OldServer, target: Target): En
       ...forth,
       beforeStop: [ifRunning(primary, `${primary.name}-0`, execFile(primary, 'dump.sh'))],
       move: {
-        words: 'No official image can use this data folder, so restore the dump of the last step into a new one. It '
-          + 'gets the settings of the old one, such as default_text_search_config and those of ALTER SYSTEM, and the '
-          + 'rights in the schema public. Compare the rows of each table, the settings and the rights. The time grows '
-          + 'with the data. dump.sql and the old folder, in before-adopt, stay on the claim until you delete them.',
+        words:
+          'No official image can use this data folder, so restore the dump of the last step into a new one. It ' +
+          'gets the settings of the old one, such as default_text_search_config and those of ALTER SYSTEM, and the ' +
+          'rights in the schema public. Compare the rows of each table, the settings and the rights. The time grows ' +
+          'with the data. dump.sql and the old folder, in before-adopt, stay on the claim until you delete them.',
         script: restoreScript(folder, USER),
         owner,
         trial: {

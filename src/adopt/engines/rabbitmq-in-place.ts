@@ -6,7 +6,13 @@
 import { isYes } from './bitnami';
 import { Inventory } from './inventory';
 import {
-  fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, startsTogether, strategyObstacle, withPod,
+  fromSecret,
+  isKeptVariable,
+  isReplacedWhileRunning,
+  sameUser,
+  startsTogether,
+  strategyObstacle,
+  withPod,
 } from './rewritten-pod';
 import { exactVersion, requireSameServer, userOf } from './same-server';
 import { shellWord } from '../../advice/kubectl';
@@ -36,8 +42,9 @@ const AWAIT_QUORUM = 'timeout 100 rabbitmq-upgrade --timeout 90 await_online_quo
 
 /** The folder with the data of all node names, which is the mount path of the claim. */
 export const dataPathOf = (server: ChartWorkload): string | undefined =>
-  ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia']
-    .find((path) => storageIf(server, path) !== undefined);
+  ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia'].find(
+    (path) => storageIf(server, path) !== undefined,
+  );
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function obstacleOf(server: ChartWorkload): string | undefined {
@@ -45,8 +52,10 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   if (dataPathOf(server) === undefined) return 'its data are not on a claim';
   if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
   if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
-  const isKnown = server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) && server.peek('RABBITMQ_NODE_NAME')
-    && server.secret('RABBITMQ_ERL_COOKIE');
+  const isKnown =
+    server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) &&
+    server.peek('RABBITMQ_NODE_NAME') &&
+    server.secret('RABBITMQ_ERL_COOKIE');
   return isKnown
     ? strategyObstacle(server)
     : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
@@ -59,8 +68,9 @@ export function inPlace(server: ChartWorkload): AsWorkload {
   const onEach = (action: string): string[] => server.pods.map((pod) => inventory.run(action, pod));
   const members = { words: 'each node has started', commands: onEach('member') };
   const check = {
-    words: 'Check that each node has the version, user and folder of the input. As at any restart, '
-      + 'it will lose transient messages and queues.',
+    words:
+      'Check that each node has the version, user and folder of the input. As at any restart, ' +
+      'it will lose transient messages and queues.',
     commands: onEach('check'),
   };
   const proof = inventory.proof(server.target, members);
@@ -103,7 +113,7 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     HOME: '/tmp',
     RABBITMQ_NODENAME: node,
     RABBITMQ_MNESIA_BASE: dataPath,
-    ...server.take('RABBITMQ_MNESIA_DIR') ? { RABBITMQ_MNESIA_DIR: `${dataPath}/${node}` } : {},
+    ...(server.take('RABBITMQ_MNESIA_DIR') ? { RABBITMQ_MNESIA_DIR: `${dataPath}/${node}` } : {}),
     RABBITMQ_LOG_BASE: '/tmp',
     RABBITMQ_CONFIG_FILE: `${CONFIGURATION}/rabbitmq.conf`,
     RABBITMQ_CONFIG_FILES: `${CONFIGURATION}/custom*.conf`,
@@ -111,9 +121,10 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     RABBITMQ_ENABLED_PLUGINS: [...plugins].filter((each) => each !== '').join(),
     RABBITMQ_ENABLED_PLUGINS_FILE: '/tmp/enabled_plugins',
   };
-  const isScratch = (mount: JsonObject): boolean => text(mount, 'mountPath').startsWith('/opt/bitnami/')
-    && (/\/secrets\/?$/.test(text(mount, 'mountPath'))
-      || list(pod, 'volumes').some(({ name, emptyDir }) => name === mount.name && emptyDir !== undefined));
+  const isScratch = (mount: JsonObject): boolean =>
+    text(mount, 'mountPath').startsWith('/opt/bitnami/') &&
+    (/\/secrets\/?$/.test(text(mount, 'mountPath')) ||
+      list(pod, 'volumes').some(({ name, emptyDir }) => name === mount.name && emptyDir !== undefined));
   const ports = list(container, 'ports');
   const amqp = ports.find(({ name }) => name === 'amqp') ?? ports.find(({ name }) => String(name).startsWith('amqp'));
   const own = {
@@ -124,12 +135,13 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     command: ['bash', '-ec', '(umask 077; printenv COOKIE > ~/.erlang.cookie); exec rabbitmq-server'],
     args: undefined,
     env: [
-      ...list(container, 'env')
-        .filter((each) => isKeptVariable(each, OF_THE_IMAGE) || text(each, 'name').startsWith('MY_POD_')),
+      ...list(container, 'env').filter(
+        (each) => isKeptVariable(each, OF_THE_IMAGE) || text(each, 'name').startsWith('MY_POD_'),
+      ),
       ...Object.entries(values).map(([name, value]) => ({ name, value })),
       fromSecret('COOKIE', server.secret('RABBITMQ_ERL_COOKIE')!),
       // Otherwise a node that starts without data would have the password `guest`.
-      ...password ? [fromSecret('RABBITMQ_DEFAULT_PASS', password)] : [],
+      ...(password ? [fromSecret('RABBITMQ_DEFAULT_PASS', password)] : []),
     ],
     volumeMounts: list(container, 'volumeMounts').filter((each) => !isScratch(each)),
     lifecycle: server.replicas > 1 ? { preStop: { exec: { command: ['sh', '-c', AWAIT_QUORUM] } } } : undefined,
@@ -137,10 +149,14 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     livenessProbe: undefined,
     readinessProbe: readiness(server, numberIf(amqp ?? {}, 'containerPort') ?? 5672),
   };
-  for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE']
-    .filter((each) => isYes(server.peek(each)))) {
-    server.variables(new RegExp(name), 'open',
-      'the new servers do not do this at each start. Use rabbitmqctl when you need it');
+  for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE'].filter((each) =>
+    isYes(server.peek(each)),
+  )) {
+    server.variables(
+      new RegExp(name),
+      'open',
+      'the new servers do not do this at each start. Use rabbitmqctl when you need it',
+    );
   }
   server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
   server.variables(/MY_POD_\w+/, 'taken');
@@ -149,11 +165,14 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
   list(container, 'volumeMounts').forEach((each, index) => {
     if (isScratch(each)) server.mark(['volumeMounts', index], 'replaced', 'only the image used it');
   });
-  const dropped = server.containers(/^(?:prepare-plugins-dir|volume-permissions)$/, 'replaced',
-    'only the image needed it');
+  const dropped = server.containers(
+    /^(?:prepare-plugins-dir|volume-permissions)$/,
+    'replaced',
+    'only the image needed it',
+  );
   return withPod(server, {
     initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
-    containers: list(pod, 'containers').map((each) => each === container ? own : each),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
     volumes: [],
   });
 }
@@ -164,7 +183,7 @@ set -eo pipefail
 ask() { rabbitmqctl --silent "$@" < /dev/null; }
 
 check() {
-${requireSameServer(version, '$(ask eval \'rabbit_misc:version().\' | tr -d \'"\')', userOf(server))}
+${requireSameServer(version, "$(ask eval 'rabbit_misc:version().' | tr -d '\"')", userOf(server))}
   node=$(ask eval 'atom_to_list(node()).' | tr -d '"')
   folder=$(ask eval 'mnesia:system_info(directory).' | tr -d '"')
   if [ "$(realpath "$folder")" != "$(realpath ${shellWord(dataPath)})/$node" ] ||

@@ -1,7 +1,14 @@
 /** Bitnami's chart rabbitmq: github.com/bitnami/charts, rabbitmq/templates. */
 import { isYes } from './bitnami';
 import {
-  accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, newSecret, supportedVersion, voters,
+  accountForScripts,
+  configurationOf,
+  hasMetrics,
+  linesOf,
+  newCertificate,
+  newSecret,
+  supportedVersion,
+  voters,
 } from './carried-settings';
 import { dataPathOf, inPlace, obstacleOf } from './rabbitmq-in-place';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -32,9 +39,13 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
   if (settings.length > 0) {
     server.mounts(/^\/bitnami\/rabbitmq\/conf$/, 'replaced', 'its settings are in `configuration`');
   }
-  server.mounts(/^\/bitnami\/rabbitmq\/conf$/, 'open',
-    'rabbitmq.conf is in a Secret, which is not read. Add your own settings to `configuration`');
-  const plugins = (server.peek('RABBITMQ_PLUGINS') ?? '').split(/[\s,;]+/)
+  server.mounts(
+    /^\/bitnami\/rabbitmq\/conf$/,
+    'open',
+    'rabbitmq.conf is in a Secret, which is not read. Add your own settings to `configuration`',
+  );
+  const plugins = (server.peek('RABBITMQ_PLUGINS') ?? '')
+    .split(/[\s,;]+/)
     .filter((each) => each !== '' && !PLUGINS.test(each));
   if (plugins.length > 0) {
     server.variables(/RABBITMQ_PLUGINS/, 'open', `the new servers do not enable ${plugins.join(', ')}`);
@@ -45,32 +56,39 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
   if (isYes(server.peek('RABBITMQ_LOAD_DEFINITIONS'))) {
     server.variables(/RABBITMQ_LOAD_DEFINITIONS/, 'open', 'import the definitions into the new cluster');
   }
-  server.variables(/RABBITMQ_USERNAME/, 'open',
-    'the administrator of the new cluster is `admin`. This user comes with the definitions');
+  server.variables(
+    /RABBITMQ_USERNAME/,
+    'open',
+    'the administrator of the new cluster is `admin`. This user comes with the definitions',
+  );
   server.variables(/RABBITMQ_COMMUNITY_PLUGINS/, 'open', 'build an image with these plugins, and write it as `image`');
   const hasTls = server.mountAt('/opt/bitnami/rabbitmq/certs/any') !== undefined;
-  accountForScripts(server,
+  accountForScripts(
+    server,
     anyOf(
       /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|UPDATE_PASSWORD|MNESIA_DIR|LDAP_ENABLE|LOGS|ULIMIT_NOFILES)/,
       /RABBITMQ_(?:USE_LONGNAME|LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|PLUGINS|FEATURE_FLAGS)/,
       /RABBITMQ_(?:ERL_COOKIE|PASSWORD)(?:_FILE)?/,
     ),
-    /prepare-plugins-dir/);
+    /prepare-plugins-dir/,
+  );
   return {
     primary: server,
     dataPath: dataPathOf(server) ?? '/bitnami/rabbitmq/mnesia',
     engine: call('Engine.rabbitmq', {
-      version: supportedVersion(server, '4.0', '4.1'), configuration: unlessEmpty(configurationOf(settings, OWN)),
+      version: supportedVersion(server, '4.0', '4.1'),
+      configuration: unlessEmpty(configurationOf(settings, OWN)),
     }),
     replicas: voters(server),
     props: {
       ...newSecret(server, 'credentials', 'the keys password and erlang-cookie'),
-      ...hasTls ? newCertificate(server) : {},
+      ...(hasTls ? newCertificate(server) : {}),
       metrics: hasMetrics(server) ?? (/rabbitmq_prometheus/.test(server.peek('RABBITMQ_PLUGINS') ?? '') || undefined),
     },
-    ownMeans: `Its claims cannot be taken over, because ${obstacle}. `
-      + 'Deploy the new cluster, and copy users, virtual hosts and queues with `rabbitmqctl export_definitions` and '
-      + '`import_definitions`. They have no messages: switch the publishers first, and the consumers when the old '
-      + 'queues are empty.',
+    ownMeans:
+      `Its claims cannot be taken over, because ${obstacle}. ` +
+      'Deploy the new cluster, and copy users, virtual hosts and queues with `rabbitmqctl export_definitions` and ' +
+      '`import_definitions`. They have no messages: switch the publishers first, and the consumers when the old ' +
+      'queues are empty.',
   };
 }

@@ -36,8 +36,10 @@ exec "$cli" --raw -h 127.0.0.1 -p "$port" $tls "$@"`;
 const library = (server: ChartWorkload, { prefix, port }: OldServers): string => String.raw`set -eu
 fail() { echo "$*" >&2; exit 1; }
 client=${shellWord(client(prefix))}
-at() { pod=$1; shift; ${kubectlIn(server, `exec "$pod" -c ${prefix.toLowerCase()} -- sh -c`
-  + ' "$client" client "$@"')} | tr -d '\r'; }
+at() { pod=$1; shift; ${kubectlIn(
+  server,
+  `exec "$pod" -c ${prefix.toLowerCase()} -- sh -c` + ' "$client" client "$@"',
+)} | tr -d '\r'; }
 ask() { pod=$1; shift; at "$pod" ${shellWord(port)} 6379 "$@"; }
 must() { answer=$(ask "$@"); [ "$answer" = OK ] || fail "$*: $answer"; }
 field() { ask "$1" info "$2" | sed -n "s/^$3://p"; }`;
@@ -53,10 +55,14 @@ esac
 [ "$(field "$pod" persistence aof_enabled)" = ${old.isAppendOnly ? 1 : 0} ] ||
   fail 'appendonly is not as in the input, so the new server would load another file.'
 if ask "$pod" info persistence | grep -q '_status:err'; then fail "$pod cannot write its data to the volume."; fi
-${hasModules ? '' : String.raw`if ask "$pod" info modules | grep -vE 'name=(vectorset|lua),' | grep '^module:'; then
+${
+  hasModules
+    ? ''
+    : String.raw`if ask "$pod" info modules | grep -vE 'name=(vectorset|lua),' | grep '^module:'; then
   fail 'The new servers would not load these modules.'
 fi
-`}[ "$(ask "$pod" acl users | grep -cvx default)" = 0 ] ||
+`
+}[ "$(ask "$pod" acl users | grep -cvx default)" = 0 ] ||
   fail 'There are other users than default, which the new servers would not have.' \
     'All other checks have passed: declare the users with addDatabase, and go on.'
 echo 'The official image can take these data.'
@@ -71,8 +77,11 @@ export const stopScript = (server: ChartWorkload, old: OldServers): string => St
 first=${shellWord(server.pods[0])}
 ready= waiting=
 for pod in ${server.pods.map(shellWord).join(' ')}; do
-  state=$(${kubectlIn(server, 'get pod "$pod" --ignore-not-found -o'
-    + ' \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'')})
+  state=$(${kubectlIn(
+    server,
+    'get pod "$pod" --ignore-not-found -o' +
+      ' \'jsonpath={.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}\'',
+  )})
   case $state in True) ready="$ready $pod" ;; False) waiting=$pod ;; esac
 done
 if [ -z "$ready" ] && [ -n "$waiting" ] && [ "$#" = 0 ]; then
@@ -82,24 +91,35 @@ if [ -z "$ready" ]; then echo 'No server is ready, so the files stay as they are
 case "$ready " in " $first "*) ;; *) fail "$first is not ready, and it will be the primary. Wait for it." ;; esac
 primary=$(for each in $ready; do if [ "$(field "$each" replication role)" = master ]; then echo "$each"; fi; done)
 [ "$(echo "$primary" | wc -w)" -eq 1 ] || fail "There has to be one primary, and there are: $primary"
-${old.sentinel ? `# Otherwise a Sentinel would open another primary while the pods stop.
+${
+  old.sentinel
+    ? `# Otherwise a Sentinel would open another primary while the pods stop.
 for each in $ready; do
   answer=$(at "$each" ${shellWord(old.sentinel.port)} 26379 sentinel remove ${shellWord(old.sentinel.name)})
   case $answer in OK | *'No such master'*) ;; *) fail "The Sentinel of $each answers: $answer" ;; esac
 done
-` : ''}must "$primary" client pause 3600000 write
+`
+    : ''
+}must "$primary" client pause 3600000 write
 offset=$(field "$primary" replication master_repl_offset)
 for each in $ready; do
   if [ "$each" != "$primary" ]; then
     until [ "$(field "$each" replication master_repl_offset)" -ge "$offset" ]; do echo "$each is behind."; sleep 1; done
-  fi${old.isAppendOnly ? '' : String.raw`
+  fi${
+    old.isAppendOnly
+      ? ''
+      : String.raw`
   while [ "$(field "$each" persistence rdb_bgsave_in_progress)" = 1 ]; do sleep 1; done
-  must "$each" save`}
+  must "$each" save`
+  }
 done
 keys=$(ask "$primary" info keyspace)
 case $keys in *Keyspace*) ;; *) fail "$primary does not tell its keys." ;; esac
-echo "$keys" | ${COUNT} | ${kubectlIn(server, `exec -i "$first" -c ${old.prefix.toLowerCase()} -- sh -c`
-  + ` ${shellWord(`cd ${shellWord(old.data)} 2> /dev/null || cd /data; cat > ${MARK}`)}`)}
+echo "$keys" | ${COUNT} | ${kubectlIn(
+  server,
+  `exec -i "$first" -c ${old.prefix.toLowerCase()} -- sh -c` +
+    ` ${shellWord(`cd ${shellWord(old.data)} 2> /dev/null || cd /data; cat > ${MARK}`)}`,
+)}
 echo "Writes have stopped at offset $offset."
 `;
 
@@ -109,8 +129,10 @@ echo "Writes have stopped at offset $offset."
 export const hurryScript = (server: ChartWorkload, old: OldServers, sentinelPort: string): string =>
   String.raw`${library(server, old)}
 for each in ${server.pods.map(shellWord).join(' ')}; do
-  until state=$(${kubectlIn(server, 'get pod "$each" --ignore-not-found -o \'jsonpath=at'
-    + ' {.metadata.deletionTimestamp}\'')}) && [ "$state" != 'at ' ]; do sleep 1; done
+  until state=$(${kubectlIn(
+    server,
+    'get pod "$each" --ignore-not-found -o \'jsonpath=at' + " {.metadata.deletionTimestamp}'",
+  )}) && [ "$state" != 'at ' ]; do sleep 1; done
   if [ -n "$state" ]; then
     { at "$each" ${shellWord(sentinelPort)} 26379 shutdown; ask "$each" shutdown; } > /dev/null 2>&1 &
   fi

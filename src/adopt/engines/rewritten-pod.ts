@@ -10,8 +10,10 @@ import { OWNER_IS_GONE, withoutOwner } from '../owner';
 import { without } from '../plain';
 import { withOwnAntiAffinity } from '../properties';
 
-export const fromSecret = (name: string, { secret, key }: SecretKey): JsonObject =>
-  ({ name, valueFrom: { secretKeyRef: { name: secret, key } } });
+export const fromSecret = (name: string, { secret, key }: SecretKey): JsonObject => ({
+  name,
+  valueFrom: { secretKeyRef: { name: secret, key } },
+});
 
 /** Variables that the charts set for the scripts of all images. */
 const OF_ALL_CHARTS = /BITNAMI_DEBUG|OPENSSL_FIPS|ALLOW_EMPTY_PASSWORD|MY_POD_\w+/;
@@ -50,15 +52,27 @@ interface Changes {
 export function withPod(server: ChartWorkload, { initContainers, containers, volumes }: Changes): JsonObject {
   const { set, spec, pod, account } = server;
   const all = [...initContainers, ...containers];
-  requireReferences(server, containers.find(({ name }) => name === server.containerName)!);
+  requireReferences(
+    server,
+    containers.find(({ name }) => name === server.containerName)!,
+  );
   for (const field of [
-    'image', 'command', 'args', 'securityContext', 'startupProbe', 'livenessProbe', 'readinessProbe',
+    'image',
+    'command',
+    'args',
+    'securityContext',
+    'startupProbe',
+    'livenessProbe',
+    'readinessProbe',
   ]) {
     server.mark([field], 'replaced', 'the official image needs another');
   }
   server.variables(OF_ALL_CHARTS, 'replaced', 'only the scripts of the image read it');
-  server.mark(['envFrom'], 'open',
-    'the container keeps it, but the new server does not read the variables of Bitnami\'s image');
+  server.mark(
+    ['envFrom'],
+    'open',
+    "the container keeps it, but the new server does not read the variables of Bitnami's image",
+  );
   for (const field of ['initContainers', 'containers']) {
     list(pod, field).forEach((container, index) => {
       if (!all.includes(container) || bitnamiName(container) === undefined) return;
@@ -74,7 +88,7 @@ export function withPod(server: ChartWorkload, { initContainers, containers, vol
   const [labels, annotations] = ['labels', 'annotations'].map((field) => {
     const [written, selector] = [object(metadata, field), object(object(spec, 'selector'), 'matchLabels')];
     const own = Object.entries(withoutOwner(written)).filter(([key, value]) => !isOfOldPod(key, value));
-    const kept = { ...Object.fromEntries(own), ...field === 'labels' ? selector : {} };
+    const kept = { ...Object.fromEntries(own), ...(field === 'labels' ? selector : {}) };
     for (const key of Object.keys(written).filter((each) => !(each in kept))) {
       account.mark(set, ['spec', 'template', 'metadata', field, key], 'replaced', OWNER_IS_GONE);
     }
@@ -95,19 +109,23 @@ export function withPod(server: ChartWorkload, { initContainers, containers, vol
 function requireReferences(server: ChartWorkload, written: JsonObject): void {
   const namesIn = (container: JsonObject): string[] => list(container, 'env').map((each) => text(each, 'name'));
   const values = JSON.stringify([written.env, written.args]);
-  const lost = namesIn(server.container)
-    .find((name) => !namesIn(written).includes(name) && values.includes(`$(${name})`));
+  const lost = namesIn(server.container).find(
+    (name) => !namesIn(written).includes(name) && values.includes(`$(${name})`),
+  );
   if (lost === undefined) return;
-  throw new CannotAdopt(`a setting of ${server.name} refers to $(${lost}), which the new servers lack. `
-    + 'Write it without that variable first');
+  throw new CannotAdopt(
+    `a setting of ${server.name} refers to $(${lost}), which the new servers lack. ` +
+      'Write it without that variable first',
+  );
 }
 
 /** A Deployment with one server becomes a set that mounts the same claim. */
 function specOfSet({ set, spec, account, name, replicas }: ChartWorkload): JsonObject {
   if (set.kind === 'StatefulSet') return spec;
   if (replicas !== 1) {
-    throw new CannotAdopt(`Deployment ${name} has ${replicas} replicas, and its claim is for one server. `
-      + 'Scale it to 1 first');
+    throw new CannotAdopt(
+      `Deployment ${name} has ${replicas} replicas, and its claim is for one server. ` + 'Scale it to 1 first',
+    );
   }
   const own = ['strategy', 'progressDeadlineSeconds'];
   for (const path of [['kind'], ...own.map((field) => ['spec', field])]) {
@@ -117,7 +135,11 @@ function specOfSet({ set, spec, account, name, replicas }: ChartWorkload): JsonO
 }
 
 /** Leaves out undefined fields, empty lists and empty annotations, as the objects of the input do. */
-const withoutEmpty = (raw: JsonObject): JsonObject => JSON.parse(JSON.stringify(raw, (key, value) =>
-  Array.isArray(value) && value.length === 0 || key === 'annotations' && Object.keys(value ?? {}).length === 0
-    ? undefined
-    : value));
+const withoutEmpty = (raw: JsonObject): JsonObject =>
+  JSON.parse(
+    JSON.stringify(raw, (key, value) =>
+      (Array.isArray(value) && value.length === 0) || (key === 'annotations' && Object.keys(value ?? {}).length === 0)
+        ? undefined
+        : value,
+    ),
+  );

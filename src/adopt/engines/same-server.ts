@@ -19,20 +19,25 @@ const BITNAMI_USER = 1001;
 export function exactVersion({ tag, set, name }: ChartWorkload): string {
   const label = text(object(object(set.raw, 'metadata'), 'labels'), 'app.kubernetes.io/version');
   const [known] = /^\d+(?:\.\d+)*/.exec(tag) ?? [''];
-  const [version] = [tag, label].flatMap((each) => /^\d+\.\d+\.\d+/.exec(each)?.[0] ?? [])
+  const [version] = [tag, label]
+    .flatMap((each) => /^\d+\.\d+\.\d+/.exec(each)?.[0] ?? [])
     .filter((each) => known === '' || `${known}.`.startsWith(`${each}.`) || `${each}.`.startsWith(`${known}.`));
   if (version !== undefined) return version;
-  throw new CannotAdopt(`the image of StatefulSet ${name} does not name its exact version. A newer server would `
-    + 'upgrade the data, and prevent a rollback. Ask the running server for its version, such as 8.0.41, '
-    + `and write that ${IN_THE_LABEL}`);
+  throw new CannotAdopt(
+    `the image of StatefulSet ${name} does not name its exact version. A newer server would ` +
+      'upgrade the data, and prevent a rollback. Ask the running server for its version, such as 8.0.41, ' +
+      `and write that ${IN_THE_LABEL}`,
+  );
 }
 
 /** @throws CannotAdopt if the engine does not run this version */
 export function requireSince({ name }: ChartWorkload, version: string, since: string): void {
   if (compared(parsed(version), parsed(since)) >= 0) return;
-  throw new CannotAdopt(`StatefulSet ${name} runs ${version}, and the construct needs ${since} or later. `
-    + 'Upgrade the release first, with an image of bitnamilegacy, or deploy a StatefulDatabase under another name and '
-    + 'load a dump into it');
+  throw new CannotAdopt(
+    `StatefulSet ${name} runs ${version}, and the construct needs ${since} or later. ` +
+      'Upgrade the release first, with an image of bitnamilegacy, or deploy a StatefulDatabase under another name and ' +
+      'load a dump into it',
+  );
 }
 
 export interface User {
@@ -46,8 +51,10 @@ export function userOf({ pod, container, name }: ChartWorkload): User {
   const context = { ...object(pod, 'securityContext'), ...object(container, 'securityContext') };
   const user = numberIf(context, 'runAsUser') ?? BITNAMI_USER;
   if (user === 0) {
-    throw new CannotAdopt(`StatefulSet ${name} starts as root, so the owner of its files is not known. `
-      + `Run the release as the user ${BITNAMI_USER} first, with volumePermissions.enabled=true`);
+    throw new CannotAdopt(
+      `StatefulSet ${name} starts as root, so the owner of its files is not known. ` +
+        `Run the release as the user ${BITNAMI_USER} first, with volumePermissions.enabled=true`,
+    );
   }
   return { user, group: numberIf(context, 'runAsGroup'), fsGroup: numberIf(context, 'fsGroup') };
 }
@@ -65,6 +72,8 @@ export const requireSameServer = (version: string, running: string, { user }: Us
 /** @throws CannotAdopt unless all sets have the same version */
 export function requireOneVersion(versions: readonly string[], servers: readonly ChartWorkload[]): string {
   if (new Set(versions).size === 1) return versions[0];
-  throw new CannotAdopt(`${servers.map(({ name }) => name).join(' and ')} have the versions ${versions.join(' and ')}. `
-    + 'Finish the upgrade first');
+  throw new CannotAdopt(
+    `${servers.map(({ name }) => name).join(' and ')} have the versions ${versions.join(' and ')}. ` +
+      'Finish the upgrade first',
+  );
 }

@@ -21,12 +21,19 @@ const SCRIPT = 'zookeeper.sh';
 
 /** The settings of zoo.cfg by their variables. */
 const SETTINGS = new Map([
-  ['TICK_TIME', 'tickTime'], ['INIT_LIMIT', 'initLimit'], ['SYNC_LIMIT', 'syncLimit'],
-  ['PRE_ALLOC_SIZE', 'preAllocSize'], ['SNAPCOUNT', 'snapCount'],
-  ['MAX_CNXNS', 'maxCnxns'], ['MAX_CLIENT_CNXNS', 'maxClientCnxns'], ['MAX_SESSION_TIMEOUT', 'maxSessionTimeout'],
-  ['AUTOPURGE_INTERVAL', 'autopurge.purgeInterval'], ['AUTOPURGE_RETAIN_COUNT', 'autopurge.snapRetainCount'],
+  ['TICK_TIME', 'tickTime'],
+  ['INIT_LIMIT', 'initLimit'],
+  ['SYNC_LIMIT', 'syncLimit'],
+  ['PRE_ALLOC_SIZE', 'preAllocSize'],
+  ['SNAPCOUNT', 'snapCount'],
+  ['MAX_CNXNS', 'maxCnxns'],
+  ['MAX_CLIENT_CNXNS', 'maxClientCnxns'],
+  ['MAX_SESSION_TIMEOUT', 'maxSessionTimeout'],
+  ['AUTOPURGE_INTERVAL', 'autopurge.purgeInterval'],
+  ['AUTOPURGE_RETAIN_COUNT', 'autopurge.snapRetainCount'],
   ['DATA_LOG_DIR', 'dataLogDir'],
-  ['4LW_COMMANDS_WHITELIST', '4lw.commands.whitelist'], ['ADMIN_SERVER_PORT_NUMBER', 'admin.serverPort'],
+  ['4LW_COMMANDS_WHITELIST', '4lw.commands.whitelist'],
+  ['ADMIN_SERVER_PORT_NUMBER', 'admin.serverPort'],
 ]);
 
 export const settingOf = (rest: string): string | undefined =>
@@ -53,9 +60,12 @@ export function obstacleOf(server: ChartWorkload): string | undefined {
   if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) {
     return 'the image writes its files for SASL or TLS';
   }
-  const isOwn = server.file('/opt/bitnami/zookeeper/conf/zoo.cfg') || isOn('RECONFIG_ENABLED')
-    || server.peek('ZOO_PEER_TYPE') || server.container.envFrom
-    || variablesOf(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
+  const isOwn =
+    server.file('/opt/bitnami/zookeeper/conf/zoo.cfg') ||
+    isOn('RECONFIG_ENABLED') ||
+    server.peek('ZOO_PEER_TYPE') ||
+    server.container.envFrom ||
+    variablesOf(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
   return isOwn ? 'not all of its settings are variables in the input' : strategyObstacle(server);
 }
 
@@ -67,7 +77,7 @@ export function inPlace(server: ChartWorkload): AsWorkload {
   const flags = server.take('JVMFLAGS', 'ZOO_JVMFLAGS') ?? '';
   const members = membersOf(server);
   const isEnsemble = members.length > 1;
-  const ownFlags = ['-Dzookeeper.electionPortBindRetry=0', ...isEnsemble ? [NO_EMPTY_VOTE] : []].join(' ');
+  const ownFlags = ['-Dzookeeper.electionPortBindRetry=0', ...(isEnsemble ? [NO_EMPTY_VOTE] : [])].join(' ');
   const configuration = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -83,8 +93,9 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     command: isEnsemble ? ['bash', '-ec', START_MEMBER] : ['zkServer.sh', 'start-foreground'],
     args: undefined,
     env: [
-      ...list(container, 'env')
-        .filter((each) => isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/)),
+      ...list(container, 'env').filter((each) =>
+        isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/),
+      ),
       { name: 'JVMFLAGS', value: `-Xms${heap}m -Xmx${heap}m ${ownFlags} ${flags}`.trim() },
       { name: 'ZOO_LOG_DIR', value: '/tmp' },
     ],
@@ -99,16 +110,24 @@ export function inPlace(server: ChartWorkload): AsWorkload {
       timeoutSeconds: 5,
     },
   };
-  server.mark(['command'], isEnsemble ? 'open' : 'replaced', `the container starts the server itself${isEnsemble
-    ? `. A new server needs its line in zoo.cfg. A new ensemble starts only without ${NO_EMPTY_VOTE}` : ''}`);
-  server.variables(/POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/, 'replaced',
-    'only the scripts of the image read it');
+  server.mark(
+    ['command'],
+    isEnsemble ? 'open' : 'replaced',
+    `the container starts the server itself${
+      isEnsemble ? `. A new server needs its line in zoo.cfg. A new ensemble starts only without ${NO_EMPTY_VOTE}` : ''
+    }`,
+  );
+  server.variables(
+    /POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/,
+    'replaced',
+    'only the scripts of the image read it',
+  );
   server.variables(/ZOO_\w+/, 'open', 'only the image of Bitnami reads it. If you need it, add its setting to zoo.cfg');
   server.mounts(ofImage, 'replaced', 'only the scripts of the image and the chart used it');
   const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
   const set = withPod(server, {
     initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
-    containers: list(pod, 'containers').map((each) => each === container ? own : each),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
     volumes: [{ name: 'settings', configMap: { name: configuration.metadata.name } }],
   });
   return {
@@ -123,7 +142,10 @@ export function inPlace(server: ChartWorkload): AsWorkload {
 
 /** The address of each server, and its id if the chart has written one. */
 const membersOf = (server: ChartWorkload): string[][] =>
-  (server.take('ZOO_SERVERS') ?? '').split(/[\s,;]+/).filter((each) => each !== '').map((each) => each.split('::'));
+  (server.take('ZOO_SERVERS') ?? '')
+    .split(/[\s,;]+/)
+    .filter((each) => each !== '')
+    .map((each) => each.split('::'));
 
 function fileOf(server: ChartWorkload, port: number, members: readonly string[][]): string {
   const settings = variablesOf(server, 'ZOO_', settingOf);
@@ -137,22 +159,25 @@ function fileOf(server: ChartWorkload, port: number, members: readonly string[][
     'syncLimit': 5,
     'quorumListenOnAllIPs': isYes(server.take('ZOO_LISTEN_ALLIPS_ENABLED')),
     'admin.enableServer': isYes(server.take('ZOO_ENABLE_ADMIN_SERVER') ?? 'yes'),
-    ...hasMetrics && {
+    ...(hasMetrics && {
       'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
       'metricsProvider.httpPort': server.take('ZOO_PROMETHEUS_METRICS_PORT_NUMBER') ?? 7000,
-    },
+    }),
     ...Object.fromEntries(settings.filter(({ value }) => value).map(({ name, value }) => [name, value])),
-    ...members.length > 1
-      && Object.fromEntries(members.map(([address, id], index) => [`server.${id ?? index + 1}`, `${address};${port}`])),
+    ...(members.length > 1 &&
+      Object.fromEntries(members.map(([address, id], index) => [`server.${id ?? index + 1}`, `${address};${port}`]))),
   };
-  return Object.entries(lines).map(([name, value]) => `${name}=${value}\n`).join('');
+  return Object.entries(lines)
+    .map(([name, value]) => `${name}=${value}\n`)
+    .join('');
 }
 
 function steps(server: ChartWorkload): Pick<AsWorkload['steps'], 'forth' | 'back'> {
   const run = (action: string, pod?: string): string => execFile(server, SCRIPT, { pod }, `bash -s ${action}`);
   const check: Step = {
-    words: 'Check that all servers have a leader, and the version, user and folder of the input. '
-      + 'Record the id of the last transaction.',
+    words:
+      'Check that all servers have a leader, and the version, user and folder of the input. ' +
+      'Record the id of the last transaction.',
     commands: [
       ...server.pods.map((pod) => run('check', pod)),
       `position=$(${run('position')})`,
@@ -173,7 +198,7 @@ field() { exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; sed -n "s/^$1: /
 
 check() {
   field Mode
-${requireSameServer(version, '$(field \'Zookeeper version\')', userOf(server))}
+${requireSameServer(version, "$(field 'Zookeeper version')", userOf(server))}
   if ! grep -qx 'dataDir=${DATA}' /opt/bitnami/zookeeper/conf/zoo.cfg; then
     echo 'The data are not in ${DATA}.' >&2; exit 1
   fi

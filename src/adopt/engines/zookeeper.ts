@@ -1,7 +1,14 @@
 /** Bitnami's chart zookeeper: github.com/bitnami/charts, zookeeper/templates. */
 import { isYes } from './bitnami';
 import {
-  accountForScripts, configurationOf, hasMetrics, linesOf, newCertificate, supportedVersion, variablesOf, voters,
+  accountForScripts,
+  configurationOf,
+  hasMetrics,
+  linesOf,
+  newCertificate,
+  supportedVersion,
+  variablesOf,
+  voters,
 } from './carried-settings';
 import { DATA, inPlace, obstacleOf, settingOf } from './zookeeper-in-place';
 import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
@@ -30,28 +37,35 @@ function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
   server.mounts(/\/zoo\.cfg$/, 'replaced', 'its settings are in `configuration`');
   const configuration = configurationOf(settings, OWN);
   if (['ZOO_ENABLE_AUTH', 'ZOO_ENABLE_QUORUM_AUTH'].some((name) => isYes(server.peek(name)))) {
-    server.variables(/ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|(?:CLIENT|SERVER|QUORUM)_\w*(?:USER|PASSWORD)\w*)/, 'open',
-      'the new servers have no SASL. Restrict who can reach them with `clients`');
+    server.variables(
+      /ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|(?:CLIENT|SERVER|QUORUM)_\w*(?:USER|PASSWORD)\w*)/,
+      'open',
+      'the new servers have no SASL. Restrict who can reach them with `clients`',
+    );
   }
   const hasTls = isYes(server.peek('ZOO_TLS_CLIENT_ENABLE'));
   const hasPort = isYes(server.peek('ZOO_ENABLE_PROMETHEUS_METRICS'));
-  accountForScripts(server,
+  accountForScripts(
+    server,
     anyOf(
       /ALLOW_ANONYMOUS_LOGIN|ZOO_(?:DATA_LOG_DIR|\w*PORT_NUMBER|4LW_\w+|LISTEN_ALLIPS_ENABLED|SERVERS)/,
       /ZOO_(?:ENABLE_\w+|HEAP_SIZE|LOG_LEVEL|TLS_\w+)/,
     ),
-    /init-certs/);
+    /init-certs/,
+  );
   return {
     primary: server,
     dataPath: DATA,
     engine: call('Engine.zookeeper', {
-      version: supportedVersion(server, '3.8', '3.9'), configuration: unlessEmpty(configuration),
+      version: supportedVersion(server, '3.8', '3.9'),
+      configuration: unlessEmpty(configuration),
     }),
     replicas: voters(server),
-    props: { ...hasTls ? newCertificate(server) : {}, metrics: hasMetrics(server) ?? (hasPort || undefined) },
-    ownMeans: `Its claims cannot be taken over, because ${obstacle}. `
-      + 'ZooKeeper does not copy between ensembles. Either let the applications create their nodes anew, or stop both '
-      + 'ensembles, and copy the snapshots and transaction logs in /bitnami/zookeeper/data/version-2 to the volumes of '
-      + 'each new server.',
+    props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) ?? (hasPort || undefined) },
+    ownMeans:
+      `Its claims cannot be taken over, because ${obstacle}. ` +
+      'ZooKeeper does not copy between ensembles. Either let the applications create their nodes anew, or stop both ' +
+      'ensembles, and copy the snapshots and transaction logs in /bitnami/zookeeper/data/version-2 to the volumes of ' +
+      'each new server.',
   };
 }

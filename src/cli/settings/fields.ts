@@ -4,7 +4,17 @@ import type { Gates } from '../../kubernetes/gates';
 import { readConfiguration } from '../../manifest/configuration';
 import { FAIL_ON, type FailOn, type Location, SEVERITIES, type Severity } from '../../manifest/diagnostic';
 import {
-  type Read, type Reading, absent, flagOf, listOf, mapOf, oneOf, optional, record, required, validText,
+  type Read,
+  type Reading,
+  absent,
+  flagOf,
+  listOf,
+  mapOf,
+  oneOf,
+  optional,
+  record,
+  required,
+  validText,
 } from '../../manifest/fields';
 import { nearest } from '../../manifest/nearest';
 import type { ManifestFile } from '../../manifest/read';
@@ -50,9 +60,11 @@ export const RULES: readonly string[] = GUARANTEES.map(({ id }) => id);
 /** The rules that can be accepted. Those of `plan` are among them; their severity cannot be changed. */
 export const ACCEPTABLE: readonly string[] = [...RULES, ...PLAN_RULES.map((rule) => `plan/${rule}`)];
 
-const unknownRule = (rules: readonly string[]) => (rule: string): readonly string[] =>
-  rules.includes(rule) ? [] : [`there is no such rule; the nearest are ${nearest(rule, rules).join(', ')}`];
-const notEmpty = (text: string): readonly string[] => text.trim() === '' ? ['it is empty'] : [];
+const unknownRule =
+  (rules: readonly string[]) =>
+  (rule: string): readonly string[] =>
+    rules.includes(rule) ? [] : [`there is no such rule; the nearest are ${nearest(rule, rules).join(', ')}`];
+const notEmpty = (text: string): readonly string[] => (text.trim() === '' ? ['it is empty'] : []);
 /** Refuses the characters that have a meaning in `--unit`. */
 const pathOfUnit = (path: string): readonly string[] =>
   /[=,]/.test(path) ? ['a path with = or , cannot be named'] : notEmpty(path);
@@ -76,7 +88,11 @@ const day: Read<string> = validText('the day of until', (text) => {
 
 const acceptance: Read<AcceptanceSetting> = record('an acceptance', {
   rule: required(validText('the rule', unknownRule(ACCEPTABLE))),
-  set: absent(validText('the set', (name) => /^[^/\s]+(\/[^/\s]+)?$/.test(name) ? [] : ['it is not a name such as db or prod/db'])),
+  set: absent(
+    validText('the set', (name) =>
+      /^[^/\s]+(\/[^/\s]+)?$/.test(name) ? [] : ['it is not a name such as db or prod/db'],
+    ),
+  ),
   reason: required(validText('the reason', notEmpty)),
   until: absent(day),
 });
@@ -124,7 +140,8 @@ function check({ kubernetes, featureGates, accept }: Omit<SettingsFile, 'at'>, r
   const known = new Set<string>();
   accept.forEach(({ rule, set }, index) => {
     const key = JSON.stringify([rule, set]);
-    if (known.has(key)) reading.mistake(['accept', index], `${rule} is accepted twice for the same set`, 'keep one of them');
+    if (known.has(key))
+      reading.mistake(['accept', index], `${rule} is accepted twice for the same set`, 'keep one of them');
     known.add(key);
   });
 }

@@ -47,7 +47,7 @@ export function withSettings<F extends SettingsFlags>(flags: F, paths: readonly 
   const file = findSettings();
   if (file === undefined) return flags;
   const read = settingsIn(file);
-  const beside = (path: string): string => posix.isAbsolute(path) ? path : posix.join(posix.dirname(file.path), path);
+  const beside = (path: string): string => (posix.isAbsolute(path) ? path : posix.join(posix.dirname(file.path), path));
   const { kubernetes, featureGates, cluster, failOn, units } = read;
   refuseMissing(read, beside);
   const unit = units
@@ -57,18 +57,18 @@ export function withSettings<F extends SettingsFlags>(flags: F, paths: readonly 
   const isOver = <A extends AcceptanceSetting>(each: A): each is A & { readonly until: string } =>
     each.until !== undefined && each.until < today();
   return {
-    ...kubernetes === undefined ? {} : { kubernetes },
-    ...featureGates === undefined
+    ...(kubernetes === undefined ? {} : { kubernetes }),
+    ...(featureGates === undefined
       ? {}
-      : { featureGates: Object.entries(featureGates).map(([gate, value]) => `${gate}=${value}`) },
-    ...cluster === undefined ? {} : { cluster: beside(cluster) },
-    ...failOn === undefined ? {} : { failOn },
-    ...unit === undefined || unit.length === 0 ? {} : { unit },
+      : { featureGates: Object.entries(featureGates).map(([gate, value]) => `${gate}=${value}`) }),
+    ...(cluster === undefined ? {} : { cluster: beside(cluster) }),
+    ...(failOn === undefined ? {} : { failOn }),
+    ...(unit === undefined || unit.length === 0 ? {} : { unit }),
     ...flags,
     settings: {
       path: file.path,
       ignore: read.ignore,
-      ...read.fetch && { fetch: true },
+      ...(read.fetch && { fetch: true }),
       accept: accept.filter((each) => !isOver(each)),
       expired: accept.filter(isOver),
       severities: read.severities,
@@ -89,7 +89,8 @@ function findSettings(): InputFile | undefined {
 
 /** The settings for fetching, from the old version: a change must not allow itself anything. */
 export function fetchSettingsIn({ bytesAt, kindAt }: Disk, from: string): Pick<SettingsFile, 'fetch' | 'fetchFrom'> {
-  const path = [...foldersUpFrom(from)].map((folder) => posix.join(folder, SETTINGS_FILE))
+  const path = [...foldersUpFrom(from)]
+    .map((folder) => posix.join(folder, SETTINGS_FILE))
     .find((each) => kindAt(each) === 'file');
   const bytes = path === undefined ? undefined : bytesAt(path);
   try {
@@ -103,8 +104,13 @@ export function fetchSettingsIn({ bytesAt, kindAt }: Disk, from: string): Pick<S
 
 /** Checks the paths here: later errors would name options, such as --cluster, which the user did not type. */
 function refuseMissing({ cluster, units = [], at }: SettingsFile, beside: (path: string) => string): void {
-  const mistake = (message: string, advice: string, field: readonly (string | number)[]): Diagnostic =>
-    ({ rule: 'settings/file', severity: 'error', message, advice, where: at(...field) });
+  const mistake = (message: string, advice: string, field: readonly (string | number)[]): Diagnostic => ({
+    rule: 'settings/file',
+    severity: 'error',
+    message,
+    advice,
+    where: at(...field),
+  });
   const missing = (what: 'file' | 'folder', path: string, ...field: readonly (string | number)[]): Diagnostic[] => {
     const exists = existsSync(beside(path)) && statSync(beside(path)).isDirectory() === (what === 'folder');
     const advice = 'write its path as seen from the settings file';
@@ -116,7 +122,7 @@ function refuseMissing({ cluster, units = [], at }: SettingsFile, beside: (path:
     return isFine ? [] : [mistake(message, 'leave them out, or name the chart', ['units', index, 'values', 0])];
   };
   const mistakes = [
-    ...cluster === undefined ? [] : missing('file', cluster, 'cluster'),
+    ...(cluster === undefined ? [] : missing('file', cluster, 'cluster')),
     ...units.flatMap(({ path, values }, index) => [
       ...missing('folder', path, 'units', index, 'path'),
       ...values.flatMap((file, item) => missing('file', file, 'units', index, 'values', item)),

@@ -30,7 +30,7 @@ export const newQueueMemory = (): QueueMemory =>
 export const isLarge = (states: number): boolean => states >= LARGE_SEARCH;
 
 const blockAt = (memory: QueueMemory, block: number): Int32Array =>
-  memory.subarray(RING + block % BLOCKS * BLOCK_NUMBERS, RING + (block % BLOCKS + 1) * BLOCK_NUMBERS);
+  memory.subarray(RING + (block % BLOCKS) * BLOCK_NUMBERS, RING + ((block % BLOCKS) + 1) * BLOCK_NUMBERS);
 
 const textIn = (memory: QueueMemory): Uint8Array => new Uint8Array(memory.buffer, 4 * TEXT, 4 * (RING - TEXT));
 
@@ -45,8 +45,8 @@ function expandNext(memory: QueueMemory, expand: (block: Int32Array) => void): b
     } catch {
       // The block is not whole, so the search goes on alone, and reports the error if it recurs.
     }
-    Atomics.store(memory, EXPANDED + block % BLOCKS, block + 1);
-    Atomics.notify(memory, EXPANDED + block % BLOCKS);
+    Atomics.store(memory, EXPANDED + (block % BLOCKS), block + 1);
+    Atomics.notify(memory, EXPANDED + (block % BLOCKS));
     return true;
   }
 }
@@ -63,7 +63,7 @@ export function openQueue(memory: QueueMemory, search: SharedSearch): BlockQueue
   let first = Atomics.load(memory, APPENDED);
 
   const waitFor: BlockQueue['waitFor'] = (position, expand) => {
-    const at = EXPANDED + (first + position) % BLOCKS;
+    const at = EXPANDED + ((first + position) % BLOCKS);
     for (let last = Atomics.load(memory, at); last !== first + position + 1; last = Atomics.load(memory, at)) {
       if (Atomics.load(memory, STATE) === BROKEN) return false;
       if (!expandNext(memory, expand)) Atomics.wait(memory, at, last, PATIENCE);
@@ -80,7 +80,9 @@ export function openQueue(memory: QueueMemory, search: SharedSearch): BlockQueue
       Atomics.notify(memory, APPENDED, 1);
       return true;
     },
-    shift: () => { first++; },
+    shift: () => {
+      first++;
+    },
     close: () => {
       // No thread may still read this search when the next one is written.
       for (let position = 0; first + position < Atomics.load(memory, APPENDED); position++) waitFor(position, () => {});

@@ -15,7 +15,7 @@ export function helpToProve({ thread, shapes, reservations, queue, bounds, port,
     memoryUsed: process.memoryUsage.rss,
     interrupted: () => Atomics.load(interrupted, 0) !== 0,
   });
-  const open: OpenQueue = (search, states) => isLarge(states) ? openQueue(queue, search) : undefined;
+  const open: OpenQueue = (search, states) => (isLarge(states) ? openQueue(queue, search) : undefined);
 
   shapes.forEach((shape, number) => {
     if (!take(reservations, number, thread)) return;

@@ -55,9 +55,11 @@ export function proveInWorker(program: string, streams: Streams): void {
   proof.on('error', (error: NodeJS.ErrnoException) => {
     // An output error has set an exit code of its own by now.
     process.exitCode ??= error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? EXIT.inconclusive : EXIT.internal;
-    process.stderr.write(error.code === 'ERR_WORKER_OUT_OF_MEMORY'
-      ? outOfMemory()
-      : `cdk8s-stateful failed, and that is its own fault, not the manifest's: ${JSON.stringify(error.message)}\n`);
+    process.stderr.write(
+      error.code === 'ERR_WORKER_OUT_OF_MEMORY'
+        ? outOfMemory()
+        : `cdk8s-stateful failed, and that is its own fault, not the manifest's: ${JSON.stringify(error.message)}\n`,
+    );
   });
   // By now, all messages have arrived.
   proof.on('exit', (exitCode) => {

@@ -38,7 +38,9 @@ export function sharedWork(bounds: Bounds, workers: number | undefined, machine:
   const queue = once(newQueueMemory);
   let started = 0;
 
-  const mayStart = (): boolean => machine.startHelpers !== undefined && started < mostHelpers &&
+  const mayStart = (): boolean =>
+    machine.startHelpers !== undefined &&
+    started < mostHelpers &&
     (workers !== undefined || machine.now() - begun >= HELPERS_AFTER);
   const start = (wanted: number, work: Pick<HelpersTask, 'shapes' | 'reservations'>): Helpers | undefined => {
     const count = Math.min(wanted, mostHelpers - started);

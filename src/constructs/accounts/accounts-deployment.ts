@@ -61,16 +61,23 @@ export class AccountsDeployment extends kplus.AbstractPod {
       { path: LOGINS, volume: kplus.Volume.fromEmptyDir(this, 'Logins', 'logins', memory) },
     ];
     this.addCopier();
-    this.apiObject = plainObject(this, 'Resource', 'apps/v1', 'Deployment', metadata, () =>
-      kplus.k8s.KubeDeployment.manifest({
-        spec: {
-          replicas: Math.min(1, props.replicas),
-          // Two pods could generate two passwords for the same role.
-          strategy: { type: 'Recreate' },
-          selector: { matchLabels: selector },
-          template: this.template(),
-        },
-      }).spec);
+    this.apiObject = plainObject(
+      this,
+      'Resource',
+      'apps/v1',
+      'Deployment',
+      metadata,
+      () =>
+        kplus.k8s.KubeDeployment.manifest({
+          spec: {
+            replicas: Math.min(1, props.replicas),
+            // Two pods could generate two passwords for the same role.
+            strategy: { type: 'Recreate' },
+            selector: { matchLabels: selector },
+            template: this.template(),
+          },
+        }).spec,
+    );
     this.apiObject.addDependency(files, ...rights);
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
     requireFreeNames(this);
@@ -103,13 +110,15 @@ export class AccountsDeployment extends kplus.AbstractPod {
       }),
       volumeMounts: [{ path: TOKEN_FOLDER, volume: token, readOnly: true }],
       readiness: kplus.Probe.fromCommand(['test', '-e', `${LOGINS}/ready`], {
-        periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(5), failureThreshold: 1,
+        periodSeconds: Duration.seconds(5),
+        timeoutSeconds: Duration.seconds(5),
+        failureThreshold: 1,
       }),
     });
   }
 
   private add(container: kplus.ContainerProps): void {
-    const volumeMounts = [...this.mounts, ...container.volumeMounts ?? []];
+    const volumeMounts = [...this.mounts, ...(container.volumeMounts ?? [])];
     const whole = { ...container, volumeMounts, resources: SMALL, securityContext: UNPRIVILEGED };
     this.addContainer(withoutStatelessDefaults(whole, this.securityContext.ensureNonRoot));
   }

@@ -23,14 +23,20 @@ export function accountsVolume(
 ): kplus.Volume {
   const present = workload.node.tryFindChild('AccountsVolume');
   if (present) return present as kplus.Volume;
-  workload.metadata.addAnnotation(APPLIED_LIVE_ANNOTATION, Lazy.any({ produce: () => appliedLive(workload, liveFiles) }));
+  workload.metadata.addAnnotation(
+    APPLIED_LIVE_ANNOTATION,
+    Lazy.any({ produce: () => appliedLive(workload, liveFiles) }),
+  );
   const admin = credentials && keys.length > 0 ? [adminPasswords(credentials, keys)] : [];
   const sources = (): kplus.k8s.VolumeProjection[] => [...workload._accountSources(), ...admin];
   return projectedVolume(workload, 'AccountsVolume', 'declared-accounts', sources);
 }
 
 function adminPasswords(credentials: kplus.ISecret, keys: readonly string[]): kplus.k8s.VolumeProjection {
-  const items = keys.map((key) => ({ key: credentials.envValue(key).valueFrom.secretKeyRef.key, path: `admin/${key}` }));
+  const items = keys.map((key) => ({
+    key: credentials.envValue(key).valueFrom.secretKeyRef.key,
+    path: `admin/${key}`,
+  }));
   return { secret: { name: credentials.name, items } };
 }
 

@@ -14,7 +14,10 @@ import { DatabaseConnections } from '../connections/database-connections';
 import { differ } from '../connections/workloads';
 import { DatabaseRequest } from '../engines/database-request';
 import {
-  declaredDatabase, requireAccountName, requireDatabases, userOf,
+  declaredDatabase,
+  requireAccountName,
+  requireDatabases,
+  userOf,
 } from '../engines/shared/application-databases';
 import * as kplus from '../kplus';
 import { DatabasePods } from '../pods/database-pods';
@@ -102,7 +105,10 @@ export class Accounts extends Construct implements Declarations {
   }
 
   public bind(credentials: Credentials, suffix: string, keys: ReadonlySet<string>): BoundSecret {
-    const { matchLabels, metadata: { namespace } } = this.workload;
+    const {
+      matchLabels,
+      metadata: { namespace },
+    } = this.workload;
     const metadata = { namespace, labels: { ...matchLabels, ...this.props.labels } };
     return credentials._bind(this, { name: `${this.setName}-${suffix}`, metadata, keys });
   }
@@ -130,12 +136,14 @@ export class Accounts extends Construct implements Declarations {
   public database(name: string): DeclaredDatabase {
     if (!this.support) return this.databases.find((each) => each.name === name) ?? this.addDatabaseOfStart(name);
     const names = this.databases.map((each) => each.name);
-    const database = this.databases.find((each) => each.name === name) ?? refuse(
-      this.servers,
-      `no database '${name}' is declared`,
-      'the application would have nothing to connect to',
-      `${names.length > 0 ? `Write one of ${names.join(', ')}, or declare` : 'Declare'} it first, with addDatabase`,
-    );
+    const database =
+      this.databases.find((each) => each.name === name) ??
+      refuse(
+        this.servers,
+        `no database '${name}' is declared`,
+        'the application would have nothing to connect to',
+        `${names.length > 0 ? `Write one of ${names.join(', ')}, or declare` : 'Declare'} it first, with addDatabase`,
+      );
     this.deploy();
     return database;
   }
@@ -210,18 +218,21 @@ export class Accounts extends Construct implements Declarations {
 
   private requireSupport(): AccountSupport {
     const { engine } = this.props;
-    return this.support ?? refuse(
-      this.servers,
-      `the engine ${engine.applicationName} cannot apply databases and roles to running servers`,
-      'they would not exist',
-      engine._databases()
-        ? "Write them in the engine's option databases, and connect with database(name).connect(workload)"
-        : 'Give clients the address from clientHost, and name them in clients',
+    return (
+      this.support ??
+      refuse(
+        this.servers,
+        `the engine ${engine.applicationName} cannot apply databases and roles to running servers`,
+        'they would not exist',
+        engine._databases()
+          ? "Write them in the engine's option databases, and connect with database(name).connect(workload)"
+          : 'Give clients the address from clientHost, and name them in clients',
+      )
     );
   }
 
   private annotateDatabases(): void {
-    const names = new Set([...this.props.engine._databases() ?? [], ...this.databases].map(({ name }) => name));
+    const names = new Set([...(this.props.engine._databases() ?? []), ...this.databases].map(({ name }) => name));
     if (names.size > 0) this.workload.metadata.addAnnotation(DATABASES_ANNOTATION, [...names].sort().join('\n'));
   }
 
@@ -236,11 +247,18 @@ export class Accounts extends Construct implements Declarations {
   }
 
   private declareWithoutDeployment(): void {
-    const { matchLabels, metadata: { namespace } } = this.workload;
+    const {
+      matchLabels,
+      metadata: { namespace },
+    } = this.workload;
     this.declarations = new ApiObject(this, 'Declarations', {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: { name: `${this.setName}-declared-accounts`, namespace, labels: { ...matchLabels, ...this.props.labels } },
+      metadata: {
+        name: `${this.setName}-declared-accounts`,
+        namespace,
+        labels: { ...matchLabels, ...this.props.labels },
+      },
       data: { ...this.support?.files, declared: declared(this) },
     });
     // Validations are the only code that runs between the last construct and the rendering.
@@ -271,7 +289,8 @@ export class Accounts extends Construct implements Declarations {
 }
 
 const readsAtStart = ({ initContainers, containers }: StatefulWorkload, secret: string): boolean =>
-  [...initContainers, ...containers].flatMap(({ env }) => Object.values(env.variables))
+  [...initContainers, ...containers]
+    .flatMap(({ env }) => Object.values(env.variables))
     .some(({ valueFrom }) => valueFrom?.secretKeyRef?.name === secret);
 
 const usersOf = (role: DatabaseRole): string[] => [...role._revoked, ...role._logins.map(({ user }) => user)];

@@ -112,8 +112,11 @@ function addExternalSecret(scope: Construct, wanted: WantedSecret, options: Exte
   const { storeName, clusterStore, remoteKey, properties = {}, refreshInterval } = options;
   requireName(scope, 'storeName', storeName, dnsSubdomain);
   requireSeconds(scope, 'refreshInterval', refreshInterval);
-  const data = (): object[] => [...new Set([...keys, ...Object.keys(properties)])]
-    .map((key) => ({ secretKey: key, remoteRef: { key: remoteKey, property: properties[key] ?? key } }));
+  const data = (): object[] =>
+    [...new Set([...keys, ...Object.keys(properties)])].map((key) => ({
+      secretKey: key,
+      remoteRef: { key: remoteKey, property: properties[key] ?? key },
+    }));
   new ApiObject(scope, `ExternalSecret-${name}`, {
     apiVersion: 'external-secrets.io/v1',
     kind: 'ExternalSecret',
@@ -140,18 +143,25 @@ function addSealedSecret(
   requireName(scope, 'the name of a SealedSecret', name, dnsSubdomain);
   const id = `SealedSecret-${name}`;
   const annotations = { 'sealedsecrets.bitnami.com/skip-set-owner-references': 'true' };
-  const sealed = scope.node.tryFindChild(id) ?? new ApiObject(scope, id, {
-    apiVersion: 'bitnami.com/v1alpha1',
-    kind: 'SealedSecret',
-    metadata: { ...metadata, name, annotations },
-    spec: { encryptedData, template: { metadata: { annotations } } },
-  });
+  const sealed =
+    scope.node.tryFindChild(id) ??
+    new ApiObject(scope, id, {
+      apiVersion: 'bitnami.com/v1alpha1',
+      kind: 'SealedSecret',
+      metadata: { ...metadata, name, annotations },
+      spec: { encryptedData, template: { metadata: { annotations } } },
+    });
   sealed.node.addValidation({
-    validate: () => [...keys].filter((key) => !(key in encryptedData)).map((key) => explain(
-      `the SealedSecret '${name}' has no key '${key}'`,
-      'pods that need it would not start',
-      `Seal a value with kubeseal --raw --name ${name}, and add it under this key`,
-    )),
+    validate: () =>
+      [...keys]
+        .filter((key) => !(key in encryptedData))
+        .map((key) =>
+          explain(
+            `the SealedSecret '${name}' has no key '${key}'`,
+            'pods that need it would not start',
+            `Seal a value with kubeseal --raw --name ${name}, and add it under this key`,
+          ),
+        ),
   });
   return { secretName: name, keys: {}, isGenerated: false };
 }

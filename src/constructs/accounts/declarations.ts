@@ -47,9 +47,18 @@ export function declared({ databases, roles }: Declarations): string {
 /** The file that says where each password comes from. engines/shared/copy-passwords.sh describes it. */
 export function sources({ credentials, credentialKeys, roles }: Declarations): string {
   return lines([
-    ...credentials?.isGenerated ? [...credentialKeys].map((key) => [`admin.${key}`, credentials.secretName, key]) : [],
-    ...roles.flatMap(({ _logins }) => _logins).map(({ key, secretName, user, source }) =>
-      [key, secretName, 'password', user, ...source ? [source.secretName, source.key] : []]),
+    ...(credentials?.isGenerated
+      ? [...credentialKeys].map((key) => [`admin.${key}`, credentials.secretName, key])
+      : []),
+    ...roles
+      .flatMap(({ _logins }) => _logins)
+      .map(({ key, secretName, user, source }) => [
+        key,
+        secretName,
+        'password',
+        user,
+        ...(source ? [source.secretName, source.key] : []),
+      ]),
   ]);
 }
 
@@ -61,7 +70,8 @@ export const loginsOf = ({ roles }: Declarations): Login[] => roles.flatMap(({ _
  */
 export function userPasswords(accounts: Declarations): kplus.k8s.VolumeProjection[] {
   return loginsOf(accounts).flatMap(({ key, source }) =>
-    source ? { secret: { name: source.secretName, optional: true, items: [{ key: source.key, path: key }] } } : []);
+    source ? { secret: { name: source.secretName, optional: true, items: [{ key: source.key, path: key }] } } : [],
+  );
 }
 
 /** The name of the Secret with a copy of each password. It gives way to a Secret of the user. */

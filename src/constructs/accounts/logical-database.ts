@@ -18,7 +18,9 @@ export class LogicalDatabase extends Construct {
   /** @internal */
   public static _of(accounts: Accounts, declared: DeclaredDatabase): LogicalDatabase {
     const id = `Database-${slugOf(declared.name)}`;
-    return accounts.node.tryFindChild(id) as LogicalDatabase | undefined ?? new LogicalDatabase(accounts, id, declared);
+    return (
+      (accounts.node.tryFindChild(id) as LogicalDatabase | undefined) ?? new LogicalDatabase(accounts, id, declared)
+    );
   }
 
   /** The name of the database. */

@@ -15,6 +15,9 @@ export const poolerSecretName = (set: string): string => `${set}-pooler-logins`;
 /** A name of a role or database as a part of the name of an object. Different names give different results. */
 export function slugOf(name: string): string {
   if (/^[a-z0-9]+([-_][a-z0-9]+)*$/.test(name) && name.length <= 128) return name.replaceAll('_', '.');
-  const words = name.slice(0, 64).toLowerCase().match(/[a-z0-9]+/g) ?? ['x'];
+  const words = name
+    .slice(0, 64)
+    .toLowerCase()
+    .match(/[a-z0-9]+/g) ?? ['x'];
   return `${words.join('-')}--${createHash('sha256').update(name).digest('hex').slice(0, 8)}`;
 }

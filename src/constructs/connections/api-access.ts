@@ -50,7 +50,10 @@ export const TOKEN_MOUNT = { name: TOKEN_VOLUME.name, mountPath: TOKEN_FOLDER, r
 
 /** A rendered container that runs a script in the image of curl. */
 export function curlContainer(
-  { props }: Servers, name: string, text: string, variables: { [name: string]: string },
+  { props }: Servers,
+  name: string,
+  text: string,
+  variables: { [name: string]: string },
 ): object {
   const { user = NOBODY } = props.securityContext ?? props.engine.securityContext;
   return {
@@ -71,7 +74,10 @@ export function curlContainer(
  * @param account the name of the ServiceAccount
  */
 export function addRights(
-  scope: Construct, metadata: Metadata, rights: () => readonly Right[], account: string = metadata.name,
+  scope: Construct,
+  metadata: Metadata,
+  rights: () => readonly Right[],
+  account: string = metadata.name,
 ): ApiObject[] {
   const { name } = metadata;
   const apiGroup = 'rbac.authorization.k8s.io';

@@ -73,7 +73,8 @@ function usesOnlyAnother(workload: RenderedWorkload, set: ApiObject, index: AppI
 
 /** Stages have databases of the same name. Equal variables lead to the nearest one: by namespace, then by chart. */
 function namesakeTest({ database, set, services }: HandedOut, index: AppIndex): (workload: ApiObject) => boolean {
-  const namesakes = services.flatMap((name) => index.objectsNamed(name))
+  const namesakes = services
+    .flatMap((name) => index.objectsNamed(name))
     .filter((object) => object.kind === 'Service' && !isPartOf(database, object));
   const namespaces = new Set(namesakes.map(({ metadata }) => metadata.namespace));
   const charts = new Set(namesakes.map(({ chart }) => chart));

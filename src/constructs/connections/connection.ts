@@ -87,9 +87,13 @@ export class Connection {
 
   private variables(): Variable[] {
     const settings = this.settings();
-    return this.route.forms().flatMap((url) => (url === undefined
-      ? driverVariables(settings)
-      : urlVariables(url, this.login.user, this.secretKey(LOGIN_KEYS.urlPassword), settings)));
+    return this.route
+      .forms()
+      .flatMap((url) =>
+        url === undefined
+          ? driverVariables(settings)
+          : urlVariables(url, this.login.user, this.secretKey(LOGIN_KEYS.urlPassword), settings),
+      );
   }
 
   private secretKey(key: string): SecretKey {
@@ -99,13 +103,18 @@ export class Connection {
   private chosenContainers(pod: Pod): Container[] {
     const all = containersOf(pod);
     const names = [...new Set(this.options.containers)];
-    return names.length === 0 ? all : names.map((name) =>
-      all.find((container) => container.name === name) ?? refuse(
-        this.object,
-        `it has no container '${name}'`,
-        'the application would not get its connection settings',
-        `In containers, write any of ${all.map((container) => `'${container.name}'`).join(', ')}`,
-      ));
+    return names.length === 0
+      ? all
+      : names.map(
+          (name) =>
+            all.find((container) => container.name === name) ??
+            refuse(
+              this.object,
+              `it has no container '${name}'`,
+              'the application would not get its connection settings',
+              `In containers, write any of ${all.map((container) => `'${container.name}'`).join(', ')}`,
+            ),
+        );
   }
 
   /** Mounts only the certificate: the Secret also has the private key of the servers. */
@@ -114,14 +123,19 @@ export class Connection {
     const volume = { name, secret: { secretName, items: [{ key, path: 'ca.crt' }] } };
     const mount = { name, mountPath: this.authorityFolder(), readOnly: true };
     // A workload may have several logins to the same servers.
-    const replacing = <T extends { name: string }>(list: T[] = [], entry: T): T[] =>
-      [...list.filter((each) => each.name !== name), entry];
+    const replacing = <T extends { name: string }>(list: T[] = [], entry: T): T[] => [
+      ...list.filter((each) => each.name !== name),
+      entry,
+    ];
     pod.spec.volumes = replacing(pod.spec.volumes, volume);
     for (const container of containers) container.volumeMounts = replacing(container.volumeMounts, mount);
   }
 
   private authorityVolume(): string {
-    const { name, metadata: { namespace } } = this.servers.workload;
+    const {
+      name,
+      metadata: { namespace },
+    } = this.servers.workload;
     return labelFrom(differ(namespace, this.object.metadata.namespace) ? `${name}-${namespace}` : name, 'authority');
   }
 
@@ -130,8 +144,14 @@ export class Connection {
   }
 
   private requireService(port: number): void {
-    const { options: { service }, servers: { engine, request } } = this;
-    const names = engine.clientServices(request).filter((each) => each.port === port).map(({ name }) => name);
+    const {
+      options: { service },
+      servers: { engine, request },
+    } = this;
+    const names = engine
+      .clientServices(request)
+      .filter((each) => each.port === port)
+      .map(({ name }) => name);
     if (service === undefined || names.includes(service)) return;
     refuse(
       this.object,
@@ -142,7 +162,15 @@ export class Connection {
   }
 
   private requireOptions(): void {
-    const { object, login, options: { url, secretName }, servers: { workload, request: { tls } } } = this;
+    const {
+      object,
+      login,
+      options: { url, secretName },
+      servers: {
+        workload,
+        request: { tls },
+      },
+    } = this;
     if (url !== undefined && !/^[A-Za-z_][\w.-]*$/.test(url)) {
       refuse(
         object,

@@ -38,16 +38,18 @@ export class DatabaseConnections {
   /** @returns the Job */
   public addMigration(login: Login, options: MigrationOptions): ApiObject {
     const id = `Migrations-${slugOf(login.database)}`;
-    const migrations = this.servers.scope.node.tryFindChild(id) as Migrations | undefined
-      ?? new Migrations(this.servers, id, login.database);
+    const migrations =
+      (this.servers.scope.node.tryFindChild(id) as Migrations | undefined) ??
+      new Migrations(this.servers, id, login.database);
     const before = [...new Set(options.before?.map(workloadObject))];
-    const urlsOfApplication = (): (string | undefined)[] => this.connections
-      .filter((each) => before.includes(each.object) && each.login.database === login.database)
-      .map((each) => each.options.url);
+    const urlsOfApplication = (): (string | undefined)[] =>
+      this.connections
+        .filter((each) => before.includes(each.object) && each.login.database === login.database)
+        .map((each) => each.options.url);
     const route: Route = {
       // Tools for migrations hold locks for a session, which a pooler does not keep.
       service: () => undefined,
-      forms: () => [...new Set([undefined, ...options.url === undefined ? urlsOfApplication() : [options.url]])],
+      forms: () => [...new Set([undefined, ...(options.url === undefined ? urlsOfApplication() : [options.url])])],
     };
     return migrations.add(options, before, (job) => {
       const { host, port } = this.add(login, job, { url: options.url, containers: [MIGRATE] }, route).settings();
@@ -75,7 +77,8 @@ export class DatabaseConnections {
     const { engine, workload, request } = this.servers;
     const variables = engine.clientEnvironment(workload, request, database);
     // Without a policy, nothing else would find users in other namespaces.
-    if (this.handedOut.length === 0 && !this.policy) editRendered(ApiObject.of(workload), () => usersOf(this.environments()));
+    if (this.handedOut.length === 0 && !this.policy)
+      editRendered(ApiObject.of(workload), () => usersOf(this.environments()));
     this.handedOut.push(...Object.values(variables));
     for (const address of addressesIn(this.environments())) AppIndex.of(workload).addresses.add(address);
     return variables;
@@ -95,7 +98,7 @@ export class DatabaseConnections {
       if (this.handedOut.length > 0 && found.length === 0 && listed.length === 0) this.warnOfUnusedEnvironment();
       const isListed = ({ node }: ApiObject): boolean =>
         listed.some((client) => client.node === node || client.node.defaultChild?.node === node);
-      const own = [...accounts.isDeployed ? [ACCOUNTS_ROLE] : [], ...this.pooler ? [POOLER] : []];
+      const own = [...(accounts.isDeployed ? [ACCOUNTS_ROLE] : []), ...(this.pooler ? [POOLER] : [])];
       const rules = [
         ...found.filter((each) => !isListed(each)).map((each) => ingressRule(each, ports)),
         ...own.map((role) => podsRule({ matchLabels: taskLabels(workload, role) }, undefined, ports)),

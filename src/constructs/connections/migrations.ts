@@ -33,7 +33,11 @@ export class Migrations extends Construct {
   private readonly metadata: Metadata;
   private readonly rights: ApiObject[];
 
-  constructor(private readonly servers: Servers, id: string, private readonly database: string) {
+  constructor(
+    private readonly servers: Servers,
+    id: string,
+    private readonly database: string,
+  ) {
     super(servers.scope, id);
     const { workload, props } = servers;
     const name = labelFrom(`${workload.name}-${database}`, 'migrations');
@@ -102,12 +106,14 @@ export class Migrations extends Construct {
       nodeSelector: model?.nodeSelector,
       affinity: model?.affinity?.nodeAffinity && { nodeAffinity: model.affinity.nodeAffinity },
       tolerations: model?.tolerations,
-      initContainers: [{
-        ...renderContainer({ name: MIGRATE, image, command, args, envVariables, resources }),
-        imagePullPolicy: container?.imagePullPolicy,
-        // The Job lacks the volumes to which the application writes.
-        securityContext: securityContext && { ...securityContext, readOnlyRootFilesystem: false },
-      }],
+      initContainers: [
+        {
+          ...renderContainer({ name: MIGRATE, image, command, args, envVariables, resources }),
+          imagePullPolicy: container?.imagePullPolicy,
+          // The Job lacks the volumes to which the application writes.
+          securityContext: securityContext && { ...securityContext, readOnlyRootFilesystem: false },
+        },
+      ],
       containers: [{ ...curlContainer(this.servers, 'record', record, variables), volumeMounts: [TOKEN_MOUNT] }],
       volumes: [TOKEN_VOLUME],
     };

@@ -8,7 +8,10 @@ export const shortHash = (value: unknown): string =>
  * cut for that, it gets a hash, so that different texts keep different names.
  */
 export function labelFrom(text: string, suffix: string, maxLength = 63): string {
-  const plain = text.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '');
+  const plain = text
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^-|-$/g, '');
   if (plain === text && text.length + suffix.length < maxLength) return `${text}-${suffix}`;
   const ending = `-${shortHash(text)}-${suffix}`;
   return plain.slice(0, maxLength - ending.length).replace(/-$/, '') + ending;

@@ -15,7 +15,8 @@ export class Peer {
    */
   public static of(construct: IConstruct): kplus.INetworkPolicyPeer {
     return 'toNetworkPolicyPeerConfig' in construct
-      ? construct as kplus.INetworkPolicyPeer : new WorkloadPeer(workloadObject(construct));
+      ? (construct as kplus.INetworkPolicyPeer)
+      : new WorkloadPeer(workloadObject(construct));
   }
 
   private constructor() {}
@@ -49,12 +50,14 @@ class WorkloadPeer implements kplus.INetworkPolicyPeer, kplus.IPodSelector {
 export function podsOf(object: ApiObject): { podSelector: kplus.k8s.LabelSelector; namespace?: string } {
   const json = object.toJson();
   requirePod(object, json);
-  const podSelector = podSelectorOf(json) ?? refuse(
-    object,
-    `the pods of the ${object.kind} '${object.name}' have no labels`,
-    'a NetworkPolicy selects pods by their labels, so it would lock them out',
-    "Give them a label, such as { 'app.kubernetes.io/name': 'reports' }",
-  );
+  const podSelector =
+    podSelectorOf(json) ??
+    refuse(
+      object,
+      `the pods of the ${object.kind} '${object.name}' have no labels`,
+      'a NetworkPolicy selects pods by their labels, so it would lock them out',
+      "Give them a label, such as { 'app.kubernetes.io/name': 'reports' }",
+    );
   return { podSelector, namespace: json.metadata.namespace };
 }
 
@@ -66,11 +69,13 @@ export function ingressRule(object: ApiObject, ports: readonly number[]): object
 
 /** @param namespace undefined for that of the policy */
 export function podsRule(
-  podSelector: kplus.k8s.LabelSelector, namespace: string | undefined, ports: readonly number[],
+  podSelector: kplus.k8s.LabelSelector,
+  namespace: string | undefined,
+  ports: readonly number[],
 ): object {
   const namespaceSelector = { matchLabels: { [kplus.Namespace.NAME_LABEL]: namespace } };
   return {
-    from: [{ ...namespace === undefined ? {} : { namespaceSelector }, podSelector }],
+    from: [{ ...(namespace === undefined ? {} : { namespaceSelector }), podSelector }],
     ports: ports.map((port) => ({ port, protocol: 'TCP' })),
   };
 }

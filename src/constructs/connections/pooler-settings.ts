@@ -53,7 +53,7 @@ export function poolerSettings(where: IConstruct, { workload, request }: Servers
       refuse(where, `parameters has ${name}`, 'the pod and the Service of the pooler rely on it', 'Leave it out');
     }
   }
-  const settings = { ...FIXED, pool_mode: mode, ...DEFAULTS, ...request.tls && ENCRYPTED, ...parameters };
+  const settings = { ...FIXED, pool_mode: mode, ...DEFAULTS, ...(request.tls && ENCRYPTED), ...parameters };
   return [
     '[databases]',
     `* = host=${workload.name}-read-write port=${PORT}`,

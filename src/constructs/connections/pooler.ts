@@ -33,13 +33,16 @@ export class Pooler extends Construct {
   private readonly metadata: Metadata;
   private readonly selector: { [key: string]: string };
 
-  constructor(private readonly servers: Servers, private readonly options: PoolerOptions) {
+  constructor(
+    private readonly servers: Servers,
+    private readonly options: PoolerOptions,
+  ) {
     super(servers.scope, 'Pooler');
     const { workload, props } = servers;
     const { replicas = Math.min(2, props.replicas) } = options;
     requireWhole(this, 'replicas', replicas);
     const name = `${workload.name}-${POOLER}`;
-    const matchLabels = this.selector = taskLabels(workload, POOLER);
+    const matchLabels = (this.selector = taskLabels(workload, POOLER));
     const labels = { ...props.labels, ...matchLabels };
     this.metadata = { name, namespace: workload.metadata.namespace, labels };
     servers.accounts.servePooler();
@@ -64,8 +67,12 @@ export class Pooler extends Construct {
 
   /** Admits the same clients as the policy of the servers. Without that, the pooler would be a way around it. */
   public closeLike(policy: ApiObject): void {
-    const ingress = (): object[] => policy.toJson().spec.ingress
-      .filter(({ ports = [] }: kplus.k8s.NetworkPolicyIngressRule) => ports.some(({ port }) => Number(port) === PORT));
+    const ingress = (): object[] =>
+      policy
+        .toJson()
+        .spec.ingress.filter(({ ports = [] }: kplus.k8s.NetworkPolicyIngressRule) =>
+          ports.some(({ port }) => Number(port) === PORT),
+        );
     this.add('networking.k8s.io/v1', 'NetworkPolicy', {
       spec: {
         podSelector: { matchLabels: this.selector },
@@ -80,7 +87,11 @@ export class Pooler extends Construct {
   }
 
   private pod(): object {
-    const { servers, metadata: { name }, options: { image = POOLER_IMAGE, resources = SMALL } } = this;
+    const {
+      servers,
+      metadata: { name },
+      options: { image = POOLER_IMAGE, resources = SMALL },
+    } = this;
     const { workload, props } = servers;
     const usersMount = { name: 'users', mountPath: USERS_FILE.replace(/\/[^/]+$/, '') };
     const users = curlContainer(
@@ -90,10 +101,12 @@ export class Pooler extends Construct {
       { SECRET: poolerSecretName(workload.name) },
     );
     const start = script('postgresql/pooler.sh', {
-      settings_file: `${SETTINGS}/${SETTINGS_KEY}`, users_file: USERS_FILE, certificate_file: `${CERTIFICATES}/tls.crt`,
+      settings_file: `${SETTINGS}/${SETTINGS_KEY}`,
+      users_file: USERS_FILE,
+      certificate_file: `${CERTIFICATES}/tls.crt`,
     });
     const certificates = this.certificates();
-    const user = leavesUserToCluster(props) ? undefined : props.securityContext?.user ?? POOLER_USER;
+    const user = leavesUserToCluster(props) ? undefined : (props.securityContext?.user ?? POOLER_USER);
     return {
       serviceAccountName: name,
       automountServiceAccountToken: false,
@@ -101,12 +114,14 @@ export class Pooler extends Construct {
       priorityClassName: props.priorityClassName,
       imagePullSecrets: props.imagePullSecretNames?.map((each) => ({ name: each })),
       securityContext: { runAsUser: user, fsGroup: props.securityContext?.fsGroup ?? user },
-      topologySpreadConstraints: [{
-        topologyKey: kplus.Topology.HOSTNAME.key,
-        maxSkew: 1,
-        whenUnsatisfiable: 'ScheduleAnyway',
-        labelSelector: { matchLabels: this.selector },
-      }],
+      topologySpreadConstraints: [
+        {
+          topologyKey: kplus.Topology.HOSTNAME.key,
+          maxSkew: 1,
+          whenUnsatisfiable: 'ScheduleAnyway',
+          labelSelector: { matchLabels: this.selector },
+        },
+      ],
       containers: [
         {
           ...renderContainer({ name: 'pgbouncer', image, command: ['sh', '-c', start], resources }),
@@ -133,8 +148,10 @@ export class Pooler extends Construct {
   private certificates(): { readonly name: string; readonly secret: object }[] {
     const secretName = this.servers.props.tlsSecretName;
     if (secretName === undefined) return [];
-    const items = ['ca.crt', 'tls.crt', 'tls.key']
-      .map((path) => ({ key: certificateFile(this.servers, path)!.key, path }));
+    const items = ['ca.crt', 'tls.crt', 'tls.key'].map((path) => ({
+      key: certificateFile(this.servers, path)!.key,
+      path,
+    }));
     return [{ name: 'certificates', secret: { secretName, items, defaultMode: 0o440 } }];
   }
 }

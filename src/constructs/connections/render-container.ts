@@ -6,7 +6,7 @@ type Written = Pick<kplus.ContainerProps, 'name' | 'image' | 'command' | 'args' 
 /** A container as the manifest has it, with only the fields that were written. */
 export function renderContainer(props: Written): object {
   const containers = [new kplus.Container(withoutStatelessDefaults(props, true))._toKube()];
-  const [{ name, image, command, args, env, resources }] =
-    kplus.k8s.KubePod.manifest({ spec: { containers } }).spec.containers;
+  const [{ name, image, command, args, env, resources }] = kplus.k8s.KubePod.manifest({ spec: { containers } }).spec
+    .containers;
   return { name, image, command, args, env, resources };
 }

@@ -19,11 +19,13 @@ export function driverVariables({ variables }: ClientSettings): Variable[] {
 
 /** The same variables, for `envVariables` of cdk8s-plus. */
 export function environmentOf(settings: ClientSettings): { [name: string]: kplus.EnvValue } {
-  return Object.fromEntries(driverVariables(settings).map(({ name, value, valueFrom }) => {
-    if (value !== undefined) return [name, kplus.EnvValue.fromValue(value)];
-    const { name: secretName, key } = valueFrom!.secretKeyRef!;
-    return [name, kplus.EnvValue.fromSecretValue({ secret: { name: secretName } as kplus.ISecret, key })];
-  }));
+  return Object.fromEntries(
+    driverVariables(settings).map(({ name, value, valueFrom }) => {
+      if (value !== undefined) return [name, kplus.EnvValue.fromValue(value)];
+      const { name: secretName, key } = valueFrom!.secretKeyRef!;
+      return [name, kplus.EnvValue.fromSecretValue({ secret: { name: secretName } as kplus.ISecret, key })];
+    }),
+  );
 }
 
 /**
@@ -36,8 +38,10 @@ export function urlVariables(name: string, user: string, password: SecretKey, se
   const { scheme, path = [], parameters = {} } = url!;
   const segments = path.map((segment) => `/${encodeName(segment)}`).join('');
   // A query may have slashes (RFC 3986, section 3.4), and some drivers do not decode the paths in it.
-  const query = Object.entries(parameters).filter(([, value]) => value !== undefined)
-    .map(([key, value]) => `${key}=${encodeURIComponent(value!).replaceAll('%2F', '/')}`).join('&');
+  const query = Object.entries(parameters)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => `${key}=${encodeURIComponent(value!).replaceAll('%2F', '/')}`)
+    .join('&');
   const userInfo = `${encodeName(user)}:$(${name}_PASSWORD)`;
   return [
     variable(`${name}_PASSWORD`, password),
@@ -63,5 +67,5 @@ export function addVariables(object: ApiObject, container: Container, variables:
       "Remove it from the container. For a second database, write connect(workload, { url: 'OTHER_DATABASE_URL' })",
     );
   }
-  container.env = [...variables, ...container.env ?? []];
+  container.env = [...variables, ...(container.env ?? [])];
 }

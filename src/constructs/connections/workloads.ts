@@ -4,9 +4,16 @@ import { renderedWithoutEdits } from './rendered';
 import * as kplus from '../kplus';
 import { refuse } from '../refuse';
 
-const WORKLOAD_KINDS = new Set(
-  ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Pod'],
-);
+const WORKLOAD_KINDS = new Set([
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicaSet',
+  'ReplicationController',
+  'Job',
+  'CronJob',
+  'Pod',
+]);
 
 /** The label by which cdk8s-plus selects the pods of its workloads. */
 const ADDRESS_LABEL = 'cdk8s.io/metadata.addr';
@@ -49,15 +56,18 @@ export function podOf(json: any): Pod | undefined {
 
 /** @throws if the object has no pod template */
 export function requirePod(object: ApiObject, json: any = renderedWithoutEdits(object)): Pod {
-  return podOf(json) ?? refuse(
-    object,
-    `the ${object.kind} '${object.name}' has no pod template with containers`,
-    'only pods connect to a database',
-    'Pass a workload, such as a Deployment. For the resource of an operator, use clientHost and the Secret of the role',
+  return (
+    podOf(json) ??
+    refuse(
+      object,
+      `the ${object.kind} '${object.name}' has no pod template with containers`,
+      'only pods connect to a database',
+      'Pass a workload, such as a Deployment. For the resource of an operator, use clientHost and the Secret of the role',
+    )
   );
 }
 
-export const containersOf = ({ spec }: Pod): Container[] => [...spec.initContainers ?? [], ...spec.containers];
+export const containersOf = ({ spec }: Pod): Container[] => [...(spec.initContainers ?? []), ...spec.containers];
 
 /** Whether an object can have pods: one of the built-in workloads, or a custom resource. */
 export function mayHavePods({ kind, apiGroup }: ApiObject): boolean {
@@ -95,7 +105,8 @@ export function workloadObject(construct: IConstruct): ApiObject {
 
 function defaultObject(construct: IConstruct | undefined): ApiObject | undefined {
   return construct === undefined || ApiObject.isApiObject(construct)
-    ? construct : defaultObject(construct.node.defaultChild);
+    ? construct
+    : defaultObject(construct.node.defaultChild);
 }
 
 /** The selector of the pods of a rendered workload. Undefined if they have no labels. */

@@ -190,9 +190,12 @@ export class CustomEngine extends DatabaseEngine {
   private members(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: kplus.EnvValue } {
     const { member, memberSeparator = ',' } = this.options;
     if (member === undefined) return {};
-    const format = (host: string, ordinal: number) => member
-      .replaceAll('{pod}', `${workload.name}-${ordinal}`).replaceAll('{host}', host)
-      .replaceAll('{ordinal}', String(ordinal)).replaceAll('{number}', String(ordinal + 1));
+    const format = (host: string, ordinal: number) =>
+      member
+        .replaceAll('{pod}', `${workload.name}-${ordinal}`)
+        .replaceAll('{host}', host)
+        .replaceAll('{ordinal}', String(ordinal))
+        .replaceAll('{number}', String(ordinal + 1));
     return values({ MEMBERS: members(workload, request, format).join(memberSeparator) });
   }
 }

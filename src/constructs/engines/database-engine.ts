@@ -213,5 +213,6 @@ export abstract class DatabaseEngine {
 /** Servers that need a majority or their last peers have to start together: in order, the first would wait forever. */
 export function policyFor(model: ReadinessModel): kplus.PodManagementPolicy {
   return model === ReadinessModel.MAJORITY || model === ReadinessModel.PEERS_OF_LAST_RUN
-    ? kplus.PodManagementPolicy.PARALLEL : kplus.PodManagementPolicy.ORDERED_READY;
+    ? kplus.PodManagementPolicy.PARALLEL
+    : kplus.PodManagementPolicy.ORDERED_READY;
 }

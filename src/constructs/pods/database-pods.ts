@@ -80,7 +80,7 @@ function followServers({ spec }: Pod, servers: Pod): void {
 }
 
 function addPullSecrets({ spec }: Pod, servers: Pod, props: StatefulDatabaseProps): void {
-  const secrets = [...spec.imagePullSecrets ?? [], ...servers.spec.imagePullSecrets ?? []];
+  const secrets = [...(spec.imagePullSecrets ?? []), ...(servers.spec.imagePullSecrets ?? [])];
   const names = new Set([...secrets.map(({ name }) => name), ...pullSecretNames(props)]);
   if (names.size > 0) spec.imagePullSecrets = [...names].map((name) => ({ name }));
 }

@@ -19,11 +19,20 @@ const PORTS = { 'api-server': [443, 6443, 8443], 'object-store': [443] };
 export type Destination = keyof typeof PORTS;
 
 /** The DNS pods of OpenShift listen on 5353. A cache on the node is no pod that a rule could select. */
-const DNS = { ports: [53, 5353].flatMap((port) => [{ port, protocol: 'UDP' }, { port, protocol: 'TCP' }]) };
+const DNS = {
+  ports: [53, 5353].flatMap((port) => [
+    { port, protocol: 'UDP' },
+    { port, protocol: 'TCP' },
+  ]),
+};
 
 /** The NetworkPolicies that let the pods of a database and its clients out, in a namespace that denies egress. */
 export class EgressPolicies extends Construct {
-  constructor(scope: Construct, private readonly workload: StatefulWorkload, private readonly labels: Labels = {}) {
+  constructor(
+    scope: Construct,
+    private readonly workload: StatefulWorkload,
+    private readonly labels: Labels = {},
+  ) {
     super(scope, 'Egress');
     this.add('servers', () => {
       const destination = hasToken(requirePod(ApiObject.of(workload))) ? 'api-server' : undefined;
@@ -57,7 +66,11 @@ export class EgressPolicies extends Construct {
 
   private add(id: string, rules: () => object): void {
     if (this.node.tryFindChild(id)) return;
-    const { name, matchLabels, metadata: { namespace } } = this.workload;
+    const {
+      name,
+      matchLabels,
+      metadata: { namespace },
+    } = this.workload;
     const metadata = { name: `${name}-egress-${id}`, namespace, labels: { ...matchLabels, ...this.labels } };
     const spec = (): object => ({ ...rules(), policyTypes: ['Egress'] });
     plainObject(this, id, 'networking.k8s.io/v1', 'NetworkPolicy', metadata, spec);

@@ -80,9 +80,14 @@ export function absence(context: ExistingPod, reported: Reference, evidence: rea
 }
 
 const isOfMigration = (pod: JsonObject, { kind, name }: Reference): boolean =>
-  kind === 'ConfigMap' && allContainersIn(specOf(pod)).flatMap((container) => list(container, 'env')).some((variable) =>
-    text(variable, 'name').startsWith(MIGRATED_VARIABLE) &&
-    text(object(object(variable, 'valueFrom'), 'configMapKeyRef'), 'name') === name);
+  kind === 'ConfigMap' &&
+  allContainersIn(specOf(pod))
+    .flatMap((container) => list(container, 'env'))
+    .some(
+      (variable) =>
+        text(variable, 'name').startsWith(MIGRATED_VARIABLE) &&
+        text(object(object(variable, 'valueFrom'), 'configMapKeyRef'), 'name') === name,
+    );
 
 /** The Job of `addMigration` writes the key. A key that is added by hand would start the pod on the old tables. */
 function migration({ workload }: ExistingPod, configMap: string, evidence: readonly Evidence[]): Cause {

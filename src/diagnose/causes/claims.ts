@@ -22,7 +22,10 @@ const claimRefOf = (volume: JsonObject): JsonObject => object(specOf(volume), 'c
 
 /** By the name of the claim that they are reserved for. Free volumes have an empty one. */
 const volumesIn = perObject((live: LiveObjects) =>
-  groupedBy(live.ofKind('PersistentVolume').map(({ raw }) => raw), (raw) => text(claimRefOf(raw), 'name')),
+  groupedBy(
+    live.ofKind('PersistentVolume').map(({ raw }) => raw),
+    (raw) => text(claimRefOf(raw), 'name'),
+  ),
 );
 const volumesFor = ({ live }: PodContext, claim: string): readonly JsonObject[] => volumesIn(live).get(claim) ?? [];
 
@@ -166,10 +169,13 @@ function withoutClass({ live }: PodContext, claim: JsonObject): Remedy | undefin
     const names = provisioning.length === 0 ? '' : ` (there are ${provisioning.map(({ name }) => name).join(', ')})`;
     return provide(`a default StorageClass${names}; or ${volumeText(claim)}, without a class`);
   }
-  const command = kubectl(
-    CLUSTER,
-    ['annotate', 'storageclass', provisioning[0].name, `${DEFAULT_CLASS}=true`, '--overwrite'],
-  );
+  const command = kubectl(CLUSTER, [
+    'annotate',
+    'storageclass',
+    provisioning[0].name,
+    `${DEFAULT_CLASS}=true`,
+    '--overwrite',
+  ]);
   return {
     steps: [{ commands: [command], cost: 'every claim of the cluster that names no class gets this one' }],
     changes: 'cause',

@@ -12,7 +12,16 @@ import { PATIENCE } from '../clock';
 import { revisionsOf, templateBefore } from '../history';
 import { conditionOf, seconds, specOf, statusOf, uidOf } from '../live';
 import type { LiveContainer } from '../pod';
-import { containerIn, containerText, liveContainers, nodeNameOf, ofImage, podPhase, revisionOfPod, runsAlike } from '../pod';
+import {
+  containerIn,
+  containerText,
+  liveContainers,
+  nodeNameOf,
+  ofImage,
+  podPhase,
+  revisionOfPod,
+  runsAlike,
+} from '../pod';
 import type { Evidence } from '../report';
 import { nodesReaching } from '../storage';
 import { durationText } from '../time';
@@ -107,10 +116,10 @@ export const crashes: CauseRule = (context) => {
     ended === undefined
       ? { object: `Pod ${name}`, reason, message }
       : {
-        object: `Pod ${name}`,
-        reason: text(ended, 'reason'),
-        message: [end, text(ended, 'message').trim().replace(/\s+/g, ' ')].filter((part) => part !== '').join(': '),
-      },
+          object: `Pod ${name}`,
+          reason: text(ended, 'reason'),
+          message: [end, text(ended, 'message').trim().replace(/\s+/g, ' ')].filter((part) => part !== '').join(': '),
+        },
   ];
   const known = { id: 'crash', stage: 'start', evidence } as const;
   if (ended?.reason === 'OOMKilled') return { ...known, ...outOfMemory(context, container) };
@@ -212,11 +221,11 @@ const otherArchitecture: Explanation = (context, container) => {
 const fullVolume: Explanation = ({ claims }, container) =>
   /no space left on device|disk (?:is )?full/i.test(lastWords(container)) && claims.length > 0
     ? {
-      id: 'full-volume',
-      which: `whose ${containerText(container)} crashes because its volume is full`,
-      remedy: provide(`more space: raise spec.resources.requests.storage of the claim ${claims.join(', ')}`),
-      persistsIn: undefined,
-    }
+        id: 'full-volume',
+        which: `whose ${containerText(container)} crashes because its volume is full`,
+        remedy: provide(`more space: raise spec.resources.requests.storage of the claim ${claims.join(', ')}`),
+        persistsIn: undefined,
+      }
     : undefined;
 
 /** A new volume belongs to root, unless the pod has an fsGroup. */
@@ -233,9 +242,9 @@ const wrongUser: Explanation = (context, container) => {
       words: 'a securityContext with the runAsUser and fsGroup that own the data',
       ...(user !== undefined &&
         security.fsGroup === undefined && {
-        command: templatePatch({ securityContext: { fsGroup: user, fsGroupChangePolicy: 'OnRootMismatch' } }),
-        cost: `gives all files of the volumes to the group ${user}`,
-      }),
+          command: templatePatch({ securityContext: { fsGroup: user, fsGroupChangePolicy: 'OnRootMismatch' } }),
+          cost: `gives all files of the volumes to the group ${user}`,
+        }),
     }),
     persistsIn: (template) => same(securityOf(template, container.name), security) && runsAlike(container, template),
     prefersUndo: true,
@@ -248,23 +257,23 @@ const BROKEN_MOUNT = /creating mount source path|transport endpoint is not conne
 const brokenMount: Explanation = ({ name }, container) =>
   BROKEN_MOUNT.test(lastWords(container))
     ? {
-      id: 'broken-mount',
-      which: `whose ${containerText(container)} cannot use a volume: its mount on the node is broken`,
-      why: 'the template needs no change, and a restart of the container keeps the mount',
-      look: undefined,
-      remedy: provide(`see that the storage and its driver work; then delete ${name}, so that it is mounted again`),
-      persistsIn: undefined,
-    }
+        id: 'broken-mount',
+        which: `whose ${containerText(container)} cannot use a volume: its mount on the node is broken`,
+        why: 'the template needs no change, and a restart of the container keeps the mount',
+        look: undefined,
+        remedy: provide(`see that the storage and its driver work; then delete ${name}, so that it is mounted again`),
+        persistsIn: undefined,
+      }
     : undefined;
 
 const wrongCommand: Explanation = (context, container) =>
   container.ended?.reason === 'StartError' || container.ended?.reason === 'ContainerCannotRun'
     ? {
-      which: `whose ${containerText(container)} cannot be started`,
-      look: undefined,
-      remedy: templateChange(context.workload, { words: 'a container without this error' }),
-      prefersUndo: true,
-    }
+        which: `whose ${containerText(container)} cannot be started`,
+        look: undefined,
+        remedy: templateChange(context.workload, { words: 'a container without this error' }),
+        prefersUndo: true,
+      }
     : undefined;
 
 const EXPLANATIONS: readonly Explanation[] = [

@@ -38,10 +38,10 @@ const ofTemplate = ({ workload }: PodContext, words: string): Explained => ({
 const endingNamespace: Refusal = ({ workload }, error) =>
   /because it is being terminated/.test(error)
     ? {
-      which: `which is not created: the namespace ${workload.namespace} is being deleted`,
-      why: 'that cannot be undone, and deletes all its objects and claims; there is nothing to repair here',
-      remedy: provide('save the data that you need now, then apply everything again when the namespace is gone'),
-    }
+        which: `which is not created: the namespace ${workload.namespace} is being deleted`,
+        why: 'that cannot be undone, and deletes all its objects and claims; there is nothing to repair here',
+        remedy: provide('save the data that you need now, then apply everything again when the namespace is gone'),
+      }
     : undefined;
 
 const webhookDown: Refusal = (context, error) => {
@@ -62,7 +62,7 @@ const webhookDown: Refusal = (context, error) => {
         /x509|tls:/.test(error)
           ? `a certificate of ${behind} that the caBundle of the webhook trusts`
           : /service "[^"]*" not found/.test(error)
-            ? 'install the webhook\'s server again, or delete the configuration that is left of it'
+            ? "install the webhook's server again, or delete the configuration that is left of it"
             : `bring the webhook up: ${behind}`,
       ),
     ),
@@ -145,9 +145,9 @@ const limits: Refusal = (context, error) => {
 const longName: Refusal = ({ workload: { name, kind } }, error) =>
   kind === 'StatefulSet' && name.length > LONGEST && /must be no more than 63 /.test(error)
     ? {
-      which: 'which the API server refuses',
-      remedy: provide(`a set with a name of at most ${LONGEST} characters, in the place of this one`),
-    }
+        which: 'which the API server refuses',
+        remedy: provide(`a set with a name of at most ${LONGEST} characters, in the place of this one`),
+      }
     : undefined;
 
 const REFUSALS: readonly Refusal[] = [

@@ -14,13 +14,15 @@ export function tooFewNodes({ workload, pod }: ExistingPod, message: string): Ex
   const { object: set = {} } = workload;
   if (!message.includes('anti-affinity rules') || annotationsOf(set)[ENGINE_ANNOTATION] === undefined) return undefined;
   const replicas = number(specOf(set), 'replicas');
-  const selector = pairs(object(specOf(set), 'selector'), 'matchLabels').map((pair) => pair.join('=')).join(',');
+  const selector = pairs(object(specOf(set), 'selector'), 'matchLabels')
+    .map((pair) => pair.join('='))
+    .join(',');
   const deletion = kubectl(workload, ['delete', 'pod', `--selector=${selector}`]);
   return {
     which: `which finds no node: the ${replicas} servers cannot all be placed, as each needs a node of its own`,
     remedy: provide(
       `${replicas} nodes for the servers; or write antiAffinity: AntiAffinity.PREFERRED in the StatefulDatabase,` +
-      ` apply it, and then delete its pods, which stops the database and keeps its data: ${deletion}`,
+        ` apply it, and then delete its pods, which stops the database and keeps its data: ${deletion}`,
     ),
     persistsIn: (template) => isPlacedAlike(template, specOf(pod)) || workload.pods.some(hasRequiredAntiAffinity),
   };
@@ -72,7 +74,9 @@ function findWriter({ live, workload: { namespace } }: ExistingPod, secret: stri
 
 /** A Secret that is created by hand would have a password that the servers do not know. */
 export function generatedSecret(
-  context: ExistingPod, secret: string, evidence: readonly Evidence[],
+  context: ExistingPod,
+  secret: string,
+  evidence: readonly Evidence[],
 ): Cause | undefined {
   const set = findWriter(context, secret);
   if (set === undefined) return undefined;
@@ -83,7 +87,8 @@ export function generatedSecret(
     why: `Deployment ${set}-accounts writes it, and that of a login once the servers accept it; do not create it by hand`,
     evidence,
   };
-  if (unplacedServer(context, set) !== undefined) return { ...cause, remedy: provide(`repair StatefulSet ${set} first`) };
+  if (unplacedServer(context, set) !== undefined)
+    return { ...cause, remedy: provide(`repair StatefulSet ${set} first`) };
   const logs = kubectl(context.workload, ['logs', `deployment/${set}-accounts`, '--all-containers']);
   return { ...cause, look: looking(logs) };
 }

@@ -69,15 +69,17 @@ const notFound: Explanation = (context, container) => ({
 });
 
 /** Registries answer for an image that they have removed as for one that is mistyped, or private. */
-const unlessWithdrawn = (otherwise: Explanation): Explanation => (context, container, error) => {
-  const withdrawal = withdrawalOf(container.image);
-  if (withdrawal === undefined) return otherwise(context, container, error);
-  return {
-    which: `${whose(container)} is not in its registry any more`,
-    why: [withdrawal.why, withdrawal.then ?? []].flat().join('; '),
-    remedy: otherImage(context, container, withdrawal.instead),
+const unlessWithdrawn =
+  (otherwise: Explanation): Explanation =>
+  (context, container, error) => {
+    const withdrawal = withdrawalOf(container.image);
+    if (withdrawal === undefined) return otherwise(context, container, error);
+    return {
+      which: `${whose(container)} is not in its registry any more`,
+      why: [withdrawal.why, withdrawal.then ?? []].flat().join('; '),
+      remedy: otherImage(context, container, withdrawal.instead),
+    };
   };
-};
 
 const invalid: Explanation = (context, container) => ({
   which: `${whose(container)} is not a valid name`,
@@ -89,9 +91,9 @@ const unknown: Explanation = (context, container) => ({
   which: `${whose(container)} cannot be pulled`,
   ...(context.events.length === 0
     ? {
-      why: 'only the events of the pod have the error of the registry',
-      look: looking(kubectl(context.workload, ['describe', 'pod', context.name])),
-    }
+        why: 'only the events of the pod have the error of the registry',
+        look: looking(kubectl(context.workload, ['describe', 'pod', context.name])),
+      }
     : { remedy: otherImage(context, container) }),
   prefersUndo: true,
 });
@@ -160,14 +162,14 @@ const never: Explanation = (context, container) => {
     which: `${whose(container)} is not on ${node}, and imagePullPolicy is Never`,
     remedy: isLocal
       ? provide(
-        `load the image into ${node}, as kind load docker-image and minikube image load do; the pod then starts`,
-      )
+          `load the image into ${node}, as kind load docker-image and minikube image load do; the pod then starts`,
+        )
       : templateChange(context.workload, {
-        words: 'imagePullPolicy: IfNotPresent',
-        command: containerPatch(context, container, { imagePullPolicy: 'IfNotPresent' }),
-        cost: 'lets nodes pull the image',
-        container: name,
-      }),
+          words: 'imagePullPolicy: IfNotPresent',
+          command: containerPatch(context, container, { imagePullPolicy: 'IfNotPresent' }),
+          cost: 'lets nodes pull the image',
+          container: name,
+        }),
     persistsIn: (template) => hasImage(template, container) && containerIn(template, name)?.imagePullPolicy === 'Never',
   };
 };
@@ -192,7 +194,10 @@ const EXPLANATIONS: readonly (readonly [error: RegExp, explanation: Explanation]
   [/no space left on device/, (context) => ({ ...fullDisk(context), persistsIn: undefined })],
   [/no match for platform|no matching manifest for|no image found in (?:image index|manifest list)/, otherPlatform],
   [/\b429\b|toomanyrequests|too many requests|rate limit|pull QPS exceeded/i, limited],
-  [/\b40[13]\b|unauthorized|denied|authentication required|no basic auth|authorization failed|forbidden/i, unlessWithdrawn(denied)],
+  [
+    /\b40[13]\b|unauthorized|denied|authentication required|no basic auth|authorization failed|forbidden/i,
+    unlessWithdrawn(denied),
+  ],
   [/not ?found|manifest unknown|name unknown|\b404\b/i, unlessWithdrawn(notFound)],
   [
     /no such host|timeout|connection re|x509|tls:|unreachable|deadline exceeded|HTTP response to HTTPS|\b50\d /,

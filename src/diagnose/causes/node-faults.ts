@@ -61,8 +61,9 @@ export const workingArchitectures = ({ live, workload, pod }: ExistingPod): read
 
 const architecturesIn = perObject((live: LiveObjects) =>
   perObject((workload: Workload) => {
-    const distinct = (pods: readonly JsonObject[]): string[] =>
-      [...new Set(pods.flatMap((pod) => architectureOf({ live }, pod) ?? []))];
+    const distinct = (pods: readonly JsonObject[]): string[] => [
+      ...new Set(pods.flatMap((pod) => architectureOf({ live }, pod) ?? [])),
+    ];
     return new Map([...readyByRevision(workload)].map(([revision, pods]) => [revision, distinct(pods)]));
   }),
 );
@@ -80,10 +81,10 @@ export function architectureRemedy(context: ExistingPod, { name, image }: LiveCo
       context.workload,
       isMovable
         ? {
-          words: `nodeSelector ${ARCHITECTURE}: ${working}, or ${built}`,
-          command: templatePatch({ nodeSelector: { [ARCHITECTURE]: working } }),
-          cost: `keeps the pods on ${working} nodes, until there is ${built}`,
-        }
+            words: `nodeSelector ${ARCHITECTURE}: ${working}, or ${built}`,
+            command: templatePatch({ nodeSelector: { [ARCHITECTURE]: working } }),
+            cost: `keeps the pods on ${working} nodes, until there is ${built}`,
+          }
         : { words: built },
     ),
     persistsIn: (template) =>

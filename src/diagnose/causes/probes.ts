@@ -173,7 +173,9 @@ export function killedByProbe(context: ExistingPod, container: LiveContainer): C
     return {
       ...known,
       which: `whose ${containerText(container)} is killed by its ${kind}`,
-      remedy: provide(`what the log shows: ${name || 'the server'} hangs, or needs more time, which a startupProbe gives it`),
+      remedy: provide(
+        `what the log shows: ${name || 'the server'} hangs, or needs more time, which a startupProbe gives it`,
+      ),
     };
   }
   const handler = Object.entries(probe).filter(([field]) => [...HANDLERS, 'timeoutSeconds'].includes(field));

@@ -28,9 +28,9 @@ function amountIn(template: JsonObject, resource: string): bigint | undefined {
   return field === 'requests'
     ? requestIn(template, name)
     : list(template, 'containers').reduce(
-      (sum, each) => sum + quantityOf(object(object(each, 'resources'), 'limits')[name] ?? 0).nanos,
-      0n,
-    );
+        (sum, each) => sum + quantityOf(object(object(each, 'resources'), 'limits')[name] ?? 0).nanos,
+        0n,
+      );
 }
 
 /** The number of pods that the workload still has to create. A Deployment needs one more for an update. */

@@ -228,15 +228,15 @@ const noVolume: Answer = (context, message) => {
 /** For reasons that lie in the template, and that another node removes as well. */
 const placement =
   (reason: RegExp, which: string, node: (spec: JsonObject) => string, field: string): Answer =>
-    (context, message) =>
-      reason.test(message)
-        ? {
+  (context, message) =>
+    reason.test(message)
+      ? {
           which,
           remedy: provide(`${node(specOf(context.pod))}; or change ${field}${thenDelete(context)}`),
           persistsIn: (template) => isPlacedAlike(template, specOf(context.pod)),
           prefersUndo: true,
         }
-        : undefined;
+      : undefined;
 
 const selectorOf = (spec: JsonObject): string =>
   pairs(spec, 'nodeSelector')
@@ -245,8 +245,8 @@ const selectorOf = (spec: JsonObject): string =>
 
 const simple =
   (reason: RegExp, which: string, missing: string): Answer =>
-    (_, message) =>
-      reason.test(message) ? { which, remedy: provide(missing) } : undefined;
+  (_, message) =>
+    reason.test(message) ? { which, remedy: provide(missing) } : undefined;
 
 /** The message counts nodes by reason. The reasons of nodes that the pod could otherwise use come first. */
 const ANSWERS: readonly Answer[] = [

@@ -211,15 +211,15 @@ function attachedElsewhere(context: ExistingPod, { message }: LiveEvent): Explai
     remedy: isTerminating(attachment.object)
       ? provide(`a storage driver that can detach it${error === '' ? '' : ` (${error})`}: see the log of its attacher`)
       : {
-        steps: [
-          {
-            first: `make sure that the volume is not mounted on ${old} any more`,
-            commands: [kubectl(CLUSTER, ['delete', 'volumeattachment', name])],
-            cost: `detaches this one volume from ${old}; its data stay`,
-          },
-        ],
-        changes: 'cause',
-      },
+          steps: [
+            {
+              first: `make sure that the volume is not mounted on ${old} any more`,
+              commands: [kubectl(CLUSTER, ['delete', 'volumeattachment', name])],
+              cost: `detaches this one volume from ${old}; its data stay`,
+            },
+          ],
+          changes: 'cause',
+        },
   };
 }
 

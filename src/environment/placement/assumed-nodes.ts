@@ -30,11 +30,17 @@ export function assumedNodes(own: OwnPods, cluster: Cluster, replicas: number): 
   const zones = Math.min(nodes, Math.max(1, usual, zonesOfVolumes, ...zonesNeeded(own, cluster, nodes)));
   const { nodeName, nodeSelector, affinity } = own.pod;
   const ofVolumes = cluster.volumes.map(({ node, labels }) => [node, labels]);
-  const taken = new Set(textsIn([nodeName, nodeSelector, affinity, terms, ofClasses, ofVolumes])
-    .flatMap((value) => value.split('__')));
+  const taken = new Set(
+    textsIn([nodeName, nodeSelector, affinity, terms, ofClasses, ofVolumes]).flatMap((value) => value.split('__')),
+  );
   const zoneOf = filledUp(zoneNames, zones, 'zone', taken);
-  return filledUp(names, nodes, 'node', taken).map((name, index) =>
-    ({ name, labels: nodeLabels(name, zoneOf[index % zones], {}), taints: [], allocatable: {}, anyLabels: true }));
+  return filledUp(names, nodes, 'node', taken).map((name, index) => ({
+    name,
+    labels: nodeLabels(name, zoneOf[index % zones], {}),
+    taints: [],
+    allocatable: {},
+    anyLabels: true,
+  }));
 }
 
 /** The user's names, and then made-up ones such as `node-2`. These are none that the manifests ask for or exclude. */
@@ -46,8 +52,9 @@ function filledUp(names: readonly string[], count: number, stem: string, taken: 
   return all;
 }
 
-const namesOf = (keys: readonly string[], pod: JsonObject, terms: readonly JsonObject[]): string[] =>
-  [...new Set([...namesAsked(pod, keys), ...terms.flatMap((term) => namesInTerm(term, keys))])];
+const namesOf = (keys: readonly string[], pod: JsonObject, terms: readonly JsonObject[]): string[] => [
+  ...new Set([...namesAsked(pod, keys), ...terms.flatMap((term) => namesInTerm(term, keys))]),
+];
 
 /** Pods with anti-affinity by zone need one each, and a spread constraint may name a minimum. */
 function zonesNeeded(own: OwnPods, cluster: Cluster, nodes: number): number[] {

@@ -11,7 +11,14 @@ import { admit } from '../../admission/admit';
 import { podOf } from '../../admission/derived-objects';
 import { plural } from '../../base/format';
 import { MAX_SLOTS } from '../../cluster/fields';
-import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD, MAX_PLACES, MAX_SPREADS, type Placement } from '../../cluster/placement';
+import {
+  BINDS_AT_ONCE,
+  BINDS_NEVER,
+  BINDS_WITH_POD,
+  MAX_PLACES,
+  MAX_SPREADS,
+  type Placement,
+} from '../../cluster/placement';
 import { profileOf } from '../../cluster/profile';
 import { isSince, versionIn } from '../../kubernetes/version';
 import type { JsonObject, ManifestObject, StatefulSet } from '../../manifest/objects';
@@ -39,7 +46,7 @@ export interface Placed {
 
 /** The nodes that take a pod of the set while they have no other. */
 export const nodesWithRoom = ({ nodes, placement: { eligible, room } }: Placed): ClusterNode[] =>
-  nodes.filter((_, index) => (eligible >>> index & 1) === 1 && room[index] > 0);
+  nodes.filter((_, index) => ((eligible >>> index) & 1) === 1 && room[index] > 0);
 
 /** The possible places of the pods and volumes of a set with this number of replicas. */
 export function placementOf(
@@ -127,9 +134,7 @@ function madeOwnPods({ object: set, namespace }: ManifestObject<StatefulSet>, { 
 
 /** Of two templates with the same name, the second counts (stateful_set_utils.go:getPersistentVolumeClaims). */
 const templatesOf = ({ object: { spec } }: ManifestObject<StatefulSet>): JsonObject[] => [
-  ...new Map(
-    (spec.volumeClaimTemplates ?? []).map((template) => [template.metadata.name, asJson(template)]),
-  ).values(),
+  ...new Map((spec.volumeClaimTemplates ?? []).map((template) => [template.metadata.name, asJson(template)])).values(),
 ];
 
 const NO_STORAGE: Omit<Storage, 'places'> = {
@@ -177,8 +182,9 @@ function together(all: readonly Storage[], nodes: readonly ClusterNode[], notes:
 }
 
 /** The intersections of two lists of places. */
-const common = (places: readonly number[], others: readonly number[]): readonly number[] =>
-  [...new Set(places.flatMap((place) => others.map((other) => place & other)).filter((nodes) => nodes !== 0))];
+const common = (places: readonly number[], others: readonly number[]): readonly number[] => [
+  ...new Set(places.flatMap((place) => others.map((other) => place & other)).filter((nodes) => nodes !== 0)),
+];
 
 /** Fields that decide where pods run, and that are not modelled. */
 function notModelled(pod: JsonObject, cluster: Cluster, set: ManifestObject<StatefulSet>): string[] {

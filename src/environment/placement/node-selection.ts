@@ -27,14 +27,15 @@ export function nodeTermsOf(pod: JsonObject): readonly JsonObject[] | undefined 
  * One term is enough, and one without requirements matches nothing (LazyErrorNodeSelector.Match,
  * isEmptyNodeSelectorTerm).
  */
-export const matchesTerms = (terms: readonly JsonObject[], node: ClusterNode): boolean => terms.some((term) => {
-  const [expressions, fields] = [list(term, 'matchExpressions'), list(term, 'matchFields')];
-  return (
-    expressions.length + fields.length > 0 &&
-    expressions.every((each) => holds(node, each)) &&
-    fields.every((each) => holdsOfField(node, each))
-  );
-});
+export const matchesTerms = (terms: readonly JsonObject[], node: ClusterNode): boolean =>
+  terms.some((term) => {
+    const [expressions, fields] = [list(term, 'matchExpressions'), list(term, 'matchFields')];
+    return (
+      expressions.length + fields.length > 0 &&
+      expressions.every((each) => holds(node, each)) &&
+      fields.every((each) => holdsOfField(node, each))
+    );
+  });
 
 function holds(node: ClusterNode, requirement: JsonObject): boolean {
   const key = text(requirement, 'key');
@@ -58,19 +59,26 @@ function holdsOfField(node: ClusterNode, requirement: JsonObject): boolean {
 /** apimachinery, labels/selector.go:Requirement.Matches: an absent label is in no list and is not compared. */
 function meets(value: string | undefined, operator: string, values: readonly string[]): boolean {
   switch (operator) {
-    case 'In': return value !== undefined && values.includes(value);
-    case 'NotIn': return value === undefined || !values.includes(value);
-    case 'Exists': return value !== undefined;
-    case 'DoesNotExist': return value === undefined;
-    case 'Gt': return value !== undefined && compares(value, values[0] ?? '', (a, b) => a > b);
-    case 'Lt': return value !== undefined && compares(value, values[0] ?? '', (a, b) => a < b);
-    default: return false;
+    case 'In':
+      return value !== undefined && values.includes(value);
+    case 'NotIn':
+      return value === undefined || !values.includes(value);
+    case 'Exists':
+      return value !== undefined;
+    case 'DoesNotExist':
+      return value === undefined;
+    case 'Gt':
+      return value !== undefined && compares(value, values[0] ?? '', (a, b) => a > b);
+    case 'Lt':
+      return value !== undefined && compares(value, values[0] ?? '', (a, b) => a < b);
+    default:
+      return false;
   }
 }
 
 /** Compares as strconv.ParseInt(…, 10, 64) parses; other values do not compare. */
 function compares(a: string, b: string, holdsOf: (a: bigint, b: bigint) => boolean): boolean {
-  const numbers = [a, b].map((word) => /^[-+]?[0-9]{1,19}$/.test(word) ? BigInt(word.replace('+', '')) : undefined);
+  const numbers = [a, b].map((word) => (/^[-+]?[0-9]{1,19}$/.test(word) ? BigInt(word.replace('+', '')) : undefined));
   const [left, right] = numbers.map((number) =>
     number !== undefined && BigInt.asIntN(64, number) === number ? number : undefined,
   );

@@ -5,18 +5,19 @@ import type { Placement } from '../../cluster/placement';
  * node leaves all further pods Pending.
  */
 export function mostPodsApart({ eligible, room, places, staticVolumes }: Placement): number {
-  const usable = room.flatMap((most, node) => (eligible >>> node & 1) === 1 && most > 0 ? [node] : []);
-  const nodesAt = (place: number): number[] => usable.filter((node) => (place >>> node & 1) === 1);
+  const usable = room.flatMap((most, node) => (((eligible >>> node) & 1) === 1 && most > 0 ? [node] : []));
+  const nodesAt = (place: number): number[] => usable.filter((node) => ((place >>> node) & 1) === 1);
   if (!staticVolumes) return new Set(places.flatMap(nodesAt)).size;
   // Each pod needs an existing volume of its own: a maximum matching of volumes and nodes, by augmenting paths.
   const volumeOn = new Map<number, number>();
-  const findsNode = (volume: number, seen: Set<number>): boolean => nodesAt(places[volume]).some((node) => {
-    if (seen.has(node)) return false;
-    seen.add(node);
-    const other = volumeOn.get(node);
-    if (other !== undefined && !findsNode(other, seen)) return false;
-    volumeOn.set(node, volume);
-    return true;
-  });
+  const findsNode = (volume: number, seen: Set<number>): boolean =>
+    nodesAt(places[volume]).some((node) => {
+      if (seen.has(node)) return false;
+      seen.add(node);
+      const other = volumeOn.get(node);
+      if (other !== undefined && !findsNode(other, seen)) return false;
+      volumeOn.set(node, volume);
+      return true;
+    });
   return places.filter((_, volume) => findsNode(volume, new Set())).length;
 }

@@ -45,7 +45,7 @@ export function affinitySelectsOwnPods(term: JsonObject, own: OwnPods, cluster: 
  */
 function selectsNamespace(term: JsonObject, namespace: string, { namespaces }: Cluster): Selection {
   const [names, selector] = [texts(term, 'namespaces'), objectIf(term, 'namespaceSelector')];
-  if (names.includes(namespace) || names.length === 0 && selector === undefined) return 'all';
+  if (names.includes(namespace) || (names.length === 0 && selector === undefined)) return 'all';
   if (selector === undefined) return 'none';
   // The label that every namespace has (registry/core/namespace/strategy.go:Canonicalize).
   const known = {
@@ -80,12 +80,16 @@ export function selectsOwnPods(
       selectorOf(selector, (key) => !differing.includes(key)),
       labels,
     )
-  ) {return 'none';}
+  ) {
+    return 'none';
+  }
   // A label that differs between pods selects no other pod; the remaining ones are the same for all.
   if (
     mismatched.some((key) => !differing.includes(key)) ||
     matched.some((key) => differing.includes(key) && key !== REVISION)
-  ) {return 'none';}
+  ) {
+    return 'none';
+  }
   const asked = [
     ...keysOf(selector).filter((key) => !asksOnlyForExistence(selector, key)),
     ...matched,
@@ -96,7 +100,9 @@ export function selectsOwnPods(
       selectorOf(selector, (key) => asksOnlyForExistence(selector, key)),
       labels,
     )
-  ) {return 'none';}
+  ) {
+    return 'none';
+  }
   return asked.some((key) => differing.includes(key)) ? 'undecided' : 'all';
 }
 
@@ -115,7 +121,9 @@ const keysOf = (selector: JsonObject): string[] => [
 export function selectorOf(selector: JsonObject, of: (key: string) => boolean = () => true): LabelSelector {
   return {
     matchLabels: Object.fromEntries(pairs(selector, 'matchLabels').filter(([key]) => of(key))),
-    matchExpressions: list(selector, 'matchExpressions').filter(isObject).filter((each) => of(text(each, 'key')))
+    matchExpressions: list(selector, 'matchExpressions')
+      .filter(isObject)
+      .filter((each) => of(text(each, 'key')))
       .map((each) => ({ key: text(each, 'key'), operator: text(each, 'operator'), values: texts(each, 'values') })),
   };
 }

@@ -15,7 +15,9 @@ export interface RefusedClaim {
   readonly instead: string;
 }
 
-interface InCluster { readonly cluster: Cluster }
+interface InCluster {
+  readonly cluster: Cluster;
+}
 
 /** The class of a claim template, if the files or the profile describe it. */
 export function classOf({ cluster }: InCluster, template: JsonObject): StorageClass | undefined {
@@ -54,10 +56,10 @@ export function refusalBy(class_: StorageClass, claim: JsonObject): RefusedClaim
   }
   return volumeBindingMode === 'Immediate' && provisionerOf(class_.provisioner)?.needsNode === true
     ? {
-      path: ['spec', 'storageClassName'],
-      why: `${provisioner} makes a volume on the node of its pod, and volumeBindingMode: Immediate does not wait for one: "no node was specified"`,
-      instead: waiting(name),
-    }
+        path: ['spec', 'storageClassName'],
+        why: `${provisioner} makes a volume on the node of its pod, and volumeBindingMode: Immediate does not wait for one: "no node was specified"`,
+        instead: waiting(name),
+      }
     : undefined;
 }
 

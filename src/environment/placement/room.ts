@@ -28,7 +28,9 @@ export function roomOn(node: ClusterNode, pod: JsonObject, most: number): number
  * lacks them (noderesources/fit.go:fitsRequest).
  */
 export function lackingOn(
-  { allocatable }: ClusterNode, pod: JsonObject, others: number,
+  { allocatable }: ClusterNode,
+  pod: JsonObject,
+  others: number,
 ): { readonly resources: readonly string[]; readonly tooSmall: boolean } {
   const { pods, ...stated } = allocatable;
   const wanted = requestsOf(pod);
@@ -41,7 +43,7 @@ export function lackingOn(
       .filter(([resource, { nanos }]) => short(resource, nanos, count))
       .map(([resource]) => resource);
   const isFull = pods !== undefined && counted('pods', pods.nanos) <= BigInt(others);
-  return { resources: [...isFull ? ['pods'] : [], ...lacking(BigInt(others + 1))], tooSmall: lacking(1n).length > 0 };
+  return { resources: [...(isFull ? ['pods'] : []), ...lacking(BigInt(others + 1))], tooSmall: lacking(1n).length > 0 };
 }
 
 /** The scheduler counts whole units, for cpu thousandths, rounded up (framework/types.go:Resource.Add). */

@@ -125,11 +125,13 @@ const zonesOf = (topologies: StorageClass['allowedTopologies']): string[] =>
 function fits(volume: Volume, claim: JsonObject, ours: (claim: string) => boolean): boolean {
   const asked = quantityOf(fieldOf(object(object(claim, 'resources'), 'requests'), 'storage') ?? 0);
   const selector = objectIf(claim, 'selector');
-  return (volume.claim === undefined || ours(volume.claim))
-    && volume.capacity.nanos >= asked.nanos
-    && volume.volumeMode === (text(claim, 'volumeMode') || 'Filesystem')
-    && texts(claim, 'accessModes').every((mode) => volume.accessModes.includes(mode))
-    && (selector === undefined || selects(selectorOf(selector), volume.labels));
+  return (
+    (volume.claim === undefined || ours(volume.claim)) &&
+    volume.capacity.nanos >= asked.nanos &&
+    volume.volumeMode === (text(claim, 'volumeMode') || 'Filesystem') &&
+    texts(claim, 'accessModes').every((mode) => volume.accessModes.includes(mode)) &&
+    (selector === undefined || selects(selectorOf(selector), volume.labels))
+  );
 }
 
 /**
@@ -186,10 +188,15 @@ function reaches({ node: only, nodeSelectorTerms, labels }: Volume, node: Cluste
   if (
     (only !== undefined && only !== node.name) ||
     (nodeSelectorTerms !== undefined && !matchesTerms(nodeSelectorTerms, node))
-  ) {return false;}
+  ) {
+    return false;
+  }
   const isInZone = ZONE_LABELS.some((key) => Object.hasOwn(node.labels, key));
-  return !isInZone || ZONE_LABELS.filter((key) => Object.hasOwn(labels, key)).every((key) => {
-    const value = node.labels[key] ?? node.labels[key.replace('failure-domain.beta', 'topology')];
-    return value === undefined ? node.anyLabels === true : labels[key].split('__').includes(value);
-  });
+  return (
+    !isInZone ||
+    ZONE_LABELS.filter((key) => Object.hasOwn(labels, key)).every((key) => {
+      const value = node.labels[key] ?? node.labels[key.replace('failure-domain.beta', 'topology')];
+      return value === undefined ? node.anyLabels === true : labels[key].split('__').includes(value);
+    })
+  );
 }

@@ -9,7 +9,7 @@ import type { Taint } from '../profile';
 /** Toleration.ToleratesTaint: an empty effect or key matches any, and an empty operator means Equal. */
 function tolerates(toleration: JsonObject, taint: Taint): boolean {
   const [key, effect, operator] = [text(toleration, 'key'), text(toleration, 'effect'), text(toleration, 'operator')];
-  if (effect !== '' && effect !== taint.effect || key !== '' && key !== taint.key) return false;
+  if ((effect !== '' && effect !== taint.effect) || (key !== '' && key !== taint.key)) return false;
   return (
     operator === 'Exists' || ((operator === '' || operator === 'Equal') && text(toleration, 'value') === taint.value)
   );

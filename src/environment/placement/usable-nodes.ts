@@ -17,9 +17,9 @@ export function usableNodes(
 ): readonly ClusterNode[] {
   if (nodes.length <= MAX_NODES) return nodes;
   const usable = nodes.filter((node) => isSelected(pod, node) && toleratesNode(pod, node.taints));
-  const tied = new Set(volumes.flatMap(({ node, nodeSelectorTerms }) => (
-    [node ?? [], textsIn(nodeSelectorTerms ?? [])].flat()
-  )));
+  const tied = new Set(
+    volumes.flatMap(({ node, nodeSelectorTerms }) => [node ?? [], textsIn(nodeSelectorTerms ?? [])].flat()),
+  );
   const zones = [...groupedBy(usable, ({ labels }) => labels[ZONE] ?? '').values()].map((zone) => {
     const isTied = (node: ClusterNode): boolean => tied.has(node.labels[HOSTNAME]);
     return [...zone.filter(isTied), ...zone.filter((node) => !isTied(node))];
@@ -31,4 +31,8 @@ export function usableNodes(
 
 /** All strings in a value, at any depth. */
 export const textsIn = (value: unknown): string[] =>
-  typeof value === 'string' ? [value] : typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
+  typeof value === 'string'
+    ? [value]
+    : typeof value === 'object' && value !== null
+      ? Object.values(value).flatMap(textsIn)
+      : [];

@@ -10,11 +10,15 @@ export function apiserver(model: Model): string {
   const gone = problem.staleCaches ? 'OWNER_UNSEEN' : 'OWNER_GONE';
   /** A write that counts towards the refused one. */
   const received = (body: string) => `${when(hasFaults(model), 'written++;')}
-${refuses(model) ? `if
+${
+  refuses(model)
+    ? `if
 :: written == refused -> was_refused = 1; answer = REFUSED
 :: else ->
 ${body}
-fi` : body}`;
+fi`
+    : body
+}`;
   return `
 /* ---- the API server ---- */
 /* The pod object is removed${owners ? ', and a claim that it owns is left with a reference to a pod that is gone' : ''}. */
@@ -24,12 +28,15 @@ inline remove_pod(p) {
   ${when(problem.minReady, 'available[p] = 0;')}
   deleting[p] = 0;
   ${when(rolls, 'revision[p] = 0;')}
-  ${when(owners, `for (n : (p) * CLAIMS .. (p) * CLAIMS + CLAIMS - 1) {
+  ${when(
+    owners,
+    `for (n : (p) * CLAIMS .. (p) * CLAIMS + CLAIMS - 1) {
     if
     :: claim_owner[n] == OWNER_POD -> claim_owner[n] = ${gone}
     :: else
     fi
-  }`)}
+  }`,
+  )}
   ${wake}
   ${changed}
   skip
@@ -41,17 +48,24 @@ inline take_away(p) {
   :: deleting[p]
   :: !deleting[p] && (phase[p] == PENDING || phase[p] == FAILED) -> remove_pod(p)
   :: else ->
-  ${problem.noGracePeriod ? `/* terminationGracePeriodSeconds is 0: the pod is removed while its process still runs */
-     ${when(leftovers, `if
+  ${
+    problem.noGracePeriod
+      ? `/* terminationGracePeriodSeconds is 0: the pod is removed while its process still runs */
+     ${when(
+       leftovers,
+       `if
      :: phase[p] == RUNNING -> leftover[p] = 1
      :: else
-     fi;`)}
-     remove_pod(p)` : `deleting[p] = 1;
+     fi;`,
+     )}
+     remove_pod(p)`
+      : `deleting[p] = 1;
      ready[p] = 0;
      ${when(problem.minReady, 'available[p] = 0;')}
      ${wake}
      ${changed}
-     skip`}
+     skip`
+  }
   fi
 }
 
@@ -74,14 +88,18 @@ inline delete_pod(p) {
   :: else -> take_away(p); answer = DONE
   fi`)}
 }
-${when(problem.claims > 0, `
+${when(
+  problem.claims > 0,
+  `
 inline create_claim(c) {
   ${received(`if
   :: claim[c] != CLAIM_ABSENT -> answer = ALREADY_EXISTS
   :: else -> claim[c] = CLAIM_PENDING; ${hasConflicts(model) ? 'changed = 1; ' : ''}answer = DONE
   fi`)}
 }
-${when(claimsGo, `
+${when(
+  claimsGo,
+  `
 /* A claim is removed with its data. */
 inline remove_claim(p, c) {
   claim[c] = CLAIM_ABSENT;
@@ -91,8 +109,11 @@ inline remove_claim(p, c) {
   ${when(collecting, 'collecting[c] = 0;')}
   ${when(peers, 'peers_of_last_run[p] = 0;')}
   skip
-}`)}
-${when(owners, `
+}`,
+)}
+${when(
+  owners,
+  `
 /* Sets the claim's owner reference, which is stale from the start if the pod is already gone. */
 inline update_claim_owner(p, c, owner) {
   ${received(`if
@@ -103,6 +124,8 @@ inline update_claim_owner(p, c, owner) {
      claim_owner[c] = n;
      answer = DONE
   fi`)}
-}`)}`)}
+}`,
+)}`,
+)}
 `;
 }

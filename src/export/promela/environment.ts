@@ -3,8 +3,18 @@ import { each, upTo, when } from './text';
 import { hasConflicts, hasFaults, refuses } from './variables';
 import * as f from '../../cluster/fields';
 import {
-  EDIT_COMPLETE, EDIT_DELETE_ALL_PODS, EDIT_DELETE_ANY_CLAIM, EDIT_DELETE_ANY_POD, EDIT_DELETE_POD, EDIT_ON_DELETE,
-  EDIT_PARTITION, EDIT_REPLICAS, EDIT_TEMPLATE, EDIT_WHEN_DELETED, EDIT_WHEN_SCALED, type Edit,
+  EDIT_COMPLETE,
+  EDIT_DELETE_ALL_PODS,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_ANY_POD,
+  EDIT_DELETE_POD,
+  EDIT_ON_DELETE,
+  EDIT_PARTITION,
+  EDIT_REPLICAS,
+  EDIT_TEMPLATE,
+  EDIT_WHEN_DELETED,
+  EDIT_WHEN_SCALED,
+  type Edit,
 } from '../../cluster/problem';
 
 /** Syncs of the controller, complete or with a fault (cluster/step.ts:controller, faults.ts). */
@@ -20,10 +30,13 @@ export function syncs(model: Model): string {
   ${set('UNLIMITED', '0', conflicts)}
   sync()
 }`;
-  const both = (queued: string) => hasConflicts(model) ? `if
+  const both = (queued: string) =>
+    hasConflicts(model)
+      ? `if
   :: ${whole(queued, '0')}
   :: ${whole(queued, '1')}
-  fi` : whole(queued, '0');
+  fi`
+      : whole(queued, '0');
   const spend = when(refuses(model), 'faults--;');
   return `
 ${when(faulty, '#define UNLIMITED 10000')}
@@ -117,7 +130,9 @@ export function podFaults(model: Model): string {
   ${when(queue, 'queued = 1;')}
   ${spend}
   skip`;
-  return when(hasFaults(model), `
+  return when(
+    hasFaults(model),
+    `
 /* A probe fails or a container crashes; the pod fails or is evicted; a user deletes it. */
 inline pod_fault(p) {
   if
@@ -125,12 +140,15 @@ inline pod_fault(p) {
   faults > 0 && ready[p] && !deleting[p] ->
   ${notReady}
   }
-  ${when(peers, `/* a crash: the pod may need its peers to start again */
+  ${when(
+    peers,
+    `/* a crash: the pod may need its peers to start again */
   :: d_step {
   faults > 0 && ready[p] && !deleting[p] ->
   remember_peers(p);
   ${notReady}
-  }`)}
+  }`,
+  )}
   :: d_step {
   faults > 0 && (phase[p] == RUNNING || phase[p] == SCHEDULED) && !deleting[p] ->
   ${when(peers, 'remember_peers(p);')}
@@ -145,7 +163,8 @@ inline pod_fault(p) {
   }
   fi
 }
-`);
+`,
+  );
 }
 
 /** The user's actions: cluster/user.ts. */
@@ -210,7 +229,7 @@ function edits(model: Model, { kind, argument }: Edit, number: number): string {
 
 function applied(model: Model, kind: number, argument: number): string {
   const wake = model.queue ? ' queued = 1;' : '';
-  const set = (name: string, field: number) => varies(model, field) ? `${name} = ${argument};${wake}` : wake;
+  const set = (name: string, field: number) => (varies(model, field) ? `${name} = ${argument};${wake}` : wake);
   const takeAway = (p: number) => `if
   :: phase[${p}] == ABSENT
   :: else -> take_away(${p})

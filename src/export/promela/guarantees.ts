@@ -107,12 +107,18 @@ export function syncGuarantees({ watched, problem, rolls }: Model): string {
 
 /** At the start of a process: no other process of its ordinal runs, and its claims are its own. */
 export const startGuarantees = ({ watched, problem, leftovers }: Model): string => `
-  ${when(watched.has('identity/at-most-one') && leftovers, `/* no other process of this ordinal runs */
-  ${asserted('identity/at-most-one', '!leftover[p]')}`)}
-  ${when(watched.has('storage/sticky') && problem.claims > 0, `/* its claims are bound */
+  ${when(
+    watched.has('identity/at-most-one') && leftovers,
+    `/* no other process of this ordinal runs */
+  ${asserted('identity/at-most-one', '!leftover[p]')}`,
+  )}
+  ${when(
+    watched.has('storage/sticky') && problem.claims > 0,
+    `/* its claims are bound */
   storage_sticky = 1;
   for (k : p * CLAIMS .. p * CLAIMS + CLAIMS - 1) { storage_sticky = storage_sticky && claim[k] == CLAIM_BOUND }
-  assert(storage_sticky);`)}`;
+  assert(storage_sticky);`,
+  )}`;
 
 /** At the deletion of a claim, the only loss of data: the policy allows it, and the ordinal is not wanted. */
 export const collectGuarantees = ({ watched, owners }: Model): string =>

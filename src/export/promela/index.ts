@@ -9,8 +9,15 @@ import { sync, updates } from './sync';
 import { laidOut, when } from './text';
 import { constants, temporaries, variables } from './variables';
 import {
-  EDIT_CREATE_SET, EDIT_DELETE_LOST_NODE, EDIT_DELETE_SET, EDIT_DRAIN_ANY_NODE, EDIT_FORCE_DELETE_ANY_POD,
-  EDIT_LOSE_ANY_NODE, EDIT_REUSE_VOLUMES, EDIT_TAINT_LOST_NODE, type Problem,
+  EDIT_CREATE_SET,
+  EDIT_DELETE_LOST_NODE,
+  EDIT_DELETE_SET,
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_FORCE_DELETE_ANY_POD,
+  EDIT_LOSE_ANY_NODE,
+  EDIT_REUSE_VOLUMES,
+  EDIT_TAINT_LOST_NODE,
+  type Problem,
 } from '../../cluster/problem';
 import { NO_REDUCTIONS, PLAIN } from '../../cluster/reductions';
 import type { Exportable, Exported } from '../exporter';

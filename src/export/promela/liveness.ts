@@ -8,11 +8,12 @@ import { upTo, when } from './text';
 export function liveness(model: Model): string {
   const { problem, rolls } = model;
   const { slots, claims, brokenTemplates } = problem;
-  const isRight = (p: number) => [
-    `phase[${p}] == RUNNING && available[${p}] && !deleting[${p}]`,
-    ...rolls ? [`(on_delete || ${p} < partition || revision[${p}] == template)`] : [],
-    ...upTo(claims).map((k) => `claim[${p * claims + k}] == CLAIM_BOUND`),
-  ].join(' && ');
+  const isRight = (p: number) =>
+    [
+      `phase[${p}] == RUNNING && available[${p}] && !deleting[${p}]`,
+      ...(rolls ? [`(on_delete || ${p} < partition || revision[${p}] == template)`] : []),
+      ...upTo(claims).map((k) => `claim[${p * claims + k}] == CLAIM_BOUND`),
+    ].join(' && ');
   const atEnd = upTo(slots)
     .map((p) => `(${p} < replicas || phase[${p}] == ABSENT) && (${p} >= replicas || (${isRight(p)}))`)
     .join(' \\\n  && ');
@@ -23,8 +24,11 @@ export function liveness(model: Model): string {
 /* ---- convergence ---- */
 /* every wanted pod is available, has the right revision and its claims; no other pod is left; the rollout is complete */
 #define CONVERGED (${atEnd}${isOver})
-${when(brokenTemplates > 0, `/* the spec asks for pods that cannot start, so nothing is promised */
-#define BROKEN ${isBroken}`)}
+${when(
+  brokenTemplates > 0,
+  `/* the spec asks for pods that cannot start, so nothing is promised */
+#define BROKEN ${isBroken}`,
+)}
 
 #ifdef FAIR
 ltl converges { <> [] (CONVERGED${brokenTemplates > 0 ? ' || BROKEN' : ''}) }

@@ -2,8 +2,15 @@ import { collectGuarantees, protectGuarantees, startGuarantees } from './guarant
 import { type Model, SET_FIELDS, varies } from './model';
 import { each, upTo, when } from './text';
 import {
-  NAMES_NEVER, NAMES_PUBLISHED, type Problem, READY_MAJORITY, READY_NEVER, READY_ORDINAL_0, READY_PEERS,
-  READY_PREDECESSOR, READY_SELF,
+  NAMES_NEVER,
+  NAMES_PUBLISHED,
+  type Problem,
+  READY_MAJORITY,
+  READY_NEVER,
+  READY_ORDINAL_0,
+  READY_PEERS,
+  READY_PREDECESSOR,
+  READY_SELF,
 } from '../../cluster/problem';
 
 /** An atomic step: a guard, and its effect. */
@@ -77,17 +84,17 @@ function ofPods(model: Model): Step[] {
     ...(readiness !== READY_MAJORITY
       ? []
       : [
-        step(
-          'lose_majority',
-          'ordinal',
-          'The readiness probe fails, because the majority is gone.',
-          `ready[p] && !deleting[p] && !${canBeReady(problem)}`,
-          `
+          step(
+            'lose_majority',
+            'ordinal',
+            'The readiness probe fails, because the majority is gone.',
+            `ready[p] && !deleting[p] && !${canBeReady(problem)}`,
+            `
     ready[p] = 0;
     ${when(minReady, 'available[p] = 0;')}
     ${wake}`,
-        ),
-      ]),
+          ),
+        ]),
     step(
       'stop',
       'ordinal',
@@ -102,16 +109,16 @@ function ofPods(model: Model): Step[] {
       : []),
     ...(minReady
       ? [
-        step(
-          'pass_time',
-          'ordinal',
-          'minReadySeconds pass.',
-          'ready[p] && !available[p]',
-          `
+          step(
+            'pass_time',
+            'ordinal',
+            'minReadySeconds pass.',
+            'ready[p] && !available[p]',
+            `
     available[p] = 1;
     ${wake}`,
-        ),
-      ]
+          ),
+        ]
       : []),
   ];
 }
@@ -140,7 +147,10 @@ function canBeReady({ readiness, names, slots, peers }: Problem): string {
 }
 
 /** A member remembers the peers of its last run, unless it still waits for those of an earlier one. */
-export const rememberPeers = ({ peers }: Model): string => when(peers, `
+export const rememberPeers = ({ peers }: Model): string =>
+  when(
+    peers,
+    `
 inline remember_peers(p) {
   if
   :: phase[p] == RUNNING && peers_of_last_run[p] == 0 ->
@@ -153,7 +163,8 @@ inline remember_peers(p) {
   :: else
   fi
 }
-`);
+`,
+  );
 
 function ofClaims(model: Model): Step[] {
   const { problem, claimsGo, owners, collecting } = model;
@@ -169,21 +180,21 @@ function ofClaims(model: Model): Step[] {
     step('bind', 'claim', 'A claim gets its volume.', `claim[c] == CLAIM_PENDING${stays}`, 'claim[c] = CLAIM_BOUND;'),
     ...(owners && !collecting
       ? [
-        step(
-          'collect',
-          'claim',
-          'The garbage collector deletes a claim whose owner is gone.',
-          `${there} && ${ownerIsGone}`,
-          collect,
-        ),
-      ]
+          step(
+            'collect',
+            'claim',
+            'The garbage collector deletes a claim whose owner is gone.',
+            `${there} && ${ownerIsGone}`,
+            collect,
+          ),
+        ]
       : []),
     ...(collecting
       ? [
-        {
-          name: 'collect',
-          of: 'claim' as const,
-          text: `
+          {
+            name: 'collect',
+            of: 'claim' as const,
+            text: `
 /* The garbage collector checks the owner of a claim, and deletes the claim in a later step${problem.collectorChecksVersion ? ' unless it changed' : ''}. */
 inline collect(p, c) {
   if
@@ -196,21 +207,21 @@ inline collect(p, c) {
   ${when(problem.collectorChecksVersion, `:: d_step { ${there} && collecting[c] && !(${ownerIsGone}) -> collecting[c] = 0 }`)}
   fi
 }`,
-        },
-      ]
+          },
+        ]
       : []),
     ...(claimsGo
       ? [
-        step(
-          'protect',
-          'claim',
-          'A claim that is being deleted is removed when no pod with a node uses it. This does not wake the controller.',
-          'claim[c] != CLAIM_ABSENT && claim_deleting[c] && phase[p] <= PENDING',
-          `
+          step(
+            'protect',
+            'claim',
+            'A claim that is being deleted is removed when no pod with a node uses it. This does not wake the controller.',
+            'claim[c] != CLAIM_ABSENT && claim_deleting[c] && phase[p] <= PENDING',
+            `
     ${protectGuarantees(model)}
     remove_claim(p, c);`,
-        ),
-      ]
+          ),
+        ]
       : []),
   ];
 }
@@ -218,9 +229,15 @@ inline collect(p, c) {
 function ofCaches(model: Model): Step[] {
   const { problem, rolls, waits, owners, queue, staleSet } = model;
   if (!problem.staleCaches) return [];
-  const shown = ['phase', 'ready', ...problem.minReady ? ['available'] : [], 'deleting', ...rolls ? ['revision'] : []];
+  const shown = [
+    'phase',
+    'ready',
+    ...(problem.minReady ? ['available'] : []),
+    'deleting',
+    ...(rolls ? ['revision'] : []),
+  ];
   const wake = when(queue, 'queued = 1;');
-  const differs = [...shown.map((name) => `seen_${name}[p] != ${name}[p]`), ...waits ? ['unseen_pod[p]'] : []];
+  const differs = [...shown.map((name) => `seen_${name}[p] != ${name}[p]`), ...(waits ? ['unseen_pod[p]'] : [])];
   const ofSet = SET_FIELDS.filter(({ view }) => varies(model, view));
   return [
     step(
@@ -244,17 +261,17 @@ function ofCaches(model: Model): Step[] {
     ),
     ...(staleSet || waits
       ? [
-        step(
-          'refresh_set',
-          'set',
-          'The cache receives the latest version of the set.',
-          `(${[...(staleSet ? ['!SET_IS_FRESH'] : []), ...(waits ? ['unseen_set'] : [])].join(' || ')})`,
-          `
+          step(
+            'refresh_set',
+            'set',
+            'The cache receives the latest version of the set.',
+            `(${[...(staleSet ? ['!SET_IS_FRESH'] : []), ...(waits ? ['unseen_set'] : [])].join(' || ')})`,
+            `
     ${each(ofSet, ({ name }) => `seen_${name} = ${name};`)}
     ${when(waits, 'unseen_set = 0;')}
     ${wake}`,
-        ),
-      ]
+          ),
+        ]
       : []),
   ];
 }

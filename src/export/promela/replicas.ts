@@ -3,12 +3,15 @@ import { when } from './text';
 import { hasFaults, refuses } from './variables';
 
 /** A write of a sync. With faults, the controller may have stopped before it. */
-export const written = (model: Model, write: string): string => hasFaults(model) ? `if
+export const written = (model: Model, write: string): string =>
+  hasFaults(model)
+    ? `if
 :: allowed == 0 -> result = CUT
 :: else ->
 allowed--;
 ${write}
-fi` : write;
+fi`
+    : write;
 
 /** The wanted ordinals and those above them: cluster/statefulset.ts and claims.ts, after stateful_set_control.go. */
 export function replicas(model: Model): string {
@@ -58,26 +61,26 @@ inline create_missing_claims(p) {
     :: result == CUT
     :: result != CUT && before_claim[k] == CLAIM_ABSENT ->
        ${
-          hasFaults(model)
-            ? `if
+         hasFaults(model)
+           ? `if
        :: allowed == 0 -> result = CUT
        :: else ->
           allowed--;
           create_claim(k);
           result = (answer == DONE -> result : ERROR)
        fi`
-            : `create_claim(k);
+           : `create_claim(k);
        result = (answer == DONE -> result : ERROR)`
-        }
+       }
     :: else ->
        ${
-          claimsGo
-            ? `if
+         claimsGo
+           ? `if
        :: before_claim_deleting[k] -> ${hasFaults(model) ? 'noted++; ' : ''}result = ERROR
        :: else
        fi`
-            : 'skip'
-        }
+           : 'skip'
+       }
     fi
   }
 }`,
@@ -129,34 +132,34 @@ inline process_replica(p) {
      fi
   :: seen_phase[p] == ABSENT ->
      ${when(
-        owners,
-        `find_stale_claim(p);
+       owners,
+       `find_stale_claim(p);
      if
      :: stale_claim -> result = EXIT
      :: else ->`,
-      )}
+     )}
      create_stateful_pod(p);
      ${afterClaims(model)}
      ${when(owners, 'fi')}
   :: seen_phase[p] == PENDING || seen_phase[p] == SCHEDULED ->
      ${when(hasClaims, 'create_missing_claims(p);')}
      ${when(
-        owners,
-        `if
+       owners,
+       `if
      :: result == GO -> update_claim_owners(p, false)
      :: else
      fi;`,
-      )}
+     )}
      ${afterClaims(model)}
   :: else ->
      ${
-        parallel
-          ? when(owners, 'update_claim_owners(p, false);')
-          : `if
+       parallel
+         ? when(owners, 'update_claim_owners(p, false);')
+         : `if
      :: !HEALTHY(p)${problem.healthIsAvailability ? '' : ' || !seen_available[p]'} -> result = EXIT
      :: else -> ${owners ? 'update_claim_owners(p, false)' : 'skip'}
      fi`
-      }
+     }
      skip
   fi
 }
@@ -194,10 +197,10 @@ inline update_claim_owners(p, condemned) {
     :: result != GO || OWNER_IS_UP_TO_DATE(k)
     :: else ->
        ${written(
-          model,
-          `update_claim_owner(p, k, wanted_owner);
+         model,
+         `update_claim_owner(p, k, wanted_owner);
        result = (answer == DONE -> GO : ERROR)`,
-        )}
+       )}
     fi
   }
 }
@@ -246,7 +249,9 @@ inline walk_replicas() {
   :: else -> break
   od
 }
-${when(owners, `
+${when(
+  owners,
+  `
 /* The claims of all pods above the wanted number, from the highest down. */
 inline walk_claims_of_condemned() {
   i = SLOTS;
@@ -261,7 +266,8 @@ inline walk_claims_of_condemned() {
      outcome = result
   :: else -> break
   od
-}`)}
+}`,
+)}
 
 /* Pods above the wanted number, from the highest down: one at a time, and an unhealthy one only if no lower pod is unhealthy. */
 inline walk_condemned() {
@@ -325,13 +331,19 @@ inline walk_replicas() {
   :: else -> break
   od
 }
-${when(owners, `
+${when(
+  owners,
+  `
 /* The claims of all pods above the wanted number, from the highest down. */
-${condemned('walk_claims_of_condemned', 'update_claim_owners(i, true);')}`)}
+${condemned('walk_claims_of_condemned', 'update_claim_owners(i, true);')}`,
+)}
 
 /* Pods above the wanted number, from the highest down. */
-${condemned('walk_condemned', `if
+${condemned(
+  'walk_condemned',
+  `if
         :: seen_deleting[i]
         :: else -> delete_stateful_pod(i, EXIT)
-        fi;`)}`;
+        fi;`,
+)}`;
 }

@@ -9,21 +9,32 @@ import * as f from '../../cluster/fields';
 export function updates(model: Model): string {
   const { problem, rolls } = model;
   return `
-${when(rolls, `
+${when(
+  rolls,
+  `
 /* Deletes an outdated pod. One that is already gone counts as deleted. */
 inline delete_outdated(p) {
-  ${when(problem.parallel && refuses(model), `/* this sync has already deleted a failed pod: this is the same write again */
+  ${when(
+    problem.parallel && refuses(model),
+    `/* this sync has already deleted a failed pod: this is the same write again */
   if
   :: seen_phase[p] == FAILED -> NOT_REFUSED
   :: else
-  fi;`)}
-  ${written(model, `delete_pod(p);
+  fi;`,
+  )}
+  ${written(
+    model,
+    `delete_pod(p);
   if
   :: answer == DONE || answer == NOT_FOUND -> deleted++
   :: else -> result = ERROR
-  fi`)}
+  fi`,
+  )}
 }
-${problem.maxUnavailable > 0 ? withinBudget(model) : `
+${
+  problem.maxUnavailable > 0
+    ? withinBudget(model)
+    : `
 /* From the highest ordinal down to the partition: replace the first outdated pod, or wait for the first unhealthy one. */
 inline rolling_update() {
   i = seen_replicas;
@@ -39,7 +50,9 @@ inline rolling_update() {
   :: else -> break
   od;
   outcome = result
-}`}`)}
+}`
+}`,
+)}
 ${when(model.status, status(model))}
 `;
 }
@@ -60,7 +73,9 @@ inline rolling_update() {
   od;
   i = seen_replicas;
   result = GO;
-  ${when(unavailableFirst, `/* from 1.37: first all unavailable pods, without regard to the budget */
+  ${when(
+    unavailableFirst,
+    `/* from 1.37: first all unavailable pods, without regard to the budget */
   do
   :: i > seen_partition && result == GO ->
      i--;
@@ -70,7 +85,8 @@ inline rolling_update() {
      fi
   :: else -> break
   od;
-  i = seen_replicas;`)}
+  i = seen_replicas;`,
+  )}
   do
   :: i > seen_partition && budget_left > 0 && result == GO ->
      i--;
@@ -151,7 +167,9 @@ export function sync(model: Model): string {
 
 /* Stores the state before the sync. */
 inline remember() {
-  ${when(comparesPods(model), `for (j : 0 .. SLOTS - 1) {
+  ${when(
+    comparesPods(model),
+    `for (j : 0 .. SLOTS - 1) {
     before_phase[j] = phase[j];
     before_ready[j] = ready[j];
     ${when(problem.minReady, 'before_available[j] = available[j];')}
@@ -159,13 +177,17 @@ inline remember() {
     ${when(rolls, 'before_revision[j] = revision[j];')}
     skip
   }
-  ${when(rolls, 'before_current_revision = current_revision;')}`)}
-  ${when(problem.claims > 0, `for (j : 0 .. SLOTS * CLAIMS - 1) {
+  ${when(rolls, 'before_current_revision = current_revision;')}`,
+  )}
+  ${when(
+    problem.claims > 0,
+    `for (j : 0 .. SLOTS * CLAIMS - 1) {
     before_claim[j] = claim[j];
     ${when(claimsGo, 'before_claim_deleting[j] = claim_deleting[j];')}
     ${when(owners, 'before_claim_owner[j] = claim_owner[j];')}
     skip
-  }`)}
+  }`,
+  )}
   skip
 }
 
@@ -178,37 +200,52 @@ inline sync() {
   ${when(refuses(model), 'was_refused = 0;')}
   ${when(hasConflicts(model), `changed = 0;\n${when(queue, 'was_queued = queued;')}`)}
   ${when(queue, 'queued = 0;')}
-  ${when(waits, `/* the cache does not show the controller's own writes yet, so the sync only retries later */
+  ${when(
+    waits,
+    `/* the cache does not show the controller's own writes yet, so the sync only retries later */
   last = unseen_set;
   for (j : 0 .. SLOTS - 1) { last = last || unseen_pod[j] }
   if
   :: last -> outcome = ERROR
-  :: else ->`)}
+  :: else ->`,
+  )}
   walk_replicas();
-  ${when(owners, `if
+  ${when(
+    owners,
+    `if
   :: outcome == GO -> walk_claims_of_condemned()
   :: else
-  fi;`)}
+  fi;`,
+  )}
   if
   :: outcome == GO -> walk_condemned()
   :: else
   fi;
-  ${when(rolls, `if
+  ${when(
+    rolls,
+    `if
   :: outcome == GO && !seen_on_delete -> rolling_update()
   :: else
-  fi;`)}
-  ${when(hasStatus, `if
+  fi;`,
+  )}
+  ${when(
+    hasStatus,
+    `if
   :: outcome == CUT
   :: else ->
      write_status();
      outcome = (result == GO -> outcome : result)
-  fi;`)}
+  fi;`,
+  )}
   skip
   ${when(waits, 'fi;')}
-  ${when(queue, `if
+  ${when(
+    queue,
+    `if
   :: outcome == ERROR -> queued = 1
   :: else
-  fi`)}
+  fi`,
+  )}
   ${syncGuarantees(model)}
 }
 `;

@@ -2,7 +2,7 @@
 const LEFT_OUT = '\0';
 
 /** Lines that are left out if they are not needed. */
-export const when = (needed: boolean, lines: string): string => needed ? lines : LEFT_OUT;
+export const when = (needed: boolean, lines: string): string => (needed ? lines : LEFT_OUT);
 
 /** One line for each value, such as the options of a choice. */
 export const each = <T>(values: readonly T[], line: (value: T) => string): string =>
@@ -18,7 +18,10 @@ export const upTo = (count: number): number[] => Array.from({ length: count }, (
 export function laidOut(text: string): string {
   let depth = 0;
   const lines: string[] = [];
-  for (const line of text.split('\n').map((raw) => raw.trim()).filter((raw) => !raw.includes(LEFT_OUT))) {
+  for (const line of text
+    .split('\n')
+    .map((raw) => raw.trim())
+    .filter((raw) => !raw.includes(LEFT_OUT))) {
     if (line === '' && depth > 0) continue;
     if (line === 'skip' && lines.at(-1)?.endsWith(';')) continue;
     if (/^(fi|od)\b/.test(line) || line.startsWith('}')) depth--;
@@ -28,5 +31,8 @@ export function laidOut(text: string): string {
     if (/^(.* )?(if|do)$/.test(line)) depth++;
     depth += line.split('{').length - line.split('}').length + Number(line.startsWith('}'));
   }
-  return lines.join('\n').replace(/\n{3,}/g, '\n\n').trim();
+  return lines
+    .join('\n')
+    .replace(/\n{3,}/g, '\n\n')
+    .trim();
 }

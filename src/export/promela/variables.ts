@@ -218,8 +218,9 @@ export const hasFaults = ({ problem }: Model): boolean => problem.faults !== 0;
 /** Whether a write of a sync can be refused; not with any number of faults (cluster/faults.ts). */
 export const refuses = ({ problem }: Model): boolean => problem.faults > 0;
 /** Whether the pods before a sync are needed: for a fresh cache, and for the guarantees of a sync. */
-export const comparesPods = ({ problem, watched }: Model): boolean => !problem.staleCaches
-  || ['order/create', 'order/terminate', 'order/update', 'availability/quorum'].some((id) => watched.has(id));
+export const comparesPods = ({ problem, watched }: Model): boolean =>
+  !problem.staleCaches ||
+  ['order/create', 'order/terminate', 'order/update', 'availability/quorum'].some((id) => watched.has(id));
 /** Whether a fault chooses among the writes of a sync. */
 const choosesWrite = (model: Model): boolean => hasFaults(model) && model.mostWrites > (refuses(model) ? 1 : 2);
 /** With stale caches, a status update can conflict with a version that the state does not include. */

@@ -89,7 +89,7 @@ function claimRank(kind: Kind): Definition {
     'Int',
   );
 }
-export const mostClaimSteps = (kind: Kind): number => !kind.claims ? 0 : hasOwners(kind) ? 9 : 2;
+export const mostClaimSteps = (kind: Kind): number => (!kind.claims ? 0 : hasOwners(kind) ? 9 : 2);
 
 /** The ranks of the states before and after a step. */
 export const ranksOf = (kind: Kind): Definition[] => [
@@ -161,13 +161,15 @@ const EXTREMES: readonly Extreme[] = [
 export const extremesText = (): string =>
   EXTREMES.map(({ name, comment }) => `(declare-const ${name} Ordinal) ; ${comment}, if any`).join('\n');
 
-const isExtreme = ({ name, lowest, is }: Extreme): Expression => or(
-  forall(['x'], not(is('x'))),
-  and(is(name), forall(['x'], implies(lowest ? ['below', 'x', name] : ['below', name, 'x'], not(is('x'))))));
+const isExtreme = ({ name, lowest, is }: Extreme): Expression =>
+  or(
+    forall(['x'], not(is('x'))),
+    and(is(name), forall(['x'], implies(lowest ? ['below', 'x', name] : ['below', name, 'x'], not(is('x'))))),
+  );
 
 /** Guards that force a write: if one holds for an ordinal, the sync changes its pod. */
 function certainGuards(kind: Kind): readonly string[] {
-  return ['may-create', 'may-replace', 'may-condemn', ...kind.onDelete ? [] : ['must-update']];
+  return ['may-create', 'may-replace', 'may-condemn', ...(kind.onDelete ? [] : ['must-update'])];
 }
 
 function certainDefinitions(kind: Kind): Definition[] {
@@ -179,13 +181,13 @@ function certainDefinitions(kind: Kind): Definition[] {
     ...(kind.onDelete
       ? []
       : [
-        define(
-          'must-update',
-          ['x'],
-          'The controller deletes this pod in any case: all wanted pods pass, and it is the highest outdated one.',
-          and(['may-update', 'x'], 'all-wanted-pass', above),
-        ),
-      ]),
+          define(
+            'must-update',
+            ['x'],
+            'The controller deletes this pod in any case: all wanted pods pass, and it is the highest outdated one.',
+            and(['may-update', 'x'], 'all-wanted-pass', above),
+          ),
+        ]),
     define(
       'must-complete',
       [],
@@ -270,12 +272,8 @@ export function convergenceQueries(relation: Relation, invariants: readonly Expr
   const ends = relation.kind.parallel
     ? [unsat('convergence: no stuck state', ...stuck)]
     : [
-      sat('convergence: a stuck state', ...stuck),
-      unsat(
-        'convergence: no stuck state except two failed unwanted pods',
-        ...stuck,
-        not('two-failed-condemned'),
-      ),
-    ];
+        sat('convergence: a stuck state', ...stuck),
+        unsat('convergence: no stuck state except two failed unwanted pods', ...stuck, not('two-failed-condemned')),
+      ];
   return [...rankQueries(relation, invariants), ...ends];
 }

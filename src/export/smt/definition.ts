@@ -18,7 +18,11 @@ export const define = (
   sort: Definition['sort'] = 'Bool',
 ): Definition => ({ name, ordinals, sort, body, comment });
 
-const lines = (text: string): string[] => text.split('\n').filter((line) => line !== '').map((line) => `; ${line}`);
+const lines = (text: string): string[] =>
+  text
+    .split('\n')
+    .filter((line) => line !== '')
+    .map((line) => `; ${line}`);
 
 export function definitionText({ name, ordinals, sort, body, comment }: Definition): string {
   const head = `(define-fun ${name} (${ordinals.map((x) => `(${x} Ordinal)`).join(' ')}) ${sort}`;

@@ -1,7 +1,7 @@
 /** An S-expression of SMT-LIB: a symbol, or a list. */
 export type Expression = string | readonly Expression[];
 
-export const not = (body: Expression): Expression => body[0] === 'not' ? body[1] : ['not', body];
+export const not = (body: Expression): Expression => (body[0] === 'not' ? body[1] : ['not', body]);
 export const implies = (condition: Expression, body: Expression): Expression =>
   condition === 'true' ? body : ['=>', condition, body];
 export const equal = (a: Expression, b: Expression): Expression => ['=', a, b];

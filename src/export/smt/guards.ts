@@ -27,7 +27,7 @@ const namesPod = (x: string): Expression => isOneOf(['owner', x], ['ThePod', 'Go
 
 function claimAllowsPod(kind: Kind, x: string): Expression {
   if (!hasOwners(kind)) return 'true';
-  return and(...kind.whenScaledDelete ? [not(namesPod(x))] : [], not(['claim-deleting', x]));
+  return and(...(kind.whenScaledDelete ? [not(namesPod(x))] : []), not(['claim-deleting', x]));
 }
 
 const healthy = (kind: Kind): Definition =>
@@ -80,15 +80,25 @@ function sharedGuards(): Definition[] {
 }
 
 export function guardsOf(kind: Kind): Definition[] {
-  const ordered = (...guards: readonly Expression[]): Expression => kind.parallel ? 'true' : and(...guards);
+  const ordered = (...guards: readonly Expression[]): Expression => (kind.parallel ? 'true' : and(...guards));
   return [
-    healthy(kind), passes(kind), ...sharedGuards(),
-    define('may-create', ['x'], 'A wanted ordinal without a pod gets one (processReplica, newVersionedStatefulSetPod).',
-      and(['wanted', 'x'], phaseIs('x', 'Absent'), ordered(['all-below-pass', 'x']), claimAllowsPod(kind, 'x'))),
-    define('may-replace', ['x'], 'A wanted pod that has failed is deleted, so that it is created again (processReplica).',
-      and(['wanted', 'x'], phaseIs('x', 'Failed'), not(['deleting', 'x']), ordered(['all-below-pass', 'x']))),
+    healthy(kind),
+    passes(kind),
+    ...sharedGuards(),
+    define(
+      'may-create',
+      ['x'],
+      'A wanted ordinal without a pod gets one (processReplica, newVersionedStatefulSetPod).',
+      and(['wanted', 'x'], phaseIs('x', 'Absent'), ordered(['all-below-pass', 'x']), claimAllowsPod(kind, 'x')),
+    ),
+    define(
+      'may-replace',
+      ['x'],
+      'A wanted pod that has failed is deleted, so that it is created again (processReplica).',
+      and(['wanted', 'x'], phaseIs('x', 'Failed'), not(['deleting', 'x']), ordered(['all-below-pass', 'x'])),
+    ),
     condemnGuard(kind, ordered),
-    ...kind.onDelete ? [] : [updateGuard(kind, ordered)],
+    ...(kind.onDelete ? [] : [updateGuard(kind, ordered)]),
   ];
 }
 
@@ -129,15 +139,15 @@ function updateGuard(kind: Kind, ordered: (...guards: readonly Expression[]) => 
   );
   return kind.budget === 0
     ? define(
-      'may-update',
-      ['x'],
-      'An outdated pod is deleted: from the highest ordinal down to the partition, after all above are updated and healthy (updateStatefulSet).',
-      and(outdated, ordered('all-wanted-pass', 'nothing-condemned'), above),
-    )
+        'may-update',
+        ['x'],
+        'An outdated pod is deleted: from the highest ordinal down to the partition, after all above are updated and healthy (updateStatefulSet).',
+        and(outdated, ordered('all-wanted-pass', 'nothing-condemned'), above),
+      )
     : define(
-      'may-update',
-      ['x'],
-      'An outdated pod at or above the partition is deleted; their number at once is bounded below (updateStatefulSetAfterInvariantEstablished).',
-      and(outdated, ordered('all-wanted-pass', 'nothing-condemned')),
-    );
+        'may-update',
+        ['x'],
+        'An outdated pod at or above the partition is deleted; their number at once is bounded below (updateStatefulSetAfterInvariantEstablished).',
+        and(outdated, ordered('all-wanted-pass', 'nothing-condemned')),
+      );
 }

@@ -1,8 +1,20 @@
 import {
-  MOST_POD_STEPS, canConverge, convergenceQueries, extremesText, mostClaimSteps, ranksOf, stuckDefinitions,
+  MOST_POD_STEPS,
+  canConverge,
+  convergenceQueries,
+  extremesText,
+  mostClaimSteps,
+  ranksOf,
+  stuckDefinitions,
 } from './convergence';
 import {
-  DROPPED, aboutNext, comments, definitionText, twinsWithoutDropped, withoutDropped, type Definition,
+  DROPPED,
+  aboutNext,
+  comments,
+  definitionText,
+  twinsWithoutDropped,
+  withoutDropped,
+  type Definition,
 } from './definition';
 import { and, equal, not, type Expression } from './expression';
 import { kindOf, type Kind } from './kind';
@@ -39,9 +51,7 @@ const describe = (kind: Kind): string =>
       : 'no volumeClaimTemplates',
     ...(kind.budget === 0
       ? []
-      : [
-        `the gate MaxUnavailableStatefulSet, maxUnavailable: ${kind.budget ?? 'any number'}`,
-      ]),
+      : [`the gate MaxUnavailableStatefulSet, maxUnavailable: ${kind.budget ?? 'any number'}`]),
   ]
     .map((line) => `  ${line}`)
     .join('\n');
@@ -61,12 +71,13 @@ function relationPart({ variables, definitions, kind }: Relation): string {
 }
 
 /** Removing an ordinal from any step leaves a step of the rest, or no change. */
-const lemmaQueries = (relation: Relation): Query[] => relation.actions.map((action) => {
-  const rest = action.local
-    ? and(not(equal('k', DROPPED)), [withoutDropped(action.name), 'k'])
-    : withoutDropped(action.name);
-  return unsat(`projection: ${action.name}`, call(action), not(rest), not(withoutDropped('nothing-changes')));
-});
+const lemmaQueries = (relation: Relation): Query[] =>
+  relation.actions.map((action) => {
+    const rest = action.local
+      ? and(not(equal('k', DROPPED)), [withoutDropped(action.name), 'k'])
+      : withoutDropped(action.name);
+    return unsat(`projection: ${action.name}`, call(action), not(rest), not(withoutDropped('nothing-changes')));
+  });
 
 function lemmaPart(relation: Relation): string {
   return part(
@@ -116,15 +127,17 @@ function invariantQueries(relation: Relation): Query[] {
 }
 
 function guaranteeQueries(relation: Relation): Query[] {
-  return guaranteesOf(relation.kind).flatMap(({ definition, actions, needs, broken }) => actions.map((action) => {
-    const name = `${definition.name}: ${action}`;
-    const step = [
-      ...needs.map((each) => holds(each)),
-      call(relation.actions.find((each) => each.name === action)!),
-      not(definition.name),
-    ];
-    return broken?.by === action ? sat(name, ...step) : unsat(name, ...step);
-  }));
+  return guaranteesOf(relation.kind).flatMap(({ definition, actions, needs, broken }) =>
+    actions.map((action) => {
+      const name = `${definition.name}: ${action}`;
+      const step = [
+        ...needs.map((each) => holds(each)),
+        call(relation.actions.find((each) => each.name === action)!),
+        not(definition.name),
+      ];
+      return broken?.by === action ? sat(name, ...step) : unsat(name, ...step);
+    }),
+  );
 }
 
 const UNBOUNDED =
@@ -199,9 +212,7 @@ function windowPart(relation: Relation, window: ReturnType<typeof windowOf>): st
 /** The whole file for one set, in SMT-LIB for z3 and cvc5. */
 export const smt: Exporter = ({ title, set, problem, version }) => {
   if (set === undefined) {
-    throw new RequestError(
-      '--smt writes proofs for all scenarios at once: leave out --scenario',
-    );
+    throw new RequestError('--smt writes proofs for all scenarios at once: leave out --scenario');
   }
   refuse('SMT-LIB', set, UNCOVERED);
   const kind = kindOf(set);
@@ -213,7 +224,7 @@ export const smt: Exporter = ({ title, set, problem, version }) => {
       'The file is about all sets with these properties, with any number of replicas:',
       describe(kind),
       'Run: z3 FILE, or cvc5 --incremental --finite-model-find FILE. Each answer follows a line with the expected one.',
-      'The controller\'s caches are up to date. The relation may allow steps that the controller never takes. That is sound for proofs, but an answer sat alone is',
+      "The controller's caches are up to date. The relation may allow steps that the controller never takes. That is sound for proofs, but an answer sat alone is",
       'not a counterexample.',
     ].join('\n'),
   );

@@ -59,35 +59,35 @@ function claimInvariants(kind: Kind): Invariants[] {
         ),
         ...(owned
           ? [
-            define(
-              'owner-exists',
-              ['x'],
-              'ThePod as an owner exists.',
-              implies(phaseIs('x', 'Absent'), not(equal(['owner', 'x'], 'ThePod'))),
-            ),
-            define(
-              'collected-is-owned',
-              ['x'],
-              'The garbage collector deletes only claims whose owner is gone.',
-              implies(['claim-deleting', 'x'], equal(['owner', 'x'], 'GonePod')),
-            ),
-            define(
-              'no-claim-no-owner',
-              ['x'],
-              '',
-              implies(equal(['claim', 'x'], 'NoClaim'), equal(['owner', 'x'], 'Nobody')),
-            ),
-            ...(kind.whenScaledDelete
-              ? []
-              : [
-                define(
-                  'no-pod-owns',
-                  ['x'],
-                  'Under whenScaled: Retain no pod owns a claim.',
-                  not(or(equal(['owner', 'x'], 'ThePod'), equal(['owner', 'x'], 'GonePod'))),
-                ),
-              ]),
-          ]
+              define(
+                'owner-exists',
+                ['x'],
+                'ThePod as an owner exists.',
+                implies(phaseIs('x', 'Absent'), not(equal(['owner', 'x'], 'ThePod'))),
+              ),
+              define(
+                'collected-is-owned',
+                ['x'],
+                'The garbage collector deletes only claims whose owner is gone.',
+                implies(['claim-deleting', 'x'], equal(['owner', 'x'], 'GonePod')),
+              ),
+              define(
+                'no-claim-no-owner',
+                ['x'],
+                '',
+                implies(equal(['claim', 'x'], 'NoClaim'), equal(['owner', 'x'], 'Nobody')),
+              ),
+              ...(kind.whenScaledDelete
+                ? []
+                : [
+                    define(
+                      'no-pod-owns',
+                      ['x'],
+                      'Under whenScaled: Retain no pod owns a claim.',
+                      not(or(equal(['owner', 'x'], 'ThePod'), equal(['owner', 'x'], 'GonePod'))),
+                    ),
+                  ]),
+            ]
           : []),
       ],
     },
@@ -98,7 +98,7 @@ function claimInvariants(kind: Kind): Invariants[] {
 export function mostDisrupted(kind: Kind): number | undefined {
   const { parallel, onDelete, budget } = kind;
   if (onDelete) return 0;
-  if (budget === undefined || parallel && (budget === 0 || rollsTooEarly(kind))) return undefined;
+  if (budget === undefined || (parallel && (budget === 0 || rollsTooEarly(kind)))) return undefined;
   return Math.max(1, budget);
 }
 
@@ -222,11 +222,11 @@ function updateGuarantee(kind: Kind): Guarantee[] {
       ),
       ...(rollsTooEarly(kind) && !kind.onDelete
         ? {
-          broken: {
-            by: 'controller',
-            why: 'up to 1.33 the update loop of a Parallel set does not wait for minReadySeconds (kubernetes#123918)',
-          },
-        }
+            broken: {
+              by: 'controller',
+              why: 'up to 1.33 the update loop of a Parallel set does not wait for minReadySeconds (kubernetes#123918)',
+            },
+          }
         : {}),
     },
   ];
@@ -252,11 +252,11 @@ function keptGuarantee(kind: Kind): Guarantee[] {
       ),
       ...(kind.whenScaledDelete
         ? {
-          broken: {
-            by: 'collector',
-            why: 'scaling up again while a pod terminates loses its data, because the claim was given to the pod, and is collected with it',
-          },
-        }
+            broken: {
+              by: 'collector',
+              why: 'scaling up again while a pod terminates loses its data, because the claim was given to the pod, and is collected with it',
+            },
+          }
         : {}),
     },
   ];

@@ -18,10 +18,11 @@ export const sat = (name: string, ...assertions: readonly Expression[]): Query =
   assertions,
 });
 
-export const queryText = ({ name, expected, assertions }: Query): string => [
-  '(push 1)',
-  `(echo "${name}: expect ${expected}")`,
-  ...assertions.map((assertion) => `(assert ${printed(assertion, '  ')})`),
-  '(check-sat)',
-  '(pop 1)',
-].join('\n');
+export const queryText = ({ name, expected, assertions }: Query): string =>
+  [
+    '(push 1)',
+    `(echo "${name}: expect ${expected}")`,
+    ...assertions.map((assertion) => `(assert ${printed(assertion, '  ')})`),
+    '(check-sat)',
+    '(pop 1)',
+  ].join('\n');

@@ -40,7 +40,7 @@ function removal(kind: Kind): Local['changes'] {
   return { phase: 'Absent', ready: NO, deleting: NO, revision: ['next-revision', 'k'], ...available, ...owner };
 }
 
-const unready = ({ minReady }: Kind): Local['changes'] => ({ ready: NO, ...minReady ? { available: NO } : {} });
+const unready = ({ minReady }: Kind): Local['changes'] => ({ ready: NO, ...(minReady ? { available: NO } : {}) });
 
 function kubeletSteps(kind: Kind): Local[] {
   const { minReady, claims } = kind;
@@ -66,19 +66,14 @@ function kubeletSteps(kind: Kind): Local[] {
       and(alive, phaseIs('k', 'Running'), not(['ready', 'k'])),
       { ready: YES, ...(minReady ? {} : recovered) },
     ),
-    fair(
-      'kubelet-stop',
-      'A terminating pod has stopped, and its object is removed.',
-      ['deleting', 'k'],
-      removal(kind),
-    ),
+    fair('kubelet-stop', 'A terminating pod has stopped, and its object is removed.', ['deleting', 'k'], removal(kind)),
     ...(minReady
       ? [
-        fair('time', 'minReadySeconds pass.', and(['ready', 'k'], not(['available', 'k'])), {
-          available: YES,
-          ...recovered,
-        }),
-      ]
+          fair('time', 'minReadySeconds pass.', and(['ready', 'k'], not(['available', 'k'])), {
+            available: YES,
+            ...recovered,
+          }),
+        ]
       : []),
   ];
 }
@@ -144,7 +139,10 @@ const othersStay = ['others-stay', 'k'];
 
 function localDefinition(variables: readonly Variable[], { name, comment, guard, changes }: Local): Definition {
   const ofOrdinal = variables.filter((each) => isOfOrdinal(each) && each.of !== 'spec');
-  const unchanged = stays(ofOrdinal.filter((each) => !(each.name in changes)), 'k');
+  const unchanged = stays(
+    ofOrdinal.filter((each) => !(each.name in changes)),
+    'k',
+  );
   const changed = Object.entries(changes).map(([variable, value]): Expression =>
     value === YES
       ? [next(variable), 'k']
@@ -167,9 +165,9 @@ function faultDeleted(
   );
   const owner = hasOwners(kind)
     ? equal(
-      ['next-owner', 'k'],
-      ite(and(equal(['owner', 'k'], 'ThePod'), equal(['next-phase', 'k'], 'Absent')), 'GonePod', ['owner', 'k']),
-    )
+        ['next-owner', 'k'],
+        ite(and(equal(['owner', 'k'], 'ThePod'), equal(['next-phase', 'k'], 'Absent')), 'GonePod', ['owner', 'k']),
+      )
     : YES;
   return {
     action: { name: 'fault-deleted', local: true, fair: false, guard },
@@ -283,7 +281,7 @@ export function relationOf(kind: Kind): Relation {
   };
 }
 
-export const call = ({ name, local }: Action): Expression => local ? [name, 'k'] : name;
+export const call = ({ name, local }: Action): Expression => (local ? [name, 'k'] : name);
 
 /** The initial state: nothing exists, with any number of replicas and any partition. */
 export const startOf = ({ kind }: Relation): Expression =>
@@ -304,4 +302,3 @@ export const startOf = ({ kind }: Relation): Expression =>
     downwardClosed('wanted'),
     downwardClosed('below-partition'),
   );
-

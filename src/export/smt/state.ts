@@ -25,20 +25,20 @@ export const variablesOf = (kind: Kind): readonly Variable[] => [
   variable('pod', 'revision', 'Revision', 'the template that the pod was made from; of an absent pod it says nothing'),
   ...(kind.claims
     ? [
-      variable(
-        'claim',
-        'claim',
-        'Claim',
-        "the ordinal's claim: one stands for all, they are made, owned and deleted together",
-      ),
-      variable('claim', 'data', 'Bool', "the ordinal's process has written to the volume"),
-    ]
+        variable(
+          'claim',
+          'claim',
+          'Claim',
+          "the ordinal's claim: one stands for all, they are made, owned and deleted together",
+        ),
+        variable('claim', 'data', 'Bool', "the ordinal's process has written to the volume"),
+      ]
     : []),
   ...(hasOwners(kind)
     ? [
-      variable('claim', 'owner', 'Owner', "what the claim's owner reference names"),
-      variable('claim', 'claim-deleting', 'Bool', 'the claim has a deletionTimestamp'),
-    ]
+        variable('claim', 'owner', 'Owner', "what the claim's owner reference names"),
+        variable('claim', 'claim-deleting', 'Bool', 'the claim has a deletionTimestamp'),
+      ]
     : []),
   variable(
     'history',
@@ -69,11 +69,12 @@ const SORTS = `(declare-sort Ordinal 0)
 (declare-sort Revision 0) ; revisions are only compared
 (declare-datatypes ((Phase 0)) (((Absent) (Pending) (Scheduled) (Running) (Failed))))`;
 
-export const sortsOf = (kind: Kind): string => [
-  SORTS,
-  ...kind.claims ? ['(declare-datatypes ((Claim 0)) (((NoClaim) (Unbound) (Bound))))'] : [],
-  ...hasOwners(kind) ? ['(declare-datatypes ((Owner 0)) (((Nobody) (TheSet) (ThePod) (GonePod))))'] : [],
-].join('\n');
+export const sortsOf = (kind: Kind): string =>
+  [
+    SORTS,
+    ...(kind.claims ? ['(declare-datatypes ((Claim 0)) (((NoClaim) (Unbound) (Bound))))'] : []),
+    ...(hasOwners(kind) ? ['(declare-datatypes ((Owner 0)) (((Nobody) (TheSet) (ThePod) (GonePod))))'] : []),
+  ].join('\n');
 
 export const ORDER = `(declare-fun below (Ordinal Ordinal) Bool)
 (assert (forall ((x Ordinal)) (not (below x x))))

@@ -25,7 +25,7 @@ const MOST_STATES = 20_000;
 const PHASES = ['Absent', 'Pending', 'Scheduled', 'Running', 'Failed'];
 
 const podFormula = ([at, ready, available, deleting]: readonly number[], minReady: boolean): Expression => {
-  const is = (name: string, value: number): Expression => value === 1 ? [name, 'x'] : not([name, 'x']);
+  const is = (name: string, value: number): Expression => (value === 1 ? [name, 'x'] : not([name, 'x']));
   return and(
     phaseIs('x', PHASES[at]),
     is('ready', ready),
@@ -68,7 +68,7 @@ export function windowOf(problem: Problem): WrittenWindow | undefined {
   );
   const rows = [...pairs].map(([key, higher]): Expression => {
     const [replicas, lower] = key.split(',').map(Number);
-    const wanted = and(...['x', 'y'].map((x, i): Expression => i < replicas ? ['wanted', x] : not(['wanted', x])));
+    const wanted = and(...['x', 'y'].map((x, i): Expression => (i < replicas ? ['wanted', x] : not(['wanted', x]))));
     return and(wanted, [`pod-${lower}`, 'x'], or(...[...higher].map((n): Expression => [`pod-${n}`, 'y'])));
   });
   return {

@@ -49,7 +49,10 @@ const valuesOf = (problem: Problem): { readonly [name: string]: boolean | number
     Young: problem.young && problem.minReady,
     InitialReplicas: problem.everyStart ? '0 .. Slots' : `{${problem.replicas}}`,
     InitialPartitions: problem.everyStart ? '0 .. Slots' : `{${problem.partition}}`,
-    Edits: edits.length === 0 ? '<<>>' : `<< ${edits.map(({ kind, argument }) => `<<"${EDITS[kind]}", ${argument}>>`).join(', ')} >>`,
+    Edits:
+      edits.length === 0
+        ? '<<>>'
+        : `<< ${edits.map(({ kind, argument }) => `<<"${EDITS[kind]}", ${argument}>>`).join(', ')} >>`,
     FreeEdits: problem.freeEdits,
     FreeCompletion: problem.freeEdits && problem.freeCompletion,
     AutoscaledReplicas: autoscalesTo === 0 ? '{}' : `${autoscalesFrom} .. ${autoscalesTo}`,

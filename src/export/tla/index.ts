@@ -11,7 +11,10 @@ const UNCOVERED: readonly Uncovered[] = [
     'nodes are part of the state of this scenario',
   ],
   // The condition above covers the edits of nodes.
-  [({ nodes, edits }) => !nodes && edits.some(({ kind }) => EDITS[kind] === undefined), 'the set is deleted in this scenario'],
+  [
+    ({ nodes, edits }) => !nodes && edits.some(({ kind }) => EDITS[kind] === undefined),
+    'the set is deleted in this scenario',
+  ],
   RECREATE,
   [({ claims }) => claims > 1, 'an ordinal has several claims in it'],
   [({ reductions }) => ![NO_REDUCTIONS, PLAIN].includes(reductions), 'reductions take states together'],
@@ -41,7 +44,7 @@ export function tla({ problem, title, guarantees, converges, version, name }: Ex
     `${dashes} MODULE ${name} ${dashes}`,
     `\\* ${ascii(title)}.`,
     `\\* Written by cdk8s-stateful ${version}. To check it: java -cp tla2tools.jar tlc2.TLC ${name}`,
-    ...unchecked.length === 0 ? [] : [`\\* Not checked here: ${unchecked.join(', ')}.`],
+    ...(unchecked.length === 0 ? [] : [`\\* Not checked here: ${unchecked.join(', ')}.`]),
     '\\*',
   ];
   return {

@@ -9,7 +9,10 @@ interface Differences extends Partial<ImageFacts> {
   readonly movedBy?: SettingNames;
 }
 
-export function bitnami(name: string, { folder = `${name}/data`, movedBy = [], ...rest }: Differences = {}): ImageFacts {
+export function bitnami(
+  name: string,
+  { folder = `${name}/data`, movedBy = [], ...rest }: Differences = {},
+): ImageFacts {
   const [server] = folder.split('/');
   const prefix = server.toUpperCase();
   const source = `github.com/bitnami/containers, ${name}: README and ${server}-env.sh`;

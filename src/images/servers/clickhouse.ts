@@ -10,14 +10,16 @@ export const CLICKHOUSE: Engine = {
   clientPorts: { native: 9000, http: 8123 },
   probes: [{ matches: /\/ping\b/, model: READY_SELF, why: 'a server answers it by itself' }],
   keepsData: true,
-  lastingSettings: [{
-    what: 'the database',
-    name: /^CLICKHOUSE_DB$/,
-    ifChanged: 'ignored',
-    unset: '',
-    instead: 'create the database with SQL too, before clients use the new name',
-    source: 'github.com/ClickHouse/ClickHouse, docker/server/entrypoint.sh',
-  }],
+  lastingSettings: [
+    {
+      what: 'the database',
+      name: /^CLICKHOUSE_DB$/,
+      ifChanged: 'ignored',
+      unset: '',
+      instead: 'create the database with SQL too, before clients use the new name',
+      source: 'github.com/ClickHouse/ClickHouse, docker/server/entrypoint.sh',
+    },
+  ],
   images: [
     bitnami('clickhouse'),
     {

@@ -8,12 +8,14 @@ export const COCKROACHDB: Engine = {
   source: 'cockroachlabs.com/docs, monitoring: /health?ready=1 returns 503 without a majority, /health always 200',
   quorum: ALWAYS,
   clientPorts: { client: 26257, console: 8080 },
-  probes: [{
-    matches: /\/health\/?\?ready=(?:1|true)\b/,
-    checksAnswer: true,
-    model: READY_MAJORITY,
-    why: 'it needs a majority of the nodes',
-  }],
+  probes: [
+    {
+      matches: /\/health\/?\?ready=(?:1|true)\b/,
+      checksAnswer: true,
+      model: READY_MAJORITY,
+      why: 'it needs a majority of the nodes',
+    },
+  ],
   keepsData: true,
   leave: 'cockroach node decommission, one by one',
   leaveCommand: /cockroach node decommission/,
@@ -21,11 +23,13 @@ export const COCKROACHDB: Engine = {
     { settings: ['--cache'], source: 'github.com/cockroachdb/helm-charts, cockroachdb/values.yaml' },
     { settings: ['--max-sql-memory'], source: 'github.com/cockroachdb/helm-charts, cockroachdb/values.yaml' },
   ],
-  images: [{
-    repository: /^cockroachdb\/cockroach$/,
-    example: 'cockroachdb/cockroach:v24.3.1',
-    source: 'cockroachlabs.com/docs, cockroach start: --store defaults to cockroach-data in /cockroach',
-    workingDir: '/cockroach',
-    folders: [{ path: 'cockroach-data', movedBy: ['--store', '-s'] }],
-  }],
+  images: [
+    {
+      repository: /^cockroachdb\/cockroach$/,
+      example: 'cockroachdb/cockroach:v24.3.1',
+      source: 'cockroachlabs.com/docs, cockroach start: --store defaults to cockroach-data in /cockroach',
+      workingDir: '/cockroach',
+      folders: [{ path: 'cockroach-data', movedBy: ['--store', '-s'] }],
+    },
+  ],
 };

@@ -74,11 +74,13 @@ const COMMON = {
     why: 'Lucene relies on file locks, which NFS before 4.1 lacks, and a node that gets no lock does not start',
     source: 'elastic/cloud-on-k8s#6912 and elastic/helm-charts#359',
   },
-  memory: [{
-    settings: ['ELASTICSEARCH_HEAP_SIZE', 'OPENSEARCH_HEAP_SIZE'],
-    isHeap: true,
-    source: 'github.com/bitnami/charts, elasticsearch and opensearch: heapSize',
-  }],
+  memory: [
+    {
+      settings: ['ELASTICSEARCH_HEAP_SIZE', 'OPENSEARCH_HEAP_SIZE'],
+      isHeap: true,
+      source: 'github.com/bitnami/charts, elasticsearch and opensearch: heapSize',
+    },
+  ],
   mapCount: {
     least: 262144,
     // A single node skips the bootstrap checks.
@@ -186,13 +188,15 @@ export const OPENSEARCH: Engine = {
       writes: writes('/usr/share/opensearch'),
       since: {
         2.12: {
-          requires: [{
-            oneOf: ['OPENSEARCH_INITIAL_ADMIN_PASSWORD'],
-            // The installer also stops if the configuration has settings of the plugin.
-            unless: /^DISABLE_(?:SECURITY_PLUGIN|INSTALL_DEMO_CONFIG)=true$|^plugins\.security\./m,
-            error: 'No custom admin password found',
-            source: 'the installer of the demo configuration, which the entry point runs',
-          }],
+          requires: [
+            {
+              oneOf: ['OPENSEARCH_INITIAL_ADMIN_PASSWORD'],
+              // The installer also stops if the configuration has settings of the plugin.
+              unless: /^DISABLE_(?:SECURITY_PLUGIN|INSTALL_DEMO_CONFIG)=true$|^plugins\.security\./m,
+              error: 'No custom admin password found',
+              source: 'the installer of the demo configuration, which the entry point runs',
+            },
+          ],
         },
       },
     },

@@ -61,14 +61,16 @@ export const ETCD: Engine = {
     down: 'the older server refuses the data: "cluster cannot be downgraded" (up to 3.5)',
     source: 'etcd.io/docs, "Upgrading etcd clusters and applications"',
   },
-  lastingSettings: [{
-    what: 'TLS between members',
-    name: /^listen-peer-urls$|^ETCD_LISTEN_PEER_URLS$/,
-    ifChanged: 'splits',
-    compares: /^https?/,
-    instead: 'give each member its https address first (etcdctl member update), and listen on both',
-    source: 'etcd.io/docs, "Transport security model": members that expect TLS refuse others',
-  }],
+  lastingSettings: [
+    {
+      what: 'TLS between members',
+      name: /^listen-peer-urls$|^ETCD_LISTEN_PEER_URLS$/,
+      ifChanged: 'splits',
+      compares: /^https?/,
+      instead: 'give each member its https address first (etcdctl member update), and listen on both',
+      source: 'etcd.io/docs, "Transport security model": members that expect TLS refuse others',
+    },
+  ],
   onFileShares: {
     why: 'each write waits for fsync, and with a slow one the members lose their leader',
     source: 'github.com/etcd-io/etcd: the warnings "slow fdatasync" in wal.go and "slow disk" in etcdserver/raft.go',

@@ -20,10 +20,12 @@ export const KAFKA: Engine = {
   source: 'Kafka 3.5 and later, core/src/main/scala/kafka/server/BrokerServer.scala',
   quorum: ALWAYS,
   clientPorts: { client: 9092 },
-  withoutPeers: [{
-    unless: /^KAFKA_(?:CFG_)?PROCESS_ROLES=(?=.*\bbroker\b)(?=.*\bcontroller\b)/m,
-    why: 'these brokers are not configured as controllers too',
-  }],
+  withoutPeers: [
+    {
+      unless: /^KAFKA_(?:CFG_)?PROCESS_ROLES=(?=.*\bbroker\b)(?=.*\bcontroller\b)/m,
+      why: 'these brokers are not configured as controllers too',
+    },
+  ],
   probes: [
     { matches: /^tcp (9092)$/, model: READY_MAJORITY, why: 'a broker opens it when the controllers have a leader' },
     {
@@ -40,12 +42,14 @@ export const KAFKA: Engine = {
     why: 'only one of them can register, and controllers with one id never have a majority',
     source: 'github.com/apache/kafka, ClusterControlManager.java: "Another broker is registered with that broker id"',
   },
-  refusedVariables: [{
-    image: /\/cp-kafka(?::|@|$)/,
-    name: 'KAFKA_PORT',
-    why: 'the image takes it for a setting of old versions, says "port is deprecated" and ends',
-    source: `${CONFLUENT}, kafka/include/etc/confluent/docker/configure; helm/charts#5089`,
-  }],
+  refusedVariables: [
+    {
+      image: /\/cp-kafka(?::|@|$)/,
+      name: 'KAFKA_PORT',
+      why: 'the image takes it for a setting of old versions, says "port is deprecated" and ends',
+      source: `${CONFLUENT}, kafka/include/etc/confluent/docker/configure; helm/charts#5089`,
+    },
+  ],
   keepsData: true,
   lastingSettings: [
     {
@@ -65,7 +69,10 @@ export const KAFKA: Engine = {
       source: 'kafka.apache.org/documentation, "Incorporating Security Features in a Running Cluster"',
     },
   ],
-  removedSettings: [{ since: '4.0', image: /^(?!.*\/cp-)/ }, { since: '8.0', image: /\/cp-/ }].map((release) => ({
+  removedSettings: [
+    { since: '4.0', image: /^(?!.*\/cp-)/ },
+    { since: '8.0', image: /\/cp-/ },
+  ].map((release) => ({
     ...release,
     name: /ZOOKEEPER[._]CONNECT$/i,
     why: 'this release of Kafka has no ZooKeeper mode, and the metadata of these brokers are in ZooKeeper',
@@ -103,14 +110,20 @@ export const KAFKA: Engine = {
       source: `${CONFLUENT}: VOLUME and USER`,
       user: 1000,
       wantsEmpty: NOT_A_TOPIC,
-      folders: [{
-        path: '/var/lib/kafka/data',
-        volume: '/var/lib/kafka/data',
-        movedBy: ['KAFKA_LOG_DIRS', ...IN_FILES],
-      }],
-      writes: [{
-        path: '/etc/kafka', what: 'its configuration', source: `${CONFLUENT}, kafka/include/etc/confluent/docker/configure`,
-      }],
+      folders: [
+        {
+          path: '/var/lib/kafka/data',
+          volume: '/var/lib/kafka/data',
+          movedBy: ['KAFKA_LOG_DIRS', ...IN_FILES],
+        },
+      ],
+      writes: [
+        {
+          path: '/etc/kafka',
+          what: 'its configuration',
+          source: `${CONFLUENT}, kafka/include/etc/confluent/docker/configure`,
+        },
+      ],
       amd64Only: CONFLUENT_ON_ARM,
     },
     {
@@ -122,16 +135,18 @@ export const KAFKA: Engine = {
       entryPointDecides: true,
       user: 1000,
       wantsEmpty: NOT_A_TOPIC,
-      folders: [{
-        path: '/tmp/kafka-logs',
-        movedBy: ['KAFKA_LOG_DIRS', 'KAFKA_LOG_DIR', ...IN_FILES],
-        toMove: 'env: [{name: KAFKA_LOG_DIRS, value: {path}/log}]',
-        otherwise: {
-          when: 'if no variable sets a property',
-          unless: /^KAFKA_(?!\w*OPTS=|(?:TOOLS_)?LOG4J_|VERSION=|JMX_HOSTNAME=)|^process\.roles=/m,
-          path: '/tmp/kraft-combined-logs',
+      folders: [
+        {
+          path: '/tmp/kafka-logs',
+          movedBy: ['KAFKA_LOG_DIRS', 'KAFKA_LOG_DIR', ...IN_FILES],
+          toMove: 'env: [{name: KAFKA_LOG_DIRS, value: {path}/log}]',
+          otherwise: {
+            when: 'if no variable sets a property',
+            unless: /^KAFKA_(?!\w*OPTS=|(?:TOOLS_)?LOG4J_|VERSION=|JMX_HOSTNAME=)|^process\.roles=/m,
+            path: '/tmp/kraft-combined-logs',
+          },
         },
-      }],
+      ],
       writes: [{ path: '/opt/kafka/config', what: 'its configuration', hasFiles: true, source: WRAPPER }],
     },
   ],

@@ -19,10 +19,12 @@ export const MINIO: Engine = {
     { matches: /\/minio\/health\/(?:live|ready)\b/, model: READY_SELF, why: 'it asks for no other node' },
   ],
   replicates: /https?:\/\//,
-  withoutPeers: [{
-    if: /^\S* (?=.*\bserver\b)(?!.*https?:\/\/).*\s\//,
-    why: 'a server that is given folders only has no others',
-  }],
+  withoutPeers: [
+    {
+      if: /^\S* (?=.*\bserver\b)(?!.*https?:\/\/).*\s\//,
+      why: 'a server that is given folders only has no others',
+    },
+  ],
   members: {
     names: /(?:^|\s)server\s|^MINIO_VOLUMES$/,
     why: 'a server pool has a fixed size, and a server that is in no pool ends',

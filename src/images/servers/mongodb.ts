@@ -8,24 +8,30 @@ const MOVED_BY = ['--dbpath', 'storage.dbPath'];
 /** docker-entrypoint.sh of the official image has both defaults of mongod. */
 const dbPath = (isVolume: boolean): DataFolder => ({
   path: '/data/db',
-  ...isVolume && { volume: '/data/db' },
+  ...(isVolume && { volume: '/data/db' }),
   movedBy: MOVED_BY,
-  otherwise: { when: 'for a config server', if: /^configsvr=|^sharding\.clusterRole=configsvr/m, path: '/data/configdb' },
+  otherwise: {
+    when: 'for a config server',
+    if: /^configsvr=|^sharding\.clusterRole=configsvr/m,
+    path: '/data/configdb',
+  },
 });
 
 const MONGOD: Pick<VersionFacts, 'configuredBy' | 'writes'> = {
   configuredBy: /--config\b|(?:^|\s)-f\s/,
-  writes: [{
-    path: '/tmp',
-    what: 'its socket',
-    movedBy: [
-      '--unixSocketPrefix',
-      '--nounixsocket',
-      'net.unixDomainSocket.pathPrefix',
-      'net.unixDomainSocket.enabled',
-    ],
-    source: 'mongod --help: unixSocketPrefix',
-  }],
+  writes: [
+    {
+      path: '/tmp',
+      what: 'its socket',
+      movedBy: [
+        '--unixSocketPrefix',
+        '--nounixsocket',
+        'net.unixDomainSocket.pathPrefix',
+        'net.unixDomainSocket.enabled',
+      ],
+      source: 'mongod --help: unixSocketPrefix',
+    },
+  ],
 };
 
 export const MONGODB: Engine = {
@@ -109,11 +115,13 @@ export const MONGODB: Engine = {
     why: 'WiredTiger cannot open its files on some shares, and fails with "Operation not permitted"',
     source: 'bitnami/charts#3106 and kubernetes/kubernetes#73412 (Azure Files)',
   },
-  memory: [{
-    settings: ['--wiredTigerCacheSizeGB', 'storage.wiredTiger.engineConfig.cacheSizeGB'],
-    unit: '1g',
-    source: 'github.com/mongodb/mongo, wiredtiger_global_options.idl',
-  }],
+  memory: [
+    {
+      settings: ['--wiredTigerCacheSizeGB', 'storage.wiredTiger.engineConfig.cacheSizeGB'],
+      unit: '1g',
+      source: 'github.com/mongodb/mongo, wiredtiger_global_options.idl',
+    },
+  ],
   slowCommands: {
     names: ['mongosh'],
     why: 'Node.js with the whole shell',
@@ -139,7 +147,11 @@ export const MONGODB: Engine = {
     source: 'mongodb.com/docs/manual/reference/method/db.rotateCertificates: from 5.0 on',
   },
   images: [
-    bitnami('mongodb', { folder: 'mongodb/data/db', movedBy: MOVED_BY, amd64Only: { source: 'bitnami/containers#40947' } }),
+    bitnami('mongodb', {
+      folder: 'mongodb/data/db',
+      movedBy: MOVED_BY,
+      amd64Only: { source: 'bitnami/containers#40947' },
+    }),
     {
       repository: /^library\/mongo$/,
       example: 'mongo:8.0',

@@ -117,11 +117,13 @@ export const MYSQL: Engine = {
         unless: /ignore[-_]db[-_]dirs?\W{1,5}lost\+found/,
       },
       since: { 8: { wantsEmpty: undefined } },
-      requires: [{
-        oneOf: PASSWORDS,
-        error: NO_PASSWORD,
-        source: 'github.com/docker-library/mysql, docker-entrypoint.sh: docker_verify_minimum_env',
-      }],
+      requires: [
+        {
+          oneOf: PASSWORDS,
+          error: NO_PASSWORD,
+          source: 'github.com/docker-library/mysql, docker-entrypoint.sh: docker_verify_minimum_env',
+        },
+      ],
       amd64Only: {
         before: '8.0.29',
         except: /^8\..*-oracle/,
@@ -160,17 +162,19 @@ export const MARIADB: Engine = {
       repository: /^library\/mariadb$/,
       example: 'mariadb:11.4',
       ...officialImage('github.com/MariaDB/mariadb-docker'),
-      requires: [{
-        oneOf: [
-          'MARIADB_ROOT_PASSWORD',
-          'MARIADB_ROOT_PASSWORD_HASH',
-          'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
-          'MARIADB_RANDOM_ROOT_PASSWORD',
-          ...PASSWORDS,
-        ],
-        error: NO_PASSWORD,
-        source: 'github.com/MariaDB/mariadb-docker, docker-entrypoint.sh: docker_verify_minimum_env',
-      }],
+      requires: [
+        {
+          oneOf: [
+            'MARIADB_ROOT_PASSWORD',
+            'MARIADB_ROOT_PASSWORD_HASH',
+            'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD',
+            'MARIADB_RANDOM_ROOT_PASSWORD',
+            ...PASSWORDS,
+          ],
+          error: NO_PASSWORD,
+          source: 'github.com/MariaDB/mariadb-docker, docker-entrypoint.sh: docker_verify_minimum_env',
+        },
+      ],
     },
   ],
 };
@@ -195,10 +199,12 @@ export const MARIADB_GALERA: Engine = {
   name: 'mariadb-galera',
   imageNames: ['mariadb-galera'],
   source: 'github.com/bitnami/charts, mariadb-galera, README: the node with safe_to_bootstrap starts first',
-  probes: [{
-    matches: /\b(mysqladmin|mariadb-admin|mysql|mariadb|healthcheck\.sh|tcp 3306)\b/,
-    model: READY_PEERS,
-    why: 'after a stop of all nodes only the last one to stop starts by itself',
-  }],
+  probes: [
+    {
+      matches: /\b(mysqladmin|mariadb-admin|mysql|mariadb|healthcheck\.sh|tcp 3306)\b/,
+      model: READY_PEERS,
+      why: 'after a stop of all nodes only the last one to stop starts by itself',
+    },
+  ],
   images: [bitnami('mariadb-galera', { folder: 'mariadb/data', movedBy: MOVED_BY })],
 };

@@ -12,11 +12,13 @@ export const NATS: Engine = {
   clientPorts: { client: 4222, monitor: 8222 },
   memberPorts: { cluster: 6222 },
   // JetStream is taken to be on if there is a claim or an option for it. Configuration files are not read.
-  withoutPeers: [{
-    unless: /^.* (?:-js|--jetstream|-sd|--store_dir)\b/,
-    unlessClaims: true,
-    why: 'without JetStream there is no leader to ask for',
-  }],
+  withoutPeers: [
+    {
+      unless: /^.* (?:-js|--jetstream|-sd|--store_dir)\b/,
+      unlessClaims: true,
+      why: 'without JetStream there is no leader to ask for',
+    },
+  ],
   probes: [
     {
       matches: /\/healthz\?\S*js-server-only=(?:true|1)\b/,

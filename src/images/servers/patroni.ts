@@ -18,11 +18,13 @@ export const PATRONI: Engine = {
   imageNames: ['patroni', 'spilo', 'spilo-14', 'spilo-15', 'spilo-16', 'spilo-17', 'spilo-18'],
   recognizedBy: new RegExp(`${STARTS.source}|${VARIABLES.source}`, 'm'),
   source: 'github.com/patroni/patroni, patroni/api.py: do_GET_readiness; docs/replication_modes.rst',
-  probes: [{
-    matches: /\/readiness\b/,
-    model: READY_PEERS,
-    why: 'a standby needs a primary, and in synchronous mode only the last primary or its synchronous standby becomes one',
-  }],
+  probes: [
+    {
+      matches: /\/readiness\b/,
+      model: READY_PEERS,
+      why: 'a standby needs a primary, and in synchronous mode only the last primary or its synchronous standby becomes one',
+    },
+  ],
   // Members publish the addresses of their pods in the store.
   byAddress: true,
   failsOver: {

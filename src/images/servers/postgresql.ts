@@ -22,18 +22,22 @@ const OFFICIAL: ImageFacts = {
     source: 'src/backend/utils/init/miscinit.c: checkDataDir; docker-entrypoint.sh: docker_create_db_directories',
   },
   folders: [{ path: '/var/lib/postgresql/data', volume: '/var/lib/postgresql/data', movedBy: MOVED_BY }],
-  writes: [{
-    path: '/var/run/postgresql',
-    what: 'its socket and lock file',
-    movedBy: ['unix_socket_directories', '-k'],
-    source: `${DOCKER}, docker-entrypoint.sh: docker_create_db_directories`,
-  }],
-  requires: [{
-    oneOf: ['POSTGRES_PASSWORD'],
-    unless: /^POSTGRES_HOST_AUTH_METHOD=trust$/m,
-    error: 'Database is uninitialized and superuser password is not specified',
-    source: `${DOCKER}, docker-entrypoint.sh: docker_verify_minimum_env`,
-  }],
+  writes: [
+    {
+      path: '/var/run/postgresql',
+      what: 'its socket and lock file',
+      movedBy: ['unix_socket_directories', '-k'],
+      source: `${DOCKER}, docker-entrypoint.sh: docker_create_db_directories`,
+    },
+  ],
+  requires: [
+    {
+      oneOf: ['POSTGRES_PASSWORD'],
+      unless: /^POSTGRES_HOST_AUTH_METHOD=trust$/m,
+      error: 'Database is uninitialized and superuser password is not specified',
+      source: `${DOCKER}, docker-entrypoint.sh: docker_verify_minimum_env`,
+    },
+  ],
   movingTag: {
     matches: /^(?:(?:docker\.io\/)?library\/)?postgres:\d+$/,
     why: 'the tag moves to the next release, which sorts text differently: queries with existing indexes then miss rows',
@@ -92,14 +96,16 @@ export const POSTGRESQL: Engine = {
     unless: /pg_controldata/,
     source: 'postgresql.org/docs, "Hot Standby", Administrator\'s Overview',
   },
-  lastingSettings: [{
-    what: 'user, password, database and the options of initdb',
-    name: /^POSTGRES(?:QL)?_(?:POSTGRES_PASSWORD|PASSWORD|USER|USERNAME|DB|DATABASE|INITDB_ARGS)$/,
-    ifChanged: 'ignored',
-    unset: '',
-    instead: 'change it with SQL too (ALTER ROLE, CREATE DATABASE), before clients get the new value',
-    source: 'github.com/docker-library/docs, postgres: Environment Variables; bitnami/containers, postgresql, README',
-  }],
+  lastingSettings: [
+    {
+      what: 'user, password, database and the options of initdb',
+      name: /^POSTGRES(?:QL)?_(?:POSTGRES_PASSWORD|PASSWORD|USER|USERNAME|DB|DATABASE|INITDB_ARGS)$/,
+      ifChanged: 'ignored',
+      unset: '',
+      instead: 'change it with SQL too (ALTER ROLE, CREATE DATABASE), before clients get the new value',
+      source: 'github.com/docker-library/docs, postgres: Environment Variables; bitnami/containers, postgresql, README',
+    },
+  ],
   onFileShares: {
     why: 'it must own its folder and set its mode, and most shares refuse chown or chmod, so that initdb fails',
     source: `${DOCKER}, issues 235 (Azure Files) and 792 (NFS)`,

@@ -23,19 +23,22 @@ const COMMON = {
     unless: /^\S*bitnami/,
     source: 'github.com/redis/redis, redis.conf: APPEND ONLY MODE, which is off by default',
   },
-  lastingSettings: [{
-    what: 'the append-only file, if it is off',
-    name: /^appendonly$/,
-    ifChanged: 'refused',
-    unset: 'no',
-    onlyTo: 'yes',
-    // Bitnami's images have it on by default.
-    unless: /^\S*bitnami/,
-    why: 'the server then reads only the append-only file, which is empty, and starts without the data of its snapshot',
-    instead: 'run CONFIG SET appendonly yes in each server, wait until its rewrite has ended,'
-      + ' and then accept the change',
-    source: 'redis.io/docs/management/persistence: how to switch to AOF; redis/redis#12484',
-  }],
+  lastingSettings: [
+    {
+      what: 'the append-only file, if it is off',
+      name: /^appendonly$/,
+      ifChanged: 'refused',
+      unset: 'no',
+      onlyTo: 'yes',
+      // Bitnami's images have it on by default.
+      unless: /^\S*bitnami/,
+      why: 'the server then reads only the append-only file, which is empty, and starts without the data of its snapshot',
+      instead:
+        'run CONFIG SET appendonly yes in each server, wait until its rewrite has ended,' +
+        ' and then accept the change',
+      source: 'redis.io/docs/management/persistence: how to switch to AOF; redis/redis#12484',
+    },
+  ],
   memory: [{ settings: ['maxmemory'], source: 'github.com/redis/redis, redis.conf' }],
   ipv6: { settings: ['bind'], instead: 'bind * -::*', source: 'github.com/redis/redis, redis.conf' },
   reloadCertificates: {

@@ -48,21 +48,25 @@ export const ZOOKEEPER: Engine = {
   },
   keepsData: true,
   leave: 'take them out of the server list of the others (zkCli.sh reconfig -remove), one by one',
-  lastingSettings: [{
-    what: 'sslQuorum',
-    name: /(?:^|\.)sslQuorum$/,
-    ifChanged: 'splits',
-    unset: 'false',
-    unless: /portUnification["']?\s*[=:]\s*["']?true/,
-    instead: 'begin with portUnification=true, and take it away once all servers have sslQuorum=true',
-    source: 'zookeeper.apache.org/doc, "Upgrading existing non-TLS cluster with no downtime"',
-  }],
-  memory: [{
-    settings: ['ZK_SERVER_HEAP', 'ZOO_HEAP_SIZE'],
-    unit: '1m',
-    isHeap: true,
-    source: 'github.com/apache/zookeeper, bin/zkEnv.sh; github.com/bitnami/charts, zookeeper: heapSize',
-  }],
+  lastingSettings: [
+    {
+      what: 'sslQuorum',
+      name: /(?:^|\.)sslQuorum$/,
+      ifChanged: 'splits',
+      unset: 'false',
+      unless: /portUnification["']?\s*[=:]\s*["']?true/,
+      instead: 'begin with portUnification=true, and take it away once all servers have sslQuorum=true',
+      source: 'zookeeper.apache.org/doc, "Upgrading existing non-TLS cluster with no downtime"',
+    },
+  ],
+  memory: [
+    {
+      settings: ['ZK_SERVER_HEAP', 'ZOO_HEAP_SIZE'],
+      unit: '1m',
+      isHeap: true,
+      source: 'github.com/apache/zookeeper, bin/zkEnv.sh; github.com/bitnami/charts, zookeeper: heapSize',
+    },
+  ],
   slowCommands: {
     names: ['zkServer.sh', 'zkCli.sh'],
     why: 'a Java machine',
@@ -82,13 +86,15 @@ export const ZOOKEEPER: Engine = {
         { path: '/data', volume: '/data', movedBy: ['ZOO_DATA_DIR', 'dataDir'] },
         { path: '/datalog', volume: '/datalog', movedBy: ['ZOO_DATA_LOG_DIR', 'dataLogDir'], holds: LOG },
       ],
-      writes: [{
-        path: '/conf',
-        what: 'zoo.cfg',
-        hasFiles: true,
-        movedBy: ['ZOO_CONF_DIR', 'dataDir'],
-        source: `${DOCKER}, docker-entrypoint.sh`,
-      }],
+      writes: [
+        {
+          path: '/conf',
+          what: 'zoo.cfg',
+          hasFiles: true,
+          movedBy: ['ZOO_CONF_DIR', 'dataDir'],
+          source: `${DOCKER}, docker-entrypoint.sh`,
+        },
+      ],
     },
     {
       repository: /\/cp-zookeeper$/,

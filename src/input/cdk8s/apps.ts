@@ -35,18 +35,23 @@ const OUTPUT = 'dist';
 /** The apps of a version: folders with a cdk8s.yaml, or with a package that uses cdk8s and has a script `synth`. */
 export function appsIn({ declarations }: Version): App[] {
   const all = [...declarations].map(([file, text]) => ({ file, text, folder: posix.dirname(file) }));
-  const configured = all.filter(({ file }) => posix.basename(file) === CONFIG).flatMap(({ file, text }): App[] => {
-    const [config = {}] = objectsIn(text);
-    const command = textIf(config, 'app')?.trim();
-    return command ? [appAt(file, command, textIf(config, 'output'))] : [];
-  });
+  const configured = all
+    .filter(({ file }) => posix.basename(file) === CONFIG)
+    .flatMap(({ file, text }): App[] => {
+      const [config = {}] = objectsIn(text);
+      const command = textIf(config, 'app')?.trim();
+      return command ? [appAt(file, command, textIf(config, 'output'))] : [];
+    });
   const folders = new Set(configured.map(({ folder }) => folder));
   const scripted = all.filter(({ file, folder }) => posix.basename(file) === PACKAGE && !folders.has(folder));
-  return [...configured, ...scripted.flatMap(({ file, text }): App[] => {
-    const written = packageIn(text);
-    const isApp = textIf(object(written, 'scripts'), 'synth') !== undefined && 'cdk8s' in dependenciesOf(written);
-    return isApp ? [appAt(file, 'npm run synth', undefined)] : [];
-  })];
+  return [
+    ...configured,
+    ...scripted.flatMap(({ file, text }): App[] => {
+      const written = packageIn(text);
+      const isApp = textIf(object(written, 'scripts'), 'synth') !== undefined && 'cdk8s' in dependenciesOf(written);
+      return isApp ? [appAt(file, 'npm run synth', undefined)] : [];
+    }),
+  ];
 }
 
 function appAt(file: string, command: string, output: string = OUTPUT): App {
@@ -66,15 +71,18 @@ export function packageIn(text: string): JsonObject {
   }
 }
 
-export const dependenciesOf = (written: JsonObject): JsonObject =>
-  ({ ...object(written, 'devDependencies'), ...object(written, 'dependencies') });
+export const dependenciesOf = (written: JsonObject): JsonObject => ({
+  ...object(written, 'devDependencies'),
+  ...object(written, 'dependencies'),
+});
 
 /** Whether the manifests of an app are among the files. An app can name another output folder in its code. */
 export const hasManifests = ({ folder, output }: App, names: readonly string[]): boolean =>
-  names.some((name) => (
-    isBelow(output, name) && /\.ya?ml$/.test(name) && posix.basename(name) !== CONFIG
-    || isBelow(folder, name) && name.endsWith('.k8s.yaml')
-  ));
+  names.some(
+    (name) =>
+      (isBelow(output, name) && /\.ya?ml$/.test(name) && posix.basename(name) !== CONFIG) ||
+      (isBelow(folder, name) && name.endsWith('.k8s.yaml')),
+  );
 
 /** Whether a folder or file that the user names has manifests of an app. */
 export const isConcerned = ({ folder, output }: App, path: string): boolean =>

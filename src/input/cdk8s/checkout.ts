@@ -9,10 +9,12 @@ import type { Listing } from '../git/listings';
 /** The files of a version, with the contents of those that can declare an app. */
 export const versionOf = ({ names, bytesOf }: Listing): Version => ({
   names,
-  declarations: new Map(names.filter(declares).flatMap((name) => {
-    const bytes = bytesOf(name);
-    return bytes === undefined ? [] : [[name, textIn(bytes)]];
-  })),
+  declarations: new Map(
+    names.filter(declares).flatMap((name) => {
+      const bytes = bytesOf(name);
+      return bytes === undefined ? [] : [[name, textIn(bytes)]];
+    }),
+  ),
 });
 
 /** As people save files: with a byte order mark, or as UTF-16. */

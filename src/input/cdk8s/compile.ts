@@ -21,7 +21,8 @@ export function compilationsFor({ folder, command }: App, tree: string): Compila
     const written = packageAt(join(tree, at));
     for (const name of Object.keys(dependenciesOf(written))) {
       const used = workspaceNamed(name, tree, at);
-      if (used !== undefined) visit(used, isThere(join(tree, used), textIf(packageAt(join(tree, used)), 'main') ?? 'index'));
+      if (used !== undefined)
+        visit(used, isThere(join(tree, used), textIf(packageAt(join(tree, used)), 'main') ?? 'index'));
     }
     const script = ['compile', 'build'].find((each) => textIf(object(written, 'scripts'), each) !== undefined);
     if (!isCompiled && script !== undefined) found.set(at, { folder: at, command: `npm run ${script}` });
@@ -36,7 +37,9 @@ const packageAt = (folder: string) =>
 
 /** Whether node would find a module. */
 const isThere = (folder: string, module: string): boolean =>
-  ['', '.js', '.cjs', '.mjs', '.json', '/index.js', '.ts', '/index.ts'].some((ending) => existsSync(join(folder, module + ending)));
+  ['', '.js', '.cjs', '.mjs', '.json', '/index.js', '.ts', '/index.ts'].some((ending) =>
+    existsSync(join(folder, module + ending)),
+  );
 
 /** The folder of a package that is part of the repository, if node finds it under this name. */
 function workspaceNamed(name: string, tree: string, from: string): string | undefined {

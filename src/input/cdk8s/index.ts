@@ -75,14 +75,20 @@ function pairsToRun(old: Version, written: Version): Pair[] {
   const inFolder = (apps: readonly App[], folder: string): App | undefined => apps.find((app) => app.folder === folder);
   return [...folders]
     .map((folder): Pair => ({ old: inFolder(before, folder), new: inFolder(after, folder) }))
-    .filter((pair) => (
-      pair.old !== undefined && !hasManifests(pair.old, old.names)
-      || pair.new !== undefined && !hasManifests(pair.new, written.names)
-    ));
+    .filter(
+      (pair) =>
+        (pair.old !== undefined && !hasManifests(pair.old, old.names)) ||
+        (pair.new !== undefined && !hasManifests(pair.new, written.names)),
+    );
 }
 
-const packagesIn = ({ names }: Version): string[] =>
-  ['.', ...names.filter((name) => posix.basename(name) === PACKAGE).map((name) => posix.dirname(name)).filter((folder) => folder !== '.')];
+const packagesIn = ({ names }: Version): string[] => [
+  '.',
+  ...names
+    .filter((name) => posix.basename(name) === PACKAGE)
+    .map((name) => posix.dirname(name))
+    .filter((folder) => folder !== '.'),
+];
 
 interface Place {
   readonly base: Base;
@@ -115,7 +121,10 @@ function synthesizeBoth(pair: Pair, { base: { root, commit }, trees, mayRun, isF
   }
   const refusal = refusalToRun(app, root, mayRun);
   if (refusal !== undefined) return leftOut(refusal.reason, refusal.advice);
-  for (const [version, title] of [['new', 'in the present files'], ['old', `at ${revision}`]] as const) {
+  for (const [version, title] of [
+    ['new', 'in the present files'],
+    ['old', `at ${revision}`],
+  ] as const) {
     const each = pair[version];
     if (each === undefined) continue;
     terminal.progress?.(`synthesizing ${name} ${title}`);
@@ -123,14 +132,20 @@ function synthesizeBoth(pair: Pair, { base: { root, commit }, trees, mayRun, isF
     terminal.progress?.('');
     if (failure === undefined) continue;
     const reason = `${failure.command} fails ${title}: ${failure.reason}`;
-    return version === 'old' ? leftOut(reason) : leftOut(reason, `correct it, and see that this works: ${typed(failure.folder, failure.command)}`);
+    return version === 'old'
+      ? leftOut(reason)
+      : leftOut(reason, `correct it, and see that this works: ${typed(failure.folder, failure.command)}`);
   }
   terminal.error(`Synthesized ${name} with "${app.command}", at ${revision} and in the present files.\n`);
   const lock = pair.old === undefined || pair.new === undefined ? undefined : differentLock(app, trees.old, trees.new);
-  return lock === undefined ? [] : [finding(
-    `${lock} changes packages of ${name}, and both versions were synthesized with the installed ones, so effects of the packages are missing here`,
-    byHand(app),
-  )];
+  return lock === undefined
+    ? []
+    : [
+        finding(
+          `${lock} changes packages of ${name}, and both versions were synthesized with the installed ones, so effects of the packages are missing here`,
+          byHand(app),
+        ),
+      ];
 }
 
 const byHand = ({ output }: App): Sentence =>

@@ -6,8 +6,14 @@ import { object, textIf } from '../../manifest/values';
 
 /** Files with the versions of installed packages, for node and for Python. */
 const LOCKS = [
-  'package-lock.json', 'npm-shrinkwrap.json', 'pnpm-lock.yaml', 'yarn.lock',
-  'uv.lock', 'poetry.lock', 'Pipfile.lock', 'requirements.txt',
+  'package-lock.json',
+  'npm-shrinkwrap.json',
+  'pnpm-lock.yaml',
+  'yarn.lock',
+  'uv.lock',
+  'poetry.lock',
+  'Pipfile.lock',
+  'requirements.txt',
 ];
 
 /** The folder and those above it, up to the root of the repository. */
@@ -43,5 +49,7 @@ function versionOf(name: string, lock: string): string {
   const installed = textIf(object(packages, `node_modules/${name}`), 'version');
   if (installed !== undefined) return installed;
   const lines = lock.split('\n').map((line) => line.replace(/^[\s"'/]+/, ''));
-  return lines.flatMap((line, at) => line.startsWith(`${name}@`) || line.startsWith(`${name}:`) ? lines.slice(at, at + 3) : []).join('\n');
+  return lines
+    .flatMap((line, at) => (line.startsWith(`${name}@`) || line.startsWith(`${name}:`) ? lines.slice(at, at + 3) : []))
+    .join('\n');
 }

@@ -36,7 +36,7 @@ function linkModules(from: string, to: string, trees: { readonly root: string; r
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from)) {
     const path = join(from, name);
-    if (name.startsWith('.') && !INSTALLED_HIDDEN.includes(name) || !existsSync(path)) continue;
+    if ((name.startsWith('.') && !INSTALLED_HIDDEN.includes(name)) || !existsSync(path)) continue;
     const real = realpathSync(path);
     const own = isInside(trees.root, real) && !real.split(sep).includes(MODULES);
     if (own) link(join(trees.tree, relative(trees.root, real)), join(to, name));

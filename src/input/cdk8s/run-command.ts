@@ -28,22 +28,27 @@ export function runCommand(command: string, { tree, folder, env }: Place, second
   const isPosix = process.platform !== 'win32';
   const groupFile = join(dirname(tree), GROUP_FILE);
   const inherited = Object.entries(process.env).filter(([name]) => !OF_NPM.test(name) && name !== CREDENTIALS);
-  const { status, signal, error, stdout, stderr } = spawnSync(isPosix ? `echo $$ > "$CDK8S_STATEFUL_GROUP"\n${command}` : command, {
-    cwd: join(tree, folder),
-    shell: true,
-    // An option of the asynchronous `spawn` that this one takes, too.
-    ...{ detached: isPosix },
-    env: { ...Object.fromEntries(inherited), CDK8S_STATEFUL_GROUP: groupFile, ...env },
-    stdio: ['ignore', 'pipe', 'pipe'],
-    timeout: seconds * 1000,
-    killSignal: 'SIGKILL',
-    maxBuffer: LIMITS.totalBytes,
-    windowsHide: true,
-  });
+  const { status, signal, error, stdout, stderr } = spawnSync(
+    isPosix ? `echo $$ > "$CDK8S_STATEFUL_GROUP"\n${command}` : command,
+    {
+      cwd: join(tree, folder),
+      shell: true,
+      // An option of the asynchronous `spawn` that this one takes, too.
+      ...{ detached: isPosix },
+      env: { ...Object.fromEntries(inherited), CDK8S_STATEFUL_GROUP: groupFile, ...env },
+      stdio: ['ignore', 'pipe', 'pipe'],
+      timeout: seconds * 1000,
+      killSignal: 'SIGKILL',
+      maxBuffer: LIMITS.totalBytes,
+      windowsHide: true,
+    },
+  );
   if (isPosix) endGroup(groupFile);
   if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT') return `it took more than ${seconds} s`;
   if (error !== undefined) return error.message;
-  return status === 0 ? undefined : errorIn(`${stdout}\n${stderr}`, tree) ?? `it ended with ${signal ?? `exit code ${status}`}`;
+  return status === 0
+    ? undefined
+    : (errorIn(`${stdout}\n${stderr}`, tree) ?? `it ended with ${signal ?? `exit code ${status}`}`);
 }
 
 /** Ends what the command has left behind. */
@@ -59,8 +64,14 @@ function endGroup(file: string): void {
 
 /** The error in the output of a compiler, node or python, with paths as in the repository. */
 function errorIn(output: string, tree: string): string | undefined {
-  const lines = output.replaceAll(`${tree}/`, '').split(/\r?\n/).map((line) => line.trim()).filter((line) => line !== '');
-  return lines.find((line) => /\berror TS\d+:/.test(line))
-    ?? lines.filter((line) => /^(?:[\w.]*(?:Error|Exception)|npm error)\b.*:/.test(line)).at(-1)
-    ?? lines.at(-1);
+  const lines = output
+    .replaceAll(`${tree}/`, '')
+    .split(/\r?\n/)
+    .map((line) => line.trim())
+    .filter((line) => line !== '');
+  return (
+    lines.find((line) => /\berror TS\d+:/.test(line)) ??
+    lines.filter((line) => /^(?:[\w.]*(?:Error|Exception)|npm error)\b.*:/.test(line)).at(-1) ??
+    lines.at(-1)
+  );
 }

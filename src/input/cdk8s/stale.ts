@@ -19,30 +19,44 @@ const OTHER_FOLDERS = ['node_modules', 'venv', 'vendor', 'target', 'coverage', '
 /** @param paths the manifests that were read */
 export function staleOutputs(paths: readonly string[]): Diagnostic[] {
   const byFolder = groupedBy(paths.map(withSlashes), (path) => posix.dirname(path));
-  const above = new Set([...byFolder.keys()]
-    .flatMap((folder) => ['.', '..', '../..'].map((up) => posix.join(folder, up))));
+  const above = new Set(
+    [...byFolder.keys()].flatMap((folder) => ['.', '..', '../..'].map((up) => posix.join(folder, up))),
+  );
   return [...above].flatMap(appsAt).flatMap((app): Diagnostic[] => {
     const manifests = [...byFolder].flatMap(([folder, files]) =>
-      posix.normalize(folder) === app.output || isBelow(app.output, folder) ? files : []);
+      posix.normalize(folder) === app.output || isBelow(app.output, folder) ? files : [],
+    );
     if (manifests.length === 0 || app.output === app.folder) return [];
     const written = Math.max(...manifests.map(changedAt));
-    const newer = [app.file, ...sourcesIn(app.folder, app)]
-      .find((file) => basename(file) !== PACKAGE && changedAt(file) > written + MOMENT_MS);
-    return newer === undefined ? [] : [{
-      rule: STALE_OUTPUT,
-      severity: 'warning',
-      message: `the manifests in ${app.output} are older than ${newer},`
-        + ' so the verdicts may be about an earlier version of the app',
-      advice: 'synthesize them again:'
-        + ` ${typed(app.folder, basename(app.file) === PACKAGE ? app.command : 'npx cdk8s synth')}`,
-    }];
+    const newer = [app.file, ...sourcesIn(app.folder, app)].find(
+      (file) => basename(file) !== PACKAGE && changedAt(file) > written + MOMENT_MS,
+    );
+    return newer === undefined
+      ? []
+      : [
+          {
+            rule: STALE_OUTPUT,
+            severity: 'warning',
+            message:
+              `the manifests in ${app.output} are older than ${newer},` +
+              ' so the verdicts may be about an earlier version of the app',
+            advice:
+              'synthesize them again:' +
+              ` ${typed(app.folder, basename(app.file) === PACKAGE ? app.command : 'npx cdk8s synth')}`,
+          },
+        ];
   });
 }
 
 /** The app is beside its output, and so often outside of the folders that the user named. */
 function appsAt(folder: string): App[] {
-  const declarations = new Map([CONFIG, PACKAGE].map((name) => posix.join(folder, name))
-    .flatMap((file) => ifReadable(() => statSync(file).isFile() ? [[file, textIn(readFileSync(file))] as const] : [])));
+  const declarations = new Map(
+    [CONFIG, PACKAGE]
+      .map((name) => posix.join(folder, name))
+      .flatMap((file) =>
+        ifReadable(() => (statSync(file).isFile() ? [[file, textIn(readFileSync(file))] as const] : [])),
+      ),
+  );
   return appsIn({ names: [], declarations });
 }
 
@@ -53,7 +67,7 @@ function sourcesIn(folder: string, app: App): string[] {
   const entries = ifReadable(() => readdirSync(folder, { withFileTypes: true }));
   const names = new Set(entries.map(({ name }) => name));
   if (folder !== app.folder && names.has(CONFIG)) return [];
-  const parts = entries.filter(({ name }) => !NO_PART_OF_APP.test(name)).sort((a, b) => a.name < b.name ? -1 : 1);
+  const parts = entries.filter(({ name }) => !NO_PART_OF_APP.test(name)).sort((a, b) => (a.name < b.name ? -1 : 1));
   return parts.flatMap((entry) => {
     const { name } = entry;
     const path = posix.join(folder, name);

@@ -21,8 +21,11 @@ export function allowanceOf(named: () => readonly Source[], prefixes: readonly s
       const address = addressOf(source);
       if (address === undefined) return false;
       const isCovered = (known: Source): boolean => covers(known, source, address);
-      return prefixes.some((prefix) => isAtOrBelow(prefix.replace(/\/+$/, ''), address))
-        || trusted.some(isCovered) || all().some(isCovered);
+      return (
+        prefixes.some((prefix) => isAtOrBelow(prefix.replace(/\/+$/, ''), address)) ||
+        trusted.some(isCovered) ||
+        all().some(isCovered)
+      );
     },
   };
 }

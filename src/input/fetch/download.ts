@@ -27,7 +27,7 @@ export interface Place {
   readonly logins: readonly Login[];
 }
 
-export type Downloaded = Content & { readonly reason?: undefined } | NotWritten;
+export type Downloaded = (Content & { readonly reason?: undefined }) | NotWritten;
 
 export function download(source: Source, place: Place): Downloaded {
   return source.kind === 'chart' ? pull(source, place) : source.kind === 'git' ? clone(source, place) : load(place);
@@ -55,17 +55,19 @@ function pull(source: ChartSource, { address, folder, programs, logins }: Place)
   const { host } = new URL(address);
   const origin = isRegistry ? `${isPlainRegistry(source, address) ? 'http' : 'https'}://${host}` : address;
   const login = loginFor(origin, logins);
-  const pulled = login === undefined
-    ? runPull(source, { helm, folder, address })
-    : withRelay(login, isRegistry, (relay) => runPull(source, { helm, folder, address: via(relay, address), relay }));
+  const pulled =
+    login === undefined
+      ? runPull(source, { helm, folder, address })
+      : withRelay(login, isRegistry, (relay) => runPull(source, { helm, folder, address: via(relay, address), relay }));
   if (pulled.reason !== undefined) return pulled;
   const unpacked = join(folder, UNPACKED);
-  const chart = readdirSync(unpacked).map((name) => join(unpacked, name))
+  const chart = readdirSync(unpacked)
+    .map((name) => join(unpacked, name))
     .find((each) => statSync(join(each, 'Chart.yaml'), { throwIfNoEntry: false })?.isFile());
   if (chart === undefined) return { reason: 'it is not a chart' };
   const files = filesIn(chart);
   const digest = /^Digest: (sha256:[0-9a-f]{64})$/m.exec(`${Buffer.from(pulled.output)}\n${pulled.log ?? ''}`)?.[1];
-  return files === undefined ? TOO_LARGE : { files, ...digest && { digest } };
+  return files === undefined ? TOO_LARGE : { files, ...(digest && { digest }) };
 }
 
 const UNPACKED = 'unpacked';
@@ -126,7 +128,8 @@ function suffixOf({ digest, isTag, version }: ChartSource): string {
 
 /** Undefined if the files are too large. */
 function filesIn(folder: string): Files | undefined {
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .sort()
     .map((name) => ({ name, stats: statSync(join(folder, name)) }))
     .filter(({ stats }) => stats.isFile());
   if (files.reduce((sum, { stats }) => sum + stats.size, 0) > MOST_BYTES) return undefined;
@@ -146,13 +149,13 @@ function clone({ revision }: GitSource, { address, folder, programs, logins }: P
     GIT_TERMINAL_PROMPT: '0',
     GIT_ALLOW_PROTOCOL: 'https:http',
     // git would send the header to the target of a redirect, too.
-    ...header && {
+    ...(header && {
       GIT_CONFIG_COUNT: '2',
       GIT_CONFIG_KEY_0: 'http.extraHeader',
       GIT_CONFIG_VALUE_0: header,
       GIT_CONFIG_KEY_1: 'http.followRedirects',
       GIT_CONFIG_VALUE_1: 'false',
-    },
+    }),
   };
   for (const args of [
     ['init', '--quiet', '--template=', repository],
@@ -161,13 +164,18 @@ function clone({ revision }: GitSource, { address, folder, programs, logins }: P
     const written = runProgram(git, args, { bounds: BOUNDS, environment });
     if (written.reason !== undefined) return written;
   }
-  const all = filesAt('FETCH_HEAD', repository)
-    .filter(({ isLink, name }) => !isLink && !name.split('/').includes('..'));
-  const rendered = new Set(all.map(({ name }) => name).filter((name) => isKustomizationFile(name) || isChartFile(name))
-    .map(folderOf));
-  const files = all.filter(({ name, size }) => (
-    /\.ya?ml$/.test(name) || size <= MOST_IN_CONFIG && isInFolders(rendered, name)
-  ));
+  const all = filesAt('FETCH_HEAD', repository).filter(
+    ({ isLink, name }) => !isLink && !name.split('/').includes('..'),
+  );
+  const rendered = new Set(
+    all
+      .map(({ name }) => name)
+      .filter((name) => isKustomizationFile(name) || isChartFile(name))
+      .map(folderOf),
+  );
+  const files = all.filter(
+    ({ name, size }) => /\.ya?ml$/.test(name) || (size <= MOST_IN_CONFIG && isInFolders(rendered, name)),
+  );
   if (files.reduce((sum, { size }) => sum + size, 0) > MOST_BYTES) return TOO_LARGE;
   const contents = contentsOf(files, repository);
   return { files: new Map(files.map(({ name }, at) => [name, contents[at]])) };

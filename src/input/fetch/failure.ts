@@ -14,8 +14,11 @@ const NOT_FOUND = /not found|no chart (?:name|version)|could not locate a versio
 
 export function failureOf(source: Source, address: string, { reason, cause }: NotWritten): NotFetched {
   const { host } = new URL(address);
-  const failed = (why: Sentence, advice: Sentence): NotFetched =>
-    ({ cause: 'failed', reason: `${sourceName(source)} cannot be fetched: ${why}`, advice });
+  const failed = (why: Sentence, advice: Sentence): NotFetched => ({
+    cause: 'failed',
+    reason: `${sourceName(source)} cannot be fetched: ${why}`,
+    advice,
+  });
   const login = `give a login for it in ${CREDENTIALS}: https://USER:TOKEN@${host}`;
   // Ports, versions and digests have numbers, too.
   const error = reason.replace(/\S*:\/\/\S*/g, '');

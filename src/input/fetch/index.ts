@@ -10,7 +10,7 @@ import type { Progress } from '../progress';
 import { inScratchFolder } from '../render/copy';
 import type { Programs } from '../render/program';
 
-export type Fetched = Content & { readonly failure?: undefined } | { readonly failure: NotFetched };
+export type Fetched = (Content & { readonly failure?: undefined }) | { readonly failure: NotFetched };
 export type Fetch = (source: Source) => Fetched;
 
 export const NO_FETCH: Fetch = () => ({ failure: NOT_ASKED });

@@ -68,9 +68,8 @@ const SCHEMES: { readonly [kind in Source['kind']]: { readonly [scheme: string]:
 export function addressOf(source: Source): string | undefined {
   const repository = source.kind === 'file' ? source.url : source.repository;
   const written = source.kind === 'git' ? gitUrl(repository) : repository;
-  const whole = written.startsWith('oci://') && source.kind === 'chart'
-    ? `${written.replace(/\/+$/, '')}/${source.name}`
-    : written;
+  const whole =
+    written.startsWith('oci://') && source.kind === 'chart' ? `${written.replace(/\/+$/, '')}/${source.name}` : written;
   if (!URL.canParse(whole.trim()) || /[\\\s]|%2f|%5c/i.test(whole.trim())) return undefined;
   const { protocol, host, hostname, pathname } = new URL(whole.trim());
   const scheme = Object.hasOwn(SCHEMES[source.kind], protocol) ? SCHEMES[source.kind][protocol] : undefined;
@@ -79,9 +78,10 @@ export function addressOf(source: Source): string | undefined {
 }
 
 /** git also takes `git@host:path`, and kustomize `github.com/owner/name`. */
-const gitUrl = (written: string): string => written.includes('://')
-  ? written.replace(/^git::/, '')
-  : `https://${written.replace(/^[\w.-]+@/, '').replace(/^([^/:]+):/, '$1/')}`;
+const gitUrl = (written: string): string =>
+  written.includes('://')
+    ? written.replace(/^git::/, '')
+    : `https://${written.replace(/^[\w.-]+@/, '').replace(/^([^/:]+):/, '$1/')}`;
 
 /** The source in a message, such as `oci://ghcr.io/org/charts/db 1.2.0`. */
 export function sourceName(source: Source): string {
@@ -92,8 +92,11 @@ export function sourceName(source: Source): string {
 
 /** Whether the content of a source stays the same. A branch, a range and a tag such as `latest` move. */
 export const isPinned = (source: Source): boolean =>
-  source.kind === 'chart' ? source.digest !== undefined || isVersion(source.version)
-    : source.kind === 'git' ? isPinnedRevision(source.revision) : source.url.split('/').some(isPinnedRevision);
+  source.kind === 'chart'
+    ? source.digest !== undefined || isVersion(source.version)
+    : source.kind === 'git'
+      ? isPinnedRevision(source.revision)
+      : source.url.split('/').some(isPinnedRevision);
 
 export const isVersion = (text: string): boolean => /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(text);
 

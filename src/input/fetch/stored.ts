@@ -26,7 +26,7 @@ export function recall(source: Source, store: Store): Content | undefined {
   const files = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString()) as [string, string][];
   return {
     files: new Map(files.map(([name, bytes]) => [name, Buffer.from(bytes, 'latin1')])),
-    ...digest && { digest },
+    ...(digest && { digest }),
   };
 }
 

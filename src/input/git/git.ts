@@ -26,10 +26,7 @@ const isShallow = (): boolean =>
 
 function mergeBase(revision: string): string {
   const known = commitOf(revision);
-  return git(
-    ['merge-base', known, 'HEAD'],
-    `${revision} and HEAD have no commit in common here: ${WHOLE_HISTORY}`,
-  )
+  return git(['merge-base', known, 'HEAD'], `${revision} and HEAD have no commit in common here: ${WHOLE_HISTORY}`)
     .toString()
     .trimEnd();
 }
@@ -55,8 +52,9 @@ function commitOf(revision: string): string {
 /** The URLs of the remotes of a repository. None if git cannot say. */
 export function remotesOf(root: string): string[] {
   try {
-    const lines = git(['config', '--get-regexp', '^remote\\..*\\.url$'], 'there is no remote', { cwd: root })
-      .toString();
+    const lines = git(['config', '--get-regexp', '^remote\\..*\\.url$'], 'there is no remote', {
+      cwd: root,
+    }).toString();
     return lines.split('\n').flatMap((line) => /^\S+ (.+)$/.exec(line)?.[1] ?? []);
   } catch (error) {
     if (error instanceof UsageError) return [];

@@ -22,7 +22,9 @@ export function namesFrom(root: string, links: ReadonlySet<string>): (path: stri
   return cached((path) => {
     const name = isAbsolute(path)
       ? withSlashes(relative(real, realPath(path)))
-      : here === '' ? path : posix.join(here, path);
+      : here === ''
+        ? path
+        : posix.join(here, path);
     const isOutside = name.startsWith('../');
     // A path can leave the repository and enter it again.
     const inside = isOutside ? withSlashes(relative(real, resolve(real, name))) : name;
@@ -50,8 +52,8 @@ export function listedDisk(root: string, { names, bytesOf }: Listing, nameOf: (p
       if (isOutside(name)) return outside.kindAt(name) === 'file' ? 'file' : undefined;
       return folders.has(name) ? 'folder' : files.has(name) ? 'file' : undefined;
     },
-    namesIn: (folder) => [...folders.get(nameOf(folder)) ?? []].sort(),
-    bytesAt: (path) => isOutside(nameOf(path)) ? outside.bytesAt(nameOf(path)) : bytesOf(nameOf(path)),
+    namesIn: (folder) => [...(folders.get(nameOf(folder)) ?? [])].sort(),
+    bytesAt: (path) => (isOutside(nameOf(path)) ? outside.bytesAt(nameOf(path)) : bytesOf(nameOf(path))),
     realPathOf: (path) => join(real, nameOf(path)),
   };
 }

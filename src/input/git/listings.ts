@@ -28,7 +28,9 @@ const MOST_AT_ONCE = 1024 * 1024;
 /** The commit is not checked out: its unchanged files are read from the working tree. */
 export function listingsOf({ root, commit }: Base): Listings {
   const namesOf = (...args: readonly string[]): string[] =>
-    git(args, 'the files of the repository cannot be listed', { cwd: root }).toString().split('\0')
+    git(args, 'the files of the repository cannot be listed', { cwd: root })
+      .toString()
+      .split('\0')
       .filter((name) => name !== '');
   const before = new Map(filesAt(commit, root).map((file) => [file.name, file]));
   // Unlike `git diff`, this never writes the index. It also names files of which only the time has changed.
@@ -49,20 +51,21 @@ export function listingsOf({ root, commit }: Base): Listings {
   const oldBytes = (file: CommitFile | undefined): Uint8Array | undefined =>
     file === undefined || file.isLink || file.size > LIMITS.bytesPerFile
       ? undefined
-      : contents.get(file.name) ?? contentsOf([file], root)[0];
+      : (contents.get(file.name) ?? contentsOf([file], root)[0]);
   return {
     old: {
       names: [...before.keys()],
-      bytesOf: (name) => changed.has(name) ? oldBytes(before.get(name)) : bytesAt(name),
+      bytesOf: (name) => (changed.has(name) ? oldBytes(before.get(name)) : bytesAt(name)),
     },
     new: {
-      names: [...new Set([...before.keys(), ...changed])]
-        .filter((name) => !changed.has(name) || stats.get(name)?.isDirectory() === false),
+      names: [...new Set([...before.keys(), ...changed])].filter(
+        (name) => !changed.has(name) || stats.get(name)?.isDirectory() === false,
+      ),
       bytesOf: bytesAt,
     },
     changed,
     links: new Set([
-      ...[...before.values()].flatMap(({ name, isLink }) => isLink ? name : []),
+      ...[...before.values()].flatMap(({ name, isLink }) => (isLink ? name : [])),
       ...[...changed].filter((name) => stats.get(name)?.isSymbolicLink()),
     ]),
   };

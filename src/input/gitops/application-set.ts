@@ -39,23 +39,31 @@ export function generatedTargets(written: WrittenObject, context: Context): Targ
 
 function applicationsOf(spec: JsonObject, all: readonly Parameters[], { reader, fill }: Generating): JsonObject[] {
   const template = merged(object(spec, 'template'), all[0]?.template ?? {});
-  return fill({ ...template, patch: text(spec, 'templatePatch') }, all.map(({ values }) => values))
-    .map(({ patch, ...application }) => merged(application, reader.parser.objectsIn(String(patch))[0] ?? {}));
+  return fill(
+    { ...template, patch: text(spec, 'templatePatch') },
+    all.map(({ values }) => values),
+  ).map(({ patch, ...application }) => merged(application, reader.parser.objectsIn(String(patch))[0] ?? {}));
 }
 
 /** Without `goTemplate`, `{{path}}` is the folder, `{{path[0]}}` its first name, and an unknown name stays. */
-const plainFiller: Generating['fill'] = (template, all) => all.map((values) => {
-  const named = new Map(Object.entries(flattened(values)).map(([name, value]) => (
-    [name.replace(/(^|\.)path\.path$/, '$1path').replace(/(^|\.)path\.segments\.(\d+)$/, '$1path[$2]'), value]
-  )));
-  return mapTexts(template, (each) => (
-    each.replace(/\{\{([^{}]*)\}\}/g, (whole, name: string) => named.get(name.trim()) ?? whole)
-  )) as JsonObject;
-});
+const plainFiller: Generating['fill'] = (template, all) =>
+  all.map((values) => {
+    const named = new Map(
+      Object.entries(flattened(values)).map(([name, value]) => [
+        name.replace(/(^|\.)path\.path$/, '$1path').replace(/(^|\.)path\.segments\.(\d+)$/, '$1path[$2]'),
+        value,
+      ]),
+    );
+    return mapTexts(template, (each) =>
+      each.replace(/\{\{([^{}]*)\}\}/g, (whole, name: string) => named.get(name.trim()) ?? whole),
+    ) as JsonObject;
+  });
 
 /** Argo CD has the functions of Sprig, as helm has. */
-const goFiller = (reader: Reader): Generating['fill'] => (template, all) => {
-  const filled = filledIn(template, all, 'helm', reader);
-  if (filled.reason !== undefined) throw new NotGenerated(`its template cannot be rendered: ${filled.reason}`);
-  return filled.objects;
-};
+const goFiller =
+  (reader: Reader): Generating['fill'] =>
+  (template, all) => {
+    const filled = filledIn(template, all, 'helm', reader);
+    if (filled.reason !== undefined) throw new NotGenerated(`its template cannot be rendered: ${filled.reason}`);
+    return filled.objects;
+  };

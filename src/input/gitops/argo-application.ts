@@ -1,7 +1,17 @@
 /** Applications of Argo CD (argo-cd.readthedocs.io/en/stable/user-guide/application-specification). */
 import { posix } from 'path';
 import {
-  applierOf, branchOf, type Context, editsOf, groupOf, idOf, isAtHand, isOwnRepository, merged, pathInSource, picked,
+  applierOf,
+  branchOf,
+  type Context,
+  editsOf,
+  groupOf,
+  idOf,
+  isAtHand,
+  isOwnRepository,
+  merged,
+  pathInSource,
+  picked,
   withoutEmpty,
 } from './context';
 import type { Applier } from '../../manifest/applier';
@@ -55,18 +65,20 @@ export function argoTargets(
     if (from.kind === 'git' && textIf(source, 'path') === undefined) return [];
     const pointerIn = (root: string): Pointer => {
       const folder = pathInSource(root, from.kind === 'git' ? path : '.');
-      const whole = overridesIn(folder, written.name)
-        .reduce((each, file) => merged(each, reader.objectsAt(file)[0] ?? {}), source);
+      const whole = overridesIn(folder, written.name).reduce(
+        (each, file) => merged(each, reader.objectsAt(file)[0] ?? {}),
+        source,
+      );
       return {
         folder,
         applies: appliedBy(object(whole, 'directory')),
         ...argoEdits(object(whole, 'kustomize')),
         chart: {
           ...helmOptions(whole, written.name),
-          ...namespace && { namespace },
+          ...(namespace && { namespace }),
           ...valueFiles(whole, all, { root, folder, reader }),
         },
-        ...from.kind === 'chart' && { isRelease: true },
+        ...(from.kind === 'chart' && { isRelease: true }),
       };
     };
     const local = pointerIn(reader.repository);
@@ -74,14 +86,14 @@ export function argoTargets(
       applier,
       id: idOf(written),
       parent,
-      ...namespace && { namespace },
+      ...(namespace && { namespace }),
       target: [
-        ...isLocal && from.kind === 'git' ? [branchOf(from)] : [],
-        ...IN_CLUSTER.test(cluster) ? [] : [`the cluster ${cluster}`],
+        ...(isLocal && from.kind === 'git' ? [branchOf(from)] : []),
+        ...(IN_CLUSTER.test(cluster) ? [] : [`the cluster ${cluster}`]),
       ].join(' in '),
       reads: [
-        ...generated?.reads ?? [],
-        ...isLocal ? overridesIn(local.folder, written.name) : ownValues(source, all, reader),
+        ...(generated?.reads ?? []),
+        ...(isLocal ? overridesIn(local.folder, written.name) : ownValues(source, all, reader)),
       ],
     });
     // Without a remote, nothing says that the root of a repository is another one's.
@@ -109,16 +121,22 @@ function appliedBy(directory: JsonObject): (path: string) => boolean {
 }
 
 /** Argo CD runs `kustomize edit` with these (util/kustomize/kustomize.go). */
-const argoEdits = (kustomize: JsonObject): Pick<Pointer, 'edits'> => editsOf({
-  ...picked(kustomize, ['namePrefix', 'nameSuffix', 'namespace', 'patches', 'components', 'commonAnnotations']),
-  images: texts(kustomize, 'images').map(imageIn),
-  replicas: list(kustomize, 'replicas').map((each) => ({ name: text(each, 'name'), count: Number(each.count) })),
-  labels: pairs(kustomize, 'commonLabels').length === 0 ? [] : [{
-    pairs: object(kustomize, 'commonLabels'),
-    includeSelectors: !flag(kustomize, 'labelWithoutSelector'),
-    includeTemplates: flag(kustomize, 'labelIncludeTemplates'),
-  }],
-});
+const argoEdits = (kustomize: JsonObject): Pick<Pointer, 'edits'> =>
+  editsOf({
+    ...picked(kustomize, ['namePrefix', 'nameSuffix', 'namespace', 'patches', 'components', 'commonAnnotations']),
+    images: texts(kustomize, 'images').map(imageIn),
+    replicas: list(kustomize, 'replicas').map((each) => ({ name: text(each, 'name'), count: Number(each.count) })),
+    labels:
+      pairs(kustomize, 'commonLabels').length === 0
+        ? []
+        : [
+            {
+              pairs: object(kustomize, 'commonLabels'),
+              includeSelectors: !flag(kustomize, 'labelWithoutSelector'),
+              includeTemplates: flag(kustomize, 'labelIncludeTemplates'),
+            },
+          ],
+  });
 
 /** The argument of `kustomize edit set image`: `[NAME=]IMAGE[:TAG][@DIGEST]`. */
 function imageIn(written: string): JsonObject {
@@ -134,19 +152,21 @@ function imageIn(written: string): JsonObject {
 
 function helmOptions(source: JsonObject, name: string): Omit<ChartOptions, 'values'> {
   const helm = object(source, 'helm');
-  const [setString, set] = [true, false].map((isString) => list(helm, 'parameters')
-    .filter((each) => flag(each, 'forceString') === isString)
-    .map((each) => `${text(each, 'name')}=${escaped(String(each.value ?? ''))}`));
+  const [setString, set] = [true, false].map((isString) =>
+    list(helm, 'parameters')
+      .filter((each) => flag(each, 'forceString') === isString)
+      .map((each) => `${text(each, 'name')}=${escaped(String(each.value ?? ''))}`),
+  );
   // `valuesObject` wins over `values` (argo-cd, util/helm and reposerver). JSON is YAML too.
   const inline = isObject(helm.valuesObject) ? JSON.stringify(helm.valuesObject) : textIf(helm, 'values');
   return {
     release: text(helm, 'releaseName') || name,
-    ...flag(helm, 'ignoreMissingValueFiles') && { mayLackValues: true },
-    ...set.length > 0 && { set },
-    ...setString.length > 0 && { setString },
-    ...inline !== undefined && { inline: [inline] },
-    ...flag(helm, 'skipSchemaValidation') && { skipsSchema: true },
-    ...!flag(helm, 'skipCrds') && { crds: 'objects' },
+    ...(flag(helm, 'ignoreMissingValueFiles') && { mayLackValues: true }),
+    ...(set.length > 0 && { set }),
+    ...(setString.length > 0 && { setString }),
+    ...(inline !== undefined && { inline: [inline] }),
+    ...(flag(helm, 'skipSchemaValidation') && { skipsSchema: true }),
+    ...(!flag(helm, 'skipCrds') && { crds: 'objects' }),
     isOnlyRendered: true,
   };
 }
@@ -166,8 +186,9 @@ function referenced(file: string, sources: readonly JsonObject[], reader: Reader
 }
 
 const ownValues = (source: JsonObject, sources: readonly JsonObject[], reader: Reader): string[] =>
-  texts(object(source, 'helm'), 'valueFiles')
-    .flatMap((file) => file.startsWith('$') && referenced(file, sources, reader) || []);
+  texts(object(source, 'helm'), 'valueFiles').flatMap(
+    (file) => (file.startsWith('$') && referenced(file, sources, reader)) || [],
+  );
 
 /** `/path` starts at the root of the source. Files behind a URL, such as `secrets://`, are not read. */
 function valueFiles(
@@ -183,8 +204,8 @@ function valueFiles(
   };
   const files = texts(helm, 'valueFiles').map((file) => ({ file, path: pathOf(file) }));
   const unknown = [
-    ...files.flatMap(({ file, path }) => path === undefined ? file : []),
+    ...files.flatMap(({ file, path }) => (path === undefined ? file : [])),
     ...list(helm, 'fileParameters').map((each) => text(each, 'path')),
   ];
-  return { values: files.flatMap(({ path }) => path ?? []), ...unknown.length > 0 && { unknown } };
+  return { values: files.flatMap(({ path }) => path ?? []), ...(unknown.length > 0 && { unknown }) };
 }

@@ -25,14 +25,19 @@ export const applierOf = (tool: Tool, written: WrittenObject, parent: Applier | 
   get where() {
     return written.at('metadata', 'name');
   },
-  ...parent && { parent },
+  ...(parent && { parent }),
 });
 
 export const idOf = ({ kind, namespace, name }: Pick<WrittenObject, 'kind' | 'namespace' | 'name'>): string =>
   `${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`;
 
-export const unknown = (declared: Declared, reason: string, advice: string): UnknownUnit =>
-  ({ kind: 'unknown', name: declared.id, declared, reason, advice });
+export const unknown = (declared: Declared, reason: string, advice: string): UnknownUnit => ({
+  kind: 'unknown',
+  name: declared.id,
+  declared,
+  reason,
+  advice,
+});
 
 /** A path of Flux or Argo CD, which starts at the root of a source and cannot leave it. */
 export const pathInSource = (root: string, path: string): string => joined(root, `.${posix.normalize(`/${path}`)}`);
@@ -43,7 +48,11 @@ export const pathInSource = (root: string, path: string): string => joined(root,
  */
 export function isOwnRepository({ repository }: GitSource, path: string, reader: Reader): boolean {
   const nameOf = (url: string): string | undefined =>
-    addressOf({ kind: 'git', repository: url, revision: '' })?.replace(/\.git$/, '').split('/').at(-1)?.toLowerCase();
+    addressOf({ kind: 'git', repository: url, revision: '' })
+      ?.replace(/\.git$/, '')
+      .split('/')
+      .at(-1)
+      ?.toLowerCase();
   const folder = pathInSource(reader.repository, path);
   if (folder !== joined(reader.repository, '.') && reader.exists(folder)) return true;
   return (reader.remotes?.() ?? []).some((remote) => nameOf(remote) === nameOf(repository));
@@ -60,10 +69,12 @@ export const branchOf = ({ revision }: GitSource): string =>
 export const picked = (from: JsonObject, fields: readonly string[]): JsonObject =>
   Object.fromEntries(Object.entries(from).filter(([field]) => fields.includes(field)));
 
-export const withoutEmpty = (fields: JsonObject): JsonObject => Object.fromEntries(
-  Object.entries(fields)
-    .filter(([, value]) => value !== null && value !== '' && !(Array.isArray(value) && value.length === 0)),
-);
+export const withoutEmpty = (fields: JsonObject): JsonObject =>
+  Object.fromEntries(
+    Object.entries(fields).filter(
+      ([, value]) => value !== null && value !== '' && !(Array.isArray(value) && value.length === 0),
+    ),
+  );
 
 export function editsOf(fields: JsonObject): Pick<Pointer, 'edits'> {
   const edits = withoutEmpty(fields);
@@ -71,10 +82,11 @@ export function editsOf(fields: JsonObject): Pick<Pointer, 'edits'> {
 }
 
 /** Merges maps at any depth. Other values of the second object replace those of the first. */
-export const merged = (first: JsonObject, second: JsonObject): JsonObject => Object.fromEntries([
-  ...Object.entries(first),
-  ...Object.entries(second).map(([field, value]) => {
-    const before = Object.hasOwn(first, field) ? first[field] : undefined;
-    return [field, isObject(before) && isObject(value) ? merged(before, value) : value];
-  }),
-]);
+export const merged = (first: JsonObject, second: JsonObject): JsonObject =>
+  Object.fromEntries([
+    ...Object.entries(first),
+    ...Object.entries(second).map(([field, value]) => {
+      const before = Object.hasOwn(first, field) ? first[field] : undefined;
+      return [field, isObject(before) && isObject(value) ? merged(before, value) : value];
+    }),
+  ]);

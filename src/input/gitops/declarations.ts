@@ -19,8 +19,8 @@ import { UsageError } from '../usage-error';
 
 /** Whether a file may have a Kustomization of Flux, an Application or an ApplicationSet. Most have none. */
 export const mayDeclare = (text: string): boolean =>
-  /apiVersion["']?\s*:\s*["']?(?:kustomize\.toolkit\.fluxcd\.io|argoproj\.io)\//.test(text)
-  && /kind["']?\s*:\s*["']?(?:Kustomization|Application(?:Set)?)\b/.test(text);
+  /apiVersion["']?\s*:\s*["']?(?:kustomize\.toolkit\.fluxcd\.io|argoproj\.io)\//.test(text) &&
+  /kind["']?\s*:\s*["']?(?:Kustomization|Application(?:Set)?)\b/.test(text);
 
 export function targetsOf(written: WrittenObject, context: Context): Target[] {
   const targets = allTargetsOf(written, context);
@@ -71,69 +71,91 @@ export function declaredTargets(following: Following): Target[] {
   const branchesOf = (parent: Unit): Branch[] => {
     const context: Context = { reader, parent, find: (...named) => lookup(parent, ...named) };
     // Without kustomize or helm, the objects as they are written are the best guess.
-    const objects = read(parent)?.manifests.others ?? (parent.kind === 'chart' ? [] : inputsOf(parent)
-      .filter((path) => declaring.has(path))
-      .flatMap((path) => reader.parser.manifestsIn(path, reader.textAt(path)!).manifests.others));
-    return objects.flatMap((written) => targetsOf(written, context)).flatMap((target): Branch[] => {
-      if (++count > MOST_TARGETS || lineageOf(parent).length > MOST_DEPTH) {
-        throw new UsageError(
-          `${parent.name} applies more than ${MOST_TARGETS} units, or more than ${MOST_DEPTH} within each other:`
-            + ' name a smaller folder',
-        );
-      }
-      const unit = isPointer(target) ? unitAt(target, layout) : undefined;
-      // With values that are only guessed, a chart can declare what no cluster has.
-      const isGuess = parent.kind === 'chart' && parent.declared === undefined;
-      if (isGuess && unit?.kind === 'chart' && !unit.mayLackValues && !unit.values.every(reader.exists)) return [];
-      if (unit?.declared === undefined || !declares(unit)) return [{ targets: [target], reached: [] }];
-      const below = branchesOf(unit);
-      return [{
-        targets: [target, ...below.flatMap((each) => each.targets)],
-        reached: [...inputsOf(unit), ...below.flatMap((each) => each.reached)],
-      }];
-    });
+    const objects =
+      read(parent)?.manifests.others ??
+      (parent.kind === 'chart'
+        ? []
+        : inputsOf(parent)
+            .filter((path) => declaring.has(path))
+            .flatMap((path) => reader.parser.manifestsIn(path, reader.textAt(path)!).manifests.others));
+    return objects
+      .flatMap((written) => targetsOf(written, context))
+      .flatMap((target): Branch[] => {
+        if (++count > MOST_TARGETS || lineageOf(parent).length > MOST_DEPTH) {
+          throw new UsageError(
+            `${parent.name} applies more than ${MOST_TARGETS} units, or more than ${MOST_DEPTH} within each other:` +
+              ' name a smaller folder',
+          );
+        }
+        const unit = isPointer(target) ? unitAt(target, layout) : undefined;
+        // With values that are only guessed, a chart can declare what no cluster has.
+        const isGuess = parent.kind === 'chart' && parent.declared === undefined;
+        if (isGuess && unit?.kind === 'chart' && !unit.mayLackValues && !unit.values.every(reader.exists)) return [];
+        if (unit?.declared === undefined || !declares(unit)) return [{ targets: [target], reached: [] }];
+        const below = branchesOf(unit);
+        return [
+          {
+            targets: [target, ...below.flatMap((each) => each.targets)],
+            reached: [...inputsOf(unit), ...below.flatMap((each) => each.reached)],
+          },
+        ];
+      });
   };
   const reached = new Set<string>();
-  const trees = entriesOf(following).filter(({ unit }) => declares(unit)).flatMap(({ unit, mark }) => {
-    if (reached.has(mark)) return [];
-    const branches = branchesOf(unit);
-    // The object that applies its own file is the root: the others are found again below it, in their final form.
-    const root = branches.find((branch) => branch.reached.includes(mark));
-    const kept = root === undefined ? branches : [root];
-    kept.forEach((branch) => branch.reached.forEach((path) => reached.add(path)));
-    return [{ mark, isRoot: root !== undefined, targets: kept.flatMap((branch) => branch.targets) }];
-  });
+  const trees = entriesOf(following)
+    .filter(({ unit }) => declares(unit))
+    .flatMap(({ unit, mark }) => {
+      if (reached.has(mark)) return [];
+      const branches = branchesOf(unit);
+      // The object that applies its own file is the root: the others are found again below it, in their final form.
+      const root = branches.find((branch) => branch.reached.includes(mark));
+      const kept = root === undefined ? branches : [root];
+      kept.forEach((branch) => branch.reached.forEach((path) => reached.add(path)));
+      return [{ mark, isRoot: root !== undefined, targets: kept.flatMap((branch) => branch.targets) }];
+    });
   return trees.filter(({ mark, isRoot }) => isRoot || !reached.has(mark)).flatMap(({ targets }) => targets);
 }
 
 /** Root kustomizations, charts and single files. Those that another seems to apply come last, to be found below it. */
 function entriesOf({ reader, applied, declaring, inputsOf }: Following): Entry[] {
-  const pathsIn = (file: string): string[] => [...reader.textAt(file)!.matchAll(/\bpath["']?: *["']?([^\s"',}#]+)/g)]
-    .map(([, path]) => pathInSource(reader.repository, path));
+  const pathsIn = (file: string): string[] =>
+    [...reader.textAt(file)!.matchAll(/\bpath["']?: *["']?([^\s"',}#]+)/g)].map(([, path]) =>
+      pathInSource(reader.repository, path),
+    );
   const isUnreferenced = unreferencedIn(applied, reader.repository);
   // A file that its kustomization does not name is switched off, unless it is the one that applies that folder.
-  const isSingle = (file: string): boolean => !applied.used.has(file)
-    && (!isUnreferenced(file) || pathsIn(file).some((path) => foldersAbove(file).includes(path)));
+  const isSingle = (file: string): boolean =>
+    !applied.used.has(file) &&
+    (!isUnreferenced(file) || pathsIn(file).some((path) => foldersAbove(file).includes(path)));
   const entries = [
-    ...rootsOf(applied).map((folder): Entry => (
-      { unit: { kind: 'kustomization', name: folder, folder }, mark: applied.kustomizations.get(folder)!.file, folder }
-    )),
-    ...[...applied.charts.values()].flatMap((chart) => guessedUnits(chart, applied))
+    ...rootsOf(applied).map((folder): Entry => ({
+      unit: { kind: 'kustomization', name: folder, folder },
+      mark: applied.kustomizations.get(folder)!.file,
+      folder,
+    })),
+    ...[...applied.charts.values()]
+      .flatMap((chart) => guessedUnits(chart, applied))
       .filter(({ isGuessed, values }) => !isGuessed || values.length > 0)
       .map((unit): Entry => ({
         unit,
         mark: unit.values[0] ?? posix.join(unit.folder, CHART_FILE),
         folder: unit.folder,
       })),
-    ...applied.manifests.filter((file) => declaring.has(file) && isSingle(file)).map((file): Entry => (
-      { unit: { kind: 'plain', name: posix.dirname(file), files: [file] }, mark: file, folder: posix.dirname(file) }
-    )),
+    ...applied.manifests
+      .filter((file) => declaring.has(file) && isSingle(file))
+      .map((file): Entry => ({
+        unit: { kind: 'plain', name: posix.dirname(file), files: [file] },
+        mark: file,
+        folder: posix.dirname(file),
+      })),
   ];
   const naming = groupedByAll([...declaring], pathsIn);
   const rankOf = ({ unit, folder }: Entry): number => {
     const files = [folder, ...foldersAbove(folder)].flatMap((each) => naming.get(each) ?? []);
     return files.length === 0 || files.every((file) => inputsOf(unit).includes(file)) ? 0 : folder.split('/').length;
   };
-  return entries.map((entry) => ({ entry, rank: rankOf(entry) })).sort((a, b) => a.rank - b.rank)
+  return entries
+    .map((entry) => ({ entry, rank: rankOf(entry) }))
+    .sort((a, b) => a.rank - b.rank)
     .map(({ entry }) => entry);
 }

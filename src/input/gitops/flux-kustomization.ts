@@ -1,6 +1,16 @@
 /** Kustomizations of Flux (docs/spec/v1/kustomizations.md of fluxcd/kustomize-controller). */
 import {
-  applierOf, branchOf, type Context, editsOf, groupOf, idOf, isAtHand, isOwnRepository, pathInSource, picked, unknown,
+  applierOf,
+  branchOf,
+  type Context,
+  editsOf,
+  groupOf,
+  idOf,
+  isAtHand,
+  isOwnRepository,
+  pathInSource,
+  picked,
+  unknown,
 } from './context';
 import { dataOf, gitSource } from './flux-source';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
@@ -23,8 +33,9 @@ export function fluxTargets(written: WrittenObject, { reader, parent, find }: Co
   const [kind, name] = [textIf(ref, 'kind') ?? 'GitRepository', textIf(ref, 'name') ?? OWN_SOURCE];
   const sources = [
     `${kind} ${name}`,
-    ...list(object(spec, 'postBuild'), 'substituteFrom')
-      .flatMap((each) => each.kind === 'ConfigMap' ? `ConfigMap ${text(each, 'name')}` : []),
+    ...list(object(spec, 'postBuild'), 'substituteFrom').flatMap((each) =>
+      each.kind === 'ConfigMap' ? `ConfigMap ${text(each, 'name')}` : [],
+    ),
   ];
   const applier = applierOf('Flux Kustomization', written, parent.declared?.applier);
   const declared: Declared = { applier, id: idOf(written), parent, sources };
@@ -34,16 +45,19 @@ export function fluxTargets(written: WrittenObject, { reader, parent, find }: Co
   const source = found && kind === 'GitRepository' ? gitSource(found) : undefined;
   if (source === undefined) {
     // The root of another source is not that of this repository.
-    const isHere = name === OWN_SOURCE
-      || local.folder !== joined(reader.repository, '.') && reader.exists(local.folder);
+    const isHere =
+      name === OWN_SOURCE || (local.folder !== joined(reader.repository, '.') && reader.exists(local.folder));
     if (isHere) return [{ ...local, declared }];
-    const reason = found === undefined
-      ? `its ${kind} ${name} is not in the repository`
-      : `the content of ${kind} ${name} cannot be fetched`;
-    return [{
-      ...unknown(declared, reason, 'build both versions with flux, and compare the files: plan OLD NEW'),
-      depends: found?.raw.spec ?? null,
-    }];
+    const reason =
+      found === undefined
+        ? `its ${kind} ${name} is not in the repository`
+        : `the content of ${kind} ${name} cannot be fetched`;
+    return [
+      {
+        ...unknown(declared, reason, 'build both versions with flux, and compare the files: plan OLD NEW'),
+        depends: found?.raw.spec ?? null,
+      },
+    ];
   }
   if (name === OWN_SOURCE || isAtHand(source, path, reader)) {
     return [{ ...local, declared: { ...declared, target: branchOf(source) } }];
@@ -57,7 +71,7 @@ export function fluxTargets(written: WrittenObject, { reader, parent, find }: Co
 function optionsOf(spec: JsonObject): Pick<Pointer, 'variables' | 'edits'> {
   const postBuild = object(spec, 'postBuild');
   return {
-    ...Object.keys(postBuild).length > 0 && { variables: Object.fromEntries(pairs(postBuild, 'substitute')) },
+    ...(Object.keys(postBuild).length > 0 && { variables: Object.fromEntries(pairs(postBuild, 'substitute')) }),
     ...editsOf({
       ...picked(spec, ['namePrefix', 'nameSuffix', 'patches', 'images', 'components']),
       namespace: text(spec, 'targetNamespace'),
@@ -69,8 +83,10 @@ function optionsOf(spec: JsonObject): Pick<Pointer, 'variables' | 'edits'> {
 /** Flux takes these two fields as objects, and kustomize as text. */
 export const olderPatches = (fields: JsonObject): JsonObject => ({
   patchesStrategicMerge: list(fields, 'patchesStrategicMerge').map((patch) => JSON.stringify(patch)),
-  patchesJson6902: list(fields, 'patchesJson6902')
-    .map((each) => ({ ...picked(each, ['target']), patch: JSON.stringify(each.patch ?? []) })),
+  patchesJson6902: list(fields, 'patchesJson6902').map((each) => ({
+    ...picked(each, ['target']),
+    patch: JSON.stringify(each.patch ?? []),
+  })),
 });
 
 /** The entries of `substituteFrom` of the Kustomization that applies a unit. */
@@ -88,10 +104,14 @@ export function substitutes(declared: Declared | undefined, variables: Variables
 /** The variables of these ConfigMaps and Secrets, as far as the repository has them. The last one wins. */
 export function variablesFrom(declared: Declared, find: Context['find']): Variables {
   const namespace = text(object(declared.applier.object, 'metadata'), 'namespace') || 'default';
-  return Object.fromEntries(variableSources(declared).flatMap((each) => {
-    const found = find(text(each, 'kind'), namespace, text(each, 'name'));
-    // fluxcd/pkg, kustomize/kustomize_varsub.go:LoadVariables.
-    return Object.entries((found && dataOf(found)) ?? {})
-      .map(([name, value = '']) => [name, value.replaceAll('\n', '')]);
-  }));
+  return Object.fromEntries(
+    variableSources(declared).flatMap((each) => {
+      const found = find(text(each, 'kind'), namespace, text(each, 'name'));
+      // fluxcd/pkg, kustomize/kustomize_varsub.go:LoadVariables.
+      return Object.entries((found && dataOf(found)) ?? {}).map(([name, value = '']) => [
+        name,
+        value.replaceAll('\n', ''),
+      ]);
+    }),
+  );
 }

@@ -28,9 +28,9 @@ export function ociChart({ raw }: Pick<WrittenObject, 'raw'>): ChartSource {
   const digest = textIf(ref, 'digest') ?? pinned;
   return {
     ...chartInRegistry(text(spec, 'url'), range || tag),
-    ...digest !== undefined && { digest },
-    ...range === '' && { isTag: true },
-    ...flag(spec, 'insecure') && { isInsecure: true },
+    ...(digest !== undefined && { digest }),
+    ...(range === '' && { isTag: true }),
+    ...(flag(spec, 'insecure') && { isInsecure: true }),
   };
 }
 
@@ -42,14 +42,14 @@ export function repositoryChart({ raw }: Pick<WrittenObject, 'raw'>, chart: Json
     repository: text(spec, 'url'),
     name: text(chart, 'chart'),
     version: versionIn(chart) || '*',
-    ...flag(spec, 'insecure') && { isInsecure: true },
+    ...(flag(spec, 'insecure') && { isInsecure: true }),
   };
 }
 
 /** The keys of a ConfigMap or a Secret. Undefined if SOPS has encrypted it. */
 export function dataOf({ kind, raw }: WrittenObject): { readonly [key: string]: string | undefined } | undefined {
   if (raw.sops !== undefined) return undefined;
-  const decoded = (value: string): string => kind === 'Secret' ? Buffer.from(value, 'base64').toString() : value;
+  const decoded = (value: string): string => (kind === 'Secret' ? Buffer.from(value, 'base64').toString() : value);
   return Object.fromEntries([
     ...Object.entries(object(raw, 'data')).map(([key, value]) => [key, decoded(String(value))]),
     ...Object.entries(object(raw, 'stringData')).map(([key, value]) => [key, String(value)]),

@@ -40,15 +40,19 @@ export function parametersOf(generator: JsonObject, generating: Generating): Par
   const template = objectIf(options, 'template');
   return all
     .filter(({ values }) => !isObject(selector) || selects(selector as LabelSelector, flattened(values)))
-    .map((each) => ({ ...each, ...template && { template } }));
+    .map((each) => ({ ...each, ...(template && { template }) }));
 }
 
 function generatedBy(kind: string, options: JsonObject, generating: Generating): Parameters[] | undefined {
   switch (kind) {
-    case 'list': return listed(options);
-    case 'git': return ofGit(options, generating);
-    case 'matrix': return matrix(options, generating);
-    default: return undefined;
+    case 'list':
+      return listed(options);
+    case 'git':
+      return ofGit(options, generating);
+    case 'matrix':
+      return matrix(options, generating);
+    default:
+      return undefined;
   }
 }
 
@@ -56,24 +60,31 @@ function generatedBy(kind: string, options: JsonObject, generating: Generating):
 export const flattened = (values: Json | undefined, path = ''): { readonly [name: string]: string } =>
   typeof values === 'object' && values !== null
     ? Object.assign(
-      {}, ...Object.entries(values).map(([name, each]) => flattened(each, path === '' ? name : `${path}.${name}`)),
-    )
+        {},
+        ...Object.entries(values).map(([name, each]) => flattened(each, path === '' ? name : `${path}.${name}`)),
+      )
     : { [path]: String(values) };
 
 const listed = (options: JsonObject): Parameters[] =>
-  [...list(options, 'elements'), ...documentValues(text(options, 'elementsYaml')).flat().filter(isObject)]
-    .map((values) => ({ values, reads: [] }));
+  [...list(options, 'elements'), ...documentValues(text(options, 'elementsYaml')).flat().filter(isObject)].map(
+    (values) => ({ values, reads: [] }),
+  );
 
 /** The second generator may use the parameters of the first, and those of the first win. */
 function matrix(options: JsonObject, generating: Generating): Parameters[] {
   const [first = {}, second = {}] = list(options, 'generators');
   const outer = parametersOf(first, generating);
-  const inner = generating.fill(second, outer.map(({ values }) => values));
+  const inner = generating.fill(
+    second,
+    outer.map(({ values }) => values),
+  );
   let count = 0;
-  return outer.flatMap((one, at) => parametersOf(inner[at], generating).map((other) => {
-    if (++count > MOST) throw new NotGenerated(`it generates more than ${MOST} Applications`);
-    return { values: merged(other.values, one.values), reads: [...one.reads, ...other.reads] };
-  }));
+  return outer.flatMap((one, at) =>
+    parametersOf(inner[at], generating).map((other) => {
+      if (++count > MOST) throw new NotGenerated(`it generates more than ${MOST} Applications`);
+      return { values: merged(other.values, one.values), reads: [...one.reads, ...other.reads] };
+    }),
+  );
 }
 
 function ofGit(options: JsonObject, { reader, fill }: Generating): Parameters[] {
@@ -88,8 +99,11 @@ function ofGit(options: JsonObject, { reader, fill }: Generating): Parameters[] 
   if (!starts.some((start) => isAtHand(source, start, reader)) && (reader.remotes?.() ?? []).length > 0) {
     throw new NotGenerated('its git generator reads another repository, or a tag');
   }
-  const files = starts.map((start) => pathInSource(reader.repository, start)).filter(reader.exists)
-    .flatMap(reader.filesBelow).map((file) => pathIn(reader.repository, file));
+  const files = starts
+    .map((start) => pathInSource(reader.repository, start))
+    .filter(reader.exists)
+    .flatMap(reader.filesBelow)
+    .map((file) => pathIn(reader.repository, file));
   // Directories are matched by path.Match, and files by git, whose star also matches a slash.
   const tests = patterns.map(({ pattern, isExcluded }) => ({ matches: glob(pattern, isFiles), isExcluded }));
   const isChosen = (path: string): boolean => {
@@ -97,7 +111,8 @@ function ofGit(options: JsonObject, { reader, fill }: Generating): Parameters[] 
     return matching.length > 0 && !matching.some(({ isExcluded }) => isExcluded);
   };
   const paths = [...new Set(isFiles ? files : files.flatMap(foldersAbove))]
-    .filter((path) => path !== '.' && isChosen(path)).sort();
+    .filter((path) => path !== '.' && isChosen(path))
+    .sort();
   const prefix = text(options, 'pathParamPrefix');
   const all = paths.flatMap((path): Parameters[] => {
     const own = {
@@ -106,26 +121,35 @@ function ofGit(options: JsonObject, { reader, fill }: Generating): Parameters[] 
     const ofPath = prefix === '' ? own : { [prefix]: own };
     if (!isFiles) return [{ values: ofPath, reads: [] }];
     const file = pathInSource(reader.repository, path);
-    const contents = documentValues(reader.textAt(file) ?? '').flat().filter(isObject);
+    const contents = documentValues(reader.textAt(file) ?? '')
+      .flat()
+      .filter(isObject);
     return (contents.length === 0 ? [{}] : contents).map((content) => ({
       values: { ...content, ...ofPath },
       reads: [file],
     }));
   });
-  const added = fill({ values: object(options, 'values') }, all.map(({ values }) => values));
+  const added = fill(
+    { values: object(options, 'values') },
+    all.map(({ values }) => values),
+  );
   return all.map((each, at) => ({ ...each, values: merged(each.values, added[at]) }));
 }
 
 /** git.go:generateParamsFromGitFile, and utils.SanitizeName. */
 function pathParameters(folder: string, file: string | undefined): JsonObject {
   const normalized = (name: string): string =>
-    name.toLowerCase().replace(/[^-a-z0-9.]/g, '-').slice(0, 253).replace(/^[-.]+|[-.]+$/g, '');
+    name
+      .toLowerCase()
+      .replace(/[^-a-z0-9.]/g, '-')
+      .slice(0, 253)
+      .replace(/^[-.]+|[-.]+$/g, '');
   const basename = posix.basename(folder);
   return {
     path: folder,
     basename,
     basenameNormalized: normalized(basename),
     segments: folder.split('/'),
-    ...file !== undefined && { filename: file, filenameNormalized: normalized(file) },
+    ...(file !== undefined && { filename: file, filenameNormalized: normalized(file) }),
   };
 }

@@ -35,7 +35,10 @@ export function mapTexts(value: Json | undefined, replace: (text: string) => str
 
 /** Renders each text of an object by itself, once for each of the data. */
 export function filledIn(
-  template: JsonObject, all: readonly JsonObject[], program: 'helm' | 'helmfile', reader: Reader,
+  template: JsonObject,
+  all: readonly JsonObject[],
+  program: 'helm' | 'helmfile',
+  reader: Reader,
 ): { readonly objects: JsonObject[]; readonly reason?: undefined } | NotWritten {
   const found = new Map<string, number>();
   mapTexts(template, (each) => {
@@ -45,8 +48,10 @@ export function filledIn(
   const templates = all.flatMap((data) => [...found.keys()].map((each) => ({ text: each, data })));
   const rendered = renderTemplates(templates, program, reader);
   if (rendered.reason !== undefined) return rendered;
-  const textIn = (at: number) =>
-    (each: string): string => found.has(each) ? rendered.texts[at * found.size + found.get(each)!] : each;
+  const textIn =
+    (at: number) =>
+    (each: string): string =>
+      found.has(each) ? rendered.texts[at * found.size + found.get(each)!] : each;
   return { objects: all.map((_, at) => mapTexts(template, textIn(at)) as JsonObject) };
 }
 
@@ -54,8 +59,10 @@ export function filledIn(
 function withFields({ text: template, data }: Template): string | undefined {
   let isWhole = true;
   const filled = template.replace(/\{\{ *((?:\.\w+)+) *\}\}|\{\{/g, (_, path?: string) => {
-    const value = path?.slice(1).split('.')
-      .reduce<Json | undefined>((at, name) => isObject(at) && Object.hasOwn(at, name) ? at[name] : undefined, data);
+    const value = path
+      ?.slice(1)
+      .split('.')
+      .reduce<Json | undefined>((at, name) => (isObject(at) && Object.hasOwn(at, name) ? at[name] : undefined), data);
     isWhole &&= typeof value === 'string';
     return String(value);
   });
@@ -64,7 +71,10 @@ function withFields({ text: template, data }: Template): string | undefined {
 
 /** The results are encoded, so that neither program takes them for YAML or for references to secrets. */
 const decoded = (joined: string): string[] =>
-  joined.split(',').slice(0, -1).map((each) => Buffer.from(each, 'base64').toString());
+  joined
+    .split(',')
+    .slice(0, -1)
+    .map((each) => Buffer.from(each, 'base64').toString());
 
 const ALL_TEMPLATES =
   'out: "{{ range .Values.templates }}{{ tpl .text (set .data "Template" $.Template) | b64enc }},{{ end }}"\n';
@@ -91,9 +101,9 @@ function byHelmfile(templates: readonly Template[], { render, repository }: Read
     return { reason: `it calls ${unsafe[0]}, with which a change could reach secrets or other machines` };
   }
   const quoted = (value: string): string => `("${Buffer.from(value).toString('base64')}" | b64dec)`;
-  const actions = templates.map((each) => (
-    `{{ tpl ${quoted(each.text)} (fromYaml ${quoted(JSON.stringify(each.data))}) | b64enc }},`
-  ));
+  const actions = templates.map(
+    (each) => `{{ tpl ${quoted(each.text)} (fromYaml ${quoted(JSON.stringify(each.data))}) | b64enc }},`,
+  );
   const folder = posix.join(repository, '.templates');
   const state = `values:\n- out: "${actions.join('')}"\nreleases: [{name: none, chart: none/none}]\n`;
   const written = render({ program: 'helmfile', folder, copy: new Map([[`${folder}/helmfile.yaml.gotmpl`, state]]) });

@@ -10,8 +10,10 @@ import { cached, type Reader } from '../units/reader';
 import type { ReadUnit, Unit } from '../units/unit';
 
 /** The unit itself, its parent, and so on. */
-export const lineageOf = (unit: Unit): Unit[] =>
-  [unit, ...unit.declared === undefined ? [] : lineageOf(unit.declared.parent)];
+export const lineageOf = (unit: Unit): Unit[] => [
+  unit,
+  ...(unit.declared === undefined ? [] : lineageOf(unit.declared.parent)),
+];
 
 /** Units of one cluster descend from the same folder or file, which somebody has applied by hand. */
 export const clusterOf = (unit: Unit): string => lineageOf(unit).at(-1)!.name;
@@ -29,37 +31,46 @@ export type Lookup = (from: Unit, kind: string, namespace: string, name: string)
 
 /** Looks in the unit and its ancestors, then in the units whose files have such an object, and then in these files. */
 export function lookupIn({ reader, layout, read, unitsWith }: Searched): Lookup {
-  const indexOf = perObject(({ manifests }: ReadUnit) => (
-    groupedByAll(manifests.others, ({ kind, name }) => [`${kind} ${name}`])
-  ));
+  const indexOf = perObject(({ manifests }: ReadUnit) =>
+    groupedByAll(manifests.others, ({ kind, name }) => [`${kind} ${name}`]),
+  );
   const filesOf = cached((kind) => {
     // Deeper in a block it is a reference, which each release has.
     const declares = new RegExp(
-      `^(?:[ -]{0,2}|\\s*\\{.*|\\s*(?="))["']?kind["']? *: *["']?${kind.replace(/\W/g, '')}\\b`, 'm',
+      `^(?:[ -]{0,2}|\\s*\\{.*|\\s*(?="))["']?kind["']? *: *["']?${kind.replace(/\W/g, '')}\\b`,
+      'm',
     );
     return layout.manifests.filter((path) => declares.test(reader.textAt(path)!));
   });
-  const generating = once(() => [...layout.kustomizations.values()]
-    .filter(({ written }) => written.configMapGenerator ?? written.secretGenerator).map(({ file }) => file));
+  const generating = once(() =>
+    [...layout.kustomizations.values()]
+      .filter(({ written }) => written.configMapGenerator ?? written.secretGenerator)
+      .map(({ file }) => file),
+  );
   const writtenAs = cached((key) => {
     const [kind, name] = JSON.parse(key) as string[];
     const mentions = (path: string): boolean => reader.textAt(path)!.includes(name);
-    const objects = filesOf(kind).filter(mentions)
-      .flatMap((path) => (
-        reader.parser.manifestsIn(path, reader.textAt(path)!).manifests.others.map((object) => ({ path, object }))
-      ))
+    const objects = filesOf(kind)
+      .filter(mentions)
+      .flatMap((path) =>
+        reader.parser.manifestsIn(path, reader.textAt(path)!).manifests.others.map((object) => ({ path, object })),
+      )
       .filter(({ object }) => object.kind === kind && object.name === name);
     const isGenerated = kind === 'ConfigMap' || kind === 'Secret';
     return {
       objects,
-      files: [...objects.map(({ path }) => path), ...isGenerated ? generating().filter(mentions) : []],
+      files: [...objects.map(({ path }) => path), ...(isGenerated ? generating().filter(mentions) : [])],
     };
   });
   return (from, kind, namespace, name) => {
     const among = (units: readonly Unit[]): WrittenObject | undefined => {
       for (const unit of units) {
         const content = read(unit);
-        const found = content && indexOf(content).get(`${kind} ${name}`)?.find((each) => each.namespace === namespace);
+        const found =
+          content &&
+          indexOf(content)
+            .get(`${kind} ${name}`)
+            ?.find((each) => each.namespace === namespace);
         if (found !== undefined) return found;
       }
       return undefined;
@@ -72,9 +83,12 @@ export function lookupIn({ reader, layout, read, unitsWith }: Searched): Lookup 
     const folders = [cluster, ...foldersAbove(cluster)];
     const distance = (path: string): number =>
       folders.findIndex((folder) => foldersAbove(posix.normalize(path)).includes(folder));
-    return among(units.filter((unit) => clusterOf(unit) === cluster))
-      ?? objects.filter(({ object }) => [namespace, 'default'].includes(object.namespace))
-        .sort((a, b) => distance(a.path) - distance(b.path))[0]?.object
-      ?? among(units);
+    return (
+      among(units.filter((unit) => clusterOf(unit) === cluster)) ??
+      objects
+        .filter(({ object }) => [namespace, 'default'].includes(object.namespace))
+        .sort((a, b) => distance(a.path) - distance(b.path))[0]?.object ??
+      among(units)
+    );
   };
 }

@@ -17,16 +17,20 @@ import type { Reader } from '../units/reader';
 export function namedSources({ kustomizations, charts, helmfiles, manifests }: Layout, reader: Reader): Source[] {
   const { objectsAt, textAt, parser } = reader;
   return [
-    ...manifests.filter((path) => /source\.toolkit\.fluxcd\.io\/|repoURL/.test(textAt(path)!)).flatMap(objectsAt)
+    ...manifests
+      .filter((path) => /source\.toolkit\.fluxcd\.io\/|repoURL/.test(textAt(path)!))
+      .flatMap(objectsAt)
       .flatMap(sourcesIn),
     ...[...kustomizations.values()].flatMap((each) => [
       ...each.parts.filter(isRemote).map((reference) => remoteOf(reference).source),
       ...chartEntries(each, reader).flatMap((entry) => entrySource(entry) ?? []),
     ]),
-    ...[...charts.keys()].flatMap((folder) => DEPENDENCY_FILES.flatMap(([name]) => objectsAt(posix.join(folder, name))))
+    ...[...charts.keys()]
+      .flatMap((folder) => DEPENDENCY_FILES.flatMap(([name]) => objectsAt(posix.join(folder, name))))
       .flatMap((chart) => list(chart, 'dependencies').flatMap((each) => dependencySource(each) ?? [])),
     // The rest of a helmfile can be a template.
-    ...helmfiles.flatMap((path) => textAt(path)!.match(/^repositories:.*(?:\r?\n(?:[ #-].*)?)*/gm) ?? [])
+    ...helmfiles
+      .flatMap((path) => textAt(path)!.match(/^repositories:.*(?:\r?\n(?:[ #-].*)?)*/gm) ?? [])
       .flatMap(parser.objectsIn)
       .flatMap((state) => list(state, 'repositories').map((each) => repositorySource(each, '', ''))),
   ];

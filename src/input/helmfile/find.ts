@@ -7,8 +7,11 @@ import type { RepositoryFiles } from '../units/repository-files';
 /** By its name, or by a list of releases with charts. */
 export function isHelmfile(path: string, text: string): boolean {
   if (/^helmfile\.ya?ml(?:\.gotmpl)?$/.test(posix.basename(path))) return true;
-  return /^(?:releases|helmfiles):/m.test(text) && /^[ -]+(?:chart|path|<<|inherit):|^helmfiles:/m.test(text)
-    && !/^(?:kind|apiVersion):/m.test(text);
+  return (
+    /^(?:releases|helmfiles):/m.test(text) &&
+    /^[ -]+(?:chart|path|<<|inherit):|^helmfiles:/m.test(text) &&
+    !/^(?:kind|apiVersion):/m.test(text)
+  );
 }
 
 const STATE = /^(?:releases|templates|environments|helmfiles|bases):/m;

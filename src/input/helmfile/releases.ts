@@ -2,7 +2,16 @@
 import { posix } from 'path';
 import { filesLike } from './find';
 import {
-  dataOf, entriesOf, environmentsOf, type Evaluating, NotEvaluated, notRendered, render, type State, stateOf, valuesOf,
+  dataOf,
+  entriesOf,
+  environmentsOf,
+  type Evaluating,
+  NotEvaluated,
+  notRendered,
+  render,
+  type State,
+  stateOf,
+  valuesOf,
 } from './state';
 import type { Applier } from '../../manifest/applier';
 import { isObject, type Json, type JsonObject } from '../../manifest/objects';
@@ -28,9 +37,9 @@ export function readHelmfile(unit: HelmfileUnit, reader: Reader, layout: Layout)
   try {
     const targets = environmentsOf(unit.file, evaluating)
       .flatMap((environment) => statesOf(unit.file, environment, {}, evaluating, []))
-      .flatMap((state) => (
-        list(state.fields, 'releases').flatMap((release) => targetOf(release, state, { unit, layout, ...evaluating }))
-      ));
+      .flatMap((state) =>
+        list(state.fields, 'releases').flatMap((release) => targetOf(release, state, { unit, layout, ...evaluating })),
+      );
     return { targets, reads: [...evaluating.reads] };
   } catch (error) {
     if (!(error instanceof NotEvaluated)) throw error;
@@ -41,19 +50,27 @@ export function readHelmfile(unit: HelmfileUnit, reader: Reader, layout: Layout)
 
 /** The state of a file, and those of its `helmfiles`. One that has other environments is left out, as helmfile does. */
 function statesOf(
-  file: string, environment: string, overrides: JsonObject, evaluating: Evaluating, above: readonly string[],
+  file: string,
+  environment: string,
+  overrides: JsonObject,
+  evaluating: Evaluating,
+  above: readonly string[],
 ): State[] {
   if (above.includes(file)) throw new NotEvaluated(`${file} includes itself`);
   if (above.length > 0 && environment !== 'default' && !environmentsOf(file, evaluating).includes(environment)) {
     return [];
   }
   const state = stateOf(file, environment, overrides, evaluating);
-  const included = entriesOf(state.fields.helmfiles).map((each) => isObject(each) ? each : { path: each });
-  return [state, ...included.flatMap((each) => {
-    const values = valuesOf(entriesOf(each.values), { ...state, values: {} }, evaluating);
-    return filesLike(joined(posix.dirname(file), text(each, 'path')), evaluating.reader)
-      .flatMap((path) => statesOf(path, environment, values, evaluating, [...above, file]));
-  })];
+  const included = entriesOf(state.fields.helmfiles).map((each) => (isObject(each) ? each : { path: each }));
+  return [
+    state,
+    ...included.flatMap((each) => {
+      const values = valuesOf(entriesOf(each.values), { ...state, values: {} }, evaluating);
+      return filesLike(joined(posix.dirname(file), text(each, 'path')), evaluating.reader).flatMap((path) =>
+        statesOf(path, environment, values, evaluating, [...above, file]),
+      );
+    }),
+  ];
 }
 
 interface Place extends Evaluating {
@@ -67,7 +84,10 @@ function targetOf(written: JsonObject, state: State, { unit, layout, reader }: P
   const name = text(release, 'name');
   const namespace = text(state.fields, 'namespace') || text(release, 'namespace') || 'default';
   const nameIn = (each: string): string | undefined => /^[ -]+name: *["']?([^\s"']+)/.exec(each)?.[1];
-  const line = reader.textAt(state.file)!.split('\n').findIndex((each) => nameIn(each) === name);
+  const line = reader
+    .textAt(state.file)!
+    .split('\n')
+    .findIndex((each) => nameIn(each) === name);
   const applier: Applier = {
     tool: 'Helm',
     object: { ...object(state.fields, 'helmDefaults'), ...release },
@@ -82,19 +102,21 @@ function targetOf(written: JsonObject, state: State, { unit, layout, reader }: P
   const notRun = Object.keys(withoutEmpty(picked(applier.object, NOT_RUN)));
   if (notRun.length > 0) {
     const found = unknown(declared, `it has ${notRun.join(' and ')}, which only helmfile applies`, COMPARE_OUTPUT);
-    return [{ ...found, depends: [...chart.inline ?? []] }];
+    return [{ ...found, depends: [...(chart.inline ?? [])] }];
   }
   const reference = text(release, 'chart');
   const folder = localChart(reference, posix.dirname(state.file), layout, reader);
   const source = sourceOf(release, state);
   if (source !== undefined) {
-    return [{
-      kind: 'remote',
-      name: id,
-      declared,
-      source,
-      pointerIn: (fetched) => ({ folder: fetched, chart, isRelease: true }),
-    }];
+    return [
+      {
+        kind: 'remote',
+        name: id,
+        declared,
+        source,
+        pointerIn: (fetched) => ({ folder: fetched, chart, isRelease: true }),
+      },
+    ];
   }
   const isChart = folder !== undefined && reader.exists(posix.join(folder, CHART_FILE));
   const version = versionIn(release);
@@ -107,16 +129,20 @@ function targetOf(written: JsonObject, state: State, { unit, layout, reader }: P
     `the address of its chart ${`${reference} ${version}`.trim()} is not known`,
     'name its repository under repositories',
   );
-  return [{ ...found, depends: [...chart.inline ?? []] }];
+  return [{ ...found, depends: [...(chart.inline ?? [])] }];
 }
 
 /** The folder of a chart. For `REPOSITORY/NAME` it is the only chart of that name: many publish their own charts. */
 export function localChart(
-  reference: string, from: string, { charts }: Layout, { exists }: Reader,
+  reference: string,
+  from: string,
+  { charts }: Layout,
+  { exists }: Reader,
 ): string | undefined {
   if (exists(joined(from, reference))) return joined(from, reference);
-  const named = [...charts.values()]
-    .filter(({ name }) => /^[\w-]+\/[\w.-]+$/.test(reference) && name === posix.basename(reference));
+  const named = [...charts.values()].filter(
+    ({ name }) => /^[\w-]+\/[\w.-]+$/.test(reference) && name === posix.basename(reference),
+  );
   return named.length === 1 ? named[0].folder : undefined;
 }
 
@@ -128,7 +154,7 @@ export function repositorySource(repository: JsonObject, name: string, version: 
     repository: address,
     name,
     version,
-    ...flag(repository, 'plainHttp') && { isInsecure: true },
+    ...(flag(repository, 'plainHttp') && { isInsecure: true }),
   };
 }
 
@@ -143,11 +169,13 @@ function sourceOf(release: JsonObject, { fields }: State): ChartSource | undefin
 /** The release over the templates that it names in `inherit`. */
 function inherited(release: JsonObject, state: State, above: readonly string[] = []): JsonObject {
   const templates = object(state.fields, 'templates');
-  const bases = list(release, 'inherit').filter((each) => !above.includes(text(each, 'template'))).map((each) => {
-    const name = text(each, 'template');
-    const template = inherited(object(templates, name), state, [...above, name]);
-    return Object.fromEntries(Object.entries(template).filter(([field]) => !texts(each, 'except').includes(field)));
-  });
+  const bases = list(release, 'inherit')
+    .filter((each) => !above.includes(text(each, 'template')))
+    .map((each) => {
+      const name = text(each, 'template');
+      const template = inherited(object(templates, name), state, [...above, name]);
+      return Object.fromEntries(Object.entries(template).filter(([field]) => !texts(each, 'except').includes(field)));
+    });
   return [...bases, release].reduce(merged);
 }
 
@@ -156,7 +184,14 @@ function withTemplates(written: JsonObject, state: State, reader: Reader): { rel
   const own = { Name: text(written, 'name'), Namespace: text(written, 'namespace'), Chart: text(written, 'chart') };
   const data = { ...dataOf(state), Release: { ...own, Labels: object(written, 'labels') } };
   const fields = picked(written, [
-    'name', 'namespace', 'chart', 'version', 'secrets', 'installedTemplate', 'valuesTemplate', 'setTemplate',
+    'name',
+    'namespace',
+    'chart',
+    'version',
+    'secrets',
+    'installedTemplate',
+    'valuesTemplate',
+    'setTemplate',
   ]);
   const files = entriesOf(written.values).filter((each) => !isObject(each));
   const filled = filledIn({ ...fields, files }, [data], 'helmfile', reader);
@@ -168,17 +203,17 @@ function withTemplates(written: JsonObject, state: State, reader: Reader): { rel
     ...rest,
     values: [
       ...entriesOf(valuesTemplate),
-      ...entriesOf(written.values).map((each) => isObject(each) ? each : remaining.shift()!),
+      ...entriesOf(written.values).map((each) => (isObject(each) ? each : remaining.shift()!)),
     ],
     set: [...entriesOf(setTemplate), ...entriesOf(written.set)],
-    ...installedTemplate !== undefined && { installed: String(installedTemplate).trim() === 'true' },
+    ...(installedTemplate !== undefined && { installed: String(installedTemplate).trim() === 'true' }),
   };
   return { release, data };
 }
 
 const isSwitchedOn = (condition: string, { values }: State): boolean =>
-  condition === '' || condition.split('.')
-    .reduce<Json | undefined>((at, name) => isObject(at) ? at[name] : undefined, values) === true;
+  condition === '' ||
+  condition.split('.').reduce<Json | undefined>((at, name) => (isObject(at) ? at[name] : undefined), values) === true;
 
 /** @param reads collects the files of values */
 function optionsOf(release: JsonObject, data: JsonObject, state: State, reader: Reader, reads: string[]): ChartOptions {
@@ -187,31 +222,35 @@ function optionsOf(release: JsonObject, data: JsonObject, state: State, reader: 
   reads.push(...missing);
   const handler = textIf(release, 'missingFileHandler') ?? textIf(state.fields, 'missingFileHandler');
   const mayLack = handler !== undefined && handler !== 'Error';
-  const contentsOf = (field: string): string[] => entriesOf(release[field]).flatMap((entry) => {
-    if (typeof entry !== 'string') return [JSON.stringify(entry)];
-    return filesLike(joined(folder, entry), reader).flatMap((path) => {
-      reads.push(path);
-      const content = reader.textAt(path);
-      if (content === undefined && (!mayLack || posix.isAbsolute(entry))) missing.push(path);
-      if (content === undefined || !path.endsWith('.gotmpl')) return content ?? [];
-      try {
-        return render([content], data, path, reader);
-      } catch (error) {
-        if (!(error instanceof NotEvaluated) || !error.isInstalled) throw error;
-        missing.push(path);
-        return [];
-      }
+  const contentsOf = (field: string): string[] =>
+    entriesOf(release[field]).flatMap((entry) => {
+      if (typeof entry !== 'string') return [JSON.stringify(entry)];
+      return filesLike(joined(folder, entry), reader).flatMap((path) => {
+        reads.push(path);
+        const content = reader.textAt(path);
+        if (content === undefined && (!mayLack || posix.isAbsolute(entry))) missing.push(path);
+        if (content === undefined || !path.endsWith('.gotmpl')) return content ?? [];
+        try {
+          return render([content], data, path, reader);
+        } catch (error) {
+          if (!(error instanceof NotEvaluated) || !error.isInstalled) throw error;
+          missing.push(path);
+          return [];
+        }
+      });
     });
-  });
-  const setOf = (field: string): string[] => list(release, field).flatMap((each) => {
-    if (each.file !== undefined) missing.push(joined(folder, text(each, 'file')));
-    const value = each.values === undefined ? escaped(String(each.value ?? '')) : `{${entriesOf(each.values).join()}}`;
-    return each.file === undefined ? [`${text(each, 'name')}=${value}`] : [];
-  });
+  const setOf = (field: string): string[] =>
+    list(release, field).flatMap((each) => {
+      if (each.file !== undefined) missing.push(joined(folder, text(each, 'file')));
+      const value =
+        each.values === undefined ? escaped(String(each.value ?? '')) : `{${entriesOf(each.values).join()}}`;
+      return each.file === undefined ? [`${text(each, 'name')}=${value}`] : [];
+    });
   const patches = withoutEmpty({
     patches: [
       ...contentsOf('strategicMergePatches').map((patch) => ({ patch })),
-      ...contentsOf('jsonPatches').flatMap(reader.parser.objectsIn)
+      ...contentsOf('jsonPatches')
+        .flatMap(reader.parser.objectsIn)
         .map(({ target, patch }) => ({ target, patch: JSON.stringify(patch) })),
     ],
   });
@@ -223,6 +262,6 @@ function optionsOf(release: JsonObject, data: JsonObject, state: State, reader: 
     postRenderers: Object.keys(patches).length === 0 ? [] : [patches],
     crds: 'apart',
     skipsSchema: flag(release, 'skipSchemaValidation'),
-    ...missing.length > 0 && { unknown: missing },
+    ...(missing.length > 0 && { unknown: missing }),
   };
 }

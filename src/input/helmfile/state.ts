@@ -14,7 +14,10 @@ import type { Reader } from '../units/reader';
 
 /** A template that fails, or a part that is missing or no YAML. */
 export class NotEvaluated extends Error {
-  constructor(message: string, readonly isInstalled = true) {
+  constructor(
+    message: string,
+    readonly isInstalled = true,
+  ) {
     super(message);
   }
 }
@@ -35,16 +38,17 @@ export interface Evaluating {
 }
 
 /** Parts without these fields decide nothing about releases, and may need values that only the owner's machine has. */
-const MATTERS = /^["']?(?:releases|templates|environments|bases|helmfiles|repositories|values|helmDefaults|namespace)["']?:|^\{\{/m;
+const MATTERS =
+  /^["']?(?:releases|templates|environments|bases|helmfiles|repositories|values|helmDefaults|namespace)["']?:|^\{\{/m;
 const MOST_DEPTH = 10;
 
 /** The environments that a helmfile declares before any of its templates fails for the lack of one. */
 export function environmentsOf(file: string, evaluating: Evaluating): string[] {
   const names = new Set<string>();
   try {
-    stateOf(file, 'default', {}, evaluating, ({ fields }) => (
-      Object.keys(object(fields, 'environments')).forEach((name) => names.add(name))
-    ));
+    stateOf(file, 'default', {}, evaluating, ({ fields }) =>
+      Object.keys(object(fields, 'environments')).forEach((name) => names.add(name)),
+    );
   } catch (error) {
     if (!(error instanceof NotEvaluated) || names.size === 0) throw error;
   }
@@ -53,7 +57,11 @@ export function environmentsOf(file: string, evaluating: Evaluating): string[] {
 
 /** @param overrides the values from the helmfile that includes this one */
 export function stateOf(
-  file: string, environment: string, overrides: JsonObject, evaluating: Evaluating, onPart?: (state: State) => void,
+  file: string,
+  environment: string,
+  overrides: JsonObject,
+  evaluating: Evaluating,
+  onPart?: (state: State) => void,
 ): State {
   const { reader, reads } = evaluating;
   const folder = posix.dirname(file);
@@ -86,20 +94,21 @@ export function stateOf(
 }
 
 /** The entries of a list of any types. */
-export const entriesOf = (value: Json | undefined): Json[] => Array.isArray(value) ? value : [];
+export const entriesOf = (value: Json | undefined): Json[] => (Array.isArray(value) ? value : []);
 
 /** Releases and repositories of all parts count (pkg/app/desired_state_file_loader.go). */
 const withPart = (fields: JsonObject, part: JsonObject): JsonObject => ({
   ...merged(fields, part),
-  ...Object.fromEntries(['releases', 'repositories']
-    .map((field) => [field, [...list(fields, field), ...list(part, field)]])),
+  ...Object.fromEntries(
+    ['releases', 'repositories'].map((field) => [field, [...list(fields, field), ...list(part, field)]]),
+  ),
 });
 
 /** Adds maps and files to the values of a state. Files that are not in the repository are skipped. */
 export function valuesOf(entries: readonly Json[], state: State, { reader, reads }: Evaluating): JsonObject {
-  const all = entries.flatMap((entry): readonly (JsonObject | string)[] => (
-    isObject(entry) ? [entry] : filesLike(joined(posix.dirname(state.file), String(entry)), reader)
-  ));
+  const all = entries.flatMap((entry): readonly (JsonObject | string)[] =>
+    isObject(entry) ? [entry] : filesLike(joined(posix.dirname(state.file), String(entry)), reader),
+  );
   return all.reduce<JsonObject>((values, entry) => {
     if (typeof entry !== 'string') return merged(values, entry);
     reads.add(entry);
@@ -110,18 +119,24 @@ export function valuesOf(entries: readonly Json[], state: State, { reader, reads
 }
 
 /** pkg/state/types.go:EnvironmentTemplateData. */
-export const dataOf = ({ environment, values }: State): JsonObject =>
-  ({
-    Environment: { Name: environment, KubeContext: '', Values: values },
-    Values: values,
-    StateValues: values,
-    Namespace: '',
-  });
+export const dataOf = ({ environment, values }: State): JsonObject => ({
+  Environment: { Name: environment, KubeContext: '', Values: values },
+  Values: values,
+  StateValues: values,
+  Namespace: '',
+});
 
 export function render(
-  templates: readonly string[], data: JsonObject, file: string, reader: Reader,
+  templates: readonly string[],
+  data: JsonObject,
+  file: string,
+  reader: Reader,
 ): readonly string[] {
-  const rendered = renderTemplates(templates.map((text) => ({ text, data })), 'helmfile', reader);
+  const rendered = renderTemplates(
+    templates.map((text) => ({ text, data })),
+    'helmfile',
+    reader,
+  );
   if (rendered.reason === undefined) return rendered.texts;
   throw notRendered(file, rendered);
 }

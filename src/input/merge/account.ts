@@ -30,19 +30,23 @@ interface Open {
 
 /** The diagnostics are those findings that make the plan inconclusive. */
 export function accountOf(
-  { versions, sides, pairs, compared, foreign }: Read, isIgnored: (path: string) => boolean,
+  { versions, sides, pairs, compared, foreign }: Read,
+  isIgnored: (path: string) => boolean,
 ): { readonly account: Account; readonly diagnostics: Diagnostic[] } {
   const judged = compared.filter(isJudged);
-  const leftOut = withoutFailedGuesses(compared, judged)
-    .flatMap(({ pair, leftOut: all }) => all.map((finding) => ({ finding, pair })));
+  const leftOut = withoutFailedGuesses(compared, judged).flatMap(({ pair, leftOut: all }) =>
+    all.map((finding) => ({ finding, pair })),
+  );
   const read = new Set(pairs.flatMap(filesRead));
   const open: Open[] = [
     ...leftOut.map(({ finding, pair }) => ({ entry: notCheckedOf(finding, pair), files: pair.files })),
     ...foreign.map((name) => ({ entry: ofTerraform(joined(versions.new.path, name)), files: [name] })),
-    ...versions.changed.filter((name) => !read.has(name)).flatMap((name) => {
-      const entry = unreadFile(name, sides, versions, isIgnored);
-      return entry === undefined ? [] : [{ entry, files: [name] }];
-    }),
+    ...versions.changed
+      .filter((name) => !read.has(name))
+      .flatMap((name) => {
+        const entry = unreadFile(name, sides, versions, isIgnored);
+        return entry === undefined ? [] : [{ entry, files: [name] }];
+      }),
   ];
   const unchecked = new Set(open.flatMap(({ files }) => files));
   const statusOf = (path: string): Account['files'][number]['status'] => {
@@ -50,7 +54,10 @@ export function accountOf(
     return read.has(path) ? 'judged' : 'no input';
   };
   const followed = new Set(judged.flatMap(({ pair }) => groupsIn(pair).flatMap(objectsBehind)));
-  const entries = groupedBy(open.map(({ entry }) => entry), ({ name, reason }) => JSON.stringify([name, reason]));
+  const entries = groupedBy(
+    open.map(({ entry }) => entry),
+    ({ name, reason }) => JSON.stringify([name, reason]),
+  );
   return {
     account: {
       files: versions.changed.map((path) => ({ path, status: statusOf(path) })),
@@ -59,16 +66,17 @@ export function accountOf(
     },
     diagnostics: [
       ...versions.diagnostics,
-      ...leftOut.flatMap(({ finding }) => finding.rule === NOT_RENDERED ? inPlan(finding) : []),
+      ...leftOut.flatMap(({ finding }) => (finding.rule === NOT_RENDERED ? inPlan(finding) : [])),
     ],
   };
 }
 
-const ofTerraform = (file: string): NotChecked => fileNotChecked(
-  file,
-  'it belongs to a module of Terraform, and neither Flux nor Argo CD applies it',
-  'if kubectl does, name it as the path to compare',
-);
+const ofTerraform = (file: string): NotChecked =>
+  fileNotChecked(
+    file,
+    'it belongs to a module of Terraform, and neither Flux nor Argo CD applies it',
+    'if kubectl does, name it as the path to compare',
+  );
 
 /** A chart may refuse its own values, and those of an environment that no release has, if others show the change. */
 function withoutFailedGuesses(compared: readonly Compared[], judged: readonly Compared[]): Compared[] {
@@ -77,16 +85,20 @@ function withoutFailedGuesses(compared: readonly Compared[], judged: readonly Co
   return compared.filter((each) => {
     const groups = groupsIn(each.pair);
     const hasValues = groups.some(({ units: [unit] }) => unit.kind === 'chart' && unit.values.length > 0);
-    return isJudged(each) || !groups.every(isGuess)
-      || !each.pair.files.every((file) => (hasValues ? byReleases : byAny).has(file));
+    return (
+      isJudged(each) ||
+      !groups.every(isGuess) ||
+      !each.pair.files.every((file) => (hasValues ? byReleases : byAny).has(file))
+    );
   });
 }
 
 /** The changed files that a unit is made from. A helmfile is evaluated for more files than it then reads. */
-const filesRead = (pair: Pair): string[] => groupsIn(pair).flatMap(({ units: [unit], side }) => {
-  const reads = unit.kind === 'helmfile' ? side.units.read(unit).reads : undefined;
-  return reads === undefined ? pair.files : reads.map((path) => below(side, path));
-});
+const filesRead = (pair: Pair): string[] =>
+  groupsIn(pair).flatMap(({ units: [unit], side }) => {
+    const reads = unit.kind === 'helmfile' ? side.units.read(unit).reads : undefined;
+    return reads === undefined ? pair.files : reads.map((path) => below(side, path));
+  });
 
 /** The objects whose change the plan of a unit shows: its applier, the set that generates that, and its sources. */
 function objectsBehind(group: Group): string[] {
@@ -94,7 +106,7 @@ function objectsBehind(group: Group): string[] {
   if (applier?.object.kind === undefined) return [];
   return [
     nameOf(applier.object),
-    ...applier.parent?.object.kind === 'ApplicationSet' ? [nameOf(applier.parent.object)] : [],
+    ...(applier.parent?.object.kind === 'ApplicationSet' ? [nameOf(applier.parent.object)] : []),
     ...sources,
   ];
 }
@@ -109,8 +121,8 @@ function notCheckedOf({ message, advice = '', where, internal }: Diagnostic, pai
     reason: because,
     advice,
     where: where!,
-    ...needsFetch && { needsFetch },
-    ...objects.length > 0 && { objects },
+    ...(needsFetch && { needsFetch }),
+    ...(objects.length > 0 && { objects }),
   };
 }
 

@@ -40,8 +40,8 @@ export function compare(pair: Pair, comparing: Comparing): Compared {
   if (moved !== undefined) return { pair, leftOut: [moved] };
   // The old version comes first: the addresses that it asks for are allowed to the new one.
   const [before, after] = [old, written].map((group) => group && resultOf(group, comparing));
-  const leftOut = [...after?.leftOut ?? [], ...before?.leftOut ?? []];
-  const isWhole = before === undefined || before.input !== undefined && before.refusal === undefined;
+  const leftOut = [...(after?.leftOut ?? []), ...(before?.leftOut ?? [])];
+  const isWhole = before === undefined || (before.input !== undefined && before.refusal === undefined);
   if (after?.refusal !== undefined && isWhole && declaredOf(written!) !== undefined) {
     const kept: PlanInput = before?.input ?? readManifests([]);
     const applier = applierIn(written!, after, () => false);
@@ -52,7 +52,9 @@ export function compare(pair: Pair, comparing: Comparing): Compared {
   if ([before, after].some((each) => each !== undefined && each.input === undefined)) return { pair, leftOut };
   const lacking = lackingInOne(pair, before, after);
   if (lacking !== undefined) return { pair, leftOut: [...leftOut, lacking] };
-  const appliers = groupsIn(pair).map(declaredOf).map((declared) => [declared?.id, declared?.applier.object]);
+  const appliers = groupsIn(pair)
+    .map(declaredOf)
+    .map((declared) => [declared?.id, declared?.applier.object]);
   const isChanged = before !== undefined && before.output !== after?.output;
   const diagnostics = isChanged && after !== undefined ? regeneratedIn(written!, after.regenerated) : [];
   return {
@@ -60,9 +62,9 @@ export function compare(pair: Pair, comparing: Comparing): Compared {
     old: before?.input,
     new: after && { ...after.input!, diagnostics: [...after.input!.diagnostics, ...diagnostics] },
     leftOut,
-    ...groupsIn(pair).every(({ units }) => units.every(({ kind }) => kind !== 'plain')) && {
+    ...(groupsIn(pair).every(({ units }) => units.every(({ kind }) => kind !== 'plain')) && {
       content: JSON.stringify([before?.output, after?.output, appliers]),
-    },
+    }),
   };
 }
 
@@ -71,7 +73,7 @@ export function withoutDoubtfulRemovals(all: readonly Compared[]): readonly Comp
   const hasUnreadable = all.some((each) => each.new?.diagnostics.some(isUnreadable));
   const unjudged = new Set(all.filter((each) => !isJudged(each)).flatMap(({ pair }) => pair.old?.units ?? []));
   const isInDoubt = (unit: Unit | undefined): boolean =>
-    hasUnreadable || unit !== undefined && (unjudged.has(unit) || isInDoubt(unit.declared?.parent));
+    hasUnreadable || (unit !== undefined && (unjudged.has(unit) || isInDoubt(unit.declared?.parent)));
   return all.map((compared) => {
     const { pair } = compared;
     const declared = pair.new === undefined ? declaredOf(pair.old!) : undefined;
@@ -81,8 +83,10 @@ export function withoutDoubtfulRemovals(all: readonly Compared[]): readonly Comp
   });
 }
 
-interface Result extends
-  Pick<UnitResult, 'refusal' | 'output' | 'chart'>, Required<Pick<UnitResult, 'leftOut' | 'gaps' | 'regenerated'>> {
+interface Result
+  extends
+    Pick<UnitResult, 'refusal' | 'output' | 'chart'>,
+    Required<Pick<UnitResult, 'leftOut' | 'gaps' | 'regenerated'>> {
   /** Absent if a unit of the group cannot be read. */
   readonly input?: PlanInput;
 }
@@ -90,19 +94,19 @@ interface Result extends
 function resultOf(group: Group, { isRemoved, isNamed, isCommit }: Comparing): Result {
   const { units, side } = group;
   const { reader, layout } = side.units;
-  const results = units.map((unit) => (
+  const results = units.map((unit) =>
     isNamed && unit.kind === 'plain'
       ? readOnly(manifestsAt(unit.files, reader, layout), unit.written)
-      : side.units.read(unit)
-  ));
-  const reads = results.flatMap(({ read }, at) => (
-    read === undefined ? [] : [inNamespace(read, units[at].declared?.namespace)]
-  ));
+      : side.units.read(unit),
+  );
+  const reads = results.flatMap(({ read }, at) =>
+    read === undefined ? [] : [inNamespace(read, units[at].declared?.namespace)],
+  );
   const isOwn = ({ where }: Diagnostic): boolean =>
     !isCommit || units[0].kind !== 'plain' || where === undefined || side.isChanged(where.file);
   const found = reads.flatMap(({ diagnostics }) => diagnostics).filter(isOwn);
   const isLeftOut = ({ rule, internal }: Diagnostic): boolean =>
-    rule === LEFT_OUT || rule === NOT_RENDERED && internal !== undefined;
+    rule === LEFT_OUT || (rule === NOT_RENDERED && internal !== undefined);
   const result = {
     leftOut: [...results.flatMap(({ leftOut = [] }) => leftOut).filter(isOwn), ...found.filter(isLeftOut)],
     gaps: results.flatMap(({ gaps = [] }) => gaps),
@@ -113,27 +117,29 @@ function resultOf(group: Group, { isRemoved, isNamed, isCommit }: Comparing): Re
   };
   if (reads.length < units.length) return result;
   const input = {
-    manifests: reads.length === 1
-      ? reads[0].manifests
-      : mapLists(emptyLists(), (_, list) => reads.flatMap(({ manifests }) => manifests[list])),
+    manifests:
+      reads.length === 1
+        ? reads[0].manifests
+        : mapLists(emptyLists(), (_, list) => reads.flatMap(({ manifests }) => manifests[list])),
     diagnostics: found.filter((each) => !isLeftOut(each)),
     removed: reads.flatMap(({ removed = [] }) => removed),
     repeated: reads.flatMap(({ repeated = [] }) => repeated),
-    ...results.some(({ crds }) => crds) && { crds: results.flatMap(({ crds = [] }) => crds) },
-    ...declaredOf(group) && { applier: applierIn(group, result, isRemoved) },
+    ...(results.some(({ crds }) => crds) && { crds: results.flatMap(({ crds = [] }) => crds) }),
+    ...(declaredOf(group) && { applier: applierIn(group, result, isRemoved) }),
   };
   return { ...result, input };
 }
 
 function applierIn(
-  group: Group, { chart = '' }: Pick<UnitResult, 'chart'>, isRemoved: Comparing['isRemoved'],
+  group: Group,
+  { chart = '' }: Pick<UnitResult, 'chart'>,
+  isRemoved: Comparing['isRemoved'],
 ): Applier {
-  const marked = (applier: Applier): Applier =>
-    ({
-      ...applier,
-      ...applier.parent && { parent: marked(applier.parent) },
-      ...isRemoved(applier) && { isRemoved: true },
-    });
+  const marked = (applier: Applier): Applier => ({
+    ...applier,
+    ...(applier.parent && { parent: marked(applier.parent) }),
+    ...(isRemoved(applier) && { isRemoved: true }),
+  });
   const applier = marked(declaredOf(group)!.applier);
   return applier.release === undefined ? applier : { ...applier, release: { ...applier.release, chart } };
 }
@@ -146,7 +152,7 @@ function otherTarget({ old, new: written }: Pair): Diagnostic | undefined {
   if (wasRemote !== isRemote) return undefined;
   const added = after.find((each) => !before.includes(each));
   const { id, applier } = declaredOf(written!) ?? {};
-  if (added === undefined || id === undefined || before.length === 0 && !added.includes('cluster')) return undefined;
+  if (added === undefined || id === undefined || (before.length === 0 && !added.includes('cluster'))) return undefined;
   const reason = `it now applies ${added.startsWith('the cluster') ? 'its objects to ' : ''}${added}`;
   const advice = 'compare what runs there with what it applies: plan OLD NEW';
   return asNote({ ...notEvaluated(id, reason, advice), where: applier!.where });
@@ -154,13 +160,19 @@ function otherTarget({ old, new: written }: Pair): Diagnostic | undefined {
 
 /** The objects of a chart or a remote base that only one version has would look created or removed. */
 function lackingInOne(
-  { new: written }: Pair, before: Result | undefined, after: Result | undefined,
+  { new: written }: Pair,
+  before: Result | undefined,
+  after: Result | undefined,
 ): Diagnostic | undefined {
   if (before === undefined || after === undefined) return undefined;
   // The address of a remote base has its version.
-  const [old, now] = [before, after].map(({ gaps }) => gaps
-    .filter(({ role, cause }) => role === 'objects' && cause !== 'plugin')
-    .map(({ cause, reference }) => cause === 'remote' ? cause : reference).sort().join());
+  const [old, now] = [before, after].map(({ gaps }) =>
+    gaps
+      .filter(({ role, cause }) => role === 'objects' && cause !== 'plugin')
+      .map(({ cause, reference }) => (cause === 'remote' ? cause : reference))
+      .sort()
+      .join(),
+  );
   if (old === now) return undefined;
   const name = nameIn(written!.side, written!.units[0]);
   const [{ file }] = [...after.gaps, ...before.gaps];
@@ -175,14 +187,16 @@ function regeneratedIn(group: Group, all: readonly Regenerated[]): Diagnostic[] 
   const declared = declaredOf(group);
   if (declared === undefined || all.length === 0) return [];
   const keys = all.map(({ secret, key }) => `${key} of Secret ${secret}`).join(', ');
-  const why = declared.applier.release === undefined
-    ? 'it is rendered without lookup'
-    : 'it does not look up the present one';
-  return [{
-    rule: 'manifest/random-value',
-    severity: 'warning',
-    message: `this change gives ${keys} a new value: the chart makes it at random, and ${why}`,
-    advice: 'set the value that the cluster has, best from a Secret of your own (most charts call that existingSecret)',
-    where: declared.applier.where,
-  }];
+  const why =
+    declared.applier.release === undefined ? 'it is rendered without lookup' : 'it does not look up the present one';
+  return [
+    {
+      rule: 'manifest/random-value',
+      severity: 'warning',
+      message: `this change gives ${keys} a new value: the chart makes it at random, and ${why}`,
+      advice:
+        'set the value that the cluster has, best from a Secret of your own (most charts call that existingSecret)',
+      where: declared.applier.where,
+    },
+  ];
 }

@@ -38,14 +38,22 @@ export const nameOf = (raw: JsonObject): string => `${text(raw, 'kind')} ${text(
 export const isGuess = ({ units: [unit] }: Group): boolean => unit.kind === 'chart' && unit.declared === undefined;
 
 export function groupsOf(units: readonly Unit[], side: Side): Group[] {
-  const groups = [...groupedBy<Unit, Applier | Unit>(units, (unit) => unit.declared?.applier ?? unit).values()]
-    .map((each): Group => ({ key: keyIn(side, each[0]), units: each, side }));
+  const groups = [...groupedBy<Unit, Applier | Unit>(units, (unit) => unit.declared?.applier ?? unit).values()].map(
+    (each): Group => ({ key: keyIn(side, each[0]), units: each, side }),
+  );
   // Files that are applied by hand can give one name to the objects of several clusters.
   const byKey = [...groupedBy(groups, ({ key }) => key).values()];
-  return byKey.flatMap((same) => same.length === 1 ? same : same.map((group) => {
-    const { applier, target = '' } = declaredOf(group) ?? {};
-    return { ...group, key: `${group.key} ${applier === undefined ? '' : below(side, applier.where.file)} ${target}` };
-  }));
+  return byKey.flatMap((same) =>
+    same.length === 1
+      ? same
+      : same.map((group) => {
+          const { applier, target = '' } = declaredOf(group) ?? {};
+          return {
+            ...group,
+            key: `${group.key} ${applier === undefined ? '' : below(side, applier.where.file)} ${target}`,
+          };
+        }),
+  );
 }
 
 /** Equal in both versions if the units are made in the same way. Their files are compared apart from this. */
@@ -56,23 +64,27 @@ export function descriptionOf({ units, side }: Group): string {
     ['folder', 'file', 'files', 'values'].includes(field) && [value].flat().every((each) => typeof each === 'string')
       ? [value].flat().map((path) => below(side, path as string))
       : value;
-  return JSON.stringify(units.map((unit) => {
-    const { name, declared, ...rest } = { ...unit, written: undefined };
-    const { spec = declared?.applier.object } = declared?.applier.object ?? {};
-    return [
-      JSON.stringify([rest, unit.kind === 'remote' && unit.pointerIn(root)], relative),
-      spec,
-      declared?.namespace,
-      declared?.target,
-    ];
-  }));
+  return JSON.stringify(
+    units.map((unit) => {
+      const { name, declared, ...rest } = { ...unit, written: undefined };
+      const { spec = declared?.applier.object } = declared?.applier.object ?? {};
+      return [
+        JSON.stringify([rest, unit.kind === 'remote' && unit.pointerIn(root)], relative),
+        spec,
+        declared?.namespace,
+        declared?.target,
+      ];
+    }),
+  );
 }
 
 export const inputsOf = ({ units, side }: Group): string[] => units.flatMap(side.units.inputsOf);
 
 /** The changed files that a group reads, by their paths in the compared folder. */
 export const changedInputsOf = (group: Group): string[] =>
-  inputsOf(group).filter(group.side.isChanged).map((path) => below(group.side, path));
+  inputsOf(group)
+    .filter(group.side.isChanged)
+    .map((path) => below(group.side, path));
 
 /** The unit that somebody applies by hand, and from which this one descends. */
 export const entryOf = ({ units: [first] }: Group): Unit => lineageOf(first).at(-1)!;

@@ -30,10 +30,11 @@ export interface Merge extends Required<Pick<RepositoryPlanOptions, 'definitions
 export function readMerge(versions: Versions, options: MergeOptions): Merge {
   const { isCommit, isSynthesized = false, changed } = versions;
   const [old, written] = sidesOf(versions, options);
-  const isOne = [old, written]
-    .every(({ units: { all } }) => all.length <= 1 && all.every(({ kind }) => kind !== 'helmfile'));
+  const isOne = [old, written].every(
+    ({ units: { all } }) => all.length <= 1 && all.every(({ kind }) => kind !== 'helmfile'),
+  );
   // The only unit is shown also if it stays as it is, unless git shows that the change is about other files.
-  const isShown = isOne && (!isCommit || isSynthesized || changed.length === 0 && written.units.plain.length > 0);
+  const isShown = isOne && (!isCommit || isSynthesized || (changed.length === 0 && written.units.plain.length > 0));
   const { pairs, known, clusterOf } = touchedUnits(old, written, isShown);
   const { own, foreign } = withoutForeign(pairs, written);
   const comparing = {
@@ -46,23 +47,30 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
   const { account, diagnostics } = accountOf(read, options.isIgnored);
   const units = planUnits(compared, clusterOf);
   // The tool decides whether the folder `crds` of a chart is applied.
-  const charts = compared.flatMap(({ pair, new: input }) => input?.crds === undefined ? [] : pair.new!.units);
+  const charts = compared.flatMap(({ pair, new: input }) => (input?.crds === undefined ? [] : pair.new!.units));
   const isOfComparedChart = (path: string): boolean =>
     charts.some((unit) => unit.kind === 'chart' && isBelow(unit.folder, path));
   const nothing = readManifests([]);
   return {
-    units: diagnostics.length > 0 ? [...units, { old: nothing, new: { ...nothing, diagnostics } }]
-      // A single unit needs no name.
-      : isOne && units.length === 1 ? [{ old: units[0].old, new: units[0].new }] : units,
+    units:
+      diagnostics.length > 0
+        ? [...units, { old: nothing, new: { ...nothing, diagnostics } }]
+        : // A single unit needs no name.
+          isOne && units.length === 1
+          ? [{ old: units[0].old, new: units[0].new }]
+          : units,
     paths: [old, written].flatMap(({ files, units: { rendered } }) => [
       ...files.map(({ path }) => path),
-      ...rendered.flatMap((unit) => unit.kind === 'chart' ? unit.values : []),
+      ...rendered.flatMap((unit) => (unit.kind === 'chart' ? unit.values : [])),
     ]),
     // Units that do not change are not rendered, so their definitions of custom resources are read as they are written.
-    definitions: (group) => readManifests(written.files.filter(({ path }) => {
-      const content = written.units.reader.textAt(path)!;
-      return content.includes('CustomResourceDefinition') && content.includes(group) && !isOfComparedChart(path);
-    })).manifests.others,
+    definitions: (group) =>
+      readManifests(
+        written.files.filter(({ path }) => {
+          const content = written.units.reader.textAt(path)!;
+          return content.includes('CustomResourceDefinition') && content.includes(group) && !isOfComparedChart(path);
+        }),
+      ).manifests.others,
     untouched: untouchedIn(known, pairs, clusterOf),
     account,
   };
@@ -70,17 +78,21 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
 
 /** Tests whether the new version lacks an applier of the old one. */
 function removedAmong(pairs: readonly Pair[]): (applier: Applier) => boolean {
-  const gone = new Set(pairs.flatMap(({ old, new: written }) => (
-    written === undefined ? declaredOf(old!)?.applier ?? [] : []
-  )));
+  const gone = new Set(
+    pairs.flatMap(({ old, new: written }) => (written === undefined ? (declaredOf(old!)?.applier ?? []) : [])),
+  );
   // An ApplicationSet has no unit of its own, and stays also when it generates nothing.
-  const hasSet = cached((name) => pairs.some(({ new: group }) => {
-    if (group === undefined) return false;
-    const { reader, read } = group.side.units;
-    return inputsOf(group).some((path) => reader.textAt(path)?.includes('ApplicationSet'))
-      && group.units.some((unit) => (
-        read(unit).read?.manifests.others.some((each) => `${each.kind} ${each.name}` === name)
-      ));
-  }));
-  return (applier) => applier.object.kind === 'ApplicationSet' ? !hasSet(nameOf(applier.object)) : gone.has(applier);
+  const hasSet = cached((name) =>
+    pairs.some(({ new: group }) => {
+      if (group === undefined) return false;
+      const { reader, read } = group.side.units;
+      return (
+        inputsOf(group).some((path) => reader.textAt(path)?.includes('ApplicationSet')) &&
+        group.units.some((unit) =>
+          read(unit).read?.manifests.others.some((each) => `${each.kind} ${each.name}` === name),
+        )
+      );
+    }),
+  );
+  return (applier) => (applier.object.kind === 'ApplicationSet' ? !hasSet(nameOf(applier.object)) : gone.has(applier));
 }

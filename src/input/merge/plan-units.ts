@@ -19,28 +19,35 @@ export function planUnits(compared: readonly Compared[], clusterOf: Touched['clu
   const distinct = [
     ...groupedBy<Compared, unknown>(compared.filter(isJudged), (each) => each.content ?? each).values(),
   ];
-  const byName = groupedBy(distinct.map(([first]) => first), ownName);
+  const byName = groupedBy(
+    distinct.map(([first]) => first),
+    ownName,
+  );
   const named = distinct.map(([each, ...same]) => {
     const namesakes = byName.get(ownName(each))!.map((other) => declaredOf(groupOf(other))?.id);
     const id = declaredOf(groupOf(each))?.id;
-    const suffix = namesakes.length === 1 || id === undefined ? ''
-      : namesakes.filter((other) => other === id).length === 1 ? ` + ${id}` : ` in ${entryIn(groupOf(each))}`;
+    const suffix =
+      namesakes.length === 1 || id === undefined
+        ? ''
+        : namesakes.filter((other) => other === id).length === 1
+          ? ` + ${id}`
+          : ` in ${entryIn(groupOf(each))}`;
     return { ...each, name: ownName(each) + suffix, cluster: same.length === 0 ? clusterOf(groupOf(each)) : undefined };
   });
   const single = named.filter(({ old, new: written }) => old === undefined || written === undefined);
   // An object that leaves one cluster and enters another is not moved: its data stay behind.
   const clusters = new Set(single.flatMap(({ cluster }) => cluster ?? []));
-  const byCluster = groupedBy(single, ({ cluster }) => clusters.size > 1 ? cluster ?? '' : '');
+  const byCluster = groupedBy(single, ({ cluster }) => (clusters.size > 1 ? (cluster ?? '') : ''));
   const paired = [...byCluster.values()].flatMap((all) => {
-    const [removed, added] = (['old', 'new'] as const).map((version) => all.flatMap((each) => (
-      each[version] === undefined ? [] : [{ ...each[version], unit: each.name }]
-    )));
+    const [removed, added] = (['old', 'new'] as const).map((version) =>
+      all.flatMap((each) => (each[version] === undefined ? [] : [{ ...each[version], unit: each.name }])),
+    );
     return pairedUnits(removed, added).map((unit) => ({ ...unit, cluster: all[0].cluster }));
   });
   return [
-    ...named.flatMap(({ name, cluster, old, new: written }) => (
-      old && written ? [{ name, cluster, old, new: written }] : []
-    )),
+    ...named.flatMap(({ name, cluster, old, new: written }) =>
+      old && written ? [{ name, cluster, old, new: written }] : [],
+    ),
     ...paired,
   ].sort((a, b) => byCodePoint(a.name!, b.name!));
 }

@@ -1,7 +1,16 @@
 /** Finds the units that a change touches, in both versions. The others are not read. */
 import { posix } from 'path';
 import {
-  changedInputsOf, declaredOf, descriptionOf, entryIn, entryOf, type Group, groupsOf, inputsOf, keyIn, type Side,
+  changedInputsOf,
+  declaredOf,
+  descriptionOf,
+  entryIn,
+  entryOf,
+  type Group,
+  groupsOf,
+  inputsOf,
+  keyIn,
+  type Side,
 } from './groups';
 import { below } from './versions';
 import { groupedBy, groupedByAll } from '../../manifest/grouped';
@@ -30,10 +39,11 @@ export interface Touched {
 
 export const groupsIn = ({ old, new: written }: Pair): Group[] => [old ?? [], written ?? []].flat();
 
-const isRead = ({ units, side }: Group): boolean => units.every((unit) => {
-  const { read, targets } = side.units.read(unit);
-  return (read ?? targets) !== undefined;
-});
+const isRead = ({ units, side }: Group): boolean =>
+  units.every((unit) => {
+    const { read, targets } = side.units.read(unit);
+    return (read ?? targets) !== undefined;
+  });
 
 /** @param isAll whether all units count as touched, whatever has changed */
 export function touchedUnits(old: Side, written: Side, isAll: boolean): Touched {
@@ -79,16 +89,18 @@ export function touchedUnits(old: Side, written: Side, isAll: boolean): Touched 
     users.forEach(({ user, files }) => follow(user, files));
     const next = matched(children.old.splice(0), children.new.splice(0), clusterOf);
     known.push(...next);
-    const found = next.filter(isTouched).map((pair) => (
-      pair.files.length > 0
-        ? pair
-        : { ...pair, files: [...new Set(groupsIn(pair).flatMap((group) => causes.get(group)!))] }
-    ));
+    const found = next
+      .filter(isTouched)
+      .map((pair) =>
+        pair.files.length > 0
+          ? pair
+          : { ...pair, files: [...new Set(groupsIn(pair).flatMap((group) => causes.get(group)!))] },
+      );
     pairs.push(...substituted, ...found);
     level = found;
   }
   return {
-    pairs: pairs.map((pair) => pair.files.length > 0 ? pair : { ...pair, files: declaringFiles(pair) }),
+    pairs: pairs.map((pair) => (pair.files.length > 0 ? pair : { ...pair, files: declaringFiles(pair) })),
     known,
     clusterOf,
   };
@@ -96,8 +108,9 @@ export function touchedUnits(old: Side, written: Side, isAll: boolean): Touched 
 
 /** A file that its tool applies no more stays in the repository. It must not look like a new manifest for kubectl. */
 function withoutOrphans(written: Side, before: readonly Group[]): Unit[] {
-  const applied = once(() => new Set(before.filter(declaredOf)
-    .flatMap((group) => inputsOf(group).map((path) => below(group.side, path)))));
+  const applied = once(
+    () => new Set(before.filter(declaredOf).flatMap((group) => inputsOf(group).map((path) => below(group.side, path)))),
+  );
   return written.units.all.flatMap((unit): Unit[] => {
     if (unit.kind !== 'plain' || unit.declared !== undefined) return [unit];
     const files = unit.files.filter((path) => written.isChanged(path) || !applied().has(below(written, path)));
@@ -109,12 +122,11 @@ function withoutOrphans(written: Side, before: readonly Group[]): Unit[] {
 /** Releases within releases, such as a chart of Applications whose charts have HelmReleases. */
 const MOST_DEPTH = 8;
 
-const pairOf = (old: Group | undefined, written: Group | undefined): Pair =>
-  ({
-    old,
-    new: written,
-    files: [...new Set([old, written].flatMap((group) => group === undefined ? [] : changedInputsOf(group)))],
-  });
+const pairOf = (old: Group | undefined, written: Group | undefined): Pair => ({
+  old,
+  new: written,
+  files: [...new Set([old, written].flatMap((group) => (group === undefined ? [] : changedInputsOf(group))))],
+});
 
 /** Pairs by key, and then the appliers of one name that have moved to another folder. */
 function matched(old: readonly Group[], written: readonly Group[], clusterOf: Touched['clusterOf']): Pair[] {
@@ -122,13 +134,16 @@ function matched(old: readonly Group[], written: readonly Group[], clusterOf: To
   const counterparts = new Map(written.map((group) => [group, rest.get(group.key)]));
   written.forEach(({ key }) => rest.delete(key));
   const idOf = (group: Group): string => declaredOf(group)?.id ?? '';
-  const [gone, added] = [[...rest.values()], written.filter((group) => counterparts.get(group) === undefined)]
-    .map((groups) => groupedBy(groups, idOf));
+  const [gone, added] = [[...rest.values()], written.filter((group) => counterparts.get(group) === undefined)].map(
+    (groups) => groupedBy(groups, idOf),
+  );
   for (const [id, [group, ...more]] of added) {
-    const [before, ...others] = id === '' ? [] : gone.get(id) ?? [];
+    const [before, ...others] = id === '' ? [] : (gone.get(id) ?? []);
     // An object that its parent no longer applies is pruned, also if its file stays.
-    const isDropped = before !== undefined && declaredOf(before)!.applier.parent !== undefined
-      && declaredOf(group)!.applier.parent === undefined;
+    const isDropped =
+      before !== undefined &&
+      declaredOf(before)!.applier.parent !== undefined &&
+      declaredOf(group)!.applier.parent === undefined;
     if (before === undefined || more.length + others.length > 0) continue;
     if (clusterOf(before) !== undefined && clusterOf(group) !== undefined) continue;
     if (isDropped) {
@@ -146,7 +161,9 @@ function matched(old: readonly Group[], written: readonly Group[], clusterOf: To
 
 /** An ancestor that gets another name is removed, and can take the unit along. */
 const ancestorsOf = ({ units: [first] }: Group): string =>
-  lineageOf(first).flatMap(({ declared }) => declared?.id ?? []).join();
+  lineageOf(first)
+    .flatMap(({ declared }) => declared?.id ?? [])
+    .join();
 
 function isTouched({ old, new: written, files }: Pair): boolean {
   if (files.length > 0) return true;
@@ -171,8 +188,11 @@ function withCounterparts(pairs: readonly Pair[], isChosen: (pair: Pair) => bool
     if (old && written && (declaredOf(written) !== undefined || descriptionOf(old) === descriptionOf(written))) {
       continue;
     }
-    const others = groupsIn(pair).flatMap((group) => filesOf(group).flatMap((file) => byFile().get(file) ?? [])
-      .filter((other) => groupsIn(other)[0].side !== group.side && declaredOf(groupsIn(other)[0]) === undefined));
+    const others = groupsIn(pair).flatMap((group) =>
+      filesOf(group)
+        .flatMap((file) => byFile().get(file) ?? [])
+        .filter((other) => groupsIn(other)[0].side !== group.side && declaredOf(groupsIn(other)[0]) === undefined),
+    );
     const isPruned = pair.new === undefined && declaredOf(pair.old!) !== undefined;
     others.forEach((other) => (isPruned ? pruned : chosen).add(other));
   }
@@ -183,15 +203,19 @@ function withCounterparts(pairs: readonly Pair[], isChosen: (pair: Pair) => bool
 function belowUnread(pairs: readonly Pair[]): (pair: Pair) => boolean {
   const groups = pairs.flatMap(groupsIn);
   const parentsOf = ({ units: [first], side }: Group) =>
-    lineageOf(first).slice(1).map((unit) => ({ unit, side, key: keyIn(side, unit) }));
-  const parents = new Set(groups.flatMap((group) => (
-    declaredOf(group) === undefined ? [] : parentsOf(group).map(({ key }) => key)
-  )));
-  const unread = new Set(pairs
-    .filter(({ old, new: written }) => old && written && parents.has(old.key))
-    .filter(({ old, new: written, files }) => files.length > 0 || old!.units[0].kind !== written!.units[0].kind)
-    .filter((pair) => !groupsIn(pair).every(isRead))
-    .map(({ old }) => old!.key));
+    lineageOf(first)
+      .slice(1)
+      .map((unit) => ({ unit, side, key: keyIn(side, unit) }));
+  const parents = new Set(
+    groups.flatMap((group) => (declaredOf(group) === undefined ? [] : parentsOf(group).map(({ key }) => key))),
+  );
+  const unread = new Set(
+    pairs
+      .filter(({ old, new: written }) => old && written && parents.has(old.key))
+      .filter(({ old, new: written, files }) => files.length > 0 || old!.units[0].kind !== written!.units[0].kind)
+      .filter((pair) => !groupsIn(pair).every(isRead))
+      .map(({ old }) => old!.key),
+  );
   return (pair) =>
     unread.size > 0 && groupsIn(pair).some((group) => parentsOf(group).some(({ key }) => unread.has(key)));
 }
@@ -202,8 +226,11 @@ function belowUnread(pairs: readonly Pair[]): (pair: Pair) => boolean {
  */
 function isDormant(group: Group): boolean {
   const entry = entryOf(group);
-  return declaredOf(group) !== undefined && entry.kind === 'kustomization'
-    && !group.side.units.inputsOf(entry).some(group.side.isChanged);
+  return (
+    declaredOf(group) !== undefined &&
+    entry.kind === 'kustomization' &&
+    !group.side.units.inputsOf(entry).some(group.side.isChanged)
+  );
 }
 
 /** The kinds that HelmReleases and Kustomizations of other units refer to. */
@@ -225,33 +252,51 @@ function usersOf(pair: Pair, all: readonly Pair[]): Pair[] {
   const names = [...new Set([...before.keys(), ...after.keys()])]
     .filter((key) => !same(contentOf(before.get(key)), contentOf(after.get(key))))
     .map((key) => key.slice(key.indexOf(' ') + 1));
-  const charts = units.flatMap((unit) => (
-    unit.kind === 'chart' && pair.files.length > 0 ? [posix.basename(posix.resolve(unit.folder))] : []
-  ));
+  const charts = units.flatMap((unit) =>
+    unit.kind === 'chart' && pair.files.length > 0 ? [posix.basename(posix.resolve(unit.folder))] : [],
+  );
   if (names.length + charts.length === 0) return [];
   const word = (name: string): RegExp => new RegExp(`(?<![\\w.-])${name.replace(/[^\w-]/g, '\\$&')}(?![\\w.-])`);
   const patterns = [...names, ...charts].map(word);
-  const releasing = new Set(side.files.map(({ path }) => path).filter((path) => {
-    const content = side.units.reader.textAt(path)!;
-    return content.includes('helm.toolkit.fluxcd.io/') && patterns.some((pattern) => pattern.test(content));
-  }).map((path) => below(side, path)));
-  return all.filter((other) => other !== pair && other.old !== undefined && other.new !== undefined && (
-    variableSources(declaredOf(other.new)).some((each) => names.includes(text(each, 'name')))
-    || releasing.size > 0 && inputsOf(other.new).some((path) => releasing.has(below(other.new!.side, path)))
-  ));
+  const releasing = new Set(
+    side.files
+      .map(({ path }) => path)
+      .filter((path) => {
+        const content = side.units.reader.textAt(path)!;
+        return content.includes('helm.toolkit.fluxcd.io/') && patterns.some((pattern) => pattern.test(content));
+      })
+      .map((path) => below(side, path)),
+  );
+  return all.filter(
+    (other) =>
+      other !== pair &&
+      other.old !== undefined &&
+      other.new !== undefined &&
+      (variableSources(declaredOf(other.new)).some((each) => names.includes(text(each, 'name'))) ||
+        (releasing.size > 0 && inputsOf(other.new).some((path) => releasing.has(below(other.new!.side, path))))),
+  );
 }
 
 /** Whether a unit whose files are the same has other objects, because of `substituteFrom`. */
 function hasOtherVariables(pair: Pair): boolean {
-  const [before, after] = groupsIn(pair)
-    .map(({ units, side }) => JSON.stringify(units.map((unit) => side.units.variablesOf(unit))));
-  return before !== after
-    && inputsOf(pair.new!).some((path) => pair.new!.side.units.reader.textAt(path)?.includes('${'));
+  const [before, after] = groupsIn(pair).map(({ units, side }) =>
+    JSON.stringify(units.map((unit) => side.units.variablesOf(unit))),
+  );
+  return (
+    before !== after && inputsOf(pair.new!).some((path) => pair.new!.side.units.reader.textAt(path)?.includes('${'))
+  );
 }
 
 /** The changed files of the nearest ancestor that has some: they have changed the declaration. */
 function declaringFiles(pair: Pair): string[] {
-  return [...new Set(groupsIn(pair).flatMap(({ units: [first], side }) => lineageOf(first)
-    .map((unit) => changedInputsOf({ key: '', units: [unit], side }))
-    .find((files) => files.length > 0) ?? []))];
+  return [
+    ...new Set(
+      groupsIn(pair).flatMap(
+        ({ units: [first], side }) =>
+          lineageOf(first)
+            .map((unit) => changedInputsOf({ key: '', units: [unit], side }))
+            .find((files) => files.length > 0) ?? [],
+      ),
+    ),
+  ];
 }

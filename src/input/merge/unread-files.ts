@@ -12,16 +12,24 @@ import { foldersAbove, joined, pathIn } from '../units/paths';
 /** Files from which programs make manifests or values. */
 const MAY_DEPLOY = /\.(?:ya?ml|gotmpl|tpl|j2|(?:j|lib)sonnet|cue|k|nix|tf(?:vars|tpl)?|tofu|hcl)$|values[^/]*\.json$/;
 /** Settings of programs that deploy nothing. */
-const OF_OTHERS = /^(?:(?:mkdocs|taskfile|(?:docker-)?compose|pnpm-\w+|codecov|lefthook|catalog-info|cdk8s)\b.*|.*\.lock\.hcl)$/i;
+const OF_OTHERS =
+  /^(?:(?:mkdocs|taskfile|(?:docker-)?compose|pnpm-\w+|codecov|lefthook|catalog-info|cdk8s)\b.*|.*\.lock\.hcl)$/i;
 
 const NAME_IT = 'if it is applied, name it as the path to compare';
 
-export const fileNotChecked = (file: string, reason: Sentence, advice: Sentence): NotChecked =>
-  ({ name: file, reason, advice, where: { file, line: 1, column: 1 } });
+export const fileNotChecked = (file: string, reason: Sentence, advice: Sentence): NotChecked => ({
+  name: file,
+  reason,
+  advice,
+  where: { file, line: 1, column: 1 },
+});
 
 /** Undefined for a file that is no input of any unit, such as a README or a workflow. */
 export function unreadFile(
-  name: string, sides: readonly Side[], { opaque }: Versions, isIgnored: (path: string) => boolean,
+  name: string,
+  sides: readonly Side[],
+  { opaque }: Versions,
+  isIgnored: (path: string) => boolean,
 ): NotChecked | undefined {
   const side = sides.find(({ disk, path }) => disk.kindAt(joined(path, name)) !== undefined) ?? sides[0];
   const file = joined(side.path, name);
@@ -41,7 +49,7 @@ export function unreadFile(
       'compare what it led to with what it leads to: plan OLD NEW',
     );
   }
-  const text = MAY_DEPLOY.test(file) || file.endsWith('.json') ? reader.textAt(file) ?? '' : '';
+  const text = MAY_DEPLOY.test(file) || file.endsWith('.json') ? (reader.textAt(file) ?? '') : '';
   const isManifest = /\.(?:ya?ml|json)$/.test(file) && holdsObject(text) && !isYttTemplate(text);
   const chart = foldersAbove(file).find((folder) => layout.charts.has(folder));
   if (testData.includes(file)) return isManifest ? entry('it is test data', NAME_IT) : undefined;
@@ -53,10 +61,12 @@ export function unreadFile(
   if (!isManifest && (!MAY_DEPLOY.test(file) || OF_OTHERS.test(posix.basename(file)))) return undefined;
   if (isManifest || !/\.ya?ml$/.test(file) || isYttTemplate(text)) {
     return entry(
-      'no unit reads it', 'if manifests are made from it, make those of both versions, and compare them: plan OLD NEW',
+      'no unit reads it',
+      'if manifests are made from it, make those of both versions, and compare them: plan OLD NEW',
     );
   }
   return entry(
-    'no unit reads it', `if it has values of a chart, name it under units in ${SETTINGS_FILE}; if not, under ignore`,
+    'no unit reads it',
+    `if it has values of a chart, name it under units in ${SETTINGS_FILE}; if not, under ignore`,
   );
 }

@@ -8,21 +8,28 @@ import { cached } from '../units/reader';
  * Finds the objects of a kind in the other units of the clusters that the change touches. No chart is fetched for it.
  */
 export function untouchedIn(
-  all: readonly Pair[], touched: readonly Pair[], clusterOf: Touched['clusterOf'],
+  all: readonly Pair[],
+  touched: readonly Pair[],
+  clusterOf: Touched['clusterOf'],
 ): (kind: string) => readonly WrittenObject[] {
   const planned = new Set(touched.flatMap(groupsIn));
   const clusters = new Set([...planned].flatMap((group) => clusterOf(group) ?? []));
   return cached((kind) => {
     const mentions = new RegExp(`\\bkind["']?: *["']?${kind.replace(/\W/g, '')}\\b`);
-    return all.flatMap(({ new: group }) => group === undefined || planned.has(group) ? [] : [group])
+    return all
+      .flatMap(({ new: group }) => (group === undefined || planned.has(group) ? [] : [group]))
       .filter((group) => clusters.size === 0 || clusterOf(group) === undefined || clusters.has(clusterOf(group)!))
       .filter((group) => inputsOf(group).some((path) => mentions.test(group.side.units.reader.textAt(path) ?? '')))
-      .flatMap(({ units, side }) => units.filter((unit) => unit.kind !== 'remote').flatMap((unit) => {
-        const { read } = side.units.read(unit);
-        return read === undefined
-          ? []
-          : Object.values<readonly WrittenObject[]>(inNamespace(read, unit.declared?.namespace).manifests).flat();
-      }))
+      .flatMap(({ units, side }) =>
+        units
+          .filter((unit) => unit.kind !== 'remote')
+          .flatMap((unit) => {
+            const { read } = side.units.read(unit);
+            return read === undefined
+              ? []
+              : Object.values<readonly WrittenObject[]>(inNamespace(read, unit.declared?.namespace).manifests).flat();
+          }),
+      )
       .filter((each) => each.kind === kind);
   });
 }

@@ -53,14 +53,12 @@ export const below = ({ path }: Pick<Version, 'path'>, file: string): string =>
   path === '.' && !isAbsolute(file) ? file : posix.relative(path, file) || '.';
 
 export function twoFolders(first: string, second: string, { stdin, isIgnored }: Finding): Versions {
-  const [old, written] = [first, second].map((path) => (
-    {
-      path: joined('.', withSlashes(path)),
-      ...readFiles([path], stdin, { isIgnored }),
-      disk: diskFrom(),
-      isOnDisk: true,
-    }
-  ));
+  const [old, written] = [first, second].map((path) => ({
+    path: joined('.', withSlashes(path)),
+    ...readFiles([path], stdin, { isIgnored }),
+    disk: diskFrom(),
+    isOnDisk: true,
+  }));
   return compared(old, written, false);
 }
 
@@ -135,10 +133,18 @@ function compared(old: Side, written: Side, isCommit: boolean): Versions {
     const [before, after] = [old, written].map(({ disk, path }) => disk.bytesAt(joined(path, name)));
     return before === undefined || after === undefined ? before !== after : Buffer.compare(before, after) !== 0;
   };
-  const names = !areFolders ? [] : [old, written]
-    .flatMap((side) => filesOn(side.disk, side.path).filesBelow(side.path).map((file) => below(side, file)));
-  const versionOf = (side: Side): Version =>
-    ({ ...side, files: withSlashedPaths(side.files), isChanged: (path) => !areFolders || differs(below(side, path)) });
+  const names = !areFolders
+    ? []
+    : [old, written].flatMap((side) =>
+        filesOn(side.disk, side.path)
+          .filesBelow(side.path)
+          .map((file) => below(side, file)),
+      );
+  const versionOf = (side: Side): Version => ({
+    ...side,
+    files: withSlashedPaths(side.files),
+    isChanged: (path) => !areFolders || differs(below(side, path)),
+  });
   return {
     old: versionOf(old),
     new: versionOf(written),
@@ -159,23 +165,26 @@ function listed(path: string, { base, before, listings, nameOf }: Commit, findin
   const pathOf = (name: string): string => joined(path, posix.relative(folder, name));
   const all = withSlashedPaths(found);
   const files = all.filter((file) => now.kindAt(file.path) === 'file');
-  const withOldBytes = (paths: readonly string[]): InputFile[] => paths.flatMap((each) => {
-    const bytes = before.kindAt(each) === 'file' ? before.bytesAt(each) : undefined;
-    return bytes === undefined ? [] : [{ path: each, bytes }];
-  });
+  const withOldBytes = (paths: readonly string[]): InputFile[] =>
+    paths.flatMap((each) => {
+      const bytes = before.kindAt(each) === 'file' ? before.bytesAt(each) : undefined;
+      return bytes === undefined ? [] : [{ path: each, bytes }];
+    });
   const candidates = new Set([
     ...files.map((file) => file.path).filter(isChanged),
     ...names.filter((name) => !listings.links.has(name)).map(pathOf),
   ]);
-  const changed = withOldBytes([...candidates]
-    .filter((each) => each === path || /\.(?:ya?ml|json|gotmpl)$|Kustomization$/.test(each)));
+  const changed = withOldBytes(
+    [...candidates].filter((each) => each === path || /\.(?:ya?ml|json|gotmpl)$|Kustomization$/.test(each)),
+  );
   const oldFiles = [
     ...files.filter((file) => !isChanged(file.path)),
-    ...before.kindAt(path) === 'file' ? changed : foundAmong(changed, path, finding.isIgnored, before.namesIn),
-  ].sort((a, b) => a.path.replaceAll('/', '\0') < b.path.replaceAll('/', '\0') ? -1 : 1);
+    ...(before.kindAt(path) === 'file' ? changed : foundAmong(changed, path, finding.isIgnored, before.namesIn)),
+  ].sort((a, b) => (a.path.replaceAll('/', '\0') < b.path.replaceAll('/', '\0') ? -1 : 1));
   if (nothing !== undefined && oldFiles.length === 0) throw nothing;
   // Files that git ignores have no old version, so their workloads would look created.
-  const ignored = all.filter((file) => now.kindAt(file.path) !== 'file')
+  const ignored = all
+    .filter((file) => now.kindAt(file.path) !== 'file')
     .filter(({ bytes }) => mayHoldSet(textOf(bytes)) || /persistentVolumeClaim/i.test(textOf(bytes)));
   const known = new Set([...listings.old.names, ...listings.new.names]);
   const relativeOf = (name: string): string => posix.relative(folder, name) || '.';
@@ -183,9 +192,9 @@ function listed(path: string, { base, before, listings, nameOf }: Commit, findin
     old: { path, files: oldFiles, disk: before, isOnDisk: false, isChanged },
     new: { path, files, disk: now, isOnDisk: false, isChanged },
     changed: names.map(relativeOf),
-    opaque: names.filter((name) => (
-      listings.links.has(name) || !known.has(name) && diskFrom().kindAt(pathOf(name)) === 'folder'
-    )).map(relativeOf),
+    opaque: names
+      .filter((name) => listings.links.has(name) || (!known.has(name) && diskFrom().kindAt(pathOf(name)) === 'folder'))
+      .map(relativeOf),
     isCommit: true,
     diagnostics: [
       ...unread.filter((each) => names.some((name) => pathOf(name) === withSlashes(each.path))).map(notRead),

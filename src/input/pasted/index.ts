@@ -107,7 +107,8 @@ const documentsOf = (segments: readonly Segment[]): Uint8Array =>
   Buffer.from(
     segments
       .flatMap(({ type, lines }, index) => {
-        if (type !== 'objects') return lines.map((_, at) => (at === 0 && segments[index + 1]?.type === 'objects' ? '---' : ''));
+        if (type !== 'objects')
+          return lines.map((_, at) => (at === 0 && segments[index + 1]?.type === 'objects' ? '---' : ''));
         return segments[index - 1]?.type === 'objects' ? ['---', ...lines] : lines;
       })
       .join('\n'),

@@ -38,10 +38,11 @@ export interface Taken {
 export function timeOf(text: string, descriptions: readonly string[], pipedAt: number | undefined): Taken {
   const dates = [...text.matchAll(DATES)].map(([date]) => Date.parse(date) / 1000).filter(Number.isFinite);
   if (dates.length === 0) return { now: ANY_TIME, isKnown: true };
-  const startedPlus = (age: RegExp): number[] => descriptions.flatMap((each) => {
-    const started = dateIn(/^Start Time: +(.*\S)/m.exec(each)?.[1] ?? '');
-    return started > 0 ? [...each.matchAll(age)].map(([, found]) => started + secondsOf(found)) : [];
-  });
+  const startedPlus = (age: RegExp): number[] =>
+    descriptions.flatMap((each) => {
+      const started = dateIn(/^Start Time: +(.*\S)/m.exec(each)?.[1] ?? '');
+      return started > 0 ? [...each.matchAll(age)].map(([, found]) => started + secondsOf(found)) : [];
+    });
   const exact = startedPlus(/^ +Normal +Scheduled +(\d\w+)/gm);
   // The kubelet has reported since the start at the earliest.
   const atLeast = startedPlus(/ (\d\w+)\)? +kubelet/g);

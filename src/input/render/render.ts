@@ -63,8 +63,11 @@ export function rendererOn(options: RendererOptions): Render {
     if (job.program === 'kustomize' && job.isInPlace) return kustomize(job.folder, options);
     const key = keyOf(job);
     if (!known.has(key)) {
-      options.progress?.(`rendering ${job.program === 'helm' && job.release || job.folder}`);
-      known.set(key, inCopy(job.copy, (copied) => run(job, copied, options)));
+      options.progress?.(`rendering ${(job.program === 'helm' && job.release) || job.folder}`);
+      known.set(
+        key,
+        inCopy(job.copy, (copied) => run(job, copied, options)),
+      );
       options.progress?.('');
     }
     return known.get(key)!;
@@ -77,8 +80,10 @@ function keyOf({ copy, ...rest }: Job): string {
   return hash.digest('hex');
 }
 
-const missing = (program: string): Written =>
-  ({ cause: 'not installed', reason: `there is no ${program} on this machine` });
+const missing = (program: string): Written => ({
+  cause: 'not installed',
+  reason: `there is no ${program} on this machine`,
+});
 
 function run(job: Job, copied: (path: string) => string, options: RendererOptions): Written {
   if (job.program === 'kustomize') return kustomize(copied(job.folder), options);
@@ -87,7 +92,7 @@ function run(job: Job, copied: (path: string) => string, options: RendererOption
   if (helm === undefined) return missing('helm');
   if (job.program === 'helm') {
     if (job.repeat === 'next second') {
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000 - Date.now() % 1000);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000 - (Date.now() % 1000));
     }
     return runProgram(helm, helmArgs(job, copied, kubernetes), { bounds });
   }
@@ -100,7 +105,7 @@ function run(job: Job, copied: (path: string) => string, options: RendererOption
 }
 
 /** helm reads `--values` as CSV, so a comma in a name would begin another path, anywhere on the machine. */
-const asOneValue = (path: string): string => /[,"\r\n]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path;
+const asOneValue = (path: string): string => (/[,"\r\n]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path);
 
 function kustomize(path: string, { programs, bounds = BOUNDS }: RendererOptions): Written {
   // With `./`, kustomize does not take a folder's name for an option or an address.
@@ -118,15 +123,19 @@ function kustomize(path: string, { programs, bounds = BOUNDS }: RendererOptions)
  * that ask for a kind would write a removed one.
  */
 const helmArgs = (job: HelmJob, copied: (path: string) => string, kubernetes: string): string[] => [
-  'template', '--skip-tests', `--kube-version=${kubernetes}`,
-  `--api-versions=${[...SERVED, ...job.apiVersions ?? []].join()}`,
-  ...job.checksSchema ? [] : ['--skip-schema-validation'],
-  ...job.includesCrds ? ['--include-crds'] : [],
-  ...job.skipsHooks ? ['--no-hooks'] : [],
-  ...job.namespace === undefined ? [] : [`--namespace=${job.namespace}`],
+  'template',
+  '--skip-tests',
+  `--kube-version=${kubernetes}`,
+  `--api-versions=${[...SERVED, ...(job.apiVersions ?? [])].join()}`,
+  ...(job.checksSchema ? [] : ['--skip-schema-validation']),
+  ...(job.includesCrds ? ['--include-crds'] : []),
+  ...(job.skipsHooks ? ['--no-hooks'] : []),
+  ...(job.namespace === undefined ? [] : [`--namespace=${job.namespace}`]),
   ...(job.values ?? []).map((file) => `--values=${asOneValue(copied(file))}`),
   ...(job.set ?? []).map((each) => `--set=${each}`),
   ...(job.setString ?? []).map((each) => `--set-string=${each}`),
   // Names from the repository follow, which must not be taken for options.
-  '--', ...job.release === undefined ? [] : [job.release], copied(job.folder),
+  '--',
+  ...(job.release === undefined ? [] : [job.release]),
+  copied(job.folder),
 ];

@@ -35,13 +35,13 @@ const ENVIRONMENT: NodeJS.ProcessEnv = {
   HOME: NOWHERE,
   KUBECONFIG: join(NOWHERE, 'config'),
   HELM_PLUGINS: NOWHERE,
-  ...process.env.SystemRoot === undefined ? {} : { SystemRoot: process.env.SystemRoot },
+  ...(process.env.SystemRoot === undefined ? {} : { SystemRoot: process.env.SystemRoot }),
 };
 
 /** The proxy has port 0, so that an unexpected request fails at once. */
-export const OFFLINE: NodeJS.ProcessEnv =
-  Object.fromEntries(['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy']
-    .map((name) => [name, 'http://127.0.0.1:0']));
+export const OFFLINE: NodeJS.ProcessEnv = Object.fromEntries(
+  ['HTTP_PROXY', 'HTTPS_PROXY', 'http_proxy', 'https_proxy'].map((name) => [name, 'http://127.0.0.1:0']),
+);
 
 export interface RunOptions {
   readonly input?: string;
@@ -56,7 +56,12 @@ export function runProgram(file: string, args: readonly string[], options: RunOp
   const { input = '', bounds: { seconds, bytes } = BOUNDS, environment = OFFLINE } = options;
   const env = { ...ENVIRONMENT, ...environment };
   const { stdout, stderr, status, signal, error } = spawnSync(file, args, {
-    input, env, timeout: seconds * 1000, killSignal: 'SIGKILL', maxBuffer: bytes, windowsHide: true,
+    input,
+    env,
+    timeout: seconds * 1000,
+    killSignal: 'SIGKILL',
+    maxBuffer: bytes,
+    windowsHide: true,
   });
   const code = (error as NodeJS.ErrnoException | undefined)?.code;
   if (code === 'ETIMEDOUT') return { cause: 'timeout', reason: `it took more than ${seconds} s` };
@@ -82,26 +87,40 @@ function errorIn(errors: string): string | undefined {
   const all = errors.split(/\r?\n/).map((line) => line.trim().replace(STAMP, ''));
   const lines = all.filter((line) => line !== '').map(withoutLogger);
   const at = lines.findIndex((line) => /^error:/i.test(line));
-  return at < 0 ? lines.at(-1) : causeIn(lines.slice(at).join(' ').replace(/^error:\s*/i, ''));
+  return at < 0
+    ? lines.at(-1)
+    : causeIn(
+        lines
+          .slice(at)
+          .join(' ')
+          .replace(/^error:\s*/i, ''),
+      );
 }
 
 /**
  * Shortens an error to its cause. kustomize wraps it once for each kustomization on the way, and prints Go values with
  * their addresses, which differ from run to run.
  */
-const causeIn = (error: string): string => error
-  .replace(/^.*recursed accumulation of path '([^']*)': (.*?)[\\"]*$/, (_, folder: string, cause: string) => (
-    `in ${folder}: ${cause.replace(/\\+"/g, '"')}`
-  ))
-  // helm names each template that includes the one with the error.
-  .replace(/^(?:template: \S+ executing .*? error calling (?:include|tpl): )+/, '')
-  .replace(/ &\{0x[^}]*\}/g, '')
-  .replace(/resid\.ResId\{.*?Kind:"(\w*)".*?Name:"([^"]*)"[^}]*\}/g, '$1 $2')
-  .replace(' Use --debug flag to render out invalid YAML', '')
-  .replaceAll(resolve('.') + sep, '');
+const causeIn = (error: string): string =>
+  error
+    .replace(
+      /^.*recursed accumulation of path '([^']*)': (.*?)[\\"]*$/,
+      (_, folder: string, cause: string) => `in ${folder}: ${cause.replace(/\\+"/g, '"')}`,
+    )
+    // helm names each template that includes the one with the error.
+    .replace(/^(?:template: \S+ executing .*? error calling (?:include|tpl): )+/, '')
+    .replace(/ &\{0x[^}]*\}/g, '')
+    .replace(/resid\.ResId\{.*?Kind:"(\w*)".*?Name:"([^"]*)"[^}]*\}/g, '$1 $2')
+    .replace(' Use --debug flag to render out invalid YAML', '')
+    .replaceAll(resolve('.') + sep, '');
 
 /** The kubectl of some vendors logs its error as `"command failed" err="no such \\"folder\\""`. */
 function withoutLogger(line: string): string {
   const [, quoted] = /^"command failed" err=(".*")$/.exec(line) ?? [];
-  return quoted === undefined ? line : quoted.slice(1, -1).replace(/\\(["\\])/g, '$1').replace(/^error:\s*/i, '');
+  return quoted === undefined
+    ? line
+    : quoted
+        .slice(1, -1)
+        .replace(/\\(["\\])/g, '$1')
+        .replace(/^error:\s*/i, '');
 }

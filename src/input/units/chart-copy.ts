@@ -9,7 +9,10 @@ import { list, text } from '../../manifest/values';
 import type { ChartSource } from '../fetch/source';
 
 /** The files that list dependencies, each with its lock file. The second pair is of charts of apiVersion v1. */
-export const DEPENDENCY_FILES = [[CHART_FILE, 'Chart.lock'], ['requirements.yaml', 'requirements.lock']] as const;
+export const DEPENDENCY_FILES = [
+  [CHART_FILE, 'Chart.lock'],
+  ['requirements.yaml', 'requirements.lock'],
+] as const;
 const LOCAL = 'file://';
 /** Charts that each depend on several others multiply. Further dependencies are left out. */
 const MOST_CHARTS = 500;
@@ -50,7 +53,7 @@ export function wholeChart(root: string, reader: Reader): WholeChart {
             file,
             cause: 'dependency',
             role: 'objects',
-            ...found?.failure && found,
+            ...(found?.failure && found),
           });
           return false;
         }
@@ -67,24 +70,31 @@ export function wholeChart(root: string, reader: Reader): WholeChart {
     }
   };
   add(root, '.', []);
-  const copy = (): Copy => new Map([...files].flatMap(([name, path]) => {
-    const content = rewritten.get(name) ?? reader.bytesAt(path);
-    return content === undefined ? [] : [[posix.join(root, name), content] as const];
-  }));
+  const copy = (): Copy =>
+    new Map(
+      [...files].flatMap(([name, path]) => {
+        const content = rewritten.get(name) ?? reader.bytesAt(path);
+        return content === undefined ? [] : [[posix.join(root, name), content] as const];
+      }),
+    );
   return { files, folders, gaps, copy };
 }
 
 /** Tests whether a dependency is in the folder `charts`, packed or not. */
 function vendoredIn(folder: string, own: readonly string[], { objectsAt }: Reader): (name: string) => boolean {
   const packed = own.flatMap((path) => /^charts\/([^/]+?)-v?\d+\.\d+[^/]*\.tgz$/.exec(path)?.[1] ?? []);
-  const unpacked = own.filter((path) => /^charts\/[^/]+\/Chart\.yaml$/.test(path))
+  const unpacked = own
+    .filter((path) => /^charts\/[^/]+\/Chart\.yaml$/.test(path))
     .flatMap((path) => objectsAt(posix.join(folder, path)).map((chart) => text(chart, 'name')));
   return (name) => packed.includes(name) || unpacked.includes(name);
 }
 
 /** Undefined if the dependency has no address, or that of a folder without a chart. */
 function dependencyOf(
-  dependency: JsonObject, locked: readonly JsonObject[], folder: string, reader: Reader,
+  dependency: JsonObject,
+  locked: readonly JsonObject[],
+  folder: string,
+  reader: Reader,
 ): Opened | undefined {
   const address = text(dependency, 'repository');
   if (address.startsWith(LOCAL)) {

@@ -14,7 +14,7 @@ import type { HelmJob, Render } from '../render/render';
 import type { NotWritten, Written } from '../render/run-program';
 
 /** `refusal` is the error of a chart that would refuse these values in a cluster, too. */
-export type ChartOutput = (Masked & { readonly reason?: undefined } | NotWritten) & {
+export type ChartOutput = ((Masked & { readonly reason?: undefined }) | NotWritten) & {
   readonly refusal?: Sentence;
   /** The content of the folders `crds`, if they are `apart`. */
   readonly crds?: string;
@@ -22,9 +22,14 @@ export type ChartOutput = (Masked & { readonly reason?: undefined } | NotWritten
 
 /** @param isApplied whether these are the values of a real release, which the chart's schema has to accept */
 export function chartOutput(
-  folder: string, options: ChartOptions, chart: WholeChart, reader: Reader, isApplied: boolean,
+  folder: string,
+  options: ChartOptions,
+  chart: WholeChart,
+  reader: Reader,
+  isApplied: boolean,
 ): ChartOutput {
-  const templates = [...chart.files].filter(([name]) => /(?:^|\/)(?:templates\/|values\.yaml$)/.test(name))
+  const templates = [...chart.files]
+    .filter(([name]) => /(?:^|\/)(?:templates\/|values\.yaml$)/.test(name))
     .map(([, path]) => reader.textAt(path) ?? '');
   const uses = (pattern: RegExp): boolean => templates.some((each) => pattern.test(each));
   const checksSchema = isApplied && !options.skipsSchema && hasOfflineSchemas(chart, reader);
@@ -37,7 +42,7 @@ export function chartOutput(
   if (written.reason !== undefined) {
     const isRefused = written.cause === undefined && !mayLookUp && !/\bkubeVersion\b/.test(written.reason);
     const error = schemaError ?? (isRefused ? written.reason : undefined);
-    return { ...written, ...error !== undefined && isCertain(error) && { refusal: error } };
+    return { ...written, ...(error !== undefined && isCertain(error) && { refusal: error }) };
   }
   const { output, crds } = partsOf(written.output, options);
   const hasPacked = [...chart.files.keys()].some(isPacked);
@@ -45,10 +50,11 @@ export function chartOutput(
   const repeat = uses(CLOCK) && showsToday(output) ? 'next second' : mayBeRandom ? 'at once' : undefined;
   const again = repeat && reader.render({ ...job, repeat });
   // A packed dependency may call `lookup`.
-  const isKept = mayLookUp || !options.isOnlyRendered && hasPacked;
-  const masked = again === undefined || again.reason !== undefined
-    ? { output, regenerated: [] }
-    : withoutRandom(output, partsOf(again.output, options).output, isKept || !isApplied ? undefined : digestOf(job));
+  const isKept = mayLookUp || (!options.isOnlyRendered && hasPacked);
+  const masked =
+    again === undefined || again.reason !== undefined
+      ? { output, regenerated: [] }
+      : withoutRandom(output, partsOf(again.output, options).output, isKept || !isApplied ? undefined : digestOf(job));
   const refusal = schemaError !== undefined && isCertain(schemaError) ? { refusal: schemaError } : {};
   return { ...postRendered(masked, options, reader), ...refusal, crds };
 }
@@ -103,7 +109,9 @@ function jobOf(folder: string, options: ChartOptions, chart: WholeChart, reader:
 
 /** Some charts fail unless the cluster has the definitions that they ask for, which it then must have. */
 function firstThatRenders(
-  job: HelmJob, templates: readonly string[], render: Render,
+  job: HelmJob,
+  templates: readonly string[],
+  render: Render,
 ): { readonly job: HelmJob; readonly written: Written; readonly schemaError?: Sentence } {
   const written = render(job);
   if (written.reason === undefined || written.cause !== undefined) return { job, written };
@@ -111,8 +119,9 @@ function firstThatRenders(
     return { ...firstThatRenders({ ...job, checksSchema: false }, templates, render), schemaError: written.reason };
   }
   const asked = templates.flatMap((each) => [...each.matchAll(/APIVersions\.Has "([\w.-]+\.[a-z]+\/[\w/]+)"/g)]);
-  const apiVersions = [...new Set(asked.map(([, version]) => version))]
-    .filter((each) => !/openshift|\.k8s\.io\/v\d[ab]/.test(each));
+  const apiVersions = [...new Set(asked.map(([, version]) => version))].filter(
+    (each) => !/openshift|\.k8s\.io\/v\d[ab]/.test(each),
+  );
   const served = { ...job, apiVersions };
   const retried = apiVersions.length === 0 ? written : render(served);
   return retried.reason === undefined ? { job: served, written: retried } : { job, written };
@@ -121,8 +130,9 @@ function firstThatRenders(
 /** Whether the chart has schemas, and helm can check them without loading a URL or a file that they name. */
 function hasOfflineSchemas({ files }: WholeChart, { textAt }: Reader): boolean {
   const schemas = [...files].filter(([name]) => /(?:^|\/)values\.schema\.json$/.test(name));
-  return schemas.length > 0 && ![...files.keys()].some(isPacked)
-    && schemas.every(([, path]) => isClosed(textAt(path) ?? ''));
+  return (
+    schemas.length > 0 && ![...files.keys()].some(isPacked) && schemas.every(([, path]) => isClosed(textAt(path) ?? ''))
+  );
 }
 
 function isClosed(schema: string): boolean {
@@ -133,8 +143,9 @@ function isClosed(schema: string): boolean {
       if (typeof value !== 'string') return isObject(value) || Array.isArray(value) ? null : value;
       const [address] = value.split('#');
       if (key === '$id' && URL.canParse(address)) own.add(address);
-      const isDraft = key === '$schema'
-        && /^https?:\/\/json-schema\.org\/(?:schema|draft-0[467]\/schema|draft\/20\d\d-\d\d\/schema)$/.test(address);
+      const isDraft =
+        key === '$schema' &&
+        /^https?:\/\/json-schema\.org\/(?:schema|draft-0[467]\/schema|draft\/20\d\d-\d\d\/schema)$/.test(address);
       if (/^\$(?:ref|schema|dynamicRef|recursiveRef)$/.test(key) && !isDraft) loaded.push(address);
       return value;
     });
@@ -142,9 +153,9 @@ function isClosed(schema: string): boolean {
     return false;
   }
   // helm looks for an `$id` only where a schema can stand, so a reference to one could still be loaded.
-  return loaded.every((address) => (
-    address === '' || own.has(address) && address.startsWith('https://') && !isLoopback(address)
-  ));
+  return loaded.every(
+    (address) => address === '' || (own.has(address) && address.startsWith('https://') && !isLoopback(address)),
+  );
 }
 
 /** Go sends such requests past the proxy that stops all others. */
@@ -159,7 +170,9 @@ function digestOf({ copy, set = [], setString = [] }: HelmJob): string {
 
 /** helm-controller, internal/postrender/kustomize.go. */
 function postRendered(
-  masked: Masked, { postRenderers = [] }: ChartOptions, { render, repository }: Reader,
+  masked: Masked,
+  { postRenderers = [] }: ChartOptions,
+  { render, repository }: Reader,
 ): ChartOutput {
   let { output } = masked;
   const folder = posix.join(repository, '.post-render');

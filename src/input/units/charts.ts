@@ -25,7 +25,8 @@ export function chartIn(file: string, [written]: readonly JsonObject[]): Chart |
 /** Such as `values-prod.yaml`, `values.prod.yaml`, `prod.values.yaml` and `values/prod.yaml`. */
 const ENVIRONMENT = /^(?:values[-._][^/]+|[^/]+[-._]values|(?:values|envs?|environments)\/[^/]+)\.ya?ml$/;
 /** Files with such names are templates for people, or are added to those of an environment. */
-const NO_ENVIRONMENT = /(?:^|[-._/])(?:examples?|samples?|template|schema|secrets?|enc|sops|common|global|base|defaults?|shared)[-._]/i;
+const NO_ENVIRONMENT =
+  /(?:^|[-._/])(?:examples?|samples?|template|schema|secrets?|enc|sops|common|global|base|defaults?|shared)[-._]/i;
 
 /** Whether a file of a chart, by its path in the chart, has the values of one environment. */
 export const isEnvironment = (name: string): boolean => ENVIRONMENT.test(name) && !NO_ENVIRONMENT.test(name);

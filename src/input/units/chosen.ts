@@ -32,7 +32,9 @@ export function chosenIn(written: string): Chosen {
   if (values.includes('')) {
     const named = values.filter((file) => file !== '').join(',');
     throw refused(
-      written, 'the name of a values file is empty', `write --unit ${folder}${named === '' ? '' : `=${named}`}`,
+      written,
+      'the name of a values file is empty',
+      `write --unit ${folder}${named === '' ? '' : `=${named}`}`,
     );
   }
   return { written, folder: joined('.', folder), values: values.map((file) => joined('.', file)) };
@@ -48,15 +50,18 @@ export const refused = (written: string, wrong: string, instead: string): UsageE
 export function withChosen(pointers: readonly Pointer[], chosen: readonly Chosen[]): Pointer[] {
   const folders = new Set(chosen.map(({ folder }) => folder));
   const added = chosen.flatMap(({ folder, values }): Pointer[] => {
-    const replacing = pointers.filter((each) => (
-      each.folder === folder ? each.variables ?? each.edits : each.variables && isBelow(each.folder, folder)
-    ));
+    const replacing = pointers.filter((each) =>
+      each.folder === folder ? (each.variables ?? each.edits) : each.variables && isBelow(each.folder, folder),
+    );
     // The tool stays known, also where nothing else of its pointer counts.
     const { declared } = pointers.find((each) => each.folder === folder && values.length === 0) ?? {};
-    if (replacing.length === 0) return [{ folder, chart: { values }, ...declared && { declared } }];
-    return replacing.map(({ variables, edits, declared: own, folder: at }) => (
-      { folder, chart: { values }, ...variables && { variables }, ...at === folder && { edits, declared: own } }
-    ));
+    if (replacing.length === 0) return [{ folder, chart: { values }, ...(declared && { declared }) }];
+    return replacing.map(({ variables, edits, declared: own, folder: at }) => ({
+      folder,
+      chart: { values },
+      ...(variables && { variables }),
+      ...(at === folder && { edits, declared: own }),
+    }));
   });
   return [...pointers.filter(({ folder }) => !folders.has(folder)), ...added];
 }
@@ -75,36 +80,41 @@ export function chosenFolders(chosen: readonly Chosen[], found: Found): Plain[] 
   });
   const folders = [...new Set(plain.map(({ folder }) => folder))];
   const pointers = withChosen(found.pointers, plain).filter(({ folder }) => folders.includes(folder));
-  const filesOf = new Map(plain.map((each) => {
-    const files = manifestsIn(each.folder, found);
-    if (files.length === 0) throw noManifests(each, found);
-    const inner = folders.filter((folder) => folder !== each.folder && isBelow(each.folder, folder));
-    return [each.folder, files.filter((path) => !inner.some((folder) => isBelow(folder, path)))];
+  const filesOf = new Map(
+    plain.map((each) => {
+      const files = manifestsIn(each.folder, found);
+      if (files.length === 0) throw noManifests(each, found);
+      const inner = folders.filter((folder) => folder !== each.folder && isBelow(each.folder, folder));
+      return [each.folder, files.filter((path) => !inner.some((folder) => isBelow(folder, path)))];
+    }),
+  );
+  const units = pointers.map(({ folder, variables, declared }): Plain => ({
+    kind: 'plain',
+    name: folder,
+    files: filesOf.get(folder)!,
+    ...(variables && { variables }),
+    ...(declared && { declared }),
   }));
-  const units = pointers.map(({ folder, variables, declared }): Plain =>
-    ({
-      kind: 'plain',
-      name: folder,
-      files: filesOf.get(folder)!,
-      ...variables && { variables },
-      ...declared && { declared },
-    }));
   return [...new Map(units.map((unit) => [JSON.stringify([unit.name, unit.variables]), unit])).values()];
 }
 
 /** The plain manifests in a folder, without patches and without the resources of kustomizations in it. */
 function manifestsIn(folder: string, { kustomizations, manifests }: Found): string[] {
-  const used = new Set([...kustomizations.values()].flatMap((each) =>
-    pathsOf(each, [...each.changes, ...each.contents, ...isBelow(folder, each.folder) ? each.parts : []])));
+  const used = new Set(
+    [...kustomizations.values()].flatMap((each) =>
+      pathsOf(each, [...each.changes, ...each.contents, ...(isBelow(folder, each.folder) ? each.parts : [])]),
+    ),
+  );
   return manifests.filter((path) => isBelow(folder, path) && !used.has(path));
 }
 
 function noChart({ written, folder }: Chosen, { charts }: Found): UsageError {
   const chart =
     charts.find((each) => isBelow(folder, each.folder)) ?? charts.find((each) => isBelow(each.folder, folder));
-  const instead = chart === undefined
-    ? `leave them out: --unit ${folder}`
-    : `name the chart: --unit ${chart.folder}${written.slice(written.indexOf('='))}`;
+  const instead =
+    chart === undefined
+      ? `leave them out: --unit ${folder}`
+      : `name the chart: --unit ${chart.folder}${written.slice(written.indexOf('='))}`;
   return refused(written, `only a chart takes values, and no Chart.yaml of one is in ${folder}`, instead);
 }
 
@@ -118,8 +128,9 @@ function noManifests({ written, folder }: Chosen, { kustomizations, charts, mani
       `name one of these, such as --unit ${inside}`,
     );
   }
-  const above = units.filter((unit) => isBelow(unit, folder)).sort((a, b) => b.length - a.length)[0]
-    ?? posix.dirname(manifests[0] ?? '.');
+  const above =
+    units.filter((unit) => isBelow(unit, folder)).sort((a, b) => b.length - a.length)[0] ??
+    posix.dirname(manifests[0] ?? '.');
   return refused(
     written,
     'no manifest of a unit lies there, among those that are read',

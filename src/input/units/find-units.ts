@@ -23,7 +23,10 @@ export interface Units {
  * @param chosen the folders of `--unit`
  */
 export function findUnits(
-  layout: Layout, found: readonly Pointer[], repository: string, chosen: readonly Chosen[],
+  layout: Layout,
+  found: readonly Pointer[],
+  repository: string,
+  chosen: readonly Chosen[],
 ): Units {
   const { kustomizations, manifests, used } = layout;
   const own = chosenFolders(chosen, {
@@ -33,19 +36,23 @@ export function findUnits(
     pointers: found,
   });
   const ofOwn = new Set(own.flatMap((unit) => unit.files));
-  const withoutOwn: Layout = ofOwn.size === 0
-    ? layout
-    : { ...layout, manifestsBelow: (folder) => layout.manifestsBelow(folder).filter((path) => !ofOwn.has(path)) };
+  const withoutOwn: Layout =
+    ofOwn.size === 0
+      ? layout
+      : { ...layout, manifestsBelow: (folder) => layout.manifestsBelow(folder).filter((path) => !ofOwn.has(path)) };
   const units = withChosen(found, chosen)
     .filter(({ folder }) => !own.some(({ name }) => name === folder))
     .map((pointer) => unitAt(pointer, withoutOwn));
   const pointed = units.filter((unit) => unit.kind === 'plain');
   const built = units.filter((unit) => unit.kind === 'kustomization');
-  const applied = built.flatMap(({ folder, resources = ['.'], edits = {} }) => (
-    [...resources, ...texts(edits, 'components')].map((each) => joined(folder, each))
-  ));
-  const roots = rootsOf(layout, applied)
-    .map((folder): KustomizationUnit => ({ kind: 'kustomization', name: folder, folder }));
+  const applied = built.flatMap(({ folder, resources = ['.'], edits = {} }) =>
+    [...resources, ...texts(edits, 'components')].map((each) => joined(folder, each)),
+  );
+  const roots = rootsOf(layout, applied).map((folder): KustomizationUnit => ({
+    kind: 'kustomization',
+    name: folder,
+    folder,
+  }));
   const byFolder = groupedBy([...built, ...roots], ({ folder }) => folder);
   const taken = new Set([...pointed.flatMap((unit) => unit.files), ...applied]);
   const rest = manifests.filter((path) => !used.has(path) && !ofOwn.has(path) && !taken.has(path));
@@ -54,7 +61,11 @@ export function findUnits(
     rendered: [
       ...[...kustomizations.keys()].flatMap((folder) => byFolder.get(folder) ?? []),
       ...built.filter(({ resources }) => resources !== undefined),
-      ...chartUnits(units.filter((unit) => unit.kind === 'chart'), layout, chosen),
+      ...chartUnits(
+        units.filter((unit) => unit.kind === 'chart'),
+        layout,
+        chosen,
+      ),
     ],
     pointed: [...own, ...pointed],
     rest: rest.filter((path) => !isUnreferenced(path)),
@@ -67,7 +78,7 @@ function chartUnits(pointed: readonly ChartUnit[], layout: Layout, chosen: reado
   const byFolder = groupedBy(pointed, ({ folder }) => folder);
   const usedValues = new Set(pointed.flatMap(({ values }) => values));
   return [...layout.charts.values()].flatMap((chart) => {
-    const own = chart.isLibrary ? [] : byFolder.get(chart.folder) ?? [];
+    const own = chart.isLibrary ? [] : (byFolder.get(chart.folder) ?? []);
     if (chosen.some(({ folder }) => folder === chart.folder)) return own;
     const isLeft = ({ values: [file] }: ChartUnit): boolean =>
       file === undefined ? own.length === 0 : !usedValues.has(file);

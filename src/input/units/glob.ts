@@ -30,8 +30,8 @@ function matches(tokens: readonly string[], path: string, isStarDeep: boolean): 
     reached = before.map((isHere, at) => {
       const last = path[at - 1];
       if (!token.startsWith('*')) return at > 0 && before[at - 1] && (token === '?' ? last !== '/' : token === last);
-      isOpen = isHere || isOpen && (token !== '*' || isStarDeep || last !== '/');
-      return token === '**/' ? isHere || isOpen && last === '/' : isOpen;
+      isOpen = isHere || (isOpen && (token !== '*' || isStarDeep || last !== '/'));
+      return token === '**/' ? isHere || (isOpen && last === '/') : isOpen;
     });
   }
   return reached[path.length];

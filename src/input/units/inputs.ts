@@ -18,35 +18,45 @@ import { localChart } from '../helmfile/releases';
 /** The lists also have files that are named and missing: the other version may have them. */
 export function inputsIn(reader: Reader, layout: Layout): (unit: Unit) => readonly string[] {
   const offline: Reader = { ...reader, open: () => ({ failure: NOT_ASKED }) };
-  const ofChart = cached((folder) => !reader.exists(posix.join(folder, CHART_FILE))
-    ? []
-    : [...wholeChart(folder, offline).files]
-      .flatMap(([name, path]) => isBesideChart(name) ? [] : [path]));
+  const ofChart = cached((folder) =>
+    !reader.exists(posix.join(folder, CHART_FILE))
+      ? []
+      : [...wholeChart(folder, offline).files].flatMap(([name, path]) => (isBesideChart(name) ? [] : [path])),
+  );
   const ofKustomization = perObject((each: Kustomization): string[] => [
     each.file,
     ...namedBy(each),
     ...filesOfPlugins(each, reader).map((reference) => joined(each.folder, reference)),
-    ...chartEntries(each, reader)
-      .flatMap((entry) => [...entryValues(entry, each), ...ofChart(entryFolder(entry, each))]),
+    ...chartEntries(each, reader).flatMap((entry) => [
+      ...entryValues(entry, each),
+      ...ofChart(entryFolder(entry, each)),
+    ]),
   ]);
   // Several units have the same kustomization: the one that is pointed at, and those that are guessed before.
   const ofRoot = perObject((root: Kustomization): string[] =>
-    reachOf(root, reader.kustomizationAt).kustomizations.flatMap(ofKustomization));
+    reachOf(root, reader.kustomizationAt).kustomizations.flatMap(ofKustomization),
+  );
   const ownOf = (unit: Unit): readonly string[] => {
     switch (unit.kind) {
-      case 'plain': return unit.files.filter((path) => reader.named.includes(path) || layout.holdsObject(path));
-      case 'kustomization': return ofRoot(rootOf(unit, reader));
-      case 'chart': return [...ofChart(unit.folder), ...unit.values];
+      case 'plain':
+        return unit.files.filter((path) => reader.named.includes(path) || layout.holdsObject(path));
+      case 'kustomization':
+        return ofRoot(rootOf(unit, reader));
+      case 'chart':
+        return [...ofChart(unit.folder), ...unit.values];
       case 'helmfile': {
         const { files, charts } = mentionedIn(unit.file, reader);
         const folders = new Set(charts.flatMap(({ chart, folder }) => localChart(chart, folder, layout, reader) ?? []));
         return [
           ...files,
-          ...[...folders].flatMap((folder) => layout.charts.has(folder) ? ofChart(folder) : reader.filesBelow(folder)),
+          ...[...folders].flatMap((folder) =>
+            layout.charts.has(folder) ? ofChart(folder) : reader.filesBelow(folder),
+          ),
         ];
       }
-      default: return [];
+      default:
+        return [];
     }
   };
-  return perObject((unit: Unit) => [...ownOf(unit), ...unit.declared?.reads ?? []]);
+  return perObject((unit: Unit) => [...ownOf(unit), ...(unit.declared?.reads ?? [])]);
 }

@@ -37,9 +37,10 @@ export function chartEntries(each: Kustomization, files: Pick<RepositoryFiles, '
   ];
 }
 
-export const entrySource = (entry: JsonObject): ChartSource | undefined => text(entry, 'repo') === ''
-  ? undefined
-  : { kind: 'chart', repository: text(entry, 'repo'), name: text(entry, 'name'), version: versionIn(entry) };
+export const entrySource = (entry: JsonObject): ChartSource | undefined =>
+  text(entry, 'repo') === ''
+    ? undefined
+    : { kind: 'chart', repository: text(entry, 'repo'), name: text(entry, 'name'), version: versionIn(entry) };
 
 /** The folder in which kustomize finds a chart without pulling it (HelmChartInflationGenerator.go:absChartHome). */
 export function entryFolder(entry: JsonObject, { folder }: Kustomization): string {
@@ -49,8 +50,9 @@ export function entryFolder(entry: JsonObject, { folder }: Kustomization): strin
 }
 
 export const entryValues = (entry: JsonObject, { folder }: Kustomization): string[] =>
-  [...[textIf(entry, 'valuesFile') ?? []].flat(), ...texts(entry, 'additionalValuesFiles')]
-    .map((file) => joined(folder, file));
+  [...[textIf(entry, 'valuesFile') ?? []].flat(), ...texts(entry, 'additionalValuesFiles')].map((file) =>
+    joined(folder, file),
+  );
 
 /** The results of the charts of a unit. */
 export interface Charts {
@@ -119,12 +121,12 @@ function optionsOf(entry: JsonObject, each: Kustomization, { textAt }: Reader): 
   return {
     values: [],
     inline: [
-      ...merge === 'replace' ? inline : merge === 'merge' ? [...inline, ...own] : [...own, ...inline],
+      ...(merge === 'replace' ? inline : merge === 'merge' ? [...inline, ...own] : [...own, ...inline]),
       ...contents,
     ],
-    ...text(entry, 'releaseName') !== '' && { release: text(entry, 'releaseName') },
-    ...namespace !== undefined && { namespace },
-    ...flag(entry, 'includeCRDs') && { crds: 'objects' },
+    ...(text(entry, 'releaseName') !== '' && { release: text(entry, 'releaseName') }),
+    ...(namespace !== undefined && { namespace }),
+    ...(flag(entry, 'includeCRDs') && { crds: 'objects' }),
     skipsHooks: flag(entry, 'skipHooks'),
     isOnlyRendered: true,
   };

@@ -27,8 +27,12 @@ export function copyOf(kustomizations: readonly Kustomization[], files: Reposito
       // The file system drops a `..` at its root. From the copy, the same path would lead out of it.
       if (bytes === undefined) return isPath(reference) ? posix.relative(each.folder, path) || '.' : reference;
       const flat = posix.normalize(reference).replaceAll('/', SLASH);
-      const inside = !isKey && flat.length <= MOST_IN_NAME ? flat
-        : isBelow(each.folder, path) ? reference : `.outside/${copy.size}/${posix.basename(path)}`;
+      const inside =
+        !isKey && flat.length <= MOST_IN_NAME
+          ? flat
+          : isBelow(each.folder, path)
+            ? reference
+            : `.outside/${copy.size}/${posix.basename(path)}`;
       copy.set(joined(each.folder, inside), bytes);
       return inside;
     };
@@ -40,21 +44,31 @@ export function copyOf(kustomizations: readonly Kustomization[], files: Reposito
 
 /** The files that the built-in plugins of a kustomization read. */
 export const filesOfPlugins = (each: Kustomization, files: RepositoryFiles): string[] =>
-  FIELDS.plugins.flatMap((field) => texts(each.written, field))
+  FIELDS.plugins
+    .flatMap((field) => texts(each.written, field))
     .flatMap((reference) => documentsOf(reference, each, files))
     .flatMap(filesOfPlugin);
 
 /** Replaces each name of a file. That of a generator's file is also the key of its content. */
 function withReferences(written: JsonObject, replace: (reference: string, isKey?: boolean) => string): JsonObject {
-  const name = (value: Json): Json => typeof value === 'string' ? replace(value) : value;
+  const name = (value: Json): Json => (typeof value === 'string' ? replace(value) : value);
   const keyed = (value: Json): Json =>
     typeof value === 'string' ? value.replace(/[^=]*$/, (file) => replace(file, true)) : value;
-  const all = (change: (value: Json) => Json) => (value: Json): Json =>
-    Array.isArray(value) ? value.map(change) : value;
-  const inFields = (changes: { readonly [field: string]: (value: Json) => Json }) => (value: Json): Json =>
-    !isObject(value) ? value : Object.fromEntries(Object.entries(value).map(([field, each]) => (
-      [field, Object.hasOwn(changes, field) ? changes[field](each!) : each]
-    )));
+  const all =
+    (change: (value: Json) => Json) =>
+    (value: Json): Json =>
+      Array.isArray(value) ? value.map(change) : value;
+  const inFields =
+    (changes: { readonly [field: string]: (value: Json) => Json }) =>
+    (value: Json): Json =>
+      !isObject(value)
+        ? value
+        : Object.fromEntries(
+            Object.entries(value).map(([field, each]) => [
+              field,
+              Object.hasOwn(changes, field) ? changes[field](each!) : each,
+            ]),
+          );
   const forAll = (fields: readonly string[], change: (value: Json) => Json) =>
     Object.fromEntries(fields.map((field) => [field, all(change)]));
   return inFields({

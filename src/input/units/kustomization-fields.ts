@@ -17,16 +17,28 @@ export const FIELDS = {
 const folded = (name: string): string => name.toUpperCase().toLowerCase();
 
 /** The fields of kustomizations and built-in plugins that lead to the name of a file. */
-const SPELLINGS = new Map([
-  ...Object.values(FIELDS).flat(), 'openapi', 'helmCharts', 'path', 'paths', 'files', 'envs', 'env', 'targetFilePath',
-].map((name) => [folded(name), name]));
+const SPELLINGS = new Map(
+  [
+    ...Object.values(FIELDS).flat(),
+    'openapi',
+    'helmCharts',
+    'path',
+    'paths',
+    'files',
+    'envs',
+    'env',
+    'targetFilePath',
+  ].map((name) => [folded(name), name]),
+);
 
 /** Writes these fields as the manual does, so that no reference to a file or an address is overlooked. */
 export function respelled(written: JsonObject): JsonObject {
   const below = (value: Json): Json =>
     Array.isArray(value) ? value.map(below) : isObject(value) ? respelled(value) : value;
-  return Object.fromEntries(Object.entries(written).map(([field, value]) => {
-    const known = SPELLINGS.get(folded(field));
-    return known === undefined ? [field, value] : [known, below(value!)];
-  }));
+  return Object.fromEntries(
+    Object.entries(written).map(([field, value]) => {
+      const known = SPELLINGS.get(folded(field));
+      return known === undefined ? [field, value] : [known, below(value!)];
+    }),
+  );
 }

@@ -11,23 +11,32 @@ import { list, object, same, text, textIf, texts } from '../../manifest/values';
 /** Remote references, files that are not there, and plugins. */
 export function gapsIn(each: Kustomization, files: Reader): Gap[] {
   const { written, folder, file } = each;
-  const unavailable = (references: readonly string[], role: Gap['role']): Gap[] => references.flatMap((reference) => (
-    isRemote(reference) ? { reference, file, role, cause: 'remote' }
-      : files.exists(joined(folder, reference)) ? [] : { reference, file, role, cause: 'missing' }
-  ));
+  const unavailable = (references: readonly string[], role: Gap['role']): Gap[] =>
+    references.flatMap((reference) =>
+      isRemote(reference)
+        ? { reference, file, role, cause: 'remote' }
+        : files.exists(joined(folder, reference))
+          ? []
+          : { reference, file, role, cause: 'missing' },
+    );
   const components = texts(written, 'components');
   return [
-    ...unavailable(each.parts.filter((part) => !components.includes(part)), 'objects'),
+    ...unavailable(
+      each.parts.filter((part) => !components.includes(part)),
+      'objects',
+    ),
     ...unavailable([...components, ...each.changes], 'changes'),
     ...unavailable(each.contents, 'contents'),
-    ...FIELDS.plugins.flatMap((field) => texts(written, field)
-      .filter((reference) => !hasLocalBuiltins(reference, each, files))
-      .map((reference): Gap => ({
-        reference,
-        file,
-        cause: 'plugin',
-        role: field === 'transformers' ? 'changes' : 'objects',
-      }))),
+    ...FIELDS.plugins.flatMap((field) =>
+      texts(written, field)
+        .filter((reference) => !hasLocalBuiltins(reference, each, files))
+        .map((reference): Gap => ({
+          reference,
+          file,
+          cause: 'plugin',
+          role: field === 'transformers' ? 'changes' : 'objects',
+        })),
+    ),
   ];
 }
 
@@ -52,15 +61,18 @@ function hasLocalBuiltins(reference: string, each: Kustomization, files: Reader)
   const folder = files.kustomizationAt(path);
   if (folder === undefined) return isLocal(files.textAt(path) ?? '');
   const contents = folder.parts.map((part) => files.textAt(joined(path, part)));
-  return Object.keys(folder.written).every((field) => ['apiVersion', 'kind', 'resources'].includes(field))
-    && contents.every((content) => content !== undefined && isLocal(content));
+  return (
+    Object.keys(folder.written).every((field) => ['apiVersion', 'kind', 'resources'].includes(field)) &&
+    contents.every((content) => content !== undefined && isLocal(content))
+  );
 }
 
 /** The objects of a patch or of the settings of a plugin. */
 export const documentsOf = (
-  reference: string, { folder }: Kustomization, { textAt }: Pick<RepositoryFiles, 'textAt'>,
-): JsonObject[] =>
-  objectsIn(isInline(reference) ? reference : textAt(joined(folder, reference)) ?? '');
+  reference: string,
+  { folder }: Kustomization,
+  { textAt }: Pick<RepositoryFiles, 'textAt'>,
+): JsonObject[] => objectsIn(isInline(reference) ? reference : (textAt(joined(folder, reference)) ?? ''));
 
 export interface WithoutGaps {
   readonly kustomizations: readonly Kustomization[];
@@ -76,13 +88,20 @@ export function withoutGaps(reach: Reach, gaps: readonly Gap[], files: Repositor
   if (gaps.length === 0) return { kustomizations: reach.kustomizations, hidesSet: false };
   const isGap = ({ file }: Kustomization, reference: Json | undefined): boolean =>
     gaps.some((gap) => gap.cause !== 'chart' && gap.file === file && gap.reference === reference);
-  const generators = reach.kustomizations.flatMap((each) => generatorsOf(each).map((found) => (
-    { ...found, isWhole: !contentsOf(found.generator).some((reference) => isGap(each, reference)) }
-  )));
+  const generators = reach.kustomizations.flatMap((each) =>
+    generatorsOf(each).map((found) => ({
+      ...found,
+      isWhole: !contentsOf(found.generator).some((reference) => isGap(each, reference)),
+    })),
+  );
   // A ConfigMap or a Secret is left out as a whole: with some of its keys, it would seem to lack the others.
   const partial = new Set(generators.filter(({ isWhole }) => !isWhole).map(({ kind, name }) => `${kind}/${name}`));
   const isWhole = ({ kind, name }: Named): boolean => !partial.has(`${kind}/${name}`);
-  const isThere = presenceOf(reach, generators.filter((each) => isWhole(each) && !isMerged(each.generator)), files);
+  const isThere = presenceOf(
+    reach,
+    generators.filter((each) => isWhole(each) && !isMerged(each.generator)),
+    files,
+  );
   let hidesSet = false;
   const isPatched = (patch: JsonObject): boolean => {
     const isKept = isThere(namedIn(patch));
@@ -90,13 +109,22 @@ export function withoutGaps(reach: Reach, gaps: readonly Gap[], files: Repositor
     return isKept;
   };
   const kustomizations = reach.kustomizations.map((each) => {
-    const available = Object.fromEntries(Object.entries(each.written)
-      .map(([field, value]) => [field, Array.isArray(value)
-        ? value.filter((item) => !isGap(each, isObject(item) ? item.path : item))
-        : isObject(value) && isGap(each, value.path) ? {} : value]));
-    const generated = FIELDS.generators.map((field) => [field, generatorsOf(each)
-      .filter((found) => found.field === field && isWhole(found) && isThere(found))
-      .map(({ generator }) => generator)]);
+    const available = Object.fromEntries(
+      Object.entries(each.written).map(([field, value]) => [
+        field,
+        Array.isArray(value)
+          ? value.filter((item) => !isGap(each, isObject(item) ? item.path : item))
+          : isObject(value) && isGap(each, value.path)
+            ? {}
+            : value,
+      ]),
+    );
+    const generated = FIELDS.generators.map((field) => [
+      field,
+      generatorsOf(each)
+        .filter((found) => found.field === field && isWhole(found) && isThere(found))
+        .map(({ generator }) => generator),
+    ]);
     const read = (reference: string): JsonObject[] => documentsOf(reference, each, files);
     return kustomizationOf(each.file, {
       ...available,
@@ -115,29 +143,36 @@ interface Named {
   readonly name: string;
 }
 
-const namedIn = (whole: JsonObject): Named =>
-  ({ kind: text(whole, 'kind'), name: text(object(whole, 'metadata'), 'name') });
+const namedIn = (whole: JsonObject): Named => ({
+  kind: text(whole, 'kind'),
+  name: text(object(whole, 'metadata'), 'name'),
+});
 
-const generatorsOf = ({ written }: Kustomization) => FIELDS.generators.flatMap((field) => list(written, field).map(
-  (generator) => ({
-    field,
-    generator,
-    kind: field === 'secretGenerator' ? 'Secret' : 'ConfigMap',
-    name: text(generator, 'name'),
-  }),
-));
+const generatorsOf = ({ written }: Kustomization) =>
+  FIELDS.generators.flatMap((field) =>
+    list(written, field).map((generator) => ({
+      field,
+      generator,
+      kind: field === 'secretGenerator' ? 'Secret' : 'ConfigMap',
+      name: text(generator, 'name'),
+    })),
+  );
 
 const isMerged = (generator: JsonObject): boolean => ['merge', 'replace'].includes(text(generator, 'behavior'));
 
 /** Tests whether an object is among those that remain. */
 function presenceOf(reach: Reach, generated: readonly Named[], { textAt }: RepositoryFiles): (named: Named) => boolean {
-  const written = reach.objects.flatMap((path) => objectsIn(textAt(path) ?? ''))
-    .flatMap((each) => text(each, 'kind').endsWith('List') ? list(each, 'items') : each);
+  const written = reach.objects
+    .flatMap((path) => objectsIn(textAt(path) ?? ''))
+    .flatMap((each) => (text(each, 'kind').endsWith('List') ? list(each, 'items') : each));
   const all = [...written.map(namedIn), ...generated];
   const renames = reach.kustomizations.some(({ written: { namePrefix, nameSuffix } }) => namePrefix ?? nameSuffix);
-  return ({ kind, name }) => all.some((each) => (
-    (kind === '' || kind === each.kind) && (name === '' || name === each.name || renames && name.includes(each.name))
-  ));
+  return ({ kind, name }) =>
+    all.some(
+      (each) =>
+        (kind === '' || kind === each.kind) &&
+        (name === '' || name === each.name || (renames && name.includes(each.name))),
+    );
 }
 
 interface Remaining {
@@ -159,15 +194,14 @@ function withoutOrphans(written: JsonObject, { isThere, isPatched, read }: Remai
   return {
     patchesStrategicMerge: texts(written, 'patchesStrategicMerge').flatMap((each) => remaining(each) ?? each),
     patches: list(written, 'patches').flatMap((each): JsonObject[] => {
-      const kept = each.target === undefined
-        ? remaining(textIf(each, 'path') ?? `${text(each, 'patch')}\n`)
-        : undefined;
+      const kept =
+        each.target === undefined ? remaining(textIf(each, 'path') ?? `${text(each, 'patch')}\n`) : undefined;
       return kept?.map((patch) => ({ patch })) ?? [each];
     }),
     replicas: list(written, 'replicas').filter(has),
     vars: list(written, 'vars').filter((each) => has(object(each, 'objref'))),
-    replacements: list(written, 'replacements').filter((each) => (
-      (each.path === undefined ? [each] : read(text(each, 'path'))).every((one) => has(object(one, 'source')))
-    )),
+    replacements: list(written, 'replacements').filter((each) =>
+      (each.path === undefined ? [each] : read(text(each, 'path'))).every((one) => has(object(one, 'source'))),
+    ),
   };
 }

@@ -19,21 +19,30 @@ export function withRemotes(each: Kustomization, reader: Reader, failures: Map<s
     failures.set(reference, opened.failure);
     return reference;
   };
-  const fields = FIELDS.parts.filter((field) => field in each.written)
+  const fields = FIELDS.parts
+    .filter((field) => field in each.written)
     .map((field) => [field, texts(each.written, field).map(local)]);
   return kustomizationOf(each.file, { ...each.written, ...Object.fromEntries(fields) });
 }
 
 /** The source of a reference, and the path in it (kustomize, api/internal/git/repospec.go). */
 export function remoteOf(reference: string): { readonly source: GitSource | FileSource; readonly path: string } {
-  const [url, query] = reference.trim().replace(/^git::/, '').replace(/^gh:/, 'github.com/').split('?');
+  const [url, query] = reference
+    .trim()
+    .replace(/^git::/, '')
+    .replace(/^gh:/, 'github.com/')
+    .split('?');
   if (query === undefined && /^https?:\/\/.*\.(?:ya?ml|json)$/i.test(url)) {
     return { source: { kind: 'file', url }, path: FETCHED_FILE };
   }
   const [, host = '', rest = ''] = /^((?:[a-z+]+:\/\/[^/]+\/|[^/:]+[:/]))(.*)$/is.exec(url) ?? [];
   // The repository ends at `//`, with `.git`, after the name that follows `_git/`, or after two names.
-  const [, repository = rest, path = ''] = /^(.*_git\/[^/]+)(?:\/(.*))?$/s.exec(rest) ?? /^(.*?)\/\/(.*)$/s.exec(rest)
-    ?? /^(.*?\.git)(?:\/(.*))?$/s.exec(rest) ?? /^([^/]+\/[^/]+)(?:\/(.*))?$/s.exec(rest) ?? [];
+  const [, repository = rest, path = ''] =
+    /^(.*_git\/[^/]+)(?:\/(.*))?$/s.exec(rest) ??
+    /^(.*?)\/\/(.*)$/s.exec(rest) ??
+    /^(.*?\.git)(?:\/(.*))?$/s.exec(rest) ??
+    /^([^/]+\/[^/]+)(?:\/(.*))?$/s.exec(rest) ??
+    [];
   const options = new URLSearchParams(query);
   const revision = options.get('ref') ?? options.get('version') ?? '';
   return {

@@ -39,8 +39,9 @@ export const kustomizationOf = (file: string, written: JsonObject): Kustomizatio
   parts: FIELDS.parts.flatMap((field) => texts(written, field)),
   changes: [
     ...[...FIELDS.files, ...FIELDS.plugins].flatMap((field) => texts(written, field)),
-    ...[...FIELDS.paths.flatMap((field) => list(written, field)), object(written, 'openapi')]
-      .flatMap((each) => textIf(each, 'path') ?? []),
+    ...[...FIELDS.paths.flatMap((field) => list(written, field)), object(written, 'openapi')].flatMap(
+      (each) => textIf(each, 'path') ?? [],
+    ),
   ].filter((name) => !isInline(name)),
   contents: FIELDS.generators.flatMap((field) => list(written, field)).flatMap(contentsOf),
 });
@@ -93,7 +94,10 @@ export function reachOf(root: Kustomization, inFolder: (folder: string) => Kusto
   const objects = new Set<string>();
   const changes = new Set<string>();
   for (const each of found.values()) {
-    for (const [references, files] of [[each.changes, changes], [each.parts, objects]] as const) {
+    for (const [references, files] of [
+      [each.changes, changes],
+      [each.parts, objects],
+    ] as const) {
       for (const path of pathsOf(each, references)) {
         const part = inFolder(path);
         if (part === undefined) files.add(path);

@@ -30,21 +30,27 @@ export interface Layout {
 
 export function layoutOf(paths: readonly string[], reader: Reader, chosen: readonly Chosen[] = []): Layout {
   const { textAt, objectsAt } = reader;
-  const kustomizations = new Map(paths.filter(isKustomizationFile).flatMap((path) => {
-    const each = reader.kustomizationAt(posix.dirname(path));
-    return each === undefined ? [] : [[each.folder, each] as const];
-  }));
+  const kustomizations = new Map(
+    paths.filter(isKustomizationFile).flatMap((path) => {
+      const each = reader.kustomizationAt(posix.dirname(path));
+      return each === undefined ? [] : [[each.folder, each] as const];
+    }),
+  );
   const all = paths.filter(isChartFile).flatMap((path) => chartIn(path, objectsAt(path)) ?? []);
   const folders = new Set(all.map(({ folder }) => folder));
-  const charts = new Map(all
-    .filter(({ folder }) => !isPartOfChart(folders, folder) || chosen.some((each) => each.folder === folder))
-    .map((chart) => [chart.folder, chart]));
+  const charts = new Map(
+    all
+      .filter(({ folder }) => !isPartOfChart(folders, folder) || chosen.some((each) => each.folder === folder))
+      .map((chart) => [chart.folder, chart]),
+  );
   // Templates can lie anywhere in a chart (helm.sh/docs/chart_template_guide/accessing_files).
-  const isOfChart = (path: string): boolean => isChartFile(path) || isInFolders(folders, path)
-    && (isPartOfChart(folders, path) || TEMPLATE_ACTION.test(textAt(path)!));
-  const others = paths.filter((path) => (
-    !(isKustomizationFile(path) && kustomizations.get(posix.dirname(path))?.file === path) && !isOfChart(path)
-  ));
+  const isOfChart = (path: string): boolean =>
+    isChartFile(path) ||
+    (isInFolders(folders, path) && (isPartOfChart(folders, path) || TEMPLATE_ACTION.test(textAt(path)!)));
+  const others = paths.filter(
+    (path) =>
+      !(isKustomizationFile(path) && kustomizations.get(posix.dirname(path))?.file === path) && !isOfChart(path),
+  );
   const helmfiles = new Set(others.filter((path) => isHelmfile(path, textAt(path)!)));
   const manifests = others.filter((path) => !helmfiles.has(path) && !path.endsWith('.gotmpl'));
   const below = once(() => groupedByAll(manifests, foldersAbove));
@@ -58,7 +64,8 @@ export function layoutOf(paths: readonly string[], reader: Reader, chosen: reado
     used: new Set([...kustomizations.values()].flatMap(namedBy)),
     // Not among `paths`, which have a file that a link leads to only under one of its names.
     environmentsOf: ({ folder }) =>
-      reader.filesBelow(folder)
+      reader
+        .filesBelow(folder)
         .filter((path) => isEnvironment(pathIn(folder, path)) && !holdsObject(textAt(path) ?? '')),
     holdsObject: (path) => holdsObject(textAt(path)!),
   };
@@ -67,7 +74,7 @@ export function layoutOf(paths: readonly string[], reader: Reader, chosen: reado
 /** The unit that a tool makes of a folder. */
 export function unitAt(pointer: Pointer, layout: Layout): Rendered | Plain {
   const { folder, declared, variables, edits, applies, chart = { values: [] }, isRelease } = pointer;
-  const common = { name: folder, ...declared && { declared } };
+  const common = { name: folder, ...(declared && { declared }) };
   const isChart = layout.charts.has(folder) && (pointer.chart !== undefined || !layout.kustomizations.has(folder));
   if (isRelease || isChart) {
     const name = isRelease ? declared!.id : unitName({ folder, values: chart.values });
@@ -79,14 +86,15 @@ export function unitAt(pointer: Pointer, layout: Layout): Rendered | Plain {
       kind: 'kustomization',
       ...common,
       folder,
-      ...variables && { variables },
-      ...edits && { edits },
-      ...resources && { resources },
+      ...(variables && { variables }),
+      ...(edits && { edits }),
+      ...(resources && { resources }),
     };
   }
-  const files = layout.manifestsBelow(folder)
+  const files = layout
+    .manifestsBelow(folder)
     .filter((path) => !layout.used.has(path) && (applies === undefined || applies(pathIn(folder, path))));
-  return { kind: 'plain', ...common, files, ...variables && { variables } };
+  return { kind: 'plain', ...common, files, ...(variables && { variables }) };
 }
 
 /**
@@ -99,9 +107,9 @@ function builtByFlux({ folder, applies, edits }: Pointer, layout: Layout): strin
   const inner = new Set([...layout.kustomizations.keys()].filter((each) => foldersAbove(each).includes(folder)));
   if (inner.size === 0 && edits === undefined) return undefined;
   const resources = [...layout.manifestsBelow(folder), ...inner]
-    .filter((path) => (
-      !isInFolders(inner, path) && (inner.has(path) || /\.ya?ml$/.test(path) && layout.holdsObject(path))
-    ))
+    .filter(
+      (path) => !isInFolders(inner, path) && (inner.has(path) || (/\.ya?ml$/.test(path) && layout.holdsObject(path))),
+    )
     .map((path) => pathIn(folder, path))
     .sort();
   return resources.length === 0 ? undefined : resources;
@@ -134,15 +142,13 @@ export function guessedUnits(chart: Chart, layout: Layout): ChartUnit[] {
   if (chart.isLibrary) return [];
   const { folder } = chart;
   const environments = layout.environmentsOf(chart);
-  return [[], ...environments.map((file) => [file])].map((values) => (
-    {
-      kind: 'chart',
-      name: unitName({ folder, values }),
-      folder,
-      values,
-      ...environments.length > 0 && { isGuessed: true },
-    }
-  ));
+  return [[], ...environments.map((file) => [file])].map((values) => ({
+    kind: 'chart',
+    name: unitName({ folder, values }),
+    folder,
+    values,
+    ...(environments.length > 0 && { isGuessed: true }),
+  }));
 }
 
 /**
@@ -152,5 +158,5 @@ export function guessedUnits(chart: Chart, layout: Layout): ChartUnit[] {
 export function unreferencedIn({ kustomizations, used }: Layout, repository: string): (path: string) => boolean {
   const inner = new Set([...kustomizations.keys()].filter((folder) => folder !== repository));
   const folders = once(() => new Set([...kustomizations.keys(), ...[...used].map((path) => posix.dirname(path))]));
-  return (path) => isInFolders(inner, path) || kustomizations.has(repository) && folders().has(posix.dirname(path));
+  return (path) => isInFolders(inner, path) || (kustomizations.has(repository) && folders().has(posix.dirname(path)));
 }

@@ -8,8 +8,13 @@ import { counted } from '../../report/layout';
 import type { NotFetched } from '../fetch/source';
 import type { NotWritten } from '../render/run-program';
 
-const finding = (message: string, file: string, advice: string): Diagnostic =>
-  ({ rule: NOT_RENDERED, severity: 'question', message, advice, where: { file, line: 1, column: 1 } });
+const finding = (message: string, file: string, advice: string): Diagnostic => ({
+  rule: NOT_RENDERED,
+  severity: 'question',
+  message,
+  advice,
+  where: { file, line: 1, column: 1 },
+});
 
 const leftOut = (notProved: NotProved, file: string, advice: string, verb = 'is'): Diagnostic => ({
   ...finding(`${notProved.name} ${verb} not proved, because ${notProved.because}`, file, advice),
@@ -20,9 +25,10 @@ const leftOut = (notProved: NotProved, file: string, advice: string, verb = 'is'
 export const asNote = (found: Diagnostic): Diagnostic => ({ ...found, rule: LEFT_OUT, severity: 'warning' });
 
 /** The command that shows the unit's objects, or the tool's error. */
-const renderCommand = (unit: Rendered): string => unit.kind === 'chart'
-  ? ['helm template', shellWord(unit.folder), ...unit.values.map((file) => `--values ${shellWord(file)}`)].join(' ')
-  : `kustomize build ${shellWord(unit.folder)}`;
+const renderCommand = (unit: Rendered): string =>
+  unit.kind === 'chart'
+    ? ['helm template', shellWord(unit.folder), ...unit.values.map((file) => `--values ${shellWord(file)}`)].join(' ')
+    : `kustomize build ${shellWord(unit.folder)}`;
 
 const proveByHand = (unit: Rendered, options = ''): string =>
   `prove what comes out: ${renderCommand(unit)}${options} | npx cdk8s-stateful prove -`;
@@ -40,8 +46,10 @@ export const notRendered = (unit: Rendered, failure: NotWritten, where: Location
 function remedyFor(unit: Rendered, { cause }: NotWritten): string {
   if (cause === 'not installed') return `install ${unit.kind === 'chart' ? 'helm' : 'kustomize'}`;
   if (cause === undefined && unit.kind === 'chart' && unit.unknown !== undefined) {
-    return `if the chart needs the values of ${unit.unknown.join(' or ')}, which are not known here,`
-      + ' give it stand-ins for them among its other values';
+    return (
+      `if the chart needs the values of ${unit.unknown.join(' or ')}, which are not known here,` +
+      ' give it stand-ins for them among its other values'
+    );
   }
   // The command would lack the values and patches of the declaration, or the folder is not on the disk.
   if (unit.declared !== undefined && (unit.kind === 'chart' || unit.name !== unit.folder)) {
@@ -56,10 +64,11 @@ function remedyFor(unit: Rendered, { cause }: NotWritten): string {
  */
 export function lacksDependencies(unit: ChartUnit, gaps: readonly Gap[], where: Location): Diagnostic {
   const { failure } = gaps.find((gap) => gap.failure?.cause === 'failed') ?? gaps.find((gap) => gap.failure) ?? {};
-  const because = failure === undefined || failure.cause === 'not asked'
-    ? 'it cannot be rendered: the charts that it depends on are not in its folder charts'
-    : failure.reason;
-  const notProved = { name: unit.name, because, ...failure?.cause === 'not asked' && { needsFetch: true as const } };
+  const because =
+    failure === undefined || failure.cause === 'not asked'
+      ? 'it cannot be rendered: the charts that it depends on are not in its folder charts'
+      : failure.reason;
+  const notProved = { name: unit.name, because, ...(failure?.cause === 'not asked' && { needsFetch: true as const }) };
   return { ...leftOut(notProved, where.file, failure?.advice ?? addDependency(unit)), where };
 }
 
@@ -70,13 +79,20 @@ const addDependency = ({ folder }: Rendered): string =>
 export function notFetched({ name, declared }: Unit, { cause, reason, advice }: NotFetched): Diagnostic {
   const { where } = declared!.applier;
   const found = {
-    ...leftOut({ name, because: reason, ...cause === 'not asked' && { needsFetch: true } }, where.file, advice),
+    ...leftOut({ name, because: reason, ...(cause === 'not asked' && { needsFetch: true }) }, where.file, advice),
     where,
   };
   return cause === 'failed' ? found : asNote(found);
 }
 
-export function unknownUnit({ name, declared: { applier: { where } }, reason, advice }: UnknownUnit): Diagnostic {
+export function unknownUnit({
+  name,
+  declared: {
+    applier: { where },
+  },
+  reason,
+  advice,
+}: UnknownUnit): Diagnostic {
   return asNote({ ...leftOut({ name, because: reason }, where.file, advice), where });
 }
 
@@ -89,9 +105,9 @@ export function withoutValues({ declared, unknown = [] }: ChartUnit): Diagnostic
   const { where } = declared.applier;
   const because = 'they are encrypted or not in the repository, and the chart is rendered without them';
   const advice = 'if they set names, sizes, replicas or images, move these to the other values';
-  return unknown.map((each) => (
-    asNote({ ...leftOut({ name: `the values of ${each}`, because }, where.file, advice, 'are'), where })
-  ));
+  return unknown.map((each) =>
+    asNote({ ...leftOut({ name: `the values of ${each}`, because }, where.file, advice, 'are'), where }),
+  );
 }
 
 const BECAUSE: { readonly [cause in Gap['cause']]: string } = {
@@ -112,38 +128,47 @@ export function gapFinding(
   const [written] = reference.trim().split('\n');
   const name = cause === 'chart' || cause === 'dependency' ? `the chart ${written}` : written;
   const line = (textAt(file) ?? '').split('\n').findIndex((each) => each.replace(/#.*/, '').includes(written)) + 1;
-  const advice = failure?.advice ?? (cause === 'dependency' ? addDependency(unit)
-    : cause === 'missing' ? 'add it, or correct its name'
-      : proveByHand(unit, cause === 'plugin' ? ' --enable-alpha-plugins --enable-exec' : ''));
+  const advice =
+    failure?.advice ??
+    (cause === 'dependency'
+      ? addDependency(unit)
+      : cause === 'missing'
+        ? 'add it, or correct its name'
+        : proveByHand(unit, cause === 'plugin' ? ' --enable-alpha-plugins --enable-exec' : ''));
   const because = failure?.reason ?? BECAUSE[cause];
   const needsFetch = failure?.cause === 'not asked' && cause !== 'remote';
   const found: Diagnostic = {
     ...finding(`${name} is left out, because ${because}`, file, advice),
     where: { file, line: Math.max(1, line), column: 1 },
-    internal: { notProved: { name, because, ...needsFetch && { needsFetch } } },
+    internal: { notProved: { name, because, ...(needsFetch && { needsFetch }) } },
   };
   return isOpen || failure?.cause === 'failed' ? found : asNote(found);
 }
 
-export const switchedOff = ({ folder }: Rendered, file: string): Diagnostic => asNote(finding(
-  `the StatefulSet of the chart ${folder} is left out, because the chart's own values switch it off`,
-  file,
-  `name values that switch it on: --unit ${folder}=VALUES`,
-));
+export const switchedOff = ({ folder }: Rendered, file: string): Diagnostic =>
+  asNote(
+    finding(
+      `the StatefulSet of the chart ${folder} is left out, because the chart's own values switch it off`,
+      file,
+      `name values that switch it on: --unit ${folder}=VALUES`,
+    ),
+  );
 
-export const yttTemplate = (file: string): Diagnostic => asNote(
+export const yttTemplate = (file: string): Diagnostic =>
+  asNote(
+    leftOut(
+      { name: file, because: 'it is a template of ytt' },
+      file,
+      'prove what comes out: ytt -f FOLDER | npx cdk8s-stateful prove -',
+    ),
+  );
+
+export const variableWithoutValue = (variable: string, file: string): Diagnostic =>
   leftOut(
-    { name: file, because: 'it is a template of ytt' },
+    { name: file, because: `the variable ${variable} has no value in these files` },
     file,
-    'prove what comes out: ytt -f FOLDER | npx cdk8s-stateful prove -',
-  ),
-);
-
-export const variableWithoutValue = (variable: string, file: string): Diagnostic => leftOut(
-  { name: file, because: `the variable ${variable} has no value in these files` },
-  file,
-  `write a default, such as \${${variable}:=3}, or fill it in first: envsubst < FILE | npx cdk8s-stateful prove -`,
-);
+    `write a default, such as \${${variable}:=3}, or fill it in first: envsubst < FILE | npx cdk8s-stateful prove -`,
+  );
 
 /**
  * Flux, Argo CD or helmfile fetches a chart from elsewhere.
@@ -155,21 +180,25 @@ export function fetchedElsewhere(
   others: number,
 ): Diagnostic {
   const advice = 'add --fetch';
-  return asNote(others === 0
-    ? leftOut({ name, because: 'its chart is not here' }, path, advice)
-    : leftOut(
-      { name: `${name} and ${counted(others, 'other')}`, because: 'their charts are not here' },
-      path,
-      advice, 'are',
-    ));
+  return asNote(
+    others === 0
+      ? leftOut({ name, because: 'its chart is not here' }, path, advice)
+      : leftOut(
+          { name: `${name} and ${counted(others, 'other')}`, because: 'their charts are not here' },
+          path,
+          advice,
+          'are',
+        ),
+  );
 }
 
 /** @param file the cdk8s.yaml of an app whose output folder has no manifests */
-export const notSynthesized = (file: string, folder: string): Diagnostic => leftOut(
-  { name: folder === '.' ? 'this cdk8s app' : folder, because: 'it is not synthesized' },
-  file,
-  `run ${folder === '.' ? '' : `cd ${folder} && `}npx cdk8s synth`,
-);
+export const notSynthesized = (file: string, folder: string): Diagnostic =>
+  leftOut(
+    { name: folder === '.' ? 'this cdk8s app' : folder, because: 'it is not synthesized' },
+    file,
+    `run ${folder === '.' ? '' : `cd ${folder} && `}npx cdk8s synth`,
+  );
 
 /** A file or folder that was found and cannot be read. */
 export const notRead = ({ path, message }: { readonly path: string; readonly message: string }): Diagnostic =>
@@ -180,11 +209,13 @@ export function ignoredFiles(files: readonly { readonly path: string }[]): Diagn
   if (files.length === 0) return [];
   const [{ path }, ...others] = files;
   const named = others.length === 0 ? `${path} is` : `${path} and ${counted(others.length, 'other')} are`;
-  return [finding(
-    `${named} not compared, because git ignores such files, so there is no old version`,
-    path,
-    'compare two folders with plan OLD NEW. In a cdk8s project, write a cdk8s.yaml with the command that synthesizes, such as app: node main.js',
-  )];
+  return [
+    finding(
+      `${named} not compared, because git ignores such files, so there is no old version`,
+      path,
+      'compare two folders with plan OLD NEW. In a cdk8s project, write a cdk8s.yaml with the command that synthesizes, such as app: node main.js',
+    ),
+  ];
 }
 
 /** Among several units a template is not a mistake: another tool renders it. */
@@ -192,7 +223,7 @@ export const withoutTemplates = (found: Diagnostic): Diagnostic =>
   found.rule !== 'manifest/template' || found.where === undefined
     ? found
     : leftOut(
-      { name: found.where.file, because: 'it is a template' },
-      found.where.file,
-      'render it, and prove what comes out',
-    );
+        { name: found.where.file, because: 'it is a template' },
+        found.where.file,
+        'render it, and prove what comes out',
+      );

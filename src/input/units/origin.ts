@@ -1,6 +1,11 @@
 import type { Location } from '../../manifest/diagnostic';
 import {
-  isObject, type Json, type JsonObject, mapLists, type WrittenManifests, type WrittenObject,
+  isObject,
+  type Json,
+  type JsonObject,
+  mapLists,
+  type WrittenManifests,
+  type WrittenObject,
 } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 
@@ -32,24 +37,27 @@ export const withFields = (object: WrittenObject, fields: Partial<WrittenObject>
  * @param written the objects in those files of the unit that may be parts of one, patches last
  */
 export function placesInParts(
-  written: (object: WrittenObject) => readonly WrittenObject[], otherwise: Location,
+  written: (object: WrittenObject) => readonly WrittenObject[],
+  otherwise: Location,
 ): FieldLocator {
   return (object) => {
     // kustomize can add a prefix and a suffix to a name.
-    const namesakes = written(object)
-      .filter(({ kind, name }) => kind === object.kind && name !== '' && object.name.includes(name));
+    const namesakes = written(object).filter(
+      ({ kind, name }) => kind === object.kind && name !== '' && object.name.includes(name),
+    );
     const longest = Math.max(...namesakes.map(({ name }) => name.length));
     const parts = namesakes.filter(({ name }) => name.length === longest);
     return (...path) => {
-      const found = parts.map((part) => ({ part, path: inPart(part.raw, object.raw, path) }))
+      const found = parts
+        .map((part) => ({ part, path: inPart(part.raw, object.raw, path) }))
         .map(({ part, path: own }) => ({ part, own, ...reachIn(part.raw, own) }));
       const deepest = Math.max(...found.map(({ depth }) => depth));
       const known = found.filter(({ depth }) => depth === deepest);
       // A value is written in the last file that changes it. A missing field belongs to the first file, which defines
       // the object.
-      const changes = known.filter(({ value }, index) => (
-        index === 0 || JSON.stringify(value) !== JSON.stringify(known[index - 1].value)
-      ));
+      const changes = known.filter(
+        ({ value }, index) => index === 0 || JSON.stringify(value) !== JSON.stringify(known[index - 1].value),
+      );
       const best = deepest === path.length && known.some(({ value }) => !isObject(value)) ? changes.at(-1) : known[0];
       return best === undefined ? otherwise : best.part.at(...best.own);
     };
@@ -62,9 +70,8 @@ function inPart(part: JsonObject, whole: JsonObject, path: Path): Path {
   return path.map((step) => {
     const item = field(at, step);
     const name = field(item, 'name');
-    const same = Array.isArray(inside) && name !== undefined
-      ? inside.findIndex((each) => field(each, 'name') === name)
-      : -1;
+    const same =
+      Array.isArray(inside) && name !== undefined ? inside.findIndex((each) => field(each, 'name') === name) : -1;
     const own = same < 0 ? step : same;
     [inside, at] = [field(inside, own), item];
     return own;
@@ -83,7 +90,10 @@ const SOURCE = /^# Source: (.+)$/;
 export type Templates = (source: string) => { readonly file: string; readonly lines: readonly string[] };
 
 function sourceAbove(output: readonly string[], line: number): string {
-  const above = output.slice(0, line).reverse().find((each) => SOURCE.test(each));
+  const above = output
+    .slice(0, line)
+    .reverse()
+    .find((each) => SOURCE.test(each));
   return SOURCE.exec(above ?? '')?.[1] ?? '';
 }
 
@@ -110,7 +120,8 @@ export function placeInTemplates(output: string, line: number, templates: Templa
   const key = wanted.slice(0, wanted.indexOf(':') + 1);
   const trimmed = lines.map((each) => each.trim());
   const distance = (at: number): number => Math.abs(at - trimmed.indexOf(kind ?? ''));
-  const [found = 0] = trimmed.flatMap((each, at) => key !== '' && each.startsWith(key) ? at : [])
+  const [found = 0] = trimmed
+    .flatMap((each, at) => (key !== '' && each.startsWith(key) ? at : []))
     .sort((a, b) => distance(a) - distance(b));
   return { file, line: found + 1, column: 1 };
 }
@@ -127,11 +138,14 @@ export function placeOfError(error: string, templates: Templates): Location {
 
 /** Looks for the fields of the path one after the other, from the line with the object's kind on. */
 function placeIn(template: readonly string[], kind: string, path: Path): Pick<Location, 'line' | 'column'> {
-  let found = Math.max(0, template.findIndex((line) => line.trim() === `kind: ${kind}`));
+  let found = Math.max(
+    0,
+    template.findIndex((line) => line.trim() === `kind: ${kind}`),
+  );
   for (const step of path.filter((each) => typeof each === 'string')) {
-    const next = template.findIndex((line, number) => (
-      number > found && line.trimStart().replace(/^- /, '').startsWith(`${step}:`)
-    ));
+    const next = template.findIndex(
+      (line, number) => number > found && line.trimStart().replace(/^- /, '').startsWith(`${step}:`),
+    );
     if (next < 0) break;
     found = next;
   }
@@ -139,10 +153,7 @@ function placeIn(template: readonly string[], kind: string, path: Path): Pick<Lo
 }
 
 /** Follows a path into a value as far as it exists. Returns the number of steps and the value there. */
-function reachIn(
-  value: Json | undefined,
-  path: Path,
-): { readonly depth: number; readonly value: Json | undefined } {
+function reachIn(value: Json | undefined, path: Path): { readonly depth: number; readonly value: Json | undefined } {
   let at = value;
   for (const [depth, step] of path.entries()) {
     const next = field(at, step) as Json | undefined;

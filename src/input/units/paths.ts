@@ -1,7 +1,7 @@
 import { posix, sep } from 'path';
 
 /** A path with `/` between folders, as all paths of units have it. */
-export const withSlashes = (path: string): string => sep === '/' ? path : path.replaceAll(sep, '/');
+export const withSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/'));
 
 /** A relative path without empty names, `.` or `..`. Most are such, and `posix.join` takes long to see that. */
 const NORMAL = /^[^./][^/]*(?:\/[^./][^/]*)*$/;

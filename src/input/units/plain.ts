@@ -34,25 +34,29 @@ function split(files: readonly string[], defined: Defined, folders: Folders): Pl
   const folder = commonFolder(files);
   const isTaken = folders.taken.has(folder);
   if (!isTaken && !definesTwice(files, defined)) return [{ kind: 'plain', name: folder, files }];
-  const [direct, below] = [true, false].map((isDirect) => (
-    files.filter((file) => (posix.dirname(file) === folder) === isDirect)
-  ));
+  const [direct, below] = [true, false].map((isDirect) =>
+    files.filter((file) => (posix.dirname(file) === folder) === isDirect),
+  );
   const isOne = !isTaken && (folders.named.includes(folder) || !definesTwice(direct, defined));
-  const here: Plain[] = isOne && direct.length > 0 ? [{ kind: 'plain', name: folder, files: direct }]
-    : direct.map((file) => ({ kind: 'plain', name: file, files: [file] }));
+  const here: Plain[] =
+    isOne && direct.length > 0
+      ? [{ kind: 'plain', name: folder, files: direct }]
+      : direct.map((file) => ({ kind: 'plain', name: file, files: [file] }));
   const inside = groupedBy(below, (file) => posix.relative(folder, file).split('/')[0]);
   return [...here, ...[...inside.values()].flatMap((each) => split(each, defined, folders))];
 }
 
 /** The deepest folder that all files are in. */
 function commonFolder(files: readonly string[]): string {
-  return files.map((file) => posix.dirname(file)).reduce((common, folder) => {
-    let shared = common;
-    while (shared !== folder && !folder.startsWith(shared === '.' || shared === '/' ? '' : `${shared}/`)) {
-      shared = posix.dirname(shared);
-    }
-    return shared;
-  });
+  return files
+    .map((file) => posix.dirname(file))
+    .reduce((common, folder) => {
+      let shared = common;
+      while (shared !== folder && !folder.startsWith(shared === '.' || shared === '/' ? '' : `${shared}/`)) {
+        shared = posix.dirname(shared);
+      }
+      return shared;
+    });
 }
 
 /**
@@ -61,8 +65,9 @@ function commonFolder(files: readonly string[]): string {
  */
 function definedIn(file: ManifestFile): string[] {
   const { others, ...lists } = readManifests([file]).manifests;
-  return [...Object.values(lists).flat(), ...others.filter(isWorkload)]
-    .map(({ kind, namespace, name }) => JSON.stringify([kind, namespace, name]));
+  return [...Object.values(lists).flat(), ...others.filter(isWorkload)].map(({ kind, namespace, name }) =>
+    JSON.stringify([kind, namespace, name]),
+  );
 }
 
 function definesTwice(files: readonly string[], defined: Defined): boolean {

@@ -6,7 +6,8 @@ import { randomValue } from '../../manifest/random-value';
 import { object, text } from '../../manifest/values';
 
 /** Sprig's functions whose results differ from run to run (helm.sh/docs/chart_template_guide/function_list). */
-export const RANDOM = /\b(?:rand(?:Alpha(?:Num)?|Numeric|Ascii|Bytes|Int)|uuidv4|shuffle|gen(?:CA|\w*Cert|PrivateKey)\w*|htpasswd|bcrypt|encryptAES)\b/;
+export const RANDOM =
+  /\b(?:rand(?:Alpha(?:Num)?|Numeric|Ascii|Bytes|Int)|uuidv4|shuffle|gen(?:CA|\w*Cert|PrivateKey)\w*|htpasswd|bcrypt|encryptAES)\b/;
 export const CLOCK = /(?:\{\{-?|[(=])\s*now\s*(?:[|)]|-?\}\})|\b(?:date\w*|unixEpoch) [^{}]{0,60}\bnow\b/;
 
 /** Whether an output may have the present time, as a date or in seconds. Waiting for another second takes long. */
@@ -56,24 +57,31 @@ function mask(one: Json | undefined, other: Json | undefined, field: string): Js
   const parts = one.split(separator);
   if (field === 'caBundle') return encoded(STABLE);
   if (parts.length !== others.length || one.includes('-----BEGIN ')) return STABLE;
-  return parts.map((part, at) => part === others[at] ? part : STABLE).join(separator);
+  return parts.map((part, at) => (part === others[at] ? part : STABLE)).join(separator);
 }
 
 const encoded = (value: string): string => Buffer.from(value).toString('base64');
 
 /** The fields `data` and `stringData`. Certificates that a chart makes are replaced together with their users. */
 function maskSecret(
-  one: JsonObject, other: JsonObject, next: string | undefined, regenerated: Regenerated[],
+  one: JsonObject,
+  other: JsonObject,
+  next: string | undefined,
+  regenerated: Regenerated[],
 ): JsonObject {
-  return Object.fromEntries(['data', 'stringData'].filter((field) => isObject(one[field])).map((field) => {
-    const entries = Object.entries(object(one, field)).map(([key, value]) => {
-      if (value === object(other, field)[key]) return [key, value];
-      const plain = field === 'data' ? Buffer.from(String(value), 'base64').toString() : String(value);
-      const isNew = next !== undefined && !plain.includes('-----BEGIN ');
-      if (isNew) regenerated.push({ secret: text(object(one, 'metadata'), 'name'), key });
-      const word = isNew ? randomValue(next) : STABLE;
-      return [key, field === 'data' ? encoded(word) : word];
-    });
-    return [field, Object.fromEntries(entries)];
-  }));
+  return Object.fromEntries(
+    ['data', 'stringData']
+      .filter((field) => isObject(one[field]))
+      .map((field) => {
+        const entries = Object.entries(object(one, field)).map(([key, value]) => {
+          if (value === object(other, field)[key]) return [key, value];
+          const plain = field === 'data' ? Buffer.from(String(value), 'base64').toString() : String(value);
+          const isNew = next !== undefined && !plain.includes('-----BEGIN ');
+          if (isNew) regenerated.push({ secret: text(object(one, 'metadata'), 'name'), key });
+          const word = isNew ? randomValue(next) : STABLE;
+          return [key, field === 'data' ? encoded(word) : word];
+        });
+        return [field, Object.fromEntries(entries)];
+      }),
+  );
 }

@@ -27,7 +27,7 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
   const { gaps } = chart;
   const without = gaps.map((gap) => gapFinding(unit, gap, false, textAt));
   const mayHold = (path: string): boolean =>
-    path.endsWith('.tgz') || !NO_TEMPLATE.test(path) && textAt(path)?.includes(SET) === true;
+    path.endsWith('.tgz') || (!NO_TEMPLATE.test(path) && textAt(path)?.includes(SET) === true);
   if (!isAsked && ![...chart.files.values()].some(mayHold)) return { leftOut: without };
   // helm would also read values from outside of the repository, or from another machine.
   const foreign = unit.values.find((values) => textAt(values) === undefined);
@@ -39,14 +39,14 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
   }
   const templates = templatesOf(chart, where.file, reader);
   // A comparison has to see that a set is switched off.
-  const wantsSet = !isAsked && [...chart.files].some(([name, path]) => (
-    name.startsWith('templates/') && mayHoldSet(textAt(path) ?? '')
-  ));
+  const wantsSet =
+    !isAsked &&
+    [...chart.files].some(([name, path]) => name.startsWith('templates/') && mayHoldSet(textAt(path) ?? ''));
   const { used, rendered } = renderChart(unit, chart, wantsSet, reader);
   const about = {
     gaps,
     chart: text(reader.objectsAt(where.file)[0] ?? {}, 'name'),
-    ...rendered.refusal && { refusal: rendered.refusal },
+    ...(rendered.refusal && { refusal: rendered.refusal }),
   };
   if (rendered.reason !== undefined) {
     const isLacking = gaps.length > 0 && rendered.cause === undefined;
@@ -54,8 +54,8 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
       ? lacksDependencies(unit, gaps, where)
       : notRendered(unit, rendered, placeOfError(rendered.reason, templates));
     // The values that were guessed need not be all that the chart requires.
-    const isExpected = unit.isGuessed && rendered.cause === undefined
-      && !gaps.some(({ failure }) => failure?.cause === 'failed');
+    const isExpected =
+      unit.isGuessed && rendered.cause === undefined && !gaps.some(({ failure }) => failure?.cause === 'failed');
     return { ...about, leftOut: [isExpected ? asNote(finding) : finding] };
   }
   const result = readRendered(used, rendered.output, reader, {
@@ -66,20 +66,22 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
     placeOfLine: (output, line) => placeInTemplates(output, line, templates),
   });
   if (result.read === undefined) return result;
-  const isSwitchedOff = wantsSet && hasOwnValues(used) && !unit.isGuessed
-    && result.read.manifests.statefulSets.length === 0;
+  const isSwitchedOff =
+    wantsSet && hasOwnValues(used) && !unit.isGuessed && result.read.manifests.statefulSets.length === 0;
   const diagnostics = [
     ...result.read.diagnostics.map(asHelmInstalls),
-    ...isSwitchedOff ? [switchedOff(unit, where.file)] : [],
+    ...(isSwitchedOff ? [switchedOff(unit, where.file)] : []),
   ];
-  const read = { ...result.read, diagnostics, ...hasOwnValues(used) ? { hasChartDefaults: true as const } : {} };
+  const read = { ...result.read, diagnostics, ...(hasOwnValues(used) ? { hasChartDefaults: true as const } : {}) };
   const crds = isAsked && rendered.crds ? definitionsIn(rendered.crds, where, reader) : [];
-  return { ...result, ...about, read, regenerated: rendered.regenerated, ...crds.length > 0 && { crds } };
+  return { ...result, ...about, read, regenerated: rendered.regenerated, ...(crds.length > 0 && { crds }) };
 }
 
 function definitionsIn(content: string, where: Location, { parser }: Reader): WrittenObject[] {
-  return parser.manifestsIn(where.file, content).manifests.others
-    .filter((each) => isKind(each, 'CustomResourceDefinition')).map((each) => withPlace(each, () => () => where));
+  return parser
+    .manifestsIn(where.file, content)
+    .manifests.others.filter((each) => isKind(each, 'CustomResourceDefinition'))
+    .map((each) => withPlace(each, () => () => where));
 }
 
 /** Files of a chart that mention kinds and do not make objects of them. */
@@ -94,15 +96,21 @@ const MOST_TRIES = 5;
 
 /** A chart that refuses its own values, or has no StatefulSet with them, is tried with the values of its tests. */
 function renderChart(
-  unit: ChartUnit, chart: WholeChart, wantsSet: boolean, reader: Reader,
+  unit: ChartUnit,
+  chart: WholeChart,
+  wantsSet: boolean,
+  reader: Reader,
 ): { readonly used: ChartUnit; readonly rendered: ChartOutput } {
   const render = (each: ChartUnit): ChartOutput =>
     chartOutput(unit.folder, each, chart, reader, unit.declared !== undefined);
   const isEnough = (written: ChartOutput): boolean =>
     written.reason === undefined && (!wantsSet || mayHoldSet(written.output));
   let best = { used: unit, rendered: render(unit) };
-  if (!hasOwnValues(unit) || best.rendered.reason !== undefined && best.rendered.cause !== undefined) return best;
-  for (const name of [...chart.files.keys()].filter((each) => CI_VALUES.test(each)).sort().slice(0, MOST_TRIES)) {
+  if (!hasOwnValues(unit) || (best.rendered.reason !== undefined && best.rendered.cause !== undefined)) return best;
+  for (const name of [...chart.files.keys()]
+    .filter((each) => CI_VALUES.test(each))
+    .sort()
+    .slice(0, MOST_TRIES)) {
     if (isEnough(best.rendered)) break;
     const values = [chart.files.get(name)!];
     const used = { ...unit, values, name: unitName({ folder: unit.folder, values }) };

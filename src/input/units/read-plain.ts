@@ -30,11 +30,14 @@ function harmlessRepetitions(
   scopeOf: (path: string) => string,
 ): ReadonlySet<Diagnostic> {
   const others = new Set(manifests.others);
-  return new Set(repeated
-    .filter(({ first, diagnostic }) => (
-      others.has(first) && scopeOf(first.at('metadata', 'name').file) !== scopeOf(diagnostic.where!.file)
-    ))
-    .map(({ diagnostic }) => diagnostic));
+  return new Set(
+    repeated
+      .filter(
+        ({ first, diagnostic }) =>
+          others.has(first) && scopeOf(first.at('metadata', 'name').file) !== scopeOf(diagnostic.where!.file),
+      )
+      .map(({ diagnostic }) => diagnostic),
+  );
 }
 
 /**
@@ -43,11 +46,13 @@ function harmlessRepetitions(
  * @param isAsked whether it is read also without such a file. Then mistakes are reported in all manifests.
  */
 export function readPlain(
-  { name, variables, written, declared }: Plain, files: readonly ManifestFile[], isAsked: boolean,
+  { name, variables, written, declared }: Plain,
+  files: readonly ManifestFile[],
+  isAsked: boolean,
 ): UnitResult {
   const matter = ({ bytes }: ManifestFile): boolean => {
     const text = textOf(bytes);
-    return !isList(text) && (isAsked && namesKind(text) || mayHoldSet(text));
+    return !isList(text) && ((isAsked && namesKind(text)) || mayHoldSet(text));
   };
   const ofSets = new Set(files.filter(matter).map(({ path }) => path));
   if (ofSets.size === 0 && !isAsked) return {};
@@ -59,7 +64,11 @@ export function readPlain(
     each.where !== undefined && ofSets.has(each.where.file) && !harmless.has(each);
   const diagnostics = read.diagnostics.filter(matters).map(withoutTemplates);
   const manifests = substitutes(declared, variables)
-    ? markDamagedScripts(read.manifests, files.map(({ bytes }) => textOf(bytes)), variables)
+    ? markDamagedScripts(
+        read.manifests,
+        files.map(({ bytes }) => textOf(bytes)),
+        variables,
+      )
     : read.manifests;
   return {
     read: { unit: name, needsOthers: declared !== undefined, files: files.length, ...read, manifests, diagnostics },

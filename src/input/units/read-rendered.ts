@@ -22,7 +22,10 @@ export interface Origin {
 
 /** Reads the objects that kustomize or helm wrote. */
 export function readRendered(
-  { name, folder, declared }: Rendered, output: string, { parser }: Reader, origin: Origin,
+  { name, folder, declared }: Rendered,
+  output: string,
+  { parser }: Reader,
+  origin: Origin,
 ): UnitResult {
   const { file, files, variables, without, placesIn, placeOfLine } = origin;
   const { text, missing } = fillIn(output, variables);

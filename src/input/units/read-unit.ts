@@ -29,17 +29,23 @@ export function readUnit(written: Unit, reading: Reading): UnitResult {
   const { reader, layout, isAsked, variables } = reading;
   const unit = 'variables' in written ? { ...written, variables: { ...variables, ...written.variables } } : written;
   switch (unit.kind) {
-    case 'plain': return readPlain(unit, manifestsAt(unit.files, reader, layout), isAsked);
-    case 'kustomization': return readKustomization(unit, reader, isAsked);
-    case 'chart': return readChart(unit, reader, isAsked);
-    case 'helmfile': return readHelmfile(unit, reader, layout);
-    case 'remote': return readRemote(unit, reading);
-    case 'unknown': return { leftOut: [unknownUnit(unit)] };
+    case 'plain':
+      return readPlain(unit, manifestsAt(unit.files, reader, layout), isAsked);
+    case 'kustomization':
+      return readKustomization(unit, reader, isAsked);
+    case 'chart':
+      return readChart(unit, reader, isAsked);
+    case 'helmfile':
+      return readHelmfile(unit, reader, layout);
+    case 'remote':
+      return readRemote(unit, reading);
+    case 'unknown':
+      return { leftOut: [unknownUnit(unit)] };
   }
 }
 
 export const isManifest = (path: string, { named, textAt }: Reader, layout: Layout): boolean =>
-  named.includes(path) || layout.holdsObject(path) && !isYttTemplate(textAt(path)!);
+  named.includes(path) || (layout.holdsObject(path) && !isYttTemplate(textAt(path)!));
 
 export const manifestsAt = (paths: readonly string[], reader: Reader, layout: Layout): ManifestFile[] =>
   paths.filter((path) => isManifest(path, reader, layout)).map((path) => ({ path, bytes: reader.bytesAt(path)! }));
@@ -52,11 +58,13 @@ function readRemote(unit: RemoteUnit, reading: Reading): UnitResult {
   const pointer = { ...unit.pointerIn(opened.folder, opened.digest), declared };
   if (!reader.exists(pointer.folder)) {
     return {
-      leftOut: [notFetched(unit, {
-        cause: 'failed',
-        reason: 'its path is not in its source',
-        advice: 'correct the path or the revision',
-      })],
+      leftOut: [
+        notFetched(unit, {
+          cause: 'failed',
+          reason: 'its path is not in its source',
+          advice: 'correct the path or the revision',
+        }),
+      ],
     };
   }
   const files = pointer.isRelease
@@ -69,14 +77,14 @@ function readRemote(unit: RemoteUnit, reading: Reading): UnitResult {
     found.where !== undefined && reader.isAdded(found.where.file) ? { ...found, where: declared.applier.where } : found;
   return {
     ...rest,
-    ...leftOut && { leftOut: leftOut.map(located) },
-    ...read && {
+    ...(leftOut && { leftOut: leftOut.map(located) }),
+    ...(read && {
       read: {
         ...read,
         manifests: withPlaces(read.manifests, () => () => declared.applier.where),
         diagnostics: read.diagnostics.map(located),
       },
-    },
+    }),
   };
 }
 

@@ -28,15 +28,17 @@ export interface ReadUnits {
 
 /** @param chosen the folders of `--unit` */
 export function readUnits(
-  files: readonly ManifestFile[], around: Surroundings, chosen: readonly Chosen[] = [],
+  files: readonly ManifestFile[],
+  around: Surroundings,
+  chosen: readonly Chosen[] = [],
 ): ReadUnits {
   const repository = repositoryUnits(files, around, chosen);
   const { reader, layout, plain, rest, unreferenced } = repository;
   const pointed = repository.pointed.filter((unit) => unit.files.length > 0);
   const aside = readAside(repository);
   const releases = readReleases(repository);
-  const isOne = pointed.length + repository.rendered.length + aside.length + unitsIn(releases).length === 0
-    && plain.length <= 1;
+  const isOne =
+    pointed.length + repository.rendered.length + aside.length + unitsIn(releases).length === 0 && plain.length <= 1;
   const manifests = manifestsAt(rest, reader, layout);
   const results = isOne
     ? [around.isWhole ? readWhole(manifests, plain[0], around.repository) : readOnly(manifests, plain[0]?.written)]
@@ -70,31 +72,44 @@ function distinct<U extends Rendered | Plain>(units: readonly U[]): U[] {
 function withDistinctNames<U extends Unit>(units: readonly U[]): U[] {
   const renamed = (all: readonly U[], suffixOf: (unit: U) => string): U[] => {
     const byName = groupedBy(all, ({ name }) => name);
-    return all.map((unit) => byName.get(unit.name)!.length === 1 || unit.declared === undefined
-      ? unit
-      : { ...unit, name: `${unit.name} + ${suffixOf(unit)}` });
+    return all.map((unit) =>
+      byName.get(unit.name)!.length === 1 || unit.declared === undefined
+        ? unit
+        : { ...unit, name: `${unit.name} + ${suffixOf(unit)}` },
+    );
   };
-  return renamed(renamed(units, (unit) => {
-    const { applier: { where }, id } = unit.declared!;
-    const folder = 'folder' in unit ? unit.folder : unit.name;
-    return unit.name === id ? clusterOf(unit) : `${posix.relative(folder, where.file)}:${id.replace(/^.*[ /]/, '')}`;
-  }), clusterOf);
+  return renamed(
+    renamed(units, (unit) => {
+      const {
+        applier: { where },
+        id,
+      } = unit.declared!;
+      const folder = 'folder' in unit ? unit.folder : unit.name;
+      return unit.name === id ? clusterOf(unit) : `${posix.relative(folder, where.file)}:${id.replace(/^.*[ /]/, '')}`;
+    }),
+    clusterOf,
+  );
 }
 
 /** Releases and the other units from elsewhere. Without `--fetch`, only those of the repository's own charts. */
 function readReleases({ all, reader, layout, inputsOf, read, childrenOf }: RepositoryUnits): UnitResult[] {
   const fetches = reader.fetch !== NO_FETCH;
   const charts = [...layout.charts.keys()].map((folder) => posix.basename(posix.resolve(folder)));
-  const mayRelease = (unit: Unit): boolean => unit.kind === 'remote' ? fetches : inputsOf(unit).some((path) => {
-    const text = reader.textAt(path) ?? '';
-    if (unit.kind === 'helmfile') return fetches || mayHoldSet(text) && /(?:^|\/)templates\//.test(path);
-    return text.includes('helm.toolkit.fluxcd.io/')
-      && (fetches || text.includes('GitRepository') && charts.some((name) => text.includes(name)));
-  });
+  const mayRelease = (unit: Unit): boolean =>
+    unit.kind === 'remote'
+      ? fetches
+      : inputsOf(unit).some((path) => {
+          const text = reader.textAt(path) ?? '';
+          if (unit.kind === 'helmfile') return fetches || (mayHoldSet(text) && /(?:^|\/)templates\//.test(path));
+          return (
+            text.includes('helm.toolkit.fluxcd.io/') &&
+            (fetches || (text.includes('GitRepository') && charts.some((name) => text.includes(name))))
+          );
+        });
   const parents = all.filter(mayRelease);
   const found = new Set<Unit>(fetches ? all.filter(({ kind }) => kind === 'remote' || kind === 'unknown') : []);
   for (const parent of parents) {
-    for (const child of childrenOf(parent).filter(({ kind }) => fetches || kind !== 'remote' && kind !== 'unknown')) {
+    for (const child of childrenOf(parent).filter(({ kind }) => fetches || (kind !== 'remote' && kind !== 'unknown'))) {
       found.add(child);
       if (mayRelease(child)) parents.push(child);
     }

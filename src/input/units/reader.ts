@@ -41,9 +41,9 @@ export interface Parser {
 
 export function newParser(): Parser {
   const objects = cached(objectsIn);
-  const manifests = cached((path: string) => (
-    cached((text: string) => readManifests([{ path, bytes: Buffer.from(text) }]))
-  ));
+  const manifests = cached((path: string) =>
+    cached((text: string) => readManifests([{ path, bytes: Buffer.from(text) }])),
+  );
   return { objectsIn: objects, manifestsIn: (path, text) => manifests(path)(text) };
 }
 
@@ -55,7 +55,8 @@ export function cached<V>(make: (key: string) => V): (key: string) => V {
   };
 }
 
-export type Opened = { readonly folder: string; readonly digest?: string; readonly failure?: undefined }
+export type Opened =
+  | { readonly folder: string; readonly digest?: string; readonly failure?: undefined }
   | { readonly failure: NotFetched };
 
 export interface Reader extends Surroundings, RepositoryFiles {
@@ -82,7 +83,7 @@ export function readerOf(files: readonly ManifestFile[], around: Surroundings): 
   const folders = new Set<string>();
   const isAdded = (path: string): boolean => isBelow(elsewhere, path);
   const ofRepository = cached((path) => known.get(path) ?? around.bytesAt(path));
-  const bytesAt = (path: string): Uint8Array | undefined => isAdded(path) ? added.get(path) : ofRepository(path);
+  const bytesAt = (path: string): Uint8Array | undefined => (isAdded(path) ? added.get(path) : ofRepository(path));
   const textAt = (path: string): string | undefined => {
     const bytes = bytesAt(path);
     return bytes && textOf(bytes);
@@ -108,10 +109,10 @@ export function readerOf(files: readonly ManifestFile[], around: Surroundings): 
     objectsAt,
     add,
     isAdded,
-    exists: (path) => isAdded(path) ? added.has(path) || folders.has(path) : known.has(path) || around.exists(path),
-    filesBelow: cached((folder) => (
-      isAdded(folder) ? [...added.keys()].filter((path) => isBelow(folder, path)) : around.filesBelow(folder)
-    )),
+    exists: (path) => (isAdded(path) ? added.has(path) || folders.has(path) : known.has(path) || around.exists(path)),
+    filesBelow: cached((folder) =>
+      isAdded(folder) ? [...added.keys()].filter((path) => isBelow(folder, path)) : around.filesBelow(folder),
+    ),
     kustomizationAt: cached((folder) => {
       const isThere = (path: string): boolean => known.has(path) || added.has(path);
       const paths = isThere(folder) ? [] : KUSTOMIZATION_FILES.map((name) => posix.join(folder, name));
@@ -121,7 +122,7 @@ export function readerOf(files: readonly ManifestFile[], around: Surroundings): 
     open: (source) => {
       const fetched = around.fetch(source);
       if (fetched.failure !== undefined) return fetched;
-      return { folder: add(JSON.stringify(source), fetched.files), ...fetched.digest && { digest: fetched.digest } };
+      return { folder: add(JSON.stringify(source), fetched.files), ...(fetched.digest && { digest: fetched.digest }) };
     },
   };
 }

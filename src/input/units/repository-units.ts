@@ -45,14 +45,22 @@ export interface RepositoryUnits extends Pick<Units, 'rendered' | 'pointed'> {
 
 /** @param chosen the folders of `--unit` */
 export function repositoryUnits(
-  files: readonly ManifestFile[], around: Surroundings, chosen: readonly Chosen[],
+  files: readonly ManifestFile[],
+  around: Surroundings,
+  chosen: readonly Chosen[],
 ): RepositoryUnits {
   const { named, repository, isWhole = false } = around;
   const reader = readerOf(files, around);
   const paths = files.map(({ path }) => path);
   const whole = layoutOf(paths, reader, chosen);
   const without = (some: ReadonlySet<string>): Layout =>
-    some.size === 0 ? whole : layoutOf(paths.filter((path) => !some.has(path)), reader, chosen);
+    some.size === 0
+      ? whole
+      : layoutOf(
+          paths.filter((path) => !some.has(path)),
+          reader,
+          chosen,
+        );
   const inputsOf = inputsIn(reader, whole);
   const declaring = new Set(paths.filter((path) => mayDeclare(reader.textAt(path)!)));
 
@@ -68,8 +76,7 @@ export function repositoryUnits(
     inputsOf,
     lookup,
     read: (unit) => read(unit).read,
-  })
-    .flatMap((target) => withinReach(target, reader));
+  }).flatMap((target) => withinReach(target, reader));
   const pointers = targets.filter(isPointer);
   const testData = testDataIn(paths, byName, [...named, ...[...pointers, ...chosen].map(({ folder }) => folder)]);
   const layout = testData.length === byName.size ? applied : without(new Set(testData));
@@ -78,30 +85,34 @@ export function repositoryUnits(
   const rest = [...found.rest, ...found.unreferenced.filter((path) => named.includes(path))];
   const taken = [
     ...found.rendered.map(({ folder }) => folder),
-    ...found.pointed.flatMap((unit) => unit.files.length > 0 ? unit.name : []),
+    ...found.pointed.flatMap((unit) => (unit.files.length > 0 ? unit.name : [])),
   ];
   const plain = plainUnits(manifestsAt(rest, reader, layout), {
     named: isWhole || taken.length > 0 ? [] : named,
     taken: new Set(taken),
   });
   const elsewhere = [
-    ...targets.flatMap((target) => isPointer(target) ? [] : [target]),
+    ...targets.flatMap((target) => (isPointer(target) ? [] : [target])),
     ...helmfileUnits(layout, reader),
   ];
   const all = [...plain, ...found.pointed, ...found.rendered, ...elsewhere];
-  unitsByFile = once(() => groupedByAll(all, (unit) => unit.kind === 'helmfile' ? [] : inputsOf(unit)));
+  unitsByFile = once(() => groupedByAll(all, (unit) => (unit.kind === 'helmfile' ? [] : inputsOf(unit))));
 
   const isFollowed = new Set(all);
   const childrenOf = perObject((parent: Unit): Unit[] => {
     const context = { reader, parent, find: (...object: [string, string, string]) => lookup(parent, ...object) };
     const isDeclaring = isFollowed.has(parent) && inputsOf(parent).some((path) => declaring.has(path));
     const result = read(parent);
-    return (result.targets ?? (result.read?.manifests.others ?? []).flatMap((written) => (
-      isHelmRelease(written) ? [releaseTarget(written, context)] : isDeclaring ? [] : targetsOf(written, context)
-    ))).flatMap((target) => isPointer(target) && target.isRelease ? [target] : withinReach(target, reader))
-      .flatMap((target) => (
-        !isPointer(target) ? [target] : target.declared === undefined ? [] : [unitAt(target, whole)]
-      ));
+    return (
+      result.targets ??
+      (result.read?.manifests.others ?? []).flatMap((written) =>
+        isHelmRelease(written) ? [releaseTarget(written, context)] : isDeclaring ? [] : targetsOf(written, context),
+      )
+    )
+      .flatMap((target) => (isPointer(target) && target.isRelease ? [target] : withinReach(target, reader)))
+      .flatMap((target) =>
+        !isPointer(target) ? [target] : target.declared === undefined ? [] : [unitAt(target, whole)],
+      );
   });
   const unreferenced = found.unreferenced.filter((path) => !named.includes(path));
   return {
@@ -123,12 +134,14 @@ export function repositoryUnits(
 
 /** Reading a unit can need objects of another, for its variables. */
 function readingOf(
-  reader: Reader, layout: Layout, unitsWith: (path: string) => readonly Unit[],
+  reader: Reader,
+  layout: Layout,
+  unitsWith: (path: string) => readonly Unit[],
 ): Pick<RepositoryUnits, 'read' | 'variablesOf'> & { readonly lookup: Lookup } {
   const results = new WeakMap<object, UnitResult>();
   const begun = new Set<object>();
   const keyOf = (unit: Unit): object => unit.declared ?? unit;
-  const ifFree = (unit: Unit): ReadUnit | undefined => begun.has(keyOf(unit)) ? undefined : read(unit).read;
+  const ifFree = (unit: Unit): ReadUnit | undefined => (begun.has(keyOf(unit)) ? undefined : read(unit).read);
   const lookup = lookupIn({ reader, layout, read: ifFree, unitsWith });
   const variablesOf = ({ declared }: Unit): Variables =>
     declared === undefined ? {} : variablesFrom(declared, (...object) => lookup(declared.parent, ...object));
@@ -150,18 +163,24 @@ function withinReach(target: Target, { named, exists }: Reader): Target[] {
   const { folder, declared } = target;
   const isRead = named.some((path) => path === folder || isBelow(path, folder) || isBelow(folder, path));
   if (isRead && exists(folder)) return [target];
-  return declared === undefined ? [] : [exists(folder)
-    ? unknown(declared, `its folder ${folder} is not among what is read`, 'name a folder that has both')
-    : unknown(
-      declared, `there is no folder ${folder}, so its tool fails and changes nothing`, 'add it, or correct the path',
-    )];
+  return declared === undefined
+    ? []
+    : [
+        exists(folder)
+          ? unknown(declared, `its folder ${folder} is not among what is read`, 'name a folder that has both')
+          : unknown(
+              declared,
+              `there is no folder ${folder}, so its tool fails and changes nothing`,
+              'add it, or correct the path',
+            ),
+      ];
 }
 
 /** The helmfiles that no other one includes. */
 function helmfileUnits({ helmfiles }: Layout, reader: Reader): Unit[] {
   const including = helmfiles.filter((file) => /^(?:helmfiles|bases):/m.test(reader.textAt(file)!));
-  const included = new Set(including.flatMap((file) => (
-    mentionedIn(file, reader).files.filter((path) => path !== file)
-  )));
+  const included = new Set(
+    including.flatMap((file) => mentionedIn(file, reader).files.filter((path) => path !== file)),
+  );
   return helmfiles.filter((file) => !included.has(file)).map((file) => ({ kind: 'helmfile', name: file, file }));
 }

@@ -40,7 +40,7 @@ export function findDamage(script: string, variables: Variables): ScriptDamage |
     const parsed = PARSABLE.exec(expression)?.groups;
     if (parsed === undefined) return { expression, isUnparsable: true, isOfLibrary };
     const { name, operator } = parsed;
-    const isRewritten = isOfLibrary || !Object.hasOwn(variables, name) && isShellVariable(name, operator, code);
+    const isRewritten = isOfLibrary || (!Object.hasOwn(variables, name) && isShellVariable(name, operator, code));
     if (isRewritten) return { expression, isUnparsable: false, isOfLibrary };
   }
   const losesDollar = isOfLibrary && DOUBLE_DOLLAR.test(code) && !/\$\$[\w{]/.test(code);
@@ -63,7 +63,9 @@ function findInDocument(document: string, variables: Variables): ScriptDamage | 
   const raw = parseObject(document);
   const metadata = object(raw, 'metadata');
   if (['labels', 'annotations'].some((field) => object(metadata, field)[SUBSTITUTE] === 'disabled')) return undefined;
-  return allStrings(raw).map((script) => findDamage(script, variables)).find((damage) => damage !== undefined);
+  return allStrings(raw)
+    .map((script) => findDamage(script, variables))
+    .find((damage) => damage !== undefined);
 }
 
 /**
@@ -72,7 +74,9 @@ function findInDocument(document: string, variables: Variables): ScriptDamage | 
  * @param sources the texts of the manifests before the variables were filled in
  */
 export function markDamagedScripts(
-  manifests: WrittenManifests, sources: readonly string[], variables: Variables,
+  manifests: WrittenManifests,
+  sources: readonly string[],
+  variables: Variables,
 ): WrittenManifests {
   const damages = new Map<string, ScriptDamage>();
   for (const document of sources.flatMap((source) => source.split(/^---.*/m))) {
@@ -80,11 +84,16 @@ export function markDamagedScripts(
     if (damage === undefined) continue;
     const filled = parseObject(fillIn(document, variables).text);
     const metadata = object(filled, 'metadata');
-    damages.set(`${text(filled, 'kind')} ${text(metadata, 'namespace') || 'default'} ${text(metadata, 'name')}`, damage);
+    damages.set(
+      `${text(filled, 'kind')} ${text(metadata, 'namespace') || 'default'} ${text(metadata, 'name')}`,
+      damage,
+    );
   }
   if (damages.size === 0) return manifests;
-  return mapLists(manifests, (objects) => objects.map((written) => {
-    const scriptDamage = damages.get(`${written.kind} ${written.namespace} ${written.name}`);
-    return scriptDamage === undefined ? written : withFields(written, { scriptDamage });
-  }));
+  return mapLists(manifests, (objects) =>
+    objects.map((written) => {
+      const scriptDamage = damages.get(`${written.kind} ${written.namespace} ${written.name}`);
+      return scriptDamage === undefined ? written : withFields(written, { scriptDamage });
+    }),
+  );
 }

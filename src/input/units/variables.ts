@@ -9,7 +9,8 @@ const VARIABLE = /\$(\$?)\{([A-Za-z_]\w*)(?::?[-=]([^{}\n]*))?\}/g;
  * A variable that is the whole value of a field: its indentation and field, a quote, its name and its default, or its
  * name without braces, which envsubst takes, too.
  */
-const WHOLE_VALUE = /^([ \t]*(?:- +)*([\w./-]+):[ \t]+)(["']?)\$(?:\{([A-Za-z_]\w*)(?::?[-=]([^{}\n]*))?\}|([A-Za-z_]\w*))\3(?=[ \t\r]*(?:#.*)?$)/gm;
+const WHOLE_VALUE =
+  /^([ \t]*(?:- +)*([\w./-]+):[ \t]+)(["']?)\$(?:\{([A-Za-z_]\w*)(?::?[-=]([^{}\n]*))?\}|([A-Za-z_]\w*))\3(?=[ \t\r]*(?:#.*)?$)/gm;
 
 /** As a label or an annotation (fluxcd/pkg, kustomize/kustomize_varsub.go). */
 const NOT_SUBSTITUTED = /^ {4}kustomize\.toolkit\.fluxcd\.io\/substitute: *["']?disabled/m;
@@ -18,7 +19,8 @@ const NOT_SUBSTITUTED = /^ {4}kustomize\.toolkit\.fluxcd\.io\/substitute: *["']?
 const ENVIRONMENT_VALUE = 'value';
 
 /** Fields that take a number or a quantity. */
-const NUMBER = /^(?:replicas|storage|cpu|memory|partition|(?:host|container|target|node)?[pP]ort|m(?:in|ax)[A-Z]\w*|\w+(?:Seconds|Threshold|Limit|User|Group|Replicas))$/;
+const NUMBER =
+  /^(?:replicas|storage|cpu|memory|partition|(?:host|container|target|node)?[pP]ort|m(?:in|ax)[A-Z]\w*|\w+(?:Seconds|Threshold|Limit|User|Group|Replicas))$/;
 
 export interface Filled {
   readonly text: string;
@@ -42,11 +44,12 @@ export function fillIn(text: string, variables: Variables | undefined): Filled {
 
 function fillInDocument(document: string, variables: Variables | undefined): Filled {
   const missing: string[] = [];
-  const known = variables === undefined || NOT_SUBSTITUTED.test(document) ? document : document.replace(
-    VARIABLE,
-    (whole, escaped: string, name: string, otherwise?: string) =>
-      escaped !== '' ? whole.slice(1) : Object.hasOwn(variables, name) ? variables[name] : otherwise ?? whole,
-  );
+  const known =
+    variables === undefined || NOT_SUBSTITUTED.test(document)
+      ? document
+      : document.replace(VARIABLE, (whole, escaped: string, name: string, otherwise?: string) =>
+          escaped !== '' ? whole.slice(1) : Object.hasOwn(variables, name) ? variables[name] : (otherwise ?? whole),
+        );
   const text = known.replace(
     WHOLE_VALUE,
     (whole, before: string, field: string, quote: string, braced?: string, otherwise?: string, bare = '') => {

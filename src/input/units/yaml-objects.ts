@@ -12,8 +12,8 @@ export function documentValues(text: string): Json[] {
 }
 
 /** The first mistake that keeps a document of the file from being parsed. */
-export const mistakeIn = (text: string): string | undefined => documentsIn(new TextEncoder().encode(text))
-  .flatMap((document) => readYaml(document.text).problem?.message ?? [])[0];
+export const mistakeIn = (text: string): string | undefined =>
+  documentsIn(new TextEncoder().encode(text)).flatMap((document) => readYaml(document.text).problem?.message ?? [])[0];
 
 /** The documents that are mappings. */
 export const objectsIn = (text: string): JsonObject[] => documentValues(text).filter(isObject);

@@ -1,6 +1,16 @@
 /** Follows the structure of a document line by line: the open collections, and the fields that identify an object. */
 import {
-  APOSTROPHE, COLON, DASH, HASH, QUOTE, UNSURE, afterLineEnd, isLineEnd, isSpaceOrLineEnd, skipSpaces, decodeSpan,
+  APOSTROPHE,
+  COLON,
+  DASH,
+  HASH,
+  QUOTE,
+  UNSURE,
+  afterLineEnd,
+  isLineEnd,
+  isSpaceOrLineEnd,
+  skipSpaces,
+  decodeSpan,
 } from './bytes';
 import type { Keys } from './keys';
 import { skimRest, skimText } from './rest';
@@ -125,7 +135,13 @@ function findKey({ bytes, end, key }: Lines, from: number): boolean {
 }
 
 function skimField(lines: Lines): number {
-  const { bytes, end, key: { colon, hash }, names, depth } = lines;
+  const {
+    bytes,
+    end,
+    key: { colon, hash },
+    names,
+    depth,
+  } = lines;
   if (!isTextKey(lines) || !lines.keys.add(lines.mappings[depth], hash)) return UNSURE;
   const name = depth > 2 ? undefined : noteField(lines);
   const at = skipSpaces(bytes, colon + 1, end);
@@ -141,12 +157,18 @@ function skimField(lines: Lines): number {
 function isTextKey({ bytes, key: { start, end, hash, isQuoted } }: Lines): boolean {
   if (end - start > MAX_KEY || bytes[start] === COLON) return false;
   if (isQuoted) return true;
-  return bytes[start] > COLON ? !WORD_HASHES.has(hash) : resolveScalar('', decodeSpan(bytes, start, end)).kind === 'string';
+  return bytes[start] > COLON
+    ? !WORD_HASHES.has(hash)
+    : resolveScalar('', decodeSpan(bytes, start, end)).kind === 'string';
 }
 
 /** Records fields that matter. Returns the name under which the value of the last key has to be kept, if any. */
 function noteField(lines: Lines): keyof Lines['names'] | undefined {
-  const { bytes, depth, key: { start, end, isQuoted } } = lines;
+  const {
+    bytes,
+    depth,
+    key: { start, end, isQuoted },
+  } = lines;
   const key = decodeSpan(bytes, start, end);
   if (depth === 1) {
     if (lines.field === 'items') lines.itemsEnd = start - (isQuoted ? 1 : 0) - lines.columns[1];

@@ -1,8 +1,20 @@
 /** Skips values. Each function returns the start of the line after the value, or UNSURE. */
 import { skimBlock } from './block';
 import {
-  APOSTROPHE, CARRIAGE_RETURN, COLON, DASH, HASH, QUOTE, SPACE, UNSURE, isLineEnd, isSpaceOrLineEnd, meanings, skip,
-  skipSpaces, decodeSpan,
+  APOSTROPHE,
+  CARRIAGE_RETURN,
+  COLON,
+  DASH,
+  HASH,
+  QUOTE,
+  SPACE,
+  UNSURE,
+  isLineEnd,
+  isSpaceOrLineEnd,
+  meanings,
+  skip,
+  skipSpaces,
+  decodeSpan,
 } from './bytes';
 import { quotedEnd, skimQuoted } from './quoted';
 import { continuation, skimRest, skimText } from './rest';
@@ -25,11 +37,18 @@ const ACTION_LENGTH = 20;
 export function skimValue(source: Source, at: number, indentation: number): number {
   source.span = undefined;
   switch (source.bytes[at]) {
-    case PIPE: case GREATER: return skimBlock(source, at, indentation);
-    case QUOTE: case APOSTROPHE: return skimQuoted(source, at, indentation);
-    case BRACKET: return skimList(source, at + 1);
-    case BRACE: return skimBraces(source, at);
-    default: return skimPlain(source, at, indentation);
+    case PIPE:
+    case GREATER:
+      return skimBlock(source, at, indentation);
+    case QUOTE:
+    case APOSTROPHE:
+      return skimQuoted(source, at, indentation);
+    case BRACKET:
+      return skimList(source, at + 1);
+    case BRACE:
+      return skimBraces(source, at);
+    default:
+      return skimPlain(source, at, indentation);
   }
 }
 

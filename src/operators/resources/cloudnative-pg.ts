@@ -3,7 +3,16 @@ import { tagOf } from '../../images/reference';
 import type { Json, JsonObject } from '../../manifest/objects';
 import { same } from '../../manifest/values';
 import {
-  below, compareSizes, isAdded, isRemoved, itemsAt, nameOf, numberAt, numbered, textAt, valueAt,
+  below,
+  compareSizes,
+  isAdded,
+  isRemoved,
+  itemsAt,
+  nameOf,
+  numberAt,
+  numbered,
+  textAt,
+  valueAt,
 } from '../fields';
 import type { ClaimGroup, FieldChange, FieldRule, Resource } from '../resource';
 
@@ -91,7 +100,8 @@ const REFUSALS: readonly FieldRule[] = [
   }),
   refusal({
     paths: ['spec.imageName'],
-    when: ({ old, new: now }) => textAt(now, 'spec.primaryUpdateMethod') === 'switchover' &&
+    when: ({ old, new: now }) =>
+      textAt(now, 'spec.primaryUpdateMethod') === 'switchover' &&
       !same(valueAt(old, 'spec.postgresql.parameters'), valueAt(now, 'spec.postgresql.parameters')),
     says: 'a new image together with new parameters, because primaryUpdateMethod is switchover',
     instead: 'change the image and the parameters in two merges',
@@ -126,7 +136,8 @@ const REFUSALS: readonly FieldRule[] = [
   }),
   refusal({
     paths: below('spec', 'instances postgresql.synchronous.number'),
-    when: ({ new: now }) => numberAt(now, `${SYNCHRONOUS}.number`) >= Math.max(1, numberAt(now, 'spec.instances')) &&
+    when: ({ new: now }) =>
+      numberAt(now, `${SYNCHRONOUS}.number`) >= Math.max(1, numberAt(now, 'spec.instances')) &&
       ['Pre', 'Post'].every((end) => valueAt(now, `${SYNCHRONOUS}.standbyNames${end}`) === undefined),
     says: 'more synchronous replicas than the cluster has replicas',
     instead: 'keep postgresql.synchronous.number below instances',
@@ -165,14 +176,17 @@ const IMAGES: readonly FieldRule[] = [
     paths: IMAGE,
     when: (change) => isUpgrade(change) && !systemsOf(change).includes('') && new Set(systemsOf(change)).size > 1,
     effect: 'breaks',
-    says: (change) => 'all instances stop for pg_upgrade, which is not supported between images of different ' +
+    says: (change) =>
+      'all instances stop for pg_upgrade, which is not supported between images of different ' +
       `operating system distributions (${systemsOf(change).join(' -> ')}); if it fails, they are down until a revert`,
     instead: 'upgrade to an image of the same distribution, and change the distribution in another merge',
     source: `${UPGRADES}, "Offline In-Place Major Upgrades"`,
   },
   {
     paths: IMAGE,
-    when: (change) => isUpgrade(change) && /^17\.[0-5]\b/.test(tagIn(change.new)) &&
+    when: (change) =>
+      isUpgrade(change) &&
+      /^17\.[0-5]\b/.test(tagIn(change.new)) &&
       !['', '-1'].includes(parameterOf(change.new, 'max_slot_wal_keep_size')),
     effect: 'breaks',
     says: 'all instances stop, and pg_upgrade of 17.0 to 17.5 fails unless max_slot_wal_keep_size is -1',
@@ -183,7 +197,8 @@ const IMAGES: readonly FieldRule[] = [
     paths: IMAGE,
     when: isUpgrade,
     effect: 'restarts',
-    says: (change) => 'all instances stop, and the database is offline while pg_upgrade converts the data (operator ' +
+    says: (change) =>
+      'all instances stop, and the database is offline while pg_upgrade converts the data (operator ' +
       '1.26 or later); replicas are then cloned again. Take a backup before, and a new base backup afterwards' +
       (systemsOf(change).includes('') ? '. Both images must have the same operating system distribution' : ''),
     source: `${UPGRADES}, "Upgrade Process"`,
@@ -222,7 +237,8 @@ const STORAGE: readonly FieldRule[] = [
   },
   {
     paths: VOLUMES.flatMap((volume) =>
-      below(volume, 'storageClass pvcTemplate.storageClassName pvcTemplate.accessModes')),
+      below(volume, 'storageClass pvcTemplate.storageClassName pvcTemplate.accessModes'),
+    ),
     effect: 'ignored',
     says: 'existing claims keep their class and access modes; only new instances get the new ones',
     source: `${CLAIMS}/existing.go:reconcileExistingPVCs`,
@@ -230,11 +246,14 @@ const STORAGE: readonly FieldRule[] = [
 ];
 
 /** Common parameters that PostgreSQL reads only at its start (context `postmaster` in pg_settings). */
-const AT_START = below('spec.postgresql.parameters', `
+const AT_START = below(
+  'spec.postgresql.parameters',
+  `
   autovacuum_freeze_max_age autovacuum_multixact_freeze_max_age huge_pages max_connections max_files_per_process
   max_locks_per_transaction max_logical_replication_workers max_pred_locks_per_transaction max_prepared_transactions
   max_replication_slots max_wal_senders max_worker_processes shared_buffers track_activity_query_size
-  track_commit_timestamp wal_buffers wal_level wal_log_hints`);
+  track_commit_timestamp wal_buffers wal_level wal_log_hints`,
+);
 
 const OTHERS: readonly FieldRule[] = [
   {
@@ -247,16 +266,20 @@ const OTHERS: readonly FieldRule[] = [
   {
     paths: ['spec.instances'],
     effect: 'scales',
-    says: ({ from, to }) => Number(to) > Number(from)
-      ? 'new replicas copy the data of the primary'
-      : 'replicas are removed with their claims; the primary keeps the data',
+    says: ({ from, to }) =>
+      Number(to) > Number(from)
+        ? 'new replicas copy the data of the primary'
+        : 'replicas are removed with their claims; the primary keeps the data',
     source: 'internal/controller/cluster_scale.go:scaleDownCluster, replicas.go:findDeletableInstance',
   },
   {
     paths: [
-      ...below('spec', `resources affinity topologySpreadConstraints schedulerName env envFrom projectedVolumeTemplate
+      ...below(
+        'spec',
+        `resources affinity topologySpreadConstraints schedulerName env envFrom projectedVolumeTemplate
         ephemeralVolumeSource ephemeralVolumesSizeLimit seccompProfile podSecurityContext securityContext stopDelay
-        startDelay livenessProbeTimeout`),
+        startDelay livenessProbeTimeout`,
+      ),
       'spec.postgresql.extensions',
     ],
     effect: 'restarts',
@@ -289,8 +312,11 @@ const OTHERS: readonly FieldRule[] = [
   },
   {
     paths: [
-      ...below('spec', `primaryUpdateMethod primaryUpdateStrategy enablePDB inheritedMetadata failoverDelay
-        switchoverDelay nodeMaintenanceWindow enableSuperuserAccess managed.roles`),
+      ...below(
+        'spec',
+        `primaryUpdateMethod primaryUpdateStrategy enablePDB inheritedMetadata failoverDelay
+        switchoverDelay nodeMaintenanceWindow enableSuperuserAccess managed.roles`,
+      ),
       ...below('spec.backup', 'retentionPolicy target'),
       ...below('spec.monitoring', 'enablePodMonitor customQueriesConfigMap customQueriesSecret disableDefaultQueries'),
     ],
@@ -305,38 +331,46 @@ function claimsOf(cluster: JsonObject): ClaimGroup[] {
   const volumes: [suffix: string, volume: Json | undefined][] = [
     ['', valueAt(cluster, 'spec.storage') ?? {}],
     ['-wal', valueAt(cluster, 'spec.walStorage')],
-    ...itemsAt(cluster, 'spec.tablespaces').map((each): [string, Json | undefined] =>
-      [`-tbs-${textAt(each, 'name').replaceAll('_', '-').toLowerCase()}`, each.storage]),
+    ...itemsAt(cluster, 'spec.tablespaces').map((each): [string, Json | undefined] => [
+      `-tbs-${textAt(each, 'name').replaceAll('_', '-').toLowerCase()}`,
+      each.storage,
+    ]),
   ];
-  return volumes.filter(([, volume]) => volume !== undefined).map(([suffix, volume]) => ({
-    names: numbered(nameOf(cluster), numberAt(cluster, 'spec.instances'), 1, suffix),
-    storageClass: textAt(volume, 'storageClass') || textAt(volume, 'pvcTemplate.storageClassName'),
-    isDeletedWithObject: true,
-    isDeletedWhenUnused: true,
-  }));
+  return volumes
+    .filter(([, volume]) => volume !== undefined)
+    .map(([suffix, volume]) => ({
+      names: numbered(nameOf(cluster), numberAt(cluster, 'spec.instances'), 1, suffix),
+      storageClass: textAt(volume, 'storageClass') || textAt(volume, 'pvcTemplate.storageClassName'),
+      isDeletedWithObject: true,
+      isDeletedWhenUnused: true,
+    }));
 }
 
-export const CLOUDNATIVE_PG: readonly Resource[] = [{
-  operator: 'CloudNativePG',
-  group: 'postgresql.cnpg.io',
-  kind: 'Cluster',
-  // api/v1/cluster_types.go
-  defaults: {
-    'spec.instances': 1,
-    'spec.postgresUID': 26,
-    'spec.postgresGID': 26,
-    'spec.primaryUpdateMethod': 'restart',
-    'spec.primaryUpdateStrategy': 'unsupervised',
-    'spec.enablePDB': true,
-    'spec.startDelay': 3600,
-    'spec.stopDelay': 1800,
-    'spec.storage.resizeInUseVolumes': true,
-    'spec.replicationSlots.highAvailability.enabled': true,
-    'spec.replicationSlots.highAvailability.slotPrefix': '_cnpg_',
-    'spec.postgresql.parameters.wal_level': 'logical',
+export const CLOUDNATIVE_PG: readonly Resource[] = [
+  {
+    operator: 'CloudNativePG',
+    group: 'postgresql.cnpg.io',
+    kind: 'Cluster',
+    // api/v1/cluster_types.go
+    defaults: {
+      'spec.instances': 1,
+      'spec.postgresUID': 26,
+      'spec.postgresGID': 26,
+      'spec.primaryUpdateMethod': 'restart',
+      'spec.primaryUpdateStrategy': 'unsupervised',
+      'spec.enablePDB': true,
+      'spec.startDelay': 3600,
+      'spec.stopDelay': 1800,
+      'spec.storage.resizeInUseVolumes': true,
+      'spec.replicationSlots.highAvailability.enabled': true,
+      'spec.replicationSlots.highAvailability.slotPrefix': '_cnpg_',
+      'spec.postgresql.parameters.wal_level': 'logical',
+    },
+    claims: { of: claimsOf, areExamples: true, source: `${CLAIMS}/build.go:Build makes the Cluster their owner` },
+    isRestored: (cluster) =>
+      ['recovery', 'pg_basebackup', 'initdb.import'].some(
+        (way) => valueAt(cluster, `spec.bootstrap.${way}`) !== undefined,
+      ),
+    fields: [...REFUSALS, ...IMAGES, ...STORAGE, ...OTHERS],
   },
-  claims: { of: claimsOf, areExamples: true, source: `${CLAIMS}/build.go:Build makes the Cluster their owner` },
-  isRestored: (cluster) => ['recovery', 'pg_basebackup', 'initdb.import']
-    .some((way) => valueAt(cluster, `spec.bootstrap.${way}`) !== undefined),
-  fields: [...REFUSALS, ...IMAGES, ...STORAGE, ...OTHERS],
-}];
+];

@@ -51,9 +51,10 @@ function rulesOf(servers: string, others: string): FieldRule[] {
     {
       paths: [...of(`${servers} ${others}`, OF_PODS), ...of(servers, 'logLevel')],
       effect: 'restarts',
-      says: (change) => isEphemeral(change)
-        ? `the pods of ${change.path[1]}; they have no claims, so they start without their data`
-        : 'the pods of these components, one at a time',
+      says: (change) =>
+        isEphemeral(change)
+          ? `the pods of ${change.path[1]}; they have no claims, so they start without their data`
+          : 'the pods of these components, one at a time',
       source,
     },
     {
@@ -65,11 +66,19 @@ function rulesOf(servers: string, others: string): FieldRule[] {
   ];
 }
 
-const settings = (configMap: string, servers: string, others: string): Settings =>
-  ({ operator: 'Cluster Monitoring Operator', configMap, key: 'config.yaml', fields: rulesOf(servers, others) });
+const settings = (configMap: string, servers: string, others: string): Settings => ({
+  operator: 'Cluster Monitoring Operator',
+  configMap,
+  key: 'config.yaml',
+  fields: rulesOf(servers, others),
+});
 
 export const OPENSHIFT_MONITORING: readonly Settings[] = [
-  settings('cluster-monitoring-config', 'prometheusK8s alertmanagerMain', `kubeStateMetrics metricsServer
-    monitoringPlugin openshiftStateMetrics prometheusOperator telemeterClient thanosQuerier`),
+  settings(
+    'cluster-monitoring-config',
+    'prometheusK8s alertmanagerMain',
+    `kubeStateMetrics metricsServer
+    monitoringPlugin openshiftStateMetrics prometheusOperator telemeterClient thanosQuerier`,
+  ),
   settings('user-workload-monitoring-config', 'prometheus alertmanager thanosRuler', 'prometheusOperator'),
 ];

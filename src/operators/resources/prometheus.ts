@@ -12,7 +12,8 @@ const POLICY = 'spec.persistentVolumeClaimRetentionPolicy';
 const RECREATION = 'pkg/k8s/statefulset.go:ForceUpdateStatefulSet';
 const ALL_STOP = 'all pods at once: the operator deletes its StatefulSet and creates it again';
 
-const hasClaims = (server: JsonObject): boolean => valueAt(server, TEMPLATE) !== undefined &&
+const hasClaims = (server: JsonObject): boolean =>
+  valueAt(server, TEMPLATE) !== undefined &&
   ['emptyDir', 'ephemeral'].every((other) => valueAt(server, `spec.storage.${other}`) === undefined);
 
 const setOf = (server: JsonObject): string => `${textAt(server, 'kind').toLowerCase()}-${nameOf(server)}`;
@@ -71,7 +72,8 @@ const storageRules = (source: string): FieldRule[] => [
     paths: [`${TEMPLATE}.metadata.name`, 'spec.storage'],
     when: (change) => hasClaims(change.old) && !keepsTemplate(change),
     effect: 'detaches',
-    says: ({ new: now }) => 'the operator deletes its StatefulSet and creates it again; the new pods start empty, ' +
+    says: ({ new: now }) =>
+      'the operator deletes its StatefulSet and creates it again; the new pods start empty, ' +
       (hasClaims(now) ? `with claims of the template ${templateOf(now)}` : 'without claims'),
     instead: 'keep the claim template and its name, or copy the data',
     source: RECREATION,
@@ -109,8 +111,10 @@ const storageRules = (source: string): FieldRule[] => [
   {
     paths: [`${POLICY}.*`],
     effect: 'online',
-    says: ({ path, to }) => `from now on, claims ${to === 'Delete' ? 'are deleted' : 'stay'} when ${
-      path[2] === 'whenScaled' ? 'their pod is scaled away' : 'the StatefulSet is deleted, also by the operator'}`,
+    says: ({ path, to }) =>
+      `from now on, claims ${to === 'Delete' ? 'are deleted' : 'stay'} when ${
+        path[2] === 'whenScaled' ? 'their pod is scaled away' : 'the StatefulSet is deleted, also by the operator'
+      }`,
     source,
   },
 ];
@@ -147,11 +151,18 @@ const serverOf = (kind: string, source: string, ofPods: string, others: readonly
   ],
 });
 
-const reloaded = (fields: string, source: string): FieldRule =>
-  ({ paths: below('spec', fields), effect: 'online', says: 'the pods reload their configuration', source });
+const reloaded = (fields: string, source: string): FieldRule => ({
+  paths: below('spec', fields),
+  effect: 'online',
+  says: 'the pods reload their configuration',
+  source,
+});
 
 const selectors = (kinds: string): string =>
-  kinds.split(' ').map((kind) => `${kind}Selector ${kind}NamespaceSelector`).join(' ');
+  kinds
+    .split(' ')
+    .map((kind) => `${kind}Selector ${kind}NamespaceSelector`)
+    .join(' ');
 
 const PROMETHEUS_SET = 'pkg/prometheus/server/statefulset.go';
 
@@ -163,9 +174,11 @@ export const PROMETHEUS_OPERATOR: readonly Resource[] = [
       says: 'samples beyond the new limit are deleted; before Prometheus 3.11 the pods restart for it',
       source: PROMETHEUS_SET,
     },
-    reloaded(`${selectors('serviceMonitor podMonitor probe scrapeConfig')} scrapeInterval scrapeTimeout
+    reloaded(
+      `${selectors('serviceMonitor podMonitor probe scrapeConfig')} scrapeInterval scrapeTimeout
       evaluationInterval externalLabels remoteWrite remoteRead alerting additionalScrapeConfigs`,
-    'pkg/prometheus/promcfg.go'),
+      'pkg/prometheus/promcfg.go',
+    ),
   ]),
   serverOf('Alertmanager', 'pkg/alertmanager/statefulset.go', 'retention additionalPeers clusterAdvertiseAddress', [
     reloaded(`${selectors('alertmanagerConfig')} alertmanagerConfigMatcherStrategy`, 'pkg/alertmanager/operator.go'),

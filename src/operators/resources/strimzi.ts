@@ -2,7 +2,18 @@
 import { compared, parsed } from '../../images/versions';
 import type { Json, JsonObject } from '../../manifest/objects';
 import {
-  below, grows, isAdded, isRemoved, isSameSize, itemsAt, nameOf, numberAt, numbered, shrinks, textAt, valueAt,
+  below,
+  grows,
+  isAdded,
+  isRemoved,
+  isSameSize,
+  itemsAt,
+  nameOf,
+  numberAt,
+  numbered,
+  shrinks,
+  textAt,
+  valueAt,
 } from '../fields';
 import type { ClaimGroup, FieldChange, FieldRule, Resource } from '../resource';
 
@@ -15,19 +26,24 @@ const STATIC_QUORUM =
 
 /** PersistentVolumeClaimUtils, VolumeUtils.createVolumePrefix. */
 function claimsOf(storage: Json | undefined, pods: string, replicas: number): ClaimGroup[] {
-  const volumes: [prefix: string, volume: Json | undefined][] = textAt(storage, 'type') === 'jbod'
-    ? itemsAt(storage, 'volumes').map((volume) => [`data-${textAt(volume, 'id')}`, volume])
-    : [['data', storage]];
-  return volumes.filter(([, volume]) => textAt(volume, 'type') === 'persistent-claim').map(([prefix, volume]) => ({
-    names: numbered(`${prefix}-${pods}`, replicas),
-    storageClass: textAt(volume, 'class'),
-    isDeletedWithObject: valueAt(volume, 'deleteClaim') === true,
-    isDeletedWhenUnused: valueAt(volume, 'deleteClaim') === true,
-  }));
+  const volumes: [prefix: string, volume: Json | undefined][] =
+    textAt(storage, 'type') === 'jbod'
+      ? itemsAt(storage, 'volumes').map((volume) => [`data-${textAt(volume, 'id')}`, volume])
+      : [['data', storage]];
+  return volumes
+    .filter(([, volume]) => textAt(volume, 'type') === 'persistent-claim')
+    .map(([prefix, volume]) => ({
+      names: numbered(`${prefix}-${pods}`, replicas),
+      storageClass: textAt(volume, 'class'),
+      isDeletedWithObject: valueAt(volume, 'deleteClaim') === true,
+      isDeletedWhenUnused: valueAt(volume, 'deleteClaim') === true,
+    }));
 }
 
-const ofVolumes = (fields: string): string[] =>
-  [...below('spec.storage', fields), ...below('spec.storage.volumes.*', fields)];
+const ofVolumes = (fields: string): string[] => [
+  ...below('spec.storage', fields),
+  ...below('spec.storage.volumes.*', fields),
+];
 
 /** Whether the field belongs to a volume that both sides have. */
 const isOfSameVolume = ({ path, old, new: now }: FieldChange): boolean =>
@@ -58,8 +74,12 @@ const POOL: Resource = {
   ...STRIMZI,
   kind: 'KafkaNodePool',
   claims: {
-    of: (pool) => claimsOf(
-      valueAt(pool, 'spec.storage'), `${textAt(pool, CLUSTER)}-${nameOf(pool)}`, numberAt(pool, 'spec.replicas')),
+    of: (pool) =>
+      claimsOf(
+        valueAt(pool, 'spec.storage'),
+        `${textAt(pool, CLUSTER)}-${nameOf(pool)}`,
+        numberAt(pool, 'spec.replicas'),
+      ),
     areExamples: true,
     keep: KEEP,
     source: 'PersistentVolumeClaimUtils makes the pool their owner; PvcReconciler.deletePersistentClaims',
@@ -76,9 +96,8 @@ const POOL: Resource = {
     },
     {
       paths: below('spec', 'replicas roles'),
-      when: ({ path, old, new: now }) => path[1] === 'replicas'
-        ? hasRole(old, 'controller')
-        : hasRole(old, 'controller') !== hasRole(now, 'controller'),
+      when: ({ path, old, new: now }) =>
+        path[1] === 'replicas' ? hasRole(old, 'controller') : hasRole(old, 'controller') !== hasRole(now, 'controller'),
       effect: 'breaks',
       says: 'the quorum of KRaft controllers is static: Strimzi does not support adding or removing controllers',
       instead: 'keep the controllers, and scale a node pool that has only the role broker',
@@ -110,10 +129,11 @@ const POOL: Resource = {
     {
       paths: ['spec.replicas'],
       effect: 'scales',
-      says: ({ from, to }) => Number(to) > Number(from)
-        ? 'new brokers have no partitions until you rebalance'
-        : 'brokers are removed only once they have no partitions, unless the Kafka has the annotation ' +
-          'strimzi.io/skip-broker-scaledown-check',
+      says: ({ from, to }) =>
+        Number(to) > Number(from)
+          ? 'new brokers have no partitions until you rebalance'
+          : 'brokers are removed only once they have no partitions, unless the Kafka has the annotation ' +
+            'strimzi.io/skip-broker-scaledown-check',
       source: 'KafkaClusterCreator.brokerRemovalCheck',
     },
     {
@@ -131,10 +151,16 @@ const KAFKA: Resource = {
   kind: 'Kafka',
   claims: {
     // Node pools own their claims. Only clusters without them have storage here.
-    of: (kafka) => ['kafka', 'zookeeper']
-      .filter((part) => part !== 'kafka' || textAt(kafka, 'metadata.annotations.strimzi.io/node-pools') !== 'enabled')
-      .flatMap((part) => claimsOf(
-        valueAt(kafka, `spec.${part}.storage`), `${nameOf(kafka)}-${part}`, numberAt(kafka, `spec.${part}.replicas`))),
+    of: (kafka) =>
+      ['kafka', 'zookeeper']
+        .filter((part) => part !== 'kafka' || textAt(kafka, 'metadata.annotations.strimzi.io/node-pools') !== 'enabled')
+        .flatMap((part) =>
+          claimsOf(
+            valueAt(kafka, `spec.${part}.storage`),
+            `${nameOf(kafka)}-${part}`,
+            numberAt(kafka, `spec.${part}.replicas`),
+          ),
+        ),
     keep: KEEP,
     source: 'KafkaPool and ZookeeperCluster at 4179606eab',
   },
@@ -170,7 +196,7 @@ const TOPIC: Resource = {
   ...STRIMZI,
   kind: 'KafkaTopic',
   contents: {
-    of: (topic) => isManaged(topic) ? `topic ${topicOf(topic)}` : undefined,
+    of: (topic) => (isManaged(topic) ? `topic ${topicOf(topic)}` : undefined),
     keep: 'first merge the annotation strimzi.io/managed: "false"',
     source: 'BatchingTopicController.deleteManagedTopics',
   },
@@ -215,9 +241,10 @@ const TOPIC: Resource = {
     {
       paths: ['spec.config.*'],
       effect: 'online',
-      says: ({ path }) => /^(?:retention\.|cleanup\.policy)/.test(path[2])
-        ? 'the topic is configured while it is in use; records beyond the new retention are deleted'
-        : 'the topic is configured while it is in use',
+      says: ({ path }) =>
+        /^(?:retention\.|cleanup\.policy)/.test(path[2])
+          ? 'the topic is configured while it is in use; records beyond the new retention are deleted'
+          : 'the topic is configured while it is in use',
       source: 'BatchingTopicController',
     },
   ],

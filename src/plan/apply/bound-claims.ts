@@ -30,14 +30,19 @@ export function bound(claim: JsonObject, volume = GENERATED): JsonObject {
  */
 export function resetsClass(old: JsonObject, written: JsonObject): boolean {
   const specs = [old, written].map((claim) => object(claim, 'spec'));
-  return specs.some(({ storageClassName }) => storageClassName === null) &&
-    specs.every(({ storageClassName, volumeName, selector }) =>
-      (storageClassName ?? null) === null && !volumeName && !selector);
+  return (
+    specs.some(({ storageClassName }) => storageClassName === null) &&
+    specs.every(
+      ({ storageClassName, volumeName, selector }) => (storageClassName ?? null) === null && !volumeName && !selector,
+    )
+  );
 }
 
 /** The claim with the class that the API server has filled in. Only its presence matters. */
-export const withDefaultClass = (claim: JsonObject): JsonObject =>
-  ({ ...claim, spec: { storageClassName: 'default', ...object(claim, 'spec') } });
+export const withDefaultClass = (claim: JsonObject): JsonObject => ({
+  ...claim,
+  spec: { storageClassName: 'default', ...object(claim, 'spec') },
+});
 
 /** A `volumeName` that is added to a claim. The API server accepts it only if the claim is bound to this volume. */
 export interface Pin {
@@ -60,8 +65,9 @@ export function pinOf(
   if (was !== '' || volume === '') return undefined;
   const [old, now] = [olds, news].map((all) => all.filter((each) => isKind(each, 'PersistentVolume')));
   const holderOf = ({ raw }: WrittenObject): JsonObject | undefined => objectIf(object(raw, 'spec'), 'claimRef');
-  const reserved = old.filter((each) =>
-    holderOf(each)?.name === claim.name && holderOf(each)?.namespace === claim.namespace);
+  const reserved = old.filter(
+    (each) => holderOf(each)?.name === claim.name && holderOf(each)?.namespace === claim.namespace,
+  );
   if (reserved.length > 0) {
     return reserved.some(({ name }) => name === volume) ? { volume, isKnown: reserved.length === 1 } : undefined;
   }
@@ -96,6 +102,7 @@ export function resizeError(
   const storageClass = storageClasses.find(({ name }) => name === classNameOf(claim));
   if (storageClass === undefined || storageClass.raw.allowVolumeExpansion === true) return undefined;
   const name = text(objectIf(claim, 'metadata') ?? {}, 'name');
-  const why = 'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
+  const why =
+    'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
   return { field: '', reason: 'Forbidden', message: `persistentvolumeclaims "${name}" is forbidden: ${why}` };
 }

@@ -26,7 +26,7 @@ export function definitionsIn(objects: readonly WrittenObject[], elsewhere: Defi
   const definitions = groupedBy(objects.filter(isDefinition), definedGroup);
   return (group) => {
     const all = found.get(group) ?? [
-      ...definitions.get(group) ?? [],
+      ...(definitions.get(group) ?? []),
       ...elsewhere(group).filter((each) => isDefinition(each) && definedGroup(each) === group),
     ];
     found.set(group, all);
@@ -55,8 +55,11 @@ export function customErrors(
   version: string,
 ): PlanError[] {
   const errorsOf = ({ raw }: WrittenObject): PlanError[] => [
-    ...unknownFields(raw, schema)
-      .map((name) => ({ field: '', reason: 'BadRequest', message: `strict decoding error: unknown field "${name}"` })),
+    ...unknownFields(raw, schema).map((name) => ({
+      field: '',
+      reason: 'BadRequest',
+      message: `strict decoding error: unknown field "${name}"`,
+    })),
     ...schemaErrors(raw, schema).map((error) => {
       const { field, reason, message } = causeOf(error, profileOf(minorOf(version)));
       return { field, reason, message };

@@ -94,18 +94,20 @@ export function applied(old: WrittenManifests, written: WrittenManifests, asked:
     };
   });
   const paired = new Set(partners.values());
-  const left = allOf(old).filter((each) => !paired.has(each)).map((each): Applied => {
-    const kind = admittedKindOf(each);
-    const found = kind && isAlwaysRead(kind) ? existing(each, kind, server) : undefined;
-    const kept = found && live(each, found);
-    return {
-      old: each,
-      ...(kept === undefined ? {} : { before: kept, after: kept }),
-      outcome: 'left',
-      errors: [],
-      warnings: [],
-    };
-  });
+  const left = allOf(old)
+    .filter((each) => !paired.has(each))
+    .map((each): Applied => {
+      const kind = admittedKindOf(each);
+      const found = kind && isAlwaysRead(kind) ? existing(each, kind, server) : undefined;
+      const kept = found && live(each, found);
+      return {
+        old: each,
+        ...(kept === undefined ? {} : { before: kept, after: kept }),
+        outcome: 'left',
+        errors: [],
+        warnings: [],
+      };
+    });
   return [...results, ...left];
 }
 
@@ -306,9 +308,10 @@ function answerToOther(written: WrittenObject, old: WrittenObject | undefined, s
   const isValidated = !isOwn(written) && !isEncrypted(written) && !changesOnlyMetadata(written, old);
   const schema = isValidated ? server.schemas?.(written) : undefined;
   const causes = isPlainKind(written) ? otherErrors(written, old, server) : [];
-  const errors = schema === undefined
-    ? causes.map(({ field, reason, message }) => ({ field, reason, message }))
-    : customErrors(written, old, schema, server.version);
+  const errors =
+    schema === undefined
+      ? causes.map(({ field, reason, message }) => ({ field, reason, message }))
+      : customErrors(written, old, schema, server.version);
   // Validating webhooks see only objects that fit the schema.
   const denials = errors.length > 0 ? [] : webhookErrors(written, old);
   if (denials.length > 0) return { outcome: 'refused', errors: denials, warnings: [], changesImmutable: true };
@@ -317,7 +320,8 @@ function answerToOther(written: WrittenObject, old: WrittenObject | undefined, s
     errors,
     warnings: [],
     ...(schema && { hasSchema: true }),
-    ...(causes.length > 0 && causes.every(({ mistake }) => mistake?.kind === 'immutable') && { changesImmutable: true }),
+    ...(causes.length > 0 &&
+      causes.every(({ mistake }) => mistake?.kind === 'immutable') && { changesImmutable: true }),
   };
 }
 

@@ -19,8 +19,9 @@ export function otherErrors(
   const profile = profileOf(minorOf(version), gates);
   const textOf = ({ field, message }: FieldCause): string => `${field}: ${message}`;
   const known = new Set(old === undefined ? [] : plainErrors(written, old.raw, undefined, profile).map(textOf));
-  const errors = plainErrors(written, written.raw, old?.raw, profile).filter((error) =>
-    !known.has(textOf(error)) && !isPlaceholder(error.value));
+  const errors = plainErrors(written, written.raw, old?.raw, profile).filter(
+    (error) => !known.has(textOf(error)) && !isPlaceholder(error.value),
+  );
   const undecodable = errors.filter(({ reason }) => reason === 'BadRequest');
   return undecodable.length > 0 ? undecodable : errors;
 }

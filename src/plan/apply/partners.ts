@@ -16,9 +16,18 @@ export function partnersOf(
     `${identityOf(written)}${written.name === '' ? JSON.stringify(written.raw) : ''}`;
   for (const keyOf of [contentsOf, identityOf]) {
     const taken = new Set(partners.values());
-    const free = groupedBy(olds.filter((each) => !taken.has(each)), keyOf);
-    for (const [key, alike] of groupedBy(news.filter((each) => !partners.has(each)), keyOf)) {
-      free.get(key)?.slice(0, alike.length).forEach((old, index) => partners.set(alike[index], old));
+    const free = groupedBy(
+      olds.filter((each) => !taken.has(each)),
+      keyOf,
+    );
+    for (const [key, alike] of groupedBy(
+      news.filter((each) => !partners.has(each)),
+      keyOf,
+    )) {
+      free
+        .get(key)
+        ?.slice(0, alike.length)
+        .forEach((old, index) => partners.set(alike[index], old));
     }
   }
   return partners;

@@ -145,7 +145,9 @@ export function keyOf(item: Json, mergeKey: string): Json {
 function asGoPrints(value: Json): string {
   if (Array.isArray(value)) return `[${value.map(asGoPrints).join(' ')}]`;
   if (!isObject(value)) return value === null ? '<nil>' : String(value);
-  const fields = Object.keys(value).sort().map((key) => `${key}:${asGoPrints(value[key] ?? null)}`);
+  const fields = Object.keys(value)
+    .sort()
+    .map((key) => `${key}:${asGoPrints(value[key] ?? null)}`);
   return `map[${fields.join(' ')}]`;
 }
 

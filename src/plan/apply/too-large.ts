@@ -31,8 +31,11 @@ export interface Sender {
 function keepsCopy({ applier, applicationSets = () => [] }: Sender, { raw }: WrittenObject): boolean {
   const isClientSide = (by?: Applier): boolean =>
     decide('large', by === undefined ? 'Argo CD' : controllerOf(by), { wanted: raw, applier: by }) === undefined;
-  const applicationOf = (set: WrittenObject): Applier =>
-    ({ tool: 'Argo CD', object: object(object(set.raw, 'spec'), 'template'), where: set.at() });
+  const applicationOf = (set: WrittenObject): Applier => ({
+    tool: 'Argo CD',
+    object: object(object(set.raw, 'spec'), 'template'),
+    where: set.at(),
+  });
   return isClientSide(applier) && (applier !== undefined || applicationSets().map(applicationOf).every(isClientSide));
 }
 
@@ -44,4 +47,5 @@ export const sizeError = (written: WrittenObject, old: WrittenObject | undefined
 
 const TOO_LONG = 'FieldValueTooLong';
 
-export const isOfSize = ({ field, reason }: PlanError): boolean => field === 'metadata.annotations' && reason === TOO_LONG;
+export const isOfSize = ({ field, reason }: PlanError): boolean =>
+  field === 'metadata.annotations' && reason === TOO_LONG;

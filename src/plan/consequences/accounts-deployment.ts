@@ -13,7 +13,11 @@ import { podSpecOf, WORKLOADS } from '../storage/workloads';
 const KEEP = 'add accounts: {} to the database';
 
 export const accountsDeployment = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {
-  const { name, namespace, surroundings: { results } } = change;
+  const {
+    name,
+    namespace,
+    surroundings: { results },
+  } = change;
   if (ownEngineOf(change.new) === undefined) return undefined;
   const oldFiles = named(results, 'ConfigMap', namespace, `${name}-accounts`)?.old;
   const oldSources = oldFiles && valuesOf(oldFiles).get('sources');
@@ -22,8 +26,12 @@ export const accountsDeployment = ruleFor(['updated', 'unchanged'], (change): Co
   return mountsSecrets ? lostDeployment(change, oldSources) : lostPullSecrets(change);
 });
 
-const note = (...details: Detail[]): Consequence =>
-  ({ rule: 'accounts-deployment', headline: 'CHANGES', fails: false, details });
+const note = (...details: Detail[]): Consequence => ({
+  rule: 'accounts-deployment',
+  headline: 'CHANGES',
+  fails: false,
+  details,
+});
 
 const podOf = ({ kind, raw }: WrittenObject): JsonObject => podSpecOf(kind, raw);
 
@@ -45,9 +53,14 @@ function lostDeployment({ name, namespace, surroundings: { results } }: Edit, so
   }
   const readsLogin = (workload: WrittenObject): boolean =>
     configReferences(podOf(workload)).some((read) => read.kind === 'Secret' && loginSecrets.has(read.name));
-  const readers = allIn(results, namespace, WORKLOADS).flatMap((applied) => applied.new ?? []).filter(readsLogin);
-  const effect = detail('accounts', `without the Deployment ${name}-accounts, the servers mount your Secrets. A new ` +
-    `entry of databases then restarts them, and nobody updates the Secrets ${name}-login-*`);
+  const readers = allIn(results, namespace, WORKLOADS)
+    .flatMap((applied) => applied.new ?? [])
+    .filter(readsLogin);
+  const effect = detail(
+    'accounts',
+    `without the Deployment ${name}-accounts, the servers mount your Secrets. A new ` +
+      `entry of databases then restarts them, and nobody updates the Secrets ${name}-login-*`,
+  );
   const remedy = detail('to keep', KEEP);
   if (readers.length === 0) return note(effect, remedy);
   const names = listed(readers.map((reader) => `${reader.kind} ${reader.name}`));
@@ -63,7 +76,10 @@ function lostPullSecrets({ name, namespace, surroundings: { results } }: Edit): 
   const pod = podOf(deployment.new);
   if (oldAccount === text(pod, 'serviceAccountName') || list(pod, 'imagePullSecrets').length > 0) return undefined;
   return note(
-    detail('accounts', `the Deployment ${name}-accounts no longer has the ServiceAccount ${oldAccount}, or its pull secrets`),
+    detail(
+      'accounts',
+      `the Deployment ${name}-accounts no longer has the ServiceAccount ${oldAccount}, or its pull secrets`,
+    ),
     detail('to keep', 'if its images need a login, add imagePullSecretNames to the database'),
   );
 }

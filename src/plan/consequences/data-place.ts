@@ -18,36 +18,38 @@ import type { UpdatedSet } from '../set-change';
 /** A new volume at an old path explains a lost place best. */
 export const dataPlace: Rule = (change) => {
   const volume = newVolume(change);
-  return volume?.fails ? volume : movedData(change) ?? volume ?? lostWithPod(change);
+  return volume?.fails ? volume : (movedData(change) ?? volume ?? lostWithPod(change));
 };
 
 /** It fails no run: any eviction loses these data too, and other members may have copies. `prove` reports the cause. */
 export const lostWithPod = ruleFor(['updated'], ({ old, new: wanted, before, asked, surroundings }) => {
   const [from, to] = [before, asked].map((set) => object(object(set, 'spec'), 'template'));
-  const isReplaced = wanted.replicas < old.replicas && old.claims.length === 0 ||
-    !differencesOf(from, to).every(isOnlyFormatting);
-  const store = isReplaced && old.replicas > 0
-    ? storesOf(old, surroundings.before).find(({ fate }) => fate === 'lost' || fate === 'on a node')
-    : undefined;
-  return store && {
-    rule: 'new-volume',
-    headline: 'CHANGES',
-    fails: false,
-    details: [
-      detail('data', `${store.engine.name} ${lossOf(store)}`),
-      detail('first', 'dump the data, unless other members have them or nobody needs them'),
-    ],
-  };
+  const isReplaced =
+    (wanted.replicas < old.replicas && old.claims.length === 0) || !differencesOf(from, to).every(isOnlyFormatting);
+  const store =
+    isReplaced && old.replicas > 0
+      ? storesOf(old, surroundings.before).find(({ fate }) => fate === 'lost' || fate === 'on a node')
+      : undefined;
+  return (
+    store && {
+      rule: 'new-volume',
+      headline: 'CHANGES',
+      fails: false,
+      details: [
+        detail('data', `${store.engine.name} ${lossOf(store)}`),
+        detail('first', 'dump the data, unless other members have them or nobody needs them'),
+      ],
+    }
+  );
 });
 
 function lossOf({ fate, isRenamed, folders }: Store): string {
   if (isRenamed) {
-    return 'names its folder after the address or the host name of its pod:'
-    + ' each new pod starts with an empty one';
+    return 'names its folder after the address or the host name of its pod:' + ' each new pod starts with an empty one';
   }
   return fate === 'lost'
-    ? `has no volume that outlives its pod${folders.length === 1 ? ` at ${folders[0].path}` : ' for all of its data'}:`
-      + ' the data of each pod are lost when it is replaced'
+    ? `has no volume that outlives its pod${folders.length === 1 ? ` at ${folders[0].path}` : ' for all of its data'}:` +
+        ' the data of each pod are lost when it is replaced'
     : 'keeps its data in a folder of its node: a new pod on another node starts without them';
 }
 
@@ -100,13 +102,19 @@ function detailsOfMove(change: UpdatedSet, { after }: ContainerPair, from: Place
     return to.kept === undefined || engineOf(after)?.keepsData !== true
       ? []
       : [
-        detail('data', `the data are in ${from.path} of the running containers, not in a volume, and end with this restart`),
-        detail('first', 'dump them now, and restore the dump after the merge'),
-      ];
+          detail(
+            'data',
+            `the data are in ${from.path} of the running containers, not in a volume, and end with this restart`,
+          ),
+          detail('first', 'dump them now, and restore the dump after the merge'),
+        ];
   }
   if (to.kept === undefined) {
     return [
-      detail('data', `the server starts without its data: it looks in ${to.path}, which is in no volume that outlives the pod`),
+      detail(
+        'data',
+        `the server starts without its data: it looks in ${to.path}, which is in no volume that outlives the pod`,
+      ),
       ...detailIf(claims.length > 0, 'claims', `${stay(claims)} behind`),
       detail('instead', `mount the volume so that it holds ${to.path}`),
     ];
@@ -114,13 +122,20 @@ function detailsOfMove(change: UpdatedSet, { after }: ContainerPair, from: Place
   const isSame = from.kept.volume === to.kept.volume;
   if (!isSame || from.kept.folder === to.kept.folder || from.kept.volume === '') return [];
   return [
-    detail('data', `the server looks in ${to.kept.folder} of volume ${to.kept.volume}; its data stay in ${from.kept.folder}`),
+    detail(
+      'data',
+      `the server looks in ${to.kept.folder} of volume ${to.kept.volume}; its data stay in ${from.kept.folder}`,
+    ),
     detail('first', 'move the data there, or keep the old folder'),
   ];
 }
 
 const claimsOf = ({ name, before, old }: UpdatedSet, volume = ''): readonly string[] =>
-  claimsBehind(before, volume, ordinalsOf(old).map((ordinal) => `${name}-${ordinal}`));
+  claimsBehind(
+    before,
+    volume,
+    ordinalsOf(old).map((ordinal) => `${name}-${ordinal}`),
+  );
 
 /** Whose folders are not known is only known to be without data if it has no lasting volume any more. */
 function unmounted(change: UpdatedSet, { before, after }: ContainerPair): Detail[] {
@@ -129,7 +144,10 @@ function unmounted(change: UpdatedSet, { before, after }: ContainerPair): Detail
   if (lasting.length === 0 || (after.volumeMounts ?? []).some(({ name }) => isLasting(wanted, name))) return [];
   const claims = [...new Set(lasting.flatMap(({ name }) => claimsOf(change, name)))];
   return [
-    detail('data', `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}: it has no lasting volume any more`),
+    detail(
+      'data',
+      `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}: it has no lasting volume any more`,
+    ),
     ...detailIf(claims.length > 0, 'claims', `${stay(claims)} behind`),
     detail('instead', 'keep the mount, or copy the data first'),
   ];

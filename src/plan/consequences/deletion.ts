@@ -17,7 +17,7 @@ export const causeOf = ({ cause }: Deletion): Detail[] => detailIf(cause !== und
 
 /** @param rest such as ` with its pods` */
 export const deletesIt = ({ cause }: Deletion, rest: string): string =>
-  (cause === undefined ? `${ANY_TOOL} deletes it${rest}` : `it is deleted${rest}`);
+  cause === undefined ? `${ANY_TOOL} deletes it${rest}` : `it is deleted${rest}`;
 
 /** For an object that runs. */
 export const stopsIt = (deletion: Deletion, rest: string): string =>
@@ -25,7 +25,7 @@ export const stopsIt = (deletion: Deletion, rest: string): string =>
 
 /** @param loss such as `data is deleted with its data` */
 export const lossBy = ({ cause }: Deletion, loss: string): string =>
-  (cause === undefined ? `${loss} by ${ANY_TOOL}` : loss);
+  cause === undefined ? `${loss} by ${ANY_TOOL}` : loss;
 
 /**
  * The row of an object that leaves the manifests, and not the cluster. If that is not certain, its data are at risk.
@@ -62,19 +62,23 @@ export function keeping({ advice, annotate }: Deletion, objects: readonly Writte
 /** A mark of a claim does not keep it if its Namespace is deleted. */
 export const keepingNamespace = (deletion: Deletion, namespace: WrittenObject): Detail[] => [
   detail('instead', 'to keep them, leave the Namespace in the manifests'),
-  ...(deletion.cause === undefined ? [] : keeping(deletion, [namespace])).map((each) =>
-    ({ ...each, label: 'or', lines: each.commands ? each.lines : [`for the Namespace: ${each.lines[0]}`] })),
+  ...(deletion.cause === undefined ? [] : keeping(deletion, [namespace])).map((each) => ({
+    ...each,
+    label: 'or',
+    lines: each.commands ? each.lines : [`for the Namespace: ${each.lines[0]}`],
+  })),
 ];
 
 /** A tool that forces an update deletes the object also if the new one is invalid in itself. */
 export const again = ({ outcome, changesImmutable }: Applied): string =>
-  (outcome === 'refused' && !changesImmutable ? 'cannot create it again as it is written' : 'creates it again');
+  outcome === 'refused' && !changesImmutable ? 'cannot create it again as it is written' : 'creates it again';
 
 /** @param effect such as `deletes it, and creates it again` */
-export const recreationText = (recreation: Recreation, effect: string): string => (recreation.kind === 'forced'
-  ? `${recreation.actor} ${effect} (${recreation.reason})`
-  : `${recreation.cause}. That ${effect}`);
+export const recreationText = (recreation: Recreation, effect: string): string =>
+  recreation.kind === 'forced'
+    ? `${recreation.actor} ${effect} (${recreation.reason})`
+    : `${recreation.cause}. That ${effect}`;
 
 /** The label `first` moves the advice to the start of the steps of a refusal (recipes/steps.ts). */
 export const againstRecreation = (recreation: Recreation, written: WrittenObject): Detail[] =>
-  (recreation.kind === 'forced' ? [detail('first', recreation.advice)] : keeping(recreation, [written]));
+  recreation.kind === 'forced' ? [detail('first', recreation.advice)] : keeping(recreation, [written]);

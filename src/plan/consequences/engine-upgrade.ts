@@ -21,18 +21,21 @@ export const keepsData = (set: Subject, { volumeMounts = [] }: ContainerPair['be
 /** The new version of a server cannot use the data that the old one wrote, or only after a last step there. */
 export const engineUpgrade = ruleFor(['updated'], (change) => {
   const { name, old, new: wanted, run, bad } = change;
-  const upgraded = pairedContainers(change)
-    .filter(({ before, after }) => before.image !== after.image && keepsData(old, before));
-  const inPlace = upgraded.find(({ before, after }) => (
-    upgradesDataOf(wanted, before.image ?? '') && upgradeProblem(before.image ?? '', after.image ?? '') !== undefined
-  ));
+  const upgraded = pairedContainers(change).filter(
+    ({ before, after }) => before.image !== after.image && keepsData(old, before),
+  );
+  const inPlace = upgraded.find(
+    ({ before, after }) =>
+      upgradesDataOf(wanted, before.image ?? '') && upgradeProblem(before.image ?? '', after.image ?? '') !== undefined,
+  );
   if (inPlace !== undefined) return inPlaceUpgrade(name);
   const [problem] = upgraded.flatMap((pair) => problemOf(pair) ?? []);
   if (problem !== undefined) {
     const way = ownWay(change, upgraded) ?? detail('instead', problem.instead);
-    const stops = bad === undefined || run?.deleted.length === 0
-      ? []
-      : [detail('stuck', `at ${name}-${bad.notReady[0] ?? wanted.start}, which crash-loops`)];
+    const stops =
+      bad === undefined || run?.deleted.length === 0
+        ? []
+        : [detail('stuck', `at ${name}-${bad.notReady[0] ?? wanted.start}, which crash-loops`)];
     return {
       rule: 'engine-version',
       headline: 'BREAKS',
@@ -41,12 +44,19 @@ export const engineUpgrade = ruleFor(['updated'], (change) => {
     };
   }
   const [end] = upgraded.flatMap(({ before, after }) => lastUpgradeEnd(before.image ?? '', after.image ?? '') ?? []);
-  return end === undefined ? undefined : {
-    rule: 'engine-version',
-    headline: 'CHANGES',
-    fails: false,
-    details: [detail('first', `${end}, unless it was run after the last upgrade: without it, the new server does not start`)],
-  };
+  return end === undefined
+    ? undefined
+    : {
+        rule: 'engine-version',
+        headline: 'CHANGES',
+        fails: false,
+        details: [
+          detail(
+            'first',
+            `${end}, unless it was run after the last upgrade: without it, the new server does not start`,
+          ),
+        ],
+      };
 });
 
 const inPlaceUpgrade = (name: string): Consequence => ({

@@ -12,7 +12,10 @@ export const failover = ruleFor(['updated'], ({ name, old, new: wanted, isRemade
       headline: 'BREAKS',
       fails: true,
       details: [
-        detail('primary', 'without Patroni, the servers keep its last settings, and any of them may be the primary: writers may find none'),
+        detail(
+          'primary',
+          'without Patroni, the servers keep its last settings, and any of them may be the primary: writers may find none',
+        ),
         detail('instead', 'restore a backup into a new database without failover'),
       ],
     };
@@ -27,9 +30,12 @@ export const failover = ruleFor(['updated'], ({ name, old, new: wanted, isRemade
     headline: 'BREAKS',
     fails: true,
     details: [
-      detail('stops', 'all servers have to stop before Patroni starts: beside the old primary, it would make a second one'),
+      detail(
+        'stops',
+        'all servers have to stop before Patroni starts: beside the old primary, it would make a second one',
+      ),
       // A refusal has these steps among its own.
-      ...isRemade ? [] : recipes('instead', steps),
+      ...(isRemade ? [] : recipes('instead', steps)),
     ],
   };
 });

@@ -12,7 +12,11 @@ import type { Consequence, Detail } from '../report';
 import type { UpdatedSet } from '../set-change';
 
 export const fileOwner = ruleFor(['updated'], (change): Consequence | undefined => {
-  const { old, new: wanted, surroundings: { before, after } } = change;
+  const {
+    old,
+    new: wanted,
+    surroundings: { before, after },
+  } = change;
   // OpenShift chooses the user and the group of a pod.
   if (old.cluster.isOpenShift) return undefined;
   const olds = storesOf(old, before).filter(isKept);
@@ -29,7 +33,7 @@ const needsOwner = ({ engine, settings }: Store): boolean =>
 
 /** If the folders of such a server are not known, as in an image of another maker, its lasting volume counts. */
 const isKept = (store: Store): boolean =>
-  store.fate === 'kept' || store.fate === 'not known' && store.holders.length > 0 && needsOwner(store);
+  store.fate === 'kept' || (store.fate === 'not known' && store.holders.length > 0 && needsOwner(store));
 
 /** An entry point that starts as root gives the files to the user of the image. With a script, nobody knows. */
 const ownerOf = (set: Subject, { container, facts, start }: Store): number | undefined =>
@@ -42,8 +46,11 @@ function otherUser({ old, new: wanted }: UpdatedSet, from: Store, to: Store): De
   if (fsGroupOf(wanted) !== undefined && !needsOwner(to)) return undefined;
   const path = to.folders.at(0)?.path ?? to.holders[0].mountPath;
   return [
-    detail('data', `${to.engine.name} does not start: user ${user} does not own the files in ${path},`
-      + ` which user ${owner} wrote`),
+    detail(
+      'data',
+      `${to.engine.name} does not start: user ${user} does not own the files in ${path},` +
+        ` which user ${owner} wrote`,
+    ),
     detail('instead', `write runAsUser: ${owner}, or run chown -R ${user} ${path} as root in an init container`),
   ];
 }
@@ -51,7 +58,8 @@ function otherUser({ old, new: wanted }: UpdatedSet, from: Store, to: Store): De
 /** Whether an init container mounts the data, and can run as root. */
 const mayChangeOwner = (set: Subject, { holders }: Store): boolean =>
   (podOf(set).initContainers ?? []).some((container) => {
-    const user = field(asJson(container), 'securityContext', 'runAsUser') ??
+    const user =
+      field(asJson(container), 'securityContext', 'runAsUser') ??
       field(asJson(podOf(set)), 'securityContext', 'runAsUser');
     return !user && container.volumeMounts?.some(({ name }) => holders.some((mount) => mount.name === name));
   });

@@ -16,7 +16,10 @@ export const firstPods = ruleForRun(['updated'], ({ name, old, new: wanted, run 
     details: [
       detail('needed', `${podNames(name, gone)}: ${need}`),
       ...detailIf(engineIn(wanted)?.oneWriter === true, 'writes', `none if the primary is ${podNames(name, gone)}`),
-      detail('instead', `write ordinals.start: ${old.start}; or first make another pod the primary, and have the others follow it`),
+      detail(
+        'instead',
+        `write ordinals.start: ${old.start}; or first make another pod the primary, and have the others follow it`,
+      ),
     ],
   };
 });

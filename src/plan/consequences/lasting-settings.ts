@@ -15,9 +15,12 @@ import type { Detail } from '../report';
 
 /** The set without the variables that its servers read for an empty volume only. */
 export function withoutIgnored(set: Subject): JsonObject {
-  const { raw, object: { spec } } = set.manifest;
+  const {
+    raw,
+    object: { spec },
+  } = set.manifest;
   const containers = spec.template.spec.containers.map((container) => {
-    const ignored = keepsData(set, container) ? engineOf(container)?.lastingSettings ?? [] : [];
+    const ignored = keepsData(set, container) ? (engineOf(container)?.lastingSettings ?? []) : [];
     const isIgnored = (variable: string): boolean =>
       ignored.some(({ ifChanged, name }) => ifChanged === 'ignored' && name.test(variable));
     return { ...container, env: (container.env ?? []).filter(({ name }) => !isIgnored(name)) };
@@ -53,12 +56,18 @@ export const lastingSettings = ruleFor(['updated', 'unchanged'], (change) => {
   const { old, new: wanted } = change;
   const changed = pairedContainers(change).flatMap(({ before, after, from, to }): Changed[] => {
     // The scripts of a StatefulDatabase know no steps between plain and encrypted: see certificates.ts.
-    const known = (engineOf(after)?.lastingSettings ?? [])
-      .filter(({ switchesEncryption }) => !switchesEncryption || !switchesCertificates(change));
+    const known = (engineOf(after)?.lastingSettings ?? []).filter(
+      ({ switchesEncryption }) => !switchesEncryption || !switchesCertificates(change),
+    );
     if (known.length === 0 || engineOf(before) !== engineOf(after) || !keepsData(old, before)) return [];
     const [old_, new_] = [from(), to()];
-    return known.flatMap((setting) => changedNames(setting, old_, new_)
-      .map((name) => ({ name, setting, isRandom: isRandomValue(new_.values.get(name)) })));
+    return known.flatMap((setting) =>
+      changedNames(setting, old_, new_).map((name) => ({
+        name,
+        setting,
+        isRandom: isRandomValue(new_.values.get(name)),
+      })),
+    );
   });
   const isAlone = Math.min(old.replicas, wanted.replicas) < 2;
   const found = changed.filter(({ setting: { ifChanged } }) => ifChanged !== 'splits' || !isAlone);
@@ -79,20 +88,28 @@ export const lastingSettings = ruleFor(['updated', 'unchanged'], (change) => {
 });
 
 const randomDetails = (names: string): Detail[] => [
-  detail('login', `${names} gets a new random value, and the server keeps the old one:`
-    + ' clients that restart cannot log in'),
+  detail(
+    'login',
+    `${names} gets a new random value, and the server keeps the old one:` + ' clients that restart cannot log in',
+  ),
   detail('instead', 'give the chart the value that the cluster has now, best from a Secret of your own'),
 ];
 
 function detailsOf({ ifChanged, why, instead }: LastingSetting, names: string): Detail[] {
   switch (ifChanged) {
     case 'ignored':
-      return [detail('ignored', `${names}: read for an empty volume only, so the server keeps the old value`), detail('first', instead)];
+      return [
+        detail('ignored', `${names}: read for an empty volume only, so the server keeps the old value`),
+        detail('first', instead),
+      ];
     case 'refused':
       return [detail('data', `${names}: ${why!}`), detail('instead', instead)];
     case 'splits':
       return [
-        detail('members', `${names}: members with the old value and with the new one refuse each other during the rollout`),
+        detail(
+          'members',
+          `${names}: members with the old value and with the new one refuse each other during the rollout`,
+        ),
         detail('instead', instead),
       ];
   }

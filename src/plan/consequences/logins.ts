@@ -8,24 +8,34 @@ import type { Consequence, Detail } from '../report';
 
 function renamedDatabase(change: Edit): Detail[] {
   const [before, after] = stated(change, DATABASES_ANNOTATION);
-  const [gone, added] = [[before, after], [after, before]].map(([all, others]) => {
+  const [gone, added] = [
+    [before, after],
+    [after, before],
+  ].map(([all, others]) => {
     const known = new Set(others);
     return listed(all.filter((name) => !known.has(name)));
   });
-  return gone === '' || added === '' ? [] : [
-    detail('data', `the database ${added} starts empty, and the data stay in ${gone}: nothing is renamed`),
-    detail('instead', `keep the name ${gone}. For a new, empty database, add it in a merge of its own`),
-  ];
+  return gone === '' || added === ''
+    ? []
+    : [
+        detail('data', `the database ${added} starts empty, and the data stay in ${gone}: nothing is renamed`),
+        detail('instead', `keep the name ${gone}. For a new, empty database, add it in a merge of its own`),
+      ];
 }
 
 /** While no other role is declared, every client is the superuser. */
 function lostSuperuser(change: Edit): Detail[] {
   const [[before], [after]] = stated(change, LOCAL_SUPERUSER_ANNOTATION);
   const [declared] = stated(change, DATABASES_ANNOTATION);
-  return before !== undefined || after === undefined || declared.length > 0 ? [] : [
-    detail('login', `${after} can no longer log in over the network, and so far no other role was declared`),
-    detail('instead', 'add superuserAccess: true to the options of the engine, until all clients have their own role'),
-  ];
+  return before !== undefined || after === undefined || declared.length > 0
+    ? []
+    : [
+        detail('login', `${after} can no longer log in over the network, and so far no other role was declared`),
+        detail(
+          'instead',
+          'add superuserAccess: true to the options of the engine, until all clients have their own role',
+        ),
+      ];
 }
 
 /** The keys of Secrets that the containers read, as `SECRET/KEY`, by `CONTAINER/VARIABLE`. */
@@ -35,7 +45,7 @@ function secretKeysOf({ manifest }: Subject, secret?: string): Map<string, strin
   for (const container of [...initContainers, ...containers]) {
     for (const { name, valueFrom = {} } of container.env ?? []) {
       const source = object(valueFrom, 'secretKeyRef');
-      if (source.name === undefined || secret !== undefined && source.name !== secret) continue;
+      if (source.name === undefined || (secret !== undefined && source.name !== secret)) continue;
       keys.set(`${container.name}/${name}`, `${text(source, 'name')}/${text(source, 'key')}`);
     }
   }
@@ -57,10 +67,12 @@ function otherSecret(change: Edit): Detail[] {
     const from = before.get(variable);
     if (from !== undefined && from !== to && !isOtherLogin(variable, to)) moved.push(`${from} to ${to}`);
   }
-  return moved.length === 0 || change.old.replicas === 0 ? [] : [
-    detail('login', 'the servers get their own passwords from another place, and refuse other ones than they have'),
-    detail('first', `copy these keys of Secrets, and then accept the change: ${[...new Set(moved)].join(', ')}`),
-  ];
+  return moved.length === 0 || change.old.replicas === 0
+    ? []
+    : [
+        detail('login', 'the servers get their own passwords from another place, and refuse other ones than they have'),
+        detail('first', `copy these keys of Secrets, and then accept the change: ${[...new Set(moved)].join(', ')}`),
+      ];
 }
 
 export const logins = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {

@@ -13,7 +13,7 @@ const votersIfRemoved = ({ quorum }: Subject, { replicas }: Subject): number | u
 /** The step before members are removed. Undefined if none is known to be necessary. */
 function firstStep(set: Subject, voters: number | undefined): string | undefined {
   const engine = engineIn(set);
-  return voters === undefined ? engine?.moveData : engine?.leave ?? 'remove them as members, one by one';
+  return voters === undefined ? engine?.moveData : (engine?.leave ?? 'remove them as members, one by one');
 }
 
 /** The first known engine among the containers of a pod. */

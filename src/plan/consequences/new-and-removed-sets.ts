@@ -22,7 +22,9 @@ const imagesOf = (set: JsonObject | undefined): string =>
   JSON.stringify(containerObjects(set).map((container) => text(container, 'image').replace(/@.*|:[^/:]*$/, '')));
 
 const claimTemplatesOf = (set: JsonObject | undefined): string =>
-  JSON.stringify(list(object(set ?? {}, 'spec'), 'volumeClaimTemplates').map((claim) => text(object(claim, 'metadata'), 'name')));
+  JSON.stringify(
+    list(object(set ?? {}, 'spec'), 'volumeClaimTemplates').map((claim) => text(object(claim, 'metadata'), 'name')),
+  );
 
 /** Created and removed sets by their images without tags, which stay if a set is renamed. */
 const createdAndRemoved = perObject((results: readonly Applied[]) =>
@@ -53,9 +55,10 @@ export const renamed = ruleFor(['created'], (change) => {
   const former = left.old;
   const hasData = wanted.claims.length > 0;
   const other = former.name === name ? `the one in namespace ${former.namespace}` : former.name;
-  const effect = change.surroundings.pruned.deletionOf(left)?.cause === undefined
-    ? `a new set beside ${other}, which runs on until it is deleted`
-    : `a new set in the place of ${other}`;
+  const effect =
+    change.surroundings.pruned.deletionOf(left)?.cause === undefined
+      ? `a new set beside ${other}, which runs on until it is deleted`
+      : `a new set in the place of ${other}`;
   return {
     rule: 'renamed',
     headline: 'RENAMED',
@@ -70,11 +73,18 @@ export const renamed = ruleFor(['created'], (change) => {
 const RETAINED = '; their volumes stay (Retain)';
 
 const retainsVolumes = (set: WrittenObject, { before: { storageClasses } }: Surroundings): boolean =>
-  list(object(set.raw, 'spec'), 'volumeClaimTemplates')
-    .every((raw) => !isDeletedWithClaim({ ...set, raw }, { persistentVolumes: [] }, storageClasses));
+  list(object(set.raw, 'spec'), 'volumeClaimTemplates').every(
+    (raw) => !isDeletedWithClaim({ ...set, raw }, { persistentVolumes: [] }, storageClasses),
+  );
 
 export const removed = ruleFor(['removed'], (change) => {
-  const { old, name, written, applied, surroundings: { pruned, sync } } = change;
+  const {
+    old,
+    name,
+    written,
+    applied,
+    surroundings: { pruned, sync },
+  } = change;
   const [fate, deletion] = [sync.fateOf(applied)!, pruned.deletionOf(applied)];
   if (!fate.isDeleted && deletion === undefined) return kept(fate, 'it runs on', old.problem.whenDeletedDelete);
   const claims = claimNames(change, ordinalsOf(old));

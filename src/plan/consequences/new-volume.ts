@@ -49,7 +49,9 @@ export const otherVolume = (mounts: readonly string[]): Consequence => ({
   rule: 'new-volume',
   headline: 'CHANGES',
   fails: false,
-  details: [...new Set(mounts)].map((words) => detail('data', `${words}; whether the data were copied was not checked`)),
+  details: [...new Set(mounts)].map((words) =>
+    detail('data', `${words}; whether the data were copied was not checked`),
+  ),
 });
 
 export const newVolume = ruleFor(['updated'], (change) => {
@@ -64,24 +66,37 @@ export const newVolume = ruleFor(['updated'], (change) => {
     .filter(({ path }) => mounts.some((each) => each.path === path && (each.claims.length > 0 || isEmpty(each))));
   const lost = replaced.filter(({ path }) => mounts.some((each) => each.path === path && isEmpty(each)));
   if (lost.length === 0) {
-    return replaced.length === 0 ? undefined : otherVolume(replaced.map(({ path, claims }) =>
-      `${path} shows ${listed(mounts.find((each) => each.path === path)!.claims)}, not ${listed(claims)}`));
+    return replaced.length === 0
+      ? undefined
+      : otherVolume(
+          replaced.map(
+            ({ path, claims }) =>
+              `${path} shows ${listed(mounts.find((each) => each.path === path)!.claims)}, not ${listed(claims)}`,
+          ),
+        );
   }
   const paths = [...new Set(lost.map(({ path }) => path))];
   const claims = [...new Set(lost.flatMap((each) => each.claims))];
   // The controller uses a claim of the expected name if there is one.
-  const made = [...new Set(mounts
-    .filter(({ path, volume }) => paths.includes(path) && claimTemplate(wanted, volume) !== undefined)
-    .flatMap((each) => each.claims))];
+  const made = [
+    ...new Set(
+      mounts
+        .filter(({ path, volume }) => paths.includes(path) && claimTemplate(wanted, volume) !== undefined)
+        .flatMap((each) => each.claims),
+    ),
+  ];
   return {
     rule: 'new-volume',
     headline: 'BREAKS',
     fails: true,
     details: [
       detail('data', `pods restart with nothing in ${listed(paths)}: ${stay(claims)} behind`),
-      detail('first', made.length === 0
-        ? 'copy the data to the new volumes, or keep the old ones'
-        : `copy the data to new claims ${listed(made)}, which the set will use; or keep the old ones`),
+      detail(
+        'first',
+        made.length === 0
+          ? 'copy the data to the new volumes, or keep the old ones'
+          : `copy the data to new claims ${listed(made)}, which the set will use; or keep the old ones`,
+      ),
     ],
   };
 });

@@ -25,7 +25,9 @@ import type { Surroundings } from '../set-change';
 const POD_RULES = [quota, limitRange, openshiftUser, imageUser, helperNodes, imageMirror, meshInit];
 
 const afterPruning = perObject(({ after, results, pruned }: Surroundings): Manifests => {
-  const gone = new Set(results.filter((each) => each.outcome === 'left' && pruned.isPruned(each)).map(({ old }) => old));
+  const gone = new Set(
+    results.filter((each) => each.outcome === 'left' && pruned.isPruned(each)).map(({ old }) => old),
+  );
   return gone.size === 0 ? after : { ...after, others: after.others.filter((written) => !gone.has(written)) };
 });
 
@@ -69,7 +71,8 @@ export const databasePods = ruleFor(['created', 'updated', 'unchanged'], (change
   if (findings.size === 0) return undefined;
   const added = [...findings.values()].flat();
   const errors = added.filter(({ severity }) => severity === 'error');
-  if (errors.length > 0) return { rule: 'platform', headline: 'STUCK', fails: true, details: describe('stuck', errors) };
+  if (errors.length > 0)
+    return { rule: 'platform', headline: 'STUCK', fails: true, details: describe('stuck', errors) };
   return { rule: 'platform', headline: 'CHANGES', fails: false, details: describe('may fail', added) };
 });
 

@@ -15,10 +15,17 @@ const IMMUTABLE = ['selector', 'volumeClaimTemplates', 'serviceName', 'podManage
 const isImmutable = ({ path }: Difference): boolean => path[0] === 'spec' && IMMUTABLE.includes(path[1]);
 
 export const refusedUpdate = ruleFor(['refused'], (change) => {
-  const { afterSteps, differences, surroundings: { sync } } = change;
+  const {
+    afterSteps,
+    differences,
+    surroundings: { sync },
+  } = change;
   const others = differences.some((each) => each.path[0] === 'spec' && !isImmutable(each));
   return rejected([
-    detail('effect', `the API server refuses the whole set${others ? ', so its other changes are not applied either' : ''}`),
+    detail(
+      'effect',
+      `the API server refuses the whole set${others ? ', so its other changes are not applied either' : ''}`,
+    ),
     ...(sync.recreationOf(change.applied) === undefined ? restOf(sync) : []),
     ...(afterSteps !== undefined && differences.some(isImmutable) ? stepsForSet(change, afterSteps) : errorsOf(change)),
   ]);
@@ -28,10 +35,15 @@ export const refusedUpdate = ruleFor(['refused'], (change) => {
 export const refusedCreation = ruleFor(['absent'], (change) =>
   change.applied.outcome === 'refused'
     ? rejected([detail('effect', 'the set is not created'), ...errorsOf(change)])
-    : undefined);
+    : undefined,
+);
 
-const rejected = (details: readonly Detail[]): Consequence =>
-  ({ rule: 'rejected', headline: 'REJECTED', fails: true, details });
+const rejected = (details: readonly Detail[]): Consequence => ({
+  rule: 'rejected',
+  headline: 'REJECTED',
+  fails: true,
+  details,
+});
 
 /** @param instead steps that make the same change */
 export const refusedObject = (errors: readonly PlanError[], instead: Stages, sync: Sync): Consequence =>

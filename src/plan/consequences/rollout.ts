@@ -37,8 +37,12 @@ export const pending = ruleForRun(['created', 'updated'], ({ name, run, noNode }
     headline: 'STUCK',
     fails: true,
     details: [
-      detail('stuck', `at ${podNames(name, stopped)}${mayBeLater ? ' or a later pod' : ''}, which ${finds} no node${
-        isDown ? ` and ${stays} down` : ''}`),
+      detail(
+        'stuck',
+        `at ${podNames(name, stopped)}${mayBeLater ? ' or a later pod' : ''}, which ${finds} no node${
+          isDown ? ` and ${stays} down` : ''
+        }`,
+      ),
       detail('why', why),
       ...detailIf(instead !== '', 'instead', instead),
     ],

@@ -19,7 +19,8 @@ const isOf = <K extends Kind>(change: SetChange, kinds: readonly K[]): change is
 /** A rule about these kinds of changes (set-change.ts). */
 export const ruleFor =
   <K extends Kind>(kinds: readonly K[], check: (change: ChangeOf<K>) => Consequence | undefined): Rule =>
-    (change) => isOf(change, kinds) ? check(change) : undefined;
+  (change) =>
+    isOf(change, kinds) ? check(change) : undefined;
 
 const hasRun = <C extends SetChange>(change: C): change is C & { readonly run: Run } =>
   'run' in change && change.run !== undefined;
@@ -28,15 +29,14 @@ const hasRun = <C extends SetChange>(change: C): change is C & { readonly run: R
 export const ruleForRun = <K extends Kind>(
   kinds: readonly K[],
   check: (change: ChangeOf<K> & { readonly run: Run }) => Consequence | undefined,
-): Rule => ruleFor(kinds, (change) => hasRun(change) ? check(change) : undefined);
+): Rule => ruleFor(kinds, (change) => (hasRun(change) ? check(change) : undefined));
 
 export const detail = (label: string, ...lines: readonly string[]): Detail => ({ label, lines });
 
 export const detailIf = (isSo: boolean, label: string, ...lines: readonly string[]): Detail[] =>
   isSo ? [detail(label, ...lines)] : [];
 
-export const containerObjects = (set: JsonObject | undefined): readonly JsonObject[] =>
-  list(podOf(set), 'containers');
+export const containerObjects = (set: JsonObject | undefined): readonly JsonObject[] => list(podOf(set), 'containers');
 
 /** Longer lists are shortened to their first and last name. */
 const MOST_LISTED = 5;
@@ -55,5 +55,4 @@ export const stay = (claims: readonly string[]): string =>
 export const claimNames = (
   { name, new: { claims } }: Pick<CreatedSet, 'name' | 'new'>,
   ordinals: readonly number[],
-): string[] =>
-  claims.flatMap((claim) => ordinals.map((ordinal) => `${claim.name}-${name}-${ordinal}`));
+): string[] => claims.flatMap((claim) => ordinals.map((ordinal) => `${claim.name}-${name}-${ordinal}`));

@@ -25,7 +25,7 @@ const STAYING = ['updated', 'unchanged', 'refused'] as const;
 
 /** The requested template is there once the user has made a new set. */
 const wantedBy = (change: Staying | CreatedSet): Subject =>
-  change.kind === 'refused' ? change.afterSteps?.new ?? change.new : change.new;
+  change.kind === 'refused' ? (change.afterSteps?.new ?? change.new) : change.new;
 
 const templatesOf = (change: Staying | CreatedSet): Templates => ({
   namespace: change.namespace,
@@ -35,23 +35,29 @@ const templatesOf = (change: Staying | CreatedSet): Templates => ({
 });
 
 const missing = ruleFor([...STAYING, 'created'], (change) =>
-  missingConfiguration(templatesOf(change), change.surroundings));
+  missingConfiguration(templatesOf(change), change.surroundings),
+);
 
 export const podSecurity = ruleFor(['created', 'updated', 'unchanged'], (change) =>
-  refusedByNamespace(templatesOf(change), change.surroundings));
+  refusedByNamespace(templatesOf(change), change.surroundings),
+);
 
 export const syncOrder = ruleFor(['created', 'updated'], (change) =>
-  laterWave(change.written, templatesOf(change), change.surroundings));
+  laterWave(change.written, templatesOf(change), change.surroundings),
+);
 
 const changed = ruleForRun(STAYING, (change) => {
   const { namespace, new: wanted, run, written, surroundings } = change;
-  return changedConfiguration({
-    namespace,
-    pod: podOf(withoutIgnored(wantedBy(change))),
-    rolls: isRollout(wanted, run),
-    restart: restart(wanted),
-    annotations: object(object(written.raw, 'metadata'), 'annotations'),
-  }, surroundings);
+  return changedConfiguration(
+    {
+      namespace,
+      pod: podOf(withoutIgnored(wantedBy(change))),
+      rolls: isRollout(wanted, run),
+      restart: restart(wanted),
+      annotations: object(object(written.raw, 'metadata'), 'annotations'),
+    },
+    surroundings,
+  );
 });
 
 /** If something is missing, a restart is no remedy for other changes. */
@@ -78,7 +84,11 @@ export const reach = ruleFor(STAYING, (change) => {
     fails: isLost,
     details: [
       ...detailIf(isLost, 'service', `${listed(lost)}: ${why}`),
-      ...detailIf(isLost && labels.length > 0, 'instead', `leave labels that change out of the selectors: ${listed(labels)}`),
+      ...detailIf(
+        isLost && labels.length > 0,
+        'instead',
+        `leave labels that change out of the selectors: ${listed(labels)}`,
+      ),
       ...others,
     ],
   };
@@ -87,7 +97,10 @@ export const reach = ruleFor(STAYING, (change) => {
 /** Labels that the selector of the set has with another value. */
 const changedLabels = ({ differences }: RefusedSet): string[] =>
   differences.flatMap(({ path: [spec, selector, , label], from, to }) =>
-    spec === 'spec' && selector === 'selector' && label !== undefined && from !== undefined && to !== undefined ? [label] : []);
+    spec === 'spec' && selector === 'selector' && label !== undefined && from !== undefined && to !== undefined
+      ? [label]
+      : [],
+  );
 
 /** All sets of a namespace share its list of Services, so each index is built once. */
 const indexOf = perObject((services: Subject['services']) => ({
@@ -97,33 +110,54 @@ const indexOf = perObject((services: Subject['services']) => ({
 
 function lostServices(old: Subject, wanted: Subject): string[] {
   const now = indexOf(wanted.services).byName;
-  const { name: set, object: { spec: { ordinals } } } = wanted.manifest;
+  const {
+    name: set,
+    object: {
+      spec: { ordinals },
+    },
+  } = wanted.manifest;
   // A Service may be narrowed to the first pod, by the label that the controller adds.
   const labels = { ...podLabels(wanted), [POD_NAME_LABEL]: `${set}-${ordinals?.start ?? 0}` };
   const isLost = (name: string): boolean => now.has(name) && !serviceSelects(now.get(name)!.spec.selector, labels);
-  return indexOf(old.services).selecting(podLabels(old)).map(({ name }) => name).filter(isLost);
+  return indexOf(old.services)
+    .selecting(podLabels(old))
+    .map(({ name }) => name)
+    .filter(isLost);
 }
 
 const clusterIp = ({ raw }: WrittenObject): string => text(object(raw, 'spec'), 'clusterIP');
 
 /** The Services whose manifests drop `clusterIP: None`, by namespace. */
-const droppingNone = perObject((results: readonly Applied[]) => groupedBy(
-  results.flatMap(({ old, new: written, outcome }) => outcome !== 'refused' && old && written &&
-    isKind(written, 'Service') && clusterIp(old) === 'None' && clusterIp(written) === '' ? [written] : []),
-  ({ namespace }) => namespace,
-));
+const droppingNone = perObject((results: readonly Applied[]) =>
+  groupedBy(
+    results.flatMap(({ old, new: written, outcome }) =>
+      outcome !== 'refused' &&
+      old &&
+      written &&
+      isKind(written, 'Service') &&
+      clusterIp(old) === 'None' &&
+      clusterIp(written) === ''
+        ? [written]
+        : [],
+    ),
+    ({ namespace }) => namespace,
+  ),
+);
 
 /** `clusterIP: None` cannot be removed: the Service stays headless, and the API server reports no error. */
 const stillHeadless = ({ surroundings: { results }, namespace }: Staying): Detail[] =>
-  (droppingNone(results).get(namespace) ?? []).map(({ name }) => detail('unchanged',
-    `Service ${name} stays headless: the API server keeps its clusterIP. For one address, add another Service`));
+  (droppingNone(results).get(namespace) ?? []).map(({ name }) =>
+    detail(
+      'unchanged',
+      `Service ${name} stays headless: the API server keeps its clusterIP. For one address, add another Service`,
+    ),
+  );
 
 /** Budgets that no longer protect the pods. */
 function lostBudgets({ old, new: wanted }: Staying): Detail[] {
   const protects = (selector: LabelSelector | undefined, set: Subject): boolean => selects(selector, podLabels(set));
   const lost = old.budgets.filter(
-    ({ name, object: { spec } }) =>
-      protects(spec.selector, old) && !wanted.budgets.some((each) => each.name === name),
+    ({ name, object: { spec } }) => protects(spec.selector, old) && !wanted.budgets.some((each) => each.name === name),
   );
   return lost.length === 0
     ? []

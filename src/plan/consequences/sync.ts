@@ -8,12 +8,17 @@ import { ordinalsOf } from '../run';
 import type { Sync } from '../tools';
 
 export const recreated = ruleFor(['updated', 'refused', 'unchanged'], (change) => {
-  const { applied, old, written, surroundings: { sync } } = change;
+  const {
+    applied,
+    old,
+    written,
+    surroundings: { sync },
+  } = change;
   const recreation = sync.recreationOf(applied);
   if (recreation === undefined || (change.kind === 'updated' && change.isRemade)) return undefined;
   const claims = claimNames(change, ordinalsOf(old));
   const loses = old.problem.whenDeletedDelete && claims.length > 0;
-  const wanted = change.kind === 'refused' ? change.afterSteps?.new ?? old : change.new;
+  const wanted = change.kind === 'refused' ? (change.afterSteps?.new ?? old) : change.new;
   const size = templateChanges(old, wanted).larger.length > 0 ? ' at the old size' : '';
   return {
     rule: 'recreated',
@@ -39,13 +44,16 @@ export function notSent(applied: Applied, sync: Sync): Consequence | undefined {
     return { rule: 'rejected', headline: 'REJECTED', fails: true, details };
   }
   const mark = sync.skipOf(applied);
-  return mark && {
-    rule: 'waiting',
-    headline: 'WAITS',
-    fails: false,
-    details: [detail('sync', `${mark.actor} does not apply the change (${mark.reason})`)],
-  };
+  return (
+    mark && {
+      rule: 'waiting',
+      headline: 'WAITS',
+      fails: false,
+      details: [detail('sync', `${mark.actor} does not apply the change (${mark.reason})`)],
+    }
+  );
 }
 
 export const notApplied = ruleFor(['updated', 'refused', 'unchanged'], ({ applied, surroundings: { sync } }) =>
-  notSent(applied, sync));
+  notSent(applied, sync),
+);

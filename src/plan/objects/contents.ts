@@ -25,8 +25,10 @@ function contentsOf({ applied, storage, surroundings: { sync, otherUnits } }: Ob
   // If another unit had it too, that unit and its neighbours may be in another cluster.
   const isShared = otherUnits.before(old.kind).some((each) => identityOf(each) === identityOf(old));
   const own = sync.results.flatMap((each) => each.old ?? []);
-  const ofKind = (kind: string): WrittenObject[] =>
-    [...own.filter((each) => each.kind === kind), ...(isShared ? [] : otherUnits.before(kind))];
+  const ofKind = (kind: string): WrittenObject[] => [
+    ...own.filter((each) => each.kind === kind),
+    ...(isShared ? [] : otherUnits.before(kind)),
+  ];
   if (isDefinition(old)) {
     const spec = object(old.raw, 'spec');
     const group = `${text(spec, 'group')}/`;
@@ -52,9 +54,10 @@ function lossOf(written: WrittenObject, storage: Side): string | undefined {
     return loses ? `claim ${written.name} is deleted with its data` : undefined;
   }
   const claims = isKind(written, 'StatefulSet') ? claimsOfSet(written, storage) : [];
-  const loss = claims.length > 0
-    ? `its claims ${listed(claims)} are deleted with their data`
-    : ownedBy(written, storage.storageClasses)?.loss;
+  const loss =
+    claims.length > 0
+      ? `its claims ${listed(claims)} are deleted with their data`
+      : ownedBy(written, storage.storageClasses)?.loss;
   return loss && `${titleOf(written)}: ${loss}`;
 }
 
@@ -63,13 +66,16 @@ const MOST_LOSSES = 5;
 
 function lossDetails(losses: readonly string[]): Detail[] {
   const more = losses.length - MOST_LOSSES;
-  return [...losses.slice(0, MOST_LOSSES), ...(more > 0 ? [`and those of ${more} more objects`] : [])]
-    .map((loss) => detail('data', loss));
+  return [...losses.slice(0, MOST_LOSSES), ...(more > 0 ? [`and those of ${more} more objects`] : [])].map((loss) =>
+    detail('data', loss),
+  );
 }
 
 /** The details on the deletion of the object, and on the ways to prevent it. Undefined if it is not deleted. */
-function deletionOf({ applied, surroundings: { sync } }: ObjectChange, rest: string):
-{ readonly effect: Detail[]; readonly advice: Detail[] } | undefined {
+function deletionOf(
+  { applied, surroundings: { sync } }: ObjectChange,
+  rest: string,
+): { readonly effect: Detail[]; readonly advice: Detail[] } | undefined {
   const [fate, recreation] = [sync.fateOf(applied), sync.recreationOf(applied)];
   if (recreation !== undefined) {
     const effect = [detail('sync', recreationText(recreation, `deletes it${rest}`))];
@@ -89,12 +95,19 @@ function keptContainer({ applied, surroundings: { sync } }: ObjectChange): Conse
 }
 
 export function removedContainer(change: ObjectChange): Consequence | undefined {
-  const { applied, storage, surroundings: { otherUnits } } = change;
+  const {
+    applied,
+    storage,
+    surroundings: { otherUnits },
+  } = change;
   const { old } = applied;
   if (old === undefined || !(isDefinition(old) || isKind(old, 'Namespace'))) return undefined;
-  const deletion = deletionOf(change, isDefinition(old)
-    ? ' with every object of its kind in the cluster'
-    : ' with everything in it, also with claims that these manifests do not have');
+  const deletion = deletionOf(
+    change,
+    isDefinition(old)
+      ? ' with every object of its kind in the cluster'
+      : ' with everything in it, also with claims that these manifests do not have',
+  );
   if (deletion === undefined) return keptContainer(change);
   const contents = contentsOf(change);
   const volumes = {
@@ -121,8 +134,9 @@ export function removedContainer(change: ObjectChange): Consequence | undefined 
 /** The objects that the repository has after the change, although they are deleted. */
 function stillDeclared({ surroundings: { sync, otherUnits } }: ObjectChange, all: WrittenObject[]): WrittenObject[] {
   const kinds = [...new Set(all.map(({ kind }) => kind))];
-  const after = new Set([...sync.results.flatMap((each) => each.new ?? []), ...kinds.flatMap(otherUnits.after)]
-    .map(identityOf));
+  const after = new Set(
+    [...sync.results.flatMap((each) => each.new ?? []), ...kinds.flatMap(otherUnits.after)].map(identityOf),
+  );
   return all.filter((each) => after.has(identityOf(each)));
 }
 
@@ -135,7 +149,10 @@ const APPLIERS: { readonly [type: string]: string } = {
 
 /** An applier that moves to another parent, or whose objects are not in the plan, as if its chart was not fetched. */
 export function removedApplier(change: ObjectChange): Consequence | undefined {
-  const { applied, surroundings: { otherUnits, sync } } = change;
+  const {
+    applied,
+    surroundings: { otherUnits, sync },
+  } = change;
   const { old } = applied;
   const effect = old && APPLIERS[`${old.apiVersion.split('/')[0]} ${old.kind}`];
   if (effect === undefined) return undefined;

@@ -46,8 +46,16 @@ export function emptied({ applied, storage }: ObjectChange): Consequence | undef
       detail('data', ...uniqueTexts(replaced.map(replacementText))),
       ...(deletion ? [detail('deleted', lossBy(deletion, deleted(lost))), ...causeOf(deletion)] : []),
       ...detailIf(kept.length > 0 && !isMoved, 'claims', `${stay(namesOf(kept))} behind`),
-      detail('first', isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old claim'),
-      ...(deletion?.cause ? keeping(deletion, lost.map(({ written }) => written)) : []),
+      detail(
+        'first',
+        isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old claim',
+      ),
+      ...(deletion?.cause
+        ? keeping(
+            deletion,
+            lost.map(({ written }) => written),
+          )
+        : []),
     ],
   };
 }
@@ -89,7 +97,10 @@ export function lostClaims({ applied, storage }: ObjectChange): Consequence | un
       ...causeOf(deletion),
       ...detailIf(missing.length > 0, 'stuck', `the next pod that starts waits for ${listed(namesOf(missing))}`),
       ...(namespace === undefined
-        ? keeping(deletion, lost.map(({ written }) => written))
+        ? keeping(
+            deletion,
+            lost.map(({ written }) => written),
+          )
         : keepingNamespace(deletion, namespace.old!)),
     ],
   };
@@ -99,23 +110,30 @@ export function lostClaims({ applied, storage }: ObjectChange): Consequence | un
 export function missingClaims({ applied, storage }: ObjectChange): Consequence | undefined {
   const claim = storage.claimOf(applied);
   // For a StatefulSet, the claim has the row.
-  const ofSets = claim && storage.usersOf(claim).some((each) =>
-    reportedOn(each) === undefined && each.missing.includes(claim));
-  const missing = (ofSets ? [claim] : (reportedBy(storage).get(applied) ?? []).flatMap((each) => each.missing))
-    .filter(({ losesData }) => !losesData);
-  return missing.length === 0 ? undefined : {
-    rule: 'stuck',
-    headline: 'STUCK',
-    fails: true,
-    details: [
-      detail('stuck', `the next pod that starts waits for ${listed(namesOf(missing))}, once that is pruned`),
-      detail('instead', 'keep the claim, or remove it from the volumes of the pods'),
-    ],
-  };
+  const ofSets =
+    claim && storage.usersOf(claim).some((each) => reportedOn(each) === undefined && each.missing.includes(claim));
+  const missing = (ofSets ? [claim] : (reportedBy(storage).get(applied) ?? []).flatMap((each) => each.missing)).filter(
+    ({ losesData }) => !losesData,
+  );
+  return missing.length === 0
+    ? undefined
+    : {
+        rule: 'stuck',
+        headline: 'STUCK',
+        fails: true,
+        details: [
+          detail('stuck', `the next pod that starts waits for ${listed(namesOf(missing))}, once that is pruned`),
+          detail('instead', 'keep the claim, or remove it from the volumes of the pods'),
+        ],
+      };
 }
 
 const lostBy = perObject((storage: Storage) =>
-  groupedBy(storage.claims.filter(({ losesData }) => losesData), (claim) => ownerOf(claim, storage)));
+  groupedBy(
+    storage.claims.filter(({ losesData }) => losesData),
+    (claim) => ownerOf(claim, storage),
+  ),
+);
 
 function ownerOf(claim: Claim, { pruned, usersOf }: Storage): Applied | undefined {
   const workloads = usersOf(claim);

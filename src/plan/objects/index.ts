@@ -34,10 +34,37 @@ type Rule = (change: ObjectChange) => Consequence | readonly Consequence[] | und
 
 /** Consequences with the same headline are reported in this order. */
 const RULES: readonly Rule[] = [
-  replacedClaim, lostClaims, removedContainer, emptied, servers, lostPods, lostBackends, missingClaims, stuck,
-  noPodStarts, releasedVolume, unbound, removed, removedApplier, removedClaim, keptClaim, rollout, inPlace, scaling,
-  configuration, autoscaler, budget, removedResource, keptResource, changedResource, createdResource, cronJob, newJob,
-  pinnedVolume, foreignClaim, grownClaim,
+  replacedClaim,
+  lostClaims,
+  removedContainer,
+  emptied,
+  servers,
+  lostPods,
+  lostBackends,
+  missingClaims,
+  stuck,
+  noPodStarts,
+  releasedVolume,
+  unbound,
+  removed,
+  removedApplier,
+  removedClaim,
+  keptClaim,
+  rollout,
+  inPlace,
+  scaling,
+  configuration,
+  autoscaler,
+  budget,
+  removedResource,
+  keptResource,
+  changedResource,
+  createdResource,
+  cronJob,
+  newJob,
+  pinnedVolume,
+  foreignClaim,
+  grownClaim,
 ];
 
 type Effects = Pick<ObjectPlan, 'where' | 'changes' | 'consequences' | 'restarts' | 'data'>;
@@ -69,9 +96,10 @@ export function effectsOn(change: ObjectChange, refusal: Consequence | undefined
   const migration = lateMigration(applied, surroundings.results);
   const now = [standing, migration, recreated(change), notApplied(change)].flatMap((each) => each ?? []);
   const others = said.length + now.length > 0 ? said : [newWorkload(change) ?? []].flat();
-  const found = standing === undefined
-    ? sorted([...now, ...others])
-    : withPreparations([...now, ...sorted(others).map((each) => ({ ...each, afterSteps: true as const }))]);
+  const found =
+    standing === undefined
+      ? sorted([...now, ...others])
+      : withPreparations([...now, ...sorted(others).map((each) => ({ ...each, afterSteps: true as const }))]);
   const restarts = restartsOf(change);
   const latest = (written ?? old)!;
   const data = isKind(latest, 'PersistentVolumeClaim') ? storage.outcomeOf(applied) : undefined;

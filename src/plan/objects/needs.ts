@@ -11,12 +11,16 @@ import { isWorkload, podSpecOf, templateOf } from '../storage/workloads';
 
 /** Undefined if it creates no more pods, or if nothing changes for them: then it is not parsed. */
 function templatesOf(change: ObjectChange): Templates | undefined {
-  const { applied, surroundings: { results } } = change;
+  const {
+    applied,
+    surroundings: { results },
+  } = change;
   const { old, new: written, outcome } = applied;
   if (written === undefined || !isWorkload(written)) return undefined;
   const { kind, namespace } = written;
   if (['Job', 'Pod'].includes(kind) && outcome !== 'created' && outcome !== 'refused') return undefined;
-  const isConcerned = outcome !== 'unchanged' ||
+  const isConcerned =
+    outcome !== 'unchanged' ||
     isAnyChanged(results, namespace, ['ConfigMap', 'Secret', 'ServiceAccount']) ||
     (named(results, 'Namespace', '', namespace)?.outcome ?? 'unchanged') !== 'unchanged';
   if (!isConcerned) return undefined;
@@ -33,10 +37,15 @@ export function configuration(change: ObjectChange): Consequence | undefined {
 export function noPodStarts(change: ObjectChange): Consequence | undefined {
   const templates = templatesOf(change);
   if (templates === undefined) return undefined;
-  const { applied: { new: written }, surroundings } = change;
+  const {
+    applied: { new: written },
+    surroundings,
+  } = change;
   // Argo CD takes a CronJob for healthy before it has run.
-  return refusedByNamespace(templates, surroundings) ??
-    (written!.kind === 'CronJob' ? undefined : laterWave(written!, templates, surroundings));
+  return (
+    refusedByNamespace(templates, surroundings) ??
+    (written!.kind === 'CronJob' ? undefined : laterWave(written!, templates, surroundings))
+  );
 }
 
 /** Only the pods of these kinds run on, and are restarted by a command. */
@@ -50,11 +59,14 @@ function changed(change: ObjectChange): Consequence | undefined {
   const spec = object(raw, 'spec');
   if (spec.replicas === 0) return undefined;
   const isManual = spec.paused === true || text(object(spec, 'updateStrategy'), 'type') === 'OnDelete';
-  return changedConfiguration({
-    namespace,
-    pod: podSpecOf(kind, raw),
-    rolls: !isManual && restartsOf(change) !== undefined,
-    restart: isManual ? [] : [command(kubectl(written, `rollout restart ${kind.toLowerCase()} ${name}`))],
-    annotations: object(object(raw, 'metadata'), 'annotations'),
-  }, change.surroundings);
+  return changedConfiguration(
+    {
+      namespace,
+      pod: podSpecOf(kind, raw),
+      rolls: !isManual && restartsOf(change) !== undefined,
+      restart: isManual ? [] : [command(kubectl(written, `rollout restart ${kind.toLowerCase()} ${name}`))],
+      annotations: object(object(raw, 'metadata'), 'annotations'),
+    },
+    change.surroundings,
+  );
 }

@@ -18,8 +18,11 @@ import { isWorkload } from '../storage/workloads';
 const isClaim = (written: WrittenObject): boolean => isKind(written, 'PersistentVolumeClaim');
 
 /** The effect on data, if an object is deleted and created again. Undefined if it has no data, or finds them again. */
-function harmTo({ applied, storage: { before }, surroundings: { sync } }: ObjectChange):
-{ readonly text: string; readonly loses: boolean } | undefined {
+function harmTo({
+  applied,
+  storage: { before },
+  surroundings: { sync },
+}: ObjectChange): { readonly text: string; readonly loses: boolean } | undefined {
   const old = (applied.old ?? applied.new)!;
   if (!isClaim(old)) {
     const { loss, released = [] } = ownedBy(old, before.storageClasses) ?? {};
@@ -38,7 +41,10 @@ function harmTo({ applied, storage: { before }, surroundings: { sync } }: Object
 
 /** The object is deleted and created again. */
 export function recreated(change: ObjectChange): Consequence | undefined {
-  const { applied, surroundings: { sync } } = change;
+  const {
+    applied,
+    surroundings: { sync },
+  } = change;
   const { new: written, outcome } = applied;
   if (written === undefined) return undefined;
   const hasData = isClaim(written) || resourceOf(written) !== undefined;

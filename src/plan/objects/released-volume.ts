@@ -11,8 +11,8 @@ export function releasedVolume({ applied, storage }: ObjectChange): Consequence 
   const { new: claim, outcome } = applied;
   if (outcome !== 'created' || claim === undefined || !isKind(claim, 'PersistentVolumeClaim')) return undefined;
   const volume = volumeOf(claim, storage.after);
-  const former = volume &&
-    storage.claims.find(({ written }) => volumeOf(written, storage.before)?.name === volume.name);
+  const former =
+    volume && storage.claims.find(({ written }) => volumeOf(written, storage.before)?.name === volume.name);
   if (former === undefined) return undefined;
   const { name, namespace } = former.written;
   const release = `kubectl patch pv ${volume!.name} --type merge --patch '{"spec":{"claimRef":null}}'`;
@@ -25,12 +25,15 @@ export function releasedVolume({ applied, storage }: ObjectChange): Consequence 
       detail('stuck', `${claim.name} waits: volume ${volume!.name} stays reserved for claim ${namespace}/${name}`),
       // The merge would undo a patch of the policy.
       isDeleted
-        ? detail('instead', `merge persistentVolumeReclaimPolicy: Retain for ${volume!.name} first, and keep it in this change`)
+        ? detail(
+            'instead',
+            `merge persistentVolumeReclaimPolicy: Retain for ${volume!.name} first, and keep it in this change`,
+          )
         : recipe('instead', [
-          merge('merge', claim, `pvc ${claim.name}`),
-          command(kubectl(former.written, `delete pvc ${name} --ignore-not-found`)),
-          command(release),
-        ]),
+            merge('merge', claim, `pvc ${claim.name}`),
+            command(kubectl(former.written, `delete pvc ${name} --ignore-not-found`)),
+            command(release),
+          ]),
     ],
   };
 }

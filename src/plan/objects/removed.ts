@@ -30,9 +30,10 @@ export function removed({ applied, storage, surroundings: { sync } }: ObjectChan
 }
 
 /** A claim that no workload of the manifests mounts, and whose volume stays. */
-export function removedClaim(
-  { applied, storage: { pruned, claimOf, usersOf } }: ObjectChange,
-): Consequence | undefined {
+export function removedClaim({
+  applied,
+  storage: { pruned, claimOf, usersOf },
+}: ObjectChange): Consequence | undefined {
   const claim = claimOf(applied);
   if (claim === undefined || !claim.isGone || claim.losesData || pruned.namespaceOf(claim.written) !== undefined) {
     return undefined;

@@ -22,22 +22,29 @@ export function scaling({ applied: { old, new: written, before, after } }: Objec
   const [from, to] = [before, after].map((each) => number(object(each, 'spec'), 'replicas'));
   if (from === to) return undefined;
   // Until then, an autoscaler may have had any number.
-  const count = specOf(old!).replicas === undefined
-    ? `pods, until there are ${to}`
-    : plural(Math.abs(to - from), 'pod');
+  const count =
+    specOf(old!).replicas === undefined ? `pods, until there are ${to}` : plural(Math.abs(to - from), 'pod');
   return {
     rule: 'scaling',
     headline: 'SCALES',
     fails: false,
     details: [
       detail(to > from ? 'starts' : 'stops', to === 0 ? 'all its pods' : count),
-      ...detailIf(specOf(written).replicas === undefined, 'why', 'without replicas there is 1, until an autoscaler sets the number'),
+      ...detailIf(
+        specOf(written).replicas === undefined,
+        'why',
+        'without replicas there is 1, until an autoscaler sets the number',
+      ),
     ],
   };
 }
 
-const around = (label: string, words: string): Consequence =>
-  ({ rule: 'around', headline: 'CHANGES', fails: false, details: [detail(label, words)] });
+const around = (label: string, words: string): Consequence => ({
+  rule: 'around',
+  headline: 'CHANGES',
+  fails: false,
+  details: [detail(label, words)],
+});
 
 export function autoscaler({ applied, surroundings: { results, pruned } }: ObjectChange): Consequence | undefined {
   const { old, new: written, outcome } = applied;
@@ -48,8 +55,11 @@ export function autoscaler({ applied, surroundings: { results, pruned } }: Objec
   if (scaled !== undefined && pruned.isPruned(scaled)) {
     return around('scales', `nothing, once ${kind} ${name} is pruned`);
   }
-  const [from, to] = [old, written].map((each) =>
-    each && `between ${numberIf(specOf(each), 'minReplicas') ?? 1} and ${plural(number(specOf(each), 'maxReplicas'), 'pod')}`);
+  const [from, to] = [old, written].map(
+    (each) =>
+      each &&
+      `between ${numberIf(specOf(each), 'minReplicas') ?? 1} and ${plural(number(specOf(each), 'maxReplicas'), 'pod')}`,
+  );
   return from === to || scaled?.outcome === 'created' ? undefined : around('scales', `${kind} ${name} ${to!}`);
 }
 
@@ -58,16 +68,33 @@ export function budget({ applied, surroundings: { results, pruned } }: ObjectCha
   if (written === undefined || outcome === 'refused' || !isKind(written, 'PodDisruptionBudget')) return undefined;
   if (outcome === 'unchanged' && !isAnyChanged(results, written.namespace, SCALED)) return undefined;
   const workloads = allIn(results, written.namespace, SCALED);
-  const counted = (of: Applied['after'], side: (each: Applied) => WrittenObject | undefined): Applied[] => workloads.filter((each) => {
-    const workload = side(each);
-    return workload !== undefined && selects(object(of ?? {}, 'spec').selector as LabelSelector | undefined, labelsOf(workload));
-  });
-  const [former, now] = [counted(before, (each) =>
-    each.old), counted(after, (each) => (pruned.isPruned(each) ? undefined : inEffect(each)))];
+  const counted = (of: Applied['after'], side: (each: Applied) => WrittenObject | undefined): Applied[] =>
+    workloads.filter((each) => {
+      const workload = side(each);
+      return (
+        workload !== undefined &&
+        selects(object(of ?? {}, 'spec').selector as LabelSelector | undefined, labelsOf(workload))
+      );
+    });
+  const [former, now] = [
+    counted(before, (each) => each.old),
+    counted(after, (each) => (pruned.isPruned(each) ? undefined : inEffect(each))),
+  ];
   const names = (all: readonly Applied[]): string =>
     listed(all.map(inEffect).map((each) => `${each!.kind} ${each!.name}`));
-  const allowedNone = old !== undefined && allowsNone(old, former.map((each) => each.old!));
-  if (!allowedNone && allowsNone(written, now.map((each) => inEffect(each)!))) {
+  const allowedNone =
+    old !== undefined &&
+    allowsNone(
+      old,
+      former.map((each) => each.old!),
+    );
+  if (
+    !allowedNone &&
+    allowsNone(
+      written,
+      now.map((each) => inEffect(each)!),
+    )
+  ) {
     return around('budget', `no pod of ${names(now)} may be evicted: a drain of its node waits for ever`);
   }
   // StatefulSets have their own rule.
@@ -85,8 +112,9 @@ function allowsNone(written: WrittenObject, workloads: readonly WrittenObject[])
   if (workloads.length === 0) return false;
   if (maxUnavailable === 0 || maxUnavailable === '0%' || minAvailable === '100%') return true;
   const pods = workloads.reduce((sum, each) => sum + (numberIf(specOf(each), 'replicas') ?? Infinity), 0);
-  const least = typeof minAvailable === 'string'
-    ? Math.ceil(Number.parseInt(minAvailable, 10) * pods / 100)
-    : Number(minAvailable ?? 0);
+  const least =
+    typeof minAvailable === 'string'
+      ? Math.ceil((Number.parseInt(minAvailable, 10) * pods) / 100)
+      : Number(minAvailable ?? 0);
   return pods > 0 && pods < Infinity && least >= pods;
 }

@@ -42,8 +42,9 @@ export function rollout(change: ObjectChange): Consequence | undefined {
     return { rule: 'waiting', headline: 'WAITS', fails: false, details: [detail('restarts', why)] };
   }
   const { kind } = change.applied.new!;
-  const left = (change.storage.dataOf(change.applied)?.left ?? []).filter(({ isGone }) =>
-    !isGone).map(({ written }) => written.name);
+  const left = (change.storage.dataOf(change.applied)?.left ?? [])
+    .filter(({ isGone }) => !isGone)
+    .map(({ written }) => written.name);
   return {
     rule: 'rollout',
     headline: 'ROLLS',
@@ -51,7 +52,11 @@ export function rollout(change: ObjectChange): Consequence | undefined {
     details: [
       ...afterMigrations(change.applied, change.surroundings.results),
       detail('restarts', HOW[kind === 'DaemonSet' ? kind : restarts]),
-      ...detailIf(left.length > 0, 'claims', `${stay(left)}, and no pod mounts ${left.length > 1 ? 'them' : 'it'} any more`),
+      ...detailIf(
+        left.length > 0,
+        'claims',
+        `${stay(left)}, and no pod mounts ${left.length > 1 ? 'them' : 'it'} any more`,
+      ),
     ],
   };
 }
@@ -104,9 +109,13 @@ export function stuck(change: ObjectChange): Consequence | undefined {
   if (contention === undefined) return mayWait(change);
   const { claim, mode, between } = contention;
   const [users, others] = mode === 'ReadWriteOncePod' ? ['pod', 'the others'] : ['node', 'pods on other nodes'];
-  const [why, instead] = between === 'replicas'
-    ? [`only one ${users} can use ${claim} (${mode}): ${others} wait`, 'write replicas: 1, or use a claim that is ReadWriteMany']
-    : [waitingFor(contention), 'write strategy: {type: Recreate}'];
+  const [why, instead] =
+    between === 'replicas'
+      ? [
+          `only one ${users} can use ${claim} (${mode}): ${others} wait`,
+          'write replicas: 1, or use a claim that is ReadWriteMany',
+        ]
+      : [waitingFor(contention), 'write strategy: {type: Recreate}'];
   return {
     rule: 'stuck',
     headline: 'STUCK',
@@ -126,8 +135,14 @@ export function inPlace({ applied: { new: written, before, after, outcome } }: O
     return { rule: 'waiting', headline: 'WAITS', fails: false, details: [detail('restarts', why)] };
   }
   const [old, now] = [before, after].map((side) =>
-    containersOf(podSpecOf(kind, side)).map((each) => text(each, 'image')));
+    containersOf(podSpecOf(kind, side)).map((each) => text(each, 'image')),
+  );
   return kind === 'Pod' && !same(old, now)
-    ? { rule: 'rollout', headline: 'ROLLS', fails: false, details: [detail('restarts', 'the containers with a new image')] }
+    ? {
+        rule: 'rollout',
+        headline: 'ROLLS',
+        fails: false,
+        details: [detail('restarts', 'the containers with a new image')],
+      }
     : undefined;
 }

@@ -19,13 +19,21 @@ const isSelected = (service: WrittenObject, workload: WrittenObject | undefined)
   workload !== undefined && serviceSelects(selectorOf(service), labelsOf(workload));
 
 /** Workloads whose pods get other labels, or go. */
-const relabelled = perObject((results: readonly Applied[]) => results.filter(({ old, new: written, outcome }) =>
-  old !== undefined && outcome !== 'unchanged' && isWorkload(old) &&
-  (written === undefined || !same(labelsOf(old), labelsOf(written)))));
+const relabelled = perObject((results: readonly Applied[]) =>
+  results.filter(
+    ({ old, new: written, outcome }) =>
+      old !== undefined &&
+      outcome !== 'unchanged' &&
+      isWorkload(old) &&
+      (written === undefined || !same(labelsOf(old), labelsOf(written))),
+  ),
+);
 
-export function lostPods(
-  { applied, storage, surroundings: { results, pruned } }: ObjectChange,
-): Consequence | undefined {
+export function lostPods({
+  applied,
+  storage,
+  surroundings: { results, pruned },
+}: ObjectChange): Consequence | undefined {
   const { old, new: written, outcome } = applied;
   if (old === undefined || written === undefined || outcome === 'refused' || !isKind(written, 'Service')) {
     return undefined;
@@ -36,8 +44,9 @@ export function lostPods(
   const isSame = same(selectorOf(old), selectorOf(written));
   const goesOn = (workload: Applied): boolean =>
     !pruned.isPruned(workload) || storage.dataOf(workload)?.successor !== undefined;
-  const former = allIn(isSame ? relabelled(results) : results, namespace, WORKLOADS)
-    .filter((each) => !isSet(each) && isSelected(old, each.old) && goesOn(each));
+  const former = allIn(isSame ? relabelled(results) : results, namespace, WORKLOADS).filter(
+    (each) => !isSet(each) && isSelected(old, each.old) && goesOn(each),
+  );
   const selects = (each: Applied): boolean => !pruned.isPruned(each) && isSelected(written, inEffect(each));
   if (former.length === 0 || former.some(selects) || allIn(results, namespace, WORKLOADS).some(selects)) {
     return undefined;
@@ -51,9 +60,9 @@ export function lostPods(
     details: isRefused
       ? [detail('service', `it selects no pod as long as ${names} is refused`)]
       : [
-        detail('service', `it selects no pod any more; before, it selected those of ${names}`),
-        detail('instead', 'write the same labels in its selector and in the template of the pods'),
-      ],
+          detail('service', `it selects no pod any more; before, it selected those of ${names}`),
+          detail('instead', 'write the same labels in its selector and in the template of the pods'),
+        ],
   };
 }
 
@@ -86,14 +95,18 @@ export function lostBackends({ applied, surroundings: { results, pruned } }: Obj
     if (service === undefined) return [];
     if (pruned.isPruned(service)) return [`Service ${name}, once it is pruned`];
     const port = missingPort(backend, service.new);
-    const wasMissing = old !== undefined && missingPort(backend, service.old) !== undefined &&
+    const wasMissing =
+      old !== undefined &&
+      missingPort(backend, service.old) !== undefined &&
       backendsOf(old).some((each) => same(each, backend));
     return port === undefined || wasMissing ? [] : [`port ${port}, which Service ${name} does not have`];
   });
-  return lost.length === 0 ? undefined : {
-    rule: 'service',
-    headline: 'BREAKS',
-    fails: true,
-    details: [...new Set(lost)].map((each) => detail('service', `requests fail that go to ${each}`)),
-  };
+  return lost.length === 0
+    ? undefined
+    : {
+        rule: 'service',
+        headline: 'BREAKS',
+        fails: true,
+        details: [...new Set(lost)].map((each) => detail('service', `requests fail that go to ${each}`)),
+      };
 }

@@ -56,7 +56,8 @@ export function servers({ applied, storage, surroundings }: ObjectChange): Conse
 /** A container that only sleeps has the image for its client programs. */
 const isIdle = ({ command }: JsonObject): boolean => Array.isArray(command) && command[0] === 'sleep';
 
-const isServer = (container: JsonObject): boolean => !isIdle(container) &&
+const isServer = (container: JsonObject): boolean =>
+  !isIdle(container) &&
   engineOf({ name: text(container, 'name'), image: text(container, 'image') } as Container) !== undefined;
 
 function asSet(deployment: JsonObject): JsonObject {

@@ -15,7 +15,12 @@ export function unbound(change: ObjectChange): Consequence | undefined {
   const why = whyPending(claim, change);
   return why === undefined
     ? undefined
-    : { rule: 'stuck', headline: 'STUCK', fails: true, details: [detail('stuck', `${claim.name} gets no volume: ${why}`)] };
+    : {
+        rule: 'stuck',
+        headline: 'STUCK',
+        fails: true,
+        details: [detail('stuck', `${claim.name} gets no volume: ${why}`)],
+      };
 }
 
 function whyPending(

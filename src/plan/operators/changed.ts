@@ -23,7 +23,7 @@ const updateOf = perObject(({ old, new: written, outcome }: Applied): Update | u
   const settings = settingsOf(written);
   const resource = settings ?? resourceOf(written);
   if (resource === undefined) return undefined;
-  const [before, after] = [old, written].map(({ raw }) => settings === undefined ? raw : withDocument(settings, raw));
+  const [before, after] = [old, written].map(({ raw }) => (settings === undefined ? raw : withDocument(settings, raw)));
   if (before === undefined || after === undefined) return undefined;
   const { matches, unknown } = changesOf(resource, before, after);
   return {
@@ -79,8 +79,9 @@ const SHOWN: { readonly [effect in Exclude<Effect, 'refused' | 'none'>]: Shown }
 export function changedResource(change: ObjectChange): Consequence[] {
   const update = change.applied.outcome === 'configured' ? updateOf(change.applied) : undefined;
   if (update === undefined) return [];
-  const matches = update.matches.filter((each) =>
-    each.rule.effect === 'blocked' || !isHeldBack(each.change.path, update.matches));
+  const matches = update.matches.filter(
+    (each) => each.rule.effect === 'blocked' || !isHeldBack(each.change.path, update.matches),
+  );
   const known = (Object.keys(SHOWN) as (keyof typeof SHOWN)[]).flatMap((effect): Consequence[] => {
     const own = matches.filter(({ rule }) => rule.effect === effect);
     if (own.length === 0) return [];
@@ -130,8 +131,11 @@ export function claimDetails(resource: Rows, { lost, released, kept, loss }: Own
     `${claimsText(resource, names)} ${names.length > 1 ? several : one}`;
   return [
     ...(isLoss && loss !== undefined ? [detail('data', loss)] : []),
-    ...detailIf(deleted.length > 0, 'claims',
-      `${said(deleted, 'goes', 'go')}${isLoss ? '; the storage class retains the volumes' : ''}`),
+    ...detailIf(
+      deleted.length > 0,
+      'claims',
+      `${said(deleted, 'goes', 'go')}${isLoss ? '; the storage class retains the volumes' : ''}`,
+    ),
     ...detailIf(kept.length > 0, 'claims', said(kept, 'stays', 'stay')),
   ];
 }

@@ -17,15 +17,18 @@ import type { Deletion } from '../tools/fate';
 
 const typeOf = ({ apiVersion, kind }: WrittenObject): string => `${apiVersion.split('/')[0]} ${kind}`;
 
-const newAndLeft = perObject((results: readonly Applied[]) => groupedBy(
-  results.filter(({ outcome }) => outcome === 'created' || outcome === 'left'),
-  (each) => `${each.outcome} ${typeOf(latestOf(each))}`,
-));
+const newAndLeft = perObject((results: readonly Applied[]) =>
+  groupedBy(
+    results.filter(({ outcome }) => outcome === 'created' || outcome === 'left'),
+    (each) => `${each.outcome} ${typeOf(latestOf(each))}`,
+  ),
+);
 
 /** The new object of the same kind and name in another namespace, or the only new one for the only removed one. */
 function successorOf(old: WrittenObject, results: readonly Applied[]): WrittenObject | undefined {
-  const [created, left] = ['created', 'left']
-    .map((outcome) => newAndLeft(results).get(`${outcome} ${typeOf(old)}`) ?? []);
+  const [created, left] = ['created', 'left'].map(
+    (outcome) => newAndLeft(results).get(`${outcome} ${typeOf(old)}`) ?? [],
+  );
   const found = created.find((each) => each.new!.name === old.name);
   return (found ?? (created.length === 1 && left.length === 1 ? created[0] : undefined))?.new;
 }
@@ -61,11 +64,23 @@ export function removedResource({ applied, storage, surroundings }: ObjectChange
     ...effectOf(deletion),
     ...(resource.removal === undefined ? [] : [detail('then', resource.removal.says)]),
     ...claimDetails(resource, owned, true),
-    ...(successor === undefined || !hadClaims ? [] : [detail('new', `${titleOf(successor, old)} ${
-      isRestored ? 'has only what it can copy or restore when it starts' : 'starts empty'}`)]),
-    ...detailIf(owned.loss !== undefined || isEmptied, 'instead', successor !== undefined && hadClaims
-      ? `keep ${old.name} until ${titleOf(successor, old)} has its data, and remove it in a later merge`
-      : keep ?? 'keep it, or take a backup first'),
+    ...(successor === undefined || !hadClaims
+      ? []
+      : [
+          detail(
+            'new',
+            `${titleOf(successor, old)} ${
+              isRestored ? 'has only what it can copy or restore when it starts' : 'starts empty'
+            }`,
+          ),
+        ]),
+    ...detailIf(
+      owned.loss !== undefined || isEmptied,
+      'instead',
+      successor !== undefined && hadClaims
+        ? `keep ${old.name} until ${titleOf(successor, old)} has its data, and remove it in a later merge`
+        : (keep ?? 'keep it, or take a backup first'),
+    ),
     ...(owned.loss !== undefined && canMark ? keeping(deletion, [old]) : []),
   ];
   if (owned.loss !== undefined) return { rule: 'data-loss', headline: 'DATA LOSS', fails: true, details };
@@ -81,8 +96,12 @@ function removedUnknown(old: WrittenObject, successor: WrittenObject | undefined
     fails: false,
     details: [
       ...effectOf(deletion),
-      detail('not known', `whether its operator deletes data with it${
-        successor === undefined ? '' : `, and whether the new ${titleOf(successor, old)} gets them`}`),
+      detail(
+        'not known',
+        `whether its operator deletes data with it${
+          successor === undefined ? '' : `, and whether the new ${titleOf(successor, old)} gets them`
+        }`,
+      ),
     ],
   };
 }
@@ -97,9 +116,10 @@ const OF_TOOLS = /(?:fluxcd|argoproj)\.io\//;
 const mayHoldData = (written: WrittenObject): boolean =>
   !OF_TOOLS.test(written.apiVersion) && (DATA_KIND.test(written.kind) || hasDataField(written.raw.spec));
 
-const hasDataField = (value: Json | undefined): boolean => Array.isArray(value)
-  ? value.some(hasDataField)
-  : isObject(value) && Object.entries(value).some(([name, each]) => DATA_FIELD.test(name) || hasDataField(each));
+const hasDataField = (value: Json | undefined): boolean =>
+  Array.isArray(value)
+    ? value.some(hasDataField)
+    : isObject(value) && Object.entries(value).some(([name, each]) => DATA_FIELD.test(name) || hasDataField(each));
 
 export function createdResource({ applied, storage, surroundings }: ObjectChange): Consequence | undefined {
   const { results } = surroundings;
@@ -110,10 +130,12 @@ export function createdResource({ applied, storage, surroundings }: ObjectChange
   const left = newAndLeft(results).get(`left ${typeOf(written!)}`) ?? [];
   // The object that it replaces has the row.
   const replaces = left.some((each) => storage.pruned.isPruned(each) && successorOf(each.old!, results) === written);
-  return replaces ? undefined : {
-    rule: 'created',
-    headline: 'CREATED',
-    fails: false,
-    details: [detail('claims', `${resource!.operator} creates ${claimsText(resource!, claims)}`)],
-  };
+  return replaces
+    ? undefined
+    : {
+        rule: 'created',
+        headline: 'CREATED',
+        fails: false,
+        details: [detail('claims', `${resource!.operator} creates ${claimsText(resource!, claims)}`)],
+      };
 }

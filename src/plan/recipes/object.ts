@@ -35,10 +35,15 @@ export function stepsForObject(refused: Applied, sets: readonly SetChange[], sur
   if (old === undefined || refused.hasSchema || !isValid(refused, written, server)) return [];
   if (kind === 'PersistentVolumeClaim' && resetsClass(old.raw, written.raw)) {
     const look = kubectl(written, `get pvc ${shellWord(name)}`);
-    return [[{
-      words: 'the cluster has filled in its default class, and storageClassName: null takes it away again:'
-      + ` write the class that ${look} shows. Leaving the line out only helps a new claim`,
-    }]];
+    return [
+      [
+        {
+          words:
+            'the cluster has filled in its default class, and storageClassName: null takes it away again:' +
+            ` write the class that ${look} shows. Leaving the line out only helps a new claim`,
+        },
+      ],
+    ];
   }
   if (kind === 'PersistentVolumeClaim') {
     return [[{ words: `write ${name} as it was; for another volume, add a claim with a new name and copy the data` }]];

@@ -17,8 +17,9 @@ const comment = (words: string): string => `# ${words.replace(/\s+/g, ' ')}`;
 export const recipe = (label: string, steps: readonly Step[]): Detail => ({
   label,
   lines: steps.map(wordsOf),
-  ...(steps.some(({ commands }) => commands !== undefined) &&
-    { commands: steps.flatMap((step) => step.commands ?? [comment(wordsOf(step))]) }),
+  ...(steps.some(({ commands }) => commands !== undefined) && {
+    commands: steps.flatMap((step) => step.commands ?? [comment(wordsOf(step))]),
+  }),
 });
 
 /** Steps in blocks that can each be pasted at once. A person acts between two blocks. */
@@ -47,7 +48,10 @@ export function aroundMerge({ old, new: merged }: Appliers, deleted: Deleted): S
   const fetched = old.tool.startsWith('Flux') ? ', and wait until Flux has fetched the commit' : '';
   const exists = until(kubectl(deleted, `get ${resource}`));
   const waits = { words: `wait until ${resource} exists again`, commands: [exists] };
-  return [[...first, { words: `merge${fetched}${note}` }], [...resumeSteps(old, merged), waits, ...after]];
+  return [
+    [...first, { words: `merge${fetched}${note}` }],
+    [...resumeSteps(old, merged), waits, ...after],
+  ];
 }
 
 /** Deletes a set, and leaves its pods running. */
@@ -59,8 +63,10 @@ export const orphanPods = (set: Subject): Step =>
  *
  * @param resource such as `statefulset db`
  */
-export const merge = (words: string, place: InNamespace, resource: string): Step =>
-  ({ words, commands: [comment(words), until(kubectl(place, `get ${resource}`))] });
+export const merge = (words: string, place: InNamespace, resource: string): Step => ({
+  words,
+  commands: [comment(words), until(kubectl(place, `get ${resource}`))],
+});
 
 export const until = (typed: string): string => `until ${typed}; do sleep 2; done`;
 
@@ -70,8 +76,10 @@ export function replaceInTurn(set: Subject, ordinals: readonly number[], why: st
   const others = pods.length > 1 ? `, then ${listed(pods.slice(1))}, each once the last is ready again` : '';
   return {
     words: `${kubectl(set, `delete pod ${pods[0]}`)}${others} (${why})`,
-    commands: pods.flatMap((pod) =>
-      [kubectl(set, `delete pod ${pod}`), until(kubectl(set, `wait pod ${pod} --for=condition=Ready`))]),
+    commands: pods.flatMap((pod) => [
+      kubectl(set, `delete pod ${pod}`),
+      until(kubectl(set, `wait pod ${pod} --for=condition=Ready`)),
+    ]),
   };
 }
 
@@ -79,10 +87,12 @@ export function replaceInTurn(set: Subject, ordinals: readonly number[], why: st
 export function stopAll(set: Subject): Step[] {
   const pods = ordinalsOf(set).map((ordinal) => `${set.name}-${ordinal}`);
   const others = pods.length > 1 ? `, then ${listed(pods.slice(1))}` : '';
-  return [{
-    words: `${kubectl(set, `delete pod ${pods[0]}`)}${others} (the database stops until the new pods are ready)`,
-    commands: pods.map((pod) => kubectl(set, `delete pod ${pod}`)),
-  }];
+  return [
+    {
+      words: `${kubectl(set, `delete pod ${pods[0]}`)}${others} (the database stops until the new pods are ready)`,
+      commands: pods.map((pod) => kubectl(set, `delete pod ${pod}`)),
+    },
+  ];
 }
 
 /** `rollout restart` only changes the template, so it restarts no pod under OnDelete or below a partition. */
@@ -111,8 +121,11 @@ export function withPreparations(all: readonly Consequence[]): Consequence[] {
     ...(all.some(isUnprepared) ? ['first settle what comes "after these steps", below'] : []),
     ...all.flatMap(({ details }) => details.filter(isFirst)).flatMap(({ lines }) => lines),
   ];
-  const prepared =
-    { ...steps, lines: [...first, ...steps.lines], commands: [...first.map(comment), ...steps.commands!] };
+  const prepared = {
+    ...steps,
+    lines: [...first, ...steps.lines],
+    commands: [...first.map(comment), ...steps.commands!],
+  };
   return all.map((each) => {
     const details = each.details.flatMap((detail) => (detail === steps ? [prepared] : isFirst(detail) ? [] : [detail]));
     return details.length === 0 ? each : { ...each, details };

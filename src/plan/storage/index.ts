@@ -73,10 +73,11 @@ export interface Side extends Volumes {
 }
 
 function sideOf(results: readonly Applied[], pick: (applied: Applied) => WrittenObject | undefined): Side {
-  const ofKind = (kind: string): WrittenObject[] => results.flatMap((each) => {
-    const written = isKind((each.new ?? each.old)!, kind) ? pick(each) : undefined;
-    return written === undefined ? [] : [written];
-  });
+  const ofKind = (kind: string): WrittenObject[] =>
+    results.flatMap((each) => {
+      const written = isKind((each.new ?? each.old)!, kind) ? pick(each) : undefined;
+      return written === undefined ? [] : [written];
+    });
   return {
     claims: ofKind('PersistentVolumeClaim'),
     persistentVolumes: ofKind('PersistentVolume'),
@@ -89,17 +90,27 @@ export function storageOf(sync: Sync): Storage {
   const pruned = prunedIn(sync);
   const before = sideOf(results, ({ old }) => old);
   // A refused object stays as it was, and a claim that only gets the name of its volume keeps its data.
-  const after = sideOf(results, (each) => (each.outcome === 'refused' || each.pins !== undefined
-    ? each.old ?? each.new
-    : each.new ?? (pruned.isPruned(each) ? undefined : each.old)));
+  const after = sideOf(results, (each) =>
+    each.outcome === 'refused' || each.pins !== undefined
+      ? (each.old ?? each.new)
+      : (each.new ?? (pruned.isPruned(each) ? undefined : each.old)),
+  );
   // Tools apply before they prune, so a reclaim policy of the same change counts.
-  const policies = new Map(after.persistentVolumes.map(({ name, raw }) =>
-    [name, object(raw, 'spec').persistentVolumeReclaimPolicy]));
+  const policies = new Map(
+    after.persistentVolumes.map(({ name, raw }) => [name, object(raw, 'spec').persistentVolumeReclaimPolicy]),
+  );
   const withPolicies = {
-    persistentVolumes: before.persistentVolumes.map((each) => !policies.has(each.name) ? each : {
-      ...each,
-      raw: { ...each.raw, spec: { ...object(each.raw, 'spec'), persistentVolumeReclaimPolicy: policies.get(each.name) } },
-    }),
+    persistentVolumes: before.persistentVolumes.map((each) =>
+      !policies.has(each.name)
+        ? each
+        : {
+            ...each,
+            raw: {
+              ...each.raw,
+              spec: { ...object(each.raw, 'spec'), persistentVolumeReclaimPolicy: policies.get(each.name) },
+            },
+          },
+    ),
   };
   const claims = results.flatMap((each): Claim[] => {
     const { old } = each;
@@ -109,18 +120,23 @@ export function storageOf(sync: Sync): Storage {
     return [{ applied: each, written: old, isGone, losesData }];
   });
   const workloads = results.filter((each) => isWorkload((each.new ?? each.old)!));
-  const mounted = once(() =>
-    new Set(workloads.flatMap((each) => newMounts(each, pruned, after)).map(({ data }) => data)));
+  const mounted = once(
+    () => new Set(workloads.flatMap((each) => newMounts(each, pruned, after)).map(({ data }) => data)),
+  );
   const isMounted = ({ written }: Claim): boolean => mounted().has(dataOfClaim(written, before));
   const losing = new Set(claims.filter(({ isGone }) => isGone).map(({ written }) => written.namespace));
   // Other workloads are not parsed.
-  const concerned = workloads.filter(({ old, outcome }) =>
-    old !== undefined && (outcome !== 'unchanged' || losing.has(old.namespace)));
+  const concerned = workloads.filter(
+    ({ old, outcome }) => old !== undefined && (outcome !== 'unchanged' || losing.has(old.namespace)),
+  );
   const byManifest = new Map(claims.map((claim) => [claim.written, claim]));
   const context = { sync, pruned, before, after, byManifest, isMounted };
   const data = concerned.map((each) => dataOf(each, workloads, context));
   const byWorkload = new Map(data.map((each) => [each.workload, each]));
-  const users = groupedBy(data.flatMap((each) => each.used.map((claim) => ({ claim, each }))), ({ claim }) => claim);
+  const users = groupedBy(
+    data.flatMap((each) => each.used.map((claim) => ({ claim, each }))),
+    ({ claim }) => claim,
+  );
   const claimOf = ({ old }: Applied): Claim | undefined => old && byManifest.get(old);
   const replaced = new Set(data.flatMap((each) => each.replaced.map(({ claim }) => claim)));
   const left = new Set(data.flatMap((each) => each.left));
@@ -167,14 +183,15 @@ function dataOf(workload: Applied, workloads: readonly Applied[], context: Conte
   const fate = sync.fateOf(workload);
   // The new workload lacks the data also if the old one runs on.
   const other = fate?.isDeleted === false && fate.isMoved ? workload : successorOf(workload, workloads);
-  const successor = pruned.isPruned(workload) ? other : other ?? workload;
+  const successor = pruned.isPruned(workload) ? other : (other ?? workload);
   const olds = oldMounts(workload, before);
   const news = successor === undefined || successor.outcome === 'left' ? [] : newMounts(successor, pruned, after);
   const claimOf = (mount: Mount): Claim | undefined =>
     byManifest.get(claimNamed(before.claims, workload.old!.namespace, mount.claim));
   const replaced = olds.flatMap((mount): Replacement[] => {
     const claim = claimOf(mount);
-    const next = news.find((each) => each.path === mount.path && each.container === mount.container) ??
+    const next =
+      news.find((each) => each.path === mount.path && each.container === mount.container) ??
       news.find((each) => each.path === mount.path);
     if ((mount.claim ?? mount.prefix) === undefined || next === undefined) return [];
     if (isSame(mount, next, claimIn(after, successor!, next))) return [];

@@ -14,9 +14,11 @@ export interface Pruned {
 }
 
 export function prunedIn({ results, fateOf }: Sync): Pruned {
-  const namespaces = new Map(results
-    .filter((each) => each.outcome === 'left' && isKind(each.old!, 'Namespace') && fateOf(each)!.isDeleted)
-    .map((each) => [each.old!.name, each]));
+  const namespaces = new Map(
+    results
+      .filter((each) => each.outcome === 'left' && isKind(each.old!, 'Namespace') && fateOf(each)!.isDeleted)
+      .map((each) => [each.old!.name, each]),
+  );
   const namespaceOf = ({ namespace }: WrittenObject): Applied | undefined => namespaces.get(namespace);
   const deletionOf = (applied: Applied): Deletion | undefined => {
     const fate = fateOf(namespaceOf((applied.old ?? applied.new)!) ?? applied);

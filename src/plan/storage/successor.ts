@@ -9,7 +9,11 @@ import { containersOf, podSpecOf } from './workloads';
 /** The names of the images without registry, folder and tag. */
 const imagesOf = (kind: string, workload: JsonObject): string =>
   containersOf(podSpecOf(kind, workload))
-    .map((container) => text(container, 'image').replace(/@.*|:[^/:]*$/, '').replace(/.*\//, ''))
+    .map((container) =>
+      text(container, 'image')
+        .replace(/@.*|:[^/:]*$/, '')
+        .replace(/.*\//, ''),
+    )
     .sort()
     .join();
 

@@ -28,8 +28,22 @@ export function dataOfSource(source: JsonObject): DataKey | undefined {
 }
 
 const OTHER_SOURCES = [
-  'iscsi', 'rbd', 'cephfs', 'fc', 'awsElasticBlockStore', 'gcePersistentDisk', 'azureDisk', 'azureFile', 'cinder',
-  'glusterfs', 'vsphereVolume', 'portworxVolume', 'quobyte', 'scaleIO', 'storageos', 'flexVolume',
+  'iscsi',
+  'rbd',
+  'cephfs',
+  'fc',
+  'awsElasticBlockStore',
+  'gcePersistentDisk',
+  'azureDisk',
+  'azureFile',
+  'cinder',
+  'glusterfs',
+  'vsphereVolume',
+  'portworxVolume',
+  'quobyte',
+  'scaleIO',
+  'storageos',
+  'flexVolume',
 ];
 
 /** Those of one side of a change. */
@@ -49,9 +63,13 @@ export function volumeOf(claim: WrittenObject, { persistentVolumes }: Volumes): 
   if (storageClass === undefined) return undefined;
   const fitting = persistentVolumes.filter(({ raw }) => {
     const volume = object(raw, 'spec');
-    return objectIf(volume, 'claimRef') === undefined && text(volume, 'storageClassName') === storageClass &&
+    return (
+      objectIf(volume, 'claimRef') === undefined &&
+      text(volume, 'storageClassName') === storageClass &&
       texts(spec, 'accessModes').every((mode) => texts(volume, 'accessModes').includes(mode)) &&
-      sizeOf(volume) >= sizeOf(spec) && isSelected(raw, objectIf(spec, 'selector'));
+      sizeOf(volume) >= sizeOf(spec) &&
+      isSelected(raw, objectIf(spec, 'selector'))
+    );
   });
   // persistentvolume/index.go:findBestMatchForClaim takes the smallest.
   return [...fitting].sort((a, b) => Number(sizeOf(object(a.raw, 'spec')) - sizeOf(object(b.raw, 'spec'))))[0];
@@ -59,7 +77,9 @@ export function volumeOf(claim: WrittenObject, { persistentVolumes }: Volumes): 
 
 /** Whether the claim asks for a new, empty volume. */
 export const isBlank = (claim: JsonObject): boolean =>
-  ['dataSource', 'dataSourceRef', 'volumeName', 'selector'].every((field) => object(claim, 'spec')[field] === undefined);
+  ['dataSource', 'dataSourceRef', 'volumeName', 'selector'].every(
+    (field) => object(claim, 'spec')[field] === undefined,
+  );
 
 function isReservedFor({ raw }: WrittenObject, { name, namespace }: WrittenObject): boolean {
   const reference = objectIf(object(raw, 'spec'), 'claimRef');
@@ -94,8 +114,9 @@ export function isDeletedWithClaim(
   const volume = volumeOf(claim, volumes);
   if (volume !== undefined) {
     const spec = object(volume.raw, 'spec');
-    return text(spec, 'persistentVolumeReclaimPolicy') === 'Delete' &&
-      !WITHOUT_DELETER.some((name) => isObject(spec[name]));
+    return (
+      text(spec, 'persistentVolumeReclaimPolicy') === 'Delete' && !WITHOUT_DELETER.some((name) => isObject(spec[name]))
+    );
   }
   const own = storageClasses.find(({ name }) => name === classNameOf(claim.raw));
   return own === undefined || text(own.raw, 'reclaimPolicy') !== 'Retain';

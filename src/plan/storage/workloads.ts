@@ -6,7 +6,16 @@ import { perObject } from '../../manifest/per-object';
 import { isOwn } from '../../manifest/registered';
 import { list, object, objectIf, pairs, text } from '../../manifest/values';
 
-export const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'ReplicationController', 'Job', 'CronJob', 'Pod'];
+export const WORKLOADS = [
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicaSet',
+  'ReplicationController',
+  'Job',
+  'CronJob',
+  'Pod',
+];
 
 export const isWorkload = (written: WrittenObject): boolean => isOwn(written) && WORKLOADS.includes(written.kind);
 
@@ -21,7 +30,8 @@ export const podSpecOf = (kind: string, workload: JsonObject): JsonObject => obj
 
 /** The labels of the pods. */
 export const labelsOf = perObject(({ kind, raw }: WrittenObject): { readonly [key: string]: string } =>
-  Object.fromEntries(pairs(object(templateOf(kind, raw), 'metadata'), 'labels')));
+  Object.fromEntries(pairs(object(templateOf(kind, raw), 'metadata'), 'labels')),
+);
 
 export const containersOf = (pod: JsonObject): readonly JsonObject[] =>
   ['containers', 'initContainers'].flatMap((name) => list(pod, name));
@@ -45,8 +55,9 @@ const GENERATED = ['configMap', 'secret', 'projected', 'downwardAPI', 'image', '
 
 const withoutSlashes = (path: string): string => path.replace(/^\/+|\/+$/g, '');
 
-const byName = perObject((claims: readonly WrittenObject[]) =>
-  new Map(claims.map((claim) => [`${claim.namespace}/${claim.name}`, claim])));
+const byName = perObject(
+  (claims: readonly WrittenObject[]) => new Map(claims.map((claim) => [`${claim.namespace}/${claim.name}`, claim])),
+);
 
 export const claimNamed = (claims: readonly WrittenObject[], namespace: string, name = ''): WrittenObject | undefined =>
   byName(claims).get(`${namespace}/${name}`);
@@ -65,22 +76,29 @@ export function mountsOf(
     const volume = text(object(template, 'metadata'), 'name');
     sources.set(volume, { claimTemplate: volume });
   }
-  return containersOf(pod).flatMap((container) => list(container, 'volumeMounts').map((mount): Mount => {
-    const source = sources.get(text(mount, 'name')) ?? {};
-    const claim = text(object(source, 'persistentVolumeClaim'), 'claimName');
-    const written = claimNamed(claims, namespace, claim);
-    const template = text(source, 'claimTemplate');
-    const data = claim === ''
-      ? template === '' ? dataOfSource(source) : `template ${namespace}/${name}/${template}`
-      : written === undefined ? `claim ${namespace}/${claim}` : dataOfClaim(written, volumes);
-    return {
-      container: text(container, 'name'),
-      path: `/${withoutSlashes(text(mount, 'mountPath'))}`,
-      folder: withoutSlashes(text(mount, 'subPath') || text(mount, 'subPathExpr')),
-      ...(claim !== '' && { claim }),
-      ...(data !== undefined && { data }),
-      isGenerated: GENERATED.some((each) => objectIf(source, each) !== undefined),
-      ...(template !== '' && { prefix: `${template}-${name}-` }),
-    };
-  }));
+  return containersOf(pod).flatMap((container) =>
+    list(container, 'volumeMounts').map((mount): Mount => {
+      const source = sources.get(text(mount, 'name')) ?? {};
+      const claim = text(object(source, 'persistentVolumeClaim'), 'claimName');
+      const written = claimNamed(claims, namespace, claim);
+      const template = text(source, 'claimTemplate');
+      const data =
+        claim === ''
+          ? template === ''
+            ? dataOfSource(source)
+            : `template ${namespace}/${name}/${template}`
+          : written === undefined
+            ? `claim ${namespace}/${claim}`
+            : dataOfClaim(written, volumes);
+      return {
+        container: text(container, 'name'),
+        path: `/${withoutSlashes(text(mount, 'mountPath'))}`,
+        folder: withoutSlashes(text(mount, 'subPath') || text(mount, 'subPathExpr')),
+        ...(claim !== '' && { claim }),
+        ...(data !== undefined && { data }),
+        isGenerated: GENERATED.some((each) => objectIf(source, each) !== undefined),
+        ...(template !== '' && { prefix: `${template}-${name}-` }),
+      };
+    }),
+  );
 }

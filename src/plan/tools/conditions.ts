@@ -25,15 +25,22 @@ export interface Condition {
 
 type Side = 'live' | 'wanted';
 
-const WHERE: { readonly [sides: string]: string } =
-  { 'live': '(live)', 'wanted': '(new)', 'wanted,live': '(new or live)' };
+const WHERE: { readonly [sides: string]: string } = {
+  'live': '(live)',
+  'wanted': '(new)',
+  'wanted,live': '(new or live)',
+};
 
 const metadataOf = (of: JsonObject | undefined, field: string): JsonObject =>
   object(object(of ?? {}, 'metadata'), field);
 
 const annotation = (of: JsonObject | undefined, name: string): string => text(metadataOf(of, 'annotations'), name);
 
-const valuesIn = (list: string): string[] => list.split(',').map((each) => each.trim()).filter((each) => each !== '');
+const valuesIn = (list: string): string[] =>
+  list
+    .split(',')
+    .map((each) => each.trim())
+    .filter((each) => each !== '');
 
 const mark = (written: string, sides: readonly Side[], find: (of: JsonObject) => string | undefined): Condition => ({
   description: `${written} ${WHERE[sides.join()]}`,
@@ -43,10 +50,15 @@ const mark = (written: string, sides: readonly Side[], find: (of: JsonObject) =>
 /** Flux reads labels and annotations, and ignores the case of the value (fluxcd/pkg, ssa/utils/meta.go). */
 export function fluxMark(name: string, value: string, ...sides: readonly Side[]): Condition {
   const key = `${FLUX_MARKS}/${name}`;
-  return mark(`\`${key}: ${value}\``, sides, (of) => ['annotation', 'label']
-    .map((field) => ({ field, found: text(metadataOf(of, `${field}s`), key) }))
-    .filter(({ found }) => found.toLowerCase() === value.toLowerCase())
-    .map(({ field, found }) => `${field} ${name}: ${found}`)[0]);
+  return mark(
+    `\`${key}: ${value}\``,
+    sides,
+    (of) =>
+      ['annotation', 'label']
+        .map((field) => ({ field, found: text(metadataOf(of, `${field}s`), key) }))
+        .filter(({ found }) => found.toLowerCase() === value.toLowerCase())
+        .map(({ field, found }) => `${field} ${name}: ${found}`)[0],
+  );
 }
 
 export const helmKeep = (where: string): Condition => ({
@@ -59,7 +71,8 @@ const optionsOf = (of: JsonObject | undefined): string[] => valuesIn(annotation(
 /** Argo CD compares its options exactly. */
 export const argoMark = (option: string, ...sides: readonly Side[]): Condition =>
   mark(`\`${ARGO_OPTIONS}: ${option}\``, sides, (of) =>
-    (optionsOf(of).includes(option) ? `annotation sync-options: ${option}` : undefined));
+    optionsOf(of).includes(option) ? `annotation sync-options: ${option}` : undefined,
+  );
 
 /** The value of a field of the applier, such as `spec.prune`. */
 export const settingOf = (applier: Applier | undefined, path: string): Json | undefined =>
@@ -82,14 +95,17 @@ export function argoOption(option: string, overridden?: Side): Condition {
 
 export const setting = (path: string, ...values: readonly (string | boolean)[]): Condition => ({
   description: values.map((value) => `\`${path}: ${value}\``).join(' or '),
-  find: ({ applier }) => values
-    .filter((value) => settingOf(applier, path) === value)
-    .map((value) => `${path.replace(/^spec\./, '')}: ${value}`)[0],
+  find: ({ applier }) =>
+    values
+      .filter((value) => settingOf(applier, path) === value)
+      .map((value) => `${path.replace(/^spec\./, '')}: ${value}`)[0],
 });
 
 /** A condition on the applier that is more than one field. */
-export const settings = (description: string, found: string, holds: (applier: Applier) => boolean): Condition =>
-  ({ description, find: ({ applier }) => (applier !== undefined && holds(applier) ? found : undefined) });
+export const settings = (description: string, found: string, holds: (applier: Applier) => boolean): Condition => ({
+  description,
+  find: ({ applier }) => (applier !== undefined && holds(applier) ? found : undefined),
+});
 
 export const either = (...all: readonly Condition[]): Condition => ({
   description: all.map(({ description }) => description).join(', or '),
@@ -97,8 +113,10 @@ export const either = (...all: readonly Condition[]): Condition => ({
 });
 
 /** @param description words for the opposite of the condition */
-export const not = ({ find }: Condition, description: string): Condition =>
-  ({ description, find: (situation) => (find(situation) === undefined ? '' : undefined) });
+export const not = ({ find }: Condition, description: string): Condition => ({
+  description,
+  find: (situation) => (find(situation) === undefined ? '' : undefined),
+});
 
 export const ofKind = (...kinds: readonly string[]): Condition => ({
   description: `a ${kinds.join(' or ')}`,

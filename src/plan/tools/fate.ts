@@ -34,8 +34,11 @@ export const CANDIDATES: readonly Controller[] = ['Argo CD', 'Flux Kustomization
 
 type Deciding = Decision<'dropped' | 'uninstalled'>;
 
-const stayBy = ({ tool, reason, unless }: Deciding): Stay =>
-  ({ isDeleted: false, because: withReason(`${ACTOR[tool]} does not delete it`, reason), unless });
+const stayBy = ({ tool, reason, unless }: Deciding): Stay => ({
+  isDeleted: false,
+  because: withReason(`${ACTOR[tool]} does not delete it`, reason),
+  unless,
+});
 
 /** The rows that keep the object because of its own marks. */
 const keepersOf = (event: 'dropped' | 'uninstalled', live: JsonObject): Deciding[] =>

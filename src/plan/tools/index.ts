@@ -62,12 +62,17 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
     return each.changesImmutable && !isSent(each) ? asAccepted(each) : each;
   });
   const failure = now && decide(isInstall && now.release ? 'install' : 'refused', controllerOf(now), { applier: now });
-  const remediation = failure?.effect === 'uninstalls' && results.some(fails)
-    ? uninstall(now!, withReason(`the ${isInstall ? 'install' : 'upgrade'} fails`, failure.reason), failure)
-    : undefined;
+  const remediation =
+    failure?.effect === 'uninstalls' && results.some(fails)
+      ? uninstall(now!, withReason(`the ${isInstall ? 'install' : 'upgrade'} fails`, failure.reason), failure)
+      : undefined;
   // Hooks and replacements are part of every sync, also if only another object changes.
-  const syncsAll = once(() => applier !== undefined && results.some(({ outcome }) => outcome !== 'unchanged') &&
-    !syncOptionsOf(applier).includes('ApplyOutOfSyncOnly=true'));
+  const syncsAll = once(
+    () =>
+      applier !== undefined &&
+      results.some(({ outcome }) => outcome !== 'unchanged') &&
+      !syncOptionsOf(applier).includes('ApplyOutOfSyncOnly=true'),
+  );
   const conflict = now && decide('reconfigured', controllerOf(now), { applier: now, former: old });
   const shared = conflict?.effect === 'fails' ? results.find((each) => each.old && each.new) : undefined;
 
@@ -93,10 +98,14 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
       if ((applied.old ?? applied.madeBy) === undefined || applied.new === undefined) return undefined;
       const forced = isChanged(applied) || syncsAll() ? forcedRecreationOf(applied, applier) : undefined;
       // A remediation uninstalls by the manifest of the attempt that has failed.
-      return reinstallOf(applied.old, deleter, removal) ?? reinstallOf(applied.new, now, remediation) ??
-        (forced && { ...forced, kind: 'forced' as const });
+      return (
+        reinstallOf(applied.old, deleter, removal) ??
+        reinstallOf(applied.new, now, remediation) ??
+        (forced && { ...forced, kind: 'forced' as const })
+      );
     }),
-    skipOf: (applied) => (isChanged(applied) ? suspensionOf(applier) ?? markFor('skips', applied, applier) : undefined),
+    skipOf: (applied) =>
+      isChanged(applied) ? (suspensionOf(applier) ?? markFor('skips', applied, applier)) : undefined,
     replacementOf: (applied) => (isChanged(applied) ? markFor('replaces', applied, applier) : undefined),
     conflictOf: (applied) => {
       if (applied === shared) return conflict;
@@ -140,18 +149,32 @@ function asAccepted({ changesImmutable: _, ...refused }: Applied): Applied {
 }
 
 /** For an object that the tool no longer counts among the manifests. */
-const asLeft = ({ old, before }: Applied): Applied =>
-  ({ old, before, after: before, outcome: 'left', errors: [], warnings: [] });
+const asLeft = ({ old, before }: Applied): Applied => ({
+  old,
+  before,
+  after: before,
+  outcome: 'left',
+  errors: [],
+  warnings: [],
+});
 
 const suspensionOf = (applier: Applier | undefined): Mark | undefined =>
-  (applier !== undefined && settingOf(applier, 'spec.suspend') === true
+  applier !== undefined && settingOf(applier, 'spec.suspend') === true
     ? { actor: 'Flux', reason: `${titleOf(applier)} is suspended; all this happens once it is resumed` }
-    : undefined);
+    : undefined;
 
 /** Finds the new version of an applier among those of all units, and among their ancestors. */
 export function latestIn(units: readonly Appliers[]): Latest {
   const keyOf = ({ object }: Applier): string => JSON.stringify(namedBy(object));
-  const byKey = once(() => groupedBy(units.flatMap((unit) => (unit.new ? lineOf(unit.new) : [])), keyOf));
+  const byKey = once(() =>
+    groupedBy(
+      units.flatMap((unit) => (unit.new ? lineOf(unit.new) : [])),
+      keyOf,
+    ),
+  );
   // Several clusters can have an applier of the same name. The path of an old file begins with its revision.
-  return (old) => byKey().get(keyOf(old))?.find(({ where }) => old.where.file.endsWith(where.file)) ?? old;
+  return (old) =>
+    byKey()
+      .get(keyOf(old))
+      ?.find(({ where }) => old.where.file.endsWith(where.file)) ?? old;
 }

@@ -42,4 +42,4 @@ export function ownerOf({ release, object: manifest }: Applier): string {
 export const lineOf = (applier: Applier): Applier[] => [...(applier.parent ? lineOf(applier.parent) : []), applier];
 
 export const withReason = (sentence: string, reason: string): string =>
-  (reason === '' ? sentence : `${sentence} (${reason})`);
+  reason === '' ? sentence : `${sentence} (${reason})`;

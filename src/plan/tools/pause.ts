@@ -22,9 +22,8 @@ function flux(verb: string, applier: Applier): string[] {
 /** The full name of the resource, because other projects have an Application too. */
 function resourceOf(applier: Applier): [place: { readonly namespace: string }, resource: string, name: string] {
   const { kind, name, namespace } = namedBy(applier.object);
-  const inherited = applier.parent && controllerOf(applier.parent) === 'ApplicationSet'
-    ? namedBy(applier.parent.object).namespace
-    : '';
+  const inherited =
+    applier.parent && controllerOf(applier.parent) === 'ApplicationSet' ? namedBy(applier.parent.object).namespace : '';
   return [{ namespace: namespace || inherited || 'argocd' }, `${kind.toLowerCase()}.argoproj.io`, name];
 }
 

@@ -33,18 +33,20 @@ export function removalOf(old: Applier, now: Applier | undefined, latest: Latest
 }
 
 export function uninstall(applier: Applier, why: string, { advice }: { readonly advice?: string }): Uninstall {
-  const cause = applier.release === undefined
-    ? `${ACTOR[applier.tool]} deletes the objects of ${ownerOf(applier)}: ${why}`
-    : `${applier.tool === 'Helm' ? 'helmfile' : 'Flux'} uninstalls ${ownerOf(applier)}: ${why}`;
+  const cause =
+    applier.release === undefined
+      ? `${ACTOR[applier.tool]} deletes the objects of ${ownerOf(applier)}: ${why}`
+      : `${applier.tool === 'Helm' ? 'helmfile' : 'Flux'} uninstalls ${ownerOf(applier)}: ${why}`;
   return { kind: 'uninstall', cause, advice };
 }
 
 function afterDeletion(applier: Applier, why: string): Removal | undefined {
   const decision = decide('removed', controllerOf(applier), { applier });
   if (decision?.effect !== 'leaves') return decision && uninstall(applier, why, decision);
-  const because = applier.tool === 'Helm'
-    ? `helmfile does not uninstall ${ownerOf(applier)}, which it no longer lists; installed: false does`
-    : withReason(`the removal of ${titleOf(applier)} deletes no objects`, decision.reason);
+  const because =
+    applier.tool === 'Helm'
+      ? `helmfile does not uninstall ${ownerOf(applier)}, which it no longer lists; installed: false does`
+      : withReason(`the removal of ${titleOf(applier)} deletes no objects`, decision.reason);
   return applier.isRemoved && { kind: 'abandonment', because };
 }
 
@@ -56,9 +58,10 @@ function fateOfApplier(applier: Applier, latest: Latest): Removal | undefined {
   const above = removalOf(parent, parent.isRemoved ? undefined : latest(parent), latest);
   if (above?.kind === 'abandonment') return above;
   if (above === undefined && !isRemoved) return undefined;
-  const decision: Decision<'dropped' | 'uninstalled'> = above === undefined
-    ? decide('dropped', controllerOf(parent), { live, applier: latest(parent) })!
-    : decide('uninstalled', controllerOf(parent), { live, applier: parent })!;
+  const decision: Decision<'dropped' | 'uninstalled'> =
+    above === undefined
+      ? decide('dropped', controllerOf(parent), { live, applier: latest(parent) })!
+      : decide('uninstalled', controllerOf(parent), { live, applier: parent })!;
   if (decision.effect === 'deletes') {
     return isRemoved ? removed : { ...removed, cause: `${titleOf(applier)} is deleted with ${titleOf(parent)}` };
   }

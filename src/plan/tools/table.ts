@@ -4,8 +4,22 @@
  * the real tool for each.
  */
 import {
-  type Condition, type Situation, argoMark, argoOption, automatedSyncOf,
-  deletedBetweenRuns, either, fluxMark, helmKeep, hook, not, ofKind, releaseChange, setting, settingOf, settings,
+  type Condition,
+  type Situation,
+  argoMark,
+  argoOption,
+  automatedSyncOf,
+  deletedBetweenRuns,
+  either,
+  fluxMark,
+  helmKeep,
+  hook,
+  not,
+  ofKind,
+  releaseChange,
+  setting,
+  settingOf,
+  settings,
 } from './conditions';
 import type { Applier, Tool } from '../../manifest/applier';
 import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
@@ -82,21 +96,24 @@ const mergeFirst = (mark: string, tool: string): string =>
   `merge the annotation ${mark} first, and wait until ${tool} has applied it`;
 
 /** Flux deletes in one way, whether it prunes or the Kustomization is removed. */
-const fluxDeletion = <E extends 'dropped' | 'uninstalled'>(event: E): Row<E>[] => ([
-  { id: 'prune-disabled', when: [fluxMark('prune', 'disabled', 'live')], effect: 'keeps' },
-  {
-    id: 'not-reconciled',
-    when: [either(fluxMark('reconcile', 'disabled', 'live'), fluxMark('ssa', 'Ignore', 'live'))],
-    effect: 'keeps',
-    unless: 'Flux does not apply this mark itself: if the live object lacks it, Flux deletes it',
-  },
-  {
-    id: 'deletes',
-    when: [],
-    effect: 'deletes',
-    advice: mergeFirst(`${FLUX_MARKS}/prune: disabled`, 'Flux'),
-  },
-] as const).map((row) => ({ ...row, id: `flux-${event}-${row.id}`, tools: KUSTOMIZATION, source: FLUX_DELETE }));
+const fluxDeletion = <E extends 'dropped' | 'uninstalled'>(event: E): Row<E>[] =>
+  (
+    [
+      { id: 'prune-disabled', when: [fluxMark('prune', 'disabled', 'live')], effect: 'keeps' },
+      {
+        id: 'not-reconciled',
+        when: [either(fluxMark('reconcile', 'disabled', 'live'), fluxMark('ssa', 'Ignore', 'live'))],
+        effect: 'keeps',
+        unless: 'Flux does not apply this mark itself: if the live object lacks it, Flux deletes it',
+      },
+      {
+        id: 'deletes',
+        when: [],
+        effect: 'deletes',
+        advice: mergeFirst(`${FLUX_MARKS}/prune: disabled`, 'Flux'),
+      },
+    ] as const
+  ).map((row) => ({ ...row, id: `flux-${event}-${row.id}`, tools: KUSTOMIZATION, source: FLUX_DELETE }));
 
 const DROPPED: readonly Row<'dropped'>[] = [
   { id: 'kubectl-dropped', tools: ['kubectl'], when: [], effect: 'keeps', source: 'kubectl apply, without --prune' },
@@ -135,8 +152,13 @@ const DROPPED: readonly Row<'dropped'>[] = [
   {
     id: 'argo-no-automated-pruning',
     tools: ARGO,
-    when: [settings('no automated sync with `prune: true`', 'no automated pruning', (applier) =>
-      automatedSyncOf(applier)?.prune !== true)],
+    when: [
+      settings(
+        'no automated sync with `prune: true`',
+        'no automated pruning',
+        (applier) => automatedSyncOf(applier)?.prune !== true,
+      ),
+    ],
     effect: 'keeps',
     unless: 'the first sync with pruning deletes it',
     source: ARGO_PRUNE,
@@ -215,12 +237,15 @@ const REMOVED: readonly Row<'removed'>[] = [
   {
     id: 'set-preserves',
     tools: ARGO,
-    when: [settings(
-      'its ApplicationSet has `preserveResourcesOnDeletion: true`, and no finalizers in the template',
-      'preserveResourcesOnDeletion: true',
-      (applier) => getsFinalizersFromSet(applier) &&
-        settingOf(applier.parent, 'spec.syncPolicy.preserveResourcesOnDeletion') === true,
-    )],
+    when: [
+      settings(
+        'its ApplicationSet has `preserveResourcesOnDeletion: true`, and no finalizers in the template',
+        'preserveResourcesOnDeletion: true',
+        (applier) =>
+          getsFinalizersFromSet(applier) &&
+          settingOf(applier.parent, 'spec.syncPolicy.preserveResourcesOnDeletion') === true,
+      ),
+    ],
     effect: 'leaves',
     source: ARGO_SET,
   },
@@ -235,8 +260,14 @@ const REMOVED: readonly Row<'removed'>[] = [
   {
     id: 'argo-no-finalizer',
     tools: ARGO,
-    when: [settings('no finalizer `resources-finalizer.argocd.argoproj.io`', 'no resources finalizer', (applier) =>
-      !finalizersOf(applier).some((each) => each.split('/')[0] === 'resources-finalizer.argocd.argoproj.io'))],
+    when: [
+      settings(
+        'no finalizer `resources-finalizer.argocd.argoproj.io`',
+        'no resources finalizer',
+        (applier) =>
+          !finalizersOf(applier).some((each) => each.split('/')[0] === 'resources-finalizer.argocd.argoproj.io'),
+      ),
+    ],
     effect: 'leaves',
     source: ARGO_FINALIZE,
   },
@@ -251,8 +282,15 @@ const REMOVED: readonly Row<'removed'>[] = [
   { id: 'set-removed', tools: ['ApplicationSet'], when: [], effect: 'uninstalls', source: ARGO_SET },
 ];
 
-const otherTarget = (id: string, when: readonly Condition[], advice: string): Row<'reconfigured'> =>
-  ({ id, tools: HELM_RELEASE, when, effect: 'uninstalls', advice, source: FLUX_TARGET, isRead: true });
+const otherTarget = (id: string, when: readonly Condition[], advice: string): Row<'reconfigured'> => ({
+  id,
+  tools: HELM_RELEASE,
+  when,
+  effect: 'uninstalls',
+  advice,
+  source: FLUX_TARGET,
+  isRead: true,
+});
 
 const RECONFIGURED: readonly Row<'reconfigured'>[] = [
   {
@@ -276,13 +314,19 @@ const RECONFIGURED: readonly Row<'reconfigured'>[] = [
   },
   otherTarget('release-namespace', [releaseChange('namespace', 'its namespace')], 'keep the old targetNamespace'),
   otherTarget('release-name', [releaseChange('name', 'its name')], 'write the old name as releaseName'),
-  otherTarget('release-storage', [
-    releaseChange('storageNamespace', 'its storageNamespace'),
-  ], 'keep the old storageNamespace'),
-  otherTarget('release-chart', [
-    releaseChange('chart', 'the name of its chart'),
-    not(setting('spec.upgrade.chartNameChangeStrategy', 'InPlaceUpdate'), 'not with `InPlaceUpdate`'),
-  ], 'write upgrade.chartNameChangeStrategy: InPlaceUpdate'),
+  otherTarget(
+    'release-storage',
+    [releaseChange('storageNamespace', 'its storageNamespace')],
+    'keep the old storageNamespace',
+  ),
+  otherTarget(
+    'release-chart',
+    [
+      releaseChange('chart', 'the name of its chart'),
+      not(setting('spec.upgrade.chartNameChangeStrategy', 'InPlaceUpdate'), 'not with `InPlaceUpdate`'),
+    ],
+    'write upgrade.chartNameChangeStrategy: InPlaceUpdate',
+  ),
 ];
 
 const UNINSTALLED: readonly Row<'uninstalled'>[] = [
@@ -305,7 +349,8 @@ const UNINSTALLED: readonly Row<'uninstalled'>[] = [
     tools: HELM,
     when: [],
     effect: 'deletes',
-    advice: `first upgrade the release with values or a post-renderer that add the annotation ${HELM_KEEP}: keep. ` +
+    advice:
+      `first upgrade the release with values or a post-renderer that add the annotation ${HELM_KEEP}: keep. ` +
       'kubectl annotate does not help: Helm uninstalls by its stored manifest',
     source: HELM_UNINSTALL,
   },
@@ -338,8 +383,10 @@ const UNINSTALLED: readonly Row<'uninstalled'>[] = [
 
 const ARGO_FORCE = argoMark('Force=true', 'wanted', 'live');
 const ARGO_REPLACE = either(argoMark('Replace=true', 'wanted', 'live'), argoOption('Replace=true'));
-const ARGO_SERVER_SIDE =
-  either(argoMark('ServerSideApply=true', 'wanted'), argoOption('ServerSideApply=true', 'wanted'));
+const ARGO_SERVER_SIDE = either(
+  argoMark('ServerSideApply=true', 'wanted'),
+  argoOption('ServerSideApply=true', 'wanted'),
+);
 const ARGO_SYNC_HOOK = either(
   hook(ARGO_HOOK, 'wanted', /^(?:Pre|Post)?Sync$/, `\`${ARGO_HOOK}\` for a phase of a sync`),
   hook(HELM_HOOK, 'wanted', /^(?:pre|post)-(?:install|upgrade)$/, `\`${HELM_HOOK}\` for an install or an upgrade`),
@@ -373,11 +420,13 @@ const SYNCED: readonly Row<'synced'>[] = [
   {
     id: 'flux-skips',
     tools: KUSTOMIZATION,
-    when: [either(
-      fluxMark('reconcile', 'disabled', 'wanted'),
-      fluxMark('ssa', 'Ignore', 'wanted'),
-      fluxMark('ssa', 'IfNotPresent', 'wanted'),
-    )],
+    when: [
+      either(
+        fluxMark('reconcile', 'disabled', 'wanted'),
+        fluxMark('ssa', 'Ignore', 'wanted'),
+        fluxMark('ssa', 'IfNotPresent', 'wanted'),
+      ),
+    ],
     effect: 'skips',
     source: FLUX_APPLY,
   },
@@ -429,14 +478,16 @@ const SYNCED: readonly Row<'synced'>[] = [
 ];
 
 /** Without retries, a failure is remediated only on request (helm-controller, api/v2/helmrelease_types.go). */
-const remediates = (action: 'install' | 'upgrade'): Condition => settings(
-  `\`${action}.remediation\` has \`retries\` or \`remediateLastFailure: true\`, ` +
-    `and \`${action}.strategy\` is not \`RetryOnFailure\``,
-  '',
-  (applier) => settingOf(applier, `spec.${action}.strategy.name`) !== 'RetryOnFailure' && (
-    (settingOf(applier, `spec.${action}.remediation.retries`) ?? 0) !== 0 ||
-    settingOf(applier, `spec.${action}.remediation.remediateLastFailure`) === true),
-);
+const remediates = (action: 'install' | 'upgrade'): Condition =>
+  settings(
+    `\`${action}.remediation\` has \`retries\` or \`remediateLastFailure: true\`, ` +
+      `and \`${action}.strategy\` is not \`RetryOnFailure\``,
+    '',
+    (applier) =>
+      settingOf(applier, `spec.${action}.strategy.name`) !== 'RetryOnFailure' &&
+      ((settingOf(applier, `spec.${action}.remediation.retries`) ?? 0) !== 0 ||
+        settingOf(applier, `spec.${action}.remediation.remediateLastFailure`) === true),
+  );
 
 const INSTALL: readonly Row<'install'>[] = [
   {
@@ -557,4 +608,4 @@ export function decide<E extends Event>(event: E, tool: Controller, situation: S
 }
 
 export const controllerOf = (applier: Applier): Controller =>
-  (applier.object.kind === 'ApplicationSet' ? 'ApplicationSet' : applier.tool);
+  applier.object.kind === 'ApplicationSet' ? 'ApplicationSet' : applier.tool;

@@ -31,12 +31,15 @@ function decisionsOn(applied: Applied, situation: Situation): Deciding[] {
     const decision = decide('synced', tool, situation);
     const isSent = decision === undefined || decision.effect === 'replaces';
     const refusal = isSent && isInvalid(applied) ? decide('refused', tool, situation) : undefined;
-    return refusal?.effect === 'recreates' ? refusal : decision ?? [];
+    return refusal?.effect === 'recreates' ? refusal : (decision ?? []);
   });
 }
 
-const situationOf = ({ old, new: written }: Applied, applier: Applier | undefined): Situation =>
-  ({ live: old?.raw, wanted: written?.raw, applier });
+const situationOf = ({ old, new: written }: Applied, applier: Applier | undefined): Situation => ({
+  live: old?.raw,
+  wanted: written?.raw,
+  applier,
+});
 
 export function markFor(effect: Deciding['effect'], applied: Applied, applier: Applier | undefined): Mark | undefined {
   const found = decisionsOn(applied, situationOf(applied, applier)).filter((each) => each.effect === effect);
@@ -53,8 +56,11 @@ export function forcedRecreationOf(applied: Applied, applier: Applier | undefine
   const mark = markFor('recreates', applied, applier);
   if (mark === undefined) return undefined;
   const { live, wanted } = situationOf(applied, applier);
-  const [{ when: [{ find }] }] =
-    decisionsOn(applied, { live, wanted, applier }).filter(({ effect }) => effect === 'recreates');
+  const [
+    {
+      when: [{ find }],
+    },
+  ] = decisionsOn(applied, { live, wanted, applier }).filter(({ effect }) => effect === 'recreates');
   const found = find({ live, wanted, applier });
   const places = [
     ...(find({ wanted }) === undefined ? [] : ['the manifest']),

@@ -23,7 +23,10 @@ export interface Proved {
   readonly faults: number;
 }
 
-interface Answered { readonly subject: Subject; readonly answer: Answer }
+interface Answered {
+  readonly subject: Subject;
+  readonly answer: Answer;
+}
 
 const isProved = ({ answer: { verdict } }: Answered): boolean => verdict === 'PROVED';
 const isRefuted = ({ answer: { verdict } }: Answered): boolean => verdict === 'REFUTED';
@@ -136,7 +139,13 @@ export function digestsOf({ others: _, ...modelled }: WrittenManifests, sha256: 
 }
 
 /** The fields that the problems of a set depend on, so that a certificate is meaningful without the manifest. */
-export function fieldsOf({ replicas, autoscaler, manifest: { object: { spec } } }: Subject) {
+export function fieldsOf({
+  replicas,
+  autoscaler,
+  manifest: {
+    object: { spec },
+  },
+}: Subject) {
   const {
     podManagementPolicy,
     updateStrategy: { type, rollingUpdate },
@@ -147,7 +156,7 @@ export function fieldsOf({ replicas, autoscaler, manifest: { object: { spec } } 
     claimTemplates: spec.volumeClaimTemplates?.length ?? 0,
     podManagementPolicy,
     updateStrategy: type,
-    partition: rollingUpdate === undefined ? null : rollingUpdate.partition ?? 0,
+    partition: rollingUpdate === undefined ? null : (rollingUpdate.partition ?? 0),
     maxUnavailable: rollingUpdate?.maxUnavailable ?? null,
     minReadySeconds: spec.minReadySeconds ?? 0,
     whenScaled: retention?.whenScaled ?? null,

@@ -19,7 +19,7 @@ export function numbers(): Numbers {
         room = larger;
       }
       let left = value >>> 0;
-      for (; left > 0x7f; left >>>= 7) room[length++] = left & 0x7f | 0x80;
+      for (; left > 0x7f; left >>>= 7) room[length++] = (left & 0x7f) | 0x80;
       room[length++] = left;
     },
     bytes: () => room.slice(0, length),

@@ -31,12 +31,17 @@ export function progressOf(search: Search): Progress | undefined {
       progress.helpers[state] = helper;
     }
     return true;
-  }) ? progress : undefined;
+  })
+    ? progress
+    : undefined;
 }
 
 /** An actor that is enabled in all of these states, and leaves them with each of its steps. */
 function helperOf(search: Search, members: readonly number[]): number | undefined {
-  const { rows, layout: { words } } = search;
+  const {
+    rows,
+    layout: { words },
+  } = search;
   const keyOf = (from: Int32Array, at: number): string => from.subarray(at, at + words).join();
   const inside = new Set(members.map((state) => keyOf(rows, state * words)));
   let helpers: Set<number> | undefined;
@@ -88,6 +93,8 @@ function statesByComponent(of: Int32Array, size: Int32Array): Int32Array {
     next[component] = next[component - 1] + size[component - 1];
   }
   const states = new Int32Array(of.length);
-  of.forEach((component, state) => { states[next[component]++] = state; });
+  of.forEach((component, state) => {
+    states[next[component]++] = state;
+  });
   return states;
 }

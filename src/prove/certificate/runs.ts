@@ -34,7 +34,9 @@ export function loopOf(problem: Problem, { first, steps: run }: Run): Run['steps
   const graph = fairGraphFrom(modelOf(problem), run.at(-1)?.row ?? first)!;
   const inside = returningStates(graph);
   const loop: FairStep[] = [];
-  const go = (steps: readonly FairStep[]): void => { loop.push(...steps); };
+  const go = (steps: readonly FairStep[]): void => {
+    loop.push(...steps);
+  };
   const at = (): number => loop.at(-1)?.to ?? 0;
   for (const actor of new Set([...inside].flatMap((state) => graph.steps[state].map(({ label }) => takerOf(label))))) {
     const acts = (state: number): FairStep | undefined =>

@@ -19,7 +19,10 @@ function sorted({ states, rows, layout: { words } }: Search): Int32Array {
 
 /** Writes every state as differences to the previous one, then the ranks and helpers of all, where runs end well. */
 export function writeStates(search: Search, progress: Progress | undefined, { write }: Numbers): void {
-  const { rows, layout: { words } } = search;
+  const {
+    rows,
+    layout: { words },
+  } = search;
   const order = sorted(search);
   order.forEach((state, position) => {
     for (let word = words - 1; word >= 0; word--) {

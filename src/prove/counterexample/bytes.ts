@@ -22,18 +22,18 @@ export function bytesOf(text: string): number[] | undefined {
   for (const character of text) {
     const digit = DIGITS.indexOf(character);
     if (digit < 0) return undefined;
-    bits = (bits << 6 | digit) & 0xffff;
+    bits = ((bits << 6) | digit) & 0xffff;
     count += 6;
     if (count < 8) continue;
     count -= 8;
-    bytes.push(bits >> count & 0xff);
+    bytes.push((bits >> count) & 0xff);
   }
   return textOf(bytes) === text ? bytes : undefined;
 }
 
 /** An integer in variable length, as in certificate/numbers.ts. */
 export function varint(value: number): number[] {
-  return value < 0x80 ? [value] : [value & 0x7f | 0x80, ...varint(Math.floor(value / 0x80))];
+  return value < 0x80 ? [value] : [(value & 0x7f) | 0x80, ...varint(Math.floor(value / 0x80))];
 }
 
 /** The lowest bytes of a number, the lowest first. */
@@ -72,13 +72,13 @@ const POLYNOMIAL = 0xedb88320;
 
 const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   let rest = byte;
-  for (let bit = 0; bit < 8; bit++) rest = rest & 1 ? rest >>> 1 ^ POLYNOMIAL : rest >>> 1;
+  for (let bit = 0; bit < 8; bit++) rest = rest & 1 ? (rest >>> 1) ^ POLYNOMIAL : rest >>> 1;
   return rest;
 });
 
 /** The checksum of gzip and Ethernet: it detects any burst of errors up to 32 bits, but no deliberate change. */
 export function crc32(bytes: Uint8Array): number {
   let rest = ~0;
-  for (const byte of bytes) rest = rest >>> 8 ^ TABLE[(rest ^ byte) & 0xff];
+  for (const byte of bytes) rest = (rest >>> 8) ^ TABLE[(rest ^ byte) & 0xff];
   return ~rest >>> 0;
 }

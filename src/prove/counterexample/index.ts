@@ -47,7 +47,12 @@ export interface Refutation {
 
 /** The same with the run in its most readable form. */
 export function minimisedRefutation(found: Refutation, recall: Recall): Refutation {
-  const { guarantee: { monitor }, problem, run, cause } = found;
+  const {
+    guarantee: { monitor },
+    problem,
+    run,
+    cause,
+  } = found;
   return { ...found, run: minimised(problem, run, monitor === undefined ? { cause } : { monitor }, recall) };
 }
 
@@ -96,7 +101,10 @@ export function explanationOf(
     ? obstacleAt(sceneOf(subject, { problem }), lastRowOf(run))
     : undefined;
   return explaining.explain(subject, scenario, {
-    cause, asleep, ...lastState(problem, run), ...(obstacle === undefined ? {} : { obstacle }),
+    cause,
+    asleep,
+    ...lastState(problem, run),
+    ...(obstacle === undefined ? {} : { obstacle }),
   });
 }
 
@@ -130,7 +138,7 @@ export function counterexampleOf(
   } = refutation;
   const stuck = monitor === undefined;
   let explained: Explanation | undefined;
-  const explanation = (): Explanation => explained ??= explanationOf(shown(), refutation);
+  const explanation = (): Explanation => (explained ??= explanationOf(shown(), refutation));
   return lazyCounterexample(
     {
       ending: () => explanation().ending,
@@ -191,7 +199,7 @@ export function diagnosticOf(subject: Subject, rule: string, explanation: Explan
     reason,
     advice,
     where: where ?? subject.manifest.at(...path),
-    ...avoidable && { avoidable },
-    ...runbook && { runbook },
+    ...(avoidable && { avoidable }),
+    ...(runbook && { runbook }),
   };
 }

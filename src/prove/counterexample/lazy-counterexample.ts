@@ -26,13 +26,25 @@ export function lazyCounterexample(makers: Makers, besides: Besides): Counterexa
     -readonly [part in Exclude<keyof Counterexample, 'timeline'>]?: { readonly value: Counterexample[part] };
   } = {};
   const counterexample: Counterexample = {
-    get ending() { return (made.ending ??= { value: makers.ending() }).value; },
-    get stuck() { return (made.stuck ??= { value: makers.stuck() }).value; },
-    get kubectlSays() { return (made.kubectlSays ??= { value: makers.kubectlSays() }).value; },
-    get remedy() { return (made.remedy ??= { value: makers.remedy() }).value; },
+    get ending() {
+      return (made.ending ??= { value: makers.ending() }).value;
+    },
+    get stuck() {
+      return (made.stuck ??= { value: makers.stuck() }).value;
+    },
+    get kubectlSays() {
+      return (made.kubectlSays ??= { value: makers.kubectlSays() }).value;
+    },
+    get remedy() {
+      return (made.remedy ??= { value: makers.remedy() }).value;
+    },
     // Not cached: the steps of a thousand sets take gigabytes, and a writer needs each once.
-    get timeline() { return makers.timeline(); },
-    get token() { return (made.token ??= { value: makers.token() }).value; },
+    get timeline() {
+      return makers.timeline();
+    },
+    get token() {
+      return (made.token ??= { value: makers.token() }).value;
+    },
   };
   known.set(counterexample, { makers, ...besides });
   return counterexample;
@@ -50,13 +62,20 @@ export const otherWaysOf = (counterexample: Counterexample): readonly (readonly 
 export function mapLazily(value: object, change: <T>(part: T) => T): Counterexample | undefined {
   const lazy = known.get(value);
   if (lazy === undefined) return undefined;
-  const { makers: { ending, stuck, kubectlSays, remedy, timeline, token }, steps, otherWays } = lazy;
-  return lazyCounterexample({
-    ending: () => change(ending()),
-    stuck,
-    kubectlSays: () => change(kubectlSays()),
-    remedy: () => change(remedy()),
-    timeline: () => change(timeline()),
-    token: () => change(token()),
-  }, { steps, otherWays: () => change(otherWays()) });
+  const {
+    makers: { ending, stuck, kubectlSays, remedy, timeline, token },
+    steps,
+    otherWays,
+  } = lazy;
+  return lazyCounterexample(
+    {
+      ending: () => change(ending()),
+      stuck,
+      kubectlSays: () => change(kubectlSays()),
+      remedy: () => change(remedy()),
+      timeline: () => change(timeline()),
+      token: () => change(token()),
+    },
+    { steps, otherWays: () => change(otherWays()) },
+  );
 }

@@ -72,8 +72,8 @@ function bytesOfLabel(step: number): number[] {
   const [actor, object, choice] = [actorOf(step), objectOf(step), choiceOf(step)];
   return [
     actor | (object > 0 ? HAS_OBJECT : 0) | (choice > 0 ? HAS_CHOICE : 0),
-    ...object > 0 ? [object] : [],
-    ...choice > 0 ? varint(choice) : [],
+    ...(object > 0 ? [object] : []),
+    ...(choice > 0 ? varint(choice) : []),
   ];
 }
 

@@ -52,10 +52,10 @@ export function exploredProblem(input: ProveInput, options: ExploredProblemOptio
   return name === EVERY_COUNT
     ? windowOf(subject)
     : scenarioOf(
-      subject,
-      SCENARIOS.find((scenario) => scenario.name === name)!,
-      faultsIn(options.faults),
-    );
+        subject,
+        SCENARIOS.find((scenario) => scenario.name === name)!,
+        faultsIn(options.faults),
+      );
 }
 
 const where = ({ name, kubernetes: { version, changed } }: Subject): string =>

@@ -80,7 +80,9 @@ export function exploreShape(
     if (
       error instanceof NoAddressSpace ||
       (error instanceof RangeError && /allocation failed|array length/i.test(error.message))
-    ) {return emptyOutcome('out of memory');}
+    ) {
+      return emptyOutcome('out of memory');
+    }
     throw error;
   }
 }

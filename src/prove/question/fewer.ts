@@ -2,8 +2,16 @@ import { MAX_SLOTS } from '../../cluster/fields';
 import type { Placement } from '../../cluster/placement';
 import { BINDS_NEVER, BINDS_WITH_POD, BY_NODE } from '../../cluster/placement';
 import {
-  MAX_UNAVAILABLE, MAX_UNAVAILABLE_PERCENT, MIN_AVAILABLE, MIN_AVAILABLE_PERCENT, NO_BUDGET, type Problem,
-  READY_MAJORITY, READY_ORDINAL_0, READY_SELF, SEVERAL_BUDGETS,
+  MAX_UNAVAILABLE,
+  MAX_UNAVAILABLE_PERCENT,
+  MIN_AVAILABLE,
+  MIN_AVAILABLE_PERCENT,
+  NO_BUDGET,
+  type Problem,
+  READY_MAJORITY,
+  READY_ORDINAL_0,
+  READY_SELF,
+  SEVERAL_BUDGETS,
 } from '../../cluster/problem';
 import type { Traits } from '../../subject/traits';
 
@@ -101,13 +109,18 @@ export function fewerApart(set: Traits): Partial<Problem> {
  * getExpectedPodCount).
  */
 export function mostEvicted({ budget, budgetAmount, replicas }: Problem): number {
-  const share = Math.ceil(replicas * budgetAmount / 100);
+  const share = Math.ceil((replicas * budgetAmount) / 100);
   switch (budget) {
-    case MIN_AVAILABLE: return replicas - budgetAmount;
-    case MAX_UNAVAILABLE: return budgetAmount;
-    case MIN_AVAILABLE_PERCENT: return replicas - share;
-    case MAX_UNAVAILABLE_PERCENT: return share;
-    default: return budget === SEVERAL_BUDGETS ? 0 : replicas;
+    case MIN_AVAILABLE:
+      return replicas - budgetAmount;
+    case MAX_UNAVAILABLE:
+      return budgetAmount;
+    case MIN_AVAILABLE_PERCENT:
+      return replicas - share;
+    case MAX_UNAVAILABLE_PERCENT:
+      return share;
+    default:
+      return budget === SEVERAL_BUDGETS ? 0 : replicas;
   }
 }
 

@@ -99,6 +99,7 @@ export const testedIn = (scenario: Scenario, set: Traits, query: RunQuery): Guar
  */
 export function firstQuestions(set: Traits, query: RunQuery): Question[] {
   const scenarios = SCENARIOS.filter(({ name }) => query.scenarios.includes(name))
-    .flatMap((scenario) => partsOf(scenario, set)).filter((scenario) => decidesAny(scenario, query));
+    .flatMap((scenario) => partsOf(scenario, set))
+    .filter((scenario) => decidesAny(scenario, query));
   return [...windowQuestions(set, query), ...scenarios.map((scenario) => scenarioQuestion(set, scenario, query))];
 }

@@ -1,14 +1,45 @@
 import {
-  FIVE, TRIO, WINDOW, fewDrained, fewerAlike, fewerApart, fewerFollowers, fewerNodes, fewerOrdinals,
-  isIndependentOfCounts, isUnrestricted, mostEvicted,
+  FIVE,
+  TRIO,
+  WINDOW,
+  fewDrained,
+  fewerAlike,
+  fewerApart,
+  fewerFollowers,
+  fewerNodes,
+  fewerOrdinals,
+  isIndependentOfCounts,
+  isUnrestricted,
+  mostEvicted,
 } from './fewer';
 import { MAX_SLOTS } from '../../cluster/fields';
 import {
-  CASCADE_BACKGROUND, CASCADE_FOREGROUND, CASCADE_ORPHAN, EDIT_CREATE_SET, EDIT_DELETE_ALL_PODS, EDIT_DELETE_ANY_CLAIM,
-  EDIT_DELETE_ANY_POD, EDIT_DELETE_LOST_NODE, EDIT_DELETE_POD, EDIT_DELETE_SET, EDIT_DRAIN_ANY_NODE,
-  EDIT_FORCE_DELETE_ANY_POD, EDIT_LOSE_ANY_NODE, EDIT_ON_DELETE, EDIT_PARTITION, EDIT_REPLICAS, EDIT_TAINT_LOST_NODE,
-  EDIT_TEMPLATE, EDIT_WHEN_DELETED, EDIT_WHEN_SCALED, NAMES_PUBLISHED, NO_BUDGET, READY_MAJORITY,
-  READY_ORDINAL_0, READY_PEERS, READY_SELF,
+  CASCADE_BACKGROUND,
+  CASCADE_FOREGROUND,
+  CASCADE_ORPHAN,
+  EDIT_CREATE_SET,
+  EDIT_DELETE_ALL_PODS,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_ANY_POD,
+  EDIT_DELETE_LOST_NODE,
+  EDIT_DELETE_POD,
+  EDIT_DELETE_SET,
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_FORCE_DELETE_ANY_POD,
+  EDIT_LOSE_ANY_NODE,
+  EDIT_ON_DELETE,
+  EDIT_PARTITION,
+  EDIT_REPLICAS,
+  EDIT_TAINT_LOST_NODE,
+  EDIT_TEMPLATE,
+  EDIT_WHEN_DELETED,
+  EDIT_WHEN_SCALED,
+  NAMES_PUBLISHED,
+  NO_BUDGET,
+  READY_MAJORITY,
+  READY_ORDINAL_0,
+  READY_PEERS,
+  READY_SELF,
 } from '../../cluster/problem';
 import type { Edit, EditKind, Problem } from '../../cluster/problem';
 import type { Traits } from '../../subject/traits';
@@ -52,8 +83,8 @@ const edit = (kind: EditKind, argument = 0): Edit => ({ kind, argument });
 const CONVERGES = 'rollout/converges';
 
 const NEEDS_ALL = 'a majority needs all replicas';
-export const needsPods = (set: Traits) => set.replicas === 0 ? 'replicas is 0' : undefined;
-export const needsRollingUpdate = (set: Traits) => set.onDelete ? 'updateStrategy is OnDelete' : needsPods(set);
+export const needsPods = (set: Traits) => (set.replicas === 0 ? 'replicas is 0' : undefined);
+export const needsRollingUpdate = (set: Traits) => (set.onDelete ? 'updateStrategy is OnDelete' : needsPods(set));
 
 /**
  * Whether an update replaces all pods at once that are ready, but not yet available because minReadySeconds have not
@@ -68,7 +99,8 @@ export const replacesYoung = ({
 const reducedReplicas = ({ replicas, quorum }: Traits): number =>
   Math.max(quorum === undefined ? 0 : Math.floor(quorum / 2) + 1, replicas - 2);
 
-const onlyWithClaims = (set: Traits) => set.problem.claims === 0 ? 'there are no volumeClaimTemplates' : needsPods(set);
+const onlyWithClaims = (set: Traits) =>
+  set.problem.claims === 0 ? 'there are no volumeClaimTemplates' : needsPods(set);
 
 /** Makes nodes and volumes part of the state. */
 const withNodes = (set: Traits): Partial<Problem> => ({ nodes: true, placement: set.placement });
@@ -112,7 +144,10 @@ function fewerRolled(set: Traits, faults: number): Partial<Problem> {
 
 /** A node is lost, and a user reacts in this way. Two ordinals are enough for guarantees about one process. */
 const afterLoss = (set: Traits, kind: EditKind): Partial<Problem> => ({
-  ...withLosableNodes(set, 1), ...fewerOrdinals(set, WINDOW), faults: 0, edits: [edit(EDIT_LOSE_ANY_NODE), edit(kind)],
+  ...withLosableNodes(set, 1),
+  ...fewerOrdinals(set, WINDOW),
+  faults: 0,
+  edits: [edit(EDIT_LOSE_ANY_NODE), edit(kind)],
 });
 
 /**
@@ -186,18 +221,18 @@ export const SCENARIOS: readonly Scenario[] = [
       !hasKnownNodes || isUnrestricted(placement, 0, replicas + 2)
         ? undefined
         : {
-          title: 'two replicas are added, and need a node and a volume',
-          converges: 'placement/schedulable',
-          tests: [],
-          change: (set) => ({
-            ...withNodes(set),
-            onlyPlacing: true,
-            settled: false,
-            slots: set.replicas + 2,
-            replicas: set.replicas + 2,
-            faults: 0,
-          }),
-        },
+            title: 'two replicas are added, and need a node and a volume',
+            converges: 'placement/schedulable',
+            tests: [],
+            change: (set) => ({
+              ...withNodes(set),
+              onlyPlacing: true,
+              settled: false,
+              slots: set.replicas + 2,
+              replicas: set.replicas + 2,
+              faults: 0,
+            }),
+          },
   },
   {
     name: 'scale-down',
@@ -416,18 +451,22 @@ export const SCENARIOS: readonly Scenario[] = [
       workQueue: false,
     }),
     // One ordinal is enough for what concerns its processes and claims (window.ts).
-    apart: (set) => needsPods(set) !== undefined ? undefined : {
-      title: 'a replica is created, rolled, removed and added again by a controller whose caches lag behind, also those of claims and revisions',
-      tests: ['identity/at-most-one', 'storage/sticky', 'storage/kept'],
-      change: () => ({
-        ...templates(2, 0, edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 0), edit(EDIT_REPLICAS, 1)),
-        ...fewerOrdinals(set, 1),
-        settled: false,
-        staleCaches: true,
-        staleClaims: true,
-        workQueue: false,
-      }),
-    },
+    apart: (set) =>
+      needsPods(set) !== undefined
+        ? undefined
+        : {
+            title:
+              'a replica is created, rolled, removed and added again by a controller whose caches lag behind, also those of claims and revisions',
+            tests: ['identity/at-most-one', 'storage/sticky', 'storage/kept'],
+            change: () => ({
+              ...templates(2, 0, edit(EDIT_TEMPLATE, 1), edit(EDIT_REPLICAS, 0), edit(EDIT_REPLICAS, 1)),
+              ...fewerOrdinals(set, 1),
+              settled: false,
+              staleCaches: true,
+              staleClaims: true,
+              workQueue: false,
+            }),
+          },
   },
 ];
 

@@ -1,7 +1,13 @@
 import { monitorsFor } from './guarantees';
 import { ANYWHERE } from '../../cluster/placement';
 import {
-  EDIT_DRAIN_ANY_NODE, EDIT_ON_DELETE, NAMES_PUBLISHED, NO_BUDGET, READY_MAJORITY, READY_SELF, SEVERAL_BUDGETS,
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_ON_DELETE,
+  NAMES_PUBLISHED,
+  NO_BUDGET,
+  READY_MAJORITY,
+  READY_SELF,
+  SEVERAL_BUDGETS,
   type Problem,
 } from '../../cluster/problem';
 import { perObject } from '../../manifest/per-object';
@@ -110,7 +116,7 @@ function orderOf(value: object): readonly string[] {
 }
 
 /** Sorts the keys of all objects within. */
-const sorted = (value: unknown): unknown => typeof value === 'object' && value !== null ? sortedObject(value) : value;
+const sorted = (value: unknown): unknown => (typeof value === 'object' && value !== null ? sortedObject(value) : value);
 
 /** Cached for each object: tens of thousands of questions of a large repository share their placements and edits. */
 const sortedObject = perObject((value: object): object => (Array.isArray(value) ? value.map(sorted) : inOrder(value)));

@@ -4,9 +4,20 @@ import { MAX_SLOTS } from '../../cluster/fields';
 import { overApproximated, type Guard, othersIn } from '../../cluster/guards';
 import type { Placement } from '../../cluster/placement';
 import {
-  EDIT_CREATE_SET, EDIT_DELETE_ALL_PODS, EDIT_DELETE_ANY_CLAIM, EDIT_DELETE_ANY_POD, EDIT_DELETE_POD, EDIT_DELETE_SET,
-  EDIT_DRAIN_ANY_NODE, EDIT_LOSE_ANY_NODE, EDIT_PARTITION, EDIT_REPLICAS, EDIT_TEMPLATE, EDIT_WHEN_DELETED,
-  EDIT_WHEN_SCALED, type Problem,
+  EDIT_CREATE_SET,
+  EDIT_DELETE_ALL_PODS,
+  EDIT_DELETE_ANY_CLAIM,
+  EDIT_DELETE_ANY_POD,
+  EDIT_DELETE_POD,
+  EDIT_DELETE_SET,
+  EDIT_DRAIN_ANY_NODE,
+  EDIT_LOSE_ANY_NODE,
+  EDIT_PARTITION,
+  EDIT_REPLICAS,
+  EDIT_TEMPLATE,
+  EDIT_WHEN_DELETED,
+  EDIT_WHEN_SCALED,
+  type Problem,
 } from '../../cluster/problem';
 import { type Subject, subjectWith } from '../../subject';
 import type { Traits } from '../../subject/traits';
@@ -85,7 +96,7 @@ const TWO_ORDINALS: Window = {
   ordinals: WINDOW,
   // With one peer, the monitor of availability/quorum objects only when neither ordinal is ready.
   problem: (set) => ({ ...twoOrdinals(set), peers: 1 }),
-  exact: (set) => set.problem.whenScaledDelete ? undefined : twoOrdinals(set),
+  exact: (set) => (set.problem.whenScaledDelete ? undefined : twoOrdinals(set)),
   covers: (problem) => !problem.staleCaches && edits(problem, ...SPEC, ...PODS, ...NODES, ...SET, ...CLAIMS),
   scope: '',
 };
@@ -127,7 +138,12 @@ const ONE_ORDINAL: Window = {
  * prove (verdict/every-count/ends.ts).
  */
 const exactEnd = (set: Traits, change: Partial<Problem>): Problem => ({
-  ...unrestricted(set, WINDOW), everyStart: false, settled: true, leftovers: false, templates: 1, ...change,
+  ...unrestricted(set, WINDOW),
+  everyStart: false,
+  settled: true,
+  leftovers: false,
+  templates: 1,
+  ...change,
 });
 
 const END: Omit<Window, 'exact'> = {

@@ -27,7 +27,11 @@ export interface ReplayOptions extends ClusterOptions {
 export function replay(input: ProveInput, options: ReplayOptions): Timeline {
   const { subject, manifests } = chosenSubject(input, options);
   const scenarios = [...SCENARIOS, ...REPLAYS];
-  knownNames('scenario', scenarios.map(({ name }) => name), [options.scenario]);
+  knownNames(
+    'scenario',
+    scenarios.map(({ name }) => name),
+    [options.scenario],
+  );
   const scenario = scenarios.find(({ name }) => name === options.scenario)!;
   const excluded = scenario.excludes?.(subject);
   if (excluded !== undefined) {
@@ -45,10 +49,10 @@ export function replay(input: ProveInput, options: ReplayOptions): Timeline {
     problem,
     commands: 'commands' in scenario ? scenario.commands(subject) : commandsOf(scenario.name, problem),
     images: imagesOf(subject, ordinary.templates, ordinary.brokenTemplates, options.image),
-    ...crash === undefined ? {} : { crash },
+    ...(crash === undefined ? {} : { crash }),
   });
   const troubles = [
-    ...timeline.troubles ?? [],
+    ...(timeline.troubles ?? []),
     ...nameTroubles(subject, manifests),
     ...passwordTroubles(subject, manifests, scenario.name),
   ];

@@ -1,6 +1,15 @@
 import * as f from '../../cluster/fields';
 import {
-  COLLECTOR, CONTROLLER, KUBELET_STOP, PROTECTION, SCHEDULER, USER, VOLUMES, actorOf, choiceOf, objectOf,
+  COLLECTOR,
+  CONTROLLER,
+  KUBELET_STOP,
+  PROTECTION,
+  SCHEDULER,
+  USER,
+  VOLUMES,
+  actorOf,
+  choiceOf,
+  objectOf,
 } from '../../cluster/label';
 import type { Model } from '../../cluster/model';
 import type { Problem } from '../../cluster/problem';
@@ -44,11 +53,7 @@ export function comesBefore(problem: Problem, state: Fields, a: number, b: numbe
 }
 
 /** Fills the buffer of successors (cluster/row.ts), and gives the index of the one that usually comes next, or -1. */
-export function nextOnSchedule(
-  model: Model,
-  row: Int32Array,
-  mayHappen: (label: number) => boolean,
-): number {
+export function nextOnSchedule(model: Model, row: Int32Array, mayHappen: (label: number) => boolean): number {
   clear();
   successorsOf(model, row, 0);
   const labels = successorLabels();

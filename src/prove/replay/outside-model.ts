@@ -35,12 +35,12 @@ export function passwordTroubles(subject: Subject, manifests: Manifests, scenari
   return made === undefined
     ? []
     : [
-      {
-        object: `secret/${made.name}`,
-        problem: `a chart that makes a random password writes another one into Secret ${made.name} when it is installed again, and the claims of ${name} know the first: password authentication failed. The Secret and the claims have to stay, or go, together`,
-        look: [kubectl(subject, `get secret ${made.name}`), kubectl(subject, 'get pvc')],
-      },
-    ];
+        {
+          object: `secret/${made.name}`,
+          problem: `a chart that makes a random password writes another one into Secret ${made.name} when it is installed again, and the claims of ${name} know the first: password authentication failed. The Secret and the claims have to stay, or go, together`,
+          look: [kubectl(subject, `get secret ${made.name}`), kubectl(subject, 'get pvc')],
+        },
+      ];
 }
 
 /** Problems with the DNS names of the pods, as far as the files show them; the set itself may run. */

@@ -78,8 +78,8 @@ export function replayToken(input: ProveInput, options: TokenOptions): ReplayedT
  * from all sets, the first answer is as good as the others.
  */
 const meantBy = (all: readonly ReplayedToken[]): ReplayedToken | undefined =>
-  all.find(({ sameProblem }) => sameProblem)
-  ?? (all.every(({ counterexample }) => counterexample === undefined) ? all[0] : undefined);
+  all.find(({ sameProblem }) => sameProblem) ??
+  (all.every(({ counterexample }) => counterexample === undefined) ? all[0] : undefined);
 
 function replayedOn(subject: Subject, manifests: Manifests, pinned: PinnedRun): ReplayedToken {
   const { guarantee, scenario, faults, replicas } = pinned;
@@ -109,8 +109,13 @@ function replayedOn(subject: Subject, manifests: Manifests, pinned: PinnedRun): 
 /** The part of the scenario that tests the guarantee. */
 function scenarioOf({ scenario, guarantee }: PinnedRun, subject: Subject): Scenario | undefined {
   const found = SCENARIOS.find(({ name }) => name === scenario);
-  return found && (partsOf(found, subject).find(({ tests, converges }) =>
-    (tests?.includes(guarantee) ?? true) || guarantee === converges) ?? found);
+  return (
+    found &&
+    (partsOf(found, subject).find(
+      ({ tests, converges }) => (tests?.includes(guarantee) ?? true) || guarantee === converges,
+    ) ??
+      found)
+  );
 }
 
 function settingOf(subject: Subject, pinned: PinnedRun): Setting {

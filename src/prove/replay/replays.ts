@@ -2,7 +2,12 @@ import { IMMUTABLE_FIELDS, refusedChange } from './refused-change';
 import type { Command } from './script';
 import { AUTOSCALER, NODE_RETURNED } from '../../cluster/label';
 import {
-  CASCADE_ORPHAN, EDIT_CREATE_SET, EDIT_DELETE_POD, EDIT_DELETE_SET, EDIT_REPLICAS, EDIT_TEMPLATE,
+  CASCADE_ORPHAN,
+  EDIT_CREATE_SET,
+  EDIT_DELETE_POD,
+  EDIT_DELETE_SET,
+  EDIT_REPLICAS,
+  EDIT_TEMPLATE,
 } from '../../cluster/problem';
 import type { EditKind, Problem } from '../../cluster/problem';
 import type { Subject } from '../../subject';
@@ -29,8 +34,8 @@ const step = (actor: number, object: number): Command => ({ kind: 'step', actor,
 export function commandsOf(scenario: string, { edits, autoscalesFrom, autoscalesTo }: Problem): Command[] {
   return [
     ...edits.map(({ kind, argument }) => edit(kind, argument)),
-    ...autoscalesTo > 0 ? [step(AUTOSCALER, autoscalesTo), step(AUTOSCALER, autoscalesFrom)] : [],
-    ...scenario === 'node-lost' ? [step(NODE_RETURNED, 0)] : [],
+    ...(autoscalesTo > 0 ? [step(AUTOSCALER, autoscalesTo), step(AUTOSCALER, autoscalesFrom)] : []),
+    ...(scenario === 'node-lost' ? [step(NODE_RETURNED, 0)] : []),
   ];
 }
 

@@ -74,7 +74,7 @@ export function replaySegments(subject: Subject, script: ReplayScript): Replayed
 function problemOf({ problem, commands }: ReplayScript): Problem {
   return {
     ...problem,
-    edits: commands.flatMap((command) => command.kind === 'edit' ? [command.edit] : []),
+    edits: commands.flatMap((command) => (command.kind === 'edit' ? [command.edit] : [])),
     faults: commands.filter((command) => command.kind === 'step').length,
     workQueue: true,
     revisions: true,
@@ -95,7 +95,10 @@ class OrdinaryRun {
   /** A sync that is still enabled although it changed nothing has failed: it is retried after the next change. */
   private failed = false;
 
-  constructor(subject: Subject, private readonly script: ReplayScript) {
+  constructor(
+    subject: Subject,
+    private readonly script: ReplayScript,
+  ) {
     this.model = modelOf(problemOf(script));
     const { templates, brokenTemplates } = this.model.problem;
     const images = script.images ?? imagesOf(subject, templates, brokenTemplates);
@@ -103,7 +106,7 @@ class OrdinaryRun {
       subject,
       ...this.model,
       names: namesOf(subject, images),
-      ...script.crash === undefined ? {} : { crash: script.crash },
+      ...(script.crash === undefined ? {} : { crash: script.crash }),
     });
     clear();
     initialStates(this.model);
@@ -146,9 +149,11 @@ class OrdinaryRun {
         this.settle();
         return;
       default: {
-        const index = this.find(command.kind === 'edit'
-          ? (label) => actorOf(label) === USER
-          : (label) => actorOf(label) === command.actor && objectOf(label) === command.object);
+        const index = this.find(
+          command.kind === 'edit'
+            ? (label) => actorOf(label) === USER
+            : (label) => actorOf(label) === command.actor && objectOf(label) === command.object,
+        );
         if (index >= 0) this.take(index);
         if (command.kind === 'edit' && hasNoOrder(command.edit)) {
           this.explain('the pods go in no guaranteed order; scaling to 0 first gives them one');
@@ -173,13 +178,20 @@ class OrdinaryRun {
   }
 
   private mayHappen(label: number): boolean {
-    return isFair(actorOf(label)) &&
+    return (
+      isFair(actorOf(label)) &&
       !(isOfPod(label) && this.held.has(objectOf(label))) &&
-      !(this.failed && actorOf(label) === CONTROLLER);
+      !(this.failed && actorOf(label) === CONTROLLER)
+    );
   }
 
   private take(index: number): void {
-    const { row, model: { layout: { words } } } = this;
+    const {
+      row,
+      model: {
+        layout: { words },
+      },
+    } = this;
     const label = successorLabels()[index];
     const next = successorRows().slice(index * words, (index + 1) * words);
     const step = this.decoder.step(row, label, next);
@@ -204,8 +216,14 @@ const isOfPod = (label: number): boolean =>
 
 /** Whether the placement can restrict this number of pods. */
 function decides({ zones, eligible, room, apart, spread, binding, staticVolumes }: Placement, pods: number): boolean {
-  return eligible !== (1 << zones.length) - 1 || room.some((most) => most < pods) || apart !== 0 || spread.length > 0
-    || binding === BINDS_NEVER || staticVolumes;
+  return (
+    eligible !== (1 << zones.length) - 1 ||
+    room.some((most) => most < pods) ||
+    apart !== 0 ||
+    spread.length > 0 ||
+    binding === BINDS_NEVER ||
+    staticVolumes
+  );
 }
 
 /**
@@ -213,10 +231,7 @@ function decides({ zones, eligible, room, apart, spread, binding, staticVolumes 
  * replicas and nodes, where a proof needs only some. Nodes are left out where neither a cluster profile nor the
  * manifest makes them matter, and where the set has more replicas than the model has nodes.
  */
-function replayProblem(
-  subject: Subject,
-  problem: Problem,
-): { readonly subject: Subject; readonly problem: Problem } {
+function replayProblem(subject: Subject, problem: Problem): { readonly subject: Subject; readonly problem: Problem } {
   const { cluster, manifest, kubernetes } = subject;
   const { replicas, peers, claims, whenScaledDelete, whenDeletedDelete } = subject.problem;
   const slots = Math.max(problem.slots, replicas);

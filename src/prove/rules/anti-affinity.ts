@@ -44,17 +44,20 @@ function adviceFor(subject: Subject, replicas: number): string {
   const { placement } = replicas === subject.replicas ? subject : subjectWith(subject, Math.min(replicas, NODE_EACH));
   const nodes = staysOnOneNode(subject) ? 1 : mostPodsApart(placement);
   if (nodes === 1) {
-    return 'let the pods use more nodes first: they may use only one,'
-    + ' and anti-affinity would leave the others Pending';
+    return (
+      'let the pods use more nodes first: they may use only one,' + ' and anti-affinity would leave the others Pending'
+    );
   }
   if (nodes < Math.min(replicas, NODE_EACH)) {
-    return 'write affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100,'
-      + ` podAffinityTerm: {${where}}}]}}`;
+    return (
+      'write affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100,' +
+      ` podAffinityTerm: {${where}}}]}}`
+    );
   }
   // Nodes with a taint, such as those of the control plane, would count as empty ones, and stop the others at one pod.
   return replicas > NODE_EACH
-    ? 'write topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy:'
-      + ` Honor, ${where}}]`
+    ? 'write topologySpreadConstraints: [{maxSkew: 1, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy:' +
+        ` Honor, ${where}}]`
     : `write affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{${where}}]}}`;
 }
 

@@ -18,20 +18,23 @@ export const architecture: StaticRule = {
   id,
   title: 'every image is built for the processors of its nodes',
   aboutStart: true,
-  check: (subject) => containersOf(subject).flatMap(({ container, path }) => {
-    const only = amd64OnlyOf(container);
-    const onArm = only && armNodes(subject);
-    if (only === undefined || onArm === undefined) return [];
-    // An image that has no such release so far may have got one since.
-    const isCertain = onArm === 'all' && only.before !== undefined;
-    const release = only.before === undefined ? 'another image' : `a release from ${only.before} on`;
-    return [found(id, subject, [...path, 'image'], {
-      severity: isCertain ? 'error' : 'warning',
-      message: `${container.image} is built for amd64 only, and the pods of StatefulSet ${subject.name} ${onArm === 'all' ? 'go' : 'may go'} to arm64 nodes`,
-      reason: 'the pull finds no image for the platform, or the container ends with "exec format error"',
-      advice: `write nodeSelector: {${ARCH}: amd64}, or choose ${release}, which has arm64 too`,
-    })];
-  }),
+  check: (subject) =>
+    containersOf(subject).flatMap(({ container, path }) => {
+      const only = amd64OnlyOf(container);
+      const onArm = only && armNodes(subject);
+      if (only === undefined || onArm === undefined) return [];
+      // An image that has no such release so far may have got one since.
+      const isCertain = onArm === 'all' && only.before !== undefined;
+      const release = only.before === undefined ? 'another image' : `a release from ${only.before} on`;
+      return [
+        found(id, subject, [...path, 'image'], {
+          severity: isCertain ? 'error' : 'warning',
+          message: `${container.image} is built for amd64 only, and the pods of StatefulSet ${subject.name} ${onArm === 'all' ? 'go' : 'may go'} to arm64 nodes`,
+          reason: 'the pull finds no image for the platform, or the container ends with "exec format error"',
+          advice: `write nodeSelector: {${ARCH}: amd64}, or choose ${release}, which has arm64 too`,
+        }),
+      ];
+    }),
 };
 
 /** Undefined if nothing shows that a pod can get an arm64 node. */
@@ -47,8 +50,11 @@ function allows(pod: JsonObject, processor: string): boolean {
   const labels = Object.fromEntries(LABELS.map((label) => [label, processor]));
   const node = { name: '', labels, taints: [], allocatable: {} };
   const terms = nodeTermsOf(pod)?.map((term) =>
-    list(term, 'matchExpressions').filter((each) => LABELS.includes(text(each, 'key'))));
-  return pairs(pod, 'nodeSelector').every(([key, value]) => !LABELS.includes(key) || value === processor) &&
-    (terms?.some((matchExpressions) =>
-      matchExpressions.length === 0 || matchesTerms([{ matchExpressions }], node)) ?? true);
+    list(term, 'matchExpressions').filter((each) => LABELS.includes(text(each, 'key'))),
+  );
+  return (
+    pairs(pod, 'nodeSelector').every(([key, value]) => !LABELS.includes(key) || value === processor) &&
+    (terms?.some((matchExpressions) => matchExpressions.length === 0 || matchesTerms([{ matchExpressions }], node)) ??
+      true)
+  );
 }

@@ -10,7 +10,9 @@ export const byHand: StaticRule = {
   id,
   title: 'members return after a failure without manual steps',
   check: (subject, manifests) => {
-    const engine = runningContainers(subject).map(({ container }) => engineOf(container)).find((each) => each?.byHand);
+    const engine = runningContainers(subject)
+      .map(({ container }) => engineOf(container))
+      .find((each) => each?.byHand);
     if (engine?.byHand === undefined) return [];
     const { unless, event, effect, action } = engine.byHand;
     if (unless?.test(podText(subject, manifests).text) === true) return [];

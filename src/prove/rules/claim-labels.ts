@@ -8,8 +8,10 @@ const id = 'hygiene/claim-labels';
 /** Annotations with a digest of the configuration, as Helm's documentation proposes them for pods. */
 const DIGEST = /^checksum\//;
 
-const changing = (written: Labels): string[] =>
-  [...releaseLabels(written), ...Object.keys(written).filter((key) => DIGEST.test(key))];
+const changing = (written: Labels): string[] => [
+  ...releaseLabels(written),
+  ...Object.keys(written).filter((key) => DIGEST.test(key)),
+];
 
 /**
  * volumeClaimTemplates cannot be changed, their labels neither
@@ -18,18 +20,19 @@ const changing = (written: Labels): string[] =>
 export const claimLabels: StaticRule = {
   id,
   title: 'the labels of claim templates stay the same from release to release',
-  check: (subject) => (subject.manifest.object.spec.volumeClaimTemplates ?? []).flatMap(({ metadata }, index) =>
-    (['labels', 'annotations'] as const).flatMap((field) => {
-      const keys = changing(metadata[field] ?? {});
-      if (keys.length === 0) return [];
-      return [
-        found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', field, keys[0]], {
-          severity: 'warning',
-          message: `the claim template ${metadata.name} of StatefulSet ${subject.name} has ${keys.join(' and ')} among its ${field}, which the next release changes`,
-          reason: 'a claim template cannot be changed, so the API server refuses every later upgrade of the set',
-          advice: ifRunning('orphan', `leave ${keys.join(' and ')} out of the claim template`),
-        }),
-      ];
-    }),
-  ),
+  check: (subject) =>
+    (subject.manifest.object.spec.volumeClaimTemplates ?? []).flatMap(({ metadata }, index) =>
+      (['labels', 'annotations'] as const).flatMap((field) => {
+        const keys = changing(metadata[field] ?? {});
+        if (keys.length === 0) return [];
+        return [
+          found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', field, keys[0]], {
+            severity: 'warning',
+            message: `the claim template ${metadata.name} of StatefulSet ${subject.name} has ${keys.join(' and ')} among its ${field}, which the next release changes`,
+            reason: 'a claim template cannot be changed, so the API server refuses every later upgrade of the set',
+            advice: ifRunning('orphan', `leave ${keys.join(' and ')} out of the claim template`),
+          }),
+        ];
+      }),
+    ),
 };

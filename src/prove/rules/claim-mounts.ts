@@ -1,5 +1,11 @@
 import {
-  type ClaimVolume, type Store, claimsWithoutMount, forgottenClaim, mountsClaim, removalOf, storesOf,
+  type ClaimVolume,
+  type Store,
+  claimsWithoutMount,
+  forgottenClaim,
+  mountsClaim,
+  removalOf,
+  storesOf,
 } from './data-fate';
 import { foldersOf, mountsFor } from './data-mounts';
 import { containersOf, found, podOf, runningContainers } from './pods';
@@ -19,8 +25,9 @@ export const claimMounts: StaticRule = {
       const claim = forgottenClaim(subject, store);
       return claim === undefined ? [] : [{ store, claim }];
     });
-    const others = claimsWithoutMount(subject, containersOf(subject))
-      .filter(({ name }) => !forgotten.some(({ claim }) => claim.name === name));
+    const others = claimsWithoutMount(subject, containersOf(subject)).filter(
+      ({ name }) => !forgotten.some(({ claim }) => claim.name === name),
+    );
     return [
       ...forgotten.map(({ store, claim }) => lostData(subject, store, claim)),
       ...others.map((claim) => unusedClaim(subject, manifests, claim)),
@@ -32,16 +39,19 @@ export const claimMounts: StaticRule = {
 function lostData(subject: Subject, store: Store, { name, path }: ClaimVolume): Diagnostic {
   const { container, engine, folders, fate } = store;
   const isCertain = fate === 'lost' && folders.some(({ isAssumed }) => !isAssumed);
-  const mounts = folders.length === 0
-    ? `mount the claim ${name} at the folder in which the image keeps its data`
-    : `write ${mountsFor(subject, container, folders, { name })}`;
+  const mounts =
+    folders.length === 0
+      ? `mount the claim ${name} at the folder in which the image keeps its data`
+      : `write ${mountsFor(subject, container, folders, { name })}`;
   return found(id, subject, path, {
     severity: isCertain ? 'error' : 'warning',
-    message: `the data of StatefulSet ${subject.name} are lost`
-      + ` ${fate === 'lost' ? 'with each pod' : 'when a pod moves'}:`
-      + ` container ${container.name} does not mount the claim ${name}`,
-    reason: 'the volume is made and paid for,'
-      + ` and ${engine.name} writes ${fate === 'lost' ? 'into its pod' : 'to a folder of the node'}`,
+    message:
+      `the data of StatefulSet ${subject.name} are lost` +
+      ` ${fate === 'lost' ? 'with each pod' : 'when a pod moves'}:` +
+      ` container ${container.name} does not mount the claim ${name}`,
+    reason:
+      'the volume is made and paid for,' +
+      ` and ${engine.name} writes ${fate === 'lost' ? 'into its pod' : 'to a folder of the node'}`,
     advice: ifRunning('dump', `${mounts}${removalOf(subject, store, name)}`),
   });
 }
@@ -50,9 +60,10 @@ function unusedClaim(subject: Subject, manifests: Manifests, { name, path, isTem
   const [container] = podOf(subject).containers;
   const hasOther = runningContainers(subject).some((each) => mountsClaim(subject, each));
   const folders = hasOther ? [] : foldersOf(subject, manifests, container);
-  const mounts = folders.length === 0
-    ? `volumeMounts: [{name: ${name}, mountPath: FOLDER}] with the folder of the data`
-    : mountsFor(subject, container, folders, { name });
+  const mounts =
+    folders.length === 0
+      ? `volumeMounts: [{name: ${name}, mountPath: FOLDER}] with the folder of the data`
+      : mountsFor(subject, container, folders, { name });
   return found(id, subject, path, {
     severity: 'warning',
     message: `no container of StatefulSet ${subject.name} mounts the claim ${name}`,

@@ -14,13 +14,13 @@ export const claimNames: StaticRule = {
       name === '' || names.indexOf(name) === index
         ? []
         : [
-          found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'], {
-            severity: 'error',
-            message: `StatefulSet ${subject.name} has two claim templates named ${name}`,
-            reason: 'the controller makes one claim per name, so one of the two is never made',
-            advice: ifRunning('move', 'give each claim template a name of its own'),
-          }),
-        ],
+            found(id, subject, ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'], {
+              severity: 'error',
+              message: `StatefulSet ${subject.name} has two claim templates named ${name}`,
+              reason: 'the controller makes one claim per name, so one of the two is never made',
+              advice: ifRunning('move', 'give each claim template a name of its own'),
+            }),
+          ],
     );
   },
 };

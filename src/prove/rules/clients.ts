@@ -34,8 +34,9 @@ function containerTexts(container: JsonObject, namespace: string, manifests: Man
   return [{ key: '', text: command }, ...[...variables].map(([key, value]) => ({ key, text: value }))];
 }
 
-const servicesByName = perObject(({ services }: Manifests) =>
-  new Map(services.map((service) => [`${service.name}.${service.namespace}`, service])));
+const servicesByName = perObject(
+  ({ services }: Manifests) => new Map(services.map((service) => [`${service.name}.${service.namespace}`, service])),
+);
 
 /** The Service of `db`, `db.shop.svc` or `db-0.db`, as seen from a namespace. */
 function lookUp(host: string, namespace: string, manifests: Manifests): ServiceObject | undefined {
@@ -55,7 +56,10 @@ function resolve(host: string, namespace: string, manifests: Manifests): Service
 const usersByService = perObject((manifests: Manifests) => {
   const users = new Map<ServiceObject, Map<PodTemplate, number[]>>();
   for (const pods of podTemplates(manifests)) {
-    const { rawSpec, written: { namespace, raw } } = pods;
+    const {
+      rawSpec,
+      written: { namespace, raw },
+    } = pods;
     // Most plugins apply no policy to the network of the node.
     if (rawSpec.hostNetwork === true || object(raw, 'spec').replicas === 0) continue;
     const containers = [...list(rawSpec, 'initContainers'), ...list(rawSpec, 'containers')];
@@ -74,10 +78,12 @@ const usersByService = perObject((manifests: Manifests) => {
 /** Labels that pods get when they run: the controller's, and the role that Patroni or a script writes. */
 const RUNTIME_LABEL = /(?:^|\/)(?:pod-name|pod-index)$|^cdk8s-stateful\/role$/;
 
-const servicesByLabels = perObject(({ services }: Manifests) => selectorIndex(services, ({ object: { spec } }) => {
-  const fixed = Object.entries(spec.selector ?? {}).filter(([key]) => !RUNTIME_LABEL.test(key));
-  return serviceSelector(Object.fromEntries(fixed));
-}));
+const servicesByLabels = perObject(({ services }: Manifests) =>
+  selectorIndex(services, ({ object: { spec } }) => {
+    const fixed = Object.entries(spec.selector ?? {}).filter(([key]) => !RUNTIME_LABEL.test(key));
+    return serviceSelector(Object.fromEntries(fixed));
+  }),
+);
 
 /** The numbers and names of the pods' ports behind a Service. That for metrics counts only if the client names it. */
 function targetPorts(service: ServiceObject, target: PodGroup, named: readonly number[]): Port[] {

@@ -25,7 +25,9 @@ const inVariables = (subject: Subject): Wanted[] =>
       IN_VARIABLES.flatMap(([field, kind]) => {
         const { optional } = object(valueFrom, field);
         const [name, key] = ['name', 'key'].map((each) => text(object(valueFrom, field), each));
-        return name === '' || optional === true ? [] : [{ kind, name, key, path: [...path, 'env', index, 'valueFrom', field, 'key'] }];
+        return name === '' || optional === true
+          ? []
+          : [{ kind, name, key, path: [...path, 'env', index, 'valueFrom', field, 'key'] }];
       }),
     ),
   );
@@ -33,22 +35,39 @@ const inVariables = (subject: Subject): Wanted[] =>
 const inVolumes = (subject: Subject): Wanted[] =>
   (podOf(subject).volumes ?? []).flatMap((volume: JsonObject, index) =>
     IN_VOLUMES.flatMap(([field, kind, nameField]) =>
-      object(volume, field).optional === true ? [] : list(object(volume, field), 'items').map((item, at) => ({
-        kind, name: text(object(volume, field), nameField), key: text(item, 'key'), path: [...POD, 'volumes', index, field, 'items', at, 'key'],
-      })),
+      object(volume, field).optional === true
+        ? []
+        : list(object(volume, field), 'items').map((item, at) => ({
+            kind,
+            name: text(object(volume, field), nameField),
+            key: text(item, 'key'),
+            path: [...POD, 'volumes', index, field, 'items', at, 'key'],
+          })),
     ),
   );
 
-const PROJECTED = [['secret', 'Secret'], ['configMap', 'ConfigMap']] as const;
+const PROJECTED = [
+  ['secret', 'Secret'],
+  ['configMap', 'ConfigMap'],
+] as const;
 
 const inProjections = (subject: Subject): Wanted[] =>
   (podOf(subject).volumes ?? []).flatMap((volume: JsonObject, index) =>
-    list(object(volume, 'projected'), 'sources').flatMap((source, place) => PROJECTED.flatMap(([field, kind]) => {
-      const reference = object(source, field);
-      const path = [...POD, 'volumes', index, 'projected', 'sources', place, field, 'items'];
-      return reference.optional === true ? [] : list(reference, 'items').map((item, at) =>
-        ({ kind, name: text(reference, 'name'), key: text(item, 'key'), path: [...path, at, 'key'] }));
-    })));
+    list(object(volume, 'projected'), 'sources').flatMap((source, place) =>
+      PROJECTED.flatMap(([field, kind]) => {
+        const reference = object(source, field);
+        const path = [...POD, 'volumes', index, 'projected', 'sources', place, field, 'items'];
+        return reference.optional === true
+          ? []
+          : list(reference, 'items').map((item, at) => ({
+              kind,
+              name: text(reference, 'name'),
+              key: text(item, 'key'),
+              path: [...path, at, 'key'],
+            }));
+      }),
+    ),
+  );
 
 /**
  * Checks only objects whose keys are in the files, or in the SealedSecret or ExternalSecret that makes them. An empty
@@ -78,7 +97,8 @@ export const configKeys: StaticRule = {
   title: 'the ConfigMaps and Secrets have the keys that the pods read',
   check: (subject, manifests) => [
     ...refusedConfigs(subject, manifests, id),
-    ...[...inVariables(subject), ...inVolumes(subject), ...inProjections(subject)]
-      .flatMap((wanted) => missing(subject, manifests, wanted)),
+    ...[...inVariables(subject), ...inVolumes(subject), ...inProjections(subject)].flatMap((wanted) =>
+      missing(subject, manifests, wanted),
+    ),
   ],
 };

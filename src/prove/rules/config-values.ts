@@ -5,7 +5,12 @@ import { asJson } from '../../manifest/objects';
 import { list, object } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import {
-  type ConfigName, IN_ENVIRONMENTS, IN_VARIABLES, IN_VOLUMES, configNamed, configsIn,
+  type ConfigName,
+  IN_ENVIRONMENTS,
+  IN_VARIABLES,
+  IN_VOLUMES,
+  configNamed,
+  configsIn,
 } from '../../subject/names/configs';
 
 /** The ConfigMaps and Secrets that a pod needs to start. */
@@ -29,7 +34,10 @@ const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$
 /** Placeholders that another tool replaces before the Secret is applied: SOPS, Vault, 1Password, envsubst. */
 const FILLED_IN_LATER = /[<{[$:#]/;
 
-interface Mistake { readonly is: string; readonly advice: string }
+interface Mistake {
+  readonly is: string;
+  readonly advice: string;
+}
 
 function mistakeIn(kind: string, field: string, key: string, value: Json | undefined): Mistake | undefined {
   if (value === undefined || value === null) return undefined;
@@ -49,7 +57,8 @@ export function refusedConfigs(subject: Subject, manifests: Manifests, rule: str
       Object.entries(object(raw, field)).flatMap(([key, value]) => {
         const mistake = mistakeIn(kind, field, key, value);
         return mistake === undefined ? [] : { ...mistake, field, key };
-      }));
+      }),
+    );
     return mistakes.slice(0, 1).map(({ is, advice, field, key }): Diagnostic => ({
       rule,
       severity: 'error',

@@ -5,7 +5,10 @@ import type { Place } from '../../subject/names/environment';
 import { settingsOf } from '../../subject/settings';
 
 /** A command line with an empty key, or the value of a variable. */
-export interface Text { readonly key: string; readonly text: string }
+export interface Text {
+  readonly key: string;
+  readonly text: string;
+}
 
 export function textsFor(container: Container, place: Place): Text[] {
   const { command, variables } = settingsOf(container, place);
@@ -14,9 +17,31 @@ export function textsFor(container: Container, place: Place): Text[] {
 
 /** Programs that open a connection. A lookup of a name does not. */
 const CLIENTS = [
-  'nc', 'ncat', 'telnet', 'curl', 'wget', 'kubectl', 'git clone', 'aws s3', 'gsutil', 'wait-for[\\w.-]{0,20}',
-  'dockerize', 'pg_isready', 'psql', 'pg_basebackup', 'mysqladmin', 'mariadb-admin', 'redis-cli', 'valkey-cli',
-  'mongosh', 'cqlsh', 'etcdctl', 'cockroach (?:init|sql)', 'kafka-topics(?:\\.sh)?', 'clickhouse-client', 'sqlcmd',
+  'nc',
+  'ncat',
+  'telnet',
+  'curl',
+  'wget',
+  'kubectl',
+  'git clone',
+  'aws s3',
+  'gsutil',
+  'wait-for[\\w.-]{0,20}',
+  'dockerize',
+  'pg_isready',
+  'psql',
+  'pg_basebackup',
+  'mysqladmin',
+  'mariadb-admin',
+  'redis-cli',
+  'valkey-cli',
+  'mongosh',
+  'cqlsh',
+  'etcdctl',
+  'cockroach (?:init|sql)',
+  'kafka-topics(?:\\.sh)?',
+  'clickhouse-client',
+  'sqlcmd',
   // These are also the names of users and folders.
   '(?:mysql|mariadb|mongo)(?= -)',
 ];
@@ -39,10 +64,12 @@ export function servicesUsed(
   texts: readonly Text[],
   services: readonly ManifestObject<Service>[],
 ): ManifestObject<Service>[] {
-  const hosts = new Set(hostsUsed(texts).flatMap((host) => {
-    const [first, second = ''] = host.split('.');
-    return /-\d+$/.test(first) ? [first, second] : [first];
-  }));
+  const hosts = new Set(
+    hostsUsed(texts).flatMap((host) => {
+      const [first, second = ''] = host.split('.');
+      return /-\d+$/.test(first) ? [first, second] : [first];
+    }),
+  );
   return hosts.size === 0 ? [] : services.filter(({ name }) => hosts.has(name));
 }
 
@@ -58,11 +85,17 @@ function inUse(texts: readonly Text[]): readonly Text[] {
 const HOST =
   /(?<=:\/\/|@|\/dev\/tcp\/|\s-h ?|host[= ]|\bcqlsh )[a-z][a-z\d.-]*|(?<![\w./-])[a-z][a-z\d.-]*(?=[: ]\d{2,5}\b)/g;
 
-const hostsIn = ({ key, text }: Text): string[] =>
-  [...text.replace(/["']/g, '').match(HOST) ?? [], ...HOLDS_HOST.test(key) ? text.split(/[\s,:]/) : []];
+const hostsIn = ({ key, text }: Text): string[] => [
+  ...(text.replace(/["']/g, '').match(HOST) ?? []),
+  ...(HOLDS_HOST.test(key) ? text.split(/[\s,:]/) : []),
+];
 
 /** The ports that are written beside a host or after an option. */
 export const portsIn = (texts: readonly Text[]): number[] =>
-  texts.flatMap(({ key, text }) => /PORT$/i.test(key)
-    ? text.match(/^\d+$/) ?? []
-    : text.match(/(?<=[a-z\d]:|\s-p ?|port[= ]|\bnc (?:-\w+ ){0,3}[a-z]\S{0,200} )\d{2,5}\b/g) ?? []).map(Number);
+  texts
+    .flatMap(({ key, text }) =>
+      /PORT$/i.test(key)
+        ? (text.match(/^\d+$/) ?? [])
+        : (text.match(/(?<=[a-z\d]:|\s-p ?|port[= ]|\bnc (?:-\w+ ){0,3}[a-z]\S{0,200} )\d{2,5}\b/g) ?? []),
+    )
+    .map(Number);

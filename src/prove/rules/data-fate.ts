@@ -26,7 +26,7 @@ export interface Store extends Server {
 export const storesOf = (subject: Subject, manifests: Manifests): Store[] =>
   serversOf(subject, manifests).flatMap((server) => {
     const folders = foldersOf(subject, manifests, server.container);
-    const hasData = isDatabase(subject, server) || mountsClaim(subject, server) && folders.length > 0;
+    const hasData = isDatabase(subject, server) || (mountsClaim(subject, server) && folders.length > 0);
     return hasData ? [{ ...server, folders, ...fateOf(subject, server, folders) }] : [];
   });
 
@@ -34,11 +34,16 @@ export const mountsClaim = (subject: Subject, { container: { volumeMounts = [] }
   volumeMounts.some(({ name }) => isClaim(subject, name));
 
 function isDatabase(subject: Subject, server: Server): boolean {
-  const { engine: { keepsData, keepsDataIf, withoutData }, container, start, settings } = server;
+  const {
+    engine: { keepsData, keepsDataIf, withoutData },
+    container,
+    start,
+    settings,
+  } = server;
   // A script beside the first container may only use the client programs of the image.
   const isTool = start === 'script' && !namesServer(server) && container !== podOf(subject).containers[0];
-  if (isTool && !mountsClaim(subject, server) || withoutData?.test(containerText(container))) return false;
-  return keepsData === true || keepsDataIf !== undefined && holds(keepsDataIf, settings.everything);
+  if ((isTool && !mountsClaim(subject, server)) || withoutData?.test(containerText(container))) return false;
+  return keepsData === true || (keepsDataIf !== undefined && holds(keepsDataIf, settings.everything));
 }
 
 /** Folders of a node that pods mount for other purposes than their data, such as /etc/localtime. */
@@ -55,8 +60,12 @@ function fateOf(
 ): Pick<Store, 'fate' | 'holders' | 'isRenamed'> {
   const { container } = server;
   const { volumeMounts: mounts = [], volumeDevices = [] } = container;
-  const lasting = mounts.filter((mount) => isLasting(subject, mount.name) && asJson(mount).readOnly !== true &&
-    !OF_THE_SYSTEM.test(nodeFolderOf(subject, mount.name) ?? ''));
+  const lasting = mounts.filter(
+    (mount) =>
+      isLasting(subject, mount.name) &&
+      asJson(mount).readOnly !== true &&
+      !OF_THE_SYSTEM.test(nodeFolderOf(subject, mount.name) ?? ''),
+  );
   const holding = ({ path }: FoundFolder): Mount | Mount[] =>
     mountOf(mounts, path) ?? lasting.filter(({ mountPath }) => isIn(mountPath, path));
   const holders = folders.length === 0 ? lasting : [...new Set(folders.flatMap(holding))];
@@ -77,33 +86,47 @@ function changesItsName(subject: Subject, { container: { env = [] }, facts, sett
   const isDeployment = subject.manifest.kind === 'Deployment';
   const changing = isDeployment ? ['status.podIP', 'metadata.name'] : ['status.podIP'];
   const written = env.find(({ name }) => fact.variables.includes(name))?.value ?? '';
-  const isChanging = env.some(({ name, valueFrom = {} }) =>
-    changing.includes(text(object(valueFrom, 'fieldRef'), 'fieldPath')) && written.includes(`$(${name})`));
-  const [name = fact.unset ?? ''] = fact.variables.filter((each) => settings.variables.has(each))
+  const isChanging = env.some(
+    ({ name, valueFrom = {} }) =>
+      changing.includes(text(object(valueFrom, 'fieldRef'), 'fieldPath')) && written.includes(`$(${name})`),
+  );
+  const [name = fact.unset ?? ''] = fact.variables
+    .filter((each) => settings.variables.has(each))
     .map((each) => settings.variables.get(each) ?? '@');
   const hasHostName = settings.isWhole && !name.includes('@') && text(asJson(podOf(subject)), 'hostname') === '';
-  return isChanging || isDeployment && hasHostName;
+  return isChanging || (isDeployment && hasHostName);
 }
 
 /** A claim template, or a volume that names a claim. */
-export interface ClaimVolume { readonly name: string; readonly path: Path; readonly isTemplate: boolean }
+export interface ClaimVolume {
+  readonly name: string;
+  readonly path: Path;
+  readonly isTemplate: boolean;
+}
 
 /** The claims of a set that none of these containers mounts. */
 export function claimsWithoutMount(subject: Subject, containers: readonly Placed[]): ClaimVolume[] {
-  const mounted = new Set(containers.flatMap(({ container: { volumeMounts = [], volumeDevices = [] } }) =>
-    [...volumeMounts, ...volumeDevices].map(({ name }) => name)));
-  const templates = subject.claims.map(({ name }, index) =>
-    ({ name, path: ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'], isTemplate: true }));
+  const mounted = new Set(
+    containers.flatMap(({ container: { volumeMounts = [], volumeDevices = [] } }) =>
+      [...volumeMounts, ...volumeDevices].map(({ name }) => name),
+    ),
+  );
+  const templates = subject.claims.map(({ name }, index) => ({
+    name,
+    path: ['spec', 'volumeClaimTemplates', index, 'metadata', 'name'],
+    isTemplate: true,
+  }));
   const named = (podOf(subject).volumes ?? []).flatMap(({ name, persistentVolumeClaim }, index) =>
     persistentVolumeClaim === undefined || templates.some((template) => template.name === name)
       ? []
-      : [{ name, path: [...POD, 'volumes', index, 'name'], isTemplate: false }]);
+      : [{ name, path: [...POD, 'volumes', index, 'name'], isTemplate: false }],
+  );
   return [...templates, ...named].filter(({ name }) => name !== '' && !mounted.has(name));
 }
 
 /** The claim that a database without one was evidently meant to mount. */
 export function forgottenClaim(subject: Subject, store: Store): ClaimVolume | undefined {
-  const isMisplaced = store.fate === 'on a node' || store.fate === 'lost' && !store.isRenamed;
+  const isMisplaced = store.fate === 'on a node' || (store.fate === 'lost' && !store.isRenamed);
   if (!isMisplaced || mountsClaim(subject, store)) return undefined;
   const unused = claimsWithoutMount(subject, runningContainers(subject));
   return unused.find(({ name }) => name.includes('data')) ?? unused[0];
@@ -111,11 +134,13 @@ export function forgottenClaim(subject: Subject, store: Store): ClaimVolume | un
 
 /** Ends advice on a new mount: the volumes that are in its place have to go. */
 export const removalOf = (subject: Subject, { holders }: Store, claim: string): string =>
-  (podOf(subject).volumes ?? []).map(({ name }) => {
-    if (isClaim(subject, name)) return '';
-    if (name === claim) return `, and remove the volume ${name}`;
-    return holders.some((mount) => mount.name === name) ? `, and remove the volume ${name} with its mount` : '';
-  }).join('');
+  (podOf(subject).volumes ?? [])
+    .map(({ name }) => {
+      if (isClaim(subject, name)) return '';
+      if (name === claim) return `, and remove the volume ${name}`;
+      return holders.some((mount) => mount.name === name) ? `, and remove the volume ${name} with its mount` : '';
+    })
+    .join('');
 
 /** The worst that is established about the data of a set. It does not depend on which rules are run or accepted. */
 export function dataFateOf(subject: Subject, manifests: Manifests): DataFate {

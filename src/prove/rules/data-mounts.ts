@@ -26,13 +26,12 @@ export const volumeOf = (subject: Subject, volume: string) =>
 
 /** A claim template replaces a volume of the same name (stateful_set_utils.go:updateStorage). */
 export const isClaim = (subject: Subject, volume: string): boolean =>
-  subject.claims.some(({ name }) => name === volume) ||
-  volumeOf(subject, volume)?.persistentVolumeClaim !== undefined;
+  subject.claims.some(({ name }) => name === volume) || volumeOf(subject, volume)?.persistentVolumeClaim !== undefined;
 
 /** Whether a volume outlives the pod: a claim, or a volume such as NFS. */
 export function isLasting(subject: Subject, volume: string): boolean {
   const written = volumeOf(subject, volume);
-  return isClaim(subject, volume) || written !== undefined && isLastingSource(written);
+  return isClaim(subject, volume) || (written !== undefined && isLastingSource(written));
 }
 
 export const isLastingSource = (volume: object): boolean => !Object.keys(volume).some((key) => TRANSIENT.includes(key));
@@ -45,9 +44,12 @@ export function configIn(subject: Subject, volume: string): JsonObject | undefin
 
 /** Whether an init container can write to the lasting volumes of a container, or to any of its volumes. */
 export function isPrepared(subject: Subject, { volumeMounts = [] }: Container, which: 'data' | 'any'): boolean {
-  const shared = (podOf(subject).initContainers ?? []).flatMap((each) => each.volumeMounts ?? [])
+  const shared = (podOf(subject).initContainers ?? [])
+    .flatMap((each) => each.volumeMounts ?? [])
     .filter(({ name }) => volumeMounts.some((mount) => mount.name === name));
-  return shared.some(({ name }) => which === 'data' ? isLasting(subject, name) : configIn(subject, name) === undefined);
+  return shared.some(({ name }) =>
+    which === 'data' ? isLasting(subject, name) : configIn(subject, name) === undefined,
+  );
 }
 
 /** The claims among the files that the pod template names. */
@@ -66,8 +68,7 @@ export function nonRootUserOf(subject: Subject, container: Container): number | 
   return facts?.startsAsRoot === true ? undefined : facts?.user;
 }
 
-export const fsGroupOf = (subject: Subject): unknown =>
-  field(asJson(podOf(subject)), 'securityContext', 'fsGroup');
+export const fsGroupOf = (subject: Subject): unknown => field(asJson(podOf(subject)), 'securityContext', 'fsGroup');
 
 export const settingsIn = ({ manifest: set }: Subject, manifests: Manifests, container: Container): Settings =>
   settingsOf(container, { set, manifests });
@@ -76,8 +77,10 @@ export const settingsIn = ({ manifest: set }: Subject, manifests: Manifests, con
 export const foldersOf = (subject: Subject, manifests: Manifests, container: Container): FoundFolder[] =>
   imageFactsOf(container) === undefined
     ? ownFolders(subject, container)
-    : dataFoldersOf(container, settingsIn(subject, manifests, container))
-      .map((folder) => ({ ...folder, path: folder.path.replaceAll(OWN, String(subject.start)) }));
+    : dataFoldersOf(container, settingsIn(subject, manifests, container)).map((folder) => ({
+        ...folder,
+        path: folder.path.replaceAll(OWN, String(subject.start)),
+      }));
 
 /** The scripts of this library keep the data of PostgreSQL in PGDATA, whatever the image. */
 function ownFolders({ manifest: { raw } }: Subject, { env = [] }: Container): FoundFolder[] {
@@ -98,8 +101,7 @@ export function whyLost(subject: Subject, container: Container, { path, volume }
   }
   const mount = mountOf(mounts, path);
   // Somebody who mounts a subfolder knows where the data are, and chose which part to keep.
-  const isPartOfData = ({ name, mountPath }: Mount): boolean =>
-    isIn(mountPath, path) && isLasting(subject, name);
+  const isPartOfData = ({ name, mountPath }: Mount): boolean => isIn(mountPath, path) && isLasting(subject, name);
   if (mount === undefined) {
     return mounts.some(isPartOfData)
       ? undefined
@@ -127,14 +129,21 @@ export function mountsFor(
   // The data of an image without a usable default folder go to the mount path of the claim.
   const target = toMove === undefined ? volume : mountPath;
   const isBelow = target !== path || toMove !== undefined;
-  const mounts = folders.length === 1
-    ? [`{name: ${claim}, mountPath: ${target}${wantsEmpty !== undefined && wantsEmpty.variable === undefined && !isBelow ? ', subPath: data' : ''}}`]
-    : folders.map((each) => `{name: ${claim}, mountPath: ${each.path}, subPath: ${each.path.split('/').at(-1)}}`);
+  const mounts =
+    folders.length === 1
+      ? [
+          `{name: ${claim}, mountPath: ${target}${wantsEmpty !== undefined && wantsEmpty.variable === undefined && !isBelow ? ', subPath: data' : ''}}`,
+        ]
+      : folders.map((each) => `{name: ${claim}, mountPath: ${each.path}, subPath: ${each.path.split('/').at(-1)}}`);
   const user = nonRootUserOf(subject, container);
   return [
     `volumeMounts: [${mounts.join(', ')}]`,
     ...(toMove === undefined ? [] : [toMove.replace('{path}', () => target)]),
-    ...(wantsEmpty?.variable === undefined || isBelow ? [] : [`env: [{name: ${wantsEmpty.variable}, value: ${path}/${wantsEmpty.variable.toLowerCase()}}]`]),
-    ...(user === undefined || fsGroupOf(subject) !== undefined ? [] : [`securityContext: {fsGroup: ${user}} of the pod`]),
+    ...(wantsEmpty?.variable === undefined || isBelow
+      ? []
+      : [`env: [{name: ${wantsEmpty.variable}, value: ${path}/${wantsEmpty.variable.toLowerCase()}}]`]),
+    ...(user === undefined || fsGroupOf(subject) !== undefined
+      ? []
+      : [`securityContext: {fsGroup: ${user}} of the pod`]),
   ].join(', and ');
 }

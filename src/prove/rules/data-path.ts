@@ -11,49 +11,67 @@ const id = 'hygiene/data-path';
 export const dataPath: StaticRule = {
   id,
   title: 'the claim is mounted where the image keeps its data',
-  check: (subject, manifests) => podOf(subject).containers.flatMap((container, index) => {
-    const claims = (container.volumeMounts ?? []).filter(({ name }) => isClaim(subject, name));
-    if (claims.length === 0) return [];
-    const folders = foldersOf(subject, manifests, container);
-    const lost = folders.flatMap((folder) => {
-      const reason = whyLost(subject, container, folder);
-      return reason === undefined ? [] : [{ ...folder, reason }];
-    });
-    const at = [...POD, 'containers', index, 'volumeMounts'];
-    if (lost.length === 0) return readOnly(subject, container, folders, at);
-    const [{ path, holds, reason, isAssumed }] = lost;
-    const mounted = claims.map(({ mountPath }) => mountPath).join(', ');
-    if (isAssumed) {
-      return [found(id, subject, at, {
-        severity: 'question',
-        message: `a script or configuration decides where container ${container.name} of StatefulSet ${subject.name} keeps ${holds === undefined ? 'its' : 'some of its'} data, and the files do not show that it is the claim at ${mounted}`,
-        reason: `without it, ${container.image} writes to ${path}: ${reason}`,
-        advice: 'look in a running pod for the files of the server before you change a mount',
-      })];
-    }
-    return [found(id, subject, at, {
-      severity: 'error',
-      message: `${holds === undefined ? 'the data' : 'some of the data'} of StatefulSet ${subject.name} are lost with each pod: ${container.image} writes ${holds === undefined ? '' : `${holds} `}to ${path}, and its claim is mounted at ${mounted}`,
-      reason,
-      // If only some folders are lost, keep the other mounts: the claim may already hold data there.
-      advice: ifRunning('dump', lost.length === folders.length
-        ? `write ${mountsFor(subject, container, folders, claims[0])}`
-        : `add {name: ${claims[0].name}, mountPath: ${path}, subPath: ${path.split('/').at(-1)}} to volumeMounts`),
-    })];
-  }),
+  check: (subject, manifests) =>
+    podOf(subject).containers.flatMap((container, index) => {
+      const claims = (container.volumeMounts ?? []).filter(({ name }) => isClaim(subject, name));
+      if (claims.length === 0) return [];
+      const folders = foldersOf(subject, manifests, container);
+      const lost = folders.flatMap((folder) => {
+        const reason = whyLost(subject, container, folder);
+        return reason === undefined ? [] : [{ ...folder, reason }];
+      });
+      const at = [...POD, 'containers', index, 'volumeMounts'];
+      if (lost.length === 0) return readOnly(subject, container, folders, at);
+      const [{ path, holds, reason, isAssumed }] = lost;
+      const mounted = claims.map(({ mountPath }) => mountPath).join(', ');
+      if (isAssumed) {
+        return [
+          found(id, subject, at, {
+            severity: 'question',
+            message: `a script or configuration decides where container ${container.name} of StatefulSet ${subject.name} keeps ${holds === undefined ? 'its' : 'some of its'} data, and the files do not show that it is the claim at ${mounted}`,
+            reason: `without it, ${container.image} writes to ${path}: ${reason}`,
+            advice: 'look in a running pod for the files of the server before you change a mount',
+          }),
+        ];
+      }
+      return [
+        found(id, subject, at, {
+          severity: 'error',
+          message: `${holds === undefined ? 'the data' : 'some of the data'} of StatefulSet ${subject.name} are lost with each pod: ${container.image} writes ${holds === undefined ? '' : `${holds} `}to ${path}, and its claim is mounted at ${mounted}`,
+          reason,
+          // If only some folders are lost, keep the other mounts: the claim may already hold data there.
+          advice: ifRunning(
+            'dump',
+            lost.length === folders.length
+              ? `write ${mountsFor(subject, container, folders, claims[0])}`
+              : `add {name: ${claims[0].name}, mountPath: ${path}, subPath: ${path.split('/').at(-1)}} to volumeMounts`,
+          ),
+        }),
+      ];
+    }),
 };
 
 /** The claim is in the right place, and the server cannot write to it. */
 function readOnly(subject: Subject, container: Container, folders: readonly FoundFolder[], at: Path) {
-  const [mount] = folders.filter(({ isAssumed }) => !isAssumed)
+  const [mount] = folders
+    .filter(({ isAssumed }) => !isAssumed)
     .flatMap(({ path }) => mountOf(container.volumeMounts ?? [], path) ?? [])
-    .filter((each) => isClaim(subject, each.name) && (asJson(each).readOnly === true ||
-      field(volumeOf(subject, each.name) ?? {}, 'persistentVolumeClaim', 'readOnly') === true));
-  return mount === undefined ? [] : [found(id, subject, at, {
-    severity: 'warning',
-    message: `${container.image} in StatefulSet ${subject.name} cannot write its data: ` +
-      `the claim at ${mount.mountPath} is read-only`,
-    reason: 'most servers end with "Read-only file system"',
-    advice: `remove readOnly from the volume ${mount.name} and its mount`,
-  })];
+    .filter(
+      (each) =>
+        isClaim(subject, each.name) &&
+        (asJson(each).readOnly === true ||
+          field(volumeOf(subject, each.name) ?? {}, 'persistentVolumeClaim', 'readOnly') === true),
+    );
+  return mount === undefined
+    ? []
+    : [
+        found(id, subject, at, {
+          severity: 'warning',
+          message:
+            `${container.image} in StatefulSet ${subject.name} cannot write its data: ` +
+            `the claim at ${mount.mountPath} is read-only`,
+          reason: 'most servers end with "Read-only file system"',
+          advice: `remove readOnly from the volume ${mount.name} and its mount`,
+        }),
+      ];
 }

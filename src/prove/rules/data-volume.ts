@@ -12,13 +12,14 @@ const id = 'hygiene/data-volume';
 export const dataVolume: StaticRule = {
   id,
   title: 'a database keeps its data in a volume that outlives the pod',
-  check: (subject, manifests) => storesOf(subject, manifests).flatMap((store) => {
-    // hygiene/claim-mounts reports a claim without a mount, and hygiene/data-path one in the wrong place.
-    if (forgottenClaim(subject, store) !== undefined) return [];
-    if (store.isRenamed) return [renamed(subject, store)];
-    if (store.fate === 'on a node') return [onNode(subject, store)];
-    return store.fate === 'lost' && !mountsClaim(subject, store) ? [withoutVolume(subject, store)] : [];
-  }),
+  check: (subject, manifests) =>
+    storesOf(subject, manifests).flatMap((store) => {
+      // hygiene/claim-mounts reports a claim without a mount, and hygiene/data-path one in the wrong place.
+      if (forgottenClaim(subject, store) !== undefined) return [];
+      if (store.isRenamed) return [renamed(subject, store)];
+      if (store.fate === 'on a node') return [onNode(subject, store)];
+      return store.fate === 'lost' && !mountsClaim(subject, store) ? [withoutVolume(subject, store)] : [];
+    }),
 };
 
 function withoutVolume(subject: Subject, store: Store): Diagnostic {
@@ -27,8 +28,8 @@ function withoutVolume(subject: Subject, store: Store): Diagnostic {
   return found(id, subject, path, {
     severity: 'warning',
     message: `${engine.name} in StatefulSet ${subject.name} has no volume that outlives its pod`,
-    reason: 'an update, a drain or an eviction replaces the pod,'
-      + ` and its data${lost ? ` in ${lost.path}` : ''} are lost`,
+    reason:
+      'an update, a drain or an eviction replaces the pod,' + ` and its data${lost ? ` in ${lost.path}` : ''} are lost`,
     advice: adviceFor(subject, store),
   });
 }
@@ -36,11 +37,14 @@ function withoutVolume(subject: Subject, store: Store): Diagnostic {
 function renamed(subject: Subject, { engine, path }: Store): Diagnostic {
   return found(id, subject, [...path, 'env'], {
     severity: 'warning',
-    message: `the data of StatefulSet ${subject.name} are lost with each pod:`
-      + ` ${engine.name} names its folder after the address of the pod`,
+    message:
+      `the data of StatefulSet ${subject.name} are lost with each pod:` +
+      ` ${engine.name} names its folder after the address of the pod`,
     reason: 'a new pod has another address, and starts with an empty folder beside the old one',
-    advice: ifRunning('dump', 'name the server after its pod,'
-      + ' with the fieldPath metadata.name instead of status.podIP'),
+    advice: ifRunning(
+      'dump',
+      'name the server after its pod,' + ' with the fieldPath metadata.name instead of status.podIP',
+    ),
   });
 }
 
@@ -49,8 +53,9 @@ function onNode(subject: Subject, store: Store): Diagnostic {
   const index = podOf(subject).volumes!.findIndex(({ name }) => name === volume);
   return found(id, subject, [...POD, 'volumes', index, 'hostPath'], {
     severity: 'warning',
-    message: `${store.engine.name} in StatefulSet ${subject.name} keeps its data in a folder of the node on which it`
-      + ' happens to run',
+    message:
+      `${store.engine.name} in StatefulSet ${subject.name} keeps its data in a folder of the node on which it` +
+      ' happens to run',
     reason: 'a pod that moves to another node finds an empty folder there, or the data of another member',
     advice: adviceFor(subject, store),
   });
@@ -59,13 +64,15 @@ function onNode(subject: Subject, store: Store): Diagnostic {
 function adviceFor(subject: Subject, store: Store): string {
   const { container, folders, engine } = store;
   const name = isClaim(subject, 'data') || configIn(subject, 'data') !== undefined ? `${engine.name}-data` : 'data';
-  const template = `{metadata: {name: ${name}}, spec: {accessModes: [ReadWriteOnce], resources: {requests:`
-    + ' {storage: 10Gi}}}}';
-  const templates = subject.claims.length === 0
-    ? `write volumeClaimTemplates: [${template}]`
-    : `add ${template} to volumeClaimTemplates`;
-  const mounts = folders.length === 0
-    ? 'volumeMounts with the folder in which the image keeps its data'
-    : mountsFor(subject, container, folders, { name });
+  const template =
+    `{metadata: {name: ${name}}, spec: {accessModes: [ReadWriteOnce], resources: {requests:` + ' {storage: 10Gi}}}}';
+  const templates =
+    subject.claims.length === 0
+      ? `write volumeClaimTemplates: [${template}]`
+      : `add ${template} to volumeClaimTemplates`;
+  const mounts =
+    folders.length === 0
+      ? 'volumeMounts with the folder in which the image keeps its data'
+      : mountsFor(subject, container, folders, { name });
   return ifRunning('move', `${templates}, and ${mounts}${removalOf(subject, store, name)}`);
 }

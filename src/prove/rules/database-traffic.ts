@@ -7,7 +7,13 @@ import { list, object } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { type PodGroup, type PodTemplate, SERVERS, helperPods, isDatabase, serverPods } from '../../subject/pod-groups';
 import {
-  type Block, type Port, blockBetween, blockToApiServer, blockToDns, blockToOthers, canBlockTraffic,
+  type Block,
+  type Port,
+  blockBetween,
+  blockToApiServer,
+  blockToDns,
+  blockToOthers,
+  canBlockTraffic,
 } from '../../subject/traffic';
 
 const id = 'hygiene/database-traffic';
@@ -84,12 +90,15 @@ function checkClients(target: PodGroup, subject: Subject, manifests: Manifests):
 
 /** The line that lets an application through to the servers or the pooler of a database. */
 export function adviseClient({ labels, written }: PodTemplate, block: Block, target: PodGroup): Sentence {
-  const hasClientList = block.direction === 'ingress' && block.policies.some(({ name }) => name === target.written.name);
+  const hasClientList =
+    block.direction === 'ingress' && block.policies.some(({ name }) => name === target.written.name);
   if (!hasClientList) return `${writePolicies(block)}; a workload without connect() needs a policy of its own`;
   const entries = Object.entries(labels).map(([key, value]) => `'${key}': '${value}'`);
   const options = [`labels: { ${entries.join(', ')} }`];
   if (written.namespace !== target.written.namespace) {
-    options.push(`namespaces: Namespaces.select(chart, '${written.name}-namespace', { names: ['${written.namespace}'] })`);
+    options.push(
+      `namespaces: Namespaces.select(chart, '${written.name}-namespace', { names: ['${written.namespace}'] })`,
+    );
   }
   return `add Pods.select(chart, '${written.name}-pods', { ${options.join(', ')} }) to clients of the StatefulDatabase`;
 }

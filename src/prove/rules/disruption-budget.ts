@@ -35,8 +35,10 @@ function unguarded(subject: Subject, manifests: Manifests): Diagnostic[] {
 function idleBudget(subject: Subject, manifests: Manifests): Budget | undefined {
   const { statefulSets, disruptionBudgets } = nearby(manifests, subject.namespace);
   const isOnly = !statefulSets.some((set) => set !== subject.manifest);
-  return disruptionBudgets.find(({ name, object: { spec } }) =>
-    (isOnly || name.startsWith(subject.name)) && othersSelected(subject, manifests, spec.selector).length === 0);
+  return disruptionBudgets.find(
+    ({ name, object: { spec } }) =>
+      (isOnly || name.startsWith(subject.name)) && othersSelected(subject, manifests, spec.selector).length === 0,
+  );
 }
 
 function misses(subject: Subject, budget: Budget): Diagnostic {
@@ -77,7 +79,7 @@ function several(subject: Subject, budgets: readonly Budget[]): Diagnostic {
 function limitOf({ object: { spec } }: Budget): { readonly field: string; readonly limit?: number | string } {
   const field = spec.maxUnavailable !== undefined ? 'maxUnavailable' : 'minAvailable';
   const limit = spec[field];
-  return { field, ...limit === undefined ? {} : { limit } };
+  return { field, ...(limit === undefined ? {} : { limit }) };
 }
 
 /** Why a budget allows no eviction. */
@@ -115,7 +117,7 @@ function blocks(subject: Subject, { object: { spec } }: Budget, manifests: Manif
   if (expected === 0) return false;
   if (spec.maxUnavailable !== undefined) return scaled(spec.maxUnavailable, 100) === 0;
   if (spec.minAvailable === undefined) return true;
-  return spec.minAvailable === '100%' || Number.isFinite(expected) && scaled(spec.minAvailable, expected) >= expected;
+  return spec.minAvailable === '100%' || (Number.isFinite(expected) && scaled(spec.minAvailable, expected) >= expected);
 }
 
 /** The budget may count other pods too. Where their number is unknown, it is unlimited. */
@@ -132,4 +134,4 @@ function expectedPods(
 
 /** A number, or a percentage of the expected pods, rounded up. The API server accepts nothing else. */
 const scaled = (limit: number | string, expected: number): number =>
-  typeof limit === 'number' ? limit : Math.ceil(Number.parseInt(limit, 10) * expected / 100);
+  typeof limit === 'number' ? limit : Math.ceil((Number.parseInt(limit, 10) * expected) / 100);

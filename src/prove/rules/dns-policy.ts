@@ -9,7 +9,10 @@ export const dnsPolicy: StaticRule = {
   id,
   title: 'pods that look up names of the cluster use its DNS',
   check: (subject) => {
-    const { name, names: { notAsked } } = subject;
+    const {
+      name,
+      names: { notAsked },
+    } = subject;
     if (notAsked === undefined) return [];
     const isOnNode = field(asJson(podOf(subject)), 'hostNetwork') === true;
     return [

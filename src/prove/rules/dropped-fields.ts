@@ -20,16 +20,19 @@ export const droppedFields: StaticRule = {
   id,
   title: 'the API server drops no field of the set',
   check: (subject) => {
-    const { manifest: { raw, object }, name, kubernetes: { version } } = subject;
+    const {
+      manifest: { raw, object },
+      name,
+      kubernetes: { version },
+    } = subject;
     const isIn = (of: JsonObject, path: Path) => (field(of, ...path.map(String)) ?? null) !== null;
-    return GATED.filter(({ path }) => isIn(raw, path) && !isIn(asJson(object), path)).map(
-      ({ path, gate }) =>
-        found(id, subject, path, {
-          severity: 'warning',
-          message: `Kubernetes ${version} drops ${path.at(-1)} of StatefulSet ${name}: the feature gate ${gate} is off`,
-          reason: 'the API server stores the object without the field, and gives no warning',
-          advice: `leave it out, or turn the gate on in API server and controller manager, and prove with --feature-gates ${gate}=true`,
-        }),
+    return GATED.filter(({ path }) => isIn(raw, path) && !isIn(asJson(object), path)).map(({ path, gate }) =>
+      found(id, subject, path, {
+        severity: 'warning',
+        message: `Kubernetes ${version} drops ${path.at(-1)} of StatefulSet ${name}: the feature gate ${gate} is off`,
+        reason: 'the API server stores the object without the field, and gives no warning',
+        advice: `leave it out, or turn the gate on in API server and controller manager, and prove with --feature-gates ${gate}=true`,
+      }),
     );
   },
 };

@@ -12,29 +12,36 @@ const id = 'hygiene/failover';
 export const failover: StaticRule = {
   id,
   title: 'probes and Services of a set with automatic failover do not depend on which pod is the primary',
-  check: (subject, manifests) => runningContainers(subject).flatMap(({ container, path }) => {
-    const engine = engineOf(container);
-    if (engine?.failsOver === undefined || subject.replicas < 2) return [];
-    const { onlyPrimary, instead } = engine.failsOver;
-    const probes = (['readinessProbe', 'startupProbe', 'livenessProbe'] as const).filter((field) =>
-      container[field] !== undefined && onlyPrimary.test(probeText(container[field], container)));
-    return [
-      ...probes.map((field) => found(id, subject, [...path, field], {
-        severity: 'error',
-        message: `the ${field} of StatefulSet ${subject.name} succeeds only on the primary of ${engine.name}`,
-        reason: field === 'readinessProbe'
-          ? 'the standbys are never ready, so no rolling update ends, and OrderedReady creates no third pod'
-          : 'the kubelet restarts each standby for ever',
-        advice: `write ${field}: {httpGet: {path: ${field === 'readinessProbe' ? instead.readiness : instead.liveness}, port: ${instead.port}}}, and let the Service for writers select the label of the primary`,
-      })),
-      ...servicesToOnePod(subject, manifests).map(({ service, pod }) => found(id, subject, ['spec', 'replicas'], {
-        severity: 'warning',
-        message: `Service ${service} always leads to ${pod}, and ${engine.name} can make another pod the primary`,
-        reason: 'after a failover, its clients reach a standby, which refuses writes',
-        advice: `if it is for writers, select the label that ${engine.name} gives to the primary`,
-      })),
-    ];
-  }),
+  check: (subject, manifests) =>
+    runningContainers(subject).flatMap(({ container, path }) => {
+      const engine = engineOf(container);
+      if (engine?.failsOver === undefined || subject.replicas < 2) return [];
+      const { onlyPrimary, instead } = engine.failsOver;
+      const probes = (['readinessProbe', 'startupProbe', 'livenessProbe'] as const).filter(
+        (field) => container[field] !== undefined && onlyPrimary.test(probeText(container[field], container)),
+      );
+      return [
+        ...probes.map((field) =>
+          found(id, subject, [...path, field], {
+            severity: 'error',
+            message: `the ${field} of StatefulSet ${subject.name} succeeds only on the primary of ${engine.name}`,
+            reason:
+              field === 'readinessProbe'
+                ? 'the standbys are never ready, so no rolling update ends, and OrderedReady creates no third pod'
+                : 'the kubelet restarts each standby for ever',
+            advice: `write ${field}: {httpGet: {path: ${field === 'readinessProbe' ? instead.readiness : instead.liveness}, port: ${instead.port}}}, and let the Service for writers select the label of the primary`,
+          }),
+        ),
+        ...servicesToOnePod(subject, manifests).map(({ service, pod }) =>
+          found(id, subject, ['spec', 'replicas'], {
+            severity: 'warning',
+            message: `Service ${service} always leads to ${pod}, and ${engine.name} can make another pod the primary`,
+            reason: 'after a failover, its clients reach a standby, which refuses writes',
+            advice: `if it is for writers, select the label that ${engine.name} gives to the primary`,
+          }),
+        ),
+      ];
+    }),
 };
 
 /** The Service that selects one pod by its name. If each pod has one, they are for the members, not for writers. */

@@ -25,19 +25,28 @@ export const fileShare: StaticRule = {
   id,
   title: 'the data of a database are not on a network file system',
   aboutStart: true,
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap((server) => {
-    const { engine: { name, onFileShares }, container } = server;
-    if (onFileShares === undefined) return [];
-    const user = nonRootUserOf(subject, container) ?? userOf(container);
-    const [share] = dataMounts(subject, manifests, server)
-      .flatMap((mount) => shareOf(subject, manifests, mount.name, user) ?? []);
-    return share === undefined ? [] : [found(id, subject, [...server.path, 'volumeMounts'], {
-      severity: 'warning',
-      message: `${name} in StatefulSet ${subject.name} keeps its data on a network file system (${share}), and may not start there`,
-      reason: onFileShares.why,
-      advice: ifRunning('move', 'name a storageClassName for block storage'),
-    })];
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap((server) => {
+      const {
+        engine: { name, onFileShares },
+        container,
+      } = server;
+      if (onFileShares === undefined) return [];
+      const user = nonRootUserOf(subject, container) ?? userOf(container);
+      const [share] = dataMounts(subject, manifests, server).flatMap(
+        (mount) => shareOf(subject, manifests, mount.name, user) ?? [],
+      );
+      return share === undefined
+        ? []
+        : [
+            found(id, subject, [...server.path, 'volumeMounts'], {
+              severity: 'warning',
+              message: `${name} in StatefulSet ${subject.name} keeps its data on a network file system (${share}), and may not start there`,
+              reason: onFileShares.why,
+              advice: ifRunning('move', 'name a storageClassName for block storage'),
+            }),
+          ];
+    }),
 };
 
 /** If the data folder is not known, the only lasting volume is taken for it. */
@@ -59,9 +68,12 @@ function shareOf(subject: Subject, manifests: Manifests, volume: string, user: n
   const className = classNameOf(asJson(claim)) ?? defaultClass(subject.cluster)?.name ?? '';
   const bound = text(asJson(claim.spec), 'volumeName');
   const candidates = persistentVolumes(manifests).filter(({ name, raw }) =>
-    bound === '' ? text(object(raw, 'spec'), 'storageClassName') === className : name === bound);
+    bound === '' ? text(object(raw, 'spec'), 'storageClassName') === className : name === bound,
+  );
   if (candidates.length > 0) {
-    return candidates.every(({ raw }) => isShare(object(raw, 'spec'))) ? `PersistentVolume ${candidates[0].name}` : undefined;
+    return candidates.every(({ raw }) => isShare(object(raw, 'spec')))
+      ? `PersistentVolume ${candidates[0].name}`
+      : undefined;
   }
   const provisioner = subject.cluster.storageClasses.find(({ name }) => name === className)?.provisioner;
   const isOwned = manifests.storageClasses.some(({ name, raw }) => name === className && givesFilesTo(raw, user));
@@ -77,4 +89,5 @@ const isShare = (source: JsonObject): boolean =>
 
 /** Whether the author has made the files of a class those of the server's user. */
 const givesFilesTo = (storageClass: JsonObject, user: number | undefined): boolean =>
-  text(object(storageClass, 'parameters'), 'uid') === String(user) || texts(storageClass, 'mountOptions').includes(`uid=${user}`);
+  text(object(storageClass, 'parameters'), 'uid') === String(user) ||
+  texts(storageClass, 'mountOptions').includes(`uid=${user}`);

@@ -8,5 +8,7 @@ const scalar = (value: unknown): string =>
 export function flow(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(flow).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return scalar(value);
-  return `{${Object.entries(value).map(([key, each]) => `${scalar(key)}: ${flow(each)}`).join(', ')}}`;
+  return `{${Object.entries(value)
+    .map(([key, each]) => `${scalar(key)}: ${flow(each)}`)
+    .join(', ')}}`;
 }

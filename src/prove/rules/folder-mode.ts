@@ -17,33 +17,39 @@ export const folderMode: StaticRule = {
   id,
   title: 'fsGroup leaves the data folder with a mode that the server accepts',
   aboutStart: true,
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap((server) => {
-    const { container, engine, facts, start } = server;
-    const refusal = facts?.privateFolder;
-    if (refusal === undefined || fsGroupOf(subject) === undefined) return [];
-    if (!skipsEntryPoint(server, refusal.startedBy)) return [];
-    const [folder] = foldersOf(subject, manifests, container);
-    const mount = folder && mountOf(container.volumeMounts ?? [], folder.path);
-    if (mount === undefined || !isClaim(subject, mount.name) || isShared(subject, manifests)) return [];
-    // The server's own mode for the root of the volume is a mismatch at each start.
-    const isRoot = mount.subPath === undefined && isSamePath(mount.mountPath, folder.path);
-    const policy = field(asJson(podOf(subject)), 'securityContext', 'fsGroupChangePolicy');
-    if (policy === 'OnRootMismatch' && !isRoot || mayChangeMode(subject, manifests, mount.name)) return [];
-    return [found(id, subject, [...POD, 'securityContext', 'fsGroup'], {
-      severity: start === 'script' ? 'warning' : 'error',
-      message: `${engine.name} in StatefulSet ${subject.name} does not start a second time:`
-        + ` fsGroup makes ${folder.path} writable for the group, and the server refuses that mode`,
-      reason: 'the command skips the entry point of the image, which resets the mode, and the server ends with:'
-        + ` ${refusal.error}`,
-      advice: start === 'script'
-        ? `run chmod 0700 ${folder.path} in the script before the server starts`
-        : 'write args instead of command, so that the entry point runs',
-    })];
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap((server) => {
+      const { container, engine, facts, start } = server;
+      const refusal = facts?.privateFolder;
+      if (refusal === undefined || fsGroupOf(subject) === undefined) return [];
+      if (!skipsEntryPoint(server, refusal.startedBy)) return [];
+      const [folder] = foldersOf(subject, manifests, container);
+      const mount = folder && mountOf(container.volumeMounts ?? [], folder.path);
+      if (mount === undefined || !isClaim(subject, mount.name) || isShared(subject, manifests)) return [];
+      // The server's own mode for the root of the volume is a mismatch at each start.
+      const isRoot = mount.subPath === undefined && isSamePath(mount.mountPath, folder.path);
+      const policy = field(asJson(podOf(subject)), 'securityContext', 'fsGroupChangePolicy');
+      if ((policy === 'OnRootMismatch' && !isRoot) || mayChangeMode(subject, manifests, mount.name)) return [];
+      return [
+        found(id, subject, [...POD, 'securityContext', 'fsGroup'], {
+          severity: start === 'script' ? 'warning' : 'error',
+          message:
+            `${engine.name} in StatefulSet ${subject.name} does not start a second time:` +
+            ` fsGroup makes ${folder.path} writable for the group, and the server refuses that mode`,
+          reason:
+            'the command skips the entry point of the image, which resets the mode, and the server ends with:' +
+            ` ${refusal.error}`,
+          advice:
+            start === 'script'
+              ? `run chmod 0700 ${folder.path} in the script before the server starts`
+              : 'write args instead of command, so that the entry point runs',
+        }),
+      ];
+    }),
 };
 
 const skipsEntryPoint = ({ start, settings: { text } }: Server, startedBy: RegExp): boolean =>
-  start === 'server' || start === 'script' && startedBy.test(text) && !/entrypoint/.test(text);
+  start === 'server' || (start === 'script' && startedBy.test(text) && !/entrypoint/.test(text));
 
 /** By default the kubelet leaves volumes for several nodes alone (storage/v1 ReadWriteOnceWithFSType). */
 const isShared = (subject: Subject, manifests: Manifests): boolean =>
@@ -53,5 +59,7 @@ const isShared = (subject: Subject, manifests: Manifests): boolean =>
 /** Init containers run after the kubelet has changed the mode. The script of one may be in its image. */
 const mayChangeMode = (subject: Subject, manifests: Manifests, volume: string): boolean =>
   /chmod\b/.test(podText(subject, manifests).text) ||
-  (podOf(subject).initContainers ?? []).some(({ volumeMounts = [], command = [] }) =>
-    volumeMounts.some(({ name }) => name === volume) && !command.some((word) => /^-\w*c$/.test(word)));
+  (podOf(subject).initContainers ?? []).some(
+    ({ volumeMounts = [], command = [] }) =>
+      volumeMounts.some(({ name }) => name === volume) && !command.some((word) => /^-\w*c$/.test(word)),
+  );

@@ -29,10 +29,14 @@ export const governingService: StaticRule = {
     const { serviceName = '' } = subject.manifest.object.spec;
     const service = servicesByName(nearby(manifests, subject.namespace)).get(serviceName)?.[0];
     if (needsNoNames(subject, service)) return [];
-    const finding = serviceName === '' ? withoutName(subject, manifests)
-      : service === undefined ? missing(subject, serviceName, manifests)
-        : isHeadless(service) ? unselected(subject, service) ?? shared(subject, service, manifests)
-          : withAddress(subject, service, manifests);
+    const finding =
+      serviceName === ''
+        ? withoutName(subject, manifests)
+        : service === undefined
+          ? missing(subject, serviceName, manifests)
+          : isHeadless(service)
+            ? (unselected(subject, service) ?? shared(subject, service, manifests))
+            : withAddress(subject, service, manifests);
     return finding === undefined ? [] : [finding];
   },
 };
@@ -51,15 +55,30 @@ function governing(subject: Subject, manifests: Manifests): Found | undefined {
 const ROLE_LABEL = /(?:^|[./_-])(?:role|master|primary|leader|active)$/i;
 
 /** Whether a Service selects the pods once one of them has the role that it asks for. */
-const selectsByRole = (subject: Subject, { object: { spec: { selector = {} } } }: Found): boolean =>
+const selectsByRole = (
+  subject: Subject,
+  {
+    object: {
+      spec: { selector = {} },
+    },
+  }: Found,
+): boolean =>
   Object.entries(selector).every(([key, value]) =>
-    Object.hasOwn(podLabels(subject), key) ? podLabels(subject)[key] === value : ROLE_LABEL.test(key));
+    Object.hasOwn(podLabels(subject), key) ? podLabels(subject)[key] === value : ROLE_LABEL.test(key),
+  );
 
 /** Members that publish their addresses and choose a primary may use the governing Service to lead clients to it. */
 function needsNoNames(subject: Subject, service: Found | undefined): boolean {
-  const usesAddresses = podOf(subject).containers.map(engineOf).some((each) => each?.byAddress && each.failsOver);
-  return usesAddresses && !subject.names.usesPeers && !subject.names.usesGoverning &&
-    service !== undefined && selectsByRole(subject, service);
+  const usesAddresses = podOf(subject)
+    .containers.map(engineOf)
+    .some((each) => each?.byAddress && each.failsOver);
+  return (
+    usesAddresses &&
+    !subject.names.usesPeers &&
+    !subject.names.usesGoverning &&
+    service !== undefined &&
+    selectsByRole(subject, service)
+  );
 }
 
 /** A single pod has no peers that look it up by name, and several may have a Service each. */
@@ -79,7 +98,10 @@ function withoutName(subject: Subject, manifests: Manifests): Diagnostic | undef
     severity: 'error',
     message: `StatefulSet ${subject.name} has no serviceName: its pods have no DNS names of their own`,
     reason: REASON,
-    advice: ifRunning('orphan', `write serviceName: ${candidate?.name ?? `${free}, and ${headlessService(subject, free)}`}`),
+    advice: ifRunning(
+      'orphan',
+      `write serviceName: ${candidate?.name ?? `${free}, and ${headlessService(subject, free)}`}`,
+    ),
   });
 }
 
@@ -121,11 +143,11 @@ function withAddress(subject: Subject, service: Found, manifests: Manifests): Di
   // The advice to select all pods would send the clients of a primary to its replicas.
   const isForRole = serviceSelector(selector) !== undefined && selectsByRole(subject, service);
   const other = type === 'ExternalName' || isForRole ? undefined : unselected(subject, service);
-  if (other !== undefined || type !== 'ExternalName' && canDoWithout(subject, manifests)) return other;
+  if (other !== undefined || (type !== 'ExternalName' && canDoWithout(subject, manifests))) return other;
   const kind = type === 'ExternalName' || clusterIP === 'None' ? `has the type ${type}` : 'is not headless';
   const { names, readiness, quorum } = subject;
-  const areNeeded = mostReplicas(subject, manifests) > 1 &&
-    (names.usesGoverning || readiness.peersByName || quorum !== undefined);
+  const areNeeded =
+    mostReplicas(subject, manifests) > 1 && (names.usesGoverning || readiness.peersByName || quorum !== undefined);
   return {
     rule: id,
     severity: areNeeded || type === 'ExternalName' ? 'error' : 'warning',

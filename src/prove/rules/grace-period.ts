@@ -8,7 +8,8 @@ const id = 'hygiene/grace-period';
 
 /** Shared with the finding that a search makes, because both need the same change. */
 export const WITHOUT_GRACE = {
-  reason: 'with terminationGracePeriodSeconds 0 every delete is a force delete: the pod object is gone, and its name free, while the process still runs',
+  reason:
+    'with terminationGracePeriodSeconds 0 every delete is a force delete: the pod object is gone, and its name free, while the process still runs',
   advice: 'write terminationGracePeriodSeconds: 30, or as long as the process takes to end',
 };
 
@@ -23,19 +24,21 @@ export const gracePeriod: StaticRule = {
     podOf(subject).terminationGracePeriodSeconds !== 0
       ? tooShort(subject)
       : [
-        found(id, subject, [...POD, 'terminationGracePeriodSeconds'], {
-          severity: 'error',
-          message: `the pods of StatefulSet ${subject.name} have terminationGracePeriodSeconds 0: every delete is a force delete`,
-          ...WITHOUT_GRACE,
-        }),
-      ],
+          found(id, subject, [...POD, 'terminationGracePeriodSeconds'], {
+            severity: 'error',
+            message: `the pods of StatefulSet ${subject.name} have terminationGracePeriodSeconds 0: every delete is a force delete`,
+            ...WITHOUT_GRACE,
+          }),
+        ],
 };
 
 /** Only for sets with claims: an interrupted shutdown costs nothing if the data end with the pod anyway. */
 function tooShort(subject: Subject): Diagnostic[] {
   // The API server sets the default (core/v1/defaults.go:SetDefaults_PodSpec).
   const grace = podOf(subject).terminationGracePeriodSeconds!;
-  const engine = podOf(subject).containers.map(engineOf).find((each) => grace < (each?.shutdown?.seconds ?? 0));
+  const engine = podOf(subject)
+    .containers.map(engineOf)
+    .find((each) => grace < (each?.shutdown?.seconds ?? 0));
   if (engine?.shutdown === undefined || subject.claims.length === 0) return [];
   return [
     found(id, subject, [...POD, 'terminationGracePeriodSeconds'], {

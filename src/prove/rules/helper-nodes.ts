@@ -25,12 +25,14 @@ export const helperNodes = podRule({
     const selected = nodes.find((node) => isSelected(asJson(pods.spec), node));
     const taint = selected && untolerated(asJson(pods.spec), selected.taints);
     const why = taint ? `it does not tolerate the taint ${taint.key}` : 'none has the labels that it selects';
-    return [foundInPods(id, pods, pods.path, {
-      severity: 'error',
-      message: `${pods.title} finds no node: ${why}`,
-      reason: 'its pods stay Pending, although the servers find nodes',
-      advice: `${advise(pods, subject, taint)}; if the cluster has other nodes, describe them too`,
-    })];
+    return [
+      foundInPods(id, pods, pods.path, {
+        severity: 'error',
+        message: `${pods.title} finds no node: ${why}`,
+        reason: 'its pods stay Pending, although the servers find nodes',
+        advice: `${advise(pods, subject, taint)}; if the cluster has other nodes, describe them too`,
+      }),
+    ];
   },
 });
 

@@ -8,8 +8,17 @@ import { type PodGroup, isDatabase } from '../../subject/pod-groups';
 const id = 'hygiene/image-mirror';
 
 const PUBLIC_REGISTRIES = [
-  'docker.io', 'ghcr.io', 'quay.io', 'gcr.io', 'mirror.gcr.io', 'registry.k8s.io', 'public.ecr.aws',
-  'mcr.microsoft.com', 'docker.elastic.co', 'cgr.dev', 'container-registry.oracle.com',
+  'docker.io',
+  'ghcr.io',
+  'quay.io',
+  'gcr.io',
+  'mirror.gcr.io',
+  'registry.k8s.io',
+  'public.ecr.aws',
+  'mcr.microsoft.com',
+  'docker.elastic.co',
+  'cgr.dev',
+  'container-registry.oracle.com',
 ];
 
 const isPublic = (image: string): boolean => PUBLIC_REGISTRIES.includes(registryOf(image));
@@ -27,12 +36,15 @@ export const imageMirror = podRule({
       // The image of a migration is the application's.
       if (!isPublic(image) || container.name === 'migrate') continue;
       const copy = `'${mirror}/${repositoryOf(image)}:${tagOf(image) || 'latest'}'`;
-      byImage.set(image, foundInPods(id, pods, [...path, 'image'], {
-        severity: 'warning',
-        message: `${pods.title} pulls ${image} from ${registryOf(image)}, while the servers come from ${mirror}`,
-        reason: 'if the nodes reach only that registry, the pod ends in ImagePullBackOff',
-        advice: `copy the image there, and ${adviseImage(pods, container, copy)}`,
-      }));
+      byImage.set(
+        image,
+        foundInPods(id, pods, [...path, 'image'], {
+          severity: 'warning',
+          message: `${pods.title} pulls ${image} from ${registryOf(image)}, while the servers come from ${mirror}`,
+          reason: 'if the nodes reach only that registry, the pod ends in ImagePullBackOff',
+          advice: `copy the image there, and ${adviseImage(pods, container, copy)}`,
+        }),
+      );
     }
     return [...byImage.values()];
   },

@@ -14,12 +14,14 @@ export const imageRegistry: StaticRule = {
     return all.flatMap(({ container: { image = '' }, path }, index) => {
       const gone = withdrawalOf(image);
       if (gone === undefined || all.findIndex(({ container }) => container.image === image) < index) return [];
-      return [found(id, subject, [...path, 'image'], {
-        severity: 'warning',
-        message: `the image ${image} of StatefulSet ${subject.name} is no longer in its registry`,
-        reason: `${gone.why}: a pod on a node that has no copy ends in ImagePullBackOff`,
-        advice: `write image: ${gone.instead}${gone.then === undefined ? '' : `; ${gone.then}`}`,
-      })];
+      return [
+        found(id, subject, [...path, 'image'], {
+          severity: 'warning',
+          message: `the image ${image} of StatefulSet ${subject.name} is no longer in its registry`,
+          reason: `${gone.why}: a pod on a node that has no copy ends in ImagePullBackOff`,
+          advice: `write image: ${gone.instead}${gone.then === undefined ? '' : `; ${gone.then}`}`,
+        }),
+      ];
     });
   },
 };

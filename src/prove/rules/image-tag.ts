@@ -23,18 +23,31 @@ function invalid(subject: Subject): Diagnostic[] {
   return containersOf(subject).flatMap(({ container: { name, image = '' }, path }) => {
     if (isPlaceholder(image) || isValidReference(image)) return [];
     const corrected = correctedReference(image);
-    return [found(id, subject, [...path, 'image'], {
-      severity: 'error',
-      message: `no pod of StatefulSet ${subject.name} starts: container ${name} has ${JSON.stringify(image)}, which is not a valid image name`,
-      reason: 'the kubelet answers InvalidImageName: a name is lowercase, has no spaces, and at most one tag',
-      advice: corrected === undefined ? 'write it like registry.example.com/team/server:1.2.3' : `write image: ${corrected}`,
-    })];
+    return [
+      found(id, subject, [...path, 'image'], {
+        severity: 'error',
+        message: `no pod of StatefulSet ${subject.name} starts: container ${name} has ${JSON.stringify(image)}, which is not a valid image name`,
+        reason: 'the kubelet answers InvalidImageName: a name is lowercase, has no spaces, and at most one tag',
+        advice:
+          corrected === undefined
+            ? 'write it like registry.example.com/team/server:1.2.3'
+            : `write image: ${corrected}`,
+      }),
+    ];
   });
 }
 
 function unversioned(subject: Subject): Diagnostic[] {
-  return containersByImage(subject, (image) => isValidReference(image) && !image.includes('@') && ['', 'latest'].includes(tagOf(image))).map((placed) => {
-    const [{ container: { image = '' }, path }] = placed;
+  return containersByImage(
+    subject,
+    (image) => isValidReference(image) && !image.includes('@') && ['', 'latest'].includes(tagOf(image)),
+  ).map((placed) => {
+    const [
+      {
+        container: { image = '' },
+        path,
+      },
+    ] = placed;
     return found(id, subject, [...path, 'image'], {
       severity: 'warning',
       message: `the image ${image} of StatefulSet ${subject.name} names no version: ${namesOf(placed)}`,
@@ -52,7 +65,12 @@ function movingTagOf(image: string) {
 
 function withoutDebianRelease(subject: Subject): Diagnostic[] {
   return containersByImage(subject, (image) => movingTagOf(image) !== undefined).map((placed) => {
-    const [{ container: { image = '' }, path }] = placed;
+    const [
+      {
+        container: { image = '' },
+        path,
+      },
+    ] = placed;
     const { why, suffix } = movingTagOf(image)!;
     return found(id, subject, [...path, 'image'], {
       severity: 'warning',
@@ -68,7 +86,7 @@ function containersByImage(subject: Subject, matches: (image: string) => boolean
   const groups = new Map<string, Placed[]>();
   for (const placed of runningContainers(subject)) {
     const { image = '' } = placed.container;
-    if (!isPlaceholder(image) && matches(image)) groups.set(image, [...groups.get(image) ?? [], placed]);
+    if (!isPlaceholder(image) && matches(image)) groups.set(image, [...(groups.get(image) ?? []), placed]);
   }
   return [...groups.values()];
 }

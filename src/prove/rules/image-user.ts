@@ -20,12 +20,14 @@ export const imageUser = podRule({
     if (subject.cluster.isOpenShift) return [];
     if (isDatabase(subject)) return [...checkDatabase(pods, subject), ...checkUserName(pods, subject)];
     const refused = placedContainers(pods).filter(({ container }) => lacksUser(container, pods) && isRoot(container));
-    return refused.map(({ container, path }) => foundInPods(id, pods, path, {
-      severity: 'warning',
-      message: `container ${container.name} of ${pods.title} has runAsNonRoot, and ${container.image} starts as root`,
-      reason: 'the kubelet does not start it: "container has runAsNonRoot and image will run as root"',
-      advice: `write securityContext: {runAsUser: ${userOf(container)}, fsGroup: ${userOf(container)}} in the pod template`,
-    }));
+    return refused.map(({ container, path }) =>
+      foundInPods(id, pods, path, {
+        severity: 'warning',
+        message: `container ${container.name} of ${pods.title} has runAsNonRoot, and ${container.image} starts as root`,
+        reason: 'the kubelet does not start it: "container has runAsNonRoot and image will run as root"',
+        advice: `write securityContext: {runAsUser: ${userOf(container)}, fsGroup: ${userOf(container)}} in the pod template`,
+      }),
+    );
   },
 });
 
@@ -48,18 +50,24 @@ function checkDatabase(pods: PodGroup, subject: Subject): Diagnostic[] {
   const refused = placedContainers(pods).find(({ container }) => lacksUser(container, pods) && needsUser(container));
   if (refused === undefined) return [];
   const { container, path } = refused;
-  const { securityContext: { fsGroup, runAsGroup } = {}, containers: [server] } = serverPods(subject).spec;
+  const {
+    securityContext: { fsGroup, runAsGroup } = {},
+    containers: [server],
+  } = serverPods(subject).spec;
   const group = fsGroup ?? runAsGroup;
   const user = userOf(server) ?? (group || 1000);
-  const advice = container.name === 'migrate'
-    ? 'give the application a user in its securityContext'
-    : writeInDatabase(`securityContext: { user: ${user}, fsGroup: ${fsGroup ?? user} }`);
-  return [foundInPods(id, pods, path, {
-    severity: group === undefined ? 'warning' : 'error',
-    message: `container ${container.name} of ${pods.title} has runAsNonRoot, and lacks the user id that ${container.image} needs for that`,
-    reason: 'the kubelet does not start it, unless the platform assigns a user, as OpenShift does',
-    advice,
-  })];
+  const advice =
+    container.name === 'migrate'
+      ? 'give the application a user in its securityContext'
+      : writeInDatabase(`securityContext: { user: ${user}, fsGroup: ${fsGroup ?? user} }`);
+  return [
+    foundInPods(id, pods, path, {
+      severity: group === undefined ? 'warning' : 'error',
+      message: `container ${container.name} of ${pods.title} has runAsNonRoot, and lacks the user id that ${container.image} needs for that`,
+      reason: 'the kubelet does not start it, unless the platform assigns a user, as OpenShift does',
+      advice,
+    }),
+  ];
 }
 
 /** The probes of these servers log in at the socket, under the name of their system user. */
@@ -75,12 +83,14 @@ function checkUserName(pods: PodGroup, subject: Subject): Diagnostic[] {
   const own = userOf(server);
   if (!runAsUser || own === undefined || runAsUser === own) return [];
   if (server.volumeMounts?.some(({ mountPath }) => mountPath === '/etc/passwd' || mountPath === '/etc')) return [];
-  return [foundInPods(id, pods, [...pods.path, 'securityContext', 'runAsUser'], {
-    severity: 'error',
-    message: `${pods.title} runs as user ${runAsUser}, which has no name in ${server.image}`,
-    reason: 'its probes log in under the name of their user, so no server becomes ready',
-    advice: `${writeInDatabase(`securityContext: { user: ${own}, fsGroup: ${own} }`)}, or mount an /etc/passwd with that user`,
-  })];
+  return [
+    foundInPods(id, pods, [...pods.path, 'securityContext', 'runAsUser'], {
+      severity: 'error',
+      message: `${pods.title} runs as user ${runAsUser}, which has no name in ${server.image}`,
+      reason: 'its probes log in under the name of their user, so no server becomes ready',
+      advice: `${writeInDatabase(`securityContext: { user: ${own}, fsGroup: ${own} }`)}, or mount an /etc/passwd with that user`,
+    }),
+  ];
 }
 
 function checkFileOwner(pods: PodGroup, subject: Subject): Diagnostic | undefined {

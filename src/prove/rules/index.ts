@@ -95,7 +95,9 @@ export const OBSTACLES: readonly StaticRule[] = [
 
 /** Throws a RequestError if one of these rules has an error: `what`, such as a replay, cannot start then. */
 export function refuseObstacles(subject: Subject, manifests: Manifests, what: string): void {
-  const obstacle = OBSTACLES.flatMap(({ check }) => check(subject, manifests)).find(({ severity }) => severity === 'error');
+  const obstacle = OBSTACLES.flatMap(({ check }) => check(subject, manifests)).find(
+    ({ severity }) => severity === 'error',
+  );
   if (obstacle !== undefined) throw new RequestError(`${what} cannot begin: ${obstacle.message}`);
 }
 

@@ -16,18 +16,24 @@ export const ipFamily: StaticRule = {
   title: 'the server listens on IPv6 if its Service has no other addresses',
   aboutStart: true,
   check: (subject, manifests) => {
-    const service = servicesSelecting(subject, manifests).find(({ object: { spec } }) =>
-      texts(asJson(spec), 'ipFamilies').join() === 'IPv6' &&
-        !text(asJson(spec), 'ipFamilyPolicy').includes('DualStack'));
+    const service = servicesSelecting(subject, manifests).find(
+      ({ object: { spec } }) =>
+        texts(asJson(spec), 'ipFamilies').join() === 'IPv6' &&
+        !text(asJson(spec), 'ipFamilyPolicy').includes('DualStack'),
+    );
     if (service === undefined) return [];
     return serversOf(subject, manifests).flatMap((server) => {
       const only = ipv4Only(server, podText(subject, manifests).isWhole);
-      return only === undefined ? [] : [found(id, subject, server.path, {
-        severity: 'warning',
-        message: `Service ${service.name} has IPv6 addresses only, and ${server.engine.name} in StatefulSet ${subject.name} listens on IPv4 only (${only.because})`,
-        reason: 'clients and members connect to the IPv6 address of the pod, and are refused',
-        advice: only.advice,
-      })];
+      return only === undefined
+        ? []
+        : [
+            found(id, subject, server.path, {
+              severity: 'warning',
+              message: `Service ${service.name} has IPv6 addresses only, and ${server.engine.name} in StatefulSet ${subject.name} listens on IPv4 only (${only.because})`,
+              reason: 'clients and members connect to the IPv6 address of the pod, and are refused',
+              advice: only.advice,
+            }),
+          ];
     });
   },
 };

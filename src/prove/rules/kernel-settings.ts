@@ -15,23 +15,27 @@ const NAME = 'max_map_count';
 const FOR_NODES = ['DaemonSet', 'Tuned', 'MachineConfig', 'EC2NodeClass'];
 
 const isSetOnNodes = perObject(({ others }: Manifests) =>
-  others.some((each) => FOR_NODES.includes(each.kind) && JSON.stringify(each.raw).includes(NAME)));
+  others.some((each) => FOR_NODES.includes(each.kind) && JSON.stringify(each.raw).includes(NAME)),
+);
 
 /** A warning, because some nodes have a higher value. `securityContext.sysctls` cannot set it: it is not namespaced. */
 export const kernelSettings: StaticRule = {
   id,
   title: 'the node has the vm.max_map_count that the server asks for',
   aboutStart: true,
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap(({ path, engine, settings }) => {
-    const { mapCount: fact } = engine;
-    if (fact === undefined || !holds(fact, settings.everything)) return [];
-    const { text, isWhole } = podText(subject, manifests);
-    if (!isWhole || text.includes(NAME) || fact.unless?.test(text) || isSetOnNodes(manifests)) return [];
-    return [found(id, subject, path, {
-      severity: 'warning',
-      message: `${engine.name} in StatefulSet ${subject.name} does not start unless its node has a vm.${NAME} of ${fact.least}, and nothing in the files sets that`,
-      reason: 'the default of Linux is 65530, and only some distributions and clouds raise it',
-      advice: `run sysctl -w vm.${NAME}=${fact.least} on the nodes or in a privileged init container, or write env: [${flow(fact.instead)}]`,
-    })];
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap(({ path, engine, settings }) => {
+      const { mapCount: fact } = engine;
+      if (fact === undefined || !holds(fact, settings.everything)) return [];
+      const { text, isWhole } = podText(subject, manifests);
+      if (!isWhole || text.includes(NAME) || fact.unless?.test(text) || isSetOnNodes(manifests)) return [];
+      return [
+        found(id, subject, path, {
+          severity: 'warning',
+          message: `${engine.name} in StatefulSet ${subject.name} does not start unless its node has a vm.${NAME} of ${fact.least}, and nothing in the files sets that`,
+          reason: 'the default of Linux is 65530, and only some distributions and clouds raise it',
+          advice: `run sysctl -w vm.${NAME}=${fact.least} on the nodes or in a privileged init container, or write env: [${flow(fact.instead)}]`,
+        }),
+      ];
+    }),
 };

@@ -19,35 +19,44 @@ export const keyFiles: StaticRule = {
   id,
   title: 'a private key is mounted with a mode that the server accepts',
   aboutStart: true,
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap((server) => {
-    const { container, engine: { name, privateFile: file }, settings } = server;
-    if (file === undefined || !holds(file, settings.everything)) return [];
-    const path = settingOf(settings, file.settings)?.value ?? file.path ?? '';
-    const mount = path.startsWith('/') ? mountOf(container.volumeMounts ?? [], path) : undefined;
-    const source = mount && configIn(subject, mount.name);
-    if (mount === undefined || source === undefined) return [];
-    const written = modeOf(source, mount, path);
-    const mode = fsGroupOf(subject) === undefined ? written : written | OF_FS_GROUP;
-    const forbidden = file.allowsGroup ? 0o037 : 0o077;
-    if ((mode & forbidden) === 0) return [];
-    const isOfGroup = (written & forbidden) === 0;
-    const user = nonRootUserOf(subject, container) ?? userOf(container);
-    const group = fsGroupOf(subject) !== undefined ? '' : `, and securityContext: {fsGroup: ${user ?? 'GROUP'}}`;
-    return [found(id, subject, [...server.path, 'volumeMounts'], {
-      severity: server.start === 'script' || isOfGroup ? 'warning' : 'error',
-      message: `${name} in StatefulSet ${subject.name} refuses its ${file.what}: ${path} has the mode 0${mode.toString(8)}${isOfGroup ? ', because fsGroup makes it readable by the group' : ''}`,
-      reason: `it ends with: ${file.error}`,
-      advice: file.allowsGroup
-        ? `write defaultMode: 0640 in volume ${mount.name}${group}`
-        : `copy it from volume ${mount.name} to an emptyDir in an init container, with chmod 400${user === undefined ? '' : ` and chown ${user}`}`,
-    })];
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap((server) => {
+      const {
+        container,
+        engine: { name, privateFile: file },
+        settings,
+      } = server;
+      if (file === undefined || !holds(file, settings.everything)) return [];
+      const path = settingOf(settings, file.settings)?.value ?? file.path ?? '';
+      const mount = path.startsWith('/') ? mountOf(container.volumeMounts ?? [], path) : undefined;
+      const source = mount && configIn(subject, mount.name);
+      if (mount === undefined || source === undefined) return [];
+      const written = modeOf(source, mount, path);
+      const mode = fsGroupOf(subject) === undefined ? written : written | OF_FS_GROUP;
+      const forbidden = file.allowsGroup ? 0o037 : 0o077;
+      if ((mode & forbidden) === 0) return [];
+      const isOfGroup = (written & forbidden) === 0;
+      const user = nonRootUserOf(subject, container) ?? userOf(container);
+      const group = fsGroupOf(subject) !== undefined ? '' : `, and securityContext: {fsGroup: ${user ?? 'GROUP'}}`;
+      return [
+        found(id, subject, [...server.path, 'volumeMounts'], {
+          severity: server.start === 'script' || isOfGroup ? 'warning' : 'error',
+          message: `${name} in StatefulSet ${subject.name} refuses its ${file.what}: ${path} has the mode 0${mode.toString(8)}${isOfGroup ? ', because fsGroup makes it readable by the group' : ''}`,
+          reason: `it ends with: ${file.error}`,
+          advice: file.allowsGroup
+            ? `write defaultMode: 0640 in volume ${mount.name}${group}`
+            : `copy it from volume ${mount.name} to an emptyDir in an init container, with chmod 400${user === undefined ? '' : ` and chown ${user}`}`,
+        }),
+      ];
+    }),
 };
 
 function modeOf(source: JsonObject, { mountPath, subPath }: Mount, path: string): number {
   const file = subPath ?? path.slice(mountPath.length).replace(/^\/+/, '');
-  const sources =
-    [source, ...list(source, 'sources').flatMap((each) => [object(each, 'secret'), object(each, 'configMap')])];
+  const sources = [
+    source,
+    ...list(source, 'sources').flatMap((each) => [object(each, 'secret'), object(each, 'configMap')]),
+  ];
   const item = sources.flatMap((each) => list(each, 'items')).find((each) => text(each, 'path') === file);
   return numberIf(item ?? {}, 'mode') ?? numberIf(source, 'defaultMode') ?? DEFAULT_MODE;
 }

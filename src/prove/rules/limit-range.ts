@@ -20,13 +20,21 @@ interface Sized {
 }
 
 function sizedIn(pods: PodGroup, subject: Subject): Sized[] {
-  const claims = pods.role === SERVERS ? subject.manifest.object.spec.volumeClaimTemplates ?? [] : [];
-  const sized = (type: Sized['type'], name: string, resources: JsonObject, path: Path): Sized =>
-    ({ type, name, requests: object(resources, 'requests'), limits: object(resources, 'limits'), path });
+  const claims = pods.role === SERVERS ? (subject.manifest.object.spec.volumeClaimTemplates ?? []) : [];
+  const sized = (type: Sized['type'], name: string, resources: JsonObject, path: Path): Sized => ({
+    type,
+    name,
+    requests: object(resources, 'requests'),
+    limits: object(resources, 'limits'),
+    path,
+  });
   return [
-    ...placedContainers(pods).map(({ container: { name, resources = {} }, path }) => sized('Container', name, resources, path)),
+    ...placedContainers(pods).map(({ container: { name, resources = {} }, path }) =>
+      sized('Container', name, resources, path),
+    ),
     ...claims.map(({ metadata, spec: { resources = {} } }, index) =>
-      sized('PersistentVolumeClaim', metadata.name ?? '', resources, ['spec', 'volumeClaimTemplates', index, 'spec'])),
+      sized('PersistentVolumeClaim', metadata.name ?? '', resources, ['spec', 'volumeClaimTemplates', index, 'spec']),
+    ),
   ];
 }
 
@@ -36,7 +44,9 @@ function amountsOf(
   item: JsonObject,
   resource: string,
 ): readonly (readonly [string, unknown])[] {
-  const [byDefault, forRequest, max, min] = ['default', 'defaultRequest', 'max', 'min'].map((field) => object(item, field)[resource]);
+  const [byDefault, forRequest, max, min] = ['default', 'defaultRequest', 'max', 'min'].map(
+    (field) => object(item, field)[resource],
+  );
   const limit = limits[resource] ?? byDefault ?? max;
   return [
     ['requests', requests[resource] ?? limits[resource] ?? forRequest ?? byDefault ?? max ?? min],
@@ -48,19 +58,28 @@ function amountsOf(
  * The first amount outside the bounds (plugin/pkg/admission/limitranger). Limits on the sum of a pod are not checked.
  */
 function beyond(
-  pods: PodGroup, subject: Subject, range: WrittenObject, item: JsonObject, sized: Sized,
+  pods: PodGroup,
+  subject: Subject,
+  range: WrittenObject,
+  item: JsonObject,
+  sized: Sized,
 ): Diagnostic | undefined {
-  for (const [field, word, sign] of [['min', 'minimum', -1n], ['max', 'maximum', 1n]] as const) {
+  for (const [field, word, sign] of [
+    ['min', 'minimum', -1n],
+    ['max', 'maximum', 1n],
+  ] as const) {
     for (const [resource, bound] of Object.entries(object(item, field))) {
-      const wrong = amountsOf(sized, item, resource).find(([, amount]) =>
-        amount !== undefined && (quantityOf(amount).nanos - quantityOf(bound).nanos) * sign > 0n);
+      const wrong = amountsOf(sized, item, resource).find(
+        ([, amount]) => amount !== undefined && (quantityOf(amount).nanos - quantityOf(bound).nanos) * sign > 0n,
+      );
       if (wrong === undefined) continue;
       const [which, amount] = wrong;
       const path = `resources.${which}.${resource}`;
       return foundInPods(id, pods, [...sized.path, 'resources', which, resource], {
         severity: 'error',
         message: `LimitRange ${range.name} refuses every ${sized.type === 'Container' ? 'pod' : 'claim'} of ${pods.title}: ${path} of ${sized.name} is ${quantityText(quantityOf(amount))}, and the ${word} is ${quantityText(quantityOf(bound))}`,
-        reason: 'the API server takes the set and refuses what it makes; the controller tries again for ever, and only events show it',
+        reason:
+          'the API server takes the set and refuses what it makes; the controller tries again for ever, and only events show it',
         advice: isDatabase(subject)
           ? adviseDatabase(pods, sized, `${field}.${resource}: ${quantityText(quantityOf(amount))}`)
           : `write ${path}: ${quantityText(quantityOf(bound))}, or another ${word} in the LimitRange`,

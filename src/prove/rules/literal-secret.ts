@@ -27,8 +27,14 @@ const REFERENCE = /\$[({]|\{\{|^<.*>$|^\.{0,2}\/|^[a-z][a-z0-9+.-]*:\/\/|^vault:
 
 /** Whether a variable of this name and value holds the secret itself. */
 export function isLiteralSecret(name: string, value: string): boolean {
-  return value !== '' && SECRET.test(name) && !CLUSTER_ID.test(name) && !PUBLIC.has(name) &&
-    !SWITCH.test(value) && !REFERENCE.test(value);
+  return (
+    value !== '' &&
+    SECRET.test(name) &&
+    !CLUSTER_ID.test(name) &&
+    !PUBLIC.has(name) &&
+    !SWITCH.test(value) &&
+    !REFERENCE.test(value)
+  );
 }
 
 /** `postgres://app:hunter2@db`, `jdbc:mysql://db/shop?password=hunter2`, `--requirepass hunter2`. */

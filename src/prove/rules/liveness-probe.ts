@@ -13,24 +13,27 @@ const id = 'hygiene/liveness-probe';
 export const livenessProbe: StaticRule = {
   id,
   title: 'a liveness probe does not depend on other pods',
-  check: (subject) => runningContainers(subject).flatMap(({ container, path }) => {
-    const { livenessProbe: liveness, readinessProbe: readiness } = container;
-    if (
-      subject.replicas <= 1 ||
-      subject.readiness.model === READY_SELF ||
-      liveness === undefined ||
-      readiness === undefined ||
-      question(liveness) !== question(readiness)
-    ) {return [];}
-    return [
-      found(id, subject, [...path, 'livenessProbe'], {
-        severity: 'warning',
-        message: `the liveness probe of container ${container.name} of StatefulSet ${subject.name} asks the same as its readiness probe, which other pods decide`,
-        reason: 'when the other pods are away, the kubelet kills the members that are left',
-        advice: `write a livenessProbe that only asks whether the process answers${exampleOf('livenessProbe', subject, container)}`,
-      }),
-    ];
-  }),
+  check: (subject) =>
+    runningContainers(subject).flatMap(({ container, path }) => {
+      const { livenessProbe: liveness, readinessProbe: readiness } = container;
+      if (
+        subject.replicas <= 1 ||
+        subject.readiness.model === READY_SELF ||
+        liveness === undefined ||
+        readiness === undefined ||
+        question(liveness) !== question(readiness)
+      ) {
+        return [];
+      }
+      return [
+        found(id, subject, [...path, 'livenessProbe'], {
+          severity: 'warning',
+          message: `the liveness probe of container ${container.name} of StatefulSet ${subject.name} asks the same as its readiness probe, which other pods decide`,
+          reason: 'when the other pods are away, the kubelet kills the members that are left',
+          advice: `write a livenessProbe that only asks whether the process answers${exampleOf('livenessProbe', subject, container)}`,
+        }),
+      ];
+    }),
 };
 
 /** The check of a probe, without its timing. */

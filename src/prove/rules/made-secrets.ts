@@ -17,10 +17,14 @@ const NAMED_BY: { readonly [type: string]: readonly string[] } = {
 const typeOf = ({ apiVersion, kind }: WrittenObject): string => `${apiVersion.split('/')[0]} ${kind}`;
 
 const makers = perObject(({ others }: Manifests) =>
-  groupedBy(others.filter((each) => Object.hasOwn(NAMED_BY, typeOf(each))), (each) => {
-    const name = field(each.raw, ...NAMED_BY[typeOf(each)]);
-    return typeof name === 'string' ? name : each.name;
-  }));
+  groupedBy(
+    others.filter((each) => Object.hasOwn(NAMED_BY, typeOf(each))),
+    (each) => {
+      const name = field(each.raw, ...NAMED_BY[typeOf(each)]);
+      return typeof name === 'string' ? name : each.name;
+    },
+  ),
+);
 
 export const makersOfSecret = (manifests: Manifests, namespace: string, name: string): readonly WrittenObject[] =>
   makers(nearby(manifests, namespace)).get(name) ?? [];

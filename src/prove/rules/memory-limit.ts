@@ -22,26 +22,31 @@ export const memoryLimit: StaticRule = {
   id,
   title: 'heap and buffers leave room below the memory limit',
   aboutStart: true,
-  check: (subject, manifests) => runningContainers(subject).flatMap(({ container, path }) => {
-    const written = container.resources?.limits?.memory;
-    const limit = bytesIn(written ?? 0);
-    if (limit <= 0) return [];
-    const engine = engineOf(container);
-    const settings = settingsIn(subject, manifests, container);
-    const hasDefaults = settings.isWhole && settings.command === '' && imageFactsOf(container) !== undefined;
-    const all = allocationsOf(engine, settings, limit, hasDefaults);
-    const taken = all.reduce((sum, { bytes }) => sum + bytes, 0);
-    const hasHeap = all.some(({ isHeap }) => isHeap);
-    const { share, enough, advised } = hasHeap ? BESIDE_HEAP : BESIDE_BUFFERS;
-    if (Math.ceil(limit - taken) >= Math.floor(Math.min(limit * share, enough))) return [];
-    const names = inProse(all.map((each) => each.written));
-    const lower = `lower ${names} to about ${Math.round(100 / advised)}% of the limit`;
-    return [found(id, subject, [...path, 'resources', 'limits', 'memory'], {
-      severity: 'warning',
-      message: `the ${hasHeap ? 'heap' : 'buffers'} of container ${container.name} of StatefulSet ${subject.name} (${names}) may take ${Math.round(100 * taken / limit)}% of its memory limit, ${written}`,
-      reason: 'the process needs memory beside that, so the kernel kills it once the memory is in use: OOMKilled',
-      // A percentage grows with the limit.
-      advice: names.includes('Percentage') ? lower : `write resources.limits.memory: ${Math.ceil(taken * advised / MIB)}Mi, or ${lower}`,
-    })];
-  }),
+  check: (subject, manifests) =>
+    runningContainers(subject).flatMap(({ container, path }) => {
+      const written = container.resources?.limits?.memory;
+      const limit = bytesIn(written ?? 0);
+      if (limit <= 0) return [];
+      const engine = engineOf(container);
+      const settings = settingsIn(subject, manifests, container);
+      const hasDefaults = settings.isWhole && settings.command === '' && imageFactsOf(container) !== undefined;
+      const all = allocationsOf(engine, settings, limit, hasDefaults);
+      const taken = all.reduce((sum, { bytes }) => sum + bytes, 0);
+      const hasHeap = all.some(({ isHeap }) => isHeap);
+      const { share, enough, advised } = hasHeap ? BESIDE_HEAP : BESIDE_BUFFERS;
+      if (Math.ceil(limit - taken) >= Math.floor(Math.min(limit * share, enough))) return [];
+      const names = inProse(all.map((each) => each.written));
+      const lower = `lower ${names} to about ${Math.round(100 / advised)}% of the limit`;
+      return [
+        found(id, subject, [...path, 'resources', 'limits', 'memory'], {
+          severity: 'warning',
+          message: `the ${hasHeap ? 'heap' : 'buffers'} of container ${container.name} of StatefulSet ${subject.name} (${names}) may take ${Math.round((100 * taken) / limit)}% of its memory limit, ${written}`,
+          reason: 'the process needs memory beside that, so the kernel kills it once the memory is in use: OOMKilled',
+          // A percentage grows with the limit.
+          advice: names.includes('Percentage')
+            ? lower
+            : `write resources.limits.memory: ${Math.ceil((taken * advised) / MIB)}Mi, or ${lower}`,
+        }),
+      ];
+    }),
 };

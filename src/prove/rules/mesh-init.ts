@@ -72,12 +72,14 @@ export const meshInit = podRule({
     if (Object.entries(marks).some(([name, value]) => mesh.nativeNames.test(name) && value === 'true')) return [];
     const annotate = `write annotations: {${mesh.native}: "true"} in the pod template`;
     if (isJob(pods)) {
-      return [foundInPods(id, pods, pods.path, {
-        severity: 'warning',
-        message: `${pods.title} gets the proxy of ${mesh.name}, and may never complete`,
-        reason: 'a proxy that is no native sidecar starts after the init containers, and never ends',
-        advice: writeForAllPods(subject) ?? annotate,
-      })];
+      return [
+        foundInPods(id, pods, pods.path, {
+          severity: 'warning',
+          message: `${pods.title} gets the proxy of ${mesh.name}, and may never complete`,
+          reason: 'a proxy that is no native sidecar starts after the init containers, and never ends',
+          advice: writeForAllPods(subject) ?? annotate,
+        }),
+      ];
     }
     if (mesh.skipsAddresses.some((name) => name in marks)) return [];
     return placedContainers(pods).flatMap(({ container, path }) => {
@@ -85,12 +87,14 @@ export const meshInit = podRule({
       if (!isInit || field(asJson(container), 'securityContext', 'runAsUser') === mesh.user) return [];
       const ports = portsOf(subject, manifests, container);
       if (ports === undefined || isSkipped(ports, marks[mesh.skipsPorts])) return [];
-      return [foundInPods(id, pods, path, {
-        severity: 'warning',
-        message: `init container ${container.name} of ${pods.title} uses the network, and may run before the proxy of ${mesh.name}`,
-        reason: `${mesh.when}, its connections fail, and the proxy starts only when it has ended`,
-        advice: writeForAllPods(subject) ?? `${annotate}, or name its ports in ${mesh.skipsPorts}`,
-      })];
+      return [
+        foundInPods(id, pods, path, {
+          severity: 'warning',
+          message: `init container ${container.name} of ${pods.title} uses the network, and may run before the proxy of ${mesh.name}`,
+          reason: `${mesh.when}, its connections fail, and the proxy starts only when it has ended`,
+          advice: writeForAllPods(subject) ?? `${annotate}, or name its ports in ${mesh.skipsPorts}`,
+        }),
+      ];
     });
   },
 });
@@ -124,6 +128,7 @@ function portsOf(subject: Subject, manifests: Manifests, container: Container): 
 function isSkipped(ports: readonly number[], written: string | undefined): boolean {
   if (written === undefined) return false;
   const ranges = written.split(',').map((range) => range.split('-').map(Number));
-  return ports.length === 0 ||
-    ports.some((port) => ranges.some(([first, last = first]) => port >= first && port <= last));
+  return (
+    ports.length === 0 || ports.some((port) => ranges.some(([first, last = first]) => port >= first && port <= last))
+  );
 }

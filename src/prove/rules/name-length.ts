@@ -20,12 +20,12 @@ export const nameLength: StaticRule = {
     subject.name.length <= LONGEST || refusedPods(subject) !== undefined
       ? []
       : [
-        found(id, subject, ['metadata', 'name'], {
-          severity: 'error',
-          message: `the name of StatefulSet ${subject.name} has ${subject.name.length} characters, more than ${LONGEST}`,
-          reason:
+          found(id, subject, ['metadata', 'name'], {
+            severity: 'error',
+            message: `the name of StatefulSet ${subject.name} has ${subject.name.length} characters, more than ${LONGEST}`,
+            reason:
               'its pods carry the name and the hash of their revision in a label of at most 63 characters: the API server takes them now, and refuses those of a later revision',
-          advice: ifRunning('move', `choose a name of at most ${LONGEST} characters`),
-        }),
-      ],
+            advice: ifRunning('move', `choose a name of at most ${LONGEST} characters`),
+          }),
+        ],
 };

@@ -19,17 +19,30 @@ const serviceAccounts = ofKind('v1 ServiceAccount');
 const priorityClasses = ofKind('scheduling.k8s.io/v1 PriorityClass');
 
 /** The ServiceAccounts that pods of a namespace run as. */
-const inUse = perObject(({ statefulSets, others }: Manifests) =>
-  new Set([...statefulSets, ...others].filter(({ hasTemplate }) => hasTemplate !== false).map(({ raw }) => {
-    const spec = object(raw, 'spec');
-    return text(object(object(object(object(spec, 'jobTemplate'), 'spec'), 'template'), 'spec'), 'serviceAccountName')
-      || text(object(object(spec, 'template'), 'spec'), 'serviceAccountName');
-  })));
+const inUse = perObject(
+  ({ statefulSets, others }: Manifests) =>
+    new Set(
+      [...statefulSets, ...others]
+        .filter(({ hasTemplate }) => hasTemplate !== false)
+        .map(({ raw }) => {
+          const spec = object(raw, 'spec');
+          return (
+            text(
+              object(object(object(object(spec, 'jobTemplate'), 'spec'), 'template'), 'spec'),
+              'serviceAccountName',
+            ) || text(object(object(spec, 'template'), 'spec'), 'serviceAccountName')
+          );
+        }),
+    ),
+);
 
 /** The specs of all workloads of a namespace as text, to find out whether any of them uses a name. */
 const specText = perObject(({ statefulSets, others }: Manifests) =>
-  [...statefulSets, ...others].filter(({ kind, hasTemplate }) => kind === 'Pod' || hasTemplate !== false)
-    .map(({ raw }) => JSON.stringify(object(raw, 'spec'))).join());
+  [...statefulSets, ...others]
+    .filter(({ kind, hasTemplate }) => kind === 'Pod' || hasTemplate !== false)
+    .map(({ raw }) => JSON.stringify(object(raw, 'spec')))
+    .join(),
+);
 
 const configs = { ConfigMap: ofKind('v1 ConfigMap'), Secret: ofKind('v1 Secret') };
 
@@ -37,12 +50,16 @@ const roles = ofKind('rbac.authorization.k8s.io/v1 Role');
 
 /** Whether something in the files makes the object at run time: a controller, or a pod whose Role lets it. */
 const isMadeLater = ({ namespace }: Subject, manifests: Manifests, { kind, name }: ConfigName): boolean =>
-  kind === 'Secret' && makerOfSecret(manifests, namespace, name) !== undefined ||
-  roles(nearby(manifests, namespace)).some(({ raw }) => list(raw, 'rules').some((rule) =>
-    texts(rule, 'resources').includes(`${kind.toLowerCase()}s`) && texts(rule, 'verbs').includes('create')));
+  (kind === 'Secret' && makerOfSecret(manifests, namespace, name) !== undefined) ||
+  roles(nearby(manifests, namespace)).some(({ raw }) =>
+    list(raw, 'rules').some(
+      (rule) => texts(rule, 'resources').includes(`${kind.toLowerCase()}s`) && texts(rule, 'verbs').includes('create'),
+    ),
+  );
 
 const configsByName = perObject((manifests: Manifests) =>
-  groupedBy([...configs.ConfigMap(manifests), ...configs.Secret(manifests)], ({ kind, name }) => `${kind}/${name}`));
+  groupedBy([...configs.ConfigMap(manifests), ...configs.Secret(manifests)], ({ kind, name }) => `${kind}/${name}`),
+);
 
 /** Annotations of controllers that copy an object to other namespaces. */
 const COPIES = /reflector\.v1\.k8s\.emberstack\.com|replicator\.v1\.mittwald\.de|kubed\.appscode\.com/;
@@ -52,11 +69,13 @@ const metadataOf = ({ raw }: WrittenObject) => object(raw, 'metadata');
 /** A pod sees only the objects of its own namespace. An object that names none may be applied to any. */
 function inOtherNamespace(subject: Subject, manifests: Manifests): Diagnostic[] {
   const pod = asJson(podOf(subject));
-  const account = serviceAccounts(nearby(manifests, subject.namespace))
-    .find(({ name }) => name === (text(pod, 'serviceAccountName') || 'default'));
+  const account = serviceAccounts(nearby(manifests, subject.namespace)).find(
+    ({ name }) => name === (text(pod, 'serviceAccountName') || 'default'),
+  );
   // A pod without any gets those of its ServiceAccount (plugin/pkg/admission/serviceaccount).
-  const pullSecrets = list(pod.imagePullSecrets === undefined ? account?.raw ?? {} : pod, 'imagePullSecrets')
-    .map((each): ConfigName => ({ kind: 'Secret', name: text(each, 'name') }));
+  const pullSecrets = list(pod.imagePullSecrets === undefined ? (account?.raw ?? {}) : pod, 'imagePullSecrets').map(
+    (each): ConfigName => ({ kind: 'Secret', name: text(each, 'name') }),
+  );
   return [...pullSecrets, ...configsNamedBy(subject)].flatMap((config) => {
     const { kind, name } = config;
     if (configNamed(manifests, subject.namespace, kind, name) !== undefined) return [];
@@ -64,16 +83,18 @@ function inOtherNamespace(subject: Subject, manifests: Manifests): Diagnostic[] 
     if (other === undefined || isMadeLater(subject, manifests, config)) return [];
     const isPullSecret = pullSecrets.includes(config);
     const areNamed = [other, subject.manifest].every((each) => text(metadataOf(each), 'namespace') !== '');
-    if (!areNamed && !isPullSecret ||
-      COPIES.test(Object.keys(object(metadataOf(other), 'annotations')).join())) return [];
+    if ((!areNamed && !isPullSecret) || COPIES.test(Object.keys(object(metadataOf(other), 'annotations')).join()))
+      return [];
     // The workloads of that namespace may have one of the same name.
     if (!isPullSecret && specText(nearby(manifests, other.namespace)).includes(JSON.stringify(name))) return [];
-    return [found(id, subject, isPullSecret ? [...POD, 'imagePullSecrets'] : POD, {
-      severity: areNamed ? 'warning' : 'question',
-      message: `the pods of StatefulSet ${subject.name} name the ${isPullSecret ? 'pull secret' : kind} ${name}, and the files have it in the namespace ${other.namespace}, not in ${subject.namespace}`,
-      reason: `a pod sees only its own namespace, so ${isPullSecret ? 'the pull is refused: ImagePullBackOff' : 'the pods wait'}`,
-      advice: `give a ${kind} ${name} with namespace: ${subject.namespace} too`,
-    })];
+    return [
+      found(id, subject, isPullSecret ? [...POD, 'imagePullSecrets'] : POD, {
+        severity: areNamed ? 'warning' : 'question',
+        message: `the pods of StatefulSet ${subject.name} name the ${isPullSecret ? 'pull secret' : kind} ${name}, and the files have it in the namespace ${other.namespace}, not in ${subject.namespace}`,
+        reason: `a pod sees only its own namespace, so ${isPullSecret ? 'the pull is refused: ImagePullBackOff' : 'the pods wait'}`,
+        advice: `give a ${kind} ${name} with namespace: ${subject.namespace} too`,
+      }),
+    ];
   });
 }
 
@@ -86,15 +107,20 @@ const misspeltConfigs = (subject: Subject, manifests: Manifests): Diagnostic[] =
     const near = nearby(manifests, subject.namespace);
     const given = configs[kind](near).map((each) => each.name);
     if (given.length === 0 || given.includes(name)) return [];
-    const similar = meant(name, given.filter((each) => !specText(near).includes(JSON.stringify(each))));
+    const similar = meant(
+      name,
+      given.filter((each) => !specText(near).includes(JSON.stringify(each))),
+    );
     if (similar === undefined || edits(name, similar) > similar.length / 3) return [];
     if (isMadeLater(subject, manifests, { kind, name })) return [];
-    return [found(id, subject, POD, {
-      severity: 'warning',
-      message: `the pods of StatefulSet ${subject.name} name the ${kind} ${name}, and the files have ${similar}`,
-      reason: `the pods wait until there is a ${kind} ${name}`,
-      advice: `write ${similar}, or give the ${kind} ${name} too`,
-    })];
+    return [
+      found(id, subject, POD, {
+        severity: 'warning',
+        message: `the pods of StatefulSet ${subject.name} name the ${kind} ${name}, and the files have ${similar}`,
+        reason: `the pods wait until there is a ${kind} ${name}`,
+        advice: `write ${similar}, or give the ${kind} ${name} too`,
+      }),
+    ];
   });
 
 /**
@@ -116,7 +142,9 @@ export const namedObjects: StaticRule = {
         advice: `write ${field}: ${given[0]}, or give the ${kind} ${name} too`,
       });
     };
-    const unused = serviceAccounts(near).map(({ name }) => name).filter((name) => !inUse(near).has(name));
+    const unused = serviceAccounts(near)
+      .map(({ name }) => name)
+      .filter((name) => !inUse(near).has(name));
     const account = text(pod, 'serviceAccountName');
     const isAbsent = !['', 'default'].includes(account) && serviceAccounts(near).every(({ name }) => name !== account);
     const classes = priorityClasses(manifests).map(({ name }) => name);
@@ -124,10 +152,13 @@ export const namedObjects: StaticRule = {
     return [
       ...misspeltConfigs(subject, manifests),
       ...inOtherNamespace(subject, manifests),
-      ...isAbsent && unused.length > 0 ? [objectTo('ServiceAccount', 'serviceAccountName', unused)] : [],
-      ...priority === '' || /^system-(?:cluster|node)-critical$/.test(priority) || classes.length === 0 || classes.includes(priority)
+      ...(isAbsent && unused.length > 0 ? [objectTo('ServiceAccount', 'serviceAccountName', unused)] : []),
+      ...(priority === '' ||
+      /^system-(?:cluster|node)-critical$/.test(priority) ||
+      classes.length === 0 ||
+      classes.includes(priority)
         ? []
-        : [objectTo('PriorityClass', 'priorityClassName', classes)],
+        : [objectTo('PriorityClass', 'priorityClassName', classes)]),
     ];
   },
 };

@@ -10,13 +10,22 @@ import { blockBetween, blockToDns } from '../../subject/traffic';
 const id = 'hygiene/network-policy';
 
 /** The ports of the governing Service, and those that the containers name. */
-function portsOf({ services, manifest: { object: { spec } } }: Subject): (number | string)[] {
+function portsOf({
+  services,
+  manifest: {
+    object: { spec },
+  },
+}: Subject): (number | string)[] {
   const service = services.find(({ name }) => name === spec.serviceName);
   const ofContainers = spec.template.spec.containers.flatMap(({ ports = [] }) => ports);
-  return [...new Set([
-    ...(service?.object.spec.ports ?? []).map(({ port, targetPort }) => targetPort ?? port),
-    ...ofContainers.flatMap(({ name, containerPort }) => name === undefined ? [containerPort] : [containerPort, name]),
-  ])];
+  return [
+    ...new Set([
+      ...(service?.object.spec.ports ?? []).map(({ port, targetPort }) => targetPort ?? port),
+      ...ofContainers.flatMap(({ name, containerPort }) =>
+        name === undefined ? [containerPort] : [containerPort, name],
+      ),
+    ]),
+  ];
 }
 
 /** Whether the members talk to each other, according to their image, their probes and the names that they use. */
@@ -26,10 +35,22 @@ const needsPeers = ({ replicas, quorum, readiness: { model }, names: { usesPeers
 /** A policy that lets members talk to each other, and look each other up. */
 function forMembers(subject: Subject): string {
   const podSelector = { matchLabels: subject.manifest.object.spec.selector.matchLabels ?? podLabels(subject) };
-  const ports = portsOf(subject).filter((port) => typeof port === 'number').map((port) => ({ port }));
-  const dns = { ports: [{ port: 53, protocol: 'UDP' }, { port: 53, protocol: 'TCP' }] };
-  const between = (peers: string) => ({ [peers]: [{ podSelector }], ...ports.length === 0 ? {} : { ports } });
-  const spec = { podSelector, policyTypes: ['Ingress', 'Egress'], ingress: [between('from')], egress: [between('to'), dns] };
+  const ports = portsOf(subject)
+    .filter((port) => typeof port === 'number')
+    .map((port) => ({ port }));
+  const dns = {
+    ports: [
+      { port: 53, protocol: 'UDP' },
+      { port: 53, protocol: 'TCP' },
+    ],
+  };
+  const between = (peers: string) => ({ [peers]: [{ podSelector }], ...(ports.length === 0 ? {} : { ports }) });
+  const spec = {
+    podSelector,
+    policyTypes: ['Ingress', 'Egress'],
+    ingress: [between('from')],
+    egress: [between('to'), dns],
+  };
   return `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: ${metadataOf(subject, `${subject.name}-members`)}, spec: ${flow(spec)}}`;
 }
 
@@ -44,15 +65,17 @@ export const networkPolicy: StaticRule = {
     const block = betweenMembers ?? blockToDns(servers, manifests);
     if (block === undefined) return [];
     const [policy] = block.policies;
-    return [{
-      rule: id,
-      severity: 'error',
-      message: `the members of StatefulSet ${subject.name} cannot ${hasPeers ? 'look each other up' : 'talk to each other'}: the NetworkPolicy ${policy.name} selects them, and nothing allows ${hasPeers ? 'DNS' : 'traffic between them'}`,
-      reason: 'once a policy selects a pod, only traffic that some policy lists gets through, on both ends',
-      advice: isDatabase(subject)
-        ? writePolicies(block)
-        : `add ${forMembers(subject)}; clients need a policy of their own`,
-      where: policy.at('spec'),
-    }];
+    return [
+      {
+        rule: id,
+        severity: 'error',
+        message: `the members of StatefulSet ${subject.name} cannot ${hasPeers ? 'look each other up' : 'talk to each other'}: the NetworkPolicy ${policy.name} selects them, and nothing allows ${hasPeers ? 'DNS' : 'traffic between them'}`,
+        reason: 'once a policy selects a pod, only traffic that some policy lists gets through, on both ends',
+        advice: isDatabase(subject)
+          ? writePolicies(block)
+          : `add ${forMembers(subject)}; clients need a policy of their own`,
+        where: policy.at('spec'),
+      },
+    ];
   },
 };

@@ -26,16 +26,19 @@ export const newVolume: StaticRule = {
     // A running set has started on its volumes. Our advice would move its data folder, and so lose its data.
     if (field(subject.manifest.raw, 'status', 'readyReplicas') !== undefined) return [];
     return podOf(subject).containers.flatMap((container, index) =>
-      disksOf(subject, container).slice(0, 1).flatMap(({ mount, disk }) => {
-        const [data] = foldersOf(subject, manifests, container);
-        // hygiene/data-path reports a claim that is not mounted at the data.
-        if (data !== undefined && !isIn(data.path, mount.mountPath)) return [];
-        const finding = refusedVolume(subject, manifests, container, data, mount, disk) ??
-          unwritable(subject, container, mount, disk);
-        return finding === undefined
-          ? []
-          : [found(id, subject, [...POD, 'containers', index, 'volumeMounts'], finding)];
-      }),
+      disksOf(subject, container)
+        .slice(0, 1)
+        .flatMap(({ mount, disk }) => {
+          const [data] = foldersOf(subject, manifests, container);
+          // hygiene/data-path reports a claim that is not mounted at the data.
+          if (data !== undefined && !isIn(data.path, mount.mountPath)) return [];
+          const finding =
+            refusedVolume(subject, manifests, container, data, mount, disk) ??
+            unwritable(subject, container, mount, disk);
+          return finding === undefined
+            ? []
+            : [found(id, subject, [...POD, 'containers', index, 'volumeMounts'], finding)];
+        }),
     );
   },
 };
@@ -97,9 +100,12 @@ function refusedVolume(
     severity: isCertain ? 'error' : 'warning',
     message: `the pods of StatefulSet ${subject.name} ${isCertain ? 'never start' : 'may never start'}: ${container.image} keeps its data in ${data.path}, which is the root of ${disk.name}`,
     reason: `a new ext4 volume${disk.isCertain ? '' : ', the usual kind of cloud disk,'} has a folder lost+found, and ${wantsEmpty.why}`,
-    advice: ifRunning('onlyNew', wantsEmpty.variable === undefined
-      ? `write {name: ${mount.name}, mountPath: ${mount.mountPath}, subPath: data} among volumeMounts`
-      : `write env: [{name: ${wantsEmpty.variable}, value: ${data.path}/${wantsEmpty.variable.toLowerCase()}}], a folder below the mount`),
+    advice: ifRunning(
+      'onlyNew',
+      wantsEmpty.variable === undefined
+        ? `write {name: ${mount.name}, mountPath: ${mount.mountPath}, subPath: data} among volumeMounts`
+        : `write env: [{name: ${wantsEmpty.variable}, value: ${data.path}/${wantsEmpty.variable.toLowerCase()}}], a folder below the mount`,
+    ),
   };
 }
 

@@ -29,18 +29,22 @@ const WORDS: {
     reason: 'a name with a namespace is looked up there and nowhere else',
     advice: `write ${instead} for ${written}, and so on`,
   }),
-  'no ordinal': ({ instead, set, isBelow, isPeer }, names, { name, problem }) => isBelow ? {
-    // If all others wait for this pod, they never start. Otherwise it counts as one lost member.
-    severity: isPeer && problem.readiness === READY_ORDINAL_0 ? 'error' : 'warning',
-    message: `StatefulSet ${name} looks for ${names}, and the first pod of ${set} is ${instead.split('.')[0]}`,
-    reason: 'ordinals.start leaves out the pods below it, and each lookup of them fails',
-    advice: `write ordinals.start: 0, or ${instead} for the name`,
-  } : {
-    severity: 'warning',
-    message: `StatefulSet ${name} looks for ${names}, and the last pod of ${set} is ${instead.split('.')[0]}`,
-    reason: 'a member that is listed and never comes counts as lost where members vote, and each lookup of it fails',
-    advice: 'list the pods that there are, or write replicas for all that are listed',
-  },
+  'no ordinal': ({ instead, set, isBelow, isPeer }, names, { name, problem }) =>
+    isBelow
+      ? {
+          // If all others wait for this pod, they never start. Otherwise it counts as one lost member.
+          severity: isPeer && problem.readiness === READY_ORDINAL_0 ? 'error' : 'warning',
+          message: `StatefulSet ${name} looks for ${names}, and the first pod of ${set} is ${instead.split('.')[0]}`,
+          reason: 'ordinals.start leaves out the pods below it, and each lookup of them fails',
+          advice: `write ordinals.start: 0, or ${instead} for the name`,
+        }
+      : {
+          severity: 'warning',
+          message: `StatefulSet ${name} looks for ${names}, and the last pod of ${set} is ${instead.split('.')[0]}`,
+          reason:
+            'a member that is listed and never comes counts as lost where members vote, and each lookup of it fails',
+          advice: 'list the pods that there are, or write replicas for all that are listed',
+        },
 };
 
 /** Names in the pods, compared with the Services, namespaces and replicas among the files (subject/names). */
@@ -48,7 +52,12 @@ export const peerNames: StaticRule = {
   id,
   title: 'the host names that pods use for each other resolve',
   check: (subject) =>
-    [...groupedBy(subject.names.unresolved.filter((name) => !isOwnName(subject, name)), ({ why, set, isBelow }) => `${why} ${set} ${isBelow}`).values()].map((same) => {
+    [
+      ...groupedBy(
+        subject.names.unresolved.filter((name) => !isOwnName(subject, name)),
+        ({ why, set, isBelow }) => `${why} ${set} ${isBelow}`,
+      ).values(),
+    ].map((same) => {
       const written = [...new Set(same.map((name) => name.written))];
       return { rule: id, ...WORDS[same[0].why](same[0], listed(written), subject), where: same[0].where() };
     }),

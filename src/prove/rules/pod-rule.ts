@@ -38,8 +38,11 @@ export function forServersOnly(rule: PodRule): StaticRule {
   return { ...rule, check: (subject, manifests) => rule.checkPods(serverPods(subject), subject, manifests) };
 }
 
-export const foundInPods = (rule: string, { written }: PodGroup, path: Path, finding: Finding): Diagnostic =>
-  ({ rule, ...finding, where: written.at(...path) });
+export const foundInPods = (rule: string, { written }: PodGroup, path: Path, finding: Finding): Diagnostic => ({
+  rule,
+  ...finding,
+  where: written.at(...path),
+});
 
 /** All containers with their paths in the workload. */
 export const placedContainers = ({ spec: { containers, initContainers = [] }, path }: PodGroup): Placed[] => [

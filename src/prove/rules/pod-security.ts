@@ -10,8 +10,8 @@ const id = 'hygiene/pod-security';
 const LABEL = 'pod-security.kubernetes.io/enforce';
 
 const allNamespaces = ofKind('v1 Namespace');
-const namespaces = perObject((manifests: Manifests) =>
-  new Map(allNamespaces(manifests).map((each) => [each.name, each])),
+const namespaces = perObject(
+  (manifests: Manifests) => new Map(allNamespaces(manifests).map((each) => [each.name, each])),
 );
 
 /** The Namespace's policy is enforced for each pod, not for the set (pod-security-admission, admission.go). */
@@ -34,10 +34,13 @@ export const podSecurity = podRule({
       foundInPods(id, pods, [...pods.path, ...violations[0].path], {
         severity: 'error',
         message: `the Namespace ${subject.namespace} refuses every pod of ${pods.title}: violates PodSecurity "${level}:${version}": ${violations.map((each) => each.text).join(', ')}`,
-        reason: 'the API server takes the set and refuses its pods; the controller tries again for ever, and only events show it',
-        advice: isRefused('baseline').length > 0
-          ? `remove these fields, or write ${LABEL}: privileged in the Namespace`
-          : forMigration ?? `write securityContext: ${FOR_POD} in the pod and securityContext: ${FOR_CONTAINER} in each of its containers, or ${LABEL}: baseline in the Namespace`,
+        reason:
+          'the API server takes the set and refuses its pods; the controller tries again for ever, and only events show it',
+        advice:
+          isRefused('baseline').length > 0
+            ? `remove these fields, or write ${LABEL}: privileged in the Namespace`
+            : (forMigration ??
+              `write securityContext: ${FOR_POD} in the pod and securityContext: ${FOR_CONTAINER} in each of its containers, or ${LABEL}: baseline in the Namespace`),
       }),
     ];
   },
@@ -48,5 +51,6 @@ const FOR_POD = '{runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}';
 const FOR_CONTAINER = '{allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}';
 
 /** A migration has the security context of its application. */
-const FOR_APPLICATION = 'write securityContext: { capabilities: { drop: [Capability.ALL] },' +
+const FOR_APPLICATION =
+  'write securityContext: { capabilities: { drop: [Capability.ALL] },' +
   ' seccompProfile: { type: SeccompProfileType.RUNTIME_DEFAULT } } in the container of the application';

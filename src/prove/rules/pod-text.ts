@@ -24,7 +24,9 @@ export function podText(subject: Subject, manifests: Manifests): PodText {
 /** The ConfigMaps of volumes, projected volumes and envFrom. */
 function configMapsIn(pod: JsonObject): string[] {
   const volumes = list(pod.volumes).flatMap((volume) => [volume, ...list(field(volume, 'projected', 'sources'))]);
-  const sources = [...list(pod.containers), ...list(pod.initContainers)].flatMap((container) => [...list(field(container, 'envFrom'))]);
+  const sources = [...list(pod.containers), ...list(pod.initContainers)].flatMap((container) => [
+    ...list(field(container, 'envFrom')),
+  ]);
   const found: (Json | undefined)[] = [
     ...volumes.map((volume) => field(volume, 'configMap', 'name')),
     ...sources.map((source) => field(source, 'configMapRef', 'name')),

@@ -4,7 +4,14 @@ import { ENGINES } from '../../images';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
 import type {
-  Container, Json, JsonObject, LabelSelector, ManifestObject, Manifests, PodSpec, Service,
+  Container,
+  Json,
+  JsonObject,
+  LabelSelector,
+  ManifestObject,
+  Manifests,
+  PodSpec,
+  Service,
 } from '../../manifest/objects';
 import { asJson, isObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -15,7 +22,9 @@ import type { Subject } from '../../subject';
 import { autoscalersOf } from '../../subject/surroundings';
 
 export type Path = readonly (string | number)[];
-export interface Labels { readonly [key: string]: string }
+export interface Labels {
+  readonly [key: string]: string;
+}
 
 /** The metadata of an object for the same namespace, as one line of YAML. */
 export const metadataOf = ({ namespace }: Subject, name: string): string =>
@@ -36,7 +45,10 @@ export const podOf = (subject: Subject): PodSpec => subject.manifest.object.spec
 
 export const podLabels = (subject: Subject): Labels => subject.manifest.object.spec.template.metadata?.labels ?? {};
 
-export interface Placed { readonly container: Container; readonly path: Path }
+export interface Placed {
+  readonly container: Container;
+  readonly path: Path;
+}
 
 /** Ports for traffic between the members of any known engine. They open before the server accepts clients. */
 const MEMBER_PORTS: ReadonlySet<number> = new Set(
@@ -49,7 +61,12 @@ const MEMBER_PORTS: ReadonlySet<number> = new Set(
  */
 export function exampleOf(
   probe: 'readinessProbe' | 'livenessProbe',
-  { services, manifest: { object: { spec } } }: Subject,
+  {
+    services,
+    manifest: {
+      object: { spec },
+    },
+  }: Subject,
   { ports = [] }: Container,
 ): string {
   const own = ports.find(({ containerPort }) => !MEMBER_PORTS.has(containerPort)) ?? ports[0];
@@ -117,16 +134,20 @@ export const texts = (value: Json | undefined): string[] =>
 export function labelsIn(value: Json | undefined): Labels {
   return isObject(value)
     ? Object.fromEntries(
-      Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
-    )
+        Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
+      )
     : {};
 }
 
 /** Parses a label selector from an unchecked part of a manifest. */
 export function selectorIn(value: Json | undefined): LabelSelector | undefined {
   if (!isObject(value)) return undefined;
-  const expressions = list(value.matchExpressions).filter(isObject).map((each: JsonObject) => ({
-    key: text(each, 'key'), operator: text(each, 'operator'), values: texts(each.values),
-  }));
+  const expressions = list(value.matchExpressions)
+    .filter(isObject)
+    .map((each: JsonObject) => ({
+      key: text(each, 'key'),
+      operator: text(each, 'operator'),
+      values: texts(each.values),
+    }));
   return { matchLabels: labelsIn(value.matchLabels), matchExpressions: expressions };
 }

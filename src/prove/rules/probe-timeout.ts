@@ -19,25 +19,28 @@ export const probeTimeout: StaticRule = {
   id,
   title: 'a probe that starts a slow program has more than one second',
   aboutStart: true,
-  check: (subject, manifests) => runningContainers(subject).flatMap(({ container, path }) => {
-    const hasty = PROBES.flatMap((field) => {
-      const { exec, timeoutSeconds = 1 } = container[field] ?? {};
-      if (exec === undefined || timeoutSeconds > 1) return [];
-      const { files } = settingsIn(subject, manifests, container);
-      const words = wordsOf((exec.command ?? []).join(' '));
-      const command = slowCommandIn([...words, ...words.flatMap((word) => wordsOf(files.get(word) ?? ''))]);
-      return command === undefined ? [] : [{ field, command }];
-    });
-    if (hasty.length === 0) return [];
-    const [{ field, command }] = hasty;
-    const fields = inProse(hasty.map((each) => each.field));
-    return [found(id, subject, [...path, field], {
-      severity: 'warning',
-      message: `the ${fields} of container ${container.name} of StatefulSet ${subject.name} ${hasty.length === 1 ? 'has' : 'have'} one second for ${command}`,
-      reason: `it starts ${SLOW.get(command)}, which often takes longer: the probe fails, and the pod ${field === 'readinessProbe' ? 'is not ready' : 'is restarted'}`,
-      advice: `write timeoutSeconds: 10 in the ${fields}`,
-    })];
-  }),
+  check: (subject, manifests) =>
+    runningContainers(subject).flatMap(({ container, path }) => {
+      const hasty = PROBES.flatMap((field) => {
+        const { exec, timeoutSeconds = 1 } = container[field] ?? {};
+        if (exec === undefined || timeoutSeconds > 1) return [];
+        const { files } = settingsIn(subject, manifests, container);
+        const words = wordsOf((exec.command ?? []).join(' '));
+        const command = slowCommandIn([...words, ...words.flatMap((word) => wordsOf(files.get(word) ?? ''))]);
+        return command === undefined ? [] : [{ field, command }];
+      });
+      if (hasty.length === 0) return [];
+      const [{ field, command }] = hasty;
+      const fields = inProse(hasty.map((each) => each.field));
+      return [
+        found(id, subject, [...path, field], {
+          severity: 'warning',
+          message: `the ${fields} of container ${container.name} of StatefulSet ${subject.name} ${hasty.length === 1 ? 'has' : 'have'} one second for ${command}`,
+          reason: `it starts ${SLOW.get(command)}, which often takes longer: the probe fails, and the pod ${field === 'readinessProbe' ? 'is not ready' : 'is restarted'}`,
+          advice: `write timeoutSeconds: 10 in the ${fields}`,
+        }),
+      ];
+    }),
 };
 
 const wordsOf = (script: string): string[] => script.replace(/^[ \t]*#.*$/gm, '').split(/[\s;&|()`"']+/);

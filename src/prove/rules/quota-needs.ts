@@ -30,8 +30,10 @@ export function podNeeds(pod: JsonObject): Needs {
   const requests = [...requestsOf(pod)].filter(([resource]) => MEASURED.includes(resource));
   const limits = [...requestsOf(askingForLimits(pod))].filter(([resource]) => MEASURED.includes(resource));
   return new Map([
-    ['pods', ONE], ['count/pods', ONE],
-    ...requests, ...requests.map(([resource, amount]) => [`requests.${resource}`, amount] as const),
+    ['pods', ONE],
+    ['count/pods', ONE],
+    ...requests,
+    ...requests.map(([resource, amount]) => [`requests.${resource}`, amount] as const),
     ...limits.map(([resource, amount]) => [`limits.${resource}`, amount] as const),
   ]);
 }
@@ -63,7 +65,7 @@ function claimNeeds({ manifest, start }: Subject): Map<string, bigint> {
     const spec = object(claim, 'spec');
     const className = classNameOf(claim) ?? '';
     const storage = quantityOf(object(object(spec, 'resources'), 'requests').storage ?? 0).nanos;
-    for (const of of ['', ...className === '' ? [] : [`${className}.storageclass.storage.k8s.io/`]]) {
+    for (const of of ['', ...(className === '' ? [] : [`${className}.storageclass.storage.k8s.io/`])]) {
       add(`${of}persistentvolumeclaims`, ONE);
       add(`${of}requests.storage`, storage);
     }

@@ -22,12 +22,13 @@ const id = 'hygiene/quota';
 export const quota = podRule({
   id,
   title: 'the quotas of the namespace have room for all pods and claims',
-  checkPods: (pods, subject, manifests) => quotasFor(subject, manifests).flatMap((given) => {
-    const refusal = withoutAmount(pods, subject, given, manifests);
-    if (refusal !== undefined) return refusal;
-    if (pods.role !== SERVERS) return noRoomBesideServers(pods, subject, given, manifests) ?? [];
-    return tooSmall(subject, given, needsOf(subject), mostReplicas(subject, manifests)) ?? [];
-  }),
+  checkPods: (pods, subject, manifests) =>
+    quotasFor(subject, manifests).flatMap((given) => {
+      const refusal = withoutAmount(pods, subject, given, manifests);
+      if (refusal !== undefined) return refusal;
+      if (pods.role !== SERVERS) return noRoomBesideServers(pods, subject, given, manifests) ?? [];
+      return tooSmall(subject, given, needsOf(subject), mostReplicas(subject, manifests)) ?? [];
+    }),
 });
 
 const resourceQuotas = ofKind('v1 ResourceQuota');
@@ -52,10 +53,22 @@ function hardOf({ raw }: WrittenObject): [string, Quantity][] {
  * (quota/v1/evaluator/core/pods.go:Constraints), and the possible fields.
  */
 const AMOUNT_FIELDS: { readonly [resource: string]: readonly (readonly string[])[] } = {
-  'cpu': [['requests', 'cpu'], ['limits', 'cpu']],
-  'memory': [['requests', 'memory'], ['limits', 'memory']],
-  'requests.cpu': [['requests', 'cpu'], ['limits', 'cpu']],
-  'requests.memory': [['requests', 'memory'], ['limits', 'memory']],
+  'cpu': [
+    ['requests', 'cpu'],
+    ['limits', 'cpu'],
+  ],
+  'memory': [
+    ['requests', 'memory'],
+    ['limits', 'memory'],
+  ],
+  'requests.cpu': [
+    ['requests', 'cpu'],
+    ['limits', 'cpu'],
+  ],
+  'requests.memory': [
+    ['requests', 'memory'],
+    ['limits', 'memory'],
+  ],
   'limits.cpu': [['limits', 'cpu']],
   'limits.memory': [['limits', 'memory']],
 };
@@ -89,7 +102,10 @@ const CONSTRUCT_AMOUNTS = {
 };
 
 function withoutAmount(
-  pods: PodGroup, subject: Subject, given: WrittenObject, manifests: Manifests,
+  pods: PodGroup,
+  subject: Subject,
+  given: WrittenObject,
+  manifests: Manifests,
 ): Diagnostic | undefined {
   if (isObject(field(asJson(pods.spec), 'resources'))) return undefined;
   for (const [resource] of hardOf(given)) {
@@ -104,7 +120,8 @@ function withoutAmount(
       message: `ResourceQuota ${given.name} refuses every pod of ${pods.title}: it counts ${resource}, and no amount is given for ${names}`,
       reason:
         'where a quota counts cpu or memory, each container must give its amount; the controller tries again for ever, and only events show it',
-      advice: writeForAllPods(subject, ...limitsProperty(subject, given)) ??
+      advice:
+        writeForAllPods(subject, ...limitsProperty(subject, given)) ??
         `write ${AMOUNT_FIELDS[resource][0].join('.')} in each container, init containers too, or add a LimitRange with a default`,
     });
   }
@@ -164,7 +181,10 @@ const amountText = (resource: string, nanos: bigint): string =>
 
 /** The Deployments run beside the servers all the time. Jobs can take turns. */
 function noRoomBesideServers(
-  pods: PodGroup, subject: Subject, given: WrittenObject, manifests: Manifests,
+  pods: PodGroup,
+  subject: Subject,
+  given: WrittenObject,
+  manifests: Manifests,
 ): Diagnostic | undefined {
   const helpers = helperPods(subject, manifests);
   const serverNeeds = needsOf(subject);

@@ -17,27 +17,32 @@ export const readOnlyRoot: StaticRule = {
   id,
   title: 'with a read-only root, the folders that the server writes to are volumes',
   aboutStart: true,
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap((server) => {
-    const { container, path, start } = server;
-    if (field(asJson(container), 'securityContext', 'readOnlyRootFilesystem') !== true) return [];
-    // A script or a configuration that is not given may choose other folders.
-    if (start === 'script' || !podText(subject, manifests).isWhole) return [];
-    const missing = [...writtenFolders(server), ...dataWithoutClaim(subject, manifests, server)]
-      .filter((folder) => mountOf(container.volumeMounts ?? [], folder.path) === undefined);
-    if (missing.length === 0) return [];
-    const toFill = missing.filter(({ hasFiles }) => hasFiles).map((folder) => folder.path);
-    return [found(id, subject, [...path, 'securityContext', 'readOnlyRootFilesystem'], {
-      severity: 'warning',
-      message: `${container.image} in StatefulSet ${subject.name} has a read-only root, and cannot write ${inProse(missing.map((folder) => `${folder.what} to ${folder.path}`))}`,
-      reason: 'it ends with "Read-only file system"',
-      advice: `mount an emptyDir at ${inProse(missing.map((folder) => folder.path))}${toFill.length === 0 ? '' : `, and copy the image's ${inProse(toFill)} into it in an init container`}`,
-    })];
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap((server) => {
+      const { container, path, start } = server;
+      if (field(asJson(container), 'securityContext', 'readOnlyRootFilesystem') !== true) return [];
+      // A script or a configuration that is not given may choose other folders.
+      if (start === 'script' || !podText(subject, manifests).isWhole) return [];
+      const missing = [...writtenFolders(server), ...dataWithoutClaim(subject, manifests, server)].filter(
+        (folder) => mountOf(container.volumeMounts ?? [], folder.path) === undefined,
+      );
+      if (missing.length === 0) return [];
+      const toFill = missing.filter(({ hasFiles }) => hasFiles).map((folder) => folder.path);
+      return [
+        found(id, subject, [...path, 'securityContext', 'readOnlyRootFilesystem'], {
+          severity: 'warning',
+          message: `${container.image} in StatefulSet ${subject.name} has a read-only root, and cannot write ${inProse(missing.map((folder) => `${folder.what} to ${folder.path}`))}`,
+          reason: 'it ends with "Read-only file system"',
+          advice: `mount an emptyDir at ${inProse(missing.map((folder) => folder.path))}${toFill.length === 0 ? '' : `, and copy the image's ${inProse(toFill)} into it in an init container`}`,
+        }),
+      ];
+    }),
 };
 
 /** With a claim in the wrong place, hygiene/data-path reports the data. */
 const dataWithoutClaim = (subject: Subject, manifests: Manifests, { container, engine }: Server): Folder[] =>
   engine.keepsData !== true || (container.volumeMounts ?? []).some(({ name }) => isClaim(subject, name))
     ? []
-    : foldersOf(subject, manifests, container).filter(({ isAssumed }) => !isAssumed)
-      .map(({ path }) => ({ path, what: 'its data' }));
+    : foldersOf(subject, manifests, container)
+        .filter(({ isAssumed }) => !isAssumed)
+        .map(({ path }) => ({ path, what: 'its data' }));

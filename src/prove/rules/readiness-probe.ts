@@ -38,10 +38,11 @@ const unknownPorts = (subject: Subject): Diagnostic[] =>
           advice: `write port: ${meant(port, names) ?? 'NUMBER'}, or name a port of the container ${port}`,
         }),
       ];
-    }));
+    }),
+  );
 
 function unprobed(subject: Subject, manifests: Manifests): Diagnostic[] {
-  const gates = list((asJson(podOf(subject))).readinessGates);
+  const gates = list(asJson(podOf(subject)).readinessGates);
   const running = runningContainers(subject);
   const isProbed = running.some(
     ({ container }) => container.readinessProbe !== undefined || container.startupProbe !== undefined,

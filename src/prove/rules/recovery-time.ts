@@ -15,22 +15,23 @@ const MIN_SECONDS = 300;
 export const recoveryTime: StaticRule = {
   id,
   title: 'a database has time to recover before a probe kills it',
-  check: (subject) => runningContainers(subject).flatMap(({ container, path }) => {
-    const { name: engine = '', failsInRecovery } = engineOf(container) ?? {};
-    const fails = (each: Probe): boolean => failsInRecovery?.test(probeText(each, container)) ?? false;
-    const [field, probe] = killingProbe(container, fails);
-    if (probe === undefined || secondsOf(probe) >= MIN_SECONDS) return [];
-    return [
-      found(id, subject, [...path, field], {
-        severity: 'warning',
-        message: `the ${field} of container ${container.name} of StatefulSet ${subject.name} gives ${engine} ${secondsOf(probe)} seconds to recover`,
-        reason:
-          'it fails while the log is replayed: the kubelet kills the server in the middle, the replay starts again, and never ends',
-        advice:
-          'write a startupProbe with the same check, periodSeconds: 10 and failureThreshold: 360: that allows an hour, and the livenessProbe starts only after it',
-      }),
-    ];
-  }),
+  check: (subject) =>
+    runningContainers(subject).flatMap(({ container, path }) => {
+      const { name: engine = '', failsInRecovery } = engineOf(container) ?? {};
+      const fails = (each: Probe): boolean => failsInRecovery?.test(probeText(each, container)) ?? false;
+      const [field, probe] = killingProbe(container, fails);
+      if (probe === undefined || secondsOf(probe) >= MIN_SECONDS) return [];
+      return [
+        found(id, subject, [...path, field], {
+          severity: 'warning',
+          message: `the ${field} of container ${container.name} of StatefulSet ${subject.name} gives ${engine} ${secondsOf(probe)} seconds to recover`,
+          reason:
+            'it fails while the log is replayed: the kubelet kills the server in the middle, the replay starts again, and never ends',
+          advice:
+            'write a startupProbe with the same check, periodSeconds: 10 and failureThreshold: 360: that allows an hour, and the livenessProbe starts only after it',
+        }),
+      ];
+    }),
 };
 
 /**

@@ -50,7 +50,12 @@ export function refusedPods(subject: Subject): RefusedPods | undefined {
  * two rules need it.
  */
 const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
-  const { manifest, kubernetes: { version, gates }, profile, start } = subject;
+  const {
+    manifest,
+    kubernetes: { version, gates },
+    profile,
+    start,
+  } = subject;
   const set = asJson(manifest.object);
   const pod = podName(subject, 0);
   const asked = claimsOfPod(set, start).map((claim, index) => {
@@ -74,11 +79,11 @@ const tryToCreate = perObject((subject: Subject): Attempt | undefined => {
   return error === undefined
     ? undefined
     : {
-      error,
-      path: fieldInSet(causes[0].field, subject),
-      claims,
-      events: [...events, podEvent(subject, 'create', pod, error)],
-    };
+        error,
+        path: fieldInSet(causes[0].field, subject),
+        claims,
+        events: [...events, podEvent(subject, 'create', pod, error)],
+      };
 });
 
 /** The most characters of a label value. */
@@ -100,7 +105,10 @@ const isAccepted = ({ manifest, kubernetes, name }: Subject): boolean =>
 function fieldInSet(field: string, { claims }: Subject): string[] {
   if (field === 'spec.subdomain') return ['spec', 'serviceName'];
   if (field === 'spec.hostname' || /^metadata\.(?!finalizers)/.test(field)) return ['metadata', 'name'];
-  return setFieldSteps(`spec.template.${field}`, claims.map(({ name }) => name));
+  return setFieldSteps(
+    `spec.template.${field}`,
+    claims.map(({ name }) => name),
+  );
 }
 
 function diagnosticOf({ name, manifest, kubernetes: { version } }: Subject, { error, path }: Attempt): Diagnostic {
@@ -132,16 +140,18 @@ function timelineFrom(subject: Subject, { events, claims }: Attempt): Timeline {
   const made = subject.claims
     .map(({ name, storageClass }): ClaimLine => ({ name: `${name}-${podName(subject, 0)}`, storageClass, ...waiting }))
     .filter(({ name }) => claims.includes(name));
-  return timelineOf(subject, 'bootstrap', start, [{
-    index: 0,
-    actor: 'statefulset-controller',
-    action: [...claims.map((claim) => `create ${claim}`), `cannot create ${podName(subject, 0)}`].join(', '),
-    watch: [],
-    events,
-    claims: made,
-    dns: [],
-    rollout: subject.onDelete ? [] : [`Waiting for ${subject.replicas} pods to be ready...`],
-    note: 'every try fails like this one',
-    after: { ...start, claims: made, revisions: [{ name: revision, revision: 1, image: subject.image }] },
-  }]);
+  return timelineOf(subject, 'bootstrap', start, [
+    {
+      index: 0,
+      actor: 'statefulset-controller',
+      action: [...claims.map((claim) => `create ${claim}`), `cannot create ${podName(subject, 0)}`].join(', '),
+      watch: [],
+      events,
+      claims: made,
+      dns: [],
+      rollout: subject.onDelete ? [] : [`Waiting for ${subject.replicas} pods to be ready...`],
+      note: 'every try fails like this one',
+      after: { ...start, claims: made, revisions: [{ name: revision, revision: 1, image: subject.image }] },
+    },
+  ]);
 }

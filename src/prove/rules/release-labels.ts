@@ -10,6 +10,8 @@ const WHOLE_VERSION = /(?:^|[-_v])\d+\.\d+\.\d+(?![.\d])/;
 /** The keys of the labels that have the version of a release. */
 export const releaseLabels = (labels: Labels): string[] =>
   Object.entries(labels)
-    .filter(([key, value]) =>
-      key === 'app.kubernetes.io/version' || (CHANGING.test(key) ? VERSION : WHOLE_VERSION).test(value))
+    .filter(
+      ([key, value]) =>
+        key === 'app.kubernetes.io/version' || (CHANGING.test(key) ? VERSION : WHOLE_VERSION).test(value),
+    )
     .map(([key]) => key);

@@ -13,7 +13,10 @@ const id = 'hygiene/renewed-certificates';
 /** Annotations of controllers that restart pods when a Secret changes. */
 const RESTARTS = /reloader\.stakater\.com\/|wave\.pusher\.com\/update-on-config-change/;
 
-interface Use extends Placed { readonly secret: string; readonly isSubPath: boolean }
+interface Use extends Placed {
+  readonly secret: string;
+  readonly isSubPath: boolean;
+}
 
 /** Only for Secrets of a Certificate of cert-manager among the files: others may never be renewed. */
 export const renewedCertificates: StaticRule = {
@@ -21,32 +24,42 @@ export const renewedCertificates: StaticRule = {
   title: 'a renewed certificate reaches the server',
   aboutService: true,
   check: (subject, manifests) => {
-    const uses = usesOf(subject)
-      .filter(({ secret }) => makerOfSecret(manifests, subject.namespace, secret)?.kind === 'Certificate');
+    const uses = usesOf(subject).filter(
+      ({ secret }) => makerOfSecret(manifests, subject.namespace, secret)?.kind === 'Certificate',
+    );
     const { metadata, spec } = subject.manifest.object;
     const annotations = Object.keys({ ...metadata.annotations, ...spec.template.metadata?.annotations });
     if (annotations.some((name) => RESTARTS.test(name))) return [];
     return [...new Set(uses.map(({ secret }) => secret))].flatMap((secret) => {
       const same = uses.filter((use) => use.secret === secret);
       const why = whyOld(subject, manifests, same);
-      return why === undefined ? [] : [found(id, subject, [...same[0].path, 'volumeMounts'], {
-        severity: 'warning',
-        message: `StatefulSet ${subject.name} keeps its old certificate when cert-manager renews Secret ${secret}: ${why}`,
-        reason: 'unless the pods restart in between, the old one expires, and clients refuse the server',
-        advice: `restart the pods when the Secret changes: with Reloader, write annotations: {secret.reloader.stakater.com/reload: ${secret}} in the set`,
-      })];
+      return why === undefined
+        ? []
+        : [
+            found(id, subject, [...same[0].path, 'volumeMounts'], {
+              severity: 'warning',
+              message: `StatefulSet ${subject.name} keeps its old certificate when cert-manager renews Secret ${secret}: ${why}`,
+              reason: 'unless the pods restart in between, the old one expires, and clients refuse the server',
+              advice: `restart the pods when the Secret changes: with Reloader, write annotations: {secret.reloader.stakater.com/reload: ${secret}} in the set`,
+            }),
+          ];
     });
   },
 };
 
 /** The mounts of Secrets. */
-const usesOf = (subject: Subject): Use[] => containersOf(subject).flatMap((placed) =>
-  (placed.container.volumeMounts ?? []).flatMap(({ name, subPath = '' }) => {
-    const source = configIn(subject, name) ?? {};
-    return [text(source, 'secretName'), ...list(source, 'sources').map((each) => text(object(each, 'secret'), 'name'))]
-      .filter((secret) => secret !== '')
-      .map((secret) => ({ ...placed, secret, isSubPath: subPath !== '' }));
-  }));
+const usesOf = (subject: Subject): Use[] =>
+  containersOf(subject).flatMap((placed) =>
+    (placed.container.volumeMounts ?? []).flatMap(({ name, subPath = '' }) => {
+      const source = configIn(subject, name) ?? {};
+      return [
+        text(source, 'secretName'),
+        ...list(source, 'sources').map((each) => text(object(each, 'secret'), 'name')),
+      ]
+        .filter((secret) => secret !== '')
+        .map((secret) => ({ ...placed, secret, isSubPath: subPath !== '' }));
+    }),
+  );
 
 function whyOld(subject: Subject, manifests: Manifests, uses: readonly Use[]): string | undefined {
   const running = uses.filter((use) => runningContainers(subject).some(({ container }) => container === use.container));
@@ -58,5 +71,7 @@ function whyOld(subject: Subject, manifests: Manifests, uses: readonly Use[]): s
   const { name, reloadCertificates: reload } = engineOf(following[0].container) ?? {};
   if (reload === undefined) return undefined;
   const { text: all, isWhole } = podText(subject, manifests);
-  return !isWhole || reload.matches.test(all) ? undefined : `${name} reads the files again only after ${reload.command}`;
+  return !isWhole || reload.matches.test(all)
+    ? undefined
+    : `${name} reads the files again only after ${reload.command}`;
 }

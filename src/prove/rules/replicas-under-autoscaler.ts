@@ -24,27 +24,27 @@ export const replicasUnderAutoscaler: StaticRule = {
       // A hook may remove the member from its cluster; its content is not examined.
       ...(engine !== undefined
         ? [
-          {
-            rule: id,
-            severity: 'warning' as const,
-            message: `HorizontalPodAutoscaler ${autoscaler.name} takes members of ${engine.name} away from StatefulSet ${subject.name}, and nothing takes them out of the cluster first`,
-            reason:
+            {
+              rule: id,
+              severity: 'warning' as const,
+              message: `HorizontalPodAutoscaler ${autoscaler.name} takes members of ${engine.name} away from StatefulSet ${subject.name}, and nothing takes them out of the cluster first`,
+              reason:
                 'the others still count on the deleted member, and the next of its name comes back with its old data',
-            advice: `remove the autoscaler, and do this before scaling down: ${engine.leave}`,
-            where: autoscaler.at('spec', 'maxReplicas'),
-          },
-        ]
+              advice: `remove the autoscaler, and do this before scaling down: ${engine.leave}`,
+              where: autoscaler.at('spec', 'maxReplicas'),
+            },
+          ]
         : []),
       ...(isWritten
         ? [
-          found(id, subject, ['spec', 'replicas'], {
-            severity: 'warning' as const,
-            message: `StatefulSet ${subject.name} has replicas: ${String(written)}, and HorizontalPodAutoscaler ${autoscaler.name} sets them too`,
-            reason:
+            found(id, subject, ['spec', 'replicas'], {
+              severity: 'warning' as const,
+              message: `StatefulSet ${subject.name} has replicas: ${String(written)}, and HorizontalPodAutoscaler ${autoscaler.name} sets them too`,
+              reason:
                 'each time the manifest is applied, the set goes back to its number, and pods of higher ordinals are removed',
-            advice: 'leave replicas out of the manifest',
-          }),
-        ]
+              advice: 'leave replicas out of the manifest',
+            }),
+          ]
         : []),
     ];
   },

@@ -34,7 +34,8 @@ export const replication: StaticRule = {
       found(id, subject, ['spec', 'replicas'], {
         severity: 'warning',
         message: `the ${subject.replicas} replicas of StatefulSet ${subject.name} are separate ${engine.name} servers behind one Service, ${service.name}`,
-        reason: 'nothing in the files sets up replication: each has data of its own, and each connection may reach another one',
+        reason:
+          'nothing in the files sets up replication: each has data of its own, and each connection may reach another one',
         advice: 'write replicas: 1, or configure replication',
       }),
     ];

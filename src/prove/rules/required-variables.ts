@@ -12,22 +12,26 @@ export const requiredVariables: StaticRule = {
   id,
   title: 'the image has the variables that it needs on an empty volume',
   aboutStart: true,
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap((server) => {
-    const { container, path, facts, start, settings } = server;
-    if (start !== 'entry point' || !settings.isWhole || isPrepared(subject, container, 'data')) return [];
-    return (facts?.requires ?? []).filter((row) => isMissing(row, server)).map(({ oneOf: [name], value, error }) => {
-      const key = name.toLowerCase().replaceAll('_', '-');
-      const source = value === undefined
-        ? `valueFrom: {secretKeyRef: {name: ${subject.name}, key: ${key}}}`
-        : `value: ${JSON.stringify(value)}`;
-      return found(id, subject, [...path, 'env'], {
-        severity: 'warning',
-        message: `${container.image} in StatefulSet ${subject.name} does not start on an empty volume without ${name}`,
-        reason: `it ends with: ${error}`,
-        advice: `write env: [{name: ${name}, ${source}}]`,
-      });
-    });
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap((server) => {
+      const { container, path, facts, start, settings } = server;
+      if (start !== 'entry point' || !settings.isWhole || isPrepared(subject, container, 'data')) return [];
+      return (facts?.requires ?? [])
+        .filter((row) => isMissing(row, server))
+        .map(({ oneOf: [name], value, error }) => {
+          const key = name.toLowerCase().replaceAll('_', '-');
+          const source =
+            value === undefined
+              ? `valueFrom: {secretKeyRef: {name: ${subject.name}, key: ${key}}}`
+              : `value: ${JSON.stringify(value)}`;
+          return found(id, subject, [...path, 'env'], {
+            severity: 'warning',
+            message: `${container.image} in StatefulSet ${subject.name} does not start on an empty volume without ${name}`,
+            reason: `it ends with: ${error}`,
+            advice: `write env: [{name: ${name}, ${source}}]`,
+          });
+        });
+    }),
 };
 
 /** An empty value, `no` and `false` do not count. One that the files do not show does. */

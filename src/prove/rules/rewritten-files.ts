@@ -13,12 +13,13 @@ export const rewrittenFiles: StaticRule = {
   id,
   title: 'no file that the server rewrites is mounted from a ConfigMap or Secret',
   aboutStart: true,
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap((server) => {
-    // A configuration that is not given may make the entry point leave its folder alone.
-    const written = server.start === 'entry point' ? folders(subject, server) : [];
-    const [finding] = [...namedFiles(subject, server), ...written.filter(() => podText(subject, manifests).isWhole)];
-    return finding === undefined ? [] : [found(id, subject, [...server.path, 'volumeMounts'], finding)];
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap((server) => {
+      // A configuration that is not given may make the entry point leave its folder alone.
+      const written = server.start === 'entry point' ? folders(subject, server) : [];
+      const [finding] = [...namedFiles(subject, server), ...written.filter(() => podText(subject, manifests).isWhole)];
+      return finding === undefined ? [] : [found(id, subject, [...server.path, 'volumeMounts'], finding)];
+    }),
 };
 
 const adviceFor = (folder: string, { name }: Mount): string =>
@@ -30,12 +31,14 @@ const namedFiles = (subject: Subject, { container, engine, start, settings }: Se
     const path = pattern.exec(settings.command)?.[0];
     const mount = path === undefined ? undefined : mountOf(container.volumeMounts ?? [], path);
     if (path === undefined || mount === undefined || configIn(subject, mount.name) === undefined) return [];
-    return [{
-      severity: start === 'script' ? 'warning' : 'error',
-      message: `${engine.name} in StatefulSet ${subject.name} rewrites ${path}, and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
-      reason: why,
-      advice: adviceFor(path.slice(0, path.lastIndexOf('/')), mount),
-    }];
+    return [
+      {
+        severity: start === 'script' ? 'warning' : 'error',
+        message: `${engine.name} in StatefulSet ${subject.name} rewrites ${path}, and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
+        reason: why,
+        advice: adviceFor(path.slice(0, path.lastIndexOf('/')), mount),
+      },
+    ];
   });
 
 /** Folders in which the entry point changes files. */
@@ -44,10 +47,14 @@ const folders = (subject: Subject, server: Server): Finding[] =>
     const mounts = server.container.volumeMounts ?? [];
     const below = changesAll ? mounts.filter(({ mountPath }) => isIn(mountPath, path)) : [];
     const mount = [mountOf(mounts, path), ...below].find((each) => each && configIn(subject, each.name));
-    return mount === undefined ? [] : [{
-      severity: 'warning',
-      message: `${server.container.image} in StatefulSet ${subject.name} writes ${what} to ${path}, and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
-      reason: 'it ends with "Read-only file system"',
-      advice: `${adviceFor(path, mount)}${hasFiles ? ', after those of the image' : ''}`,
-    }];
+    return mount === undefined
+      ? []
+      : [
+          {
+            severity: 'warning',
+            message: `${server.container.image} in StatefulSet ${subject.name} writes ${what} to ${path}, and volume ${mount.name} is read-only, as all ConfigMaps and Secrets are`,
+            reason: 'it ends with "Read-only file system"',
+            advice: `${adviceFor(path, mount)}${hasFiles ? ', after those of the image' : ''}`,
+          },
+        ];
   });

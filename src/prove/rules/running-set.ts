@@ -10,7 +10,8 @@ export const IF_RUNNING = {
   /** The field cannot be changed. */
   orphan: 'if it already runs, kubectl delete statefulset --cascade=orphan first, which keeps pods and claims',
   /** Neither the template nor the claims can be changed, and they hold nothing. */
-  pending: 'if it is already applied, kubectl delete statefulset --cascade=orphan first, and its Pending claims and pods',
+  pending:
+    'if it is already applied, kubectl delete statefulset --cascade=orphan first, and its Pending claims and pods',
   /** The pods get other claims. */
   move: 'if it already runs, dump the data first, and restore them into a new set',
 } as const;

@@ -2,9 +2,48 @@
 
 /** Programs that handle text and files. kubectl connects to the API server, and to no host in its arguments. */
 const HANDLES_TEXT = new Set([
-  'echo', 'printf', 'cat', 'tee', 'sed', 'awk', 'grep', 'tr', 'cut', 'head', 'tail', 'jq', 'yq', 'envsubst', 'base64',
-  'cp', 'mv', 'rm', 'ln', 'ls', 'mkdir', 'touch', 'chmod', 'chown', 'cd', 'set', 'sleep', 'date', 'seq', 'hostname',
-  'test', '[', '[[', 'true', 'exit', 'for', 'done', 'fi', 'esac', '}', 'kubectl', 'oc',
+  'echo',
+  'printf',
+  'cat',
+  'tee',
+  'sed',
+  'awk',
+  'grep',
+  'tr',
+  'cut',
+  'head',
+  'tail',
+  'jq',
+  'yq',
+  'envsubst',
+  'base64',
+  'cp',
+  'mv',
+  'rm',
+  'ln',
+  'ls',
+  'mkdir',
+  'touch',
+  'chmod',
+  'chown',
+  'cd',
+  'set',
+  'sleep',
+  'date',
+  'seq',
+  'hostname',
+  'test',
+  '[',
+  '[[',
+  'true',
+  'exit',
+  'for',
+  'done',
+  'fi',
+  'esac',
+  '}',
+  'kubectl',
+  'oc',
 ]);
 
 const SHELL = /^(?:\S*\/)?(?:ba|da|a|z)?sh(?:\s+(?:-\w+|pipefail))*\s+-\w*c\w*\s/;
@@ -22,14 +61,16 @@ const ASSIGNMENT = /^(export\s+|local\s+)?(\w+)=("[^"]*"|'[^']*'|\S*)$/;
 export function activeCommands(commandLine: string): string[] {
   const script = commandLine.replace(SHELL, '').replace(HERE_DOCUMENT, '$2').replace(COMMENT, '');
   const inner = [...script.matchAll(SUBSTITUTION)].map(([, modern, old]) => modern ?? old);
-  const commands = [script.replace(SUBSTITUTION, ''), ...inner].flatMap((text) => text.match(COMMAND) ?? [])
+  const commands = [script.replace(SUBSTITUTION, ''), ...inner]
+    .flatMap((text) => text.match(COMMAND) ?? [])
     .map((command) => command.trim().replace(KEYWORDS, ''));
   const assignments = commands.map((command) => ASSIGNMENT.exec(command)).filter((found) => found !== null);
   const values = new Map(assignments.map(([, , name, value]) => [name, value]));
   const active = commands
     .filter((command) => command !== '' && !ASSIGNMENT.test(command))
-    .filter((command) => !HANDLES_TEXT.has(command.split(/\s/, 1)[0].split('/').at(-1)!)
-      || command.includes('/dev/tcp/'))
+    .filter(
+      (command) => !HANDLES_TEXT.has(command.split(/\s/, 1)[0].split('/').at(-1)!) || command.includes('/dev/tcp/'),
+    )
     .map((command) => command.replace(/\$\{?(\w+)\}?/g, (written, name: string) => values.get(name) ?? written));
   const exported = assignments.filter(([, keyword]) => keyword?.startsWith('export')).map(([whole]) => whole);
   return active.length === 0 ? [] : [...active, ...exported];

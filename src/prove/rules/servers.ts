@@ -29,13 +29,19 @@ export function serversOf(subject: Subject, manifests: Manifests): Server[] {
     const settings = settingsIn(subject, manifests, container);
     return [{ container, path, engine, facts: imageFactsOf(container), start: startOf(container, engine), settings }];
   });
-  return all.filter((server) => server.start !== 'script' || namesServer(server) ||
-    server === all.find(({ engine }) => engine === server.engine) &&
-    !all.some(({ engine, start }) => engine === server.engine && start !== 'script'));
+  return all.filter(
+    (server) =>
+      server.start !== 'script' ||
+      namesServer(server) ||
+      (server === all.find(({ engine }) => engine === server.engine) &&
+        !all.some(({ engine, start }) => engine === server.engine && start !== 'script')),
+  );
 }
 
 /** The folders beside the data that a server writes to with its settings. */
 export const writtenFolders = ({ facts, start, settings }: Server): WrittenFolder[] =>
-  (facts?.writes ?? []).filter(({ movedBy, hasFiles }) =>
-    // It is the entry point that changes the files of the image.
-    settingOf(settings, movedBy) === undefined && (start === 'entry point' || hasFiles !== true));
+  (facts?.writes ?? []).filter(
+    ({ movedBy, hasFiles }) =>
+      // It is the entry point that changes the files of the image.
+      settingOf(settings, movedBy) === undefined && (start === 'entry point' || hasFiles !== true),
+  );

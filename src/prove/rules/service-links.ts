@@ -13,19 +13,22 @@ const id = 'hygiene/service-links';
 const isLinked = ({ spec: { type, clusterIP } }: Service): boolean => clusterIP !== 'None' && type !== 'ExternalName';
 
 /** The names of Services by the variable that each adds to pods: `KAFKA_PORT` for Service kafka. */
-const servicesByVariable = perObject(({ services }: Manifests) =>
-  new Map(
-    services
-      .filter(({ object }) => isLinked(object))
-      .map(({ name }) => [`${name.toUpperCase().replaceAll('-', '_')}_PORT`, name]),
-  ),
+const servicesByVariable = perObject(
+  ({ services }: Manifests) =>
+    new Map(
+      services
+        .filter(({ object }) => isLinked(object))
+        .map(({ name }) => [`${name.toUpperCase().replaceAll('-', '_')}_PORT`, name]),
+    ),
 );
 
 /** A script that uses such a variable as a port number, perhaps with a default: `${DB_PORT:-5432}`. */
 const PORT_VARIABLE = /\$\((\w+_PORT)\)|\$\{(\w+_PORT)(?::?-\d+)?\}|\$(\w+_PORT)\b/g;
 
 const portVariablesIn = ({ command = [], args = [] }: Container): string[] =>
-  [...[...command, ...args].join('\n').matchAll(PORT_VARIABLE)].map(([, typed, braced, plain]) => typed ?? braced ?? plain);
+  [...[...command, ...args].join('\n').matchAll(PORT_VARIABLE)].map(
+    ([, typed, braced, plain]) => typed ?? braced ?? plain,
+  );
 
 /**
  * For each Service of the namespace, a pod gets a variable such as KAFKA_PORT=tcp://10.0.0.1:9092, unless the container
@@ -39,8 +42,9 @@ export const serviceLinks: StaticRule = {
     const services = servicesByVariable(nearby(manifests, subject.namespace));
     return containersOf(subject).flatMap(({ container }) => {
       const { env = [], image = '' } = container;
-      const refused = (engineOf(container)?.refusedVariables ?? [])
-        .filter((each) => each.image.test(image) && !env.some(({ name }) => name === each.unless));
+      const refused = (engineOf(container)?.refusedVariables ?? []).filter(
+        (each) => each.image.test(image) && !env.some(({ name }) => name === each.unless),
+      );
       const used = new Set([...refused.map(({ name }) => name), ...portVariablesIn(container)]);
       return [...used].flatMap((variable): Diagnostic[] => {
         const service = services.get(variable);

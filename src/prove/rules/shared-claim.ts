@@ -26,14 +26,15 @@ const SHARED = ['persistentVolumeClaim', 'nfs', 'cephfs', 'glusterfs', 'azureFil
 export const sharedClaim: StaticRule = {
   id,
   title: 'a claim that all replicas share can be mounted by all of them',
-  check: (subject, manifests) => (podOf(subject).volumes ?? []).flatMap((volume, index) => {
-    // A claim template replaces a volume of the same name (stateful_set_utils.go:updateStorage).
-    if (subject.claims.some((claim) => claim.name === volume.name)) return [];
-    const finding = problemOf(subject, manifests, volume);
-    const kind = SHARED.find((each) => volume[each] !== undefined) ?? 'hostPath';
-    const path = kind === 'persistentVolumeClaim' ? [kind, 'claimName'] : [kind];
-    return finding === undefined ? [] : [found(id, subject, [...POD, 'volumes', index, ...path], finding)];
-  }),
+  check: (subject, manifests) =>
+    (podOf(subject).volumes ?? []).flatMap((volume, index) => {
+      // A claim template replaces a volume of the same name (stateful_set_utils.go:updateStorage).
+      if (subject.claims.some((claim) => claim.name === volume.name)) return [];
+      const finding = problemOf(subject, manifests, volume);
+      const kind = SHARED.find((each) => volume[each] !== undefined) ?? 'hostPath';
+      const path = kind === 'persistentVolumeClaim' ? [kind, 'claimName'] : [kind];
+      return finding === undefined ? [] : [found(id, subject, [...POD, 'volumes', index, ...path], finding)];
+    }),
 };
 
 function problemOf(
@@ -83,8 +84,12 @@ function withoutVolume(subject: Subject, claim: ManifestObject<PersistentVolumeC
   return {
     severity: 'error',
     message: `PersistentVolumeClaim ${claim.name}, which the pods of StatefulSet ${subject.name} mount, never gets a volume`,
-    reason: refusal?.why ?? 'no PersistentVolume in the files has its class, size and access modes, and no provisioner makes one',
-    advice: refusal?.instead ?? 'write a PersistentVolume with the same storageClassName, at least its size, and its accessModes',
+    reason:
+      refusal?.why ??
+      'no PersistentVolume in the files has its class, size and access modes, and no provisioner makes one',
+    advice:
+      refusal?.instead ??
+      'write a PersistentVolume with the same storageClassName, at least its size, and its accessModes',
   };
 }
 

@@ -15,17 +15,22 @@ const FOLDER = '/dev/shm';
 export const sharedMemory: StaticRule = {
   id,
   title: 'a server that is tuned for large queries has more than 64 MiB in /dev/shm',
-  check: (subject, manifests) => serversOf(subject, manifests).flatMap(({ container, path, engine, settings }) => {
-    const { sharedMemory: fact } = engine;
-    if (fact === undefined || !holds(fact, settings.everything)) return [];
-    if (mountOf(container.volumeMounts ?? [], FOLDER) !== undefined) return [];
-    if (asJson(podOf(subject)).hostIPC === true) return [];
-    const large = settingsAbove(settings, fact.above);
-    return large.length === 0 ? [] : [found(id, subject, [...path, 'volumeMounts'], {
-      severity: 'warning',
-      message: `${engine.name} in StatefulSet ${subject.name} has 64 MiB of shared memory in ${FOLDER}, which is little for ${inProse(large)}`,
-      reason: fact.why,
-      advice: `write volumes: [{name: shm, emptyDir: {medium: Memory}}], and volumeMounts: [{name: shm, mountPath: ${FOLDER}}]`,
-    })];
-  }),
+  check: (subject, manifests) =>
+    serversOf(subject, manifests).flatMap(({ container, path, engine, settings }) => {
+      const { sharedMemory: fact } = engine;
+      if (fact === undefined || !holds(fact, settings.everything)) return [];
+      if (mountOf(container.volumeMounts ?? [], FOLDER) !== undefined) return [];
+      if (asJson(podOf(subject)).hostIPC === true) return [];
+      const large = settingsAbove(settings, fact.above);
+      return large.length === 0
+        ? []
+        : [
+            found(id, subject, [...path, 'volumeMounts'], {
+              severity: 'warning',
+              message: `${engine.name} in StatefulSet ${subject.name} has 64 MiB of shared memory in ${FOLDER}, which is little for ${inProse(large)}`,
+              reason: fact.why,
+              advice: `write volumes: [{name: shm, emptyDir: {medium: Memory}}], and volumeMounts: [{name: shm, mountPath: ${FOLDER}}]`,
+            }),
+          ];
+    }),
 };

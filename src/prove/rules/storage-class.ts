@@ -22,13 +22,13 @@ export const storageClass: StaticRule = {
       known.includes(asked)
         ? []
         : [
-          found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec', 'storageClassName'], {
-            severity: 'question',
-            message: `StorageClass ${asked}, which the claims ${name} of StatefulSet ${subject.name} name, is not among the files given, and ${given.join(', ')} ${given.length === 1 ? 'is' : 'are'}`,
-            reason: 'the claims of a class that does not exist stay Pending, and the pods with them',
-            advice: `give the file that contains it too, or, ${ifRunning('move', `write storageClassName: ${given[0]}`)}`,
-          }),
-        ],
+            found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec', 'storageClassName'], {
+              severity: 'question',
+              message: `StorageClass ${asked}, which the claims ${name} of StatefulSet ${subject.name} name, is not among the files given, and ${given.join(', ')} ${given.length === 1 ? 'is' : 'are'}`,
+              reason: 'the claims of a class that does not exist stay Pending, and the pods with them',
+              advice: `give the file that contains it too, or, ${ifRunning('move', `write storageClassName: ${given[0]}`)}`,
+            }),
+          ],
     );
   },
 };

@@ -16,14 +16,16 @@ export const substitution = podRule({
     const damaged = [pods.written, ...mountedConfigMaps(pods, manifests)].find(({ scriptDamage }) => scriptDamage);
     if (damaged?.scriptDamage === undefined) return [];
     const { expression, isUnparsable, isOfLibrary } = damaged.scriptDamage;
-    return [{
-      rule: id,
-      severity: 'error',
-      message: `postBuild of Flux ${isUnparsable ? 'cannot parse' : 'replaces'} ${expression} in a script of ${damaged.kind} ${damaged.name}`,
-      reason: 'Flux then applies nothing of the Kustomization, or the pods get another script than is written',
-      advice: isOfLibrary ? 'synthesize with cdk8s-stateful 1.3.0 or later' : `write $${expression}, or ${DISABLE}`,
-      where: damaged.at(),
-    }];
+    return [
+      {
+        rule: id,
+        severity: 'error',
+        message: `postBuild of Flux ${isUnparsable ? 'cannot parse' : 'replaces'} ${expression} in a script of ${damaged.kind} ${damaged.name}`,
+        reason: 'Flux then applies nothing of the Kustomization, or the pods get another script than is written',
+        advice: isOfLibrary ? 'synthesize with cdk8s-stateful 1.3.0 or later' : `write $${expression}, or ${DISABLE}`,
+        where: damaged.at(),
+      },
+    ];
   },
 });
 

@@ -31,25 +31,34 @@ export const syncOrder: StaticRule = {
   title: 'no hook or sync wave waits for something that is applied after it',
   aboutStart: true,
   check: (subject, manifests) => [
-    ...neededBy(subject, manifests).filter((needed) => isBefore(subject.manifest, needed))
+    ...neededBy(subject, manifests)
+      .filter((needed) => isBefore(subject.manifest, needed))
       .map((late) => deadlock(subject.manifest, late, late)),
-    ...waitingFor(subject, manifests)
-      .map((early) => ({ ...deadlock(early, subject.manifest, early), ...ifNeeded(early, subject, manifests) })),
+    ...waitingFor(subject, manifests).map((early) => ({
+      ...deadlock(early, subject.manifest, early),
+      ...ifNeeded(early, subject, manifests),
+    })),
   ],
 };
 
 /** A Job that makes a ConfigMap or a Secret of the pods cannot move behind them. */
 function ifNeeded(job: WrittenObject, subject: Subject, manifests: Manifests): Pick<Diagnostic, 'advice'> {
   const pod = object(object(object(job.raw, 'spec'), 'template'), 'spec');
-  const script = [...list(pod, 'initContainers'), ...list(pod, 'containers')].map(containerIn).map(commandLine)
+  const script = [...list(pod, 'initContainers'), ...list(pod, 'containers')]
+    .map(containerIn)
+    .map(commandLine)
     .join(' ');
   const words = new Set(/\bkubectl\b/.test(script) ? script.split(/[^\w.-]+/) : []);
-  const made = configsNamedBy(subject).find(({ kind, name }) =>
-    words.has(name) && configNamed(manifests, subject.namespace, kind, name) === undefined);
-  return made === undefined ? {} : {
-    advice: `split Job ${job.name}: keep the part that makes ${made.kind} ${made.name},`
-      + ' and connect in a Job after the set',
-  };
+  const made = configsNamedBy(subject).find(
+    ({ kind, name }) => words.has(name) && configNamed(manifests, subject.namespace, kind, name) === undefined,
+  );
+  return made === undefined
+    ? {}
+    : {
+        advice:
+          `split Job ${job.name}: keep the part that makes ${made.kind} ${made.name},` +
+          ' and connect in a Job after the set',
+      };
 }
 
 const named = (each: WrittenObject): string => {
@@ -61,10 +70,14 @@ const named = (each: WrittenObject): string => {
 function deadlock(early: WrittenObject, late: WrittenObject, moved: WrittenObject): Diagnostic {
   const [{ phase, hook }, other] = [stepOf(moved)!, stepOf(moved === early ? late : early)!];
   const later = hook?.[0] === HELM_HOOK ? 'post-install' : 'PostSync';
-  const advice = phase === other.phase ? `write ${WAVE}: "${other.wave}" in ${moved.kind} ${moved.name}`
-    : hook === undefined ? `give ${moved.kind} ${moved.name} the hook of the set`
-      : moved === early && moved.kind === 'Job' ? `write ${later} instead of ${hook[1]} in Job ${moved.name}`
-        : `leave ${hook[0]} out of ${moved.kind} ${moved.name}`;
+  const advice =
+    phase === other.phase
+      ? `write ${WAVE}: "${other.wave}" in ${moved.kind} ${moved.name}`
+      : hook === undefined
+        ? `give ${moved.kind} ${moved.name} the hook of the set`
+        : moved === early && moved.kind === 'Job'
+          ? `write ${later} instead of ${hook[1]} in Job ${moved.name}`
+          : `leave ${hook[0]} out of ${moved.kind} ${moved.name}`;
   return {
     rule: id,
     severity: 'warning',
@@ -85,19 +98,30 @@ function neededBy(subject: Subject, manifests: Manifests): WrittenObject[] {
   const near = nearby(manifests, namespace);
   const pod = podOf(subject);
   const account = text(asJson(pod), 'serviceAccountName');
-  const used = (pod.initContainers ?? [])
-    .flatMap((each) => servicesUsed(textsFor(each, { set, manifests }), near.services));
-  const behind = used.flatMap(({ object: { spec } }) => [...near.statefulSets, ...deployments(near)].filter(({ raw }) =>
-    serviceSelects(spec.selector, labelsIn(field(raw, 'spec', 'template', 'metadata', 'labels')))));
-  return [...new Set([
-    ...configsNamedBy(subject).flatMap(({ kind, name }) =>
-      configNamed(manifests, namespace, kind, name) ??
-        (kind === 'Secret' ? makerOfSecret(manifests, namespace, name) : undefined) ?? []),
-    ...account === '' ? [] : serviceAccounts(near).filter(({ name }) => name === account),
-    ...namedClaims(subject, manifests),
-    ...manifests.storageClasses.filter(({ name }) => subject.claims.some(({ storageClass }) => storageClass === name)),
-    ...behind,
-  ])];
+  const used = (pod.initContainers ?? []).flatMap((each) =>
+    servicesUsed(textsFor(each, { set, manifests }), near.services),
+  );
+  const behind = used.flatMap(({ object: { spec } }) =>
+    [...near.statefulSets, ...deployments(near)].filter(({ raw }) =>
+      serviceSelects(spec.selector, labelsIn(field(raw, 'spec', 'template', 'metadata', 'labels'))),
+    ),
+  );
+  return [
+    ...new Set([
+      ...configsNamedBy(subject).flatMap(
+        ({ kind, name }) =>
+          configNamed(manifests, namespace, kind, name) ??
+          (kind === 'Secret' ? makerOfSecret(manifests, namespace, name) : undefined) ??
+          [],
+      ),
+      ...(account === '' ? [] : serviceAccounts(near).filter(({ name }) => name === account)),
+      ...namedClaims(subject, manifests),
+      ...manifests.storageClasses.filter(({ name }) =>
+        subject.claims.some(({ storageClass }) => storageClass === name),
+      ),
+      ...behind,
+    ]),
+  ];
 }
 
 /** Earlier Jobs that connect to the set, and earlier claims that are bound only once a pod uses them. */
@@ -106,17 +130,23 @@ function waitingFor(subject: Subject, manifests: Manifests): WrittenObject[] {
   const services = servicesSelecting(subject, manifests);
   const connects = ({ raw }: WrittenObject): boolean => {
     const pod = object(object(object(raw, 'spec'), 'template'), 'spec');
-    return [...list(pod, 'initContainers'), ...list(pod, 'containers')]
-      .some((each) => servicesUsed(textsFor(containerIn(each), { set, manifests }), services).length > 0);
+    return [...list(pod, 'initContainers'), ...list(pod, 'containers')].some(
+      (each) => servicesUsed(textsFor(containerIn(each), { set, manifests }), services).length > 0,
+    );
   };
-  const waitsForPod = (asked?: string): boolean => subject.cluster.storageClasses
-    .some(({ name, volumeBindingMode }) => name === asked && volumeBindingMode === 'WaitForFirstConsumer');
+  const waitsForPod = (asked?: string): boolean =>
+    subject.cluster.storageClasses.some(
+      ({ name, volumeBindingMode }) => name === asked && volumeBindingMode === 'WaitForFirstConsumer',
+    );
   return [
     ...jobs(nearby(manifests, subject.namespace)).filter((job) => isBefore(job, set) && connects(job)),
     // Helm does not wait for a claim that is a hook.
-    ...namedClaims(subject, manifests).filter((claim) => isBefore(claim, set) &&
-      stepOf(claim)!.hook?.[0] !== HELM_HOOK &&
-      waitsForPod(claim.object.spec.storageClassName)),
+    ...namedClaims(subject, manifests).filter(
+      (claim) =>
+        isBefore(claim, set) &&
+        stepOf(claim)!.hook?.[0] !== HELM_HOOK &&
+        waitsForPod(claim.object.spec.storageClassName),
+    ),
   ];
 }
 
@@ -125,7 +155,10 @@ const containerIn = (written: JsonObject): Container => ({
   name: '',
   command: texts(written, 'command'),
   args: texts(written, 'args'),
-  env: list(written, 'env')
-    .map((each) => ({ name: text(each, 'name'), value: text(each, 'value'), valueFrom: object(each, 'valueFrom') })),
+  env: list(written, 'env').map((each) => ({
+    name: text(each, 'name'),
+    value: text(each, 'value'),
+    valueFrom: object(each, 'valueFrom'),
+  })),
   ...{ envFrom: list(written, 'envFrom') },
 });

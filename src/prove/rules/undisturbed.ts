@@ -75,13 +75,15 @@ function samePods(subject: Subject, manifests: Manifests): Diagnostic[] {
       ];
     }
     if (ordinal !== String(Number(ordinal)) || Number(ordinal) < subject.start || Number(ordinal) >= end) return [];
-    return [found(id, subject, ['metadata', 'name'], {
-      severity: 'error',
-      message: `Pod ${pod.name} has the name of a pod of StatefulSet ${subject.name}`,
-      // stateful_pod_control.go:CreateStatefulPod returns AlreadyExists before it records an event.
-      reason: 'the controller cannot make its own, tries for ever, and records no event',
-      advice,
-    })];
+    return [
+      found(id, subject, ['metadata', 'name'], {
+        severity: 'error',
+        message: `Pod ${pod.name} has the name of a pod of StatefulSet ${subject.name}`,
+        // stateful_pod_control.go:CreateStatefulPod returns AlreadyExists before it records an event.
+        reason: 'the controller cannot make its own, tries for ever, and records no event',
+        advice,
+      }),
+    ];
   });
 }
 
@@ -113,7 +115,9 @@ function overlaps(subject: Subject, manifests: Manifests): Diagnostic[] {
   if (others.length === 0) return [];
   // Each controller takes only pods with the name of its set (stateful_set_utils.go:isMemberOf), as the shards of
   // several charts rely on.
-  const areShards = subject.autoscaler === undefined && !subject.sharesBudget &&
+  const areShards =
+    subject.autoscaler === undefined &&
+    !subject.sharesBudget &&
     others.every(({ kind, written }) => kind === 'StatefulSet' && isShard(subject, written));
   return [
     found(id, subject, ['spec', 'selector'], {
@@ -135,5 +139,7 @@ const named = ({ kind, name }: Workload): string => `${kind} ${name}`;
 
 function listed(others: readonly Workload[]): string {
   const [first, second, ...more] = others.map(named);
-  return more.length === 0 ? [first, second].filter(Boolean).join(' and ') : `${first}, ${second} and ${more.length} more`;
+  return more.length === 0
+    ? [first, second].filter(Boolean).join(' and ')
+    : `${first}, ${second} and ${more.length} more`;
 }

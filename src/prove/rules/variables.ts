@@ -17,15 +17,16 @@ export const variables: StaticRule = {
       environmentOf(container, { set: subject.manifest, manifests }).unexpanded.map((reference) => {
         const { index, name: used, definedAt } = reference;
         const { env = [] } = container;
-        const source = definedAt === undefined ? {} : env[definedAt].valueFrom ?? {};
+        const source = definedAt === undefined ? {} : (env[definedAt].valueFrom ?? {});
         const isName = MAKES_NAMES.test(text(object(source as JsonObject, 'fieldRef'), 'fieldPath'));
         return found(id, subject, [...path, 'env', index, 'value'], {
           severity: isName ? 'error' : 'warning',
           message: `$(${used}) is not replaced in ${env[index].name} of StatefulSet ${subject.name}: ${definedAt === undefined ? 'no variable has that name' : 'it is defined further down'}`,
           reason: 'the kubelet replaces a variable only if it is defined above the place where it is used',
-          advice: definedAt === undefined
-            ? `define ${used} above ${env[index].name}, or write $$(${used}) if the text is meant`
-            : `move ${used} above ${env[index].name}`,
+          advice:
+            definedAt === undefined
+              ? `define ${used} above ${env[index].name}, or write $$(${used}) if the text is meant`
+              : `move ${used} above ${env[index].name}`,
         });
       }),
     ),

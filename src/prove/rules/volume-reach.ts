@@ -21,7 +21,9 @@ export const volumeReach: StaticRule = {
     return classes.flatMap((class_, index) => {
       // Several templates with one class give one finding.
       const finding = class_ === undefined || classes.indexOf(class_) < index ? undefined : problemOf(subject, class_);
-      return finding === undefined ? [] : [found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec'], finding)];
+      return finding === undefined
+        ? []
+        : [found(id, subject, ['spec', 'volumeClaimTemplates', index, 'spec'], finding)];
     });
   },
 };
@@ -31,13 +33,16 @@ function problemOf(subject: Subject, class_: StorageClass): Finding | undefined 
   const { nodeName } = asJson(podOf(subject));
   // Existing claims, and volumes that are kept for a claim, need no scheduler.
   const { claims, volumes } = subject.cluster;
-  const isBound = claims.length > 0 || volumes.some(({ claim }) => claim !== undefined) ||
+  const isBound =
+    claims.length > 0 ||
+    volumes.some(({ claim }) => claim !== undefined) ||
     field(subject.manifest.raw, 'status', 'readyReplicas') !== undefined;
   if (nodeName && volumeBindingMode === 'WaitForFirstConsumer' && !isBound) {
     return {
       severity: 'error',
-      message: `new claims of StatefulSet ${subject.name} stay Pending: StorageClass ${name} waits for the scheduler,`
-        + ' and nodeName passes over it',
+      message:
+        `new claims of StatefulSet ${subject.name} stay Pending: StorageClass ${name} waits for the scheduler,` +
+        ' and nodeName passes over it',
       reason: 'with volumeBindingMode: WaitForFirstConsumer a volume is made only once the scheduler has chosen a node',
       advice: `write nodeSelector: {${HOSTNAME}: ${String(nodeName)}} instead of nodeName`,
     };
@@ -49,18 +54,24 @@ function problemOf(subject: Subject, class_: StorageClass): Finding | undefined 
       severity: 'warning',
       message: `the data of StatefulSet ${subject.name} stay on their nodes: ${provisioner} of class ${name} makes ${known.makesDisks ? 'disks' : 'folders'} there`,
       reason: 'a drained pod stays Pending until its node is back, and a node that is lost takes its data with it',
-      advice: ifRunning('move', 'name a storageClassName whose volumes follow their pods, or keep copies elsewhere and accept it with that reason'),
+      advice: ifRunning(
+        'move',
+        'name a storageClassName whose volumes follow their pods, or keep copies elsewhere and accept it with that reason',
+      ),
     };
   }
   // Where the nodes are known, placement/schedulable decides.
-  return volumeBindingMode === 'Immediate' && topologyKeys.length > 0 && subject.cluster.nodes === undefined &&
+  return volumeBindingMode === 'Immediate' &&
+    topologyKeys.length > 0 &&
+    subject.cluster.nodes === undefined &&
     choosesNodes(subject)
     ? {
-      severity: 'warning',
-      message: `StorageClass ${name} makes the volumes of StatefulSet ${subject.name} before its pods have nodes, perhaps where they cannot go`,
-      reason: 'with volumeBindingMode: Immediate a volume may be in a zone that its pod may not use: the pod stays Pending',
-      advice: waiting(name),
-    }
+        severity: 'warning',
+        message: `StorageClass ${name} makes the volumes of StatefulSet ${subject.name} before its pods have nodes, perhaps where they cannot go`,
+        reason:
+          'with volumeBindingMode: Immediate a volume may be in a zone that its pod may not use: the pod stays Pending',
+        advice: waiting(name),
+      }
     : undefined;
 }
 

@@ -50,7 +50,11 @@ const ADOPTS: { readonly [type: string]: (selector: Json | undefined) => LabelSe
  */
 const workloadsIn = perObject(({ statefulSets, others }: Manifests): Workload[] => {
   const sets = statefulSets.map((written): Workload => {
-    const { kind, name, object: { spec } } = written;
+    const {
+      kind,
+      name,
+      object: { spec },
+    } = written;
     return { kind, name, labels: spec.template.metadata?.labels ?? {}, replicas: spec.replicas, written };
   });
   const given = new Set([...statefulSets, ...others].map(({ kind, name }) => `${kind}/${name}`));

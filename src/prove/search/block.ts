@@ -35,7 +35,7 @@ export interface Block {
 /** The parts of a block in this memory. */
 export function blockIn(memory: Int32Array, { layout: { words } }: Model, monitors: readonly Monitor[]): Block {
   let used = 0;
-  const next = (length: number): Int32Array => memory.subarray(used, used += length);
+  const next = (length: number): Int32Array => memory.subarray(used, (used += length));
   const header = next(HEADER);
   const rows = next(BLOCK_STATES * words);
   const firstStates = next(firstStatesLength(monitors));

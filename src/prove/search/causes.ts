@@ -28,7 +28,14 @@ export const LEFT_BEHIND = 6;
 export const CLAIM_GONE = 7;
 
 export const CAUSES = [
-  WAITS, LOST_NODE, UNBOUND, UNSCHEDULABLE, UNDRAINED, UNRESOLVED, LEFT_BEHIND, CLAIM_GONE,
+  WAITS,
+  LOST_NODE,
+  UNBOUND,
+  UNSCHEDULABLE,
+  UNDRAINED,
+  UNRESOLVED,
+  LEFT_BEHIND,
+  CLAIM_GONE,
 ] as const;
 export type Cause = (typeof CAUSES)[number];
 

@@ -38,8 +38,11 @@ export function isConvergedRow({ problem, layout }: Model, rows: Int32Array, at:
 function isGone({ slots, claims }: Problem, value: (field: number) => number): boolean {
   const isLeft = (i: number): boolean => value(f.phase(i)) !== f.ABSENT;
   if (some(slots, (i) => isLeft(i) && value(f.podOwner(i)) !== f.ORPHAN)) return false;
-  return some(slots, isLeft) || value(f.WHEN_DELETED) === 0
-    || every(slots * claims, (k) => value(f.claim(k)) === f.CLAIM_ABSENT);
+  return (
+    some(slots, isLeft) ||
+    value(f.WHEN_DELETED) === 0 ||
+    every(slots * claims, (k) => value(f.claim(k)) === f.CLAIM_ABSENT)
+  );
 }
 
 /** Whether the spec cannot be met because pods of its template never become ready. Nothing is guaranteed then. */
@@ -48,9 +51,9 @@ export const isBroken = (search: Search, state: number): boolean =>
 
 export function isBrokenRow({ problem, layout }: Model, rows: Int32Array, at: number): boolean {
   const value = (field: number) => fieldOf(layout, rows, at, field);
-  if ((problem.brokenTemplates >>> value(f.TEMPLATE) & 1) === 1) return true;
+  if (((problem.brokenTemplates >>> value(f.TEMPLATE)) & 1) === 1) return true;
   // Below a partition, pods have the current revision, which must not be broken either.
-  return value(f.PARTITION) > 0 && (problem.brokenTemplates >>> value(f.CURRENT_REVISION) & 1) === 1;
+  return value(f.PARTITION) > 0 && ((problem.brokenTemplates >>> value(f.CURRENT_REVISION)) & 1) === 1;
 }
 
 /** Whether the predicate holds for all indices below a count. */

@@ -94,9 +94,8 @@ export function explore(problem: Problem, monitors: readonly Monitor[], options:
   const skips = !options.keepEdges && !mergesBudgets(problem);
   insertWaiting(found, 0, false);
   // The steps that a state can skip depend on those of the states before it.
-  const shared = skips || !options.openQueue
-    ? undefined
-    : sharedSteps(model, monitors, found, firstStates, options.openQueue);
+  const shared =
+    skips || !options.openQueue ? undefined : sharedSteps(model, monitors, found, firstStates, options.openQueue);
 
   const levels = [0];
   let transitions = 0;
@@ -111,10 +110,14 @@ export function explore(problem: Problem, monitors: readonly Monitor[], options:
     let expanded = from;
     let levelEnd = Math.min(to, found.states);
     while (expanded < Math.min(to, found.states) && found.states < maxStates && !options.stop?.()) {
-      if (expanded === levelEnd) { levels.push(expanded); levelEnd = Math.min(to, found.states); }
+      if (expanded === levelEnd) {
+        levels.push(expanded);
+        levelEnd = Math.min(to, found.states);
+      }
       const first = expanded;
       const last = Math.min(first + MOST_STATES_OF_A_BATCH, levelEnd);
-      const end = shared?.take(first, last, Math.min(to, found.states), only) ??
+      const end =
+        shared?.take(first, last, Math.min(to, found.states), only) ??
         takeSteps(model, rowsAt(found), first, last, { observe, skips, only });
       full = !reserveStates(found, waiting());
       if (full) break;

@@ -21,7 +21,10 @@ function completes(search: Search): boolean {
 }
 
 /** A search, and its stuck states (liveness.ts), which only a complete graph can tell. */
-interface Searched { readonly search: Search; readonly stuck: ReadonlyMap<Cause, number> }
+interface Searched {
+  readonly search: Search;
+  readonly stuck: ReadonlyMap<Cause, number>;
+}
 
 function searched(problem: Problem, monitors: readonly Monitor[], options: ExploreOptions): Searched {
   const search = explore(problem, monitors, options);

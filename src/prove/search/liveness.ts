@@ -37,7 +37,8 @@ function cycles(search: Search): Iterable<number[]> {
   for (let s = 0; s < search.states; s++) {
     if (size[of[s]] === 1) continue;
     const list = members.get(of[s]);
-    if (list) list.push(s); else members.set(of[s], [s]);
+    if (list) list.push(s);
+    else members.set(of[s], [s]);
   }
   return members.values();
 }

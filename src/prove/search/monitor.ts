@@ -42,7 +42,9 @@ export const firstStatesLength = (monitors: readonly Monitor[]): number => exerc
  * @param offset added to the number of each state
  */
 export function observerOf(monitors: readonly Monitor[], first: FirstStates, offset = 0): Observer {
-  const note = (at: number, state: number): void => { if (first[at] < 0) first[at] = offset + state; };
+  const note = (at: number, state: number): void => {
+    if (first[at] < 0) first[at] = offset + state;
+  };
   return (label, state, isTaken) => {
     if (isTaken) note(actorOf(label), state);
     for (let m = 0; m < monitors.length; m++) {
@@ -66,7 +68,7 @@ export interface Findings {
 
 export function findingsIn(first: FirstStates, monitors: readonly Monitor[]): Findings {
   return {
-    actors: first.subarray(0, ACTORS).reduce((bits, state, actor) => state < 0 ? bits : bits | 1 << actor, 0),
+    actors: first.subarray(0, ACTORS).reduce((bits, state, actor) => (state < 0 ? bits : bits | (1 << actor)), 0),
     exercised: monitors.map((_, m) => first[exercisedAt(m)] >= 0),
     violations: Int32Array.from(monitors, (_, m) => first[violatedAt(m)]),
   };

@@ -63,7 +63,11 @@ function levelOf({ levels }: Search, state: number): number {
 
 /** The first state of the level before with a step to this one. */
 function firstBefore(search: Search, level: number, state: number): number {
-  const { levels, rows, layout: { words } } = search;
+  const {
+    levels,
+    rows,
+    layout: { words },
+  } = search;
   for (let s = levels[level - 1]; s < levels[level]; s++) {
     learnedSuccessorsOf(search, rows, s * words);
     for (let i = 0; i < successors(); i++) if (isAt(successorRows(), i * words, rows, state * words, words)) return s;

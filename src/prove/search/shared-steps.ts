@@ -70,15 +70,16 @@ export function sharedSteps(
     const block = blockIn(memory, model, monitors);
     expandBlock(block, model, monitors, addressOf(block.header[FIRST]));
   };
-  const append = (first: number, count: number, only: number): boolean => queue!.append((memory) => {
-    const block = blockIn(memory, model, monitors);
-    block.header[FIRST] = first;
-    block.header[COUNT] = count;
-    block.header[ONLY] = only;
-    block.header[IS_WHOLE] = 0;
-    block.rows.set(numbers().subarray(addressOf(first) >> 2, addressOf(first + count) >> 2));
-    blocks.push(block);
-  });
+  const append = (first: number, count: number, only: number): boolean =>
+    queue!.append((memory) => {
+      const block = blockIn(memory, model, monitors);
+      block.header[FIRST] = first;
+      block.header[COUNT] = count;
+      block.header[ONLY] = only;
+      block.header[IS_WHOLE] = 0;
+      block.rows.set(numbers().subarray(addressOf(first) >> 2, addressOf(first + count) >> 2));
+      blocks.push(block);
+    });
   const close = (): void => {
     queue?.close();
     queue = undefined;

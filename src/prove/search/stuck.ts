@@ -7,7 +7,11 @@ import { problem } from '../../cluster/module-state';
 import { clear, read, successorLabels, successorRows, successors } from '../../cluster/row';
 import { stepsOfGroup } from '../../cluster/step';
 
-export interface FairStep { readonly from: number; readonly to: number; readonly label: number }
+export interface FairStep {
+  readonly from: number;
+  readonly to: number;
+  readonly label: number;
+}
 
 /** Everything reachable from one row by fair steps. State 0 is that row. */
 export interface FairGraph {
@@ -23,12 +27,16 @@ export function fairGraphFrom(model: Model, row: Int32Array, limit = Infinity): 
   const known = new Map([[row.join(), 0]]);
   for (let from = 0; from < rows.length; from++) {
     if (rows.length > limit) return undefined;
-    steps.push(stepsFrom(model, rows[from]).filter(({ label }) => isFair(actorOf(label))).map((step) => {
-      const key = step.row.join();
-      const to = known.get(key) ?? rows.push(step.row) - 1;
-      known.set(key, to);
-      return { from, to, label: step.label };
-    }));
+    steps.push(
+      stepsFrom(model, rows[from])
+        .filter(({ label }) => isFair(actorOf(label)))
+        .map((step) => {
+          const key = step.row.join();
+          const to = known.get(key) ?? rows.push(step.row) - 1;
+          known.set(key, to);
+          return { from, to, label: step.label };
+        }),
+    );
   }
   return { rows, steps };
 }

@@ -32,11 +32,7 @@ export function rowAfter(model: Model, row: Int32Array, write: () => void): Int3
 }
 
 /** All steps from a row, and whether each violates the monitor. */
-export function stepsFrom(
-  model: Model,
-  row: Int32Array,
-  monitor?: Monitor,
-): (Step & { readonly violates: boolean })[] {
+export function stepsFrom(model: Model, row: Int32Array, monitor?: Monitor): (Step & { readonly violates: boolean })[] {
   clear();
   successorsOf(model, row, 0);
   return Array.from({ length: successors() }, (_, index) => {

@@ -3,8 +3,17 @@ import { editAction, editOf } from './commands';
 import type { Scene } from './scene';
 import * as l from '../../cluster/label';
 import {
-  ADOPT_POD, CLAIM_IS_BEING_DELETED, CREATE_CLAIM, CREATE_POD, CREATE_REVISION, DELETE_POD, UPDATE_CLAIM,
-  UPDATE_REVISION, UPDATE_STATUS, kindOf, objectOfWrite,
+  ADOPT_POD,
+  CLAIM_IS_BEING_DELETED,
+  CREATE_CLAIM,
+  CREATE_POD,
+  CREATE_REVISION,
+  DELETE_POD,
+  UPDATE_CLAIM,
+  UPDATE_REVISION,
+  UPDATE_STATUS,
+  kindOf,
+  objectOfWrite,
 } from '../../cluster/write';
 
 // `timeline()` prints the texts of this file into users' snapshot tests, so they do not change.
@@ -44,21 +53,31 @@ export const ACTORS: { readonly [actor: number]: string } = {
 
 export const NOTHING_TO_DO = 'sync without a change';
 
-const list = (actions: readonly string[]): string => actions.length === 0 ? NOTHING_TO_DO : actions.join(', ');
+const list = (actions: readonly string[]): string => (actions.length === 0 ? NOTHING_TO_DO : actions.join(', '));
 
 function writeAction({ names }: Scene, made: number): string[] {
   const object = objectOfWrite(made);
   switch (kindOf(made)) {
-    case CREATE_CLAIM: return [`create ${names.claims(object).join(', ')}`];
-    case CREATE_POD: return [`create ${names.pod(object)}`];
-    case DELETE_POD: return [`delete ${names.pod(object)}`];
-    case ADOPT_POD: return [`adopt ${names.pod(object)}`];
-    case UPDATE_CLAIM: return [`set the owner of ${names.claims(object).join(', ')}`];
-    case UPDATE_STATUS: return ['update status'];
-    case CREATE_REVISION: return [`create ${names.revision(object)}`];
-    case UPDATE_REVISION: return [`renumber ${names.revision(object)}`];
-    case CLAIM_IS_BEING_DELETED: return [`cannot create ${names.pod(object)}: its claim is being deleted`];
-    default: return [];
+    case CREATE_CLAIM:
+      return [`create ${names.claims(object).join(', ')}`];
+    case CREATE_POD:
+      return [`create ${names.pod(object)}`];
+    case DELETE_POD:
+      return [`delete ${names.pod(object)}`];
+    case ADOPT_POD:
+      return [`adopt ${names.pod(object)}`];
+    case UPDATE_CLAIM:
+      return [`set the owner of ${names.claims(object).join(', ')}`];
+    case UPDATE_STATUS:
+      return ['update status'];
+    case CREATE_REVISION:
+      return [`create ${names.revision(object)}`];
+    case UPDATE_REVISION:
+      return [`renumber ${names.revision(object)}`];
+    case CLAIM_IS_BEING_DELETED:
+      return [`cannot create ${names.pod(object)}: its claim is being deleted`];
+    default:
+      return [];
   }
 }
 
@@ -116,10 +135,14 @@ export function actionOf(scene: Scene, label: number, made: readonly number[]): 
 
 function collectorAction({ subject, names }: Scene, object: number, choice: number): string {
   switch (choice) {
-    case l.COLLECTS_POD: return `delete ${names.pod(object)}: the owner is gone`;
-    case l.COLLECTS_SET: return `${subject.name} is gone: nothing is left that it owns`;
-    case l.LOOKS_AT_CLAIM: return `check the owner of ${names.claims(object).join(', ')}`;
-    default: return `delete ${names.claims(object).join(', ')}: the owner is gone`;
+    case l.COLLECTS_POD:
+      return `delete ${names.pod(object)}: the owner is gone`;
+    case l.COLLECTS_SET:
+      return `${subject.name} is gone: nothing is left that it owns`;
+    case l.LOOKS_AT_CLAIM:
+      return `check the owner of ${names.claims(object).join(', ')}`;
+    default:
+      return `delete ${names.claims(object).join(', ')}: the owner is gone`;
   }
 }
 

@@ -58,7 +58,7 @@ const CASCADE: { readonly [cascade: number]: string } = {
   [p.CASCADE_FOREGROUND]: ' --cascade=foreground',
 };
 
-const policyOf = (argument: number): string => argument === 1 ? 'Delete' : 'Retain';
+const policyOf = (argument: number): string => (argument === 1 ? 'Delete' : 'Retain');
 
 function argumentsOf({ subject, problem, names }: Scene, { kind, argument }: Edit): string {
   const set = `statefulset/${subject.name}`;

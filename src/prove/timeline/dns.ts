@@ -24,18 +24,16 @@ const knownLabels = perObject((_: Scene) => new Map<string, JsonObject>());
 
 /** Whether the Service selects the pod, by its template's labels and those from the controller. */
 function selectsPod(scene: Scene, state: Fields, { object }: Given, slot: number): boolean {
-  const { subject: { manifest, start, profile }, names } = scene;
+  const {
+    subject: { manifest, start, profile },
+    names,
+  } = scene;
   const template = state(f.revision(slot));
   const key = `${slot} ${template}`;
   const known = knownLabels(scene);
   const labels =
     known.get(key) ??
-    podLabelsOf(
-      asJson(manifest.object),
-      start + slot,
-      names.revision(template),
-      profile.labelsPodIndex,
-    );
+    podLabelsOf(asJson(manifest.object), start + slot, names.revision(template), profile.labelsPodIndex);
   known.set(key, labels);
   return serviceSelects(object.spec.selector, labels as { readonly [key: string]: string });
 }
@@ -64,14 +62,21 @@ const indexOf = perObject((services: readonly Given[]) => ({
  * The Services that concern a set's names: the governing one, and those that may select a pod of it. Cached, because
  * every step of every run needs them.
  */
-const servicesOf = perObject(({ services, manifest: { object: { spec } } }: Subject): readonly Given[] => {
-  const { places, byName, selecting } = indexOf(services);
-  const concerning = new Set([
-    ...(byName.get(spec.serviceName ?? '') ?? []),
-    ...selecting(spec.template.metadata?.labels),
-  ]);
-  return [...concerning].sort((a, b) => places.get(a)! - places.get(b)!);
-});
+const servicesOf = perObject(
+  ({
+    services,
+    manifest: {
+      object: { spec },
+    },
+  }: Subject): readonly Given[] => {
+    const { places, byName, selecting } = indexOf(services);
+    const concerning = new Set([
+      ...(byName.get(spec.serviceName ?? '') ?? []),
+      ...selecting(spec.template.metadata?.labels),
+    ]);
+    return [...concerning].sort((a, b) => places.get(a)! - places.get(b)!);
+  },
+);
 
 /**
  * A running pod has an endpoint; its address is published while it is ready and not terminating, or always
@@ -79,7 +84,7 @@ const servicesOf = perObject(({ services, manifest: { object: { spec } } }: Subj
  */
 function isAnswered(state: Fields, { object }: Given, slot: number): boolean {
   if (state(f.phase(slot)) !== f.RUNNING) return false;
-  return object.spec.publishNotReadyAddresses === true || state(f.ready(slot)) === 1 && state(f.deleting(slot)) === 0;
+  return object.spec.publishNotReadyAddresses === true || (state(f.ready(slot)) === 1 && state(f.deleting(slot)) === 0);
 }
 
 /**
@@ -92,7 +97,10 @@ function isAnswered(state: Fields, { object }: Given, slot: number): boolean {
  * below the others show the problem.
  */
 export function dnsIn(scene: Scene, state: Fields, addressOf: (slot: number) => string): DnsAnswer[] {
-  const { subject: { services, namespace, manifest }, names } = scene;
+  const {
+    subject: { services, namespace, manifest },
+    names,
+  } = scene;
   const { serviceName } = manifest.object.spec;
   const concerned = servicesOf(scene.subject);
   const isNamed = concerned.some(({ name }) => name === serviceName);
@@ -102,7 +110,7 @@ export function dnsIn(scene: Scene, state: Fields, addressOf: (slot: number) => 
     const selected = slotsOf(scene).filter((slot) => selectsPod(scene, state, service, slot));
     const governs = service.name === serviceName;
     // An ExternalName is an alias, not an address.
-    if (!governs && selected.length === 0 || service.object.spec.type === 'ExternalName') return [];
+    if ((!governs && selected.length === 0) || service.object.spec.type === 'ExternalName') return [];
     const name = `${service.name}.${namespace}.svc.cluster.local`;
     if (!isHeadless(service)) return [{ name, addresses: [clusterAddress(services, service)] }];
     const answered = selected.filter((slot) => isAnswered(state, service, slot));

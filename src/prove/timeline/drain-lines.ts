@@ -34,16 +34,17 @@ export const undrained = (scene: Scene, state: Fields): number[] =>
   state(f.DRAINING) === 0
     ? []
     : slotsOf(scene).filter(
-      (slot) =>
-        state(f.phase(slot)) !== f.ABSENT &&
+        (slot) =>
+          state(f.phase(slot)) !== f.ABSENT &&
           state(f.deleting(slot)) === 0 &&
           state(f.node(slot)) === state(f.DRAINING),
-    );
+      );
 
 /** The API server's answer to an eviction (pkg/registry/core/pod/storage/eviction.go). */
-export const answerTo = ({ problem }: Scene): string => problem.budget === SEVERAL_BUDGETS
-  ? 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
-  : 'Cannot evict pod as it would violate the pod\'s disruption budget.';
+export const answerTo = ({ problem }: Scene): string =>
+  problem.budget === SEVERAL_BUDGETS
+    ? 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.'
+    : "Cannot evict pod as it would violate the pod's disruption budget.";
 
 /**
  * The line of `kubectl drain` for a pod that cannot be evicted. It tries again after the status 429 of a budget, and

@@ -9,7 +9,7 @@ export type Verb = 'create' | 'update' | 'delete';
 
 const titled = (verb: string): string => verb[0].toUpperCase() + verb.slice(1);
 
-const wordFor = (verb: Verb, { profile }: Source): string => profile.eventsBeginWithCapital ? titled(verb) : verb;
+const wordFor = (verb: Verb, { profile }: Source): string => (profile.eventsBeginWithCapital ? titled(verb) : verb);
 
 function ofSet({ name }: Source, verb: Verb, message: string, error: string | undefined): EventLine {
   const object = `statefulset/${name}`;

@@ -1,16 +1,36 @@
 import type { EventLine } from '.';
 import { aggregated, claimEvent, podEvent, startedEvents, unhealthyEvent } from './event-texts';
 import {
-  assignedEvent, attachedEvents, evictedEvent, multiAttachEvents, nodeNotReadyEvents, podNotReadyEvent, rescaledEvent,
+  assignedEvent,
+  attachedEvents,
+  evictedEvent,
+  multiAttachEvents,
+  nodeNotReadyEvents,
+  podNotReadyEvent,
+  rescaledEvent,
 } from './node-event-texts';
 import { Fields, Scene, isBroken, slotsOf } from './scene';
 import * as f from '../../cluster/fields';
 import {
-  AUTOSCALER, FAULT_CRASHED, FAULT_REFUSED, FAULT_UNREADY, KUBELET_START, NODE_LIFECYCLE, SCHEDULER, TAINT_EVICTION,
-  actorOf, choiceOf, objectOf,
+  AUTOSCALER,
+  FAULT_CRASHED,
+  FAULT_REFUSED,
+  FAULT_UNREADY,
+  KUBELET_START,
+  NODE_LIFECYCLE,
+  SCHEDULER,
+  TAINT_EVICTION,
+  actorOf,
+  choiceOf,
+  objectOf,
 } from '../../cluster/label';
 import {
-  CLAIM_IS_BEING_DELETED, CREATE_CLAIM, CREATE_POD, DELETE_POD, kindOf, objectOfWrite,
+  CLAIM_IS_BEING_DELETED,
+  CREATE_CLAIM,
+  CREATE_POD,
+  DELETE_POD,
+  kindOf,
+  objectOfWrite,
 } from '../../cluster/write';
 
 /** A step: its label, the writes of a sync, and the states before and after. */
@@ -48,13 +68,13 @@ function controllerEvents({ subject, names }: Scene, made: number, refused: bool
         ...names.claims(slot).map((claim) => claimEvent(subject, 'create', claim, pod, error)),
         ...(refused
           ? [
-            podEvent(
-              subject,
-              'create',
-              pod,
-              aggregated(names.claims(slot).map((claim) => `failed to create PVC ${claim}: ${REFUSED}`)),
-            ),
-          ]
+              podEvent(
+                subject,
+                'create',
+                pod,
+                aggregated(names.claims(slot).map((claim) => `failed to create PVC ${claim}: ${REFUSED}`)),
+              ),
+            ]
           : []),
       ];
     case CREATE_POD:
@@ -117,7 +137,7 @@ function stepEvents(scene: Scene, { label, before, after, addressOf }: Taken): E
 function isHeld({ problem }: Scene, state: Fields, slot: number): boolean {
   const at = state(f.attached(slot));
   if (problem.placement.staticVolumes || at === 0 || at === state(f.node(slot))) return false;
-  return state(f.nodeState(at - 1)) !== f.NODE_READY || (state(f.leftover(slot)) >>> at - 1 & 1) === 1;
+  return state(f.nodeState(at - 1)) !== f.NODE_READY || ((state(f.leftover(slot)) >>> (at - 1)) & 1) === 1;
 }
 
 /** Whether the pod's node can send events. */

@@ -161,7 +161,11 @@ export interface Timeline {
 
 /** The timeline of a run, with its set, scenario and version. */
 export function timelineOf(
-  subject: Subject, scenario: string, start: Snapshot, steps: readonly TimelineStep[], troubles?: readonly Trouble[],
+  subject: Subject,
+  scenario: string,
+  start: Snapshot,
+  steps: readonly TimelineStep[],
+  troubles?: readonly Trouble[],
 ): Timeline {
   const { name, namespace, kubernetes } = subject;
   const run = {

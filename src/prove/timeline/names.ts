@@ -27,7 +27,7 @@ export function imagesOf(subject: Subject, count: number, broken: number, rolled
   const isAllBroken = broken === 2 ** count - 2;
   return Array.from({ length: count }, (_, t) => {
     if (t === 0) return subject.image;
-    if ((broken >>> t & 1) === 1) return (isAllBroken ? rolledOut : undefined) ?? `${repository}:broken`;
+    if (((broken >>> t) & 1) === 1) return (isAllBroken ? rolledOut : undefined) ?? `${repository}:broken`;
     return rolledOut ?? `${repository}:${broken === 0 ? 'next' : 'fixed'}`;
   });
 }

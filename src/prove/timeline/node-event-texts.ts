@@ -26,12 +26,16 @@ const volumeText = (before: string, volume: string, after: string): string =>
 
 /** The attach-detach controller's events, one for each volume (operation_generator.go:GenerateAttachVolumeFunc). */
 export function attachedEvents({ names }: Scene, slot: number): EventLine[] {
-  return names.volumes(slot).map((volume) => ofPod(
-    names.pod(slot),
-    'Normal',
-    'SuccessfulAttachVolume',
-    volumeText('AttachVolume.Attach succeeded', volume, ''),
-  ));
+  return names
+    .volumes(slot)
+    .map((volume) =>
+      ofPod(
+        names.pod(slot),
+        'Normal',
+        'SuccessfulAttachVolume',
+        volumeText('AttachVolume.Attach succeeded', volume, ''),
+      ),
+    );
 }
 
 /**
@@ -39,13 +43,12 @@ export function attachedEvents({ names }: Scene, slot: number): EventLine[] {
  * (attachdetach/reconciler/reconciler.go:reportMultiAttachError).
  */
 export function multiAttachEvents({ names }: Scene, slot: number): EventLine[] {
-  const why = 'Volume is already exclusively attached to one node and can\'t be attached to another';
-  return names.volumes(slot).map((volume) => ofPod(
-    names.pod(slot),
-    'Warning',
-    'FailedAttachVolume',
-    volumeText('Multi-Attach error', volume, why),
-  ));
+  const why = "Volume is already exclusively attached to one node and can't be attached to another";
+  return names
+    .volumes(slot)
+    .map((volume) =>
+      ofPod(names.pod(slot), 'Warning', 'FailedAttachVolume', volumeText('Multi-Attach error', volume, why)),
+    );
 }
 
 /** The node controller's event (controller/util/node/controller_utils.go:RecordNodeStatusChange). */
@@ -109,7 +112,9 @@ function metricOf(autoscaler: JsonObject): string {
 function selectorText(selector: JsonObject | undefined): string {
   if (selector === undefined) return 'nil';
   const labels = pairs(selector, 'matchLabels').map(([key, value]) => `${key}: ${value},`);
-  const requirements = list(selector, 'matchExpressions').map((each) =>
-    `LabelSelectorRequirement{Key:${text(each, 'key')},Operator:${text(each, 'operator')},Values:[${texts(each, 'values').join(' ')}],},`);
+  const requirements = list(selector, 'matchExpressions').map(
+    (each) =>
+      `LabelSelectorRequirement{Key:${text(each, 'key')},Operator:${text(each, 'operator')},Values:[${texts(each, 'values').join(' ')}],},`,
+  );
   return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${requirements.join('')}},}`;
 }

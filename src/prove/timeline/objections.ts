@@ -1,7 +1,17 @@
 import { type Scene, nodesOf } from './scene';
 import {
-  CORDONED, NOT_APART, NOT_LABELLED, NOT_SELECTED, NOT_SPREAD, NO_FREE_PORT, NO_VOLUME, insufficient, tainted,
-  volumeElsewhere, type Objection, wordingOf,
+  CORDONED,
+  NOT_APART,
+  NOT_LABELLED,
+  NOT_SELECTED,
+  NOT_SPREAD,
+  NO_FREE_PORT,
+  NO_VOLUME,
+  insufficient,
+  tainted,
+  volumeElsewhere,
+  type Objection,
+  wordingOf,
 } from './scheduling-texts';
 import * as f from '../../cluster/fields';
 import { BY_NODE, BY_ZONE } from '../../cluster/placement';
@@ -16,15 +26,19 @@ import type { Taint } from '../../environment/profile';
 /** A cordoned node has this taint as well as its flag, which is checked first. */
 const CORDON = 'node.kubernetes.io/unschedulable';
 
-interface OfNode extends Objection { readonly node: number }
+interface OfNode extends Objection {
+  readonly node: number;
+}
 
 /** Why each node rejects the pod of this ordinal, in a state at rest. */
 export function objectionsOf(scene: Scene, row: Int32Array, slot: number): OfNode[] {
   read(scene, row, 0);
-  return nodesOf(scene).filter((node) => get(f.nodeState(node)) !== f.NODE_GONE).flatMap((node) => {
-    const objection = objectionOf(scene, slot, node);
-    return objection === undefined ? [] : [{ ...objection, node }];
-  });
+  return nodesOf(scene)
+    .filter((node) => get(f.nodeState(node)) !== f.NODE_GONE)
+    .flatMap((node) => {
+      const objection = objectionOf(scene, slot, node);
+      return objection === undefined ? [] : [{ ...objection, node }];
+    });
 }
 
 /** In the order of the scheduler's filters. */
@@ -46,7 +60,7 @@ function objectionOf(scene: Scene, slot: number, node: number): Objection | unde
     (k) => !claimAllows(k, node),
   );
   if (claim !== undefined) return get(f.claim(claim)) === f.CLAIM_BOUND ? volumeElsewhere(wording) : NO_VOLUME;
-  if ((problem.placement.eligible >>> node & 1) === 0) return NOT_LABELLED;
+  if (((problem.placement.eligible >>> node) & 1) === 0) return NOT_LABELLED;
   if (problem.placement.spread.some((_, s) => !isSpread(node, s))) return NOT_SPREAD;
   return isApart(slot, node, BY_NODE) && isApart(slot, node, BY_ZONE) ? undefined : NOT_APART;
 }

@@ -17,12 +17,15 @@ export interface PodHistory {
 function statusWord(at: number, isDeleting: boolean, broken: boolean, backsOff: boolean, crashes: boolean): string {
   if (isDeleting) return 'Terminating';
   switch (at) {
-    case f.PENDING: return 'Pending';
+    case f.PENDING:
+      return 'Pending';
     case f.SCHEDULED:
       if (crashes && broken) return backsOff ? 'CrashLoopBackOff' : 'Error';
       return backsOff ? 'ImagePullBackOff' : broken ? 'ErrImagePull' : 'ContainerCreating';
-    case f.RUNNING: return 'Running';
-    default: return 'Error';
+    case f.RUNNING:
+      return 'Running';
+    default:
+      return 'Error';
   }
 }
 

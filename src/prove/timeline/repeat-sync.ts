@@ -1,11 +1,24 @@
 import {
-  FAULT_INTERRUPTED, FAULT_REFUSED, MISSES_REVISION, POD_HAS_CHANGED, STATUS_CONFLICTS, actorOf, choiceOf,
+  FAULT_INTERRUPTED,
+  FAULT_REFUSED,
+  MISSES_REVISION,
+  POD_HAS_CHANGED,
+  STATUS_CONFLICTS,
+  actorOf,
+  choiceOf,
 } from '../../cluster/label';
 import type { Model } from '../../cluster/model';
 import { begin, read, write, writes } from '../../cluster/row';
 import { sync } from '../../cluster/statefulset';
 import {
-  ANY, CONFLICT, EVERY_WRITE, FAILED, UPDATE_STATUS, kindOf, objectOfWrite, withErrors,
+  ANY,
+  CONFLICT,
+  EVERY_WRITE,
+  FAILED,
+  UPDATE_STATUS,
+  kindOf,
+  objectOfWrite,
+  withErrors,
 } from '../../cluster/write';
 
 interface Sync {

@@ -2,9 +2,18 @@ import { versionIn } from '../../kubernetes/version';
 
 /** The filters of the scheduler, in their order (scheduler/apis/config/v1/default_plugins.go:getDefaultPlugins). */
 export const FILTERS = [
-  'cordon', 'taint', 'selector', 'port', 'room', 'volume', 'free volume', 'spread label', 'spread', 'apart',
+  'cordon',
+  'taint',
+  'selector',
+  'port',
+  'room',
+  'volume',
+  'free volume',
+  'spread label',
+  'spread',
+  'apart',
 ] as const;
-export type Filter = typeof FILTERS[number];
+export type Filter = (typeof FILTERS)[number];
 
 /** Why the scheduler rejects a node: the first filter that fails, which may give several reasons. */
 export interface Objection {
@@ -41,12 +50,13 @@ const whilePodsAreThere = (filter: Filter, reason: string, meaning: string, look
 /** nodeunschedulable. */
 export const CORDONED = final('cordon', 'node(s) were unschedulable', 'cordoned', 'get nodes');
 /** tainttoleration. */
-export const tainted = ({ namesTaints }: Wording, key: string, value: string): Objection => final(
-  'taint',
-  namesTaints ? `node(s) had untolerated taint {${key}: ${value}}` : 'node(s) had untolerated taint(s)',
-  `tainted ${key}${value === '' ? '' : `=${value}`}, which the pod does not tolerate`,
-  NODES,
-);
+export const tainted = ({ namesTaints }: Wording, key: string, value: string): Objection =>
+  final(
+    'taint',
+    namesTaints ? `node(s) had untolerated taint {${key}: ${value}}` : 'node(s) had untolerated taint(s)',
+    `tainted ${key}${value === '' ? '' : `=${value}`}, which the pod does not tolerate`,
+    NODES,
+  );
 /** nodeaffinity. */
 export const NOT_SELECTED = final(
   'selector',
@@ -116,7 +126,10 @@ export const NOT_APART = whilePodsAreThere(
 function counted(reasons: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
-  return [...counts].map(([reason, count]) => `${count} ${reason}`).sort((a, b) => a < b ? -1 : 1).join(', ');
+  return [...counts]
+    .map(([reason, count]) => `${count} ${reason}`)
+    .sort((a, b) => (a < b ? -1 : 1))
+    .join(', ');
 }
 
 const noneOf = (nodes: number, why: string): string => `0/${nodes} nodes are available: ${why}.`;

@@ -7,9 +7,7 @@ import { Fields, Scene, isBroken, slotsOf } from './scene';
 import { kubectl } from '../../advice/kubectl';
 import * as f from '../../cluster/fields';
 import { canBeReady } from '../../cluster/kubelet';
-import {
-  NAMES_NEVER, READY_MAJORITY, READY_ORDINAL_0, READY_PEERS, READY_PREDECESSOR,
-} from '../../cluster/problem';
+import { NAMES_NEVER, READY_MAJORITY, READY_ORDINAL_0, READY_PEERS, READY_PREDECESSOR } from '../../cluster/problem';
 import { read } from '../../cluster/row';
 
 /** The problems that keep a set from meeting its spec, in a state at rest, with commands to investigate them. */
@@ -87,10 +85,14 @@ function ofPod(scene: Scene, state: Fields, row: Int32Array, slot: number): Trou
   const { names } = scene;
   const pod = names.pod(slot);
   const at = state(f.node(slot)) - 1;
-  const trouble = (problem: string, look: readonly string[], fix?: string): Trouble[] =>
-    [{ object: `pod/${pod}`, problem: `${pod} ${problem}`, look, ...fix === undefined ? {} : { fix } }];
+  const trouble = (problem: string, look: readonly string[], fix?: string): Trouble[] => [
+    { object: `pod/${pod}`, problem: `${pod} ${problem}`, look, ...(fix === undefined ? {} : { fix }) },
+  ];
   switch (state(f.phase(slot))) {
-    case f.ABSENT: case f.PENDING: case f.FAILED: return [];
+    case f.ABSENT:
+    case f.PENDING:
+    case f.FAILED:
+      return [];
   }
   if (at >= 0 && state(f.nodeState(at)) !== f.NODE_READY) {
     const fix = `kubectl taint nodes ${names.node(at)} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`;
@@ -131,11 +133,16 @@ function neededBy(scene: Scene, row: Int32Array, slot: number): string {
   const needs = (peers: string, why: string): string => `: it needs ${peers}${isUnnamed ? `, whose ${why}` : ''}`;
   const unnamed = `names do not resolve${problem.names === NAMES_NEVER ? '' : ' while they are not ready'}`;
   switch (problem.readiness) {
-    case READY_ORDINAL_0: return needs(names.pod(0), 'name does not resolve');
-    case READY_PREDECESSOR: return needs(names.pod(slot - 1), 'name does not resolve');
-    case READY_MAJORITY: return needs(`a majority of the ${subject.replicas} replicas`, unnamed);
-    case READY_PEERS: return needs('the peers of its last run', unnamed);
-    default: return '';
+    case READY_ORDINAL_0:
+      return needs(names.pod(0), 'name does not resolve');
+    case READY_PREDECESSOR:
+      return needs(names.pod(slot - 1), 'name does not resolve');
+    case READY_MAJORITY:
+      return needs(`a majority of the ${subject.replicas} replicas`, unnamed);
+    case READY_PEERS:
+      return needs('the peers of its last run', unnamed);
+    default:
+      return '';
   }
 }
 

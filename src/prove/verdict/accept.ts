@@ -21,13 +21,18 @@ export interface Judgement {
 }
 
 /** The accepted rules of a set with their reasons, and notes on unreadable lines of the annotation. */
-export function acceptedBy(subject: Subject, acceptances: readonly Acceptance[]): {
+export function acceptedBy(
+  subject: Subject,
+  acceptances: readonly Acceptance[],
+): {
   readonly reasons: ReadonlyMap<string, Accepted>;
   readonly notes: readonly string[];
 } {
-  const reasons = new Map(acceptances
-    .filter(({ set }) => isNamed(subject, set))
-    .map(({ rule, reason, where }): [string, Accepted] => [rule, { accepted: reason, acceptedAt: where }]));
+  const reasons = new Map(
+    acceptances
+      .filter(({ set }) => isNamed(subject, set))
+      .map(({ rule, reason, where }): [string, Accepted] => [rule, { accepted: reason, acceptedAt: where }]),
+  );
   const notes: string[] = [];
   for (const line of (subject.manifest.object.metadata.annotations?.[ACCEPT_ANNOTATION] ?? '')
     .split('\n')

@@ -10,17 +10,19 @@ import { type Cell, type SetReport, isOpen } from '../report';
  */
 export function exitCodeOf(diagnostics: readonly Diagnostic[], all: readonly SetReport[], failOn: FailOn): number {
   const sets = all.filter(({ aside }) => aside === undefined);
-  const unreadable = diagnostics.some(({ rule, severity }) => severity === 'error' && ![ADMITTED, REMOVED_API].includes(rule));
-  if (unreadable) return 2;
-  const isRefuted = (cell: Cell) => cell.verdict === 'INVALID' || (
-    cell.verdict === 'REFUTED' && cell.accepted === undefined && !cell.everySet && failsOn(failOn, cell.diagnostic)
+  const unreadable = diagnostics.some(
+    ({ rule, severity }) => severity === 'error' && ![ADMITTED, REMOVED_API].includes(rule),
   );
+  if (unreadable) return 2;
+  const isRefuted = (cell: Cell) =>
+    cell.verdict === 'INVALID' ||
+    (cell.verdict === 'REFUTED' && cell.accepted === undefined && !cell.everySet && failsOn(failOn, cell.diagnostic));
   const isFound = (diagnostic: Diagnostic) => failsOn(failOn, diagnostic);
   if (diagnostics.some(isFound) || sets.some((set) => set.diagnostics.some(isFound) || set.cells.some(isRefuted))) {
     return 1;
   }
   // Nothing is proved without a guarantee that applies to the set, or if a chart could not be rendered.
   const isPartial = diagnostics.some(({ rule }) => rule === NOT_RENDERED);
-  const isUndecided = ({ cells, onlyHygiene }: SetReport) => cells.length === 0 && !onlyHygiene || cells.some(isOpen);
+  const isUndecided = ({ cells, onlyHygiene }: SetReport) => (cells.length === 0 && !onlyHygiene) || cells.some(isOpen);
   return isPartial || sets.some(isUndecided) ? 3 : 0;
 }

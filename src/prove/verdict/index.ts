@@ -29,19 +29,19 @@ export const neverStarts = (
   { verdict, guarantee, scenario }: Pick<Decision['cell'], 'verdict' | 'guarantee' | 'scenario'>,
   { readiness: { model }, problem: { names } }: Pick<Traits, 'readiness' | 'problem'>,
 ): boolean =>
-  verdict === 'REFUTED' && (
-    scenario === 'placement' ||
-    guarantee === 'boot/completes' && model === READY_NEVER ||
-    guarantee === 'network/peers' && names === NAMES_NEVER
-  );
+  verdict === 'REFUTED' &&
+  (scenario === 'placement' ||
+    (guarantee === 'boot/completes' && model === READY_NEVER) ||
+    (guarantee === 'network/peers' && names === NAMES_NEVER));
 
 /** Explores all questions and decides them. */
 export function decide(set: Traits, explorer: SetExplorer): Decisions {
   const forAnyCount = [...windowCells(set, explorer), ...endsCells(set, explorer)];
   const forEveryCount = provedForEveryCount(forAnyCount);
-  const { decisions, notes } = set.replicas > mostModelledReplicas(set)
-    ? { decisions: notModelled(set, explorer, forEveryCount), notes: [] }
-    : scenarioDecisions(set, explorer, forEveryCount);
+  const { decisions, notes } =
+    set.replicas > mostModelledReplicas(set)
+      ? { decisions: notModelled(set, explorer, forEveryCount), notes: [] }
+      : scenarioDecisions(set, explorer, forEveryCount);
   return { decisions: [...forAnyCount, ...decisions], notes };
 }
 
@@ -57,7 +57,8 @@ function unplaceable(set: Traits, explorer: SetExplorer): Decision[] {
   const asksForEnds = promised(set, query).some(({ monitor }) => monitor === undefined);
   if (isAsked || !asksForEnds || PLACEMENT.excludes?.(set) !== undefined || isUnrestricted(set.placement, 0)) return [];
   const found = explorer.withQuery({ ...query, guarantees: GUARANTEES.map(({ id }) => id) }, (whole) =>
-    scenarioCells(PLACEMENT, exploreScenario(set, PLACEMENT, whole), set, whole));
+    scenarioCells(PLACEMENT, exploreScenario(set, PLACEMENT, whole), set, whole),
+  );
   return found.filter(({ cell }) => neverStarts(cell, set));
 }
 
@@ -67,7 +68,7 @@ const noteOn = ({ cell }: Decision): string => `nothing else is explored as long
 function exclusionNotes(scenario: Scenario, set: Traits, { scenarios }: RunQuery): string[] {
   const { name, concerns, excludes, tests } = scenario;
   const excluded = excludes?.(set);
-  if (excluded === undefined || concerns?.(set) === false && scenarios.length === SCENARIOS.length) return [];
+  if (excluded === undefined || (concerns?.(set) === false && scenarios.length === SCENARIOS.length)) return [];
   const isWhole = partsOf(scenario, set).length === 0;
   return [`${name} ${isWhole ? 'is left out' : `leaves out ${tests!.join(', ')}`}: ${excluded}`];
 }
@@ -89,7 +90,10 @@ function scenarioDecisions(set: Traits, explorer: SetExplorer, forEveryCount: Fo
 }
 
 function partDecisions(
-  part: Scenario, set: Traits, explorer: SetExplorer, forEveryCount: ForEveryCount,
+  part: Scenario,
+  set: Traits,
+  explorer: SetExplorer,
+  forEveryCount: ForEveryCount,
 ): readonly Decision[] {
   const { query } = explorer;
   if (!decidesAny(part, query)) return [];
@@ -97,8 +101,9 @@ function partDecisions(
   if (set.replicas > FIVE && testedIn(part, set, query).every(isProved)) return [];
   const explored = exploreScenario(set, part, explorer);
   // A proof for every replica count makes a bounded answer for these replicas irrelevant.
-  return scenarioCells(part, explored, set, explorer)
-    .filter(({ cell }) => cell.verdict !== 'BOUNDED' || !forEveryCount(cell.guarantee, explored.problem));
+  return scenarioCells(part, explored, set, explorer).filter(
+    ({ cell }) => cell.verdict !== 'BOUNDED' || !forEveryCount(cell.guarantee, explored.problem),
+  );
 }
 
 /** The set has more ordinals than a row holds: nothing is explored. */

@@ -74,7 +74,7 @@ function onlyForTheseReplicas(set: Traits, query: RunQuery): string[] {
   const reasons = new Map<string, string[]>();
   for (const guarantee of promised(set, query)) {
     const why = onlyTheseReplicas(set, guarantee);
-    if (why !== undefined) reasons.set(why, [...reasons.get(why) ?? [], guarantee.id]);
+    if (why !== undefined) reasons.set(why, [...(reasons.get(why) ?? []), guarantee.id]);
   }
   return [...reasons].map(([why, ids]) => `${ids.join(', ')}: not for every replica count, because ${why}`);
 }

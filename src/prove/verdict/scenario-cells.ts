@@ -95,7 +95,8 @@ interface PossibleRefutation {
 
 /** The counterexample with the fewest faults, and among those the shortest. */
 function simplest(
-  { scenario, explored: { set, problem, outcome }, explorer }: ExploredScenario, runOf: RunOf,
+  { scenario, explored: { set, problem, outcome }, explorer }: ExploredScenario,
+  runOf: RunOf,
 ): Pick<Refutation, 'problem' | 'run' | 'faults' | 'asleep'> {
   for (let faults = 0; faults < problem.faults; faults++) {
     const easier: Question = scenarioQuestion(set, scenario, explorer.query, faults);
@@ -135,9 +136,7 @@ function possibleRefutations(
   if (monitor !== undefined) {
     const tested = exercised.has(id);
     // An incomplete exploration may have missed the test.
-    return tested || cut
-      ? [{ guarantee, runOf: (outcome) => outcome.violations.get(id), tested, cause: WAITS }]
-      : [];
+    return tested || cut ? [{ guarantee, runOf: (outcome) => outcome.violations.get(id), tested, cause: WAITS }] : [];
   }
   if (!isShownIn(scenario, guarantee)) return [];
   const causes = causesFor(scenario, guarantee, guarantees).filter((cause) => stuck.has(cause));
@@ -158,7 +157,10 @@ function possibleRefutations(
 
 /** The decisions of a scenario about each guarantee that it tests. */
 export function scenarioCells(
-  scenario: Scenario, explored: Explored, original: Traits, explorer: SetExplorer,
+  scenario: Scenario,
+  explored: Explored,
+  original: Traits,
+  explorer: SetExplorer,
 ): Decision[] {
   const all: ExploredScenario = { scenario, explored, original, explorer };
   const guarantees = promised(explored.set, explorer.query);
@@ -168,7 +170,12 @@ export function scenarioCells(
 }
 
 function decisionOn(all: ExploredScenario, { guarantee, runOf, tested, cause }: PossibleRefutation): Decision {
-  const { scenario, original, explorer, explored: { set, problem, outcome, bounded, isOutOfMemory } } = all;
+  const {
+    scenario,
+    original,
+    explorer,
+    explored: { set, problem, outcome, bounded, isOutOfMemory },
+  } = all;
   const cell = {
     guarantee: guarantee.id,
     scenario: scenario.name,

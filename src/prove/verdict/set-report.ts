@@ -18,7 +18,15 @@ import { READINESS_MODELS } from '../../subject/readiness';
 import { type RunQuery, promised } from '../question';
 import { GUARANTEES } from '../question/guarantees';
 import { SCENARIOS } from '../question/scenarios';
-import { type Accepted, type AcceptedFinding, type Cell, type SetReport, STATIC, type Verdict, isOpen } from '../report';
+import {
+  type Accepted,
+  type AcceptedFinding,
+  type Cell,
+  type SetReport,
+  STATIC,
+  type Verdict,
+  isOpen,
+} from '../report';
 import { OBSTACLES, STATIC_RULES } from '../rules';
 import { dataFateOf } from '../rules/data-fate';
 import { serversOf } from '../rules/servers';
@@ -54,8 +62,8 @@ export function proveSet(
   );
 
   const isDecided = decidedRules(subject, query, cells, obstacle !== undefined);
-  const unused = unusedOf(reasons, (rule) => used.has(rule) || isRule(rule) && !isDecided(rule));
-  const remarks = [...notes, ...unknownReadiness(subject), ...unused, ...read.isShortened ? [FOR_TRIAL] : []];
+  const unused = unusedOf(reasons, (rule) => used.has(rule) || (isRule(rule) && !isDecided(rule)));
+  const remarks = [...notes, ...unknownReadiness(subject), ...unused, ...(read.isShortened ? [FOR_TRIAL] : [])];
   const report: SetReport = {
     name: subject.name,
     namespace: subject.namespace,
@@ -66,15 +74,15 @@ export function proveSet(
     cluster: subject.clusterText,
     verdict: obstacle !== undefined && worstOf(cells) === 'PROVED' ? 'REFUTED' : worstOf(cells),
     cells,
-    ...cells.length > 0 ? {} : { onlyHygiene: query.guarantees.length > 0 && query.guarantees.every(isHygiene) },
+    ...(cells.length > 0 ? {} : { onlyHygiene: query.guarantees.length > 0 && query.guarantees.every(isHygiene) }),
     diagnostics,
-    ...accepted.length === 0 ? {} : { accepted },
+    ...(accepted.length === 0 ? {} : { accepted }),
     notes: [...notes, ...caveats(subject), ...kinds.restrictions(subject), ...explored.notes, ...unused],
-    ...remarks.length === 0 ? {} : { remarks },
+    ...(remarks.length === 0 ? {} : { remarks }),
     internal: {
       notPromised: kinds.notPromised(subject),
       data: dataFateOf(subject, manifests),
-      ...subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided },
+      ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),
       ...preconditions(subject, manifests, query, read),
     },
   };
@@ -95,7 +103,7 @@ function preconditions(subject: Subject, manifests: Manifests, { guarantees }: R
   if (!rules.every((rule) => guarantees.includes(rule))) return {};
   const known = serversOf(subject, manifests).filter(({ facts, start }) => facts !== undefined && start !== 'script');
   const started = startedServerOf(subject, manifests);
-  return { preconditionsMet: [...new Set(known.map(({ engine }) => engine.name))], ...started && { started } };
+  return { preconditionsMet: [...new Set(known.map(({ engine }) => engine.name))], ...(started && { started }) };
 }
 
 interface Findings {
@@ -110,7 +118,10 @@ interface Findings {
 
 /** Step 1: the static rules. */
 function readManifests(
-  subject: Subject, manifests: Manifests, query: RunQuery, severities: Judgement['severities'] & object,
+  subject: Subject,
+  manifests: Manifests,
+  query: RunQuery,
+  severities: Judgement['severities'] & object,
 ): Findings {
   // Cached, because most obstacles are also static rules of the report.
   const check: Check = perObject((rule) => rule.check(subject, manifests));
@@ -138,8 +149,12 @@ function exploreScenarios(subject: Subject, query: RunQuery, kinds: Kinds): Expl
   return { cells: [...cells, ...vacuousCells(subject, cells, query)], notes, answers, questions };
 }
 
-const notExplored = ({ rule }: Diagnostic): Explored =>
-  ({ cells: [], notes: [`nothing is explored as long as ${rule} is refuted`], answers: [], questions: 0 });
+const notExplored = ({ rule }: Diagnostic): Explored => ({
+  cells: [],
+  notes: [`nothing is explored as long as ${rule} is refuted`],
+  answers: [],
+  questions: 0,
+});
 
 /** A single pod has no peers that look up its name or wait for its rollout: these rules matter once it has some. */
 const FOR_PEERS: readonly string[] = ['network/governing-service', 'rollout/converges', 'rollout/recovers'];
@@ -148,7 +163,10 @@ const FOR_PEERS: readonly string[] = ['network/governing-service', 'rollout/conv
 function forOnePod<T extends Pick<Findings, 'cells'>>(found: T): T {
   const isForPeers = ({ guarantee, diagnostic }: Cell): boolean =>
     FOR_PEERS.includes(guarantee) && diagnostic !== undefined && failsOn('avoidable', diagnostic);
-  return { ...found, cells: found.cells.map((cell) => isForPeers(cell) ? judgedCell(cell, { [cell.guarantee]: 'warning' }) : cell) };
+  return {
+    ...found,
+    cells: found.cells.map((cell) => (isForPeers(cell) ? judgedCell(cell, { [cell.guarantee]: 'warning' }) : cell)),
+  };
 }
 
 interface JudgedFindings extends Pick<SetReport, 'cells' | 'diagnostics'> {
@@ -178,7 +196,7 @@ function judgeFindings(
     diagnostics: read.diagnostics.filter(({ rule }) => !reasons.has(rule)),
     accepted,
     used: new Set([
-      ...cells.flatMap((cell) => cell.accepted === undefined ? [] : cell.guarantee),
+      ...cells.flatMap((cell) => (cell.accepted === undefined ? [] : cell.guarantee)),
       ...accepted.map(({ rule }) => rule),
     ]),
   };
@@ -189,10 +207,13 @@ function judgeFindings(
  * not reported as unused.
  */
 function decidedRules(
-  subject: Subject, query: RunQuery, cells: readonly Cell[], isBlocked: boolean,
+  subject: Subject,
+  query: RunQuery,
+  cells: readonly Cell[],
+  isBlocked: boolean,
 ): (rule: string) => boolean {
-  const isWhole = !isBlocked && query.scenarios.length === SCENARIOS.length &&
-    !cells.some((cell) => neverStarts(cell, subject));
+  const isWhole =
+    !isBlocked && query.scenarios.length === SCENARIOS.length && !cells.some((cell) => neverStarts(cell, subject));
   return (rule) =>
     isWhole && query.guarantees.includes(rule) && !cells.some((cell) => cell.guarantee === rule && isOpen(cell));
 }
@@ -202,7 +223,8 @@ const isRule = (id: string): boolean => [...GUARANTEES, ...STATIC_RULES].some((r
 /** Notes on acceptances of the annotation that match nothing. Others can be about several sets. */
 const unusedOf = (reasons: ReadonlyMap<string, Accepted>, isNeeded: (rule: string) => boolean): string[] =>
   [...reasons].flatMap(([rule, { accepted, acceptedAt }]) =>
-    acceptedAt !== undefined || isNeeded(rule) ? [] : [`nothing was found to accept for ${rule}: ${accepted}`]);
+    acceptedAt !== undefined || isNeeded(rule) ? [] : [`nothing was found to accept for ${rule}: ${accepted}`],
+  );
 
 /** The number of guarantees when none is selected. */
 const ALL_GUARANTEES = GUARANTEES.length + STATIC_RULES.length;
@@ -233,14 +255,14 @@ const unknownReadiness = ({ readiness: { unknown } }: Subject): string[] =>
   unknown === undefined
     ? []
     : [
-      `the annotation ${READINESS_ANNOTATION} is ${unknown}, which is none of ${READINESS_MODELS.join(', ')}: it is not used`,
-    ];
+        `the annotation ${READINESS_ANNOTATION} is ${unknown}, which is none of ${READINESS_MODELS.join(', ')}: it is not used`,
+      ];
 
 /** Limits of the answers that do not depend on an exploration. */
 function caveats(subject: Subject): string[] {
   const patch = patchNote(subject.kubernetes.version);
   return [
-    ...patch === undefined ? [] : [patch],
+    ...(patch === undefined ? [] : [patch]),
     ...subject.notDecided.map((what) => `not decided here: ${what}`),
     ...unknownReadiness(subject),
   ];
@@ -250,7 +272,7 @@ const WORST_FIRST: readonly Verdict[] = ['REFUTED', 'NOT MODELLED', 'BOUNDED', '
 
 /** Limits of the manifest and accepted findings do not affect the verdict, but stay in the report. */
 const counts = (cell: Cell): boolean =>
-  cell.verdict !== 'REFUTED' || cell.accepted === undefined && cell.severity === 'error';
+  cell.verdict !== 'REFUTED' || (cell.accepted === undefined && cell.severity === 'error');
 
 const worstOf = (cells: readonly Cell[]): Verdict =>
   WORST_FIRST.find((verdict) => cells.some((cell) => cell.verdict === verdict && counts(cell))) ?? 'PROVED';

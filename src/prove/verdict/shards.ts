@@ -39,14 +39,20 @@ export function merge(reports: readonly Report[]): Report {
     throw new RequestError(`shard ${nameOf(twice)} is there twice: name the report of each shard once`);
   }
   const sets = inPlace(shards, total);
-  const { shard: { unused = [] }, ...whole } = first;
+  const {
+    shard: { unused = [] },
+    ...whole
+  } = first;
   const isUnused = (each: Diagnostic): boolean =>
     shards.every(({ shard }) => shard.unused?.some((other) => JSON.stringify(other) === JSON.stringify(each)));
   const diagnostics = [...first.diagnostics, ...unused.filter(isUnused)];
   return {
     ...whole,
     diagnostics,
-    ...statisticsOf(shards.flatMap(({ shard }) => shard.shapes), shards.reduce((sum, { hits }) => sum + hits, 0)),
+    ...statisticsOf(
+      shards.flatMap(({ shard }) => shard.shapes),
+      shards.reduce((sum, { hits }) => sum + hits, 0),
+    ),
     sets,
     exitCode: exitCodeOf(diagnostics, sets, failOn),
   };
@@ -105,7 +111,7 @@ export function isInShard({ number, of }: Shard, expected: readonly (readonly Sh
   const kindOf = perObject((shapes: readonly Shape[]): number =>
     numberIn(kinds, shapes.map((shape) => numberIn(numbers, shapeText(shape))).join()),
   );
-  const shards = expected.map((shapes) => kindOf(shapes) % of + 1);
+  const shards = expected.map((shapes) => (kindOf(shapes) % of) + 1);
   return (set) => shards[set] === number;
 }
 

@@ -21,6 +21,8 @@ export function startedServerOf({ namespace, manifest }: Subject, manifests: Man
   });
   if (annotations[START_ANNOTATION] !== digest) return undefined;
   const engine = text(annotations, ENGINE_ANNOTATION);
-  const series = versionOf(container.image ?? '')?.slice(0, engine === 'postgresql' ? 1 : 2).join('.');
+  const series = versionOf(container.image ?? '')
+    ?.slice(0, engine === 'postgresql' ? 1 : 2)
+    .join('.');
   return STARTED.filter((server) => `${server.toLowerCase()}.`.startsWith(`${engine} ${series}.`)).at(-1);
 }

@@ -2,7 +2,14 @@ import { plural, thousands } from '../../base/format';
 import type { Outcome } from '../search';
 import type { Ends } from './every-count/ends';
 import {
-  CACHE, FAULT_CRASHED, FAULT_DELETED, FAULT_FAILED, FAULT_INTERRUPTED, FAULT_NODE_LOST, FAULT_REFUSED, FAULT_UNREADY,
+  CACHE,
+  FAULT_CRASHED,
+  FAULT_DELETED,
+  FAULT_FAILED,
+  FAULT_INTERRUPTED,
+  FAULT_NODE_LOST,
+  FAULT_REFUSED,
+  FAULT_UNREADY,
   NODE_RETURNED,
 } from '../../cluster/label';
 import { EDIT_DRAIN_ANY_NODE } from '../../cluster/problem';
@@ -24,9 +31,9 @@ const FAULT_NAMES: readonly (readonly [number, string])[] = [
 
 /** The witnesses of a scenario besides its guarantees, such as faults, a node that returned or a stale cache. */
 export const witnessNames = ({ faults, nodeFaults, staleCaches }: Problem): readonly (readonly [number, string])[] => [
-  ...faults === 0 ? [] : FAULT_NAMES.filter(([actor]) => actor !== FAULT_NODE_LOST || nodeFaults),
-  ...nodeFaults ? [[NODE_RETURNED, 'node returned'] as const] : [],
-  ...staleCaches ? [[CACHE, 'cache behind'] as const] : [],
+  ...(faults === 0 ? [] : FAULT_NAMES.filter(([actor]) => actor !== FAULT_NODE_LOST || nodeFaults)),
+  ...(nodeFaults ? [[NODE_RETURNED, 'node returned'] as const] : []),
+  ...(staleCaches ? [[CACHE, 'cache behind'] as const] : []),
 ];
 
 /** Whether an actor took a step in the exploration. */
@@ -74,8 +81,8 @@ export const statementForEveryEnd = (
 
 /** The assumptions about caches, fairness and placement. */
 const given = (set: Traits, { staleCaches, nodes }: Problem): string =>
-  `${staleCaches ? 'stale caches' : 'fresh caches'}, fair controllers and kubelets,`
-    + ` ${nodes ? set.clusterText : 'a node for every pod'}`;
+  `${staleCaches ? 'stale caches' : 'fresh caches'}, fair controllers and kubelets,` +
+  ` ${nodes ? set.clusterText : 'a node for every pod'}`;
 
 function drainsIn({ edits }: Problem): string {
   const count = edits.filter(({ kind }) => kind === EDIT_DRAIN_ANY_NODE).length;

@@ -39,7 +39,9 @@ function cellsOf(set: Traits, question: WindowQuestion, explorer: SetExplorer): 
 
 /** A refuted cell, with the run in its most readable form. */
 export const refuted = (
-  cell: Omit<UnrenderedRefutation['cell'], 'verdict'>, found: Refutation, { recall }: SetExplorer,
+  cell: Omit<UnrenderedRefutation['cell'], 'verdict'>,
+  found: Refutation,
+  { recall }: SetExplorer,
 ): UnrenderedRefutation => ({ cell: { ...cell, verdict: 'REFUTED' }, refutation: minimisedRefutation(found, recall) });
 
 /**

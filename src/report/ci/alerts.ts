@@ -49,7 +49,8 @@ export function alertsOf(report: Report, { failOn = 'avoidable' }: Pick<TextOpti
   const shown = harmless(report);
   const answers = sameSets(shown.sets, failOn);
   // Notes about parts that are left out ask for no change.
-  const besides = shown.diagnostics.map(findingOf)
+  const besides = shown.diagnostics
+    .map(findingOf)
     .filter((each) => each.diagnostic.rule !== LEFT_OUT || fails(each, failOn));
   const members = answers.flatMap((answer) => answer.members);
   const ofSets = members.flatMap(({ set, outcome: { failing, suggestions, accepted } }) => [
@@ -57,17 +58,19 @@ export function alertsOf(report: Report, { failOn = 'avoidable' }: Pick<TextOpti
     ...[...suggestions, ...accepted].map((finding) => ({ set, finding, isFailure: false })),
   ]);
   // Each place gets its finding once, however many overlays use the file.
-  const atPlaces = groupedBy(ofSets, ({ set, finding, isFailure }) => (
-    JSON.stringify([finding.diagnostic.where ?? set.where, wordsOf(set, finding), isFailure, finding.accepted])
-  ));
+  const atPlaces = groupedBy(ofSets, ({ set, finding, isFailure }) =>
+    JSON.stringify([finding.diagnostic.where ?? set.where, wordsOf(set, finding), isFailure, finding.accepted]),
+  );
   return {
     command: 'prove',
     version: shown.tool.version,
     alerts: worstFirst([
       ...besides.map((finding) => alertOf(finding, fails(finding, failOn))),
-      ...[...atPlaces.values()].map(([{ set, finding, isFailure }]) => (
-        { where: set.where, ...alertOf(finding, isFailure), set: nameOf(set) }
-      )),
+      ...[...atPlaces.values()].map(([{ set, finding, isFailure }]) => ({
+        where: set.where,
+        ...alertOf(finding, isFailure),
+        set: nameOf(set),
+      })),
     ]),
     undecided: answers.flatMap(({ set, outcome }) =>
       undecidedOf(outcome.open).map(({ names, why }) => `${nameOf(set)}: ${names.join(', ')}: ${why}`),
@@ -105,7 +108,9 @@ export function alertsOfPlan(plan: Plan): Alerts {
     command: 'plan',
     version: tool.version,
     alerts: worstFirst([
-      ...diagnostics.filter(({ rule }) => rule !== LEFT_OUT).map((each) => alertOf(findingOf(each), each.severity === 'error')),
+      ...diagnostics
+        .filter(({ rule }) => rule !== LEFT_OUT)
+        .map((each) => alertOf(findingOf(each), each.severity === 'error')),
       ...rowsOf(affectedBy(shown)).flatMap(alertsOfObject),
     ]),
     undecided: [],
@@ -157,9 +162,11 @@ export function placed(all: Alerts, fromRoot: (file: string) => string, otherwis
   const first = otherwise ?? all.alerts.find(({ where }) => where !== undefined)?.where;
   return {
     ...all,
-    alerts: all.alerts.map(({ where = first, acceptedAt, ...alert }) => (
-      { ...alert, ...where && { where: rooted(where) }, ...acceptedAt && { acceptedAt: rooted(acceptedAt) } }
-    )),
+    alerts: all.alerts.map(({ where = first, acceptedAt, ...alert }) => ({
+      ...alert,
+      ...(where && { where: rooted(where) }),
+      ...(acceptedAt && { acceptedAt: rooted(acceptedAt) }),
+    })),
   };
 }
 

@@ -9,11 +9,15 @@ const COMMANDS = { error: 'error', warning: 'warning', note: 'notice' } as const
 export function annotations({ alerts, undecided }: Alerts): string {
   const open = alerts.filter(({ accepted }) => accepted === undefined);
   const lines = (['error', 'warning', 'note'] as const).flatMap((level) => {
-    const first = level === 'note' ? undecided.slice(0, 1).map((text) => `::notice title=Undecided::${data(text)}`) : [];
+    const first =
+      level === 'note' ? undecided.slice(0, 1).map((text) => `::notice title=Undecided::${data(text)}`) : [];
     const all = [...first, ...open.filter((alert) => alert.level === level).map(annotation)];
     return all.length <= SHOWN
       ? all
-      : [...all.slice(0, SHOWN - 1), `::${COMMANDS[level]}::${all.length - SHOWN + 1} more are in the log of this step`];
+      : [
+          ...all.slice(0, SHOWN - 1),
+          `::${COMMANDS[level]}::${all.length - SHOWN + 1} more are in the log of this step`,
+        ];
   });
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -28,6 +32,5 @@ function annotation({ level, rule, set, message, advice, where }: Alert): string
 }
 
 /** actions/toolkit, packages/core/src/command.ts: escapeData and escapeProperty. */
-const data = (text: string): string =>
-  text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
+const data = (text: string): string => text.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 const property = (text: string): string => data(text).replaceAll(':', '%3A').replaceAll(',', '%2C');

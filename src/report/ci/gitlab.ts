@@ -16,12 +16,12 @@ export function codeQuality({ alerts }: Alerts, digest: Digest): string {
       return where === undefined
         ? []
         : {
-          check_name: rule,
-          description: sentences(alert),
-          fingerprint: fingerprints[i],
-          location: { path: relative(where.file), lines: { begin: where.line } },
-          severity: SEVERITIES[level],
-        };
+            check_name: rule,
+            description: sentences(alert),
+            fingerprint: fingerprints[i],
+            location: { path: relative(where.file), lines: { begin: where.line } },
+            severity: SEVERITIES[level],
+          };
     }),
   );
 }

@@ -35,7 +35,8 @@ export function junit(report: Report, { failOn = 'avoidable', source = () => und
   const besides = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
   return xml([
     ...(besides.length === 0 ? [] : [{ name: 'manifests', cases: failuresOf(besides, source) }]),
-    ...sameSets(shown.sets, failOn).flatMap(({ members }) => [...groupedBy(members, ({ set }) => nameOf(set))])
+    ...sameSets(shown.sets, failOn)
+      .flatMap(({ members }) => [...groupedBy(members, ({ set }) => nameOf(set))])
       .map(([name, [first]]) => ({ name, cases: casesOf(first, source) })),
   ]);
 }
@@ -79,10 +80,10 @@ export function planJunit(plan: Plan): string {
       ...(first === undefined
         ? {}
         : {
-          outcome: open.length > 0 ? 'failure' : 'skipped',
-          message: headlineOf(first, affected),
-          text: detailsText(detailsOf(failing)),
-        }),
+            outcome: open.length > 0 ? 'failure' : 'skipped',
+            message: headlineOf(first, affected),
+            text: detailsText(detailsOf(failing)),
+          }),
     };
   });
   return xml([{ name: 'plan', cases }]);

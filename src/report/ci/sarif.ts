@@ -60,20 +60,22 @@ function resultOf(alert: Alert): object {
     ...(accepted === undefined
       ? {}
       : {
-        suppressions: [
-          {
-            kind: acceptedAt === undefined ? 'inSource' : 'external',
-            justification: accepted,
-            ...(acceptedAt === undefined ? {} : { location: sarifLocation(acceptedAt) }),
-          },
-        ],
-      }),
+          suppressions: [
+            {
+              kind: acceptedAt === undefined ? 'inSource' : 'external',
+              justification: accepted,
+              ...(acceptedAt === undefined ? {} : { location: sarifLocation(acceptedAt) }),
+            },
+          ],
+        }),
   };
 }
 
-const stepAt = ([location]: readonly object[]) => (step: string): object => ({
-  location: { ...location, message: messageOf(step) },
-});
+const stepAt =
+  ([location]: readonly object[]) =>
+  (step: string): object => ({
+    location: { ...location, message: messageOf(step) },
+  });
 
 function sarifLocation({ file, line, column, construct }: Location): object {
   return {

@@ -16,7 +16,11 @@ export type MakeId = (...words: string[]) => string;
 export function cardIds(): MakeId {
   const counts = new Map<string, number>();
   return (...words) => {
-    const id = words.join('-').toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '');
+    const id = words
+      .join('-')
+      .toLowerCase()
+      .replace(/[^a-z0-9]+/g, '-')
+      .replace(/^-|-$/g, '');
     const count = (counts.get(id) ?? 0) + 1;
     counts.set(id, count);
     return count === 1 ? id : `${id}-${count}`;

@@ -48,7 +48,8 @@ function podState(pod: PodState | undefined, leftovers: number): LaneState {
   if (pod === undefined) return NONE;
   const { status, ready } = pod;
   const [running, all] = ready.split('/');
-  if (status === 'Running') return running === all ? { look: 'good', word: 'Ready' } : { look: 'half', word: 'not ready' };
+  if (status === 'Running')
+    return running === all ? { look: 'good', word: 'Ready' } : { look: 'half', word: 'not ready' };
   if (status === 'Terminating' || status === 'Completed') return { look: 'leaving', word: status };
   return { look: status === 'Pending' || status === 'ContainerCreating' ? 'waiting' : 'bad', word: status };
 }
@@ -66,9 +67,11 @@ function nodeState(node: NodeLine | undefined): LaneState {
   const { status } = node;
   return status === 'Ready'
     ? { look: 'good', word: status }
-    : status.startsWith('NotReady') ? { look: 'bad', word: 'NotReady' } : { look: 'leaving', word: 'cordoned' };
+    : status.startsWith('NotReady')
+      ? { look: 'bad', word: 'NotReady' }
+      : { look: 'leaving', word: 'cordoned' };
 }
 
 /** Marks the objects that are not as they should be at the moment when a guarantee breaks. */
 export const broken = (states: readonly LaneState[]): LaneState[] =>
-  states.map((state) => state.look === 'good' || state.look === 'none' ? state : { ...state, look: 'bad' });
+  states.map((state) => (state.look === 'good' || state.look === 'none' ? state : { ...state, look: 'bad' }));

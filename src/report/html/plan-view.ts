@@ -24,7 +24,7 @@ export function planView(plan: Plan, { behaviours = () => [] }: PlanViewOptions 
   const [ifItFits, makeId] = [runsThatFit(), cardIds()];
   const indexes = new Map(shown.sets.map((set, index) => [keyOf(set), index]));
   const indexOf = (each: Affected): number =>
-    each.kind === undefined && !each.consequences[0].afterSteps ? indexes.get(keyOf(each)) ?? -1 : -1;
+    each.kind === undefined && !each.consequences[0].afterSteps ? (indexes.get(keyOf(each)) ?? -1) : -1;
   const rows = rowsOf(affectedBy(shown));
   const summary = planSummary(shown, PLAIN);
   let compared = 0;
@@ -39,10 +39,7 @@ export function planView(plan: Plan, { behaviours = () => [] }: PlanViewOptions 
       const runs = compared++ < SHOWN_IN_FULL ? harmless(behaviours(plan.sets[index])) : [];
       return sectionOf(each, makeId, setCards(shown.sets[index], runs, ifItFits, makeId));
     }),
-    remarks: [
-      ...shown.diagnostics.map(inWords),
-      ...summary.slice(0, -1),
-    ],
+    remarks: [...shown.diagnostics.map(inWords), ...summary.slice(0, -1)],
   };
 }
 
@@ -66,7 +63,10 @@ function sectionOf(affected: Affected, makeId: MakeId, cards: readonly Card[] = 
           row(label, lines.length === 1 ? lines : lines.map((line, index) => `${index + 1}. ${line}`)),
         ),
         runs: [],
-        more: code('run', details.flatMap(({ commands = [] }) => commands)),
+        more: code(
+          'run',
+          details.flatMap(({ commands = [] }) => commands),
+        ),
       },
       ...cards,
     ],
@@ -81,14 +81,16 @@ function setCards(set: SetPlan, behaviours: readonly Behaviour[], ifItFits: IfIt
     ...set.verdicts.flatMap(({ guarantee, counterexample }): Card[] =>
       counterexample === undefined
         ? []
-        : [{
-          id: makeId(title, guarantee),
-          tone: 'bad',
-          title: counterexample.ending,
-          rows: row('repair', counterexample.remedy),
-          runs: ifItFits(() => runView('How it happens', counterexample.timeline, otherWaysOf(counterexample))),
-          more: row('rule', guarantee),
-        }],
+        : [
+            {
+              id: makeId(title, guarantee),
+              tone: 'bad',
+              title: counterexample.ending,
+              rows: row('repair', counterexample.remedy),
+              runs: ifItFits(() => runView('How it happens', counterexample.timeline, otherWaysOf(counterexample))),
+              more: row('rule', guarantee),
+            },
+          ],
     ),
     ...behaviours.map((behaviour) => comparison(behaviour, ifItFits, makeId(title, behaviour.old.scenario))),
   ];

@@ -51,7 +51,11 @@ export function proveView(report: Report, options: TextOptions = {}): View {
   const answers = worstFirst(sameSets(sets, failOn));
   const isShownInFull = firstFew(answers, rulesOf);
   const sections = [
-    ...sectionsWithoutSet(failing, withoutSet.filter((finding) => !failing.includes(finding)), cardOptions),
+    ...sectionsWithoutSet(
+      failing,
+      withoutSet.filter((finding) => !failing.includes(finding)),
+      cardOptions,
+    ),
     ...answers.map((answer) => setSection(answer, isShownInFull(answer), cardOptions)),
     ...limitSections(sets, failOn, cardOptions),
   ];
@@ -77,13 +81,15 @@ function sectionsWithoutSet(
   cardOptions: CardOptions,
 ): Section[] {
   if (failing.length + others.length === 0) return [];
-  return [{
-    title: 'Manifests',
-    tone: failing.length > 0 ? 'bad' : 'plain',
-    what: 'findings that concern no single set',
-    cards: failing.map((finding) => failureCard([finding], undefined, cardOptions)),
-    remarks: others.map(remarkOf),
-  }];
+  return [
+    {
+      title: 'Manifests',
+      tone: failing.length > 0 ? 'bad' : 'plain',
+      what: 'findings that concern no single set',
+      cards: failing.map((finding) => failureCard([finding], undefined, cardOptions)),
+      remarks: others.map(remarkOf),
+    },
+  ];
 }
 
 function setSection({ set, outcome, units, others }: SameSet, isInFull: boolean, cardOptions: CardOptions): Section {
@@ -113,7 +119,10 @@ function failureCard(
   set: SetReport | undefined,
   cardOptions: CardOptions,
 ): Card {
-  const { diagnostic: { rule, message, advice, reason, where }, cell } = finding;
+  const {
+    diagnostic: { rule, message, advice, reason, where },
+    cell,
+  } = finding;
   const also = [...new Set(same.map(({ diagnostic }) => diagnostic.message))].filter((other) => other !== message);
   const run = cell?.counterexample;
   return {
@@ -122,7 +131,9 @@ function failureCard(
     title: message,
     rows: [
       ...row('fix', advice),
-      ...(where === undefined ? [] : code('at', [[place(where), codeAt(where, cardOptions.source)].filter(Boolean).join(': ')])),
+      ...(where === undefined
+        ? []
+        : code('at', [[place(where), codeAt(where, cardOptions.source)].filter(Boolean).join(': ')])),
       ...row('why', reason),
       ...row('kubectl', run?.kubectlSays && `prints "${run.kubectlSays}"`),
       ...row('repair', run?.remedy),
@@ -144,7 +155,10 @@ function limitSections(sets: readonly SetReport[], failOn: TextOptions['failOn']
   const cards = new Map<string, Card>();
   for (const set of sets) {
     for (const finding of findings(set)) {
-      const { diagnostic: { runbook, rule }, cell } = finding;
+      const {
+        diagnostic: { runbook, rule },
+        cell,
+      } = finding;
       if (runbook === undefined || cards.has(runbook.event) || fails(finding, failOn ?? 'avoidable')) continue;
       const run = cell?.counterexample;
       cards.set(runbook.event, {
@@ -160,5 +174,13 @@ function limitSections(sets: readonly SetReport[], failOn: TextOptions['failOn']
   }
   return cards.size === 0
     ? []
-    : [{ title: 'For your runbook', tone: 'plain', what: 'no manifest prevents these', cards: [...cards.values()], remarks: [] }];
+    : [
+        {
+          title: 'For your runbook',
+          tone: 'plain',
+          what: 'no manifest prevents these',
+          cards: [...cards.values()],
+          remarks: [],
+        },
+      ];
 }

@@ -13,9 +13,16 @@ export function timelineView(timeline: Timeline): View {
   const { troubles = [] } = shown;
   return viewOf(shown, {
     tone: troubles.length === 0 ? 'good' : 'bad',
-    result: troubles.length === 0 ? 'The set reaches the state that its spec asks for.' : 'The set does not reach the state that its spec asks for.',
+    result:
+      troubles.length === 0
+        ? 'The set reaches the state that its spec asks for.'
+        : 'The set does not reach the state that its spec asks for.',
     run: runView('What happens', shown),
-    rows: troubles.flatMap(({ problem, look, fix }) => [...row('wrong', problem), ...code('look', look), ...row('end it', fix)]),
+    rows: troubles.flatMap(({ problem, look, fix }) => [
+      ...row('wrong', problem),
+      ...code('look', look),
+      ...row('end it', fix),
+    ]),
   });
 }
 

@@ -9,11 +9,7 @@ import { changes } from '../changes';
 const NAMED = 8;
 
 /** @param otherWays the alternative steps from each state, beginning with the start */
-export function runView(
-  title: string,
-  timeline: Timeline,
-  otherWays: readonly (readonly OtherWay[])[] = [],
-): RunView {
+export function runView(title: string, timeline: Timeline, otherWays: readonly (readonly OtherWay[])[] = []): RunView {
   const { start, steps } = timeline;
   const lanes = lanesOf(timeline);
   const waysFrom = (moment: number): string[] => {
@@ -48,8 +44,10 @@ export function runView(
 }
 
 /** Takes the pods as `kubectl get -w` printed them: a terminating pod is ready there until its containers stop. */
-const asPrinted = (snapshot: Snapshot, printed: ReadonlyMap<string, PodLine>): Snapshot =>
-  ({ ...snapshot, pods: snapshot.pods.map((pod) => ({ ...pod, ...printed.get(pod.name) })) });
+const asPrinted = (snapshot: Snapshot, printed: ReadonlyMap<string, PodLine>): Snapshot => ({
+  ...snapshot,
+  pods: snapshot.pods.map((pod) => ({ ...pod, ...printed.get(pod.name) })),
+});
 
 /** Leaves out claims and nodes if nothing happens to them in this run. */
 function withoutIdleLanes(lanes: readonly Lane[], { title, moments }: Omit<RunView, 'lanes'>): RunView {

@@ -19,27 +19,52 @@ export function screensOf(
   const { claims, nodes = [], leftovers } = snapshot;
   return [
     podScreen(snapshot, listed),
-    ...(rollout === undefined ? [] : [{ command: kubectl(place, `rollout status statefulset/${place.set}`), rows: [[rollout]] }]),
+    ...(rollout === undefined
+      ? []
+      : [{ command: kubectl(place, `rollout status statefulset/${place.set}`), rows: [[rollout]] }]),
     ...(step === undefined || step.events.length === 0
       ? []
-      : [listed('events', ['TYPE', 'REASON', 'OBJECT', 'MESSAGE'], step.events.map(
-        ({ type, reason, object, message }) => [type, reason, object, message],
-      ))]),
+      : [
+          listed(
+            'events',
+            ['TYPE', 'REASON', 'OBJECT', 'MESSAGE'],
+            step.events.map(({ type, reason, object, message }) => [type, reason, object, message]),
+          ),
+        ]),
     ...(step?.drain === undefined ? [] : [{ command: 'kubectl drain', rows: step.drain.map((line) => [line]) }]),
     ...(claims.length === 0 && snapshot.pods.length > 0
       ? []
-      : [listed('get pvc', ['NAME', 'STATUS', 'CAPACITY', 'ACCESS MODES', 'STORAGECLASS'], claims.map(
-        ({ name, status, capacity, accessModes, storageClass }) => [name, status, capacity, accessModes, storageClass],
-      ))]),
+      : [
+          listed(
+            'get pvc',
+            ['NAME', 'STATUS', 'CAPACITY', 'ACCESS MODES', 'STORAGECLASS'],
+            claims.map(({ name, status, capacity, accessModes, storageClass }) => [
+              name,
+              status,
+              capacity,
+              accessModes,
+              storageClass,
+            ]),
+          ),
+        ]),
     ...(nodes.every(({ status }) => status === 'Ready')
       ? []
-      : [{ command: 'kubectl get nodes', rows: [['NAME', 'STATUS'], ...nodes.map(({ name, status }) => [name, status])] }]),
+      : [
+          {
+            command: 'kubectl get nodes',
+            rows: [['NAME', 'STATUS'], ...nodes.map(({ name, status }) => [name, status])],
+          },
+        ]),
     ...(leftovers.length === 0
       ? []
-      : [{
-        command: 'not shown by kubectl',
-        rows: leftovers.map(({ name, node }) => [`a process of ${name} still runs${node === undefined ? '' : ` on ${node}`}`]),
-      }]),
+      : [
+          {
+            command: 'not shown by kubectl',
+            rows: leftovers.map(({ name, node }) => [
+              `a process of ${name} still runs${node === undefined ? '' : ` on ${node}`}`,
+            ]),
+          },
+        ]),
   ];
 }
 
@@ -51,9 +76,19 @@ function podScreen(
   const isMixed = revisions.length > 1;
   return listed(
     `get pods${hasNodes ? ' -o wide' : ''}${isMixed ? ' -L controller-revision-hash' : ''}`,
-    ['NAME', 'READY', 'STATUS', 'RESTARTS', ...(hasNodes ? ['IP', 'NODE'] : []), ...(isMixed ? ['CONTROLLER-REVISION-HASH'] : [])],
+    [
+      'NAME',
+      'READY',
+      'STATUS',
+      'RESTARTS',
+      ...(hasNodes ? ['IP', 'NODE'] : []),
+      ...(isMixed ? ['CONTROLLER-REVISION-HASH'] : []),
+    ],
     pods.map(({ name, ready, status, restarts, address, node, revision }) => [
-      name, ready, status, String(restarts),
+      name,
+      ready,
+      status,
+      String(restarts),
       ...(hasNodes ? [address || '<none>', node || '<none>'] : []),
       ...(isMixed ? [revision] : []),
     ]),

@@ -12,12 +12,24 @@ export type ConfigKind = 'ConfigMap' | 'Secret';
 type Reference = readonly [field: string, kind: ConfigKind, nameField: string];
 
 /** In `valueFrom` of a variable. */
-export const IN_VARIABLES: readonly Reference[] = [['secretKeyRef', 'Secret', 'name'], ['configMapKeyRef', 'ConfigMap', 'name']];
+export const IN_VARIABLES: readonly Reference[] = [
+  ['secretKeyRef', 'Secret', 'name'],
+  ['configMapKeyRef', 'ConfigMap', 'name'],
+];
 /** In `envFrom` of a container. */
-export const IN_ENVIRONMENTS: readonly Reference[] = [['secretRef', 'Secret', 'name'], ['configMapRef', 'ConfigMap', 'name']];
-export const IN_VOLUMES: readonly Reference[] = [['secret', 'Secret', 'secretName'], ['configMap', 'ConfigMap', 'name']];
+export const IN_ENVIRONMENTS: readonly Reference[] = [
+  ['secretRef', 'Secret', 'name'],
+  ['configMapRef', 'ConfigMap', 'name'],
+];
+export const IN_VOLUMES: readonly Reference[] = [
+  ['secret', 'Secret', 'secretName'],
+  ['configMap', 'ConfigMap', 'name'],
+];
 
-export interface ConfigName { readonly kind: ConfigKind; readonly name: string }
+export interface ConfigName {
+  readonly kind: ConfigKind;
+  readonly name: string;
+}
 
 /** The objects that a source refers to, without optional ones. */
 export const configsIn = (source: JsonObject, references: readonly Reference[]): ConfigName[] =>
@@ -26,12 +38,13 @@ export const configsIn = (source: JsonObject, references: readonly Reference[]):
     return name === '' || object(source, field).optional === true ? [] : { kind, name };
   });
 
-const byName = perObject(({ others }: Manifests) =>
-  new Map(
-    others
-      .filter(({ apiVersion, kind }) => apiVersion === 'v1' && (kind === 'ConfigMap' || kind === 'Secret'))
-      .map((each) => [`${each.kind}/${each.name}`, each]),
-  ),
+const byName = perObject(
+  ({ others }: Manifests) =>
+    new Map(
+      others
+        .filter(({ apiVersion, kind }) => apiVersion === 'v1' && (kind === 'ConfigMap' || kind === 'Secret'))
+        .map((each) => [`${each.kind}/${each.name}`, each]),
+    ),
 );
 
 export const configNamed = (
@@ -44,8 +57,9 @@ export const configNamed = (
 /** The fields with data. The API server adds `stringData` of a Secret to its `data`. */
 const DATA = ['data', 'binaryData', 'stringData'];
 
-export const keysOf = ({ raw }: WrittenObject): string[] =>
-  [...new Set(DATA.flatMap((name) => Object.keys(dataIn(raw, name))))];
+export const keysOf = ({ raw }: WrittenObject): string[] => [
+  ...new Set(DATA.flatMap((name) => Object.keys(dataIn(raw, name)))),
+];
 
 /** The texts of a ConfigMap by key. Secrets are not read. */
 export const textsOf = ({ kind, raw }: WrittenObject): [key: string, text: string][] =>
@@ -59,12 +73,15 @@ function dataIn(raw: JsonObject, name: string): JsonObject {
 /** The values by key. Those of Secrets are bytes, one in each character, so that `data` can equal `stringData`. */
 export const valuesOf = perObject(({ kind, raw }: WrittenObject): ReadonlyMap<string, string> => {
   const [data, binaryData, stringData] = ['data', 'binaryData', 'stringData'].map((field) =>
-    Object.entries(object(raw, field)).map(([key, value]) => [key, typeof value === 'object' ? '' : String(value ?? '')] as const));
+    Object.entries(object(raw, field)).map(
+      ([key, value]) => [key, typeof value === 'object' ? '' : String(value ?? '')] as const,
+    ),
+  );
   return kind === 'Secret'
     ? new Map([
-      ...data.map(([key, value]) => [key, decoded(value)] as const),
-      ...stringData.map(([key, value]) => [key, bytesOf(value)] as const),
-    ])
+        ...data.map(([key, value]) => [key, decoded(value)] as const),
+        ...stringData.map(([key, value]) => [key, bytesOf(value)] as const),
+      ])
     : new Map([...data, ...binaryData]);
 });
 

@@ -42,11 +42,12 @@ export function environmentOf(container: Container, place: Place): Environment {
     for (const reference of referencesIn(value)) {
       const definedAt = env.findIndex((each) => each.name === reference);
       if (defined.has(reference) || !isWhole || !isVariable(reference)) continue;
-      unexpanded.push({ index, name: reference, ...definedAt < 0 ? {} : { definedAt } });
+      unexpanded.push({ index, name: reference, ...(definedAt < 0 ? {} : { definedAt }) });
     }
-    const known = value === '' && valueFrom !== undefined
-      ? valueFromSource(valueFrom, place)
-      : expand(value, (each) => values.get(each));
+    const known =
+      value === '' && valueFrom !== undefined
+        ? valueFromSource(valueFrom, place)
+        : expand(value, (each) => values.get(each));
     if (known === undefined) values.delete(name);
     else values.set(name, known);
     defined.add(name);
@@ -78,8 +79,10 @@ function importedBy(container: Container, { set, manifests }: Place) {
 /** The value of `valueFrom`, if the manifests contain it. */
 function valueFromSource(source: JsonObject, { set, manifests }: Place): string | undefined {
   switch (text(object(source, 'fieldRef'), 'fieldPath')) {
-    case 'metadata.name': return `${set.name}-${OWN}`;
-    case 'metadata.namespace': return set.namespace;
+    case 'metadata.name':
+      return `${set.name}-${OWN}`;
+    case 'metadata.namespace':
+      return set.namespace;
   }
   const { name, key } = object(source, 'configMapKeyRef');
   const config = configNamed(manifests, set.namespace, 'ConfigMap', String(name));

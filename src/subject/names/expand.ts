@@ -24,9 +24,9 @@ export function bounded(valueOf: ValueOf): ValueOf {
  */
 export function expand(text: string, valueOf: ValueOf): string {
   const known = bounded(valueOf);
-  return text.replace(REFERENCE, (written, name?: string) => name === undefined ? '$' : known(name) ?? written);
+  return text.replace(REFERENCE, (written, name?: string) => (name === undefined ? '$' : (known(name) ?? written)));
 }
 
 /** The names that a text refers to. */
 export const referencesIn = (text: string): string[] =>
-  [...text.matchAll(REFERENCE)].flatMap(([, name]) => name === undefined ? [] : [name]);
+  [...text.matchAll(REFERENCE)].flatMap(([, name]) => (name === undefined ? [] : [name]));

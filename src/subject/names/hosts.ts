@@ -20,7 +20,10 @@ export interface PodName {
 
 /** A number, the pod's own ordinal, a range as in MinIO and shells, or an expression of a shell. */
 const ORDINAL = `\\d+|${OWN}|\\{\\d+\\.{2,3}\\d+\\}|\\$\\{[^}\\s]*\\}|\\$\\(\\([^)]*\\)\\)|\\$\\w+`;
-const POD_NAME = new RegExp(`(?<![\\w.$-])([a-z0-9](?:[a-z0-9-]*[a-z0-9])?)-(${ORDINAL})((?:\\.[a-z][a-z0-9-]*)*)(?![\\w-]|\\.\\w)`, 'g');
+const POD_NAME = new RegExp(
+  `(?<![\\w.$-])([a-z0-9](?:[a-z0-9-]*[a-z0-9])?)-(${ORDINAL})((?:\\.[a-z][a-z0-9-]*)*)(?![\\w-]|\\.\\w)`,
+  'g',
+);
 
 /** Variables and options that hold hosts. */
 const HOLDS_HOSTS = /(?:seeds?|hosts?|hostnames?|join|peers|servers|addr(?:ess(?:es)?)?|replicas?_of)$/i;
@@ -47,8 +50,11 @@ export function podNamesIn(text: PodText): PodName[] {
       ...(numbers === null ? {} : { ordinals: [Number(numbers[1]), Number(numbers[2] ?? numbers[1])] as const }),
       isOwn: ordinal === OWN,
       domain: domain.split('.').slice(1),
-      isHost: /(?::\/\/|@)$/.test(before) || /^:[\d$]/.test(after)
-        || HOLDS_HOSTS.test(text.key) && !(domain === '' && text.mayBeCompleted) || HOLDS_HOSTS.test(option),
+      isHost:
+        /(?::\/\/|@)$/.test(before) ||
+        /^:[\d$]/.test(after) ||
+        (HOLDS_HOSTS.test(text.key) && !(domain === '' && text.mayBeCompleted)) ||
+        HOLDS_HOSTS.test(option),
       in: text,
     };
   });

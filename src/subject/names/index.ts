@@ -45,12 +45,13 @@ export function namesOf(place: Place): Names {
   const unresolved = names.flatMap((name) => unresolvedName(name, sets.get(name.set)!, place) ?? []);
   const asked = asksCluster(set)
     ? undefined
-    : names.find(({ domain }) => domain.length > 0) ?? serviceNameIn(all, place);
+    : (names.find(({ domain }) => domain.length > 0) ?? serviceNameIn(all, place));
   const usesPeers = names.some((name) => name.set === set.name && !name.isOwn && name.domain.length > 0);
   const notAsked = asked && { written: asked.written, where: asked.in.where };
-  const usesGoverning =
-    names.some((name) => name.set === set.name && name.domain[0] === (set.object.spec.serviceName ?? ''));
-  return { usesPeers, usesGoverning, unresolved, ...notAsked && { notAsked } };
+  const usesGoverning = names.some(
+    (name) => name.set === set.name && name.domain[0] === (set.object.spec.serviceName ?? ''),
+  );
+  return { usesPeers, usesGoverning, unresolved, ...(notAsked && { notAsked }) };
 }
 
 /** Whether the pods find each other by the names that the manifests contain. */
@@ -59,8 +60,7 @@ export const findsPeers = ({ unresolved, notAsked }: Names): boolean =>
 
 const setsByName = perObject(({ statefulSets }: Manifests) => new Map(statefulSets.map((set) => [set.name, set])));
 
-const podSpec = (set: ManifestObject<StatefulSet>): JsonObject =>
-  asJson(set.object.spec.template.spec);
+const podSpec = (set: ManifestObject<StatefulSet>): JsonObject => asJson(set.object.spec.template.spec);
 
 /**
  * Whether the pods ask the DNS of the cluster. On the network of the node, ClusterFirst means that of the node
@@ -78,12 +78,20 @@ function unresolvedName(name: PodName, set: ManifestObject<StatefulSet>, place: 
   const first = ordinals?.start ?? 0;
   const scaledTo = autoscalersOf(set, place.manifests).map(({ object: { spec } }) => spec.maxReplicas);
   const most = Math.max(replicas, ...scaledTo);
-  const isFor = (why: UnresolvedName['why'], instead: string): UnresolvedName =>
-    ({ why, written: name.written, instead, set: set.name, isPeer: set === place.set, where: name.in.where });
+  const isFor = (why: UnresolvedName['why'], instead: string): UnresolvedName => ({
+    why,
+    written: name.written,
+    instead,
+    set: set.name,
+    isPeer: set === place.set,
+    where: name.in.where,
+  });
   // Without serviceName, network/governing-service reports it. Other names are not names of the cluster.
-  if (serviceName === '' || name.domain.length > 0 && !isInCluster(name, serviceName)) return undefined;
+  if (serviceName === '' || (name.domain.length > 0 && !isInCluster(name, serviceName))) return undefined;
   if (service === undefined) {
-    return isUsedByOthers(name) && !isKnownOtherwise(pod, set, place) ? isFor('no service', `${pod}.${serviceName}`) : undefined;
+    return isUsedByOthers(name) && !isKnownOtherwise(pod, set, place)
+      ? isFor('no service', `${pod}.${serviceName}`)
+      : undefined;
   }
   if (service !== serviceName) {
     if (isKnownOtherwise(service, set, place) || isServiceNameWrong(service, set, place)) return undefined;
@@ -93,7 +101,7 @@ function unresolvedName(name: PodName, set: ManifestObject<StatefulSet>, place: 
     const last = namespace === 'svc' ? name.domain.slice(1) : rest;
     return isFor('other namespace', [pod, service, set.namespace, ...last].join('.'));
   }
-  const exists = name.ordinals === undefined || name.ordinals[0] >= first && name.ordinals[1] < first + most;
+  const exists = name.ordinals === undefined || (name.ordinals[0] >= first && name.ordinals[1] < first + most);
   // A set without replicas is switched off. A script may shorten a list in a mounted file to the existing pods.
   if (exists || most === 0 || !name.isHost || name.in.isMounted) return undefined;
   return name.ordinals[0] < first
@@ -110,11 +118,25 @@ const isUsedByOthers = ({ isHost, isOwn, in: { key, text: all }, written }: PodN
  * namespace, `db-0.db.svc` is looked up as the Service db-0 in the namespace db (coredns, kubernetes/parse.go).
  */
 function isInCluster({ domain: [service, namespace, svc], isHost }: PodName, serviceName: string): boolean {
-  if (svc !== undefined) return svc === 'svc' || namespace === 'svc' && service === serviceName;
-  return service === serviceName || namespace === undefined && isHost && !LOCAL_DOMAINS.includes(service);
+  if (svc !== undefined) return svc === 'svc' || (namespace === 'svc' && service === serviceName);
+  return service === serviceName || (namespace === undefined && isHost && !LOCAL_DOMAINS.includes(service));
 }
 
-const LOCAL_DOMAINS = ['local', 'localhost', 'localdomain', 'internal', 'lan', 'home', 'test', 'example', 'com', 'net', 'org', 'io', 'dev'];
+const LOCAL_DOMAINS = [
+  'local',
+  'localhost',
+  'localdomain',
+  'internal',
+  'lan',
+  'home',
+  'test',
+  'example',
+  'com',
+  'net',
+  'org',
+  'io',
+  'dev',
+];
 
 /**
  * Whether a name resolves in another way: by a Service for a single pod, by endpoints that are written by hand, by
@@ -128,21 +150,27 @@ function isKnownOtherwise(
   const pod = podSpec(set);
   const service = nearby(manifests, namespace).services.find((each) => each.name === name);
   const hasOwnEndpoints = Object.keys(service?.object.spec.selector ?? {}).length === 0;
-  return service !== undefined && (hasOwnEndpoints || /-\d+$/.test(name))
-    || list(pod, 'hostAliases').some((alias) => texts(alias, 'hostnames').includes(name))
-    || texts(object(pod, 'dnsConfig'), 'searches').length > 0;
+  return (
+    (service !== undefined && (hasOwnEndpoints || /-\d+$/.test(name))) ||
+    list(pod, 'hostAliases').some((alias) => texts(alias, 'hostnames').includes(name)) ||
+    texts(object(pod, 'dnsConfig'), 'searches').length > 0
+  );
 }
 
 /** Whether this is the headless Service that serviceName should name: network/governing-service reports it. */
 function isServiceNameWrong(service: string, set: ManifestObject<StatefulSet>, { manifests }: Place): boolean {
-  const headless = nearby(manifests, set.namespace).services.filter(({ object: { spec } }) => spec.clusterIP === 'None');
+  const headless = nearby(manifests, set.namespace).services.filter(
+    ({ object: { spec } }) => spec.clusterIP === 'None',
+  );
   const names = headless.map(({ name }) => name);
   return names.includes(service) && !names.includes(set.object.spec.serviceName ?? '');
 }
 
-const hasNamespace = ({ raw }: ManifestObject<StatefulSet>): boolean => text(object(raw, 'metadata'), 'namespace') !== '';
+const hasNamespace = ({ raw }: ManifestObject<StatefulSet>): boolean =>
+  text(object(raw, 'metadata'), 'namespace') !== '';
 
-const SERVICE_HOST = /(?::\/\/|@)([a-z][a-z0-9-]*)(?=[.:/\s"']|$)|(?<![\w.-])([a-z][a-z0-9-]*)(?=(?:\.[a-z0-9-]+)?\.svc\b|:\d)/g;
+const SERVICE_HOST =
+  /(?::\/\/|@)([a-z][a-z0-9-]*)(?=[.:/\s"']|$)|(?<![\w.-])([a-z][a-z0-9-]*)(?=(?:\.[a-z0-9-]+)?\.svc\b|:\d)/g;
 
 /** The name of a Service among the files, used as a host. */
 function serviceNameIn(

@@ -29,19 +29,30 @@ export function textsOfContainer(container: Container, path: readonly (string | 
   const { command = [], args = [], env = [] } = container;
   const engine = engineOf(container);
   const isScript = startOf(container, engine) === 'script';
-  const at = (...more: (string | number)[]) => () => place.set.at(...path, ...more);
+  const at =
+    (...more: (string | number)[]) =>
+    () =>
+      place.set.at(...path, ...more);
   const filled = (each: string): string =>
-    inShell(expand(each, (name) => environment.values.get(name)), environment, place);
+    inShell(
+      expand(each, (name) => environment.values.get(name)),
+      environment,
+      place,
+    );
   return [
     ...command.map((each, index) => ({ text: filled(each), key: '', where: at('command', index) })),
     ...args.map((each, index) => ({ text: filled(each), key: '', where: at('args', index) })),
     ...env.flatMap(({ name, value }, index) =>
-      value === undefined ? [] : [{
-        text: environment.values.get(name) ?? value,
-        key: name,
-        where: at('env', index, 'value'),
-        mayBeCompleted: isScript || engine?.nodeNames?.variables.includes(name),
-      }],
+      value === undefined
+        ? []
+        : [
+            {
+              text: environment.values.get(name) ?? value,
+              key: name,
+              where: at('env', index, 'value'),
+              mayBeCompleted: isScript || engine?.nodeNames?.variables.includes(name),
+            },
+          ],
     ),
   ];
 }
@@ -55,9 +66,14 @@ export function textsOfPod(place: Place): PodText[] {
     ),
     ...mountedConfigs(pod).flatMap((name) => {
       const config = configNamed(place.manifests, place.set.namespace, 'ConfigMap', name);
-      return config === undefined ? [] : textsOf(config).map(([key, each]) => ({
-        text: inShell(each, { values: new Map(), unexpanded: [] }, place), key: '', where: () => config.at('data', key), isMounted: true as const,
-      }));
+      return config === undefined
+        ? []
+        : textsOf(config).map(([key, each]) => ({
+            text: inShell(each, { values: new Map(), unexpanded: [] }, place),
+            key: '',
+            where: () => config.at('data', key),
+            isMounted: true as const,
+          }));
     }),
   ];
 }

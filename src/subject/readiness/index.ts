@@ -1,7 +1,13 @@
 import { looksAtAnswer, probeText } from './probe';
 import { type Wait, endlessWait } from './waits';
 import {
-  READY_MAJORITY, READY_NEVER, READY_ORDINAL_0, READY_PEERS, READY_PREDECESSOR, READY_SELF, type ReadinessModel,
+  READY_MAJORITY,
+  READY_NEVER,
+  READY_ORDINAL_0,
+  READY_PEERS,
+  READY_PREDECESSOR,
+  READY_SELF,
+  type ReadinessModel,
 } from '../../cluster/problem';
 import { type Engine, engineOf } from '../../images';
 import { containerText } from '../../images/container';
@@ -34,7 +40,11 @@ const MODELS: readonly (readonly [name: string, model: ReadinessModel])[] = [
 export const READINESS_MODELS = MODELS.map(([name]) => name);
 
 /** One condition of readiness, and its source. */
-interface Need { readonly model: ReadinessModel; readonly why: string; readonly byAddress?: true }
+interface Need {
+  readonly model: ReadinessModel;
+  readonly why: string;
+  readonly byAddress?: true;
+}
 
 /** Quotes what the probe does. */
 function quoted(text: string, { matches: asks }: ProbeRow): string {
@@ -52,8 +62,10 @@ export const rowFor = (engine: Engine, { image = '' }: Container, text: string):
 
 /** Why the replicas of a set do not vote with each other, if they do not. */
 const whyWithoutPeers = ({ withoutPeers = [] }: Engine, { spec }: StatefulSet, container: Container) =>
-  withoutPeers.find((row) =>
-    holds(row, containerText(container)) && !(row.unlessClaims && (spec.volumeClaimTemplates ?? []).length > 0))?.why;
+  withoutPeers.find(
+    (row) =>
+      holds(row, containerText(container)) && !(row.unlessClaims && (spec.volumeClaimTemplates ?? []).length > 0),
+  )?.why;
 
 /** The other members that one probe of a known engine needs. */
 function probed(engine: Engine, set: StatefulSet, container: Container, which: string, text: string): Need {
@@ -70,10 +82,10 @@ function probed(engine: Engine, set: StatefulSet, container: Container, which: s
   const withoutPeers = row.model === READY_SELF ? undefined : whyWithoutPeers(engine, set, container);
   return withoutPeers === undefined
     ? {
-      model: row.model,
-      why: `${probe} ${quoted(text, row)}: ${row.why}`,
-      ...(engine.byAddress === undefined ? {} : { byAddress: engine.byAddress }),
-    }
+        model: row.model,
+        why: `${probe} ${quoted(text, row)}: ${row.why}`,
+        ...(engine.byAddress === undefined ? {} : { byAddress: engine.byAddress }),
+      }
     : { model: READY_SELF, why: `${probe} ${quoted(text, row)}: ${withoutPeers}` };
 }
 
@@ -136,12 +148,12 @@ export function readinessOf(set: ManifestObject<StatefulSet>, manifests: Manifes
     ...set.object.spec.template.spec.containers.flatMap((container) => needsOf(set.object, container)),
     ...copied(set.object),
   ];
-  const need = needs.reduce((most, each) => rankOf(each) > rankOf(most) ? each : most, needs[0] ?? NOTHING);
+  const need = needs.reduce((most, each) => (rankOf(each) > rankOf(most) ? each : most), needs[0] ?? NOTHING);
   return {
     model: need.model,
     text: `${MODELS[rankOf(need)][0]} (${need.why})`,
     peersByName: need.model !== READY_SELF && need.byAddress === undefined,
-    ...annotated === undefined ? {} : { unknown: annotated },
+    ...(annotated === undefined ? {} : { unknown: annotated }),
   };
 }
 
@@ -163,8 +175,11 @@ export function quorumOf({ object }: ManifestObject<StatefulSet>, { model }: Rea
   const { replicas, template } = object.spec;
   const votes = (container: Container): boolean => {
     const engine = engineOf(container);
-    return engine?.quorum !== undefined && holds(engine.quorum, containerText(container)) &&
-      whyWithoutPeers(engine, object, container) === undefined;
+    return (
+      engine?.quorum !== undefined &&
+      holds(engine.quorum, containerText(container)) &&
+      whyWithoutPeers(engine, object, container) === undefined
+    );
   };
   const areMembers = annotatedQuorum(object) !== null || model === READY_MAJORITY;
   return replicas > 1 && (areMembers || template.spec.containers.some(votes))

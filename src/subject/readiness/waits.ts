@@ -51,7 +51,11 @@ export function endlessWait(place: Place): Wait | undefined {
 }
 
 /** Init containers, and those that a probe calls ready only once their script is through. */
-function startingContainers({ spec: { template: { spec } } }: StatefulSet) {
+function startingContainers({
+  spec: {
+    template: { spec },
+  },
+}: StatefulSet) {
   const inField = (field: 'initContainers' | 'containers', counts: (container: Container) => boolean) =>
     (spec[field] ?? []).flatMap((container, index) =>
       counts(container) ? [{ container, path: ['spec', 'template', 'spec', field, index] }] : [],
@@ -84,8 +88,8 @@ function waitIn(text: PodText, { set, manifests }: Place): Pick<Wait, 'name' | '
   if (pod !== undefined) {
     return { name: pod.written, why: whyNever(pod, forAnswer, set, namesIn(set, services) !== NAMES_PUBLISHED) };
   }
-  const service = services.find(({ name, object: { spec } }) =>
-    isNamed(text.text, name) && selectsOnly(set, manifests, spec.selector),
+  const service = services.find(
+    ({ name, object: { spec } }) => isNamed(text.text, name) && selectsOnly(set, manifests, spec.selector),
   );
   if (service === undefined) return undefined;
   const isHidden = isHeadless(service) && service.object.spec.publishNotReadyAddresses !== true;
@@ -105,7 +109,7 @@ function whyNever(
   if (last < first || last >= first + spec.replicas) return ['no such pod'];
   if (forAnswer) return ['no answer'];
   const isLater = last > first && spec.podManagementPolicy !== 'Parallel';
-  return [...isHidden ? ['no name' as const] : [], ...isLater ? ['later pod' as const] : []];
+  return [...(isHidden ? ['no name' as const] : []), ...(isLater ? ['later pod' as const] : [])];
 }
 
 const isNamed = (command: string, service: string): boolean =>

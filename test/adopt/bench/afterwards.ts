@@ -18,5 +18,7 @@ export interface Adopted {
 export async function loseVolumes(database: Adopted, template: string, ...pods: readonly string[]): Promise<void> {
   const claims = pods.map((pod) => `${template}-${pod}`).join(' ');
   await database.type(`kubectl delete pvc ${claims} --wait=false; kubectl delete pod ${pods.join(' ')}`);
-  await database.typeUntilDone(`found=$(kubectl get pvc ${claims} -o 'jsonpath={..deletionTimestamp}'); test -z "$found"`);
+  await database.typeUntilDone(
+    `found=$(kubectl get pvc ${claims} -o 'jsonpath={..deletionTimestamp}'); test -z "$found"`,
+  );
 }

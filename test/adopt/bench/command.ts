@@ -21,14 +21,21 @@ type Type = (commands: string) => Promise<string>;
  * @param type runs a command line in `folder`
  */
 export async function adopt(type: Type, folder: string, input: string): Promise<Way> {
-  await type(`${input} > release.yaml\nnode ${ROOT}/lib/cli/index.js adopt release.yaml --out ${OUT} --output json=adopted.json --output text`);
+  await type(
+    `${input} > release.yaml\nnode ${ROOT}/lib/cli/index.js adopt release.yaml --out ${OUT} --output json=adopted.json --output text`,
+  );
   const { way, back } = JSON.parse(readFileSync(join(folder, 'adopted.json'), 'utf8'));
   return { steps: way, back };
 }
 
 /** Compiles the program that the command wrote, and checks that it synthesizes the manifests that the steps apply. */
 export async function compile(type: Type, folder: string): Promise<void> {
-  const modules = { 'cdk8s-stateful': ROOT, ...Object.fromEntries(['cdk8s', 'cdk8s-plus-28', 'constructs'].map((name) => [name, join(ROOT, 'node_modules', name)])) };
+  const modules = {
+    'cdk8s-stateful': ROOT,
+    ...Object.fromEntries(
+      ['cdk8s', 'cdk8s-plus-28', 'constructs'].map((name) => [name, join(ROOT, 'node_modules', name)]),
+    ),
+  };
   for (const [name, target] of Object.entries(modules)) {
     const link = join(folder, 'node_modules', name);
     mkdirSync(dirname(link), { recursive: true });

@@ -38,40 +38,53 @@ curl -fks -u "elastic:$ELASTICSEARCH_PASSWORD" "http\${ELASTICSEARCH_PASSWORD:+s
 
 function imageOf(name: string): Image {
   const image = elasticsearchImage(name);
-  const base = { ...image, packages: [...image.packages ?? [], 'curl'] };
+  const base = { ...image, packages: [...(image.packages ?? []), 'curl'] };
   if (!isBitnami(name)) return base;
   const build = `${base.build}\n${file('/opt/bitnami/scripts/elasticsearch/healthcheck.sh', HEALTH)}`;
   return bitnamiImage('elasticsearch', { ...programsOf(base), environment: base.environment, build }, RUN);
 }
 
 function client(isSecure: boolean): Client {
-  const ask = (path: string, more = '', password = 'root-pass'): string => `curl -fsS -m 10 -H content-type:application/json ${more} `
-    + (isSecure ? `-u elastic:${password} --cacert /certificates/ca.crt "https` : '"http') + `://shop-elasticsearch:9200/${path}"`;
+  const ask = (path: string, more = '', password = 'root-pass'): string =>
+    `curl -fsS -m 10 -H content-type:application/json ${more} ` +
+    (isSecure ? `-u elastic:${password} --cacert /certificates/ca.crt "https` : '"http') +
+    `://shop-elasticsearch:9200/${path}"`;
   return {
     image: 'elasticsearch',
     certificates: isSecure ? 'certificate' : undefined,
     prepare: ask('written/_doc/0', '-X PUT -d {}'),
     writer: repeatWrites(`${ask('written/_doc/$number', '-X PUT -d {}')} > /dev/null 2>&1`, 0.5),
-    readers: [`${ask('written/_refresh')} > /dev/null; ${ask('written/_search?size=10000&filter_path=hits.hits._id')} | grep -o '[0-9]*'`],
+    readers: [
+      `${ask('written/_refresh')} > /dev/null; ${ask('written/_search?size=10000&filter_path=hits.hits._id')} | grep -o '[0-9]*'`,
+    ],
     facts: [
       ask('_cluster/state/version?filter_path=cluster_name,cluster_uuid'),
       ask('_cat/nodes?h=name,node.role,heap.max&s=name'),
       ask('_cluster/settings?include_defaults&filter_path=defaults.action.destructive_requires_name'),
-      ...isSecure ? [`if ${ask('_cat/nodes', '', 'wrong')} 2> /dev/null; then exit 1; fi`] : [],
+      ...(isSecure ? [`if ${ask('_cat/nodes', '', 'wrong')} 2> /dev/null; then exit 1; fi`] : []),
     ].join('\n'),
   };
 }
 
-const namesIn = (domain: string): string => ['master', 'data'].map((role) => `shop-elasticsearch-${role}-hl.${domain}`)
-  .flatMap((host) => [host, `*.${host}`]).concat('shop-elasticsearch').map((name) => `DNS:${name}`).join();
+const namesIn = (domain: string): string =>
+  ['master', 'data']
+    .map((role) => `shop-elasticsearch-${role}-hl.${domain}`)
+    .flatMap((host) => [host, `*.${host}`])
+    .concat('shop-elasticsearch')
+    .map((name) => `DNS:${name}`)
+    .join();
 
 async function afterwards(database: Adopted): Promise<void> {
   await loseVolumes(database, 'data', 'shop-elasticsearch-data-1');
   await database.rolledOut();
   await database.hasAllWrites();
 
-  await database.type(`kubectl scale statefulset --all --replicas=0; kubectl delete pvc --all; kubectl apply -f ${OUT}/dist`);
-  await database.typeUntilDone("kubectl logs shop-elasticsearch-master-0 | grep 'has not previously joined a bootstrapped cluster'");
+  await database.type(
+    `kubectl scale statefulset --all --replicas=0; kubectl delete pvc --all; kubectl apply -f ${OUT}/dist`,
+  );
+  await database.typeUntilDone(
+    "kubectl logs shop-elasticsearch-master-0 | grep 'has not previously joined a bootstrapped cluster'",
+  );
   await database.type(`sed '/node.roles: .master/a\\    ${snippet('reference/bitnami-charts', 'elasticsearch-founders').trim()}' ${OUT}/dist/*.yaml | kubectl apply -f -
     kubectl delete pod shop-elasticsearch-master-0`);
   await database.rolledOut();
@@ -80,5 +93,11 @@ async function afterwards(database: Adopted): Promise<void> {
 
 testTakeOvers(
   { name: 'elasticsearch-single', imageOf, client: client(false) },
-  { name: 'elasticsearch-tls', imageOf, secrets: (domain) => ({ certificate: authority(namesIn(domain)) }), client: client(true), afterwards },
+  {
+    name: 'elasticsearch-tls',
+    imageOf,
+    secrets: (domain) => ({ certificate: authority(namesIn(domain)) }),
+    client: client(true),
+    afterwards,
+  },
 );

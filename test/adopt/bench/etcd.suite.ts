@@ -13,13 +13,20 @@ fi
 if [ -d "$ETCD_DATA_DIR" ]; then chmod -R 700 "$ETCD_DATA_DIR"; fi
 exec etcd`;
 
-const HEALTH = '#!/bin/bash\n. /opt/bitnami/scripts/etcd-env.sh\nexec etcdctl --user "root:$ETCD_ROOT_PASSWORD" endpoint health';
+const HEALTH =
+  '#!/bin/bash\n. /opt/bitnami/scripts/etcd-env.sh\nexec etcdctl --user "root:$ETCD_ROOT_PASSWORD" endpoint health';
 
-const imageOf = (name: string): Image => isBitnami(name)
-  ? bitnamiImage('etcd', { ...etcdImage('etcd:v3.6.0'), build: file('/opt/bitnami/scripts/etcd/healthcheck.sh', HEALTH) }, RUN)
-  : etcdImage('etcd:v3.6.0');
+const imageOf = (name: string): Image =>
+  isBitnami(name)
+    ? bitnamiImage(
+        'etcd',
+        { ...etcdImage('etcd:v3.6.0'), build: file('/opt/bitnami/scripts/etcd/healthcheck.sh', HEALTH) },
+        RUN,
+      )
+    : etcdImage('etcd:v3.6.0');
 
-const etcdctl = (user: string, host = 'shop-etcd'): string => `etcdctl --endpoints=${host}:2379 --user ${user}:${user}-pass`;
+const etcdctl = (user: string, host = 'shop-etcd'): string =>
+  `etcdctl --endpoints=${host}:2379 --user ${user}:${user}-pass`;
 
 testTakeOvers({
   name: 'etcd',
@@ -39,8 +46,10 @@ testTakeOvers({
       ${etcdctl('root')} role add reading || true; ${etcdctl('root')} role grant-permission reading --prefix read written/
       ${etcdctl('root')} user add auditor:auditor-pass || true; ${etcdctl('root')} user grant-role auditor reading`,
     writer: repeatWrites(`${etcdctl('root')} --command-timeout=2s put written/$number $number > /dev/null 2>&1`, 0.5),
-    readers: [0, 1, 2].map((ordinal) =>
-      `${etcdctl('auditor', `shop-etcd-${ordinal}.shop-etcd-headless`)} get --prefix written/ --consistency=s --print-value-only`),
+    readers: [0, 1, 2].map(
+      (ordinal) =>
+        `${etcdctl('auditor', `shop-etcd-${ordinal}.shop-etcd-headless`)} get --prefix written/ --consistency=s --print-value-only`,
+    ),
     facts: `${etcdctl('root')} member list; ${etcdctl('root')} user list; ${etcdctl('root')} role get reading
       if ${etcdctl('auditor')} put written/refused 1 2> /dev/null; then exit 1; fi`,
   },

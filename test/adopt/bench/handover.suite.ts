@@ -16,7 +16,11 @@ import { takeOver } from './take-over';
 import { rendering } from '../releases';
 import { backups, otherChart, web } from '../releases/surroundings';
 
-const postgresql = { imageOf, objects: rendering('postgresql-default'), client: postgresqlClient(['shop-postgresql'], 'postgres') };
+const postgresql = {
+  imageOf,
+  objects: rendering('postgresql-default'),
+  client: postgresqlClient(['shop-postgresql'], 'postgres'),
+};
 const application = [web('library/postgres:17', 'shop-postgresql', 'postgres-password')];
 const ownClaim = { ...postgresql, objects: otherChart('shop-data'), application, keepsPods: true };
 
@@ -40,7 +44,8 @@ const RELEASES: readonly Release[] = [
     name: 'subchart-with-backups',
     objects: [...postgresql.objects, ...backups()],
     application,
-    atTheEnd: 'kubectl create job dump --from=cronjob/shop-postgresql-dump; kubectl wait job dump --for=condition=Complete --timeout=5m',
+    atTheEnd:
+      'kubectl create job dump --from=cronjob/shop-postgresql-dump; kubectl wait job dump --for=condition=Complete --timeout=5m',
   },
   {
     name: 'subchart-from-input-without-secrets',
@@ -61,7 +66,12 @@ const RELEASES: readonly Release[] = [
   },
   { ...ownClaim, name: 'argo-cd-subchart', owner: argoCd },
   { ...ownClaim, name: 'flux-subchart', owner: fluxHelmRelease },
-  { name: 'release-on-a-subpath', imageOf, objects: rendering('postgresql-existing-claim'), client: postgresqlClient(['shop-postgresql']) },
+  {
+    name: 'release-on-a-subpath',
+    imageOf,
+    objects: rendering('postgresql-existing-claim'),
+    client: postgresqlClient(['shop-postgresql']),
+  },
   { ...postgresql, name: 'release-of-another-chart', objects: otherChart(), keepsPods: true },
 ];
 

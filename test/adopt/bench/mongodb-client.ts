@@ -2,7 +2,9 @@ import { Client } from './release';
 
 /** An application with the passwords that the renderings have. `auditor` is a user that the chart does not know. */
 export function mongodbClient(address: string, options: string, certificates?: string): Client {
-  const tls = certificates ? '&tls=true&tlsCAFile=/certificates/ca.crt&tlsCertificateKeyFile=/certificates/client.pem' : '';
+  const tls = certificates
+    ? '&tls=true&tlsCAFile=/certificates/ca.crt&tlsCertificateKeyFile=/certificates/client.pem'
+    : '';
   const uri = (user: string, password = `${user}-pass`): string =>
     `mongodb://${user}:${password}@${address}/shop?authSource=${user === 'root' ? 'admin' : 'shop'}&serverSelectionTimeoutMS=3000${options}${tls}`;
   const shell = (script: string): string => `mongosh --quiet --nodb --eval '${script}'`;

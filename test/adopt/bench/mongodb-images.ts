@@ -50,7 +50,8 @@ exec mongod --bind_ip_all "${'$'}{flags[@]}" $MONGODB_EXTRA_FLAGS`;
 
 /** The stand-ins for the images of MongoDB, by Bitnami and by Docker. Bitnami's nginx only creates certificates. */
 export function imageOf(name: string): Image {
-  if (name.includes('exporter')) return { ...exporter('mongodb_exporter'), build: 'ln -s /opt/bin/mongodb_exporter /usr/bin' };
+  if (name.includes('exporter'))
+    return { ...exporter('mongodb_exporter'), build: 'ln -s /opt/bin/mongodb_exporter /usr/bin' };
   if (name.includes('nginx')) return { users: {}, user: 1001, packages: ['openssl'] };
   const base = programs(name);
   if (!isBitnami(name)) return base;

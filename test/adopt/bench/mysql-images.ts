@@ -12,7 +12,10 @@ type Product = 'mariadb' | 'mysql';
  * Starts a server as libmariadb.sh and libmysql.sh do. The only administrator is `root@%`. A secondary has no accounts
  * until it has read the binary log of the primary from its beginning, and each start takes a random server id.
  */
-const run = (product: Product, isOld: boolean): string => String.raw`setting() { printenv "${product.toUpperCase()}_$1" || true; }
+const run = (
+  product: Product,
+  isOld: boolean,
+): string => String.raw`setting() { printenv "${product.toUpperCase()}_$1" || true; }
 data=/bitnami/${product}/data
 server=(${product === 'mariadb' ? 'mariadbd' : 'mysqld'} --defaults-file=/opt/bitnami/${product}/conf/my.cnf --datadir=$data)
 role=$(setting REPLICATION_MODE)
@@ -44,9 +47,11 @@ statements() {
 trap "cat /opt/bitnami/${product}/logs/mysqld.log" ERR
 if [ ! -e $data/mysql ]; then
   mkdir -p $data
-  ${product === 'mariadb'
-    ? 'mariadb-install-db --no-defaults --datadir=$data --auth-root-authentication-method=normal --skip-test-db > /dev/null'
-    : '"${server[@]}" --initialize-insecure'}
+  ${
+    product === 'mariadb'
+      ? 'mariadb-install-db --no-defaults --datadir=$data --auth-root-authentication-method=normal --skip-test-db > /dev/null'
+      : '"${server[@]}" --initialize-insecure'
+  }
   "${'$'}{server[@]}" --skip-networking --socket=/tmp/first.sock &
   until ${product} -u root -S /tmp/first.sock -e '' 2> /dev/null; do sleep 0.5; done
   statements | ${product} -u root -S /tmp/first.sock
@@ -93,12 +98,16 @@ exec mariadbd --defaults-file=$conf`;
 function server(product: Product, base: Image, script: string, name: string = product): Image {
   const home = `/opt/bitnami/${product}`;
   const plugins = base.system === undefined ? '/opt/mysql/lib/plugin' : '/usr/lib/mysql/plugin';
-  return bitnamiImage(name, {
-    ...base,
-    build: `mkdir -p ${home}/lib ${home}/logs; ln -s /usr/lib/galera/libgalera_smm.so ${home}/lib; ln -s /usr/bin ${home}/bin; ln -s ${plugins} ${home}/plugin; ln -s ${plugins} ${home}/lib/plugin
+  return bitnamiImage(
+    name,
+    {
+      ...base,
+      build: `mkdir -p ${home}/lib ${home}/logs; ln -s /usr/lib/galera/libgalera_smm.so ${home}/lib; ln -s /usr/bin ${home}/bin; ln -s ${plugins} ${home}/plugin; ln -s ${plugins} ${home}/lib/plugin
       ln -s ${base.system === undefined ? '/opt/mysql' : '/usr'}/share ${home}/share; ln -s ${home}/conf/my.cnf /etc/my.cnf
       install -d -m 777 /var/lib/mysql-files; [ ${product} = mysql ] || { ln -sf mariadb /usr/bin/mysql; ln -sf mariadb-admin /usr/bin/mysqladmin; }`,
-  }, script);
+    },
+    script,
+  );
 }
 
 function mysqldExporter(): Image {
@@ -111,10 +120,15 @@ export function imageOf(name: string): Image {
   if (name.includes('exporter')) return mysqldExporter();
   const product = name.includes('mariadb') ? 'mariadb' : 'mysql';
   const isOld = name.includes(':8.0.');
-  const release = product === 'mariadb' ? mariadbImage(name.includes(':10.') ? 'mariadb:10.11' : name) : mysqlImage(name.includes(':8.') ? 'mysql:8.4' : name);
+  const release =
+    product === 'mariadb'
+      ? mariadbImage(name.includes(':10.') ? 'mariadb:10.11' : name)
+      : mysqlImage(name.includes(':8.') ? 'mysql:8.4' : name);
   const base = isOld ? { ...release, folders: { '/opt/mysql': join(installed('mysql-8.0'), 'programs') } } : release;
   if (!isBitnami(name)) return base;
   // MYSQL_UNIX_PORT has the socket of the official image.
   const own = { ...base, environment: { PATH: base.environment?.PATH ?? '/usr/sbin:/usr/bin' } };
-  return name.includes('galera') ? server(product, own, GALERA, 'mariadb-galera') : server(product, own, run(product, isOld));
+  return name.includes('galera')
+    ? server(product, own, GALERA, 'mariadb-galera')
+    : server(product, own, run(product, isOld));
 }

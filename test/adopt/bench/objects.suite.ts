@@ -13,7 +13,9 @@ const CLI = `node ${resolve(__dirname, '../../../lib/cli/index.js')}`;
 
 const folder = mkdtempSync(join(tmpdir(), 'adopt-objects-'));
 let bench: Bench;
-beforeAll(async () => { bench = await Bench.start(); });
+beforeAll(async () => {
+  bench = await Bench.start();
+});
 afterAll(async () => {
   await bench.end();
   rmSync(folder, { recursive: true });
@@ -28,7 +30,8 @@ async function adopt(input: string, out: string, options = ''): Promise<Adoption
 }
 
 async function take(steps: readonly AdoptionStep[], out: string): Promise<void> {
-  for (const { commands } of steps.filter((each) => each.commands.length > 0)) await type(`cd ${out}; sh -c ${shellWord(commands.join(' && '))}`);
+  for (const { commands } of steps.filter((each) => each.commands.length > 0))
+    await type(`cd ${out}; sh -c ${shellWord(commands.join(' && '))}`);
 }
 
 const web = (strategy: string, chart: string): string => `
@@ -64,30 +67,47 @@ async function install(namespace: string, manifest: string): Promise<void> {
 }
 
 const objectsIn = (namespace: string): Promise<string> =>
-  type(`kubectl get statefulset,service,pvc -n ${namespace} -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}'`);
+  type(
+    `kubectl get statefulset,service,pvc -n ${namespace} -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.uid}{"\\n"}{end}'`,
+  );
 
-test.each(['RollingUpdate', 'OnDelete'])('a live set with %s keeps its objects in the steps, in the rollback, and without Helm', async (strategy) => {
-  const namespace = strategy.toLowerCase();
-  await install(namespace, web(strategy, 'site-1.0.0'));
-  const before = await objectsIn(namespace);
-  const { way, back } = await adopt(`${LIVE_INPUT} -n ${namespace}`, namespace);
-  const forget = way.findIndex(({ commands }) => commands.includes('sh owner.sh forget'));
-  await take([...way.slice(0, forget), ...back, ...way], namespace);
-  expect(await objectsIn(namespace)).toBe(before);
-  expect(await type(`helm list --short -n ${namespace}`)).toBe('');
-});
+test.each(['RollingUpdate', 'OnDelete'])(
+  'a live set with %s keeps its objects in the steps, in the rollback, and without Helm',
+  async (strategy) => {
+    const namespace = strategy.toLowerCase();
+    await install(namespace, web(strategy, 'site-1.0.0'));
+    const before = await objectsIn(namespace);
+    const { way, back } = await adopt(`${LIVE_INPUT} -n ${namespace}`, namespace);
+    const forget = way.findIndex(({ commands }) => commands.includes('sh owner.sh forget'));
+    await take([...way.slice(0, forget), ...back, ...way], namespace);
+    expect(await objectsIn(namespace)).toBe(before);
+    expect(await type(`helm list --short -n ${namespace}`)).toBe('');
+  },
+);
 
 test('helm uninstall deletes a set although it has the annotation, which is why no step uses it', async () => {
   await install('uninstall', web('RollingUpdate', 'site-1.0.0'));
-  await type('kubectl annotate statefulset web -n uninstall helm.sh/resource-policy=keep; helm uninstall web -n uninstall --keep-history');
+  await type(
+    'kubectl annotate statefulset web -n uninstall helm.sh/resource-policy=keep; helm uninstall web -n uninstall --keep-history',
+  );
   expect(await type('kubectl get statefulset -n uninstall -o name')).toBe('');
 });
 
-test.each(['postgresql-replicated', 'redis-sentinel'])('the live objects of %s give the same new objects as its rendering', async (name) => {
-  writeFileSync(join(folder, `${name}.yaml`), renderedText(name).replaceAll('namespace: default', `namespace: ${name}`));
-  await type(`kubectl create namespace ${name}; kubectl apply -f ${name}.yaml`);
-  const [live, written] = [await adopt(`${LIVE_INPUT} -n ${name}`, `${name}-live`), await adopt(`cat ${name}.yaml`, name)];
-  const open = ({ account }: Adoption): string[] => account.filter(({ fate }) => fate === 'open').map(({ field }) => field);
-  expect(open(live)).toEqual(open(written));
-  await type(`diff ${name}-live/${live.manifest} ${name}/${written.manifest}`);
-});
+test.each(['postgresql-replicated', 'redis-sentinel'])(
+  'the live objects of %s give the same new objects as its rendering',
+  async (name) => {
+    writeFileSync(
+      join(folder, `${name}.yaml`),
+      renderedText(name).replaceAll('namespace: default', `namespace: ${name}`),
+    );
+    await type(`kubectl create namespace ${name}; kubectl apply -f ${name}.yaml`);
+    const [live, written] = [
+      await adopt(`${LIVE_INPUT} -n ${name}`, `${name}-live`),
+      await adopt(`cat ${name}.yaml`, name),
+    ];
+    const open = ({ account }: Adoption): string[] =>
+      account.filter(({ fate }) => fate === 'open').map(({ field }) => field);
+    expect(open(live)).toEqual(open(written));
+    await type(`diff ${name}-live/${live.manifest} ${name}/${written.manifest}`);
+  },
+);

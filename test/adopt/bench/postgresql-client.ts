@@ -2,7 +2,14 @@ import { Client } from './release';
 import { repeatWrites } from '../../engines/shared/writer';
 
 const SETTINGS = [
-  'max_connections', 'work_mem', 'client_min_messages', 'server_encoding', 'wal_level', 'default_text_search_config', 'TimeZone', 'random_page_cost',
+  'max_connections',
+  'work_mem',
+  'client_min_messages',
+  'server_encoding',
+  'wal_level',
+  'default_text_search_config',
+  'TimeZone',
+  'random_page_cost',
 ];
 
 /**
@@ -19,20 +26,32 @@ export function postgresqlClient(hosts: readonly string[], user = 'shop', certif
     certificates,
     prepare: [
       // The remedy that check.sh names for the MD5 passwords of releases before 14.
-      sql('postgres', `SET password_encryption = 'scram-sha-256'; CREATE ROLE auditor LOGIN PASSWORD 'auditor-pass';
-        ALTER ROLE ${user} PASSWORD '${user}-pass'; CREATE EXTENSION pg_trgm`),
+      sql(
+        'postgres',
+        `SET password_encryption = 'scram-sha-256'; CREATE ROLE auditor LOGIN PASSWORD 'auditor-pass';
+        ALTER ROLE ${user} PASSWORD '${user}-pass'; CREATE EXTENSION pg_trgm`,
+      ),
       `${sql('postgres', 'ALTER SYSTEM SET random_page_cost = 1.5')} -c 'SELECT pg_reload_conf()'`,
-      sql(user, `CREATE TABLE written (number int PRIMARY KEY); CREATE TABLE names (name text PRIMARY KEY);
-        INSERT INTO names VALUES ('Ärger'), ('zebra'), ('Apfel'); GRANT SELECT ON written, names TO auditor`),
+      sql(
+        user,
+        `CREATE TABLE written (number int PRIMARY KEY); CREATE TABLE names (name text PRIMARY KEY);
+        INSERT INTO names VALUES ('Ärger'), ('zebra'), ('Apfel'); GRANT SELECT ON written, names TO auditor`,
+      ),
     ].join('\n'),
     writer: repeatWrites(`${sql(user, 'INSERT INTO written VALUES ($number) ON CONFLICT DO NOTHING')} 2> /dev/null`, 1),
     readers: hosts.map((host) => sql('auditor', 'SELECT number FROM written', host)),
-    facts: hosts.flatMap((host) => [
-      sql('postgres', 'SELECT rolpassword FROM pg_authid WHERE rolname IN (\'auditor\', \'shop\') ORDER BY rolname', host),
-      sql('postgres', `SELECT ${SETTINGS.map((name) => `current_setting('${name}')`).join(', ')}`, hosts[0]),
-      sql('auditor', 'SELECT name, similarity(name, \'Apfelbaum\') > 0 FROM names ORDER BY name', host),
-      sql('auditor', 'SELECT has_schema_privilege(\'public\', \'CREATE\')', host),
-      `if ${sql('postgres', 'SELECT', host, 'wrong')} 2> /dev/null; then exit 1; fi`,
-    ]).join('\n'),
+    facts: hosts
+      .flatMap((host) => [
+        sql(
+          'postgres',
+          "SELECT rolpassword FROM pg_authid WHERE rolname IN ('auditor', 'shop') ORDER BY rolname",
+          host,
+        ),
+        sql('postgres', `SELECT ${SETTINGS.map((name) => `current_setting('${name}')`).join(', ')}`, hosts[0]),
+        sql('auditor', "SELECT name, similarity(name, 'Apfelbaum') > 0 FROM names ORDER BY name", host),
+        sql('auditor', "SELECT has_schema_privilege('public', 'CREATE')", host),
+        `if ${sql('postgres', 'SELECT', host, 'wrong')} 2> /dev/null; then exit 1; fi`,
+      ])
+      .join('\n'),
   };
 }

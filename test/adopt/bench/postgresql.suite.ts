@@ -8,17 +8,17 @@ const asSuperuser = (statements: string, password = 'postgres-pass'): string =>
 
 const OBSTACLES = [
   {
-    cause: asSuperuser('CREATE ROLE old LOGIN PASSWORD \'old-pass\''),
+    cause: asSuperuser("CREATE ROLE old LOGIN PASSWORD 'old-pass'"),
     message: 'These roles have MD5 passwords, which the new server refuses: old.',
-    remedy: asSuperuser('SET password_encryption = \'scram-sha-256\'; ALTER ROLE old PASSWORD \'old-pass\''),
+    remedy: asSuperuser("SET password_encryption = 'scram-sha-256'; ALTER ROLE old PASSWORD 'old-pass'"),
   },
   {
-    cause: asSuperuser('ALTER ROLE postgres PASSWORD \'changed\''),
+    cause: asSuperuser("ALTER ROLE postgres PASSWORD 'changed'"),
     message: 'The superuser cannot log in with the password of the Secret.',
-    remedy: asSuperuser('ALTER ROLE postgres PASSWORD \'postgres-pass\'', 'changed'),
+    remedy: asSuperuser("ALTER ROLE postgres PASSWORD 'postgres-pass'", 'changed'),
   },
   {
-    cause: asSuperuser('CREATE EXTENSION cube; UPDATE pg_extension SET extname = \'postgis\' WHERE extname = \'cube\''),
+    cause: asSuperuser("CREATE EXTENSION cube; UPDATE pg_extension SET extname = 'postgis' WHERE extname = 'cube'"),
     message: 'The official image lacks these extensions: postgis.',
     remedy: asSuperuser('DROP EXTENSION postgis'),
   },
@@ -30,9 +30,20 @@ testTakeOvers(
   {
     name: 'postgresql-tls-metrics',
     imageOf,
-    secrets: () => ({ 'shop-certificate': Object.fromEntries(Object.entries(authority('DNS:shop-postgresql')).map(([key, text]) => [key.replace('tls', 'server'), text])) }),
+    secrets: () => ({
+      'shop-certificate': Object.fromEntries(
+        Object.entries(authority('DNS:shop-postgresql')).map(([key, text]) => [key.replace('tls', 'server'), text]),
+      ),
+    }),
     client: client(['shop-postgresql'], 'shop', 'shop-certificate'),
   },
   { name: 'postgresql-existing-claim', imageOf, client: client(['shop-postgresql']) },
-  { name: 'postgresql-11', imageOf, client: client(['shop-postgresql']), backLoses: true, givesUp: true, obstacles: OBSTACLES },
+  {
+    name: 'postgresql-11',
+    imageOf,
+    client: client(['shop-postgresql']),
+    backLoses: true,
+    givesUp: true,
+    obstacles: OBSTACLES,
+  },
 );

@@ -18,30 +18,53 @@ RABBITMQ_NODENAME=$RABBITMQ_NODE_NAME exec rabbitmq-server`;
 function imageOf(name: string): Image {
   const base = rabbitmqImage('rabbitmq:4.2');
   if (!isBitnami(name)) return base;
-  return bitnamiImage('rabbitmq', {
-    ...programsOf(base),
-    environment: { ...base.environment, HOME },
-    build: `mkdir /opt/bitnami/rabbitmq/plugins; ln -s ${HOME}/mnesia /bitnami/rabbitmq/mnesia
+  return bitnamiImage(
+    'rabbitmq',
+    {
+      ...programsOf(base),
+      environment: { ...base.environment, HOME },
+      build: `mkdir /opt/bitnami/rabbitmq/plugins; ln -s ${HOME}/mnesia /bitnami/rabbitmq/mnesia
       mkdir -p /etc/rabbitmq; echo 'NODENAME=$RABBITMQ_NODE_NAME' > /etc/rabbitmq/rabbitmq-env.conf`,
-  }, RUN);
+    },
+    RUN,
+  );
 }
 
 const api = (path: string, method = 'GET', body?: string, login = 'user:root-pass'): string =>
   `curl -fsS -m 10 -u ${login} -X ${method} http://shop-rabbitmq:15672/api/${path}${body ? ` -H content-type:application/json -d "${body.replaceAll('"', '\\"')}"` : ''}`;
 
-testTakeOvers(...['rabbitmq', 'rabbitmq-cluster'].map((name) => ({
-  name,
-  imageOf,
-  client: {
-    image: 'rabbitmq',
-    prepare: [
-      api('queues/%2f/written', 'PUT', '{"durable":true,"arguments":{"x-queue-type":"quorum","x-delivery-limit":-1}}'),
-      api('users/auditor', 'PUT', '{"password":"auditor-pass","tags":"monitoring"}'),
-      api('permissions/%2f/auditor', 'PUT', '{"configure":"","write":"","read":".*"}'),
-    ].join('\n'),
-    writer: repeatWrites(`${api('exchanges/%2f/amq.default/publish', 'POST',
-      '{"properties":{"delivery_mode":2},"routing_key":"written","payload":"$number","payload_encoding":"string"}')} 2> /dev/null | grep -q '"routed":true'`, 1),
-    readers: ['RABBITMQ_HOST=shop-rabbitmq RABBITMQ_PORT=5672 RABBITMQ_VHOST=/ RABBITMQ_USER=auditor RABBITMQ_PASSWORD=auditor-pass python3 /programs/amqp.py read written'],
-    facts: [api('users'), api('permissions'), api('cluster-name'), `if ${api('whoami', 'GET', undefined, 'guest:guest')} 2> /dev/null; then exit 1; fi`].join('\n'),
-  },
-})));
+testTakeOvers(
+  ...['rabbitmq', 'rabbitmq-cluster'].map((name) => ({
+    name,
+    imageOf,
+    client: {
+      image: 'rabbitmq',
+      prepare: [
+        api(
+          'queues/%2f/written',
+          'PUT',
+          '{"durable":true,"arguments":{"x-queue-type":"quorum","x-delivery-limit":-1}}',
+        ),
+        api('users/auditor', 'PUT', '{"password":"auditor-pass","tags":"monitoring"}'),
+        api('permissions/%2f/auditor', 'PUT', '{"configure":"","write":"","read":".*"}'),
+      ].join('\n'),
+      writer: repeatWrites(
+        `${api(
+          'exchanges/%2f/amq.default/publish',
+          'POST',
+          '{"properties":{"delivery_mode":2},"routing_key":"written","payload":"$number","payload_encoding":"string"}',
+        )} 2> /dev/null | grep -q '"routed":true'`,
+        1,
+      ),
+      readers: [
+        'RABBITMQ_HOST=shop-rabbitmq RABBITMQ_PORT=5672 RABBITMQ_VHOST=/ RABBITMQ_USER=auditor RABBITMQ_PASSWORD=auditor-pass python3 /programs/amqp.py read written',
+      ],
+      facts: [
+        api('users'),
+        api('permissions'),
+        api('cluster-name'),
+        `if ${api('whoami', 'GET', undefined, 'guest:guest')} 2> /dev/null; then exit 1; fi`,
+      ].join('\n'),
+    },
+  })),
+);

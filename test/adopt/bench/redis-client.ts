@@ -20,12 +20,14 @@ export function redisClient({ hosts, password, certificates }: ClientProps): Cli
     prepare: [ask('-n 3 hset names first Ärger second zebra'), ask('set session open ex 100000')].join('\n'),
     writer: repeatWrites(`${ask('sadd written $number')} 2> /dev/null | grep -qx '[01]'`, 1),
     readers: hosts.map((host) => ask('smembers written', host)),
-    facts: hosts.flatMap((host) => [
-      ask('-n 3 hmget names first second', host),
-      ask('expiretime session', host),
-      ...SETTINGS.map((name) => ask(`config get ${name}`, host)),
-      `if ${ask('flushall', host)} > /dev/null 2>&1; then exit 1; fi`,
-      ...password ? [`if ${ask('ping', host, 'wrong')} > /dev/null 2>&1; then exit 1; fi`] : [],
-    ]).join('\n'),
+    facts: hosts
+      .flatMap((host) => [
+        ask('-n 3 hmget names first second', host),
+        ask('expiretime session', host),
+        ...SETTINGS.map((name) => ask(`config get ${name}`, host)),
+        `if ${ask('flushall', host)} > /dev/null 2>&1; then exit 1; fi`,
+        ...(password ? [`if ${ask('ping', host, 'wrong')} > /dev/null 2>&1; then exit 1; fi`] : []),
+      ])
+      .join('\n'),
   };
 }

@@ -21,7 +21,11 @@ testTakeOvers(
     client: client({ hosts: ['shop-valkey-primary'] }),
     givesUp: true,
     obstacles: [
-      { cause: 'redis-cli -h shop-valkey-primary acl setuser other', message: 'There are other users', remedy: 'redis-cli -h shop-valkey-primary acl deluser other' },
+      {
+        cause: 'redis-cli -h shop-valkey-primary acl setuser other',
+        message: 'There are other users',
+        remedy: 'redis-cli -h shop-valkey-primary acl deluser other',
+      },
     ],
   },
 );

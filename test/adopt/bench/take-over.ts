@@ -44,7 +44,8 @@ export async function takeOver(release: Release, isThorough: boolean): Promise<v
   }
 }
 
-const indexOf = (steps: Way['steps'], words: string): number => steps.findIndex(({ commands }) => commands.join().includes(words));
+const indexOf = (steps: Way['steps'], words: string): number =>
+  steps.findIndex(({ commands }) => commands.join().includes(words));
 
 class TakeOver implements Adopted {
   public readonly cluster: Cluster;
@@ -67,13 +68,19 @@ class TakeOver implements Adopted {
     this.cluster = new Cluster({
       namespace,
       secrets: secrets?.(`${namespace}.svc.cluster.local`),
-      imageOf: (image) => image === BROKEN ? { users: {} } : imageOf(image),
+      imageOf: (image) => (image === BROKEN ? { users: {} } : imageOf(image)),
     });
     this.writer = new Writer(this.cluster);
     // With the limits of the charts, a server of the bench takes minutes to start.
-    const database = JSON.parse(JSON.stringify(objects, (key, value) => key === 'cpu' ? undefined : value));
+    const database = JSON.parse(JSON.stringify(objects, (key, value) => (key === 'cpu' ? undefined : value)));
     this.objects = [...database, ...application];
-    this.owner = owner({ cluster: this.cluster, folder: this.folder, database, application, type: (commands) => this.type(commands) });
+    this.owner = owner({
+      cluster: this.cluster,
+      folder: this.folder,
+      database,
+      application,
+      type: (commands) => this.type(commands),
+    });
   }
 
   public async run(isThorough: boolean): Promise<void> {
@@ -82,7 +89,9 @@ class TakeOver implements Adopted {
     const lasting = await this.uids('pvc,secret --selector=owner!=helm');
     const way = await adopt((commands) => this.type(commands), this.folder, release.input ?? this.owner.input);
     if (isThorough) await compile((commands) => this.type(commands), this.folder);
-    const files = readdirSync(join(this.folder, OUT), { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.yaml'));
+    const files = readdirSync(join(this.folder, OUT), { recursive: true, encoding: 'utf8' }).filter((name) =>
+      name.endsWith('.yaml'),
+    );
     this.load(files.map((name) => readFileSync(join(this.folder, OUT, name), 'utf8')).join('\n'));
     await this.giveUp(way);
 
@@ -102,7 +111,9 @@ class TakeOver implements Adopted {
       await this.survives('the end of the old owner, and a restart', () => this.finish());
     }
     expect(await this.uids('pvc,secret')).toEqual(expect.arrayContaining(lasting));
-    process.stdout.write(`| ${release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.writer.answered.length} | 0 |\n`);
+    process.stdout.write(
+      `| ${release.name} | ${forth.toFixed(0)} s | ${back.toFixed(0)} s | ${this.writer.answered.length} | 0 |\n`,
+    );
     this.mayCrash = true;
     await release.afterwards?.(this);
   }
@@ -110,8 +121,9 @@ class TakeOver implements Adopted {
   /** Fails as soon as a server keeps crashing, instead of at the timeout of a step. */
   public async crashLoop(): Promise<void> {
     for (; !this.isEnded; await pause(1)) {
-      const crashing = [...this.cluster.pods.values()]
-        .find(({ restarts, stopping, spec }) => restarts > 2 && !stopping && spec.containers[0].image !== BROKEN);
+      const crashing = [...this.cluster.pods.values()].find(
+        ({ restarts, stopping, spec }) => restarts > 2 && !stopping && spec.containers[0].image !== BROKEN,
+      );
       if (crashing && !this.mayCrash) throw new Error(`${crashing.name} keeps crashing`);
     }
   }
@@ -135,11 +147,17 @@ class TakeOver implements Adopted {
   }
 
   public async ask(script: string): Promise<string> {
-    return this.cluster.untilSucceeds(script, () => this.cluster.exec('client', 'client', ['bash', '-eo', 'pipefail', '-c', script]), 2);
+    return this.cluster.untilSucceeds(
+      script,
+      () => this.cluster.exec('client', 'client', ['bash', '-eo', 'pipefail', '-c', script]),
+      2,
+    );
   }
 
   public async rolledOut(): Promise<void> {
-    await this.type('for each in $(kubectl get statefulset,deployment -o name); do kubectl rollout status "$each"; done');
+    await this.type(
+      'for each in $(kubectl get statefulset,deployment -o name); do kubectl rollout status "$each"; done',
+    );
   }
 
   public async hasAllWrites(): Promise<void> {
@@ -185,13 +203,17 @@ class TakeOver implements Adopted {
     const [stop, start] = [indexOf(steps, ' delete statefulset '), indexOf(steps, 'apply -f dist/')];
     for (const { cause, message, remedy } of obstacles) {
       await this.ask(cause);
-      await expect(this.typeAll(steps.slice(indexOf(steps, 'check.sh'), indexOf(steps, 'trial.yaml') + 1))).rejects.toThrow(message);
+      await expect(
+        this.typeAll(steps.slice(indexOf(steps, 'check.sh'), indexOf(steps, 'trial.yaml') + 1)),
+      ).rejects.toThrow(message);
       await this.ask(remedy);
     }
     if (givesUp) {
       await expect(this.typeAll([steps[stop + 1]])).rejects.toThrow('condition not met for pods/');
       for (let count = stop + 1; count <= start; count += 1) {
-        await this.survives(`the rollback after ${count} steps`, () => this.typeAll([...steps.slice(0, count), ...back]));
+        await this.survives(`the rollback after ${count} steps`, () =>
+          this.typeAll([...steps.slice(0, count), ...back]),
+        );
       }
     }
     if (!failsOnce) return;
@@ -225,18 +247,25 @@ class TakeOver implements Adopted {
   }
 
   private get readers(): Reader[] {
-    return this.release.client.readers.map((reader) => async () => [...(await this.ask(reader)).split('\n'), ...this.givenUp]);
+    return this.release.client.readers.map((reader) => async () => [
+      ...(await this.ask(reader)).split('\n'),
+      ...this.givenUp,
+    ]);
   }
 
   private async uids(resources: string): Promise<string[]> {
-    return (await this.type(`kubectl get ${resources} -o 'jsonpath={range .items[*]}{.metadata.name}:{.metadata.uid} {end}'`)).trim().split(' ');
+    return (
+      await this.type(`kubectl get ${resources} -o 'jsonpath={range .items[*]}{.metadata.name}:{.metadata.uid} {end}'`)
+    )
+      .trim()
+      .split(' ');
   }
 
   /** The images of the running servers. */
   private images(): string[] {
     return [...this.cluster.pods.values()]
       .filter(({ name, ready }) => ready && !CLIENTS.includes(name) && !name.startsWith('shop-web'))
-      .flatMap(({ spec }) => [...spec.initContainers ?? [], ...spec.containers].map(({ image }: any) => image));
+      .flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers].map(({ image }: any) => image));
   }
 
   /** Does what the words of a step ask of a person. Those about other tools than the owner ask for nothing here. */
@@ -251,7 +280,8 @@ class TakeOver implements Adopted {
 
   private async typeAll(steps: readonly AdoptionStep[]): Promise<void> {
     for (const { words, commands } of steps) {
-      const typed = commands.length === 0 ? this.follow(words) : this.type(`cd ${OUT}; sh -c ${shellWord(commands.join(' && '))}`);
+      const typed =
+        commands.length === 0 ? this.follow(words) : this.type(`cd ${OUT}; sh -c ${shellWord(commands.join(' && '))}`);
       const [output] = await Promise.all([typed, words.startsWith('Resume ') && this.owner.follow?.()]);
       if (process.env.VERBOSE) this.note(`${words}\n${output ?? ''}`);
     }

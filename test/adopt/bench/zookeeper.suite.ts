@@ -7,7 +7,8 @@ import { zookeeperImage } from '../../engines/zookeeper/images';
 import { Image } from '../../nodes/image';
 import { pause } from '../../nodes/processes';
 
-const java = (main: string): string => `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '/opt/zookeeper/*' org.apache.zookeeper.${main}`;
+const java = (main: string): string =>
+  `java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '/opt/zookeeper/*' org.apache.zookeeper.${main}`;
 const SERVER = java('server.quorum.QuorumPeerMain');
 
 /** As in libzookeeper.sh, the transaction log is in the folder of the snapshots. */
@@ -23,9 +24,23 @@ exec ${SERVER} /opt/bitnami/zookeeper/conf/zoo.cfg`;
 function imageOf(name: string): Image {
   const base = zookeeperImage(name);
   // The jar files lack the scripts of the distribution.
-  if (!isBitnami(name)) return { ...base, build: `${base.build}\n${file('/usr/local/bin/zkServer.sh', `#!/bin/sh\nexec ${SERVER.replace('java', 'java $JVMFLAGS')} /conf/zoo.cfg`)}` };
-  const health = file('/opt/bitnami/scripts/zookeeper/healthcheck.sh', '#!/bin/bash\nexec 3<> /dev/tcp/127.0.0.1/2181; printf ruok >&3; grep -q imok <&3');
-  return bitnamiImage('zookeeper', { ...programsOf(base), build: `${health}\nln -s /opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh /` }, RUN);
+  if (!isBitnami(name))
+    return {
+      ...base,
+      build: `${base.build}\n${file('/usr/local/bin/zkServer.sh', `#!/bin/sh\nexec ${SERVER.replace('java', 'java $JVMFLAGS')} /conf/zoo.cfg`)}`,
+    };
+  const health = file(
+    '/opt/bitnami/scripts/zookeeper/healthcheck.sh',
+    '#!/bin/bash\nexec 3<> /dev/tcp/127.0.0.1/2181; printf ruok >&3; grep -q imok <&3',
+  );
+  return bitnamiImage(
+    'zookeeper',
+    {
+      ...programsOf(base),
+      build: `${health}\nln -s /opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh /`,
+    },
+    RUN,
+  );
 }
 
 const shell = (host: string): string => `${java('ZooKeeperMain')} -server ${host}`;
@@ -45,8 +60,13 @@ async function afterwards(database: Adopted): Promise<void> {
   await database.hasAllWrites();
   await database.ask(`${shell('shop-zookeeper-3.shop-zookeeper-headless')} ls / 2>&1 | grep 'kept, written'`);
 
-  await database.type(`kubectl scale statefulset shop-zookeeper --replicas=0; kubectl delete pvc --all\n${applyWith('')}`);
-  for (const pod of PODS) await database.typeUntilDone(`kubectl exec ${pod} -- bash -c 'exec 3<> /dev/tcp/127.0.0.1/2181; printf srvr >&3; grep "not currently" <&3'`);
+  await database.type(
+    `kubectl scale statefulset shop-zookeeper --replicas=0; kubectl delete pvc --all\n${applyWith('')}`,
+  );
+  for (const pod of PODS)
+    await database.typeUntilDone(
+      `kubectl exec ${pod} -- bash -c 'exec 3<> /dev/tcp/127.0.0.1/2181; printf srvr >&3; grep "not currently" <&3'`,
+    );
   await pause(30);
   expect(await database.type('kubectl get statefulset -o jsonpath={..readyReplicas}')).toBe('');
   await database.type(`${applyWith('s/ -Dzookeeper.db.autocreate=false//')}\nkubectl delete pod ${PODS.join(' ')}`);
@@ -68,7 +88,10 @@ testTakeOvers({
           number=$(($(cat /tmp/number) + 1)); echo "$number" > /tmp/number; echo "create /written/$number"
         done | ${shell('shop-zookeeper')} 2>&1 | sed -un 's,^Created /written/,,p; /^Not connected/w /tmp/over'
       done`,
-    readers: [0, 2].map((ordinal) => `${shell(`shop-zookeeper-${ordinal}.shop-zookeeper-headless`)} ls /written 2>&1 | grep '^\\[' | grep -o '[0-9]*'`),
+    readers: [0, 2].map(
+      (ordinal) =>
+        `${shell(`shop-zookeeper-${ordinal}.shop-zookeeper-headless`)} ls /written 2>&1 | grep '^\\[' | grep -o '[0-9]*'`,
+    ),
     // The shell fails, because the second command is refused.
     facts: `printf '%s\\n' config 'get /kept' | { ${shell('shop-zookeeper')} 2>&1 || true; } | grep '^server\\.\\|^Insufficient'`,
   },

@@ -4,7 +4,9 @@ import { adopted, manifestOf, serverOf } from '../adopted';
 import { rendering } from '../releases';
 
 test.each([
-  ['shop-rabbitmq-0', false, true], ['shop-rabbitmq-0', true, false], ['shop-rabbitmq-2', false, false],
+  ['shop-rabbitmq-0', false, true],
+  ['shop-rabbitmq-0', true, false],
+  ['shop-rabbitmq-2', false, false],
 ])('%s has not booted, and the last pod of RabbitMQ resolves: %s. Ready: %s', (HOSTNAME, resolves, isReady) => {
   const objects = rendering('rabbitmq-cluster');
   // Nothing listens at this port.
@@ -22,6 +24,9 @@ test.each([
   ['id 0', '', 'is missing or empty'],
 ])('the proof compares %j with the record %j', (now, recorded, complaint) => {
   const program = adopted(rendering('kafka-default')).files['at-least.awk'];
-  const { status, stdout } = spawnSync('bash', ['-c', 'awk -v recorded=<(printf %s "$1") "$0"', program, recorded], { input: now, encoding: 'utf8' });
+  const { status, stdout } = spawnSync('bash', ['-c', 'awk -v recorded=<(printf %s "$1") "$0"', program, recorded], {
+    input: now,
+    encoding: 'utf8',
+  });
   expect({ status, stdout }).toEqual({ status: complaint === '' ? 0 : 1, stdout: expect.stringContaining(complaint) });
 });

@@ -35,20 +35,40 @@ test('zoo.cfg has the members under their old ids', () => {
   const objects = rendering('zookeeper');
   serverOf(objects).env.find(({ name }: any) => name === 'ZOO_SERVERS').value = 'a:2888:3888::7 b:2888:3888::8';
   const lines = find(manifestOf(adopted(objects)), 'ConfigMap').data['zoo.cfg'].split('\n');
-  expect(lines).toEqual(expect.arrayContaining(['dataDir=/bitnami/zookeeper/data', 'tickTime=3000', 'server.7=a:2888:3888;2181', 'server.8=b:2888:3888;2181']));
+  expect(lines).toEqual(
+    expect.arrayContaining([
+      'dataDir=/bitnami/zookeeper/data',
+      'tickTime=3000',
+      'server.7=a:2888:3888;2181',
+      'server.8=b:2888:3888;2181',
+    ]),
+  );
 });
 
 test('etcd is not restarted if a hook of the chart would remove its members', () => {
   const objects = rendering('etcd');
   serverOf(objects).lifecycle = { preStop: { exec: { command: ['/opt/bitnami/scripts/etcd/prestop.sh'] } } };
-  expect(adopted(objects).adoption).toMatchObject({ way: [], ownMeans: expect.stringContaining('removes each member') });
+  expect(adopted(objects).adoption).toMatchObject({
+    way: [],
+    ownMeans: expect.stringContaining('removes each member'),
+  });
 });
 
 test('the pod that tries the image of etcd needs no shell, and a hook of Helm is not kept', () => {
   const objects = rendering('etcd');
   const { labels } = find(objects, 'StatefulSet').metadata;
-  const spec = { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'remove', image: 'bitnami/etcd' }] } } };
-  const { files } = adopted([...objects, { apiVersion: 'batch/v1', kind: 'Job', metadata: { name: 'hook', labels, annotations: { 'helm.sh/hook': 'pre-upgrade' } }, spec }]);
+  const spec = {
+    template: { spec: { restartPolicy: 'Never', containers: [{ name: 'remove', image: 'bitnami/etcd' }] } },
+  };
+  const { files } = adopted([
+    ...objects,
+    {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: { name: 'hook', labels, annotations: { 'helm.sh/hook': 'pre-upgrade' } },
+      spec,
+    },
+  ]);
   expect(files['trial.yaml']).toContain('- /usr/local/bin/etcd');
   expect(files['kept.yaml']).not.toContain('kind: Job');
 });
@@ -61,10 +81,20 @@ test('no variable refers to one that the new server lacks', () => {
 });
 
 test.each<[string, (objects: any[]) => unknown]>([
-  ['the official image begins with 3.7', (objects) => serverOf(objects).image = 'bitnami/kafka:3.6.1-debian-11-r0'],
-  ['it uses ZooKeeper', (objects) => find(objects, 'ConfigMap').data['server.properties'] += '\nzookeeper.connect=zookeeper'],
-  ['with curl', (objects) => podIn(objects).initContainers[0].env.push({ name: 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP', value: 'true' })],
-  ['a command, flags or a JAAS file', (objects) => serverOf(objects).args = ['/run.sh', '--override', 'log.dirs=/other']],
+  ['the official image begins with 3.7', (objects) => (serverOf(objects).image = 'bitnami/kafka:3.6.1-debian-11-r0')],
+  [
+    'it uses ZooKeeper',
+    (objects) => (find(objects, 'ConfigMap').data['server.properties'] += '\nzookeeper.connect=zookeeper'),
+  ],
+  [
+    'with curl',
+    (objects) =>
+      podIn(objects).initContainers[0].env.push({ name: 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP', value: 'true' }),
+  ],
+  [
+    'a command, flags or a JAAS file',
+    (objects) => (serverOf(objects).args = ['/run.sh', '--override', 'log.dirs=/other']),
+  ],
 ])('Kafka gets no steps if %s', (reason, change) => {
   const objects = rendering('kafka-default');
   change(objects);

@@ -14,8 +14,13 @@ function withLines(name: string, ...lines: string[]): any[] {
 const argumentsOf = (objects: any[]): string[] => serverOf(manifestOf(adopted(objects))).args;
 
 test.each([
-  ['mariadb-default', 'mariadb:11.8.9', 1], ['mariadb-replicated', 'mariadb:10.11.18', 2], ['mariadb-tls-metrics', 'mariadb:11.8.9', 1],
-  ['mysql-default', 'mysql:8.4.2', 1], ['mysql-replicated', 'mysql:8.4.2', 2], ['mysql-8.0', 'mysql:8.0.33', 2], ['mysql-tls-metrics', 'mysql:9.7.4', 1],
+  ['mariadb-default', 'mariadb:11.8.9', 1],
+  ['mariadb-replicated', 'mariadb:10.11.18', 2],
+  ['mariadb-tls-metrics', 'mariadb:11.8.9', 1],
+  ['mysql-default', 'mysql:8.4.2', 1],
+  ['mysql-replicated', 'mysql:8.4.2', 2],
+  ['mysql-8.0', 'mysql:8.0.33', 2],
+  ['mysql-tls-metrics', 'mysql:9.7.4', 1],
 ])('%s keeps its version and user, leaves nothing open, and shows no password', (name, image, replicas) => {
   const result = adopted(rendering(name));
   const { spec } = find(manifestOf(result), 'StatefulSet');
@@ -26,36 +31,81 @@ test.each([
   expect(JSON.stringify(result)).not.toMatch(new RegExp(`root-pass\\b|${btoa('root-pass')}`));
 });
 
-test.each([LOCAL_USER, EXPORTER_ACCOUNT.split('@')[0]])('the comparison of accounts leaves out %s, which the new servers create', (user) => {
-  expect(/WHERE user NOT IN \((.*)\)/.exec(adopted(rendering('mariadb-default')).files['mysql.sh'])![1]).toContain(`'${user}'`);
-});
+test.each([LOCAL_USER, EXPORTER_ACCOUNT.split('@')[0]])(
+  'the comparison of accounts leaves out %s, which the new servers create',
+  (user) => {
+    expect(/WHERE user NOT IN \((.*)\)/.exec(adopted(rendering('mariadb-default')).files['mysql.sh'])![1]).toContain(
+      `'${user}'`,
+    );
+  },
+);
 
 test('my.cnf is read as the server reads it', () => {
-  const objects = withLines('mariadb-default', '[mariadb-11.8]', 'init-connect = "SET NAMES utf8 # all" # why', 'sql_mode=\r', 'skip-host-cache', 'log_slave_updates',
-    'plugin_load_add = ha_spider', '; off', 'plugin-load-add=server_audit # on', '[mariadb-10.6]', 'max_connections=1', '[mysqldump]', 'quick');
+  const objects = withLines(
+    'mariadb-default',
+    '[mariadb-11.8]',
+    'init-connect = "SET NAMES utf8 # all" # why',
+    'sql_mode=\r',
+    'skip-host-cache',
+    'log_slave_updates',
+    'plugin_load_add = ha_spider',
+    '; off',
+    'plugin-load-add=server_audit # on',
+    '[mariadb-10.6]',
+    'max_connections=1',
+    '[mysqldump]',
+    'quick',
+  );
   const found = argumentsOf(objects);
-  expect(found).toEqual(expect.arrayContaining([
-    '--init_connect=SET NAMES utf8 # all', '--sql_mode=', '--skip_host_cache', '--log_slave_updates=ON', '--plugin_load_add=ha_spider;server_audit',
-  ]));
+  expect(found).toEqual(
+    expect.arrayContaining([
+      '--init_connect=SET NAMES utf8 # all',
+      '--sql_mode=',
+      '--skip_host_cache',
+      '--log_slave_updates=ON',
+      '--plugin_load_add=ha_spider;server_audit',
+    ]),
+  );
   expect(found.join()).not.toMatch(/max_connections|quick|bitnami/);
 });
 
 test('extra flags win over my.cnf', () => {
   const objects = rendering('mysql-default');
-  serverOf(objects).env.push({ name: 'MYSQL_EXTRA_FLAGS', value: '--max-allowed-packet=1G  --lower-case-table-names=1' });
-  expect(argumentsOf(objects).filter((each) => /max_allowed|lower_case/.test(each))).toEqual(['--max_allowed_packet=1G', '--lower_case_table_names=1']);
+  serverOf(objects).env.push({
+    name: 'MYSQL_EXTRA_FLAGS',
+    value: '--max-allowed-packet=1G  --lower-case-table-names=1',
+  });
+  expect(argumentsOf(objects).filter((each) => /max_allowed|lower_case/.test(each))).toEqual([
+    '--max_allowed_packet=1G',
+    '--lower_case_table_names=1',
+  ]);
 });
 
 test.each([
-  ['mariadb-default', [], '--skip_log_bin'], ['mysql-default', [], '--log_bin=binlog'], ['mysql-default', ['[mysqld]', 'skip-log-bin'], '--skip_log_bin'],
+  ['mariadb-default', [], '--skip_log_bin'],
+  ['mysql-default', [], '--log_bin=binlog'],
+  ['mysql-default', ['[mysqld]', 'skip-log-bin'], '--skip_log_bin'],
   ['mariadb-replicated', ['[mysqld]', 'log_bin=ignored'], '--log_bin=mysql-bin'],
 ])('the binary log of %s %j keeps its name, or stays off', (name, lines, expected) => {
   expect(argumentsOf(withLines(name, ...lines)).filter((each) => each.includes('log_bin'))).toEqual([expected]);
 });
 
 test('settings that the new servers cannot have are open, without their values', () => {
-  const result = adopted(withLines('mysql-default', '[mysqld]', 'secure_file_priv=/srv/hidden', 'binlog_do_db=a', 'binlog_do_db=b', '!includedir /etc/more'));
-  expect(fieldsOf(result, 'open').sort()).toEqual(['my.cnf: !includedir /etc/more', 'my.cnf: binlog_do_db', 'my.cnf: secure_file_priv']);
+  const result = adopted(
+    withLines(
+      'mysql-default',
+      '[mysqld]',
+      'secure_file_priv=/srv/hidden',
+      'binlog_do_db=a',
+      'binlog_do_db=b',
+      '!includedir /etc/more',
+    ),
+  );
+  expect(fieldsOf(result, 'open').sort()).toEqual([
+    'my.cnf: !includedir /etc/more',
+    'my.cnf: binlog_do_db',
+    'my.cnf: secure_file_priv',
+  ]);
   expect(JSON.stringify(result.adoption)).not.toContain('/srv/hidden');
 });
 
@@ -79,12 +129,16 @@ test('a Service with an address does not become the governing one', () => {
 
 test('a NetworkPolicy that selects by the labels of Helm selects the new pods', () => {
   const objects = manifestOf(adopted(rendering('mariadb-default')));
-  expect(find(objects, 'StatefulSet').spec.template.metadata.labels).toMatchObject(find(objects, 'NetworkPolicy').spec.podSelector.matchLabels);
+  expect(find(objects, 'StatefulSet').spec.template.metadata.labels).toMatchObject(
+    find(objects, 'NetworkPolicy').spec.podSelector.matchLabels,
+  );
 });
 
 test('the servers of Galera may compare their data through the NetworkPolicy of the chart', () => {
   const result = adopted(rendering('mariadb-galera'));
-  expect(find(manifestOf(result), 'NetworkPolicy').spec.ingress).toContainEqual(expect.objectContaining({ ports: [{ port: 4569 }] }));
+  expect(find(manifestOf(result), 'NetworkPolicy').spec.ingress).toContainEqual(
+    expect.objectContaining({ ports: [{ port: 4569 }] }),
+  );
   expect(fieldsOf(result, 'open')).toEqual(['my.cnf: slow_query_log_file']);
 });
 
@@ -111,14 +165,34 @@ test('a release that has not been tried says so', () => {
 });
 
 test.each<[string, (objects: any[]) => unknown, RegExp]>([
-  ['encrypted data', (objects) => find(objects, 'ConfigMap').data['my.cnf'] += '\n[mariadb]\nplugin_load_add=file_key_management', /encrypts its data/],
-  ['a log in a folder of the image', (objects) => find(objects, 'ConfigMap').data['my.cnf'] += '\n[mysqld]\nlog_bin=/bitnami/mariadb/logs/bin', /log_bin/],
-  ['a missing ConfigMap', (objects) => objects.splice(objects.indexOf(find(objects, 'ConfigMap')), 1), /kubectl get configmap/],
-  ['a tag that disagrees with the label', (objects) => serverOf(objects).image = 'bitnami/mariadb:11.4', /exact version/],
-  ['an old release', (objects) => serverOf(objects).image = 'bitnami/mariadb:10.3.23', /needs 10.5 or later/],
-  ['root as the user', (objects) => Object.assign(serverOf(objects).securityContext, { runAsUser: 0, runAsNonRoot: false }), /starts as root/],
-  ['no password in a Secret', (objects) => serverOf(objects).env = [], /no password for the account root/],
-  ['two primaries', (objects) => find(objects, 'StatefulSet').spec.replicas = 2, /2 servers accept writes/],
+  [
+    'encrypted data',
+    (objects) => (find(objects, 'ConfigMap').data['my.cnf'] += '\n[mariadb]\nplugin_load_add=file_key_management'),
+    /encrypts its data/,
+  ],
+  [
+    'a log in a folder of the image',
+    (objects) => (find(objects, 'ConfigMap').data['my.cnf'] += '\n[mysqld]\nlog_bin=/bitnami/mariadb/logs/bin'),
+    /log_bin/,
+  ],
+  [
+    'a missing ConfigMap',
+    (objects) => objects.splice(objects.indexOf(find(objects, 'ConfigMap')), 1),
+    /kubectl get configmap/,
+  ],
+  [
+    'a tag that disagrees with the label',
+    (objects) => (serverOf(objects).image = 'bitnami/mariadb:11.4'),
+    /exact version/,
+  ],
+  ['an old release', (objects) => (serverOf(objects).image = 'bitnami/mariadb:10.3.23'), /needs 10.5 or later/],
+  [
+    'root as the user',
+    (objects) => Object.assign(serverOf(objects).securityContext, { runAsUser: 0, runAsNonRoot: false }),
+    /starts as root/,
+  ],
+  ['no password in a Secret', (objects) => (serverOf(objects).env = []), /no password for the account root/],
+  ['two primaries', (objects) => (find(objects, 'StatefulSet').spec.replicas = 2), /2 servers accept writes/],
 ])('%s: no steps are written', (_, change, message) => {
   const objects = rendering('mariadb-default');
   change(objects);

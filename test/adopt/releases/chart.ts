@@ -10,7 +10,10 @@ export type Variables = Table<string | object | undefined>;
 
 export const fromSecret = (name: string, key: string): object => ({ secretKeyRef: { name, key } });
 export const fromField = (fieldPath: string): object => ({ fieldRef: { fieldPath } });
-export const POD_VARIABLES = { MY_POD_NAME: fromField('metadata.name'), MY_POD_NAMESPACE: fromField('metadata.namespace') };
+export const POD_VARIABLES = {
+  MY_POD_NAME: fromField('metadata.name'),
+  MY_POD_NAMESPACE: fromField('metadata.namespace'),
+};
 
 export const DOMAIN = 'default.svc.cluster.local';
 export const EMPTY = { emptyDir: {} };
@@ -27,14 +30,23 @@ export const lines = (...all: readonly (string | false | undefined)[]): string =
 export const ordinals = (count: number): number[] => [...Array(count).keys()];
 
 /** Mounts of the volume `empty-dir` at /tmp, and at some folders of an image with a read-only root. */
-export const scratch = (product: string, ...folders: readonly string[]): Table<string> =>
-  ({ '/tmp': 'empty-dir/tmp-dir', ...Object.fromEntries(folders.map((each) => [`/opt/bitnami/${product}/${each}`, `empty-dir/app-${each.replace(/\W/g, '')}-dir`])) });
+export const scratch = (product: string, ...folders: readonly string[]): Table<string> => ({
+  '/tmp': 'empty-dir/tmp-dir',
+  ...Object.fromEntries(
+    folders.map((each) => [`/opt/bitnami/${product}/${each}`, `empty-dir/app-${each.replace(/\W/g, '')}-dir`]),
+  ),
+});
 
 const resources = (cpu: number, memory: number): object => ({
   requests: { 'cpu': `${cpu}m`, 'memory': `${memory}Mi`, 'ephemeral-storage': '50Mi' },
   limits: { 'cpu': `${cpu * 1.5}m`, 'memory': `${memory * 1.5}Mi`, 'ephemeral-storage': '2Gi' },
 });
-const SIZES = { nano: resources(100, 128), micro: resources(250, 256), small: resources(500, 512), medium: resources(500, 1024) };
+const SIZES = {
+  nano: resources(100, 128),
+  micro: resources(250, 256),
+  small: resources(500, 512),
+  medium: resources(500, 1024),
+};
 
 const USER = { runAsUser: 1001, runAsNonRoot: true };
 const RESTRICTED = {
@@ -97,13 +109,20 @@ interface ServiceProps {
 /** By the name of a port of a Service: its number, and its target. */
 export type ServicePorts = Table<readonly [port: number, targetPort?: string | number]>;
 
-export const scraped = (port: number): Table<string> => ({ 'prometheus.io/port': String(port), 'prometheus.io/scrape': 'true' });
+export const scraped = (port: number): Table<string> => ({
+  'prometheus.io/port': String(port),
+  'prometheus.io/scrape': 'true',
+});
 
 export class Chart {
   /** The name of most objects, such as `shop-redis`. */
   public readonly fullName: string;
 
-  constructor(private readonly name: string, private readonly version: string, private readonly props: ChartProps = {}) {
+  constructor(
+    private readonly name: string,
+    private readonly version: string,
+    private readonly props: ChartProps = {},
+  ) {
     this.fullName = `shop-${name}`;
   }
 
@@ -111,8 +130,8 @@ export class Chart {
     return {
       'app.kubernetes.io/instance': 'shop',
       'app.kubernetes.io/name': this.name,
-      ...isPartOf && { 'app.kubernetes.io/part-of': this.name },
-      ...component && { 'app.kubernetes.io/component': component },
+      ...(isPartOf && { 'app.kubernetes.io/part-of': this.name }),
+      ...(component && { 'app.kubernetes.io/component': component }),
     };
   }
 
@@ -120,14 +139,25 @@ export class Chart {
     return {
       ...this.selector(component, isPartOf),
       'app.kubernetes.io/managed-by': 'Helm',
-      ...this.props.appVersion && { 'app.kubernetes.io/version': this.props.appVersion },
+      ...(this.props.appVersion && { 'app.kubernetes.io/version': this.props.appVersion }),
       'helm.sh/chart': `${this.name}-${this.version}`,
       ...this.props.labels,
     };
   }
 
-  public object(apiVersion: string, kind: string, name: string, fields: object, { component, annotations }: ServiceProps = {}): object {
-    return { apiVersion, kind, metadata: { name, namespace: 'default', labels: this.labels(component), annotations }, ...fields };
+  public object(
+    apiVersion: string,
+    kind: string,
+    name: string,
+    fields: object,
+    { component, annotations }: ServiceProps = {},
+  ): object {
+    return {
+      apiVersion,
+      kind,
+      metadata: { name, namespace: 'default', labels: this.labels(component), annotations },
+      ...fields,
+    };
   }
 
   public account(): object {
@@ -135,7 +165,10 @@ export class Chart {
   }
 
   public secret(values: Table<string>, name = this.fullName): object {
-    return this.object('v1', 'Secret', name, { type: 'Opaque', data: Object.fromEntries(Object.entries(values).map(([key, value]) => [key, btoa(value)])) });
+    return this.object('v1', 'Secret', name, {
+      type: 'Opaque',
+      data: Object.fromEntries(Object.entries(values).map(([key, value]) => [key, btoa(value)])),
+    });
   }
 
   public configMap(name: string, data: Table<string>): object {
@@ -149,7 +182,7 @@ export class Chart {
   public service(name: string, ports: ServicePorts, props: ServiceProps = {}): object {
     const spec = {
       type: 'ClusterIP',
-      ...props.isHeadless && { clusterIP: 'None', publishNotReadyAddresses: true },
+      ...(props.isHeadless && { clusterIP: 'None', publishNotReadyAddresses: true }),
       selector: props.selector ?? this.selector(props.component),
       ports: Object.entries(ports).map(([portName, [port, targetPort]]) => ({ name: portName, port, targetPort })),
     };
@@ -158,63 +191,112 @@ export class Chart {
 
   /** Nothing in an old chart. */
   public budget(name: string, component?: string, matchLabels = this.selector(component)): object[] {
-    return this.props.isOld ? [] : [this.object('policy/v1', 'PodDisruptionBudget', name, { spec: { maxUnavailable: 1, selector: { matchLabels } } })];
+    return this.props.isOld
+      ? []
+      : [
+          this.object('policy/v1', 'PodDisruptionBudget', name, {
+            spec: { maxUnavailable: 1, selector: { matchLabels } },
+          }),
+        ];
   }
 
   /** Nothing in an old chart. */
-  public policy(name: string, matchLabels: Table<string>, ports: readonly number[], ...moreRules: readonly object[]): object[] {
+  public policy(
+    name: string,
+    matchLabels: Table<string>,
+    ports: readonly number[],
+    ...moreRules: readonly object[]
+  ): object[] {
     const ingress = [{ ports: ports.map((port) => ({ port })) }, ...moreRules];
     const spec = { podSelector: { matchLabels }, policyTypes: ['Ingress', 'Egress'], egress: [{}], ingress };
     return this.props.isOld ? [] : [this.object('networking.k8s.io/v1', 'NetworkPolicy', name, { spec })];
   }
 
   /** @param image below docker.io, such as `bitnami/redis:8.2.1` */
-  public container(name: string, image: string, { ports = {}, env = {}, mounts = {}, probe, ...fields }: ContainerProps): object {
+  public container(
+    name: string,
+    image: string,
+    { ports = {}, env = {}, mounts = {}, probe, ...fields }: ContainerProps,
+  ): object {
     return {
       name,
       image: `docker.io/${image}`,
       imagePullPolicy: 'IfNotPresent',
-      ...this.props.isOld ? { securityContext: USER } : { securityContext: RESTRICTED, resources: SIZES[this.props.size ?? 'nano'] },
+      ...(this.props.isOld
+        ? { securityContext: USER }
+        : { securityContext: RESTRICTED, resources: SIZES[this.props.size ?? 'nano'] }),
       ports: Object.entries(ports).map(([portName, containerPort]) => ({ name: portName, containerPort })),
-      env: Object.entries(env).filter(([, value]) => value !== undefined)
+      env: Object.entries(env)
+        .filter(([, value]) => value !== undefined)
         .map(([variable, value]) => ({ name: variable, [typeof value === 'string' ? 'value' : 'valueFrom']: value })),
-      volumeMounts: Object.entries(mounts).map(([mountPath, volume]) => ({ name: volume.split('/')[0], mountPath, subPath: volume.split('/')[1] })),
+      volumeMounts: Object.entries(mounts).map(([mountPath, volume]) => ({
+        name: volume.split('/')[0],
+        mountPath,
+        subPath: volume.split('/')[1],
+      })),
       // The bench shares its processors, so a server may take minutes to start.
-      ...probe && {
+      ...(probe && {
         readinessProbe: { ...probe, periodSeconds: 3, timeoutSeconds: 60 },
         livenessProbe: { ...probe, initialDelaySeconds: 600, timeoutSeconds: 60 },
-      },
+      }),
       ...fields,
     };
   }
 
   public set(name: string, props: SetProps, kind = 'StatefulSet'): object {
-    const { component, serviceName, replicas = 1, claim, initContainers, containers, volumes, annotations, spec } = props;
+    const {
+      component,
+      serviceName,
+      replicas = 1,
+      claim,
+      initContainers,
+      containers,
+      volumes,
+      annotations,
+      spec,
+    } = props;
     const selector = { matchLabels: this.selector(component) };
-    const mounted = [...initContainers ?? [], ...containers].flatMap(({ volumeMounts }: any) => volumeMounts.map((each: any) => each.name));
-    const apart = { weight: 1, podAffinityTerm: { labelSelector: { matchLabels: this.selector(component, false) }, topologyKey: 'kubernetes.io/hostname' } };
+    const mounted = [...(initContainers ?? []), ...containers].flatMap(({ volumeMounts }: any) =>
+      volumeMounts.map((each: any) => each.name),
+    );
+    const apart = {
+      weight: 1,
+      podAffinityTerm: {
+        labelSelector: { matchLabels: this.selector(component, false) },
+        topologyKey: 'kubernetes.io/hostname',
+      },
+    };
     const pod = {
       serviceAccountName: this.fullName,
       automountServiceAccountToken: this.props.isOld ? undefined : false,
       // Templates leave fields without a value.
       affinity: { podAffinity: null, podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [apart] } },
-      securityContext: { fsGroup: 1001, ...!this.props.isOld && { fsGroupChangePolicy: 'Always', sysctls: [] } },
+      securityContext: { fsGroup: 1001, ...(!this.props.isOld && { fsGroupChangePolicy: 'Always', sysctls: [] }) },
       initContainers: initContainers ?? null,
       containers,
-      volumes: Object.entries({ 'empty-dir': EMPTY, ...volumes }).filter(([volume]) => mounted.includes(volume))
+      volumes: Object.entries({ 'empty-dir': EMPTY, ...volumes })
+        .filter(([volume]) => mounted.includes(volume))
         .map(([volume, source]) => ({ name: volume, ...source })),
     };
-    return this.object('apps/v1', kind, name, {
-      spec: {
-        replicas,
-        serviceName,
-        [kind === 'StatefulSet' ? 'updateStrategy' : 'strategy']: { type: 'RollingUpdate' },
-        selector,
-        template: { metadata: { labels: this.labels(component), annotations }, spec: pod },
-        volumeClaimTemplates: claim && [{ metadata: { name: claim, labels: this.props.isPartOf ? selector.matchLabels : undefined }, spec: CLAIM }],
-        ...spec,
+    return this.object(
+      'apps/v1',
+      kind,
+      name,
+      {
+        spec: {
+          replicas,
+          serviceName,
+          [kind === 'StatefulSet' ? 'updateStrategy' : 'strategy']: { type: 'RollingUpdate' },
+          selector,
+          template: { metadata: { labels: this.labels(component), annotations }, spec: pod },
+          volumeClaimTemplates: claim && [
+            { metadata: { name: claim, labels: this.props.isPartOf ? selector.matchLabels : undefined }, spec: CLAIM },
+          ],
+          ...spec,
+        },
       },
-    }, { component });
+      { component },
+    );
   }
 }
 

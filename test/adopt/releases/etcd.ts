@@ -28,10 +28,18 @@ const server = chart.container('etcd', 'bitnami/etcd:3.6.0-debian-12-r0', {
     ETCD_ADVERTISE_CLIENT_URLS: `http://$(MY_POD_NAME).${HEADLESS}:2379,http://${NAME}.${DOMAIN}:2379`,
     ETCD_INITIAL_ADVERTISE_PEER_URLS: `http://$(MY_POD_NAME).${HEADLESS}:2380`,
     ETCD_INITIAL_CLUSTER_TOKEN: 'etcd-cluster-k8s',
-    ETCD_INITIAL_CLUSTER: ordinals(3).map((ordinal) => `${NAME}-${ordinal}=http://${NAME}-${ordinal}.${HEADLESS}:2380`).join(),
+    ETCD_INITIAL_CLUSTER: ordinals(3)
+      .map((ordinal) => `${NAME}-${ordinal}=http://${NAME}-${ordinal}.${HEADLESS}:2380`)
+      .join(),
   },
   probe: exec('/opt/bitnami/scripts/etcd/healthcheck.sh'),
-  livenessProbe: { httpGet: { port: 2379, path: '/livez' }, initialDelaySeconds: 60, timeoutSeconds: 5, failureThreshold: 5, periodSeconds: 30 },
+  livenessProbe: {
+    httpGet: { port: 2379, path: '/livez' },
+    initialDelaySeconds: 60,
+    timeoutSeconds: 5,
+    failureThreshold: 5,
+    periodSeconds: 30,
+  },
   mounts: { ...scratch('etcd', 'conf/'), '/bitnami/etcd': 'data', '/opt/bitnami/etcd/secrets': 'etcd-secrets' },
 });
 
@@ -41,7 +49,11 @@ export const ETCD = {
     ...chart.budget(NAME, component),
     chart.account(),
     chart.secret({ 'etcd-root-password': 'root-pass' }),
-    chart.service(`${NAME}-headless`, PORTS, { component, isHeadless: true, annotations: { 'service.alpha.kubernetes.io/tolerate-unready-endpoints': 'true' } }),
+    chart.service(`${NAME}-headless`, PORTS, {
+      component,
+      isHeadless: true,
+      annotations: { 'service.alpha.kubernetes.io/tolerate-unready-endpoints': 'true' },
+    }),
     chart.service(NAME, PORTS, { component }),
     chart.set(NAME, {
       component,

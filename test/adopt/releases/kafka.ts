@@ -1,4 +1,19 @@
-import { Chart, CHECKSUM, configVolume, DOMAIN, EMPTY, fromSecret, lines, ordinals, PARALLEL, POD_VARIABLES, projectedVolume, scriptVolume, tcp, Variables } from './chart';
+import {
+  Chart,
+  CHECKSUM,
+  configVolume,
+  DOMAIN,
+  EMPTY,
+  fromSecret,
+  lines,
+  ordinals,
+  PARALLEL,
+  POD_VARIABLES,
+  projectedVolume,
+  scriptVolume,
+  tcp,
+  Variables,
+} from './chart';
 
 const NAME = 'shop-kafka';
 const CONFIG = '/opt/bitnami/kafka/config';
@@ -6,28 +21,32 @@ const PASSWORDS = `${NAME}-user-passwords`;
 const PORTS = { client: 9092, interbroker: 9094, controller: 9093 };
 type Port = keyof typeof PORTS;
 
-const controllerAt = (ordinal: number): string => `${NAME}-controller-${ordinal}.${NAME}-controller-headless.${DOMAIN}:9093`;
+const controllerAt = (ordinal: number): string =>
+  `${NAME}-controller-${ordinal}.${NAME}-controller-headless.${DOMAIN}:9093`;
 const JAAS = 'sasl.jaas.config=org.apache.kafka.common.security';
 
 /** The init container replaces each word between two `@`. */
-const properties = (roles: string, clientProtocol: string, ...more: readonly string[]): string => lines(
-  `process.roles=${roles}`,
-  'log.dir=/bitnami/kafka/data',
-  `listeners=${[...roles.includes('broker') ? ['CLIENT://:9092', 'INTERNAL://:9094'] : [], ...roles.includes('controller') ? ['CONTROLLER://:9093'] : []]}`,
-  roles.includes('broker') && 'advertised.listeners=CLIENT://@HOST@:9092,INTERNAL://@HOST@:9094',
-  `listener.security.protocol.map=CLIENT:${clientProtocol},INTERNAL:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT`,
-  'controller.listener.names=CONTROLLER',
-  'inter.broker.listener.name=INTERNAL',
-  'sasl.enabled.mechanisms=PLAIN',
-  'sasl.mechanism.controller.protocol=PLAIN',
-  'sasl.mechanism.inter.broker.protocol=PLAIN',
-  'listener.name.client.sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512',
-  `listener.name.client.plain.${JAAS}.plain.PlainLoginModule required user_user1="@CLIENT@";`,
-  `listener.name.client.scram-sha-512.${JAAS}.scram.ScramLoginModule required;`,
-  ...['internal', 'controller'].map((listener) =>
-    `listener.name.${listener}.plain.${JAAS}.plain.PlainLoginModule required username="member" password="@MEMBER@" user_member="@MEMBER@";`),
-  ...more,
-);
+const properties = (roles: string, clientProtocol: string, ...more: readonly string[]): string =>
+  lines(
+    `process.roles=${roles}`,
+    'log.dir=/bitnami/kafka/data',
+    `listeners=${[...(roles.includes('broker') ? ['CLIENT://:9092', 'INTERNAL://:9094'] : []), ...(roles.includes('controller') ? ['CONTROLLER://:9093'] : [])]}`,
+    roles.includes('broker') && 'advertised.listeners=CLIENT://@HOST@:9092,INTERNAL://@HOST@:9094',
+    `listener.security.protocol.map=CLIENT:${clientProtocol},INTERNAL:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT`,
+    'controller.listener.names=CONTROLLER',
+    'inter.broker.listener.name=INTERNAL',
+    'sasl.enabled.mechanisms=PLAIN',
+    'sasl.mechanism.controller.protocol=PLAIN',
+    'sasl.mechanism.inter.broker.protocol=PLAIN',
+    'listener.name.client.sasl.enabled.mechanisms=PLAIN,SCRAM-SHA-512',
+    `listener.name.client.plain.${JAAS}.plain.PlainLoginModule required user_user1="@CLIENT@";`,
+    `listener.name.client.scram-sha-512.${JAAS}.scram.ScramLoginModule required;`,
+    ...['internal', 'controller'].map(
+      (listener) =>
+        `listener.name.${listener}.plain.${JAAS}.plain.PlainLoginModule required username="member" password="@MEMBER@" user_member="@MEMBER@";`,
+    ),
+    ...more,
+  );
 
 /** Writes server.properties. `adopt` has to supply the two functions if they come from the library of the image. */
 const PREPARE = `cat /configmaps/server.properties > "$KAFKA_CONF_FILE"
@@ -37,7 +56,12 @@ replace_in_file "$KAFKA_CONF_FILE" @MEMBER@ "\${KAFKA_INTER_BROKER_PASSWORD:-$(c
 kafka_server_conf_set node.id $((KAFKA_MIN_ID + \${MY_POD_NAME##*-}))`;
 
 const PREPARING = { ...POD_VARIABLES, KAFKA_CONF_FILE: '/config/server.properties' };
-const PREPARING_MOUNTS = { '/bitnami/kafka': 'data', '/config': 'kafka-config', '/configmaps': 'kafka-configmaps', '/tmp': 'tmp' };
+const PREPARING_MOUNTS = {
+  '/bitnami/kafka': 'data',
+  '/config': 'kafka-config',
+  '/configmaps': 'kafka-configmaps',
+  '/tmp': 'tmp',
+};
 
 interface Servers {
   readonly role: 'broker' | 'controller';
@@ -49,20 +73,31 @@ interface Servers {
   readonly mounts: { readonly [path: string]: string };
 }
 
-function servers(chart: Chart, image: string, { role, replicas, ports, settings, init, env, mounts }: Servers): object[] {
+function servers(
+  chart: Chart,
+  image: string,
+  { role, replicas, ports, settings, init, env, mounts }: Servers,
+): object[] {
   const [name, component] = [`${NAME}-${role}`, role === 'broker' ? role : 'controller-eligible'];
   const server = chart.container('kafka', image, {
     ports: Object.fromEntries(ports.map((port) => [port, PORTS[port]])),
     env: { BITNAMI_DEBUG: 'false', KAFKA_HEAP_OPTS: '-Xmx256m', KAFKA_KRAFT_BOOTSTRAP_SCRAM_USERS: 'true', ...env },
     probe: tcp(ports[0]),
     mounts: {
-      '/bitnami/kafka': 'data', '/opt/bitnami/kafka/logs': 'logs', [`${CONFIG}/server.properties`]: 'kafka-config/server.properties', '/tmp': 'tmp', ...mounts,
+      '/bitnami/kafka': 'data',
+      '/opt/bitnami/kafka/logs': 'logs',
+      [`${CONFIG}/server.properties`]: 'kafka-config/server.properties',
+      '/tmp': 'tmp',
+      ...mounts,
     },
   });
   return [
     ...chart.budget(name, component),
     chart.configMap(`${name}-configuration`, { 'server.properties': settings }),
-    chart.service(`${name}-headless`, Object.fromEntries(ports.map((port) => [`tcp-${port}`, [PORTS[port], port]])), { component, isHeadless: true }),
+    chart.service(`${name}-headless`, Object.fromEntries(ports.map((port) => [`tcp-${port}`, [PORTS[port], port]])), {
+      component,
+      isHeadless: true,
+    }),
     chart.set(name, {
       component,
       replicas,
@@ -72,7 +107,9 @@ function servers(chart: Chart, image: string, { role, replicas, ports, settings,
       initContainers: [init],
       containers: [server],
       volumes: {
-        ...Object.fromEntries(['kafka-config', 'tmp', 'logs', 'init-shared', 'kafka-shared-certs'].map((volume) => [volume, EMPTY])),
+        ...Object.fromEntries(
+          ['kafka-config', 'tmp', 'logs', 'init-shared', 'kafka-shared-certs'].map((volume) => [volume, EMPTY]),
+        ),
         'kafka-configmaps': configVolume(`${name}-configuration`),
         'kafka-sasl': projectedVolume(PASSWORDS),
         'kafka-certs': projectedVolume('certificate'),
@@ -101,26 +138,38 @@ function chart32(): object[] {
   };
   const mounts = { '/shared': 'init-shared', [`${CONFIG}/secrets`]: 'kafka-sasl' };
   const voters = ordinals(3).map((id) => `${id}@${controllerAt(id)}:$KAFKA_CONTROLLER_${id}_DIR_ID`);
-  const ids = Object.fromEntries(ordinals(3).map((id) => [`KAFKA_CONTROLLER_${id}_DIR_ID`, fromSecret('kraft', `controller-${id}-id`)]));
-  return [...shared(chart), ...servers(chart, image, {
-    role: 'controller',
-    replicas: 3,
-    ports: ['controller', 'client', 'interbroker'],
-    settings: properties('controller,broker', 'SASL_PLAINTEXT', `controller.quorum.bootstrap.servers=${ordinals(3).map(controllerAt)}`),
-    init: chart.container('prepare-config', image, {
-      command: ['/bin/bash'],
-      args: ['-ec', lines('. /opt/bitnami/scripts/libkafka.sh', PREPARE, `echo "${voters}" > /shared/initial-controllers.txt`)],
-      env: { ...PREPARING, ...users, ...ids, KAFKA_MIN_ID: '0' },
-      mounts: { ...PREPARING_MOUNTS, ...mounts },
+  const ids = Object.fromEntries(
+    ordinals(3).map((id) => [`KAFKA_CONTROLLER_${id}_DIR_ID`, fromSecret('kraft', `controller-${id}-id`)]),
+  );
+  return [
+    ...shared(chart),
+    ...servers(chart, image, {
+      role: 'controller',
+      replicas: 3,
+      ports: ['controller', 'client', 'interbroker'],
+      settings: properties(
+        'controller,broker',
+        'SASL_PLAINTEXT',
+        `controller.quorum.bootstrap.servers=${ordinals(3).map(controllerAt)}`,
+      ),
+      init: chart.container('prepare-config', image, {
+        command: ['/bin/bash'],
+        args: [
+          '-ec',
+          lines('. /opt/bitnami/scripts/libkafka.sh', PREPARE, `echo "${voters}" > /shared/initial-controllers.txt`),
+        ],
+        env: { ...PREPARING, ...users, ...ids, KAFKA_MIN_ID: '0' },
+        mounts: { ...PREPARING_MOUNTS, ...mounts },
+      }),
+      env: {
+        ...users,
+        KAFKA_CFG_PROCESS_ROLES: 'controller,broker',
+        KAFKA_INITIAL_CONTROLLERS_FILE: '/shared/initial-controllers.txt',
+        KAFKA_KRAFT_CLUSTER_ID: fromSecret('kraft', 'cluster-id'),
+      },
+      mounts,
     }),
-    env: {
-      ...users,
-      KAFKA_CFG_PROCESS_ROLES: 'controller,broker',
-      KAFKA_INITIAL_CONTROLLERS_FILE: '/shared/initial-controllers.txt',
-      KAFKA_KRAFT_CLUSTER_ID: fromSecret('kraft', 'cluster-id'),
-    },
-    mounts,
-  })];
+  ];
 }
 
 const INIT_SCRIPT = lines(
@@ -142,21 +191,36 @@ function chart31(): object[] {
     KAFKA_CLIENT_PASSWORDS: fromSecret(PASSWORDS, 'client-passwords'),
     KAFKA_INTER_BROKER_PASSWORD: fromSecret(PASSWORDS, 'inter-broker-password'),
   };
-  const tls = { KAFKA_TLS_TYPE: 'PEM', KAFKA_TLS_KEYSTORE_PASSWORD: fromSecret(`${NAME}-tls-passwords`, 'keystore-password') };
-  const serversOf = (role: Servers['role'], firstId: number, ports: readonly Port[]): object[] => servers(chart, image, {
-    role,
-    ports,
-    replicas: 1,
-    settings: properties(role, 'SASL_SSL', `controller.quorum.voters=0@${controllerAt(0)}`, 'ssl.keystore.type=PKCS12', `ssl.keystore.location=${CONFIG}/certs/keystore.p12`),
-    init: chart.container('kafka-init', image, {
-      command: ['/bin/bash'],
-      args: ['-ec', '/scripts/kafka-init.sh'],
-      env: { ...PREPARING, ...users, ...tls, KAFKA_MIN_ID: String(firstId) },
-      mounts: { ...PREPARING_MOUNTS, '/scripts': 'scripts', '/certs': 'kafka-shared-certs', '/mounted-certs': 'kafka-certs' },
-    }),
-    env: { ...users, KAFKA_KRAFT_CLUSTER_ID: fromSecret(`${NAME}-kraft-cluster-id`, 'kraft-cluster-id') },
-    mounts: { [`${CONFIG}/certs`]: 'kafka-shared-certs' },
-  });
+  const tls = {
+    KAFKA_TLS_TYPE: 'PEM',
+    KAFKA_TLS_KEYSTORE_PASSWORD: fromSecret(`${NAME}-tls-passwords`, 'keystore-password'),
+  };
+  const serversOf = (role: Servers['role'], firstId: number, ports: readonly Port[]): object[] =>
+    servers(chart, image, {
+      role,
+      ports,
+      replicas: 1,
+      settings: properties(
+        role,
+        'SASL_SSL',
+        `controller.quorum.voters=0@${controllerAt(0)}`,
+        'ssl.keystore.type=PKCS12',
+        `ssl.keystore.location=${CONFIG}/certs/keystore.p12`,
+      ),
+      init: chart.container('kafka-init', image, {
+        command: ['/bin/bash'],
+        args: ['-ec', '/scripts/kafka-init.sh'],
+        env: { ...PREPARING, ...users, ...tls, KAFKA_MIN_ID: String(firstId) },
+        mounts: {
+          ...PREPARING_MOUNTS,
+          '/scripts': 'scripts',
+          '/certs': 'kafka-shared-certs',
+          '/mounted-certs': 'kafka-certs',
+        },
+      }),
+      env: { ...users, KAFKA_KRAFT_CLUSTER_ID: fromSecret(`${NAME}-kraft-cluster-id`, 'kraft-cluster-id') },
+      mounts: { [`${CONFIG}/certs`]: 'kafka-shared-certs' },
+    });
   return [
     ...shared(chart, 'broker'),
     chart.secret({ 'kraft-cluster-id': 'c2hvcC1rYWZrYS0wMDAwMQ' }, `${NAME}-kraft-cluster-id`),
@@ -176,7 +240,9 @@ function chart20(): object[] {
     ZOOKEEPER_CONNECTION_TIMEOUT_MS: '6000',
     LISTENERS: 'INTERNAL://:9093,CLIENT://:9092',
     LISTENER_SECURITY_PROTOCOL_MAP: 'INTERNAL:PLAINTEXT,CLIENT:PLAINTEXT',
-    ADVERTISED_LISTENERS: ['INTERNAL://@:9093', 'CLIENT://@:9092'].join().replaceAll('@', `$(MY_POD_NAME).${NAME}-headless.${DOMAIN}`),
+    ADVERTISED_LISTENERS: ['INTERNAL://@:9093', 'CLIENT://@:9092']
+      .join()
+      .replaceAll('@', `$(MY_POD_NAME).${NAME}-headless.${DOMAIN}`),
     LOG_DIRS: '/bitnami/kafka/data',
     LOG_RETENTION_HOURS: '24',
     AUTO_CREATE_TOPICS_ENABLE: 'true',
@@ -204,8 +270,14 @@ function chart20(): object[] {
   const client = { 'tcp-client': [9092, 'kafka-client'] } as const;
   return [
     chart.account(),
-    chart.configMap(`${NAME}-scripts`, { 'setup.sh': lines('#!/bin/sh', 'KAFKA_CFG_BROKER_ID=${MY_POD_NAME##*-} exec /run.sh') }),
-    chart.service(`${NAME}-headless`, { ...client, 'tcp-internal': [9093, 'kafka-internal'] }, { component, isHeadless: true }),
+    chart.configMap(`${NAME}-scripts`, {
+      'setup.sh': lines('#!/bin/sh', 'KAFKA_CFG_BROKER_ID=${MY_POD_NAME##*-} exec /run.sh'),
+    }),
+    chart.service(
+      `${NAME}-headless`,
+      { ...client, 'tcp-internal': [9093, 'kafka-internal'] },
+      { component, isHeadless: true },
+    ),
     chart.service(NAME, client, { component }),
     chart.set(NAME, {
       component,

@@ -1,5 +1,21 @@
 /** MariaDB, Galera and MySQL. */
-import { bash, Chart, CHECKSUM, configVolume, DOMAIN, exec, fromSecret, keyVolume, lines, ordinals, scraped, scratch, secretVolume, ServicePorts, Variables } from './chart';
+import {
+  bash,
+  Chart,
+  CHECKSUM,
+  configVolume,
+  DOMAIN,
+  exec,
+  fromSecret,
+  keyVolume,
+  lines,
+  ordinals,
+  scraped,
+  scratch,
+  secretVolume,
+  ServicePorts,
+  Variables,
+} from './chart';
 
 type Product = 'mariadb' | 'mysql';
 
@@ -24,28 +40,66 @@ const METRICS = { metrics: [9104, 'metrics'] } as const;
 function configuration(product: Product, settings: readonly string[]): string {
   const home = `/opt/bitnami/${product}`;
   const socket = `socket=${home}/tmp/mysql.sock`;
-  return lines('[client]', socket, '[mysqld]', socket, 'port=3306', 'bind-address=*', `basedir=${home}`, `datadir=/bitnami/${product}/data`, `tmpdir=${home}/tmp`,
-    `plugin_dir=${home}/${product === 'mysql' ? 'lib/' : ''}plugin`, `pid-file=${home}/tmp/mysqld.pid`, `log-error=${home}/logs/mysqld.log`,
-    'character-set-server=UTF8', 'explicit_defaults_for_timestamp', 'max_allowed_packet=16M', 'skip-name-resolve', ...settings);
+  return lines(
+    '[client]',
+    socket,
+    '[mysqld]',
+    socket,
+    'port=3306',
+    'bind-address=*',
+    `basedir=${home}`,
+    `datadir=/bitnami/${product}/data`,
+    `tmpdir=${home}/tmp`,
+    `plugin_dir=${home}/${product === 'mysql' ? 'lib/' : ''}plugin`,
+    `pid-file=${home}/tmp/mysqld.pid`,
+    `log-error=${home}/logs/mysqld.log`,
+    'character-set-server=UTF8',
+    'explicit_defaults_for_timestamp',
+    'max_allowed_packet=16M',
+    'skip-name-resolve',
+    ...settings,
+  );
 }
 
 /** Over TCP, because the server of the first start listens on a socket only. */
-const listens = (product: Product): object => exec(`${product === 'mysql' ? 'mysqladmin' : 'mariadb-admin'} -h 127.0.0.1 -u nobody ping`);
+const listens = (product: Product): object =>
+  exec(`${product === 'mysql' ? 'mysqladmin' : 'mariadb-admin'} -h 127.0.0.1 -u nobody ping`);
 
 const logsContainer = (chart: Chart, image: string): object =>
-  chart.container('preserve-logs-symlinks', image, { command: bash('mkdir -p /emptydir/app-logs-dir'), mounts: { '/emptydir': 'empty-dir' } });
+  chart.container('preserve-logs-symlinks', image, {
+    command: bash('mkdir -p /emptydir/app-logs-dir'),
+    mounts: { '/emptydir': 'empty-dir' },
+  });
 
-function variables({ chart, product, isReplicated, hasTlsAndMetrics, extraFlags }: Values, isPrimary: boolean): Variables {
-  const password = (name: string, key: string): Variables => isReplicated
-    ? { [name]: fromSecret(chart.fullName, `${product}-${key}`) }
-    : { [`${name}_FILE`]: `/opt/bitnami/${product}/secrets/${product}-${key}` };
+function variables(
+  { chart, product, isReplicated, hasTlsAndMetrics, extraFlags }: Values,
+  isPrimary: boolean,
+): Variables {
+  const password = (name: string, key: string): Variables =>
+    isReplicated
+      ? { [name]: fromSecret(chart.fullName, `${product}-${key}`) }
+      : { [`${name}_FILE`]: `/opt/bitnami/${product}/secrets/${product}-${key}` };
   const own = {
-    ...isPrimary
-      ? { ...password('ROOT_PASSWORD', 'root-password'), USER: 'shop', ...password('PASSWORD', 'password'), DATABASE: 'my_database' }
-      : { MASTER_HOST: `${chart.fullName}-primary`, MASTER_PORT_NUMBER: '3306', MASTER_ROOT_USER: 'root', ...password('MASTER_ROOT_PASSWORD', 'root-password') },
-    ...isReplicated
-      ? { REPLICATION_MODE: isPrimary ? 'master' : 'slave', REPLICATION_USER: 'replicator', ...password('REPLICATION_PASSWORD', 'replication-password') }
-      : { ENABLE_SSL: hasTlsAndMetrics ? 'yes' : 'no' },
+    ...(isPrimary
+      ? {
+          ...password('ROOT_PASSWORD', 'root-password'),
+          USER: 'shop',
+          ...password('PASSWORD', 'password'),
+          DATABASE: 'my_database',
+        }
+      : {
+          MASTER_HOST: `${chart.fullName}-primary`,
+          MASTER_PORT_NUMBER: '3306',
+          MASTER_ROOT_USER: 'root',
+          ...password('MASTER_ROOT_PASSWORD', 'root-password'),
+        }),
+    ...(isReplicated
+      ? {
+          REPLICATION_MODE: isPrimary ? 'master' : 'slave',
+          REPLICATION_USER: 'replicator',
+          ...password('REPLICATION_PASSWORD', 'replication-password'),
+        }
+      : { ENABLE_SSL: hasTlsAndMetrics ? 'yes' : 'no' }),
     PORT: product === 'mysql' ? '3306' : undefined,
     EXTRA_FLAGS: extraFlags,
   };
@@ -71,7 +125,9 @@ function servers(values: Values, component: 'primary' | 'secondary'): object[] {
   const { chart, product, image, settings, isReplicated, isOld, hasTlsAndMetrics, subPath } = values;
   const name = isReplicated ? `${chart.fullName}-${component}` : chart.fullName;
   const home = `/opt/bitnami/${product}`;
-  const tls = hasTlsAndMetrics ? [`ssl_cert=${home}/certs/tls.crt`, `ssl_key=${home}/certs/tls.key`, `ssl_ca=${home}/certs/ca.crt`] : [];
+  const tls = hasTlsAndMetrics
+    ? [`ssl_cert=${home}/certs/tls.crt`, `ssl_key=${home}/certs/tls.key`, `ssl_ca=${home}/certs/ca.crt`]
+    : [];
   const address = isOld && component === 'secondary' ? ['bind-address=0.0.0.0'] : [];
   const server = chart.container(product, image, {
     ports: { mysql: 3306 },
@@ -79,10 +135,10 @@ function servers(values: Values, component: 'primary' | 'secondary'): object[] {
     probe: listens(product),
     mounts: {
       [`/bitnami/${product}`]: subPath ? `data/${subPath}` : 'data',
-      ...!isOld && scratch(product, 'conf', 'tmp', 'logs'),
+      ...(!isOld && scratch(product, 'conf', 'tmp', 'logs')),
       [`${home}/conf/my.cnf`]: 'config/my.cnf',
-      ...!isReplicated && { [`${home}/secrets/`]: `${product}-credentials` },
-      ...hasTlsAndMetrics && { [`${home}/certs`]: 'cert' },
+      ...(!isReplicated && { [`${home}/secrets/`]: `${product}-credentials` }),
+      ...(hasTlsAndMetrics && { [`${home}/certs`]: 'cert' }),
     },
   });
   // MariaDB's chart has the port of the exporter in the Service of the server, and MySQL's in one of its own.
@@ -92,9 +148,22 @@ function servers(values: Values, component: 'primary' | 'secondary'): object[] {
   return [
     ...chart.budget(name, component, fewerLabels),
     chart.configMap(name, { 'my.cnf': configuration(product, [...settings, ...tls, ...address]) }),
-    ...isOld && product === 'mariadb' ? [] : [chart.service(`${name}-headless`, ports, { component, isHeadless: true })],
-    chart.service(name, ports, { component, selector: fewerLabels, annotations: sharesService ? scraped(9104) : undefined }),
-    ...hasTlsAndMetrics && !sharesService ? [chart.service(`${name}-metrics`, METRICS, { selector: chart.selector(undefined, false), annotations: scraped(9104) })] : [],
+    ...(isOld && product === 'mariadb'
+      ? []
+      : [chart.service(`${name}-headless`, ports, { component, isHeadless: true })]),
+    chart.service(name, ports, {
+      component,
+      selector: fewerLabels,
+      annotations: sharesService ? scraped(9104) : undefined,
+    }),
+    ...(hasTlsAndMetrics && !sharesService
+      ? [
+          chart.service(`${name}-metrics`, METRICS, {
+            selector: chart.selector(undefined, false),
+            annotations: scraped(9104),
+          }),
+        ]
+      : []),
     chart.set(name, {
       component,
       serviceName: isReplicated ? name : `${name}-headless`,
@@ -102,7 +171,11 @@ function servers(values: Values, component: 'primary' | 'secondary'): object[] {
       annotations: CHECKSUM,
       initContainers: isOld ? undefined : [logsContainer(chart, image)],
       containers: hasTlsAndMetrics ? [server, exporter(values)] : [server],
-      volumes: { config: configVolume(name), [`${product}-credentials`]: secretVolume(chart.fullName), cert: keyVolume('shop-certificate') },
+      volumes: {
+        config: configVolume(name),
+        [`${product}-credentials`]: secretVolume(chart.fullName),
+        cert: keyVolume('shop-certificate'),
+      },
       spec: product === 'mysql' ? { podManagementPolicy: '' } : { revisionHistoryLimit: 10 },
     }),
   ];
@@ -117,28 +190,53 @@ function release(values: Values): object[] {
     chart.secret({
       [`${product}-root-password`]: 'root-pass',
       [`${product}-password`]: 'shop-pass',
-      ...isReplicated && { [`${product}-replication-password`]: 'replicator-pass' },
+      ...(isReplicated && { [`${product}-replication-password`]: 'replicator-pass' }),
     }),
     // The charts write this Secret even if the values name another.
-    ...hasTlsAndMetrics ? [chart.secret({ 'tls.key': 'unused' }, `${chart.fullName}-crt`)] : [],
+    ...(hasTlsAndMetrics ? [chart.secret({ 'tls.key': 'unused' }, `${chart.fullName}-crt`)] : []),
     ...servers(values, 'primary'),
-    ...isReplicated ? servers(values, 'secondary') : [],
+    ...(isReplicated ? servers(values, 'secondary') : []),
   ];
 }
 
 const GALERA_SETTINGS = [
-  'collation_server=utf8_unicode_ci', 'init_connect=\'SET NAMES utf8\'', 'sql_mode=STRICT_TRANS_TABLES,NO_ZERO_DATE,ONLY_FULL_GROUP_BY', 'max_connections=500',
-  'default_storage_engine=InnoDB', 'innodb=FORCE', 'innodb_autoinc_lock_mode=2', 'innodb_file_format=Barracuda', 'innodb_log_files_in_group=2', 'skip_host_cache',
-  'log_bin=mysql-bin', 'binlog_format=row', 'expire_logs_days=14', 'slow_query_log=1', 'slow_query_log_file=/opt/bitnami/mariadb/logs/mysqld.log',
-  '[mariadb]', 'plugin_load_add=auth_pam',
-  '[galera]', 'wsrep_on=ON', 'wsrep_provider=/opt/bitnami/mariadb/lib/libgalera_smm.so', 'wsrep_cluster_name=galera', 'wsrep_cluster_address=gcomm://',
-  'wsrep_sst_method=mariabackup', 'wsrep_sst_auth="root:"', 'wsrep_slave_threads=4', 'wsrep_mode=REPLICATE_MYISAM', 'innodb_flush_log_at_trx_commit=2',
+  'collation_server=utf8_unicode_ci',
+  "init_connect='SET NAMES utf8'",
+  'sql_mode=STRICT_TRANS_TABLES,NO_ZERO_DATE,ONLY_FULL_GROUP_BY',
+  'max_connections=500',
+  'default_storage_engine=InnoDB',
+  'innodb=FORCE',
+  'innodb_autoinc_lock_mode=2',
+  'innodb_file_format=Barracuda',
+  'innodb_log_files_in_group=2',
+  'skip_host_cache',
+  'log_bin=mysql-bin',
+  'binlog_format=row',
+  'expire_logs_days=14',
+  'slow_query_log=1',
+  'slow_query_log_file=/opt/bitnami/mariadb/logs/mysqld.log',
+  '[mariadb]',
+  'plugin_load_add=auth_pam',
+  '[galera]',
+  'wsrep_on=ON',
+  'wsrep_provider=/opt/bitnami/mariadb/lib/libgalera_smm.so',
+  'wsrep_cluster_name=galera',
+  'wsrep_cluster_address=gcomm://',
+  'wsrep_sst_method=mariabackup',
+  'wsrep_sst_auth="root:"',
+  'wsrep_slave_threads=4',
+  'wsrep_mode=REPLICATE_MYISAM',
+  'innodb_flush_log_at_trx_commit=2',
 ];
 
 function galera(): object[] {
   const chart = new Chart('mariadb-galera', '16.0.2', { appVersion: '12.0.2', size: 'micro' });
   const { fullName: name } = chart;
-  const [image, secrets, scripts] = ['bitnami/mariadb-galera:11.8.9-debian-12-r0', '/opt/bitnami/mariadb/secrets/', '/opt/bitnami/scripts/mariadb-galera'];
+  const [image, secrets, scripts] = [
+    'bitnami/mariadb-galera:11.8.9-debian-12-r0',
+    '/opt/bitnami/mariadb/secrets/',
+    '/opt/bitnami/scripts/mariadb-galera',
+  ];
   const server = chart.container('mariadb-galera', image, {
     command: bash(`exec ${scripts}/entrypoint.sh ${scripts}/run.sh`),
     ports: { mysql: 3306, galera: 4567, ist: 4568, sst: 4444 },
@@ -155,7 +253,9 @@ function galera(): object[] {
       MARIADB_ENABLE_LDAP: 'no',
       MARIADB_ENABLE_TLS: 'no',
     },
-    probe: exec('MYSQL_PWD=$(cat "$MARIADB_ROOT_PASSWORD_FILE") mariadb -u root -e "SHOW STATUS LIKE \'wsrep_local_state_comment\'" | grep Synced'),
+    probe: exec(
+      'MYSQL_PWD=$(cat "$MARIADB_ROOT_PASSWORD_FILE") mariadb -u root -e "SHOW STATUS LIKE \'wsrep_local_state_comment\'" | grep Synced',
+    ),
     mounts: {
       '/bitnami/mariadb': 'data',
       '/bitnami/conf/my.cnf': 'mariadb-galera-config/my.cnf',
@@ -170,7 +270,11 @@ function galera(): object[] {
     chart.account(),
     chart.secret({ 'mariadb-root-password': 'root-pass', 'mariadb-galera-mariabackup-password': 'backup-pass' }),
     chart.configMap(`${name}-configuration`, { 'my.cnf': configuration('mariadb', GALERA_SETTINGS) }),
-    chart.service(`${name}-headless`, { galera: [4567, 'galera'], ist: [4568, 'ist'], sst: [4444, 'sst'] }, { isHeadless: true }),
+    chart.service(
+      `${name}-headless`,
+      { galera: [4567, 'galera'], ist: [4568, 'ist'], sst: [4444, 'sst'] },
+      { isHeadless: true },
+    ),
     chart.service(name, PORTS),
     chart.set(name, {
       serviceName: `${name}-headless`,
@@ -179,14 +283,20 @@ function galera(): object[] {
       initContainers: [logsContainer(chart, image)],
       containers: [server],
       volumes: {
-        'previous-boot': { emptyDir: {} }, 'mariadb-galera-credentials': secretVolume(name), 'mariadb-galera-config': configVolume(`${name}-configuration`),
+        'previous-boot': { emptyDir: {} },
+        'mariadb-galera-credentials': secretVolume(name),
+        'mariadb-galera-config': configVolume(`${name}-configuration`),
       },
     }),
   ];
 }
 
 const COLLATION = 'collation-server=utf8_general_ci';
-const oldSettings = (product: Product): string[] => [COLLATION, 'slow_query_log=0', `slow_query_log_file=/opt/bitnami/${product}/logs/mysqld.log`];
+const oldSettings = (product: Product): string[] => [
+  COLLATION,
+  'slow_query_log=0',
+  `slow_query_log_file=/opt/bitnami/${product}/logs/mysqld.log`,
+];
 
 const MARIADB: Values = {
   chart: new Chart('mariadb', '23.0.1', { appVersion: '12.0.2', isPartOf: true, size: 'micro' }),
@@ -199,7 +309,7 @@ const MYSQL_8: Values = {
   chart: new Chart('mysql', '14.0.5', { appVersion: '9.4.0', isPartOf: true, size: 'small' }),
   product: 'mysql',
   image: 'bitnami/mysql:8.4.2-debian-12-r0',
-  settings: ['authentication_policy=\'* ,,\'', 'mysqlx=0', 'mysqlx_port=33060', 'slow_query_log=0'],
+  settings: ["authentication_policy='* ,,'", 'mysqlx=0', 'mysqlx_port=33060', 'slow_query_log=0'],
 };
 
 export const MYSQL = {
@@ -212,10 +322,19 @@ export const MYSQL = {
     isReplicated: true,
     isOld: true,
   }),
-  'mariadb-tls-metrics': release({ ...MARIADB, hasTlsAndMetrics: true, extraFlags: '--max-connections=321', subPath: 'shop' }),
+  'mariadb-tls-metrics': release({
+    ...MARIADB,
+    hasTlsAndMetrics: true,
+    extraFlags: '--max-connections=321',
+    subPath: 'shop',
+  }),
   'mariadb-galera': galera(),
   'mysql-default': release(MYSQL_8),
-  'mysql-replicated': release({ ...MYSQL_8, chart: new Chart('mysql', '11.1.15', { appVersion: '8.4.2', size: 'small' }), isReplicated: true }),
+  'mysql-replicated': release({
+    ...MYSQL_8,
+    chart: new Chart('mysql', '11.1.15', { appVersion: '8.4.2', size: 'small' }),
+    isReplicated: true,
+  }),
   'mysql-8.0': release({
     chart: new Chart('mysql', '9.4.5', { isOld: true }),
     product: 'mysql',
@@ -224,5 +343,10 @@ export const MYSQL = {
     isReplicated: true,
     isOld: true,
   }),
-  'mysql-tls-metrics': release({ ...MYSQL_8, image: 'bitnami/mysql:9.7.4-debian-12-r0', hasTlsAndMetrics: true, extraFlags: '--character-set-server=utf8mb4' }),
+  'mysql-tls-metrics': release({
+    ...MYSQL_8,
+    image: 'bitnami/mysql:9.7.4-debian-12-r0',
+    hasTlsAndMetrics: true,
+    extraFlags: '--character-set-server=utf8mb4',
+  }),
 };

@@ -17,26 +17,38 @@ const PORTS = { 'tcp-postgresql': [5432, 'tcp-postgresql'] } as const;
 const chart = new Chart('postgresql', '17.1.0', { appVersion: '17.6.0' });
 const { fullName } = chart;
 
-function variables({ hasUser, hasPasswordFiles = true, standbys, hasTlsAndMetrics }: Values, isPrimary: boolean): Variables {
-  const password = (name: string, key: string): Variables => hasPasswordFiles ? { [`${name}_FILE`]: SECRETS + key } : { [name]: fromSecret(fullName, key) };
+function variables(
+  { hasUser, hasPasswordFiles = true, standbys, hasTlsAndMetrics }: Values,
+  isPrimary: boolean,
+): Variables {
+  const password = (name: string, key: string): Variables =>
+    hasPasswordFiles ? { [`${name}_FILE`]: SECRETS + key } : { [name]: fromSecret(fullName, key) };
   return {
     BITNAMI_DEBUG: 'false',
     POSTGRESQL_PORT_NUMBER: '5432',
     POSTGRESQL_VOLUME_DIR: '/bitnami/postgresql',
     PGDATA: '/bitnami/postgresql/data',
     ...password('POSTGRES_PASSWORD', hasUser ? 'password' : 'postgres-password'),
-    ...hasUser && { POSTGRES_USER: 'shop', POSTGRES_DATABASE: isPrimary ? 'shop' : undefined, ...password('POSTGRES_POSTGRES_PASSWORD', 'postgres-password') },
-    ...standbys && {
+    ...(hasUser && {
+      POSTGRES_USER: 'shop',
+      POSTGRES_DATABASE: isPrimary ? 'shop' : undefined,
+      ...password('POSTGRES_POSTGRES_PASSWORD', 'postgres-password'),
+    }),
+    ...(standbys && {
       POSTGRES_REPLICATION_MODE: isPrimary ? 'master' : 'slave',
       POSTGRES_REPLICATION_USER: 'repl_user',
       POSTGRES_CLUSTER_APP_NAME: 'my_application',
       ...password('POSTGRES_REPLICATION_PASSWORD', 'replication-password'),
-    },
-    ...isPrimary ? { POSTGRESQL_ENABLE_LDAP: 'no' } : { POSTGRES_MASTER_HOST: `${fullName}-primary`, POSTGRES_MASTER_PORT_NUMBER: '5432' },
+    }),
+    ...(isPrimary
+      ? { POSTGRESQL_ENABLE_LDAP: 'no' }
+      : { POSTGRES_MASTER_HOST: `${fullName}-primary`, POSTGRES_MASTER_PORT_NUMBER: '5432' }),
     POSTGRESQL_ENABLE_TLS: hasTlsAndMetrics ? 'yes' : 'no',
-    ...hasTlsAndMetrics && {
-      POSTGRESQL_TLS_PREFER_SERVER_CIPHERS: 'yes', POSTGRESQL_TLS_CERT_FILE: `${CERTS}/server.crt`, POSTGRESQL_TLS_KEY_FILE: `${CERTS}/server.key`,
-    },
+    ...(hasTlsAndMetrics && {
+      POSTGRESQL_TLS_PREFER_SERVER_CIPHERS: 'yes',
+      POSTGRESQL_TLS_CERT_FILE: `${CERTS}/server.crt`,
+      POSTGRESQL_TLS_KEY_FILE: `${CERTS}/server.key`,
+    }),
     POSTGRESQL_LOG_HOSTNAME: 'false',
     POSTGRESQL_LOG_CONNECTIONS: 'false',
     POSTGRESQL_LOG_DISCONNECTIONS: 'false',
@@ -53,7 +65,11 @@ const copyCertificates = chart.container('copy-certs', 'bitnami/os-shell:12', {
 
 const exporter = chart.container('metrics', 'bitnami/postgres-exporter:0.17.1', {
   ports: { 'http-metrics': 9187 },
-  env: { DATA_SOURCE_URI: '127.0.0.1:5432/postgres?sslmode=disable', DATA_SOURCE_USER: 'postgres', DATA_SOURCE_PASS_FILE: `${SECRETS}postgres-password` },
+  env: {
+    DATA_SOURCE_URI: '127.0.0.1:5432/postgres?sslmode=disable',
+    DATA_SOURCE_USER: 'postgres',
+    DATA_SOURCE_PASS_FILE: `${SECRETS}postgres-password`,
+  },
   mounts: { [SECRETS]: 'postgresql-password' },
 });
 
@@ -68,9 +84,9 @@ function servers(values: Values, component: 'primary' | 'read'): object[] {
     probe: exec('pg_isready -h 127.0.0.1 -U postgres'),
     mounts: {
       ...scratch('postgresql', 'conf', 'tmp'),
-      ...isConfigured && { '/bitnami/postgresql/conf/conf.d/': 'postgresql-extended-config' },
-      ...hasPasswordFiles && { [SECRETS]: 'postgresql-password' },
-      ...hasTlsAndMetrics && { [CERTS]: 'postgresql-certificates' },
+      ...(isConfigured && { '/bitnami/postgresql/conf/conf.d/': 'postgresql-extended-config' }),
+      ...(hasPasswordFiles && { [SECRETS]: 'postgresql-password' }),
+      ...(hasTlsAndMetrics && { [CERTS]: 'postgresql-certificates' }),
       '/dev/shm': 'dshm',
       '/bitnami/postgresql': existingClaim ? 'data/pg' : 'data',
     },
@@ -78,7 +94,7 @@ function servers(values: Values, component: 'primary' | 'read'): object[] {
   return [
     ...chart.policy(name, chart.selector(component), hasTlsAndMetrics ? [5432, 9187] : [5432]),
     ...chart.budget(name, component),
-    ...isConfigured ? [chart.configMap(`${name}-extended-configuration`, { 'override.conf': 'work_mem=8MB' })] : [],
+    ...(isConfigured ? [chart.configMap(`${name}-extended-configuration`, { 'override.conf': 'work_mem=8MB' })] : []),
     chart.service(`${name}-hl`, PORTS, { component, isHeadless: true }),
     chart.service(name, PORTS, { component }),
     chart.set(name, {
@@ -94,25 +110,33 @@ function servers(values: Values, component: 'primary' | 'read'): object[] {
         'raw-certificates': secretVolume('shop-certificate'),
         'postgresql-certificates': EMPTY,
         'dshm': { emptyDir: { medium: 'Memory' } },
-        ...existingClaim && { data: { persistentVolumeClaim: { claimName: existingClaim } } },
+        ...(existingClaim && { data: { persistentVolumeClaim: { claimName: existingClaim } } }),
       },
-      spec: isConfigured ? { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete', whenScaled: 'Retain' } } : {},
+      spec: isConfigured
+        ? { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete', whenScaled: 'Retain' } }
+        : {},
     }),
   ];
 }
 
 const postgresql = (values: Values): object[] => [
-  ...values.existingClaim ? [chart.claim(values.existingClaim)] : [],
-  ...values.hasTlsAndMetrics
-    ? [chart.service(`${fullName}-metrics`, { 'http-metrics': [9187, 'http-metrics'] }, { component: 'primary', annotations: scraped(9187) })]
-    : [],
+  ...(values.existingClaim ? [chart.claim(values.existingClaim)] : []),
+  ...(values.hasTlsAndMetrics
+    ? [
+        chart.service(
+          `${fullName}-metrics`,
+          { 'http-metrics': [9187, 'http-metrics'] },
+          { component: 'primary', annotations: scraped(9187) },
+        ),
+      ]
+    : []),
   ...servers(values, 'primary'),
-  ...values.standbys ? servers(values, 'read') : [],
+  ...(values.standbys ? servers(values, 'read') : []),
   chart.account(),
   chart.secret({
     'postgres-password': 'postgres-pass',
-    ...values.hasUser && { password: 'shop-pass' },
-    ...values.standbys && { 'replication-password': 'replication-pass' },
+    ...(values.hasUser && { password: 'shop-pass' }),
+    ...(values.standbys && { 'replication-password': 'replication-pass' }),
   }),
 ];
 

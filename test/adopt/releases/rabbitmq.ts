@@ -1,11 +1,31 @@
-import { Chart, CHECKSUM, DOMAIN, exec, fromSecret, lines, POD_VARIABLES, projectedVolume, scratch, ServicePorts } from './chart';
+import {
+  Chart,
+  CHECKSUM,
+  DOMAIN,
+  exec,
+  fromSecret,
+  lines,
+  POD_VARIABLES,
+  projectedVolume,
+  scratch,
+  ServicePorts,
+} from './chart';
 
 const NAME = 'shop-rabbitmq';
 const HOME = '/opt/bitnami/rabbitmq';
 const PORTS = { amqp: 5672, dist: 25672, stats: 15672, epmd: 4369 };
-const SERVICE_PORTS: ServicePorts = { 'amqp': [5672, 'amqp'], 'epmd': [4369, 'epmd'], 'dist': [25672, 'dist'], 'http-stats': [15672, 'stats'] };
+const SERVICE_PORTS: ServicePorts = {
+  'amqp': [5672, 'amqp'],
+  'epmd': [4369, 'epmd'],
+  'dist': [25672, 'dist'],
+  'http-stats': [15672, 'stats'],
+};
 
-const SETTINGS = ['default_user = user', 'cluster_partition_handling = autoheal', 'cluster_formation.peer_discovery_backend = rabbit_peer_discovery_k8s'];
+const SETTINGS = [
+  'default_user = user',
+  'cluster_partition_handling = autoheal',
+  'cluster_formation.peer_discovery_backend = rabbit_peer_discovery_k8s',
+];
 
 const VARIABLES = {
   BITNAMI_DEBUG: 'false',
@@ -33,7 +53,9 @@ const shared = (chart: Chart): object[] => [
   ...chart.budget(NAME),
   chart.account(),
   chart.secret({ 'rabbitmq-password': 'root-pass', 'rabbitmq-erlang-cookie': 'cookie' }),
-  chart.object('rbac.authorization.k8s.io/v1', 'Role', `${NAME}-endpoint-reader`, { rules: [{ apiGroups: [''], resources: ['endpoints'], verbs: ['get'] }] }),
+  chart.object('rbac.authorization.k8s.io/v1', 'Role', `${NAME}-endpoint-reader`, {
+    rules: [{ apiGroups: [''], resources: ['endpoints'], verbs: ['get'] }],
+  }),
   chart.object('rbac.authorization.k8s.io/v1', 'RoleBinding', `${NAME}-endpoint-reader`, {
     subjects: [{ kind: 'ServiceAccount', name: NAME }],
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: `${NAME}-endpoint-reader` },
@@ -64,15 +86,23 @@ function chart16(replicas: number): object[] {
       [`${HOME}/secrets`]: 'rabbitmq-secrets',
     },
   });
-  const settings = lines(...SETTINGS, `cluster_name = ${NAME}`, 'loopback_users.user = false', 'cluster_formation.k8s.address_type = hostname',
-    `cluster_formation.k8s.service_name = ${NAME}-headless`, `cluster_formation.k8s.hostname_suffix = .${NAME}-headless.${DOMAIN}`);
+  const settings = lines(
+    ...SETTINGS,
+    `cluster_name = ${NAME}`,
+    'loopback_users.user = false',
+    'cluster_formation.k8s.address_type = hostname',
+    `cluster_formation.k8s.service_name = ${NAME}-headless`,
+    `cluster_formation.k8s.hostname_suffix = .${NAME}-headless.${DOMAIN}`,
+  );
   return [
     ...shared(chart),
     chart.secret({ 'rabbitmq.conf': settings }, `${NAME}-config`),
     chart.set(NAME, {
       ...SET,
       replicas,
-      initContainers: [chart.container('prepare-plugins-dir', image, { command: ['true'], mounts: { '/emptydir': 'empty-dir' } })],
+      initContainers: [
+        chart.container('prepare-plugins-dir', image, { command: ['true'], mounts: { '/emptydir': 'empty-dir' } }),
+      ],
       containers: [server],
       volumes: { 'configuration': projectedVolume(`${NAME}-config`), 'rabbitmq-secrets': projectedVolume(NAME) },
     }),
@@ -94,9 +124,17 @@ function chart8(): object[] {
     },
     mounts: { '/bitnami/rabbitmq/conf': 'configuration', '/bitnami/rabbitmq/mnesia': 'data' },
   });
-  const settings = lines('# The last line is from the values.', ...SETTINGS, 'default_pass = replaced-at-start', 'loopback_users.guest = false',
-    'queue_master_locator = min-masters', 'consumer_timeout=60000');
-  const configuration = { configMap: { name: `${NAME}-config`, items: [{ key: 'rabbitmq.conf', path: 'rabbitmq.conf' }] } };
+  const settings = lines(
+    '# The last line is from the values.',
+    ...SETTINGS,
+    'default_pass = replaced-at-start',
+    'loopback_users.guest = false',
+    'queue_master_locator = min-masters',
+    'consumer_timeout=60000',
+  );
+  const configuration = {
+    configMap: { name: `${NAME}-config`, items: [{ key: 'rabbitmq.conf', path: 'rabbitmq.conf' }] },
+  };
   return [
     ...shared(chart),
     chart.configMap(`${NAME}-config`, { 'rabbitmq.conf': settings }),

@@ -1,4 +1,18 @@
-import { bash, Chart, CHECKSUM, configVolume, DOMAIN, EMPTY, exec, fromField, keyVolume, lines, scraped, scriptVolume, Variables } from './chart';
+import {
+  bash,
+  Chart,
+  CHECKSUM,
+  configVolume,
+  DOMAIN,
+  EMPTY,
+  exec,
+  fromField,
+  keyVolume,
+  lines,
+  scraped,
+  scriptVolume,
+  Variables,
+} from './chart';
 
 const SCRIPTS = '/opt/bitnami/scripts/start-scripts';
 const CERTS = '/opt/bitnami/redis/certs';
@@ -8,15 +22,17 @@ const PORTS = { 'tcp-redis': [6379, 'redis'] } as const;
 const ROLE_SETTINGS = lines('dir /data', 'rename-command FLUSHDB ""', 'rename-command FLUSHALL ""');
 
 /** `adopt` reads the flags from the array ARGS, and takes any later command for one of the user. */
-const startScript = (product: string, before: readonly string[], flags: readonly string[]): string => lines(
-  '#!/bin/bash',
-  `cp /opt/bitnami/${product}/mounted-etc/*.conf /opt/bitnami/${product}/etc`,
-  ...before,
-  ...flags.map((each) => `ARGS+=(${each})`),
-  `exec ${product}-server "\${ARGS[@]}"`,
-);
+const startScript = (product: string, before: readonly string[], flags: readonly string[]): string =>
+  lines(
+    '#!/bin/bash',
+    `cp /opt/bitnami/${product}/mounted-etc/*.conf /opt/bitnami/${product}/etc`,
+    ...before,
+    ...flags.map((each) => `ARGS+=(${each})`),
+    `exec ${product}-server "\${ARGS[@]}"`,
+  );
 
-const includes = (product: string, role: string): string[] => [product, role].map((file) => `--include /opt/bitnami/${product}/etc/${file}.conf`);
+const includes = (product: string, role: string): string[] =>
+  [product, role].map((file) => `--include /opt/bitnami/${product}/etc/${file}.conf`);
 const LOGIN = 'export REDISCLI_AUTH=$(cat "$REDIS_PASSWORD_FILE")';
 const PASSWORD_FLAGS = '--requirepass "$REDISCLI_AUTH" --masterauth "$REDISCLI_AUTH"';
 const TLS_FLAGS = [
@@ -34,23 +50,40 @@ const FIND_PRIMARY = [
 ];
 
 const SENTINEL_SCRIPTS = {
-  'start-node.sh': startScript('redis', [...FIND_PRIMARY, 'if [ "$primary" != "$me" ]; then', '  ARGS=(--replicaof "$primary" 6379)', 'fi'],
-    [PORT_FLAG, '--replica-announce-ip "$me"', PASSWORD_FLAGS, ...includes('redis', 'replica')]),
-  'start-sentinel.sh': lines('#!/bin/bash', ...FIND_PRIMARY, String.raw`cd /opt/bitnami/redis-sentinel
+  'start-node.sh': startScript(
+    'redis',
+    [...FIND_PRIMARY, 'if [ "$primary" != "$me" ]; then', '  ARGS=(--replicaof "$primary" 6379)', 'fi'],
+    [PORT_FLAG, '--replica-announce-ip "$me"', PASSWORD_FLAGS, ...includes('redis', 'replica')],
+  ),
+  'start-sentinel.sh': lines(
+    '#!/bin/bash',
+    ...FIND_PRIMARY,
+    String.raw`cd /opt/bitnami/redis-sentinel
 until getent hosts "$primary"; do sleep 1; done
 {
   printf 'sentinel %s\n' 'resolve-hostnames yes' 'announce-hostnames yes' "announce-ip $me"
   sed "s/ shop-redis-node-0[^ ]* / $primary /" mounted-etc/sentinel.conf
   printf '%s\n' "requirepass $REDISCLI_AUTH" "sentinel auth-pass mymaster $REDISCLI_AUTH"
 } > etc/sentinel.conf
-exec redis-server "$PWD/etc/sentinel.conf" --sentinel`),
-  'prestop-redis.sh': lines('#!/bin/bash', LOGIN, `is_primary() { redis-cli role | grep -qx master; }
+exec redis-server "$PWD/etc/sentinel.conf" --sentinel`,
+  ),
+  'prestop-redis.sh': lines(
+    '#!/bin/bash',
+    LOGIN,
+    `is_primary() { redis-cli role | grep -qx master; }
 if is_primary; then redis-cli -p 26379 sentinel failover mymaster; fi
-for _ in {1..20}; do if is_primary; then sleep 1; fi; done`),
+for _ in {1..20}; do if is_primary; then sleep 1; fi; done`,
+  ),
 };
 
-const SENTINEL_SETTINGS = lines('dir "/tmp"', 'port 26379', `sentinel monitor mymaster shop-redis-node-0.${HEADLESS} 6379 2`,
-  'sentinel down-after-milliseconds mymaster 60000', 'sentinel failover-timeout mymaster 180000', 'sentinel parallel-syncs mymaster 1');
+const SENTINEL_SETTINGS = lines(
+  'dir "/tmp"',
+  'port 26379',
+  `sentinel monitor mymaster shop-redis-node-0.${HEADLESS} 6379 2`,
+  'sentinel down-after-milliseconds mymaster 60000',
+  'sentinel failover-timeout mymaster 180000',
+  'sentinel parallel-syncs mymaster 1',
+);
 
 const mountsOf = (product: string): { [path: string]: string } => ({
   [SCRIPTS]: 'start-scripts',
@@ -79,21 +112,35 @@ const shared = (scripts: { [name: string]: string }, ports: number[], settings =
   chart.account(),
   chart.secret({ 'redis-password': 'default-pass' }),
   chart.configMap('shop-redis-configuration', {
-    'redis.conf': lines('appendonly yes', 'save ""'), 'master.conf': ROLE_SETTINGS, 'replica.conf': ROLE_SETTINGS, 'users.acl': '', ...settings,
+    'redis.conf': lines('appendonly yes', 'save ""'),
+    'master.conf': ROLE_SETTINGS,
+    'replica.conf': ROLE_SETTINGS,
+    'users.acl': '',
+    ...settings,
   }),
-  chart.configMap('shop-redis-health', { 'ping.sh': lines('#!/bin/bash', LOGIN, 'redis-cli "$@" ping | grep -x PONG') }),
+  chart.configMap('shop-redis-health', {
+    'ping.sh': lines('#!/bin/bash', LOGIN, 'redis-cli "$@" ping | grep -x PONG'),
+  }),
   chart.configMap('shop-redis-scripts', scripts),
 ];
 
-const server = (script: string, env: Variables, fields = {}): object => chart.container('redis', 'bitnami/redis:8.0.2-debian-12-r0', {
-  command: ['/bin/bash'],
-  args: ['-ec', `${SCRIPTS}/${script}`],
-  ports: { redis: 6379 },
-  env: { BITNAMI_DEBUG: 'false', ALLOW_EMPTY_PASSWORD: 'no', REDIS_PASSWORD_FILE: PASSWORD_FILE, REDIS_TLS_ENABLED: 'no', REDIS_PORT: '6379', ...env },
-  mounts: REDIS_MOUNTS,
-  probe: exec('/health/ping.sh'),
-  ...fields,
-});
+const server = (script: string, env: Variables, fields = {}): object =>
+  chart.container('redis', 'bitnami/redis:8.0.2-debian-12-r0', {
+    command: ['/bin/bash'],
+    args: ['-ec', `${SCRIPTS}/${script}`],
+    ports: { redis: 6379 },
+    env: {
+      BITNAMI_DEBUG: 'false',
+      ALLOW_EMPTY_PASSWORD: 'no',
+      REDIS_PASSWORD_FILE: PASSWORD_FILE,
+      REDIS_TLS_ENABLED: 'no',
+      REDIS_PORT: '6379',
+      ...env,
+    },
+    mounts: REDIS_MOUNTS,
+    probe: exec('/health/ping.sh'),
+    ...fields,
+  });
 
 const set = (name: string, component: string, replicas: number, containers: object[], annotations = {}): object[] => [
   ...chart.budget(name, component),
@@ -108,21 +155,41 @@ const set = (name: string, component: string, replicas: number, containers: obje
   }),
 ];
 
-const MASTER_SERVICES = [chart.service('shop-redis-headless', PORTS, { isHeadless: true }), chart.service('shop-redis-master', PORTS, { component: 'master' })];
-const masterScript = (...flags: string[]): string => startScript('redis', [LOGIN], [...flags, PASSWORD_FLAGS, ...includes('redis', 'master')]);
+const MASTER_SERVICES = [
+  chart.service('shop-redis-headless', PORTS, { isHeadless: true }),
+  chart.service('shop-redis-master', PORTS, { component: 'master' }),
+];
+const masterScript = (...flags: string[]): string =>
+  startScript('redis', [LOGIN], [...flags, PASSWORD_FLAGS, ...includes('redis', 'master')]);
 const OF_A_REPLICA = { REDIS_MASTER_PORT_NUMBER: '6379', REDIS_MASTER_PASSWORD_FILE: PASSWORD_FILE };
 
 const replicated = (): object[] => [
-  ...shared({
-    'start-master.sh': masterScript(PORT_FLAG),
-    'start-replica.sh': startScript('redis', [LOGIN],
-      [PORT_FLAG, '--replicaof "$REDIS_MASTER_HOST" "$REDIS_MASTER_PORT_NUMBER"', PASSWORD_FLAGS, ...includes('redis', 'replica')]),
-  }, [6379]),
+  ...shared(
+    {
+      'start-master.sh': masterScript(PORT_FLAG),
+      'start-replica.sh': startScript(
+        'redis',
+        [LOGIN],
+        [
+          PORT_FLAG,
+          '--replicaof "$REDIS_MASTER_HOST" "$REDIS_MASTER_PORT_NUMBER"',
+          PASSWORD_FLAGS,
+          ...includes('redis', 'replica'),
+        ],
+      ),
+    },
+    [6379],
+  ),
   ...MASTER_SERVICES,
   chart.service('shop-redis-replicas', PORTS, { component: 'replica' }),
   ...set('shop-redis-master', 'master', 1, [server('start-master.sh', { REDIS_REPLICATION_MODE: 'master' })]),
-  ...set('shop-redis-replicas', 'replica', 2,
-    [server('start-replica.sh', { REDIS_REPLICATION_MODE: 'replica', REDIS_MASTER_HOST: `shop-redis-master-0.${HEADLESS}`, ...OF_A_REPLICA })]),
+  ...set('shop-redis-replicas', 'replica', 2, [
+    server('start-replica.sh', {
+      REDIS_REPLICATION_MODE: 'replica',
+      REDIS_MASTER_HOST: `shop-redis-master-0.${HEADLESS}`,
+      ...OF_A_REPLICA,
+    }),
+  ]),
 ];
 
 function withSentinel(): object[] {
@@ -133,7 +200,11 @@ function withSentinel(): object[] {
     chart.service('shop-redis-headless', { ...PORTS, 'tcp-sentinel': [26379, 'redis-sentinel'] }, { isHeadless: true }),
     chart.service('shop-redis', { 'tcp-redis': [6379, 6379], 'tcp-sentinel': [26379, 26379] }, { component: 'node' }),
     ...set('shop-redis-node', 'node', 3, [
-      server('start-node.sh', { ...env, ...OF_A_REPLICA, REDIS_DATA_DIR: '/data' }, { mounts, lifecycle: { preStop: exec(`${SCRIPTS}/prestop-redis.sh`) } }),
+      server(
+        'start-node.sh',
+        { ...env, ...OF_A_REPLICA, REDIS_DATA_DIR: '/data' },
+        { mounts, lifecycle: { preStop: exec(`${SCRIPTS}/prestop-redis.sh`) } },
+      ),
       chart.container('sentinel', 'bitnami/redis-sentinel:8.0.2-debian-12-r0', {
         command: bash(`${SCRIPTS}/start-sentinel.sh`),
         ports: { 'redis-sentinel': 26379 },
@@ -160,14 +231,25 @@ function withTlsAndMetrics(): object[] {
   const exporter = chart.container('metrics', 'bitnami/redis-exporter:1.76.0', {
     command: bash('REDIS_PASSWORD=$(cat /secrets/redis-password) exec redis_exporter'),
     ports: { metrics: 9121 },
-    env: { REDIS_ALIAS: 'shop-redis', REDIS_USER: 'default', REDIS_ADDR: 'rediss://localhost:6379', REDIS_EXPORTER_TLS_CA_CERT_FILE: `${CERTS}/ca.crt` },
+    env: {
+      REDIS_ALIAS: 'shop-redis',
+      REDIS_USER: 'default',
+      REDIS_ADDR: 'rediss://localhost:6379',
+      REDIS_EXPORTER_TLS_CA_CERT_FILE: `${CERTS}/ca.crt`,
+    },
     mounts: { '/secrets/': 'redis-password', [CERTS]: 'redis-certificates' },
   });
   return [
     ...shared({ 'start-master.sh': masterScript(...TLS_FLAGS) }, [6379, 9121]),
     ...MASTER_SERVICES,
     chart.service('shop-redis-metrics', { 'http-metrics': [9121, 'metrics'] }),
-    ...set('shop-redis-master', 'master', 1, [server('start-master.sh', env, { mounts, probe: exec('/health/ping.sh --tls --insecure') }), exporter], scraped(9121)),
+    ...set(
+      'shop-redis-master',
+      'master',
+      1,
+      [server('start-master.sh', env, { mounts, probe: exec('/health/ping.sh --tls --insecure') }), exporter],
+      scraped(9121),
+    ),
   ];
 }
 
@@ -175,11 +257,21 @@ function withTlsAndMetrics(): object[] {
 function valkey(): object[] {
   const own = new Chart('valkey', '4.0.2', { appVersion: '8.1.1', labels: { 'app.kubernetes.io/part-of': 'valkey' } });
   const [name, component] = ['shop-valkey-primary', 'primary'];
-  const flags = ['--port "$VALKEY_PORT" --protected-mode no', ...includes('valkey', component), '"--maxmemory-policy allkeys-lru"'];
+  const flags = [
+    '--port "$VALKEY_PORT" --protected-mode no',
+    ...includes('valkey', component),
+    '"--maxmemory-policy allkeys-lru"',
+  ];
   const container = own.container('valkey', 'bitnami/valkey:8.1.1-debian-12-r3', {
     command: bash(`${SCRIPTS}/start-primary.sh`),
     ports: { redis: 6379 },
-    env: { BITNAMI_DEBUG: 'false', VALKEY_REPLICATION_MODE: component, ALLOW_EMPTY_PASSWORD: 'yes', VALKEY_TLS_ENABLED: 'no', VALKEY_PORT: '6379' },
+    env: {
+      BITNAMI_DEBUG: 'false',
+      VALKEY_REPLICATION_MODE: component,
+      ALLOW_EMPTY_PASSWORD: 'yes',
+      VALKEY_TLS_ENABLED: 'no',
+      VALKEY_PORT: '6379',
+    },
     mounts: mountsOf('valkey'),
     probe: exec('/health/ping.sh'),
   });
@@ -192,8 +284,19 @@ function valkey(): object[] {
     own.configMap('shop-valkey-scripts', { 'start-primary.sh': startScript('valkey', [], flags) }),
     own.service('shop-valkey-headless', PORTS, { isHeadless: true }),
     own.service(name, PORTS, { component }),
-    own.set(name, { component, serviceName: 'shop-valkey-headless', claim: 'valkey-data', containers: [container], volumes: volumesOf(own) }),
+    own.set(name, {
+      component,
+      serviceName: 'shop-valkey-headless',
+      claim: 'valkey-data',
+      containers: [container],
+      volumes: volumesOf(own),
+    }),
   ];
 }
 
-export const REDIS = { 'redis-default': replicated(), 'redis-sentinel': withSentinel(), 'redis-tls-metrics': withTlsAndMetrics(), 'valkey-snapshots': valkey() };
+export const REDIS = {
+  'redis-default': replicated(),
+  'redis-sentinel': withSentinel(),
+  'redis-tls-metrics': withTlsAndMetrics(),
+  'valkey-snapshots': valkey(),
+};

@@ -25,15 +25,25 @@ const VAULT: Wanted = { container: { image: 'hashicorp/vault:1.18.0' }, program:
 /** Unseals the pods that the words name, or else all, as they come. */
 async function unseal(scene: Scene, words = ''): Promise<void> {
   for (const name of /db-\d/.exec(words) ?? ['db-0', 'db-1', 'db-2']) {
-    await scene.until(`${name} runs`, () => scene.pods.some(({ metadata, status }) => metadata.name === name && status.phase === 'Running'));
-    await scene.api.patch(`/api/v1/namespaces/${scene.namespace}/pods/${name}`, { metadata: { annotations: { unsealed: 'yes' } } });
+    await scene.until(`${name} runs`, () =>
+      scene.pods.some(({ metadata, status }) => metadata.name === name && status.phase === 'Running'),
+    );
+    await scene.api.patch(`/api/v1/namespaces/${scene.namespace}/pods/${name}`, {
+      metadata: { annotations: { unsealed: 'yes' } },
+    });
   }
 }
 
 export const CONTAINERS: Situations = {
   'image-of-update': { make: updated({}, image('missing'), PULL), says: /^STUCK .*db-2, whose image \S+ is not found/ },
-  'image-of-only-pod': { make: updated({ spec: ONE }, image('missing'), PULL), says: /^STUCK .*db-0, whose image \S+ is not found/ },
-  'image-of-first-pod': { make: deployed({ container: image('missing') }, PULL), says: /^STUCK .*db-0, whose image \S+ is not found/ },
+  'image-of-only-pod': {
+    make: updated({ spec: ONE }, image('missing'), PULL),
+    says: /^STUCK .*db-0, whose image \S+ is not found/,
+  },
+  'image-of-first-pod': {
+    make: deployed({ container: image('missing') }, PULL),
+    says: /^STUCK .*db-0, whose image \S+ is not found/,
+  },
   'image-of-two-updates': {
     make: async (scene) => {
       await updated({}, image('missing'), PULL)(scene);
@@ -51,20 +61,33 @@ export const CONTAINERS: Situations = {
     },
     says: /^STUCK .*db-2, which still runs the broken image/,
   },
-  'image-withdrawn': { make: deployed({ container: { image: 'bitnami/redis:7.2.4' } }, PULL), says: /^STUCK .*not in its registry any more/ },
+  'image-withdrawn': {
+    make: deployed({ container: { image: 'bitnami/redis:7.2.4' } }, PULL),
+    says: /^STUCK .*not in its registry any more/,
+  },
   'image-is-private': { make: deployed({ container: image('private') }, PULL), says: /^STUCK .*the registry refuses/ },
   'pull-secret-missing': {
     make: deployed({ container: image('private'), pod: { imagePullSecrets: [{ name: 'registry' }] } }, PULL),
     says: /^STUCK .*the registry refuses/,
   },
-  'image-rate-limit': { make: updated({}, image('limited'), PULL), says: /^STUCK .*rate limit/, person: [[/wait until/, remedy]] },
-  'image-never-pulled': { make: deployed({ container: { imagePullPolicy: 'Never' } }, /"ErrImageNeverPull","message/), says: /^STUCK .*is Never/ },
+  'image-rate-limit': {
+    make: updated({}, image('limited'), PULL),
+    says: /^STUCK .*rate limit/,
+    person: [[/wait until/, remedy]],
+  },
+  'image-never-pulled': {
+    make: deployed({ container: { imagePullPolicy: 'Never' } }, /"ErrImageNeverPull","message/),
+    says: /^STUCK .*is Never/,
+  },
   'image-not-loaded': {
     make: deployed({ container: { image: 'app:dev', imagePullPolicy: 'Never' } }, /"ErrImageNeverPull","message/),
     says: /^STUCK .*is Never/,
     person: [[/load the image/, remedy]],
   },
-  'secret-missing': { make: deployed({ container: PASSWORD }, /CreateContainerConfigError/), says: /^STUCK .*lacks the Secret account/ },
+  'secret-missing': {
+    make: deployed({ container: PASSWORD }, /CreateContainerConfigError/),
+    says: /^STUCK .*lacks the Secret account/,
+  },
   'secret-without-key': {
     make: async (scene) => {
       await scene.create('secrets', { metadata: { name: 'account' }, stringData: { user: 'db' } });
@@ -73,7 +96,13 @@ export const CONTAINERS: Situations = {
     says: /^STUCK .*lacks the key password in the Secret account/,
   },
   'configmap-missing': {
-    make: deployed({ spec: { podManagementPolicy: 'Parallel' }, pod: { volumes: [{ name: 'settings', configMap: { name: 'settings' } }] } }, /(ContainerCreating.*){3}/),
+    make: deployed(
+      {
+        spec: { podManagementPolicy: 'Parallel' },
+        pod: { volumes: [{ name: 'settings', configMap: { name: 'settings' } }] },
+      },
+      /(ContainerCreating.*){3}/,
+    ),
     says: /^STUCK .*lacks the ConfigMap settings/,
   },
   'memory-of-one-member': {
@@ -85,12 +114,19 @@ export const CONTAINERS: Situations = {
     says: /^STUCK .*db-2, .* runs out of memory/,
   },
   'memory-in-parallel-set': {
-    make: deployed({ spec: { podManagementPolicy: 'Parallel' }, container: limit('1Gi'), program: { memory: '2Gi', only: [0] } }, /^(?=.*CrashLoop)(.*"ready":true){2}/),
+    make: deployed(
+      { spec: { podManagementPolicy: 'Parallel' }, container: limit('1Gi'), program: { memory: '2Gi', only: [0] } },
+      /^(?=.*CrashLoop)(.*"ready":true){2}/,
+    ),
     says: /^STUCK .*db-0, .* runs out of memory/,
   },
   'memory-without-partition': {
     make: async (scene) => {
-      const wanted = { spec: { updateStrategy: { type: 'RollingUpdate' } }, container: limit('1Gi'), program: { memory: '2Gi', only: [1] } };
+      const wanted = {
+        spec: { updateStrategy: { type: 'RollingUpdate' } },
+        container: limit('1Gi'),
+        program: { memory: '2Gi', only: [1] },
+      };
       await scene.run({ ...wanted, program: { only: [1] } });
       const annotations = { 'bench/program': JSON.stringify(wanted.program) };
       await scene.api.patch(`/api/v1/namespaces/${scene.namespace}/pods/db-1`, { metadata: { annotations } });
@@ -100,26 +136,47 @@ export const CONTAINERS: Situations = {
   },
   'memory-of-an-operator': {
     make: async (scene) => {
-      const version = { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { 'type': 'object', 'x-kubernetes-preserve-unknown-fields': true } } };
+      const version = {
+        name: 'v1',
+        served: true,
+        storage: true,
+        schema: { openAPIV3Schema: { 'type': 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+      };
       await scene.api.create('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
         metadata: { name: 'databases.bench.test' },
-        spec: { group: 'bench.test', scope: 'Namespaced', names: { kind: 'Database', plural: 'databases' }, versions: [version] },
+        spec: {
+          group: 'bench.test',
+          scope: 'Namespaced',
+          names: { kind: 'Database', plural: 'databases' },
+          versions: [version],
+        },
       });
       const owner = { apiVersion: 'bench.test/v1', kind: 'Database' };
       await scene.kubectl('wait crd/databases.bench.test --for=condition=Established');
-      const uid = await scene.kubectl('create -f - -o jsonpath={.metadata.uid}', JSON.stringify({ ...owner, metadata: { name: 'orders' }, spec: { memory: '1Gi' } }));
+      const uid = await scene.kubectl(
+        'create -f - -o jsonpath={.metadata.uid}',
+        JSON.stringify({ ...owner, metadata: { name: 'orders' }, spec: { memory: '1Gi' } }),
+      );
       const metadata = { ownerReferences: [{ ...owner, name: 'orders', uid, controller: true }] };
       await deployed({ metadata, container: limit('1Gi'), program: { memory: '2Gi' } }, CRASH)(scene);
     },
     says: /^STUCK .*db-0, .* runs out of memory/,
-    person: [[/in Database orders: kubectl edit/, async (scene, words) => {
-      await scene.type(`KUBE_EDITOR='sed -i s/1Gi/2Gi/' ${words.slice(words.indexOf('kubectl'))}`);
-      // The part of the operator.
-      await scene.update(limit(await scene.kubectl('get database orders -o jsonpath={.spec.memory}')));
-    }]],
+    person: [
+      [
+        /in Database orders: kubectl edit/,
+        async (scene, words) => {
+          await scene.type(`KUBE_EDITOR='sed -i s/1Gi/2Gi/' ${words.slice(words.indexOf('kubectl'))}`);
+          // The part of the operator.
+          await scene.update(limit(await scene.kubectl('get database orders -o jsonpath={.spec.memory}')));
+        },
+      ],
+    ],
   },
   'slow-start': {
-    make: deployed({ container: { livenessProbe: { tcpSocket: { port: 5432 } } }, program: { startSeconds: 300 } }, CRASH),
+    make: deployed(
+      { container: { livenessProbe: { tcpSocket: { port: 5432 } } }, program: { startSeconds: 300 } },
+      CRASH,
+    ),
     says: /^STUCK .*killed by its livenessProbe before it has started/,
   },
   'liveness-port': {
@@ -131,7 +188,10 @@ export const CONTAINERS: Situations = {
     says: /^STUCK .*readinessProbe asks the wrong port: 5433/,
   },
   'root-forbidden': {
-    make: deployed({ container: { image: 'postgres:17.2', securityContext: { runAsNonRoot: true } } }, /CreateContainerConfigError/),
+    make: deployed(
+      { container: { image: 'postgres:17.2', securityContext: { runAsNonRoot: true } } },
+      /CreateContainerConfigError/,
+    ),
     says: /^STUCK .*must not run as root/,
   },
   'volume-of-root': {
@@ -159,20 +219,38 @@ export const CONTAINERS: Situations = {
     person: [[/needs to become ready/, remedy]],
   },
   'init-container-waits': {
-    make: deployed({ pod: { initContainers: [{ name: 'wait', image: 'busybox' }] }, program: { without: 'waits' } }, /PodInitializing/),
+    make: deployed(
+      { pod: { initContainers: [{ name: 'wait', image: 'busybox' }] }, program: { without: 'waits' } },
+      /PodInitializing/,
+    ),
     says: /^STUCK .*init container wait does not end/,
     person: [[/waits for/, remedy]],
   },
   'members-wait-for-each-other': {
-    make: deployed({ metadata: { annotations: { 'cdk8s-stateful/readiness': 'majority' } }, program: { without: 'is not ready' } }, /"running"/),
+    make: deployed(
+      { metadata: { annotations: { 'cdk8s-stateful/readiness': 'majority' } }, program: { without: 'is not ready' } },
+      /"running"/,
+    ),
     says: /^STUCK .*db-0, which needs members that do not exist yet/,
-    person: [[/podManagementPolicy: Parallel/, async (scene) => {
-      await scene.kubectl('apply -f -', JSON.stringify({ ...scene.manifest, spec: { ...scene.manifest.spec, podManagementPolicy: 'Parallel' } }));
-      await scene.until('all there', () => scene.pods.length === 3);
-      await remedy(scene);
-    }]],
+    person: [
+      [
+        /podManagementPolicy: Parallel/,
+        async (scene) => {
+          await scene.kubectl(
+            'apply -f -',
+            JSON.stringify({ ...scene.manifest, spec: { ...scene.manifest.spec, podManagementPolicy: 'Parallel' } }),
+          );
+          await scene.until('all there', () => scene.pods.length === 3);
+          await remedy(scene);
+        },
+      ],
+    ],
   },
-  'vault-is-sealed': { make: deployed(VAULT, /"running"/), says: /^STUCK .*db-0, .* does not become ready/, person: [[/unseal/, unseal]] },
+  'vault-is-sealed': {
+    make: deployed(VAULT, /"running"/),
+    says: /^STUCK .*db-0, .* does not become ready/,
+    person: [[/unseal/, unseal]],
+  },
   'vault-updated-by-hand': {
     make: async (scene) => {
       await scene.deploy({ ...VAULT, spec: { updateStrategy: { type: 'OnDelete' } } });
@@ -183,12 +261,18 @@ export const CONTAINERS: Situations = {
     says: /^HELD .*OnDelete/,
     person: [[/unseal/, unseal]],
   },
-  'deployment-image': { make: updated({ kind: 'Deployment' }, image('missing'), PULL), says: /^STUCK {2}deployment\/db .* is not found/ },
+  'deployment-image': {
+    make: updated({ kind: 'Deployment' }, image('missing'), PULL),
+    says: /^STUCK {2}deployment\/db .* is not found/,
+  },
   'deployment-memory': {
     make: deployed({ kind: 'Deployment', container: limit('1Gi'), program: { memory: '2Gi' } }, CRASH),
     says: /^STUCK {2}deployment\/db .* runs out of memory/,
   },
-  'daemonset-image': { make: updated({ kind: 'DaemonSet' }, image('missing'), PULL), says: /^STUCK {2}daemonset\/db .* is not found/ },
+  'daemonset-image': {
+    make: updated({ kind: 'DaemonSet' }, image('missing'), PULL),
+    says: /^STUCK {2}daemonset\/db .* is not found/,
+  },
   'job-secret': {
     make: deployed({ kind: 'Job', container: PASSWORD, pod: { restartPolicy: 'Never' } }, /CreateContainerConfigError/),
     says: /^STUCK {2}job\/db .* lacks the Secret account/,

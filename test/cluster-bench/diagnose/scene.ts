@@ -15,8 +15,11 @@ export async function startBench(): Promise<Bench> {
   return bench;
 }
 
-export const classOf = (name: string): object =>
-  ({ metadata: { name }, provisioner: 'kubernetes.io/no-provisioner', volumeBindingMode: 'WaitForFirstConsumer' });
+export const classOf = (name: string): object => ({
+  metadata: { name },
+  provisioner: 'kubernetes.io/no-provisioner',
+  volumeBindingMode: 'WaitForFirstConsumer',
+});
 
 /** How the workload `db` differs from a sound one with three pods. */
 export interface Wanted {
@@ -37,7 +40,10 @@ export class Scene {
   public readonly api: Api;
   public readonly nodes: ScriptedNodes;
 
-  constructor(private readonly bench: Bench, public readonly namespace: string) {
+  constructor(
+    private readonly bench: Bench,
+    public readonly namespace: string,
+  ) {
     ({ api: this.api, nodes: this.nodes } = bench);
   }
 
@@ -69,28 +75,58 @@ export class Scene {
 
   /** A volume of the class `manual`, for a claim of this namespace only. */
   public async volume(name: string, claim: string, source: object): Promise<void> {
-    const spec = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], storageClassName: 'manual', persistentVolumeReclaimPolicy: 'Retain' };
-    await this.api.create('/api/v1/persistentvolumes', { metadata: { name }, spec: { ...spec, claimRef: { namespace: this.namespace, name: claim }, ...source } });
+    const spec = {
+      capacity: { storage: '1Gi' },
+      accessModes: ['ReadWriteOnce'],
+      storageClassName: 'manual',
+      persistentVolumeReclaimPolicy: 'Retain',
+    };
+    await this.api.create('/api/v1/persistentvolumes', {
+      metadata: { name },
+      spec: { ...spec, claimRef: { namespace: this.namespace, name: claim }, ...source },
+    });
   }
 
   public podSpec({ pod, container }: Wanted = {}): object {
-    const server = { name: 'server', image: 'registry.test/server:1', ports: [{ containerPort: 5432 }], readinessProbe: { tcpSocket: { port: 5432 } } };
+    const server = {
+      name: 'server',
+      image: 'registry.test/server:1',
+      ports: [{ containerPort: 5432 }],
+      readinessProbe: { tcpSocket: { port: 5432 } },
+    };
     return { nodeSelector: { pool: this.pool }, containers: [{ ...server, ...container }], ...pod };
   }
 
   public async deploy(wanted: Wanted = {}): Promise<void> {
     const { kind = 'StatefulSet', metadata, spec, claim, program } = wanted;
     const labels = { app: 'db' };
-    const template = { metadata: { labels, annotations: program && { 'bench/program': JSON.stringify(program) } }, spec: this.podSpec(wanted) };
-    const data = { accessModes: ['ReadWriteOnce'], storageClassName: 'standard', resources: { requests: { storage: '1Gi' } }, ...claim };
+    const template = {
+      metadata: { labels, annotations: program && { 'bench/program': JSON.stringify(program) } },
+      spec: this.podSpec(wanted),
+    };
+    const data = {
+      accessModes: ['ReadWriteOnce'],
+      storageClassName: 'standard',
+      resources: { requests: { storage: '1Gi' } },
+      ...claim,
+    };
     const own = {
-      StatefulSet: { replicas: 3, serviceName: 'db', volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: data }] },
+      StatefulSet: {
+        replicas: 3,
+        serviceName: 'db',
+        volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: data }],
+      },
       Deployment: { replicas: 2 },
       DaemonSet: {},
       Job: { selector: undefined },
     }[kind];
     const apiVersion = kind === 'Job' ? 'batch/v1' : 'apps/v1';
-    this.manifest = { apiVersion, kind, metadata: { name: 'db', ...metadata }, spec: { selector: { matchLabels: labels }, template, ...own, ...spec } };
+    this.manifest = {
+      apiVersion,
+      kind,
+      metadata: { name: 'db', ...metadata },
+      spec: { selector: { matchLabels: labels }, template, ...own, ...spec },
+    };
     await this.api.create(this.collection, this.manifest);
   }
 
@@ -119,7 +155,9 @@ export class Scene {
 
   /** The volume of each claim that has one. */
   public get volumes(): { readonly [claim: string]: string } {
-    const bound = this.nodes.all('PersistentVolumeClaim', this.namespace).filter(({ spec }) => spec.volumeName !== undefined);
+    const bound = this.nodes
+      .all('PersistentVolumeClaim', this.namespace)
+      .filter(({ spec }) => spec.volumeName !== undefined);
     return Object.fromEntries(bound.map(({ metadata, spec }) => [metadata.name, spec.volumeName]));
   }
 
@@ -127,7 +165,13 @@ export class Scene {
   public shows(text: RegExp): Promise<void> {
     return this.until(String(text), async () => {
       const { items } = await this.api.get(`/api/v1/namespaces/${this.namespace}/events`);
-      return text.test(JSON.stringify([this.pods.map(({ status }) => status), this.nodes.all('PersistentVolumeClaim', this.namespace), items]));
+      return text.test(
+        JSON.stringify([
+          this.pods.map(({ status }) => status),
+          this.nodes.all('PersistentVolumeClaim', this.namespace),
+          items,
+        ]),
+      );
     });
   }
 
@@ -136,7 +180,8 @@ export class Scene {
     return this.until('settled', async () => {
       const { kind, metadata, spec, status } = await this.api.get(`${this.collection}/db`);
       const wanted = spec.replicas ?? status.desiredNumberScheduled ?? 1;
-      const isHeld = kind === 'Job' || spec.updateStrategy?.type === 'OnDelete' || spec.updateStrategy?.rollingUpdate?.partition > 0;
+      const isHeld =
+        kind === 'Job' || spec.updateStrategy?.type === 'OnDelete' || spec.updateStrategy?.rollingUpdate?.partition > 0;
       const isUpdated = isHeld || (status.updatedReplicas ?? status.updatedNumberScheduled ?? 0) === wanted;
       const isSeen = kind === 'Job' || status.observedGeneration === metadata.generation;
       const isCounted = (status.readyReplicas ?? status.numberReady ?? status.ready ?? 0) === wanted;
@@ -145,7 +190,7 @@ export class Scene {
   }
 
   public async until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
-    for (const end = Date.now() + TIMEOUT * 1000; !await isSo(); await pause(0.4)) {
+    for (const end = Date.now() + TIMEOUT * 1000; !(await isSo()); await pause(0.4)) {
       if (this.nodes.fault !== undefined) throw this.nodes.fault;
       if (Date.now() > end) throw new Error(`not ${what}:\n${await this.kubectl('get pods,pvc,events -o wide')}`);
     }

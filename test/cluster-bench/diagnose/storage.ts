@@ -7,28 +7,40 @@ const MANUAL: Wanted = { spec: ONE, claim: { storageClassName: 'manual' } };
 const DISK = { hostPath: { path: '/disk' } };
 const UNSCHEDULABLE = /"Unschedulable"/;
 
-const claimOf = (storageClassName: string): object =>
-  ({ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources: { requests: { storage: '1Gi' } } } });
+const claimOf = (storageClassName: string): object => ({
+  metadata: { name: 'data' },
+  spec: { accessModes: ['ReadWriteOnce'], storageClassName, resources: { requests: { storage: '1Gi' } } },
+});
 
 const applyAgain = (scene: Scene): Promise<string> => scene.kubectl('apply -f -', JSON.stringify(scene.manifest));
 const deleted = (scene: Scene, pod: string): Promise<string> => scene.kubectl(`delete pod ${pod} --wait=false`);
 
 /** The only pod has a disk of its node, and is deleted after something has happened to that node. */
-const onItsNode = (event: (scene: Scene, node: string) => Promise<unknown>): Situation['make'] => async (scene) => {
-  const [node] = await scene.ownNodes({}, {});
-  const terms = [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }] }];
-  await scene.volume(scene.namespace, 'data-db-0', { local: { path: '/disk' }, nodeAffinity: { required: { nodeSelectorTerms: terms } } });
-  await scene.run(MANUAL);
-  await event(scene, node);
-  await deleted(scene, 'db-0');
-  await scene.until('unschedulable', () => UNSCHEDULABLE.test(JSON.stringify(scene.pods)));
-};
+const onItsNode =
+  (event: (scene: Scene, node: string) => Promise<unknown>): Situation['make'] =>
+  async (scene) => {
+    const [node] = await scene.ownNodes({}, {});
+    const terms = [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }] }];
+    await scene.volume(scene.namespace, 'data-db-0', {
+      local: { path: '/disk' },
+      nodeAffinity: { required: { nodeSelectorTerms: terms } },
+    });
+    await scene.run(MANUAL);
+    await event(scene, node);
+    await deleted(scene, 'db-0');
+    await scene.until('unschedulable', () => UNSCHEDULABLE.test(JSON.stringify(scene.pods)));
+  };
 
-const diskPressure = (status: string) => async (scene: Scene): Promise<void> => {
-  const node = `${scene.namespace}-0`;
-  await scene.nodes.report(node, { conditions: [{ type: 'DiskPressure', status }] });
-  await scene.until('tainted', () => JSON.stringify(scene.nodes.find('Node', node).spec).includes('disk-pressure') === (status === 'True'));
-};
+const diskPressure =
+  (status: string) =>
+  async (scene: Scene): Promise<void> => {
+    const node = `${scene.namespace}-0`;
+    await scene.nodes.report(node, { conditions: [{ type: 'DiskPressure', status }] });
+    await scene.until(
+      'tainted',
+      () => JSON.stringify(scene.nodes.find('Node', node).spec).includes('disk-pressure') === (status === 'True'),
+    );
+  };
 
 /** The only pod runs with a volume that is attached to its node, and in use there. */
 async function attached(scene: Scene, wanted: Wanted = MANUAL, claim = 'data-db-0'): Promise<string> {
@@ -41,42 +53,60 @@ async function attached(scene: Scene, wanted: Wanted = MANUAL, claim = 'data-db-
 const inUse = (scene: Scene, node: string): Promise<void> =>
   scene.nodes.report(node, { volumesInUse: [`kubernetes.io/csi/disks.test^${scene.namespace}`] });
 
-const faultyNode = (fault: string, shown: RegExp): Situation['make'] => async (scene) => {
-  const [bad, good] = await scene.ownNodes({}, {});
-  await scene.type(`kubectl annotate node ${bad} bench/fault=${fault} && kubectl cordon ${good}`);
-  await scene.deploy({ spec: ONE });
-  await scene.shows(shown);
-  await scene.type(`kubectl uncordon ${good}`);
-};
+const faultyNode =
+  (fault: string, shown: RegExp): Situation['make'] =>
+  async (scene) => {
+    const [bad, good] = await scene.ownNodes({}, {});
+    await scene.type(`kubectl annotate node ${bad} bench/fault=${fault} && kubectl cordon ${good}`);
+    await scene.deploy({ spec: ONE });
+    await scene.shows(shown);
+    await scene.type(`kubectl uncordon ${good}`);
+  };
 
-const holder = (scene: Scene): object => scene.podSpec({ pod: { restartPolicy: 'Never', volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data-db-0' } }] } });
+const holder = (scene: Scene): object =>
+  scene.podSpec({
+    pod: { restartPolicy: 'Never', volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data-db-0' } }] },
+  });
 
-const heldClaim = (hold: (scene: Scene) => Promise<void>): Situation['make'] => async (scene) => {
-  await scene.run({ spec: ONE, claim: { accessModes: ['ReadWriteOncePod'] } });
-  await scene.change({ replicas: 0 });
-  await scene.settled();
-  await hold(scene);
-  await scene.until('held', () => scene.nodes.all('Pod', scene.namespace).some(({ status }) => status.phase === 'Running'));
-  await scene.change(ONE);
-  await scene.shows(/ReadWriteOncePod access mode/);
-};
+const heldClaim =
+  (hold: (scene: Scene) => Promise<void>): Situation['make'] =>
+  async (scene) => {
+    await scene.run({ spec: ONE, claim: { accessModes: ['ReadWriteOncePod'] } });
+    await scene.change({ replicas: 0 });
+    await scene.settled();
+    await hold(scene);
+    await scene.until('held', () =>
+      scene.nodes.all('Pod', scene.namespace).some(({ status }) => status.phase === 'Running'),
+    );
+    await scene.change(ONE);
+    await scene.shows(/ReadWriteOncePod access mode/);
+  };
 
 async function lostVolume(scene: Scene): Promise<void> {
   await scene.volume(scene.namespace, 'data-db-0', DISK);
   await scene.run(MANUAL);
-  await scene.type(`kubectl delete pv ${scene.namespace} --wait=false && kubectl patch pv ${scene.namespace} -p '{"metadata":{"finalizers":null}}'`);
+  await scene.type(
+    `kubectl delete pv ${scene.namespace} --wait=false && kubectl patch pv ${scene.namespace} -p '{"metadata":{"finalizers":null}}'`,
+  );
   await scene.shows(/"Lost"/);
   await deleted(scene, 'db-0');
   await scene.shows(/non-existent persistentvolume/);
 }
 
 export const STORAGE: Situations = {
-  'node-cordoned': { make: onItsNode((scene, node) => scene.type(`kubectl cordon ${node}`)), says: /^STUCK .*ties it to \S+, which is cordoned/ },
+  'node-cordoned': {
+    make: onItsNode((scene, node) => scene.type(`kubectl cordon ${node}`)),
+    says: /^STUCK .*ties it to \S+, which is cordoned/,
+  },
   'node-tainted': {
     make: onItsNode((scene, node) => scene.type(`kubectl taint node ${node} repair=disk:NoSchedule`)),
     says: /^STUCK .*has the taint repair=disk/,
   },
-  'node-under-pressure': { make: onItsNode(diskPressure('True')), says: /^STUCK .*is under disk pressure/, person: [[/free disk space/, diskPressure('False')]] },
+  'node-under-pressure': {
+    make: onItsNode(diskPressure('True')),
+    says: /^STUCK .*is under disk pressure/,
+    person: [[/free disk space/, diskPressure('False')]],
+  },
   'only-spot-nodes': {
     make: async (scene) => {
       const [node] = await scene.ownNodes({});
@@ -160,7 +190,9 @@ export const STORAGE: Situations = {
     make: async (scene) => {
       await scene.create('persistentvolumeclaims', claimOf('manual'));
       const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
-      await scene.type(`kubectl cordon ${await attached(scene, { kind: 'Deployment', spec: ONE, pod: { volumes } }, 'data')}`);
+      await scene.type(
+        `kubectl cordon ${await attached(scene, { kind: 'Deployment', spec: ONE, pod: { volumes } }, 'data')}`,
+      );
       await scene.update({ image: 'registry.test/server:2' });
       await scene.shows(/^(?=.*ContainerCreating).*Multi-Attach/);
     },
@@ -180,21 +212,33 @@ export const STORAGE: Situations = {
   },
   'claim-held-by-a-job': {
     make: heldClaim((scene) =>
-      scene.api.create(`/apis/batch/v1/namespaces/${scene.namespace}/jobs`, { metadata: { name: 'backup' }, spec: { template: { spec: holder(scene) } } })),
+      scene.api.create(`/apis/batch/v1/namespaces/${scene.namespace}/jobs`, {
+        metadata: { name: 'backup' },
+        spec: { template: { spec: holder(scene) } },
+      }),
+    ),
     says: /^STUCK .*ReadWriteOncePod claim data-db-0 the pod backup-\w+ uses/,
   },
   'claim-missing': {
     make: async (scene) => {
-      await scene.deploy({ kind: 'Deployment', pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } });
+      await scene.deploy({
+        kind: 'Deployment',
+        pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] },
+      });
       await scene.shows(UNSCHEDULABLE);
     },
     says: /^STUCK {2}deployment\/db .*whose claim data does not exist/,
-    person: [[/the PersistentVolumeClaim data/, (scene) => scene.create('persistentvolumeclaims', claimOf('standard'))]],
+    person: [
+      [/the PersistentVolumeClaim data/, (scene) => scene.create('persistentvolumeclaims', claimOf('standard'))],
+    ],
   },
   'node-silent': {
     make: async (scene) => {
       await scene.ownNodes({}, {});
-      await scene.run({ spec: ONE, pod: { tolerations: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', operator: 'Exists' }] } });
+      await scene.run({
+        spec: ONE,
+        pod: { tolerations: [{ key: 'node.kubernetes.io/unreachable', effect: 'NoExecute', operator: 'Exists' }] },
+      });
       await scene.nodes.switchOff(scene.nodeOf('db-0'));
     },
     says: /^STUCK .*whose node \S+ is not ready/,
@@ -205,10 +249,15 @@ export const STORAGE: Situations = {
       await scene.shows(/ProvisioningFailed/);
     },
     says: /^STUCK .*names the StorageClass fast, which does not exist/,
-    person: [[/the StorageClass fast/, async (scene) => {
-      await scene.api.create('/apis/storage.k8s.io/v1/storageclasses', classOf('fast'));
-      await scene.volume('fast', 'data-db-0', { ...DISK, storageClassName: 'fast' });
-    }]],
+    person: [
+      [
+        /the StorageClass fast/,
+        async (scene) => {
+          await scene.api.create('/apis/storage.k8s.io/v1/storageclasses', classOf('fast'));
+          await scene.volume('fast', 'data-db-0', { ...DISK, storageClassName: 'fast' });
+        },
+      ],
+    ],
   },
   'no-default-class': {
     make: async (scene) => {
@@ -231,7 +280,12 @@ export const STORAGE: Situations = {
   'volume-deleted': {
     make: lostVolume,
     says: /^STUCK .*has lost its volume/,
-    person: [[/create the PersistentVolume volume-deleted again/, (scene) => scene.volume(scene.namespace, '', { ...DISK, claimRef: undefined, storageClassName: 'restored' })]],
+    person: [
+      [
+        /create the PersistentVolume volume-deleted again/,
+        (scene) => scene.volume(scene.namespace, '', { ...DISK, claimRef: undefined, storageClassName: 'restored' }),
+      ],
+    ],
   },
   'volume-made-again': {
     make: async (scene) => {
@@ -246,7 +300,10 @@ export const STORAGE: Situations = {
       await scene.kubectl('delete pvc --all --wait=false');
     },
     says: /^LOSES .*db-0, db-1/,
-    person: [[/back up/, async () => undefined], [/apply db again/, applyAgain]],
+    person: [
+      [/back up/, async () => undefined],
+      [/apply db again/, applyAgain],
+    ],
   },
   'claim-with-finalizer': {
     make: async (scene) => {
@@ -264,9 +321,13 @@ export const STORAGE: Situations = {
   'file-system-grows': {
     make: async (scene) => {
       await scene.run({ spec: { replicas: 2 } });
-      const conditions = [{ type: 'FileSystemResizePending', status: 'True', lastTransitionTime: new Date().toISOString() }];
+      const conditions = [
+        { type: 'FileSystemResizePending', status: 'True', lastTransitionTime: new Date().toISOString() },
+      ];
       for (const claim of Object.keys(scene.volumes)) {
-        await scene.api.patch(`/api/v1/namespaces/${scene.namespace}/persistentvolumeclaims/${claim}/status`, { status: { conditions } });
+        await scene.api.patch(`/api/v1/namespaces/${scene.namespace}/persistentvolumeclaims/${claim}/status`, {
+          status: { conditions },
+        });
       }
     },
     says: /^HELD .*restart of db-0, db-1 to grow the file system/,

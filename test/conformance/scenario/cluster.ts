@@ -27,21 +27,36 @@ export function uidOf({ incarnations }: Cluster, name: string): string {
 const NO_STATUS = { replicas: 0, ready: 0, avail: 0, cur: 0, upd: 0, curRev: '', updRev: '', og: 0 };
 
 export function createdSet(cluster: Cluster, fields: SpecFields): SetObject {
-  const empty: SetSpec = { replicas: 1, pmp: 'OrderedReady', strategy: '', ru: false, rhl: 10, retain: ['Retain', 'Retain'], img: 'v1', tlbl: { app: NAME }, sel: { app: NAME } };
+  const empty: SetSpec = {
+    replicas: 1,
+    pmp: 'OrderedReady',
+    strategy: '',
+    ru: false,
+    rhl: 10,
+    retain: ['Retain', 'Retain'],
+    img: 'v1',
+    tlbl: { app: NAME },
+    sel: { app: NAME },
+  };
   return { k: 'set', n: NAME, uid: uidOf(cluster, NAME), gen: 1, spec: changed(cluster, empty, fields), st: NO_STATUS };
 }
 
 /** The changed spec with defaults (pkg/apis/apps/v1/defaults.go:SetDefaults_StatefulSet): without a strategy, it gets a rollingUpdate block. */
-function changed({ profile }: Cluster, spec: SetSpec, { ann: _, strategy, partition, maxUnavailable, ...rest }: SpecFields): SetSpec {
+function changed(
+  { profile }: Cluster,
+  spec: SetSpec,
+  { ann: _, strategy, partition, maxUnavailable, ...rest }: SpecFields,
+): SetSpec {
   const named = strategy ?? spec.strategy;
-  const block = named !== 'OnDelete' && (spec.ru || named === '' || partition !== undefined || maxUnavailable !== undefined);
-  const budget = profile.honorsMaxUnavailable ? maxUnavailable ?? spec.maxUnavailable ?? '1' : undefined;
+  const block =
+    named !== 'OnDelete' && (spec.ru || named === '' || partition !== undefined || maxUnavailable !== undefined);
+  const budget = profile.honorsMaxUnavailable ? (maxUnavailable ?? spec.maxUnavailable ?? '1') : undefined;
   return {
     ...spec,
     ...rest,
     strategy: named === '' ? 'RollingUpdate' : named,
     ru: block,
-    partition: block ? partition ?? spec.partition ?? 0 : undefined,
+    partition: block ? (partition ?? spec.partition ?? 0) : undefined,
     maxUnavailable: block ? budget : undefined,
   };
 }
@@ -64,39 +79,59 @@ export function act(cluster: Cluster, action: Action): Change[] | undefined {
       // An orphaning set waits for the garbage collector.
       return action.policy === 'orphan' ? [{ ...set, gen: (set.gen ?? 0) + 1, del: true }] : [{ ...set, gone: true }];
     }
-    case 'recreate': return set === undefined ? [createdSet(cluster, action.p ?? {})] : undefined;
-    case 'orphanpod': return pod === undefined ? [orphan(cluster, podNamed(action))] : undefined;
-    case 'deleterev': return state.revisions.has(action.arg ?? '') ? [{ k: 'cr', n: action.arg!, gone: true }] : undefined;
-    case 'deletepvc': return claim === undefined || claim.del ? undefined : [{ ...claim, del: true }];
-    case 'gc': return some(collectGarbage(state));
-    case 'pvcprotect': return some(protectClaims(state));
-    case 'advance': cluster.now += action.s ?? 0; return [];
-    case 'inject': case 'deliver': return [];
-    default: return pod === undefined ? undefined : actOnPod(cluster, action, pod);
+    case 'recreate':
+      return set === undefined ? [createdSet(cluster, action.p ?? {})] : undefined;
+    case 'orphanpod':
+      return pod === undefined ? [orphan(cluster, podNamed(action))] : undefined;
+    case 'deleterev':
+      return state.revisions.has(action.arg ?? '') ? [{ k: 'cr', n: action.arg!, gone: true }] : undefined;
+    case 'deletepvc':
+      return claim === undefined || claim.del ? undefined : [{ ...claim, del: true }];
+    case 'gc':
+      return some(collectGarbage(state));
+    case 'pvcprotect':
+      return some(protectClaims(state));
+    case 'advance':
+      cluster.now += action.s ?? 0;
+      return [];
+    case 'inject':
+    case 'deliver':
+      return [];
+    default:
+      return pod === undefined ? undefined : actOnPod(cluster, action, pod);
   }
 }
 
-const some = (changes: Change[]): Change[] | undefined => changes.length === 0 ? undefined : changes;
+const some = (changes: Change[]): Change[] | undefined => (changes.length === 0 ? undefined : changes);
 
 export const podNamed = ({ obj, o }: Action): string => obj ?? `${NAME}-${o}`;
 
 function actOnPod(cluster: Cluster, { a, arg }: Action, pod: Pod): Change[] | undefined {
   switch (a) {
-    case 'delete': return pod.del && !isOver(pod) ? undefined : deletedPod(pod);
-    case 'kill': return pod.del ? [goneObject(pod)] : undefined;
-    case 'podlabel': return [labelled(pod, arg ?? '')];
-    default: return isOver(pod) ? undefined : some(lived(cluster, a, pod));
+    case 'delete':
+      return pod.del && !isOver(pod) ? undefined : deletedPod(pod);
+    case 'kill':
+      return pod.del ? [goneObject(pod)] : undefined;
+    case 'podlabel':
+      return [labelled(pod, arg ?? '')];
+    default:
+      return isOver(pod) ? undefined : some(lived(cluster, a, pod));
   }
 }
 
 /** The next step of the scheduler or the kubelet for a pod. */
 function lived({ now }: Cluster, a: string, { rdy, rt: _, ...pod }: Pod): Change[] {
   switch (a) {
-    case 'schedule': return pod.node ? [] : [{ ...pod, node: true }];
-    case 'ready': return pod.ph === 'Running' && rdy ? [] : [{ ...pod, ph: 'Running', node: true, rdy: true, rt: now }];
-    case 'unready': return rdy ? [pod] : [];
-    case 'fail': return [{ ...pod, ph: 'Failed', node: true }];
-    default: throw new Error(`unknown action ${a}`);
+    case 'schedule':
+      return pod.node ? [] : [{ ...pod, node: true }];
+    case 'ready':
+      return pod.ph === 'Running' && rdy ? [] : [{ ...pod, ph: 'Running', node: true, rdy: true, rt: now }];
+    case 'unready':
+      return rdy ? [pod] : [];
+    case 'fail':
+      return [{ ...pod, ph: 'Failed', node: true }];
+    default:
+      throw new Error(`unknown action ${a}`);
   }
 }
 
@@ -108,7 +143,16 @@ function labelled(pod: Pod, label: string): Pod {
 
 /** A pod created by a user, with the labels of the set's selector. */
 function orphan(cluster: Cluster, name: string): Pod {
-  return { k: 'pod', n: name, uid: uidOf(cluster, name), ph: 'Running', rdy: true, rt: cluster.now, node: true, lbl: { app: NAME } };
+  return {
+    k: 'pod',
+    n: name,
+    uid: uidOf(cluster, name),
+    ph: 'Running',
+    rdy: true,
+    rt: cluster.now,
+    node: true,
+    lbl: { app: NAME },
+  };
 }
 
 /** Pods in the order in which the kubelet handles them. */

@@ -9,7 +9,7 @@ export function deletedPod(pod: Pod): Change[] {
   return pod.del ? [] : [{ ...pod, del: true }];
 }
 
-export const goneObject = ({ k, n, uid }: Pod): Change => ({ k, n, uid, gone: true } as Pod);
+export const goneObject = ({ k, n, uid }: Pod): Change => ({ k, n, uid, gone: true }) as Pod;
 
 /** A claim stays until the claim protection removes its finalizer. */
 export function claimDeleted(claim: Claim | undefined): Change[] | undefined {

@@ -31,7 +31,10 @@ export function play(scenario: Scenario, version: string): Played {
 function revisionsOf({ set, commands }: Scenario, version: string): RevisionInfo[] {
   const images = [set.img ?? 'v1', ...commands.flat().flatMap(({ p }) => p?.img ?? [])];
   return [...new Set(images)].map((image, index) => {
-    const data = revisionData(version, { metadata: { labels: { app: NAME } }, spec: { containers: [{ name: 'c', image }] } });
+    const data = revisionData(version, {
+      metadata: { labels: { app: NAME } },
+      spec: { containers: [{ name: 'c', image }] },
+    });
     return { a: `r${index + 1}`, name: `${NAME}-${revisionHash(data)}`, img: image, data };
   });
 }
@@ -48,7 +51,14 @@ class Player {
   public constructor(scenario: Scenario, version: string) {
     const revs = revisionsOf(scenario, version);
     this.images = new Map(revs.map(({ a, img }) => [a, img as string]));
-    this.recording = recordingOf({ ver: `v${version}`, name: scenario.name, cache: scenario.cache, eff: scenario.gates, steps: [], revs });
+    this.recording = recordingOf({
+      ver: `v${version}`,
+      name: scenario.name,
+      cache: scenario.cache,
+      eff: scenario.gates,
+      steps: [],
+      revs,
+    });
     this.cluster = { state: this.recording.state, profile: this.recording.profile, incarnations: new Map(), now: 0 };
   }
 
@@ -62,7 +72,9 @@ class Player {
     this.steps = [];
     for (const action of actions) {
       if (action.a === 'settle') this.settle(action.arg);
-      else for (let n = action.a === 'syncs' ? action.n! : 1; n > 0; n--) this.one(action.a === 'syncs' ? { a: 'sync' } : action);
+      else
+        for (let n = action.a === 'syncs' ? action.n! : 1; n > 0; n--)
+          this.one(action.a === 'syncs' ? { a: 'sync' } : action);
     }
     return this.steps;
   }
@@ -75,7 +87,7 @@ class Player {
       return true;
     }
     const d = act(this.cluster, action);
-    this.take({ ...action, t: this.cluster.now, ...d === undefined ? { noop: true } : { d } } as Step);
+    this.take({ ...action, t: this.cluster.now, ...(d === undefined ? { noop: true } : { d }) } as Step);
     return d !== undefined;
   }
 
@@ -105,23 +117,35 @@ class Player {
       const a = pod === undefined ? undefined : this.nextOf(pod, broken);
       if (a !== undefined) did = this.one({ a, obj: n }) || did;
     }
-    return ['gc', 'pvcprotect'].map((a) => act(this.cluster, { a }) !== undefined && this.one({ a })).includes(true) || did;
+    return (
+      ['gc', 'pvcprotect'].map((a) => act(this.cluster, { a }) !== undefined && this.one({ a })).includes(true) || did
+    );
   }
 
   private nextOf(pod: Pod, broken: string | undefined): string | undefined {
     if (pod.del) return 'kill';
-    if (pod.ph === 'Pending' && broken !== undefined && this.images.get(pod.rev ?? '') === broken) return pod.node ? undefined : 'schedule';
+    if (pod.ph === 'Pending' && broken !== undefined && this.images.get(pod.rev ?? '') === broken)
+      return pod.node ? undefined : 'schedule';
     const claims = (pod.pvc ?? []).map((claim) => this.cluster.state.claims.get(claim));
-    if (pod.ph === 'Pending' && claims.every((claim) => claim !== undefined && !(claim.del && !pod.node))) return 'ready';
+    if (pod.ph === 'Pending' && claims.every((claim) => claim !== undefined && !(claim.del && !pod.node)))
+      return 'ready';
     return pod.ph === 'Running' && !pod.rdy ? 'ready' : undefined;
   }
 }
 
 /** The scenario in the format of the recorder. */
-export const recorderForm = ({ name, cache, gates, set, commands }: Scenario): object => ({ name, cache, gates, set, steps: commands.flat() });
+export const recorderForm = ({ name, cache, gates, set, commands }: Scenario): object => ({
+  name,
+  cache,
+  gates,
+  set,
+  steps: commands.flat(),
+});
 
 /** Splits a recording by commands, like the steps of the model. */
 export function asPlayed(steps: readonly Step[], played: Played): Played {
   let next = 0;
-  return played.map((each, index) => steps.slice(next, next = index === played.length - 1 ? steps.length : next + each.length));
+  return played.map((each, index) =>
+    steps.slice(next, (next = index === played.length - 1 ? steps.length : next + each.length)),
+  );
 }

@@ -7,21 +7,41 @@ import { CassandraOptions, Engine, StatefulDatabaseProps, Zones } from '../../..
 import { Cluster } from '../../nodes/cluster';
 import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
-import { ask, backupsIn, deploy, inNamespace, inOwnZones, runTask, startObjectStore, stop, withCluster } from '../shared/drill';
+import {
+  ask,
+  backupsIn,
+  deploy,
+  inNamespace,
+  inOwnZones,
+  runTask,
+  startObjectStore,
+  stop,
+  withCluster,
+} from '../shared/drill';
 import { renew } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
 
-const [FIRST, RENEWED] = withRenewal('DNS:*.orders-headless, DNS:orders-client, DNS:*.again-headless, DNS:again-client, DNS:localhost');
-const PROPS = { imageOf: cassandraImage, secrets: { orders: { password: "it's a pass\\word é" }, application: { password: 'other' }, certificate: FIRST } };
+const [FIRST, RENEWED] = withRenewal(
+  'DNS:*.orders-headless, DNS:orders-client, DNS:*.again-headless, DNS:again-client, DNS:localhost',
+);
+const PROPS = {
+  imageOf: cassandraImage,
+  secrets: { orders: { password: "it's a pass\\word é" }, application: { password: 'other' }, certificate: FIRST },
+};
 
-const synthesize = (replicas: number, props: Partial<StatefulDatabaseProps> = {}, options: Partial<CassandraOptions> = {}): any[] => synthesized({
-  name: 'orders',
-  engine: Engine.cassandra({ version: '5.0', ...options }),
-  replicas,
-  credentialsSecretName: 'orders',
-  resources: { memory: { limit: Size.mebibytes(1366) } },
-  ...props,
-});
+const synthesize = (
+  replicas: number,
+  props: Partial<StatefulDatabaseProps> = {},
+  options: Partial<CassandraOptions> = {},
+): any[] =>
+  synthesized({
+    name: 'orders',
+    engine: Engine.cassandra({ version: '5.0', ...options }),
+    replicas,
+    credentialsSecretName: 'orders',
+    resources: { memory: { limit: Size.mebibytes(1366) } },
+    ...props,
+  });
 
 /** Runs CQL as the administrator, and returns the output without its padding. */
 async function cql(cluster: Cluster, pod: string, text: string): Promise<string> {
@@ -32,7 +52,11 @@ async function cql(cluster: Cluster, pod: string, text: string): Promise<string>
 const keyspace = (name: string, copies: number): string =>
   `CREATE KEYSPACE IF NOT EXISTS ${name} WITH replication = {'class': 'NetworkTopologyStrategy', 'replication_factor': ${copies}};`;
 
-const ROWS = Array.from({ length: 40 }, (_, number) => `INSERT INTO "Shop".items (id, name, size) VALUES (${number}, 'item ${number}', ${number}) USING TTL 90000 AND TIMESTAMP 4711;`);
+const ROWS = Array.from(
+  { length: 40 },
+  (_, number) =>
+    `INSERT INTO "Shop".items (id, name, size) VALUES (${number}, 'item ${number}', ${number}) USING TTL 90000 AND TIMESTAMP 4711;`,
+);
 
 /** One copy of each row, so that every server has rows that the other lacks. */
 const CONTENT = `${keyspace('"Shop"', 1)} ${keyspace('stock', 2)}
@@ -56,7 +80,10 @@ SELECT id FROM "Shop".by_name WHERE name = 'item 11';
 SELECT number FROM stock.counts;`;
 
 describe('two servers with certificates, in two zones', () => {
-  const options = { configuration: { materialized_views_enabled: 'true' }, databases: [{ name: 'stock', credentialsSecretName: 'application' }] };
+  const options = {
+    configuration: { materialized_views_enabled: 'true' },
+    databases: [{ name: 'stock', credentialsSecretName: 'application' }],
+  };
   const sealed = { tlsSecretName: 'certificate' };
   let cluster: Cluster;
   let objects: any[];
@@ -64,13 +91,22 @@ describe('two servers with certificates, in two zones', () => {
   beforeAll(async () => {
     cluster = new Cluster(PROPS);
     objectStore = startObjectStore(cluster);
-    objects = inOwnZones(synthesize(2, { ...sealed, zones: Zones.fromPodLabel(), backup: { ...backedUp().backup!, objectStore } }, options));
+    objects = inOwnZones(
+      synthesize(
+        2,
+        { ...sealed, zones: Zones.fromPodLabel(), backup: { ...backedUp().backup!, objectStore } },
+        options,
+      ),
+    );
     await deploy(cluster, objects);
   });
   afterAll(() => cluster.end());
 
   test('each server is in the rack of its zone, and the cluster has the name of its namespace', async () => {
-    for (const pod of ['orders-0', 'orders-1']) expect(await cql(cluster, pod, 'SELECT cluster_name, rack FROM system.local;')).toContain(`orders.${cluster.namespace}|zone-of-${pod}`);
+    for (const pod of ['orders-0', 'orders-1'])
+      expect(await cql(cluster, pod, 'SELECT cluster_name, rack FROM system.local;')).toContain(
+        `orders.${cluster.namespace}|zone-of-${pod}`,
+      );
   });
 
   test('a cluster without tables writes no backup', async () => {
@@ -81,13 +117,19 @@ describe('two servers with certificates, in two zones', () => {
 
   test('the agent refuses a request without the password', async () => {
     for (const path of ['snapshot', 'restored']) {
-      expect(await ask(cluster, 'orders-0', `curl -ks -o /dev/null -w '%{http_code}' -H 'Authorization: guessed' "https://$POD_IP:7010/${path}"`)).toBe('401');
+      expect(
+        await ask(
+          cluster,
+          'orders-0',
+          `curl -ks -o /dev/null -w '%{http_code}' -H 'Authorization: guessed' "https://$POD_IP:7010/${path}"`,
+        ),
+      ).toBe('401');
     }
   });
 
   test('servers take a renewed certificate without a restart', async () => {
     const pods = ['orders-0', 'orders-1'];
-    const restarts = () => pods.map(pod => cluster.pod(pod).restarts);
+    const restarts = () => pods.map((pod) => cluster.pod(pod).restarts);
     const before = restarts();
     await renew(cluster, RENEWED, pods, [9042, 7000, 7010]);
     expect(restarts()).toEqual(before);
@@ -97,13 +139,24 @@ describe('two servers with certificates, in two zones', () => {
     await cql(cluster, 'orders-0', 'CONSISTENCY ALL; INSERT INTO stock.missed (id) VALUES (1);');
     await ask(cluster, 'orders-1', 'nodetool drain');
     await cluster.powerOff('orders-1');
-    execFileSync('sh', ['-c', 'rm data/stock/missed-*/*-big-* && rm -f commitlog/*'], { cwd: cluster.claim('data-orders-1') });
+    execFileSync('sh', ['-c', 'rm data/stock/missed-*/*-big-* && rm -f commitlog/*'], {
+      cwd: cluster.claim('data-orders-1'),
+    });
     expect(await runTask(cluster, objects, 'repair')).toMatch(/^1: .*orders-1 does not answer/s);
     cluster.bringBack('orders-1');
     await cluster.settled('orders');
-    const files = async () => Number(await ask(cluster, 'orders-1', 'nodetool flush stock && ls /var/lib/cassandra/data/stock/missed-*/ | grep Data.db | wc -l'));
+    const files = async () =>
+      Number(
+        await ask(
+          cluster,
+          'orders-1',
+          'nodetool flush stock && ls /var/lib/cassandra/data/stock/missed-*/ | grep Data.db | wc -l',
+        ),
+      );
     expect(await files()).toBe(0);
-    expect(await runTask(cluster, objects, 'repair')).toBe('0: Repaired the ranges of orders-0.\nRepaired the ranges of orders-1.');
+    expect(await runTask(cluster, objects, 'repair')).toBe(
+      '0: Repaired the ranges of orders-0.\nRepaired the ranges of orders-1.',
+    );
     expect(await files()).toBeGreaterThan(0);
   });
 
@@ -111,16 +164,29 @@ describe('two servers with certificates, in two zones', () => {
     await ask(cluster, 'orders-0', 'nodetool flush');
     await cql(cluster, 'orders-0', 'DROP MATERIALIZED VIEW "Shop".by_name; ALTER TABLE "Shop".items DROP old;');
     await cql(cluster, 'orders-0', /CREATE MATERIALIZED.*/.exec(CONTENT)![0]);
-    const hasAll = (pod: string) => cluster.until(`${pod} has all rows`, async () =>
-      /\n39\n.*\n7\|{town:'Bern'}\|4711\n.*\n9\n.*\n11\n.*\n5\n/s.test(await cql(cluster, pod, QUERIES)));
+    const hasAll = (pod: string) =>
+      cluster.until(`${pod} has all rows`, async () =>
+        /\n39\n.*\n7\|{town:'Bern'}\|4711\n.*\n9\n.*\n11\n.*\n5\n/s.test(await cql(cluster, pod, QUERIES)),
+      );
     await hasAll('orders-0');
     expect(await runTask(cluster, objects, 'backup')).toMatch(/^0: /);
     const [file] = backupsIn(cluster);
     expect(await ask(cluster, 'orders-1', 'find /var/lib/cassandra -name scheduled-backup')).toBe('');
 
     const restoring = (name: string, from = file) =>
-      synthesize(2, { name, ...sealed, restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined } }, options);
-    writeFileSync(join(cluster.claim('backups'), 'cut.tar'), readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480));
+      synthesize(
+        2,
+        {
+          name,
+          ...sealed,
+          restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined },
+        },
+        options,
+      );
+    writeFileSync(
+      join(cluster.claim('backups'), 'cut.tar'),
+      readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
+    );
     expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(/^1: cut.tar is damaged/);
     cluster.loseClaim('backups');
     expect(await runTask(cluster, restoring('orders'), 'restore')).toMatch(/^1: .*orders has data/s);
@@ -140,30 +206,41 @@ describe('two servers with certificates, in two zones', () => {
   });
 });
 
-test('a server of the same name in another namespace is not accepted as a member', () => withCluster(PROPS, async cluster => {
-  const staging = inNamespace('staging', synthesize(1));
-  await deploy(cluster, staging);
-  await stop(cluster, staging);
-  cluster.copyClaim('data-orders-0', 'data-orders-1');
-  cluster.loseClaim('data-orders-0');
+test('a server of the same name in another namespace is not accepted as a member', () =>
+  withCluster(PROPS, async (cluster) => {
+    const staging = inNamespace('staging', synthesize(1));
+    await deploy(cluster, staging);
+    await stop(cluster, staging);
+    cluster.copyClaim('data-orders-0', 'data-orders-1');
+    cluster.loseClaim('data-orders-0');
 
-  // The server of staging finds that of production among its seeds, as it does at the stale address of a peer.
-  const production = inNamespace('production', synthesize(1));
-  await deploy(cluster, production);
-  const set = production.find(({ kind }) => kind === 'StatefulSet');
-  await deploy(cluster, [{ ...set, spec: { ...set.spec, replicas: 2 } }]);
-  const peers = () => ask(cluster, 'orders-0', 'nodetool status | grep -c "^[UD][NJ]"');
-  await cluster.until('the stranger is refused, or is a member', async () => cluster.pod('orders-0').log('cassandra').includes('ClusterName mismatch') || await peers() !== '1');
-  expect(await peers()).toBe('1');
-}));
+    // The server of staging finds that of production among its seeds, as it does at the stale address of a peer.
+    const production = inNamespace('production', synthesize(1));
+    await deploy(cluster, production);
+    const set = production.find(({ kind }) => kind === 'StatefulSet');
+    await deploy(cluster, [{ ...set, spec: { ...set.spec, replicas: 2 } }]);
+    const peers = () => ask(cluster, 'orders-0', 'nodetool status | grep -c "^[UD][NJ]"');
+    await cluster.until(
+      'the stranger is refused, or is a member',
+      async () => cluster.pod('orders-0').log('cassandra').includes('ClusterName mismatch') || (await peers()) !== '1',
+    );
+    expect(await peers()).toBe('1');
+  }));
 
-test('a cluster of release 1.0.0 keeps its name and rack, which a new server takes too', () => withCluster(PROPS, async cluster => {
-  await deploy(cluster, frozenObjects(join(__dirname, 'testdata/released-1.0.0.yaml.gz')));
-  await cql(cluster, 'orders-0', `${keyspace('shop', 1)} CREATE TABLE IF NOT EXISTS shop.t (a int PRIMARY KEY); INSERT INTO shop.t (a) VALUES (7);`);
-  // The new server joins first, while the old one still runs without an agent.
-  await deploy(cluster, inOwnZones(synthesize(2, { zones: Zones.fromPodLabel() })));
-  for (const pod of ['orders-0', 'orders-1']) {
-    expect(await cql(cluster, pod, 'SELECT cluster_name, rack FROM system.local; SELECT a FROM shop.t;')).toMatch(/\norders\|rack1\n.*\n7\n/s);
-    expect(cluster.pod(pod).log('cassandra')).toContain('racks cannot be changed');
-  }
-}));
+test('a cluster of release 1.0.0 keeps its name and rack, which a new server takes too', () =>
+  withCluster(PROPS, async (cluster) => {
+    await deploy(cluster, frozenObjects(join(__dirname, 'testdata/released-1.0.0.yaml.gz')));
+    await cql(
+      cluster,
+      'orders-0',
+      `${keyspace('shop', 1)} CREATE TABLE IF NOT EXISTS shop.t (a int PRIMARY KEY); INSERT INTO shop.t (a) VALUES (7);`,
+    );
+    // The new server joins first, while the old one still runs without an agent.
+    await deploy(cluster, inOwnZones(synthesize(2, { zones: Zones.fromPodLabel() })));
+    for (const pod of ['orders-0', 'orders-1']) {
+      expect(await cql(cluster, pod, 'SELECT cluster_name, rack FROM system.local; SELECT a FROM shop.t;')).toMatch(
+        /\norders\|rack1\n.*\n7\n/s,
+      );
+      expect(cluster.pod(pod).log('cassandra')).toContain('racks cannot be changed');
+    }
+  }));

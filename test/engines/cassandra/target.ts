@@ -16,15 +16,19 @@ export const CASSANDRA: Target = {
   user: 'cassandra',
   secretKeys: ['password'],
   linearizable: 'all',
-  afterUpgrade: async database => {
+  afterUpgrade: async (database) => {
     for (const pod of PODS) await database.ask(pod, snippet('reference/engines/cassandra', 'nodetool upgradesstables'));
   },
-  afterFullVolumes: async database => {
+  afterFullVolumes: async (database) => {
     await database.settled();
-    for (const pod of PODS) await database.ask(pod, `nodetool repair --full && ${snippet('how-to/recover-a-database', 'nodetool clearsnapshot')}`);
+    for (const pod of PODS)
+      await database.ask(
+        pod,
+        `nodetool repair --full && ${snippet('how-to/recover-a-database', 'nodetool clearsnapshot')}`,
+      );
   },
   afterLostVolume: async (database, pod) => {
-    const others = PODS.filter(each => each !== pod);
+    const others = PODS.filter((each) => each !== pod);
     await database.cluster.until('the others are ready', () => database.cluster.areReady(...others));
     await database.ask(others[0], 'nodetool removenode "$(nodetool status | grep ^DN | grep -oE "[0-9a-f-]{36}")"');
     await database.settled();

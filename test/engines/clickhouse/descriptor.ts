@@ -16,7 +16,12 @@ export const clickhouse: Descriptor = {
     metrics: 9363,
   },
   applications: {
-    environment: { CLICKHOUSE_HOST: 'db-http', CLICKHOUSE_PORT: '8123', CLICKHOUSE_DATABASE: 'stock', CLICKHOUSE_USER: 'clerk' },
+    environment: {
+      CLICKHOUSE_HOST: 'db-http',
+      CLICKHOUSE_PORT: '8123',
+      CLICKHOUSE_DATABASE: 'stock',
+      CLICKHOUSE_USER: 'clerk',
+    },
     password: 'CLICKHOUSE_PASSWORD',
     reserved: [{ name: 'default' }, { name: 'System' }, { user: 'default' }, { user: 'include' }],
     invalid: [{ user: "o'hara" }, { user: '2nd' }, { user: 'a.b' }],

@@ -18,14 +18,18 @@ from chdb import session
 connection = session.Session(sys.argv[1] + '/data?config-file=' + sys.argv[1] + '/config.xml')
 for query in sys.argv[2:]: print(connection.query(query), end='')`;
 
-const synthesize = (props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
-  name: 'shop',
-  engine: Engine.clickhouse({ version: '25.8', configuration: { 'merge_tree.max_parts_in_total': '7000', 'merge_tree.parts_to_throw_insert': '600' } }),
-  replicas: 5,
-  credentialsSecretName: 'shop',
-  resources: { memory: { limit: Size.gibibytes(4) } },
-  ...props,
-});
+const synthesize = (props: Partial<StatefulDatabaseProps> = {}): any[] =>
+  synthesized({
+    name: 'shop',
+    engine: Engine.clickhouse({
+      version: '25.8',
+      configuration: { 'merge_tree.max_parts_in_total': '7000', 'merge_tree.parts_to_throw_insert': '600' },
+    }),
+    replicas: 5,
+    credentialsSecretName: 'shop',
+    resources: { memory: { limit: Size.gibibytes(4) } },
+    ...props,
+  });
 
 let folder: string;
 /** Optional keys of the Secret. */
@@ -41,10 +45,20 @@ afterEach(() => rmSync(folder, { recursive: true }));
  * without a password.
  */
 function ask(objects: any[], name: string, password: string, ...queries: string[]): string[] {
-  const { spec: { containers: [container], volumes } } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template;
-  const configMaps = Object.fromEntries(objects.filter(({ kind }) => kind === 'ConfigMap').map(({ metadata, data }) => [metadata.name, data]));
-  const here = (text: string): string => text.replaceAll('/etc/clickhouse-server', folder).replaceAll('/etc/clickhouse-members', `${folder}/members`)
-    .replaceAll('>/certificates/', `>${folder}/certificates/`);
+  const {
+    spec: {
+      containers: [container],
+      volumes,
+    },
+  } = objects.find(({ kind }) => kind === 'StatefulSet').spec.template;
+  const configMaps = Object.fromEntries(
+    objects.filter(({ kind }) => kind === 'ConfigMap').map(({ metadata, data }) => [metadata.name, data]),
+  );
+  const here = (text: string): string =>
+    text
+      .replaceAll('/etc/clickhouse-server', folder)
+      .replaceAll('/etc/clickhouse-members', `${folder}/members`)
+      .replaceAll('>/certificates/', `>${folder}/certificates/`);
   for (const { name: volume, mountPath } of container.volumeMounts) {
     const files = configMaps[volumes.find((each: any) => each.name === volume)?.configMap?.name] ?? {};
     for (const [file, text] of Object.entries<string>(files)) {
@@ -54,39 +68,63 @@ function ask(objects: any[], name: string, password: string, ...queries: string[
   }
   // Replaces the image's own configuration:
   // https://github.com/ClickHouse/ClickHouse/blob/master/programs/server/config.xml
-  writeFileSync(join(folder, 'config.xml'), `<clickhouse>
+  writeFileSync(
+    join(folder, 'config.xml'),
+    `<clickhouse>
     <path>${folder}/data/</path>
     <keeper_map_path_prefix>/maps</keeper_map_path_prefix>
     <remote_servers><default><shard><replica><host>localhost</host><port>9000</port></replica></shard></default></remote_servers>
     <user_directories><users_xml><path>users.xml</path></users_xml></user_directories>
-  </clickhouse>`);
-  const secrets: any = { shop: { 'password': password, 'interserver-password': 'a "b\\c\'', ...moreKeys }, clerk: { password } };
-  const environment = Object.fromEntries<string>(container.env.map(({ name: variable, value, valueFrom: { secretKeyRef: from } = {} as any }: any) =>
-    [variable, from ? secrets[from.name][from.key] : value?.replace('$(POD_NAME)', name) ?? name]));
+  </clickhouse>`,
+  );
+  const secrets: any = {
+    shop: { 'password': password, 'interserver-password': 'a "b\\c\'', ...moreKeys },
+    clerk: { password },
+  };
+  const environment = Object.fromEntries<string>(
+    container.env.map(({ name: variable, value, valueFrom: { secretKeyRef: from } = {} as any }: any) => [
+      variable,
+      from ? secrets[from.name][from.key] : (value?.replace('$(POD_NAME)', name) ?? name),
+    ]),
+  );
   const output = execFileSync('python3', ['-c', PROGRAM, folder, ...queries], {
-    env: { PATH: process.env.PATH, PYTHONPATH: installed('chdb'), ...environment, MEMBER: here(environment.MEMBER) }, encoding: 'utf8', stdio: 'pipe',
+    env: { PATH: process.env.PATH, PYTHONPATH: installed('chdb'), ...environment, MEMBER: here(environment.MEMBER) },
+    encoding: 'utf8',
+    stdio: 'pipe',
   });
   return output.trim().split('\n');
 }
 
-test.each(['shop-0', 'shop-4'])('the configuration of %s has its own name, the other servers and the settings', name => {
-  expect(ask(synthesize(), name, '', `
-    SELECT getMacro('shard'), getMacro('replica')`, `
-    SELECT cluster, host_name, port FROM system.clusters`, `
-    SELECT name, value FROM system.merge_tree_settings WHERE changed ORDER BY name`, `
+test.each(['shop-0', 'shop-4'])(
+  'the configuration of %s has its own name, the other servers and the settings',
+  (name) => {
+    expect(
+      ask(
+        synthesize(),
+        name,
+        '',
+        `
+    SELECT getMacro('shard'), getMacro('replica')`,
+        `
+    SELECT cluster, host_name, port FROM system.clusters`,
+        `
+    SELECT name, value FROM system.merge_tree_settings WHERE changed ORDER BY name`,
+        `
     SELECT value FROM system.server_settings WHERE name IN ('default_replica_path', 'interserver_http_host', 'max_server_memory_usage') ORDER BY name`,
-  )).toEqual([
-    `"1","${name}"`,
-    ...[0, 1, 2, 3, 4].map(ordinal => `"shop","shop-${ordinal}.shop-headless",9000`),
-    '"fsync_after_insert","1"',
-    '"fsync_part_directory","1"',
-    '"max_parts_in_total","7000"',
-    '"parts_to_throw_insert","600"',
-    '"/clickhouse/tables/{shard}/{database}/{table}"',
-    `"${name}.shop-headless"`,
-    String(3 * 1024 ** 3).replace(/.*/, '"$&"'),
-  ]);
-});
+      ),
+    ).toEqual([
+      `"1","${name}"`,
+      ...[0, 1, 2, 3, 4].map((ordinal) => `"shop","shop-${ordinal}.shop-headless",9000`),
+      '"fsync_after_insert","1"',
+      '"fsync_part_directory","1"',
+      '"max_parts_in_total","7000"',
+      '"parts_to_throw_insert","600"',
+      '"/clickhouse/tables/{shard}/{database}/{table}"',
+      `"${name}.shop-headless"`,
+      String(3 * 1024 ** 3).replace(/.*/, '"$&"'),
+    ]);
+  },
+);
 
 test('a login without the password fails', () => {
   expect(() => ask(synthesize(), 'shop-0', 'secret', 'SELECT 1')).toThrow('Authentication failed');
@@ -94,36 +132,72 @@ test('a login without the password fails', () => {
 
 describe('applications', () => {
   const strange = 'a `b` \\ & <c> $(HOME) $$';
-  const databases = [{ name: 'stock', user: 'clerk', credentialsSecretName: 'clerk' }, { name: strange, user: 'clerk', credentialsSecretName: 'clerk' }];
+  const databases = [
+    { name: 'stock', user: 'clerk', credentialsSecretName: 'clerk' },
+    { name: strange, user: 'clerk', credentialsSecretName: 'clerk' },
+  ];
   const objects = synthesize({ engine: Engine.clickhouse({ version: '25.8', databases }) });
   const rewritten = (...changes: [string, string][]): any[] =>
     JSON.parse(changes.reduce((text, [from, to]) => text.replaceAll(from, to), JSON.stringify(objects)));
 
   test('a user has all rights in its own databases, and none elsewhere', () => {
     const { data } = objects.find(({ kind, data: files }) => kind === 'ConfigMap' && files['databases.xml']);
-    const scripts = [...data['databases.xml'].matchAll(/<query>(.*?)<\/query>/g)].map(([, query]) => query.replaceAll('&lt;', '<').replaceAll('&amp;', '&'));
-    expect(ask(objects, 'shop-0', '', ...scripts, ...scripts, 'CREATE DATABASE other', 'CREATE TABLE other.t (a int) ENGINE = MergeTree ORDER BY a',
-      "SELECT database FROM system.grants WHERE user_name = 'clerk' AND access_type = 'CLUSTER'")).toEqual(['\\N']);
+    const scripts = [...data['databases.xml'].matchAll(/<query>(.*?)<\/query>/g)].map(([, query]) =>
+      query.replaceAll('&lt;', '<').replaceAll('&amp;', '&'),
+    );
+    expect(
+      ask(
+        objects,
+        'shop-0',
+        '',
+        ...scripts,
+        ...scripts,
+        'CREATE DATABASE other',
+        'CREATE TABLE other.t (a int) ENGINE = MergeTree ORDER BY a',
+        "SELECT database FROM system.grants WHERE user_name = 'clerk' AND access_type = 'CLUSTER'",
+      ),
+    ).toEqual(['\\N']);
 
     // The engine always logs in as `default`, so give the application's user that name.
     const asClerk = rewritten(['default>', 'administrator>'], ['clerk>', 'default>']);
     const does = (...queries: string[]) => ask(asClerk, 'shop-0', '', ...queries);
-    expect(does(
-      'SHOW DATABASES',
-      'CREATE TABLE stock.t (a int) ENGINE = MergeTree ORDER BY a', 'INSERT INTO stock.t VALUES (7)', 'ALTER TABLE stock.t ADD COLUMN b int DEFAULT a + 1',
-      'CREATE VIEW stock.v AS SELECT b FROM stock.t', 'SELECT * FROM stock.v', 'DROP TABLE stock.v', 'TRUNCATE TABLE stock.t', 'OPTIMIZE TABLE stock.t',
-      'DROP DATABASE stock', 'CREATE DATABASE stock',
-      "SELECT database, name FROM system.tables WHERE database != 'system'",
-    )).toEqual([`"${strange}"`, '"stock"', '8']);
-    const refused = ['SELECT * FROM other.t', 'CREATE DATABASE mine', 'SELECT * FROM system.users', "SELECT * FROM file('x', LineAsString)", 'CREATE USER stock'];
+    expect(
+      does(
+        'SHOW DATABASES',
+        'CREATE TABLE stock.t (a int) ENGINE = MergeTree ORDER BY a',
+        'INSERT INTO stock.t VALUES (7)',
+        'ALTER TABLE stock.t ADD COLUMN b int DEFAULT a + 1',
+        'CREATE VIEW stock.v AS SELECT b FROM stock.t',
+        'SELECT * FROM stock.v',
+        'DROP TABLE stock.v',
+        'TRUNCATE TABLE stock.t',
+        'OPTIMIZE TABLE stock.t',
+        'DROP DATABASE stock',
+        'CREATE DATABASE stock',
+        "SELECT database, name FROM system.tables WHERE database != 'system'",
+      ),
+    ).toEqual([`"${strange}"`, '"stock"', '8']);
+    const refused = [
+      'SELECT * FROM other.t',
+      'CREATE DATABASE mine',
+      'SELECT * FROM system.users',
+      "SELECT * FROM file('x', LineAsString)",
+      'CREATE USER stock',
+    ];
     for (const query of refused) expect(() => does(query)).toThrow('Not enough privileges');
   });
 
   test('a password may contain any characters', () => {
     const password = 'a<b>&amp;c"\'\\ $(HOME) $$ ü';
     // Passwords cannot be queried, so put the same text into a field that can.
-    const shown = rewritten(['<clerk><password>', '<clerk><no_password/><default_database>'], ['</password><grants>', '</default_database><grants>'], ['<password from_env=\\"CLICKHOUSE_PASSWORD\\"/>', '<no_password/>']);
-    expect(ask(shown, 'shop-0', password, "SELECT default_database FROM system.users WHERE name = 'clerk'")).toEqual([`"${password.replace('"', '""')}"`]);
+    const shown = rewritten(
+      ['<clerk><password>', '<clerk><no_password/><default_database>'],
+      ['</password><grants>', '</default_database><grants>'],
+      ['<password from_env=\\"CLICKHOUSE_PASSWORD\\"/>', '<no_password/>'],
+    );
+    expect(ask(shown, 'shop-0', password, "SELECT default_database FROM system.users WHERE name = 'clerk'")).toEqual([
+      `"${password.replace('"', '""')}"`,
+    ]);
   });
 });
 
@@ -142,11 +216,19 @@ test('with certificates, a server shows its own, and trusts only servers with on
   const objects = synthesize({ tlsSecretName: 'certificate' });
   mkdirSync(join(folder, 'certificates'));
   writeFileSync(join(folder, 'answer'), 'answered');
-  for (const [name, text] of Object.entries(authority('DNS:localhost'))) writeFileSync(join(folder, 'certificates', name), text);
+  for (const [name, text] of Object.entries(authority('DNS:localhost')))
+    writeFileSync(join(folder, 'certificates', name), text);
   const other = spawn('python3', ['-c', HTTPS], { cwd: folder, stdio: ['ignore', 'pipe', 'ignore'] });
   try {
-    const port = await new Promise<number>(resolve => other.stdout.once('data', text => resolve(Number(text))));
-    const asks = () => ask(objects, 'shop-0', '', `SELECT * FROM url('https://localhost:${port}/answer', LineAsString) SETTINGS http_max_tries = 1`, 'SELECT DISTINCT port FROM system.clusters');
+    const port = await new Promise<number>((resolve) => other.stdout.once('data', (text) => resolve(Number(text))));
+    const asks = () =>
+      ask(
+        objects,
+        'shop-0',
+        '',
+        `SELECT * FROM url('https://localhost:${port}/answer', LineAsString) SETTINGS http_max_tries = 1`,
+        'SELECT DISTINCT port FROM system.clusters',
+      );
     expect(asks()).toEqual(['"answered"', '9441']);
     writeFileSync(join(folder, 'certificates/ca.crt'), authority('DNS:localhost')['ca.crt']);
     expect(asks).toThrow('certificate verify failed');
@@ -156,20 +238,41 @@ test('with certificates, a server shows its own, and trusts only servers with on
 });
 
 test('with keeper-identity, a client without it cannot change what the servers keep in ZooKeeper, which stands in for Keeper', async () => {
-  const port = await new Promise<number>(resolve => {
+  const port = await new Promise<number>((resolve) => {
     const probe = createServer().listen(0, '127.0.0.1', () => {
       const { port: free } = probe.address() as AddressInfo;
       probe.close(() => resolve(free));
     });
   });
-  writeFileSync(join(folder, 'zoo.cfg'), `dataDir=${folder}/zookeeper\nclientPortAddress=127.0.0.1\nclientPort=${port}\nadmin.enableServer=false\n`);
-  const keeper = spawn('java', ['-cp', `${installed('zookeeper')}/*`, 'org.apache.zookeeper.server.ZooKeeperServerMain', join(folder, 'zoo.cfg')], { stdio: 'ignore' });
+  writeFileSync(
+    join(folder, 'zoo.cfg'),
+    `dataDir=${folder}/zookeeper\nclientPortAddress=127.0.0.1\nclientPort=${port}\nadmin.enableServer=false\n`,
+  );
+  const keeper = spawn(
+    'java',
+    ['-cp', `${installed('zookeeper')}/*`, 'org.apache.zookeeper.server.ZooKeeperServerMain', join(folder, 'zoo.cfg')],
+    { stdio: 'ignore' },
+  );
   try {
-    execFileSync('timeout', ['120', 'bash', '-c', `until : < /dev/tcp/127.0.0.1/${port}; do sleep 1; done`], { stdio: 'ignore' });
-    const objects = JSON.parse(JSON.stringify(synthesize({ replicas: 1 })).replaceAll('shop-0.shop-headless</host><port>9181', `127.0.0.1</host><port>${port}`));
+    execFileSync('timeout', ['120', 'bash', '-c', `until : < /dev/tcp/127.0.0.1/${port}; do sleep 1; done`], {
+      stdio: 'ignore',
+    });
+    const objects = JSON.parse(
+      JSON.stringify(synthesize({ replicas: 1 })).replaceAll(
+        'shop-0.shop-headless</host><port>9181',
+        `127.0.0.1</host><port>${port}`,
+      ),
+    );
     const write = (key: number) => {
       rmSync(join(folder, 'data'), { recursive: true, force: true });
-      return ask(objects, 'shop-0', '', "CREATE TABLE t (a int) ENGINE = KeeperMap('/t') PRIMARY KEY a", `INSERT INTO t VALUES (${key})`, 'SELECT a FROM t ORDER BY a');
+      return ask(
+        objects,
+        'shop-0',
+        '',
+        "CREATE TABLE t (a int) ENGINE = KeeperMap('/t') PRIMARY KEY a",
+        `INSERT INTO t VALUES (${key})`,
+        'SELECT a FROM t ORDER BY a',
+      );
     };
     moreKeys = { 'keeper-identity': 'servers:secret' };
     expect([write(1), write(2)]).toEqual([['1'], ['1', '2']]);

@@ -17,7 +17,11 @@ export const elasticsearch: Descriptor = {
     metrics: 9114,
   },
   applications: {
-    environment: { ELASTICSEARCH_URL: 'https://db-client:9200', ELASTICSEARCH_INDEX: 'stock', ELASTICSEARCH_USERNAME: 'clerk' },
+    environment: {
+      ELASTICSEARCH_URL: 'https://db-client:9200',
+      ELASTICSEARCH_INDEX: 'stock',
+      ELASTICSEARCH_USERNAME: 'clerk',
+    },
     password: 'ELASTICSEARCH_PASSWORD',
     reserved: [{ user: 'elastic' }, { user: 'kibana_system' }],
     invalid: [{ name: 'Stock' }, { name: '*' }, { name: '_all' }, { user: 'a/b' }],

@@ -17,16 +17,23 @@ cd ${HOME}
 if [ -n "$ELASTIC_PASSWORD" ]; then echo "$ELASTIC_PASSWORD" | elasticsearch-keystore add --force --stdin bootstrap.password; fi
 exec elasticsearch`;
 
-const image = (server: string): Image => withOpenFiles({
-  folders: {
-    ...Object.fromEntries(['bin', 'lib', 'modules', 'plugins'].map(name => [`${HOME}/${name}`, `${server}/${name}`])),
-    '/opt/elasticsearch/config': `${server}/config`,
-    '/opt/java': `${installed('java')}/programs`,
-  },
-  users: { elasticsearch: 1000 },
-  user: 1000,
-  environment: { PATH: `${HOME}/bin:/usr/bin:/bin`, ELASTIC_CONTAINER: 'true', CLI_JAVA_OPTS: '-XX:TieredStopAtLevel=1' },
-  build: `cd ${HOME}
+const image = (server: string): Image =>
+  withOpenFiles({
+    folders: {
+      ...Object.fromEntries(
+        ['bin', 'lib', 'modules', 'plugins'].map((name) => [`${HOME}/${name}`, `${server}/${name}`]),
+      ),
+      '/opt/elasticsearch/config': `${server}/config`,
+      '/opt/java': `${installed('java')}/programs`,
+    },
+    users: { elasticsearch: 1000 },
+    user: 1000,
+    environment: {
+      PATH: `${HOME}/bin:/usr/bin:/bin`,
+      ELASTIC_CONTAINER: 'true',
+      CLI_JAVA_OPTS: '-XX:TieredStopAtLevel=1',
+    },
+    build: `cd ${HOME}
     ln -s /opt/java/lib/jvm jdk
     cp -r /opt/elasticsearch/config .
     mkdir -p config/jvm.options.d data logs
@@ -35,10 +42,13 @@ const image = (server: string): Image => withOpenFiles({
     cat > /usr/local/bin/docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND
     chmod 755 /usr/local/bin/docker-entrypoint.sh
     chown -R 1000:0 config data logs`,
-  entrypoint: ['/bin/tini', '--', '/usr/local/bin/docker-entrypoint.sh'],
-  command: ['eswrapper'],
-});
+    entrypoint: ['/bin/tini', '--', '/usr/local/bin/docker-entrypoint.sh'],
+    command: ['eswrapper'],
+  });
 
 /** The stand-in for an image that the manifests name. */
-export const elasticsearchImage = (name: string): Image => toolImage(name)
-  ?? (name.includes('exporter') ? exporter('elasticsearch_exporter') : image(installed(name.endsWith(':8.19.0') ? 'elasticsearch-8.19' : 'elasticsearch')));
+export const elasticsearchImage = (name: string): Image =>
+  toolImage(name) ??
+  (name.includes('exporter')
+    ? exporter('elasticsearch_exporter')
+    : image(installed(name.endsWith(':8.19.0') ? 'elasticsearch-8.19' : 'elasticsearch')));

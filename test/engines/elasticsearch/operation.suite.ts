@@ -2,4 +2,9 @@ import { elasticsearchImage } from './images';
 import { Engine } from '../../../src';
 import { testSearchOperation } from '../search/operation';
 
-testSearchOperation({ engine: Engine.elasticsearch({ version: '9.1.0' }), imageOf: elasticsearchImage, login: 'elastic:$ELASTIC_PASSWORD', hasDataStreams: false });
+testSearchOperation({
+  engine: Engine.elasticsearch({ version: '9.1.0' }),
+  imageOf: elasticsearchImage,
+  login: 'elastic:$ELASTIC_PASSWORD',
+  hasDataStreams: false,
+});

@@ -19,7 +19,11 @@ test.each<[string, string[], JsonPatch[], string, boolean]>([
   ['a patch that names members', ['logs'], [named(1, 'members'), mark(1)], 'etcd members* logs', false],
 ])('%s', (_, sidecars, patches, expected, warns) => {
   const chart = Testing.chart();
-  const database = new StatefulDatabase(chart, 'db', { engine: Engine.etcd({ version: '3.7.1' }), replicas: 3, storage: Size.gibibytes(1) });
+  const database = new StatefulDatabase(chart, 'db', {
+    engine: Engine.etcd({ version: '3.7.1' }),
+    replicas: 3,
+    storage: Size.gibibytes(1),
+  });
   for (const name of sidecars) database.workload.addContainer({ name, image: 'logs:1' });
   ApiObject.of(database).addJsonPatch(...patches);
   const warnings = warningsOf(() => {

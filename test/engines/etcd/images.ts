@@ -10,4 +10,5 @@ const image = (name: 'etcd' | 'etcd-3.6'): Image => ({
 });
 
 /** The stand-in for an image that the manifests name. */
-export const etcdImage = (name: string): Image => toolImage(name) ?? image(name.includes(':v3.6') ? 'etcd-3.6' : 'etcd');
+export const etcdImage = (name: string): Image =>
+  toolImage(name) ?? image(name.includes(':v3.6') ? 'etcd-3.6' : 'etcd');

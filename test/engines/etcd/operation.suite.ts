@@ -9,7 +9,9 @@ import { ask, backupsIn, deploy, inNamespace, runTask, startObjectStore, stop, w
 import { renew } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
 
-const [FIRST, RENEWED] = withRenewal('DNS:*.locks-headless, DNS:locks-client, DNS:*.again-headless, DNS:again-client, DNS:localhost');
+const [FIRST, RENEWED] = withRenewal(
+  'DNS:*.locks-headless, DNS:locks-client, DNS:*.again-headless, DNS:again-client, DNS:localhost',
+);
 const PROPS = { imageOf: etcdImage, secrets: { certificate: FIRST, root: { password: 'a pass:word' } } };
 const PODS = ['locks-0', 'locks-1', 'locks-2'];
 
@@ -22,127 +24,182 @@ const logs = (cluster: Cluster, pod: string, container: string, text: string): P
 test.each([
   ['3.7.1', 'certificate', 'an object store'],
   ['3.6.0', undefined, 'the claim'],
-])('a backup of %s (Secret: %s) is restored from %s with its users and leases, and only to a new cluster', (version, tlsSecretName, source) => withCluster(PROPS, async cluster => {
-  const objectStore = source === 'the claim' ? undefined : startObjectStore(cluster);
-  const tls = tlsSecretName ? '--endpoints=https://localhost:2379 --cacert=/certificates/ca.crt --cert=/certificates/tls.crt --key=/certificates/tls.key' : '';
-  const etcdctl = (pod: string, words: string) => ask(cluster, pod, `etcdctl ${tls} ${words}`);
-  const old = synthesize({ tlsSecretName, backup: { ...backedUp().backup!, objectStore } }, { version, rootSecretName: 'root' });
-  await deploy(cluster, old);
-  expect(await runTask(cluster, old, 'backup')).toMatch(/^0: /);
-  expect(backupsIn(cluster)).toEqual([]);
+])(
+  'a backup of %s (Secret: %s) is restored from %s with its users and leases, and only to a new cluster',
+  (version, tlsSecretName, source) =>
+    withCluster(PROPS, async (cluster) => {
+      const objectStore = source === 'the claim' ? undefined : startObjectStore(cluster);
+      const tls = tlsSecretName
+        ? '--endpoints=https://localhost:2379 --cacert=/certificates/ca.crt --cert=/certificates/tls.crt --key=/certificates/tls.key'
+        : '';
+      const etcdctl = (pod: string, words: string) => ask(cluster, pod, `etcdctl ${tls} ${words}`);
+      const old = synthesize(
+        { tlsSecretName, backup: { ...backedUp().backup!, objectStore } },
+        { version, rootSecretName: 'root' },
+      );
+      await deploy(cluster, old);
+      expect(await runTask(cluster, old, 'backup')).toMatch(/^0: /);
+      expect(backupsIn(cluster)).toEqual([]);
 
-  // Larger than one part of the transfer.
-  await ask(cluster, 'locks-0', `for key in 1 2 3; do head -c 900000 /dev/urandom | etcdctl ${tls} put shop/$key; done`);
-  const [, lease] = (await etcdctl('locks-0', 'lease grant 3600')).split(' ');
-  for (const words of [`put shop/lock held --lease=${lease}`, 'role add shop', 'role grant-permission shop readwrite shop/ --prefix', 'user add shop:1234',
-    'user grant-role shop shop', "user add root --new-user-password='a pass:word'", 'user grant-role root root', 'auth enable']) await etcdctl('locks-0', words);
-  const content = (pod: string) => etcdctl(pod, '--user=shop:1234 get --prefix shop/ --consistency=s | sha1sum');
-  const saved = await content('locks-0');
-  expect(await runTask(cluster, old, 'backup')).toMatch(/^0: /);
-  const [file] = backupsIn(cluster);
-  await etcdctl('locks-0', '--user=shop:1234 put shop/later 1');
+      // Larger than one part of the transfer.
+      await ask(
+        cluster,
+        'locks-0',
+        `for key in 1 2 3; do head -c 900000 /dev/urandom | etcdctl ${tls} put shop/$key; done`,
+      );
+      const [, lease] = (await etcdctl('locks-0', 'lease grant 3600')).split(' ');
+      for (const words of [
+        `put shop/lock held --lease=${lease}`,
+        'role add shop',
+        'role grant-permission shop readwrite shop/ --prefix',
+        'user add shop:1234',
+        'user grant-role shop shop',
+        "user add root --new-user-password='a pass:word'",
+        'user grant-role root root',
+        'auth enable',
+      ])
+        await etcdctl('locks-0', words);
+      const content = (pod: string) => etcdctl(pod, '--user=shop:1234 get --prefix shop/ --consistency=s | sha1sum');
+      const saved = await content('locks-0');
+      expect(await runTask(cluster, old, 'backup')).toMatch(/^0: /);
+      const [file] = backupsIn(cluster);
+      await etcdctl('locks-0', '--user=shop:1234 put shop/later 1');
 
-  const restoring = (name: string, from = file) =>
-    synthesize({ name, tlsSecretName, restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined } }, { version });
-  writeFileSync(join(cluster.claim('backups'), 'cut.db'), readFileSync(join(cluster.claim('backups'), file)).subarray(0, 2000000));
-  expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(/^1: cut.db is damaged/);
-  if (objectStore) cluster.loseClaim('backups');
-  await deploy(cluster, restoring('locks'));
-  expect(await runTask(cluster, restoring('locks'), 'restore')).toMatch(/^1: .*locks has data/s);
-  expect(await etcdctl('locks-1', '--user=shop:1234 get shop/later --print-value-only')).toBe('1');
-  await stop(cluster, old);
+      const restoring = (name: string, from = file) =>
+        synthesize(
+          {
+            name,
+            tlsSecretName,
+            restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined },
+          },
+          { version },
+        );
+      writeFileSync(
+        join(cluster.claim('backups'), 'cut.db'),
+        readFileSync(join(cluster.claim('backups'), file)).subarray(0, 2000000),
+      );
+      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(/^1: cut.db is damaged/);
+      if (objectStore) cluster.loseClaim('backups');
+      await deploy(cluster, restoring('locks'));
+      expect(await runTask(cluster, restoring('locks'), 'restore')).toMatch(/^1: .*locks has data/s);
+      expect(await etcdctl('locks-1', '--user=shop:1234 get shop/later --print-value-only')).toBe('1');
+      await stop(cluster, old);
 
-  const again = restoring('again');
-  cluster.apply(again);
-  expect(await runTask(cluster, again, 'restore')).toMatch(new RegExp(`^0: .*Restored ${file}`, 's'));
-  await cluster.settled('again');
-  for (const pod of ['again-0', 'again-1', 'again-2']) expect(await content(pod)).toBe(saved);
-  expect(await etcdctl('again-0', `--user=shop:1234 lease timetolive --keys ${lease}`)).toContain('shop/lock');
-  expect(await etcdctl('again-0', '--user=shop:1234 put shop/new 1 --write-out=fields')).toMatch(/"Revision" : 10000000\d\d/);
-  expect(await etcdctl('again-0', 'get shop/new 2>&1 || true')).toMatch(/user name is empty|permission denied/);
-  expect(await runTask(cluster, again, 'restore')).toMatch(/^0: .*is restored already/s);
+      const again = restoring('again');
+      cluster.apply(again);
+      expect(await runTask(cluster, again, 'restore')).toMatch(new RegExp(`^0: .*Restored ${file}`, 's'));
+      await cluster.settled('again');
+      for (const pod of ['again-0', 'again-1', 'again-2']) expect(await content(pod)).toBe(saved);
+      expect(await etcdctl('again-0', `--user=shop:1234 lease timetolive --keys ${lease}`)).toContain('shop/lock');
+      expect(await etcdctl('again-0', '--user=shop:1234 put shop/new 1 --write-out=fields')).toMatch(
+        /"Revision" : 10000000\d\d/,
+      );
+      expect(await etcdctl('again-0', 'get shop/new 2>&1 || true')).toMatch(/user name is empty|permission denied/);
+      expect(await runTask(cluster, again, 'restore')).toMatch(/^0: .*is restored already/s);
 
-  // A server that loses its volume later must not get the old data.
-  await cluster.powerOff('again-1');
-  cluster.loseClaim('data-again-1');
-  cluster.bringBack('again-1');
-  expect(await runTask(cluster, again, 'restore')).toMatch(/^1: .*again has data/s);
-}));
+      // A server that loses its volume later must not get the old data.
+      await cluster.powerOff('again-1');
+      cluster.loseClaim('data-again-1');
+      cluster.bringBack('again-1');
+      expect(await runTask(cluster, again, 'restore')).toMatch(/^1: .*again has data/s);
+    }),
+);
 
-test('a server of the same name in another namespace is not accepted as a member', () => withCluster(PROPS, async cluster => {
-  const staging = inNamespace('staging', synthesize());
-  await deploy(cluster, staging);
-  await stop(cluster, staging);
-  cluster.copyClaim('data-locks-2', 'staging');
-  for (const pod of PODS) cluster.loseClaim(`data-${pod}`);
+test('a server of the same name in another namespace is not accepted as a member', () =>
+  withCluster(PROPS, async (cluster) => {
+    const staging = inNamespace('staging', synthesize());
+    await deploy(cluster, staging);
+    await stop(cluster, staging);
+    cluster.copyClaim('data-locks-2', 'staging');
+    for (const pod of PODS) cluster.loseClaim(`data-${pod}`);
 
-  // The server of staging finds those of production at the names of its peers, as it does while its addresses are stale.
-  await deploy(cluster, inNamespace('production', synthesize()));
-  await cluster.powerOff('locks-2');
-  cluster.loseClaim('data-locks-2');
-  cluster.copyClaim('staging', 'data-locks-2');
-  await ask(cluster, 'locks-0', 'for key in $(seq 20); do etcdctl put secret 4711 || exit; done');
-  cluster.bringBack('locks-2');
-  const stolen = async () => (await cluster.exec('locks-2', 'etcd', ['etcdctl', 'get', '--consistency=s', '--command-timeout=1s', 'secret'])).stdout;
-  await cluster.until('the stranger is refused, or has the key', async () => (await stolen()) !== '' || /cluster ID mismatch/.test(cluster.pods.get('locks-2')?.log('etcd') ?? ''));
-  expect(await stolen()).toBe('');
-}));
+    // The server of staging finds those of production at the names of its peers, as it does while its addresses are stale.
+    await deploy(cluster, inNamespace('production', synthesize()));
+    await cluster.powerOff('locks-2');
+    cluster.loseClaim('data-locks-2');
+    cluster.copyClaim('staging', 'data-locks-2');
+    await ask(cluster, 'locks-0', 'for key in $(seq 20); do etcdctl put secret 4711 || exit; done');
+    cluster.bringBack('locks-2');
+    const stolen = async () =>
+      (await cluster.exec('locks-2', 'etcd', ['etcdctl', 'get', '--consistency=s', '--command-timeout=1s', 'secret']))
+        .stdout;
+    await cluster.until(
+      'the stranger is refused, or has the key',
+      async () => (await stolen()) !== '' || /cluster ID mismatch/.test(cluster.pods.get('locks-2')?.log('etcd') ?? ''),
+    );
+    expect(await stolen()).toBe('');
+  }));
 
-test('a cluster of release 1.0.0 keeps its id and keys, and two emptied servers do not found another', () => withCluster(PROPS, async cluster => {
-  const released = frozenObjects(join(__dirname, 'testdata/released-1.0.0.yaml.gz'));
-  const state = () => ask(cluster, 'locks-0', 'etcdctl get key --write-out=fields | grep -E "ClusterID|Value"');
-  await deploy(cluster, released);
-  await ask(cluster, 'locks-0', 'etcdctl put key value');
-  const before = await state();
-  for (const objects of [synthesize(), released, synthesize()]) {
-    await deploy(cluster, objects);
+test('a cluster of release 1.0.0 keeps its id and keys, and two emptied servers do not found another', () =>
+  withCluster(PROPS, async (cluster) => {
+    const released = frozenObjects(join(__dirname, 'testdata/released-1.0.0.yaml.gz'));
+    const state = () => ask(cluster, 'locks-0', 'etcdctl get key --write-out=fields | grep -E "ClusterID|Value"');
+    await deploy(cluster, released);
+    await ask(cluster, 'locks-0', 'etcdctl put key value');
+    const before = await state();
+    for (const objects of [synthesize(), released, synthesize()]) {
+      await deploy(cluster, objects);
+      expect(await state()).toBe(before);
+    }
+
+    const lose = async (...pods: string[]) => {
+      await cluster.powerOff(...pods);
+      for (const pod of pods) cluster.loseClaim(`data-${pod}`);
+      cluster.bringBack(...pods);
+    };
+    await lose('locks-2');
+    await logs(cluster, 'locks-2', 'join', 'Write isFormed: true, and delete this pod');
+    cluster.apply(synthesize({}, { isFormed: true }));
+    await cluster.delete('locks-2');
+    await cluster.settled('locks');
     expect(await state()).toBe(before);
-  }
 
-  const lose = async (...pods: string[]) => {
-    await cluster.powerOff(...pods);
-    for (const pod of pods) cluster.loseClaim(`data-${pod}`);
-    cluster.bringBack(...pods);
-  };
-  await lose('locks-2');
-  await logs(cluster, 'locks-2', 'join', 'Write isFormed: true, and delete this pod');
-  cluster.apply(synthesize({}, { isFormed: true }));
-  await cluster.delete('locks-2');
-  await cluster.settled('locks');
-  expect(await state()).toBe(before);
+    cluster.apply(synthesize());
+    await lose('locks-1', 'locks-2');
+    for (const pod of ['locks-1', 'locks-2'])
+      await logs(cluster, pod, 'join', 'the others have no leader, and are not all new');
+  }));
 
-  cluster.apply(synthesize());
-  await lose('locks-1', 'locks-2');
-  for (const pod of ['locks-1', 'locks-2']) await logs(cluster, pod, 'join', 'the others have no leader, and are not all new');
-}));
+test.each([true, false])('an emptied server does not elect one that is behind (isFormed: %s)', (isFormed) =>
+  withCluster(PROPS, async (cluster) => {
+    const tls =
+      '--endpoints=https://localhost:2379 --cacert=/certificates/ca.crt --cert=/certificates/tls.crt --key=/certificates/tls.key';
+    const etcdctl = (pod: string, words: string) =>
+      ask(cluster, pod, `etcdctl ${tls} --user='root:a pass:word' ${words}`);
+    const objects = (formed: boolean) =>
+      synthesize({ tlsSecretName: 'certificate' }, { isFormed: formed, rootSecretName: 'root' });
+    await deploy(cluster, objects(false));
+    for (const words of ["user add root --new-user-password='a pass:word'", 'user grant-role root root', 'auth enable'])
+      await etcdctl('locks-0', words);
+    cluster.apply(objects(isFormed));
+    await cluster.powerOff('locks-2');
+    await etcdctl('locks-0', 'put answered 1');
+    await cluster.powerOff('locks-0', 'locks-1');
+    cluster.loseClaim('data-locks-1');
+    const hasBegun = () => cluster.pods.get('locks-1')?.hasStarted('etcd') ?? false;
+    cluster.bringBack('locks-1');
+    await cluster.until(
+      'the emptied server waits or starts',
+      () => hasBegun() || (cluster.pods.get('locks-1')?.log('join') ?? '').includes('waits'),
+    );
+    cluster.bringBack('locks-2');
+    await cluster.until(
+      'it has seen the other, or starts',
+      () => hasBegun() || cluster.pod('locks-1').log('join').split('waits').length > 2,
+    );
+    expect(hasBegun()).toBe(false);
 
-test.each([true, false])('an emptied server does not elect one that is behind (isFormed: %s)', isFormed => withCluster(PROPS, async cluster => {
-  const tls = '--endpoints=https://localhost:2379 --cacert=/certificates/ca.crt --cert=/certificates/tls.crt --key=/certificates/tls.key';
-  const etcdctl = (pod: string, words: string) => ask(cluster, pod, `etcdctl ${tls} --user='root:a pass:word' ${words}`);
-  const objects = (formed: boolean) => synthesize({ tlsSecretName: 'certificate' }, { isFormed: formed, rootSecretName: 'root' });
-  await deploy(cluster, objects(false));
-  for (const words of ["user add root --new-user-password='a pass:word'", 'user grant-role root root', 'auth enable']) await etcdctl('locks-0', words);
-  cluster.apply(objects(isFormed));
-  await cluster.powerOff('locks-2');
-  await etcdctl('locks-0', 'put answered 1');
-  await cluster.powerOff('locks-0', 'locks-1');
-  cluster.loseClaim('data-locks-1');
-  const hasBegun = () => cluster.pods.get('locks-1')?.hasStarted('etcd') ?? false;
-  cluster.bringBack('locks-1');
-  await cluster.until('the emptied server waits or starts', () => hasBegun() || (cluster.pods.get('locks-1')?.log('join') ?? '').includes('waits'));
-  cluster.bringBack('locks-2');
-  await cluster.until('it has seen the other, or starts', () => hasBegun() || cluster.pod('locks-1').log('join').split('waits').length > 2);
-  expect(hasBegun()).toBe(false);
+    cluster.apply(objects(true));
+    await cluster.delete('locks-1');
+    cluster.bringBack('locks-0');
+    await cluster.settled('locks');
+    expect(await etcdctl('locks-1', 'get answered --consistency=s --print-value-only')).toBe('1');
+  }),
+);
 
-  cluster.apply(objects(true));
-  await cluster.delete('locks-1');
-  cluster.bringBack('locks-0');
-  await cluster.settled('locks');
-  expect(await etcdctl('locks-1', 'get answered --consistency=s --print-value-only')).toBe('1');
-}));
-
-test('servers take a renewed certificate without a restart', () => withCluster(PROPS, async cluster => {
-  await deploy(cluster, synthesize({ tlsSecretName: 'certificate' }));
-  await renew(cluster, RENEWED, PODS, [2379, 2380]);
-  expect(PODS.map(pod => cluster.pod(pod).restarts)).toEqual([0, 0, 0]);
-}));
+test('servers take a renewed certificate without a restart', () =>
+  withCluster(PROPS, async (cluster) => {
+    await deploy(cluster, synthesize({ tlsSecretName: 'certificate' }));
+    await renew(cluster, RENEWED, PODS, [2379, 2380]);
+    expect(PODS.map((pod) => cluster.pod(pod).restarts)).toEqual([0, 0, 0]);
+  }));

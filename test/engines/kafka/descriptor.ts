@@ -6,7 +6,12 @@ export const kafka: Descriptor = {
   title: 'Kafka',
   version: '4.3.1',
   since: '1.0.0',
-  sample: { name: 'events', credentialsSecretName: undefined, tlsSecretName: undefined, resources: { memory: { limit: Size.mebibytes(512) } } },
+  sample: {
+    name: 'events',
+    credentialsSecretName: undefined,
+    tlsSecretName: undefined,
+    resources: { memory: { limit: Size.mebibytes(512) } },
+  },
   needsTls: true,
   hasBackups: false,
   voting: {},

@@ -39,14 +39,17 @@ const image = (servers: 'kafka' | 'kafka-4.0'): Image => ({
     'for each in sh nc awk find sed timeout head grep sort mkfifo; do ln -s /usr/bin/busybox /usr/local/bin/$each; done',
     'mkdir /opt/kafka/bin /opt/kafka/config',
     `cat > /opt/kafka/config/log4j2.xml <<'END'\n${LOGGING}\nEND`,
-    ...Object.entries(PROGRAMS).map(([name, main]) => `cat > /opt/kafka/bin/${name}.sh <<'END'
+    ...Object.entries(PROGRAMS).map(
+      ([name, main]) => `cat > /opt/kafka/bin/${name}.sh <<'END'
 #!/bin/sh
 exec java \${KAFKA_HEAP_OPTS:--Xmx256m} $KAFKA_OPTS -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \${KAFKA_LOG4J_OPTS:--Dlog4j2.configurationFile=/opt/kafka/config/log4j2.xml} -cp '/opt/kafka/libs/*' ${main} "$@"
-END`),
+END`,
+    ),
     'chmod 755 /opt/kafka/bin/*',
   ].join('\n'),
 });
 
 /** The stand-in for an image that the manifests name. */
-export const kafkaImage = (name: string): Image => toolImage(name)
-  ?? (name.startsWith('ghcr.io/') ? javaAgent() : image(name.endsWith(':4.0.0') ? 'kafka-4.0' : 'kafka'));
+export const kafkaImage = (name: string): Image =>
+  toolImage(name) ??
+  (name.startsWith('ghcr.io/') ? javaAgent() : image(name.endsWith(':4.0.0') ? 'kafka-4.0' : 'kafka'));

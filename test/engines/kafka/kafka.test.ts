@@ -1,11 +1,19 @@
 import { Engine } from '../../../src';
 import { synthesized } from '../shared/synthesized';
 
-const podOf = (exporterImage?: string): any => synthesized({ name: 'db', engine: Engine.kafka({ version: '4.3.1', exporterImage }), replicas: 3, metrics: true })
-  .find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
+const podOf = (exporterImage?: string): any =>
+  synthesized({
+    name: 'db',
+    engine: Engine.kafka({ version: '4.3.1', exporterImage }),
+    replicas: 3,
+    metrics: true,
+  }).find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
 
 test('the server loads the Java agent that the init container copies', () => {
-  const { initContainers: [agent], containers: [server] } = podOf();
+  const {
+    initContainers: [agent],
+    containers: [server],
+  } = podOf();
   expect(agent.image).toMatch(/\/autoinstrumentation-java:2\./);
   const [, file, folder] = agent.command;
   expect(server.env).toContainEqual({ name: 'JAVA_AGENT', value: `${folder}${file}` });

@@ -19,10 +19,13 @@ export const KAFKA: Target = {
   secretKeys: ['password'],
   logsInOnlyWithTls: true,
   isQueue: true,
-  afterUpgrade: async database => {
+  afterUpgrade: async (database) => {
     const SERVER = `${SET}-client:9092${database.props.isEncrypted ? ' --command-config /tmp/admin.properties' : ''}`;
     const ask = (command: string) => database.ask(PODS[0], `/opt/kafka/bin/${command}`);
-    const release = async () => /metadata\.version.*FinalizedVersionLevel: (\d\.\d)/.exec(await ask(`kafka-features.sh --bootstrap-server ${SERVER} describe`))![1];
+    const release = async () =>
+      /metadata\.version.*FinalizedVersionLevel: (\d\.\d)/.exec(
+        await ask(`kafka-features.sh --bootstrap-server ${SERVER} describe`),
+      )![1];
     expect(await release()).toBe('4.0');
     await ask(snippet('reference/engines/kafka', 'kafka-features.sh', { SERVER }));
     expect(await release()).toBe('4.3');

@@ -14,7 +14,7 @@ const image = (system: 'bullseye' | 'bookworm' | 'trixie'): Image => ({
     printf '%s\\n' [client-server] socket=/run/mysqld/mysqld.sock [mariadb] host-cache-size=0 skip-name-resolve \\
       '!includedir /etc/mysql/conf.d/' > /etc/mysql/my.cnf`,
   // From 11.0 on, the image lacks the names of MySQL.
-  without: ['curl', ...system === 'trixie' ? ['mysql', 'mysqladmin', 'mysqld', 'mysqldump', 'mysql_install_db'] : []],
+  without: ['curl', ...(system === 'trixie' ? ['mysql', 'mysqladmin', 'mysqld', 'mysqldump', 'mysql_install_db'] : [])],
 });
 
 /** The stand-in for an image that the manifests name. */

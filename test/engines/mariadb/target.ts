@@ -8,11 +8,12 @@ export const MARIADB: Target = {
   name: 'mariadb',
   server: 'MariaDB 11.8',
   versions: ['10.11', '11.8'],
-  engine: ({ Engine, version, isBeforeRevert }) => Engine.mariadb({
-    version,
-    databases: [{ name: 'orders', credentialsSecretName: 'application' }],
-    configuration: isBeforeRevert ? { wsrep_allowlist: '' } : undefined,
-  }),
+  engine: ({ Engine, version, isBeforeRevert }) =>
+    Engine.mariadb({
+      version,
+      databases: [{ name: 'orders', credentialsSecretName: 'application' }],
+      configuration: isBeforeRevert ? { wsrep_allowlist: '' } : undefined,
+    }),
   props: { resources: { memory: { limit: Size.mebibytes(512) } } },
   imageOf: mariadbImage,
   fromRelease1: 'update and revert',
@@ -22,7 +23,8 @@ export const MARIADB: Target = {
   secretKeys: ['password'],
   linearizable: 'swaps',
   guardsWithoutTls: true,
-  afterUpgrade: async database => {
-    for (const pod of PODS) expect(await database.ask(pod, snippet('reference/engines/mariadb', 'mariadb-upgrade'))).toMatch(/OK$/);
+  afterUpgrade: async (database) => {
+    for (const pod of PODS)
+      expect(await database.ask(pod, snippet('reference/engines/mariadb', 'mariadb-upgrade'))).toMatch(/OK$/);
   },
 };

@@ -15,7 +15,11 @@ export const mongodb: Descriptor = {
     metrics: 9216,
   },
   applications: {
-    environment: { MONGODB_URI: 'mongodb://db-client/stock?replicaSet=db&authSource=admin', MONGODB_DATABASE: 'stock', MONGODB_USER: 'clerk' },
+    environment: {
+      MONGODB_URI: 'mongodb://db-client/stock?replicaSet=db&authSource=admin',
+      MONGODB_DATABASE: 'stock',
+      MONGODB_USER: 'clerk',
+    },
     password: 'MONGODB_PASSWORD',
     reserved: [{ name: 'admin' }, { name: 'config' }, { user: 'root' }, { user: 'exporter' }],
     longest: 63,

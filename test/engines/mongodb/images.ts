@@ -16,5 +16,8 @@ const image = (release: 'mongodb-8.0' | 'mongodb-7.0'): Image => ({
 });
 
 /** The stand-in for an image that the manifests name. */
-export const mongodbImage = (name: string): Image => toolImage(name)
-  ?? (name.startsWith('percona/') ? exporter('mongodb_exporter') : image(name === 'mongo:7.0' ? 'mongodb-7.0' : 'mongodb-8.0'));
+export const mongodbImage = (name: string): Image =>
+  toolImage(name) ??
+  (name.startsWith('percona/')
+    ? exporter('mongodb_exporter')
+    : image(name === 'mongo:7.0' ? 'mongodb-7.0' : 'mongodb-8.0'));

@@ -9,7 +9,8 @@ export const MONGODB: Target = {
   name: 'mongodb',
   server: 'MongoDB 8.0.23',
   versions: ['7.0', '8.0'],
-  engine: ({ Engine, version }) => Engine.mongodb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) =>
+    Engine.mongodb({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: mongodbImage,
   fromRelease1: 'update',
   service: 'client',
@@ -18,8 +19,11 @@ export const MONGODB: Target = {
   secretKeys: ['password', 'keyfile'],
   linearizable: 'all',
   guardsWithoutTls: true,
-  afterUpgrade: database => {
+  afterUpgrade: (database) => {
     const encryption = database.props.isEncrypted ? '--tls --tlsCAFile /certificates/ca.crt' : '';
-    return database.ask(PODS[0], `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" ${encryption} -u root -p "$PASSWORD" --eval '${FINISH}'`);
+    return database.ask(
+      PODS[0],
+      `mongosh --quiet "mongodb://$HOST/?replicaSet=$DATABASE" ${encryption} -u root -p "$PASSWORD" --eval '${FINISH}'`,
+    );
   },
 };

@@ -10,15 +10,25 @@ export function mysqlAccounts(program: 'mariadb' | 'mysql'): Pick<AccountsSubjec
   // In Galera, CREATE TABLE IF NOT EXISTS aborts the transactions of other clients on that table.
   const create = `{ ${count} || ${sql('CREATE TABLE items (id serial PRIMARY KEY)')}; } > /dev/null 2>&1`;
 
-  const more = (trial: AccountsTrial) => test('the passwords of the servers change, and lowered access is taken back', async () => {
-    const { cluster } = trial;
-    const stringData = { 'password': 'new: "one\'s\n', 'replication-password': 'new: a\\b\'' };
-    const restarts = trial.servers.map(each => each.restarts);
-    cluster.kubectl(['patch', 'secret', `${SET}-credentials`, '--patch', JSON.stringify({ stringData })]);
-    trial.apply({ more: servers => ({ clerk: servers.database('shop').addRole('clerk', { access: Access.READ_ONLY }) }) });
-    await cluster.untilSucceeds('root has it', () => trial.run('writer', count, { MYSQL_USER: 'root', MYSQL_PASSWORD: stringData.password.trim() }));
-    await cluster.until('the role cannot write', async () => (await trial.run('clerk', write)).stderr.includes('INSERT command denied'));
-    expect({ failed: trial.lines('failed'), restarts: trial.servers.map(each => each.restarts) }).toEqual({ failed: [], restarts });
-  });
+  const more = (trial: AccountsTrial) =>
+    test('the passwords of the servers change, and lowered access is taken back', async () => {
+      const { cluster } = trial;
+      const stringData = { 'password': 'new: "one\'s\n', 'replication-password': "new: a\\b'" };
+      const restarts = trial.servers.map((each) => each.restarts);
+      cluster.kubectl(['patch', 'secret', `${SET}-credentials`, '--patch', JSON.stringify({ stringData })]);
+      trial.apply({
+        more: (servers) => ({ clerk: servers.database('shop').addRole('clerk', { access: Access.READ_ONLY }) }),
+      });
+      await cluster.untilSucceeds('root has it', () =>
+        trial.run('writer', count, { MYSQL_USER: 'root', MYSQL_PASSWORD: stringData.password.trim() }),
+      );
+      await cluster.until('the role cannot write', async () =>
+        (await trial.run('clerk', write)).stderr.includes('INSERT command denied'),
+      );
+      expect({ failed: trial.lines('failed'), restarts: trial.servers.map((each) => each.restarts) }).toEqual({
+        failed: [],
+        restarts,
+      });
+    });
   return { client: { create, write, count, password: 'MYSQL_PASSWORD' }, more };
 }

@@ -14,15 +14,20 @@ describe.each([
   { client: 'mariadb', version: '11.8', imageOf: mariadbImage },
   { client: 'mysql', version: '8.4', imageOf: mysqlImage },
 ] as const)('$client', ({ client, version, imageOf }) => {
-  const synthesize = (replicas: number, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
-    name: 'shop',
-    engine: Engine[client]({ version, asynchronous: true, databases: DATABASES }),
-    replicas,
-    credentialsSecretName: 'shop',
-    ...backedUp(),
-    ...props,
-  }, 'my_shop');
-  const sql = (statement: string, host = 'localhost'): string => `${LOGIN} timeout 20 ${client} --connect-timeout=2 -h ${host} -u root -NBe "${statement}"`;
+  const synthesize = (replicas: number, props: Partial<StatefulDatabaseProps> = {}): any[] =>
+    synthesized(
+      {
+        name: 'shop',
+        engine: Engine[client]({ version, asynchronous: true, databases: DATABASES }),
+        replicas,
+        credentialsSecretName: 'shop',
+        ...backedUp(),
+        ...props,
+      },
+      'my_shop',
+    );
+  const sql = (statement: string, host = 'localhost'): string =>
+    `${LOGIN} timeout 20 ${client} --connect-timeout=2 -h ${host} -u root -NBe "${statement}"`;
 
   let trial: Trial;
   beforeAll(() => {
@@ -32,12 +37,18 @@ describe.each([
       imageOf,
       secrets: {
         application: { password: PASSWORD },
-        shop: { 'password': "a \"pass\\word's\"\n", 'replication-password': "another \"pass\\word's\"\n" },
+        shop: { 'password': 'a "pass\\word\'s"\n', 'replication-password': 'another "pass\\word\'s"\n' },
         certificate: authority('DNS:secure-read-write, DNS:secure-read-only'),
       },
       synthesize,
       // Without a primary key, and with an engine that Galera and groups do not replicate.
-      prepare: async () => void await trial.ask(0, sql('CREATE DATABASE shop; CREATE TABLE shop.written (number int); CREATE TABLE shop.old (a int) ENGINE MyISAM')),
+      prepare: async () =>
+        void (await trial.ask(
+          0,
+          sql(
+            'CREATE DATABASE shop; CREATE TABLE shop.written (number int); CREATE TABLE shop.old (a int) ENGINE MyISAM',
+          ),
+        )),
       writer: repeatWrites(`${sql('INSERT INTO shop.written VALUES ($number)', 'shop-read-write')} 2> /dev/null`, 0.2),
       environment: [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'shop', key: 'password' } } }],
       read: async (_, ordinal) => (await trial.ask(ordinal, sql('SELECT number FROM shop.written'))).split('\n'),
@@ -64,11 +75,20 @@ describe.each([
 
   test('a backup is restored to servers with certificates', async () => {
     const file = /^Wrote (.*)\.$/m.exec((await trial.cluster.run('shop-backup')).stdout)![1];
-    trial.cluster.apply(synthesize(2, { name: 'secure', tlsSecretName: 'certificate', restore: { claim: backupClaim(), file } }).filter(({ kind }) => kind !== 'Pod'));
+    trial.cluster.apply(
+      synthesize(2, { name: 'secure', tlsSecretName: 'certificate', restore: { claim: backupClaim(), file } }).filter(
+        ({ kind }) => kind !== 'Pod',
+      ),
+    );
     await trial.cluster.settled('secure');
     expect(await trial.cluster.run('secure-restore')).toMatchObject({ status: 0 });
-    await trial.cluster.until('the replica has the rows', async () =>
-      Number((await trial.cluster.exec('secure-1', client, ['sh', '-c', sql('SELECT COUNT(*) FROM shop.written')])).stdout) > 5);
+    await trial.cluster.until(
+      'the replica has the rows',
+      async () =>
+        Number(
+          (await trial.cluster.exec('secure-1', client, ['sh', '-c', sql('SELECT COUNT(*) FROM shop.written')])).stdout,
+        ) > 5,
+    );
   });
 
   test('a replica whose replication has stopped is not ready', async () => {
@@ -80,6 +100,9 @@ describe.each([
     await trial.cluster.powerOff('shop-0');
     trial.cluster.loseClaim('data-shop-0');
     trial.cluster.bringBack('shop-0');
-    await trial.cluster.until('the primary refuses', () => trial.cluster.pods.get('shop-0')?.log(client).includes('An empty database would replace yours') === true);
+    await trial.cluster.until(
+      'the primary refuses',
+      () => trial.cluster.pods.get('shop-0')?.log(client).includes('An empty database would replace yours') === true,
+    );
   });
 });

@@ -7,7 +7,14 @@ test.each<[string, DatabaseEngine, string]>([
   ['MySQL', Engine.mysql({ version: '9.7' }), 'shop-read-only'],
 ])('the backup of %s is a CronJob with the image of the servers', (_, engine, host) => {
   const objects = synthesized({ name: 'shop', engine, replicas: 3, credentialsSecretName: 'shop', ...backedUp() });
-  const [{ image, env }] = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec.containers;
+  const [{ image, env }] = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec
+    .containers;
   expect(image).toBe(engine.image);
-  expect(env).toEqual(expect.arrayContaining([{ name: 'HOST', value: host }, { name: 'KEEP', value: '2' }, { name: 'CERTIFICATES', value: '' }]));
+  expect(env).toEqual(
+    expect.arrayContaining([
+      { name: 'HOST', value: host },
+      { name: 'KEEP', value: '2' },
+      { name: 'CERTIFICATES', value: '' },
+    ]),
+  );
 });

@@ -6,7 +6,8 @@ export const MYSQL: Target = {
   name: 'mysql',
   server: 'MySQL 9.7.4',
   versions: ['8.4', '9.7'],
-  engine: ({ Engine, version }) => Engine.mysql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) =>
+    Engine.mysql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   props: { resources: { memory: { limit: Size.mebibytes(1024) } } },
   imageOf: mysqlImage,
   fromRelease1: 'update and revert',

@@ -28,11 +28,16 @@ const image = (name: 'nats' | 'nats-2.11'): Image => ({
 });
 
 /** https://github.com/nats-io/nats-box */
-const box = (): Image => ({ ...BUSYBOX, folders: { '/opt/natscli': installed('natscli') }, environment: { PATH: '/busybox:/opt/natscli:/usr/bin' } });
+const box = (): Image => ({
+  ...BUSYBOX,
+  folders: { '/opt/natscli': installed('natscli') },
+  environment: { PATH: '/busybox:/opt/natscli:/usr/bin' },
+});
 
 /** The stand-in for an image that the manifests name. */
 export function natsImage(name: string): Image {
-  if (!name.startsWith('nats:')) return toolImage(name) ?? (name.startsWith('natsio/nats-box') ? box() : exporter('prometheus-nats-exporter'));
+  if (!name.startsWith('nats:'))
+    return toolImage(name) ?? (name.startsWith('natsio/nats-box') ? box() : exporter('prometheus-nats-exporter'));
   const plain = image(name.startsWith('nats:2.11.0') ? 'nats-2.11' : 'nats');
   return name.endsWith('-alpine') ? { ...BUSYBOX, ...plain, build: `${plain.build}\n${BUSYBOX.build}` } : plain;
 }

@@ -5,7 +5,8 @@ export const NATS: Target = {
   name: 'nats',
   server: 'NATS 2.14.2',
   versions: ['2.11.0', '2.14.2'],
-  engine: ({ Engine, version }) => Engine.nats({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) =>
+    Engine.nats({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: natsImage,
   fromRelease1: 'update and revert',
   service: 'client',

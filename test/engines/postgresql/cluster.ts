@@ -8,7 +8,7 @@ import { Image } from '../../nodes/image';
 import { Result } from '../../nodes/processes';
 import { repeatWrites, Writer } from '../shared/writer';
 
-const SECRETS = { credentials: CREDENTIALS, shop: { password: "shop's \"word\"\n" } };
+const SECRETS = { credentials: CREDENTIALS, shop: { password: 'shop\'s "word"\n' } };
 
 const DATABASES = [{ name: 'shop', credentialsSecretName: 'shop' }];
 
@@ -24,8 +24,12 @@ type Props = Partial<StatefulDatabaseProps>;
 export class Database {
   public readonly cluster: Cluster;
 
-  constructor(public readonly release: string, change: (image: Image) => Image = image => image) {
-    const imageOf = (image: string): Image => image.startsWith('postgres:') ? change(postgresqlImage(image)) : postgresqlImage(image);
+  constructor(
+    public readonly release: string,
+    change: (image: Image) => Image = (image) => image,
+  ) {
+    const imageOf = (image: string): Image =>
+      image.startsWith('postgres:') ? change(postgresqlImage(image)) : postgresqlImage(image);
     this.cluster = new Cluster({ imageOf, secrets: SECRETS });
   }
 
@@ -65,7 +69,10 @@ export class Database {
   public async survives(event: string, during: () => Promise<void>): Promise<void> {
     const chart = Testing.chart();
     const database = new StatefulDatabase(chart, 'orders', {
-      engine: Engine.postgresql({ version: this.release, databases: DATABASES }), replicas: 3, storage: Size.gibibytes(1), credentialsSecretName: 'credentials',
+      engine: Engine.postgresql({ version: this.release, databases: DATABASES }),
+      replicas: 3,
+      storage: Size.gibibytes(1),
+      credentialsSecretName: 'credentials',
     });
     client(chart, 'writer', database, WRITER);
     this.cluster.apply(Testing.synth(chart).filter(({ kind }) => kind === 'Pod'));
@@ -94,20 +101,42 @@ export class Database {
   /** Waits until a server returns the expected answer. */
   public async answers(ordinal: number, sql: string, expected: string, database?: string): Promise<void> {
     let last = '';
-    await this.cluster.until(`${sql} is ${expected} on ${ordinal}`, async () => (last = (await this.execute(ordinal, sql, database)).stdout.trim()) === expected)
-      .catch(error => { throw new Error(`answered: ${last}\n${error.message}`); });
+    await this.cluster
+      .until(
+        `${sql} is ${expected} on ${ordinal}`,
+        async () => (last = (await this.execute(ordinal, sql, database)).stdout.trim()) === expected,
+      )
+      .catch((error) => {
+        throw new Error(`answered: ${last}\n${error.message}`);
+      });
   }
 
   public async streams(standbys: number): Promise<void> {
-    await this.answers(0, "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'orders-%'", String(standbys));
+    await this.answers(
+      0,
+      "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'orders-%'",
+      String(standbys),
+    );
   }
 }
 
 /** Adds a pod of an application. */
-function client(scope: kplus.Pod['node']['scope'] & object, name: string, database: StatefulDatabase, script: string): void {
+function client(
+  scope: kplus.Pod['node']['scope'] & object,
+  name: string,
+  database: StatefulDatabase,
+  script: string,
+): void {
   new kplus.Pod(scope, name, {
     metadata: { name },
     securityContext: { user: 999, group: 999 },
-    containers: [{ name, image: database.workload.containers[0].image, command: ['sh', '-c', script], envVariables: database.clientEnvironment('shop') }],
+    containers: [
+      {
+        name,
+        image: database.workload.containers[0].image,
+        command: ['sh', '-c', script],
+        envVariables: database.clientEnvironment('shop'),
+      },
+    ],
   });
 }

@@ -22,7 +22,10 @@ while true; do psql -XAtq "$DATABASE_URL" -c 'INSERT INTO items DEFAULT VALUES' 
 let cluster: Cluster;
 const writers = new Set<Pod>();
 
-function apply(migration: string, options: LogicalDatabaseOptions = { credentials: Credentials.fromSecretName('shop') }): void {
+function apply(
+  migration: string,
+  options: LogicalDatabaseOptions = { credentials: Credentials.fromSecretName('shop') },
+): void {
   const chart = new Chart(Testing.app(), 'shop', { namespace: cluster.namespace });
   const orders = new StatefulDatabase(chart, 'orders', {
     engine: Engine.postgresql({ version: '17' }),
@@ -33,21 +36,33 @@ function apply(migration: string, options: LogicalDatabaseOptions = { credential
     clients: [],
   });
   const labels = { app: 'api' };
-  const template = { metadata: { labels }, spec: { containers: [{ name: 'api', image: IMAGE, command: ['sh', '-c', WRITE] }] } };
-  const api = new ApiObject(chart, 'api', { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'api' }, spec: { selector: { matchLabels: labels }, template } });
+  const template = {
+    metadata: { labels },
+    spec: { containers: [{ name: 'api', image: IMAGE, command: ['sh', '-c', WRITE] }] },
+  };
+  const api = new ApiObject(chart, 'api', {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: 'api' },
+    spec: { selector: { matchLabels: labels }, template },
+  });
   const shop = orders.addDatabase('shop', options);
   shop.connect(api, { url: 'DATABASE_URL' });
-  shop.addMigration({ image: IMAGE, command: ['psql', '$(DATABASE_URL)', '-c', migration], before: [api] })
+  shop
+    .addMigration({ image: IMAGE, command: ['psql', '$(DATABASE_URL)', '-c', migration], before: [api] })
     .addJsonPatch(JsonPatch.add('/spec/backoffLimit', 0));
   orders.addPooler();
   cluster.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'List', items: Testing.synth(chart) });
 }
 
-const podsOf = (prefix: string): Pod[] => [...cluster.pods.values()].filter(({ name, stopping }) => name.startsWith(prefix) && !stopping);
+const podsOf = (prefix: string): Pod[] =>
+  [...cluster.pods.values()].filter(({ name, stopping }) => name.startsWith(prefix) && !stopping);
 
 /** Waits until there is one pod of the application, and it has written more rows. */
 async function writes(): Promise<Pod> {
-  await cluster.type('kubectl rollout status deployment/api').catch((error) => { throw new Error(`${error.message}\n${cluster.describe()}`); });
+  await cluster.type('kubectl rollout status deployment/api').catch((error) => {
+    throw new Error(`${error.message}\n${cluster.describe()}`);
+  });
   await cluster.until('one pod is left', () => podsOf('api-').length === 1);
   const [pod] = podsOf('api-');
   writers.add(pod);
@@ -56,8 +71,10 @@ async function writes(): Promise<Pod> {
   return pod;
 }
 
-const failures = (): string[] => [...writers].flatMap((pod) => pod.log('api').split('\n')).filter((line) => !['written', ''].includes(line));
-const query = async (pod: Pod, statement: string) => (await cluster.exec(pod.name, 'api', ['sh', '-c', `psql -XAtq "$DATABASE_URL" -c "${statement}"`])).stdout;
+const failures = (): string[] =>
+  [...writers].flatMap((pod) => pod.log('api').split('\n')).filter((line) => !['written', ''].includes(line));
+const query = async (pod: Pod, statement: string) =>
+  (await cluster.exec(pod.name, 'api', ['sh', '-c', `psql -XAtq "$DATABASE_URL" -c "${statement}"`])).stdout;
 
 beforeAll(() => {
   const certificate = authority('DNS:*.orders-headless,DNS:orders-read-write,DNS:orders-pooler');
@@ -72,13 +89,17 @@ test('one apply gives a migrated database, through the pooler and encrypted on b
   apply(CREATE);
   const pod = await writes();
   const [pooler] = podsOf('orders-pooler-');
-  expect(await query(pod, 'SELECT ssl, host(inet_client_addr()) FROM pg_stat_ssl WHERE pid = pg_backend_pid()')).toBe(`t|${pooler.address}\n`);
+  expect(await query(pod, 'SELECT ssl, host(inet_client_addr()) FROM pg_stat_ssl WHERE pid = pg_backend_pid()')).toBe(
+    `t|${pooler.address}\n`,
+  );
   expect(pooler.log('pgbouncer')).toMatch(/login attempt: db=shop user=shop tls=TLS/);
 });
 
 test('a pod that is not connected reaches neither the server nor the pooler', async () => {
   const command = ['sh', '-c', 'for host in orders-read-write orders-pooler; do pg_isready -t 3 -h $host; done; true'];
-  const { stdout } = await cluster.run('stranger', { spec: { containers: [{ name: 'stranger', image: IMAGE, command }] } });
+  const { stdout } = await cluster.run('stranger', {
+    spec: { containers: [{ name: 'stranger', image: IMAGE, command }] },
+  });
   expect(stdout).toBe('orders-read-write:5432 - no response\norders-pooler:5432 - no response\n');
 });
 
@@ -86,12 +107,18 @@ test('after a failed migration no new pod starts, and the old one goes on; a cor
   const [old] = podsOf('api-');
   const before = old.log('api').length;
   apply('SELECT 1 / 0');
-  await cluster.until('the migration has failed', () => podsOf('orders-shop-migrate-').some(({ status }) => status.phase === 'Failed'));
+  await cluster.until('the migration has failed', () =>
+    podsOf('orders-shop-migrate-').some(({ status }) => status.phase === 'Failed'),
+  );
   const waiting = () => podsOf('api-').find((pod) => pod !== old)?.statuses[0]?.state.waiting?.message ?? '';
   await cluster.until('the new pod waits', () => /couldn't find key migration-\w+ in ConfigMap/.test(waiting()));
   expect(podsOf('api-').filter(({ ready }) => ready)).toEqual([old]);
   // The command of `diagnose`.
-  expect(await cluster.type('kubectl logs --selector=app.kubernetes.io/name=migration --container=migrate --prefix --ignore-errors')).toContain('division by zero');
+  expect(
+    await cluster.type(
+      'kubectl logs --selector=app.kubernetes.io/name=migration --container=migrate --prefix --ignore-errors',
+    ),
+  ).toContain('division by zero');
   apply('ALTER TABLE items ADD COLUMN IF NOT EXISTS price int');
   expect(await query(await writes(), 'SELECT count(price) FROM items')).toBe('0\n');
   expect(old.log('api').slice(before)).not.toContain('failed');
@@ -108,7 +135,10 @@ test('the password is rotated without a failed write, and without a new pod of t
 test('a pooler that stops lets a running transaction end', async () => {
   const [[api], [pooler]] = [podsOf('api-'), podsOf('orders-pooler-')];
   const answer = query(api, "SELECT 'done' FROM pg_advisory_xact_lock(1), pg_sleep(12)");
-  await cluster.until('the query runs', async () => await query(api, "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'") === '1\n');
+  await cluster.until(
+    'the query runs',
+    async () => (await query(api, "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'")) === '1\n',
+  );
   await cluster.delete(pooler.name);
   expect(await answer).toBe('done\n');
 });

@@ -4,7 +4,13 @@ import { ask, CREDENTIALS, execute } from './sql';
 import { POSTGRESQL } from './target';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import { Client, CLIENT, clientImage, Recording } from '../../disasters/client';
-import { checkRegisters, checkSet, measurementOf, ofReplacedPrimaries, WORKERS_OF_SERVICE } from '../../disasters/history';
+import {
+  checkRegisters,
+  checkSet,
+  measurementOf,
+  ofReplacedPrimaries,
+  WORKERS_OF_SERVICE,
+} from '../../disasters/history';
 import { Cluster } from '../../nodes/cluster';
 import { Pod } from '../../nodes/pod';
 import { pause, Result } from '../../nodes/processes';
@@ -12,10 +18,13 @@ import { recorded } from '../../nodes/record';
 
 export const FAILOVER = { failover: { image: 'example.com/patroni:17' } };
 
-const SECRETS = { credentials: CREDENTIALS, shop: { password: "shop's \"word\"" } };
+const SECRETS = { credentials: CREDENTIALS, shop: { password: 'shop\'s "word"' } };
 
 export function startCluster(): Cluster {
-  const cluster = new Cluster({ imageOf: name => name === CLIENT ? clientImage() : postgresqlImage(name), secrets: SECRETS });
+  const cluster = new Cluster({
+    imageOf: (name) => (name === CLIENT ? clientImage() : postgresqlImage(name)),
+    secrets: SECRETS,
+  });
   // One more for the clients, whose kubelet has to keep running.
   cluster.ensureNodes(4);
   cluster.load('postgres:17-trixie', FAILOVER.failover.image);
@@ -30,14 +39,24 @@ export class Database {
   public members: string[] = [];
   private recording!: Recording;
 
-  constructor(private readonly cluster: Cluster, public readonly name: string) {}
+  constructor(
+    private readonly cluster: Cluster,
+    public readonly name: string,
+  ) {}
 
   public manifests(options: Options = FAILOVER, props: Props = {}): string {
     const chart = new Chart(Testing.app(), 'test', { namespace: this.cluster.namespace });
     const databases = [{ name: 'shop', credentialsSecretName: 'shop' }];
     const engine = Engine.postgresql({ version: '17', databases, ...options });
     const { replicas = 3 } = props;
-    new StatefulDatabase(chart, this.name, { name: this.name, engine, replicas, storage: Size.gibibytes(1), credentialsSecretName: 'credentials', ...props });
+    new StatefulDatabase(chart, this.name, {
+      name: this.name,
+      engine,
+      replicas,
+      storage: Size.gibibytes(1),
+      credentialsSecretName: 'credentials',
+      ...props,
+    });
     this.members = Array.from({ length: replicas }, (_, ordinal) => `${this.name}-${ordinal}`);
     return Yaml.stringify(...Testing.synth(chart));
   }
@@ -54,8 +73,11 @@ export class Database {
     const hasPatroni = this.pod(this.members[0]).spec.containers[0].ports.some(({ name }: any) => name === 'patroni');
     if (length === 1 || !hasPatroni) return;
     await this.until('a standby is synchronous', async () => {
-      const sync = await this.cluster.type(`kubectl get configmap ${this.name}-sync --ignore-not-found -o jsonpath='{.metadata.annotations.sync_standby}'`);
-      const sql = 'SELECT count(*), max(application_name) FILTER (WHERE sync_state = \'sync\') FROM pg_stat_replication WHERE state = \'streaming\'';
+      const sync = await this.cluster.type(
+        `kubectl get configmap ${this.name}-sync --ignore-not-found -o jsonpath='{.metadata.annotations.sync_standby}'`,
+      );
+      const sql =
+        "SELECT count(*), max(application_name) FILTER (WHERE sync_state = 'sync') FROM pg_stat_replication WHERE state = 'streaming'";
       return sync !== '' && (await this.execute(await this.primary(), sql)).stdout.trim() === `${length - 1}|${sync}`;
     });
   }
@@ -64,28 +86,48 @@ export class Database {
   public async primary(): Promise<string> {
     let names: string[] = [];
     await this.until('there is one primary', async () => {
-      const { items } = JSON.parse(await this.cluster.type(`kubectl get endpointslice -l kubernetes.io/service-name=${this.service} -o json`));
-      names = items.flatMap(({ endpoints }: any) => endpoints ?? [])
-        .filter(({ conditions }: any) => conditions.ready).map(({ targetRef }: any) => targetRef.name);
+      const { items } = JSON.parse(
+        await this.cluster.type(`kubectl get endpointslice -l kubernetes.io/service-name=${this.service} -o json`),
+      );
+      names = items
+        .flatMap(({ endpoints }: any) => endpoints ?? [])
+        .filter(({ conditions }: any) => conditions.ready)
+        .map(({ targetRef }: any) => targetRef.name);
       return names.length === 1;
     });
     return names[0];
   }
 
   public async replaced(former: string): Promise<string> {
-    await this.until(`${former} is replaced`, async () => await this.primary() !== former);
+    await this.until(`${former} is replaced`, async () => (await this.primary()) !== former);
     return this.primary();
   }
 
   /** Starts clients that write through the Service, and to each server directly. */
   public async startWriters(certificate?: { readonly [file: string]: string }): Promise<void> {
     const { cluster, name, service: host } = this;
-    const config = { engine: 'postgresql', set: name, host, port: 5432, database: 'shop', user: 'shop', ...SECRETS.shop, certificate, history: 1 };
+    const config = {
+      engine: 'postgresql',
+      set: name,
+      host,
+      port: 5432,
+      database: 'shop',
+      user: 'shop',
+      ...SECRETS.shop,
+      certificate,
+      history: 1,
+    };
     const client = new Client(cluster, config);
     await client.ask('prepare');
     await cluster.delete(client.name, 0);
-    const hosts = [...Array<string>(WORKERS_OF_SERVICE).fill(host), ...this.members.map(member => `${member}.${name}-headless`)];
-    const servers = { labelSelector: { matchLabels: { 'app.kubernetes.io/instance': name } }, topologyKey: 'kubernetes.io/hostname' };
+    const hosts = [
+      ...Array<string>(WORKERS_OF_SERVICE).fill(host),
+      ...this.members.map((member) => `${member}.${name}-headless`),
+    ];
+    const servers = {
+      labelSelector: { matchLabels: { 'app.kubernetes.io/instance': name } },
+      topologyKey: 'kubernetes.io/hostname',
+    };
     const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [servers] } };
     this.recording = new Recording(cluster, { ...config, hosts, pause: 100 }, { affinity });
     await this.isWritten();
@@ -98,30 +140,40 @@ export class Database {
 
   /** Judges the calls of all clients so far, and records those during an event. */
   public async trial(event: string, cause: (primary: string) => Promise<void>): Promise<void> {
-    await recorded({ table: 'failover', server: POSTGRESQL.server, event }, () => this.cluster, async (measured) => {
-      await this.settled();
-      const first = this.recording.calls.length;
-      await this.isWritten();
-      await cause(await this.primary());
-      await this.settled();
-      await this.isWritten();
-      const before = [...this.recording.calls];
-      const rows = (await this.ask(await this.primary(), 'SELECT element FROM disasters.elements', 'shop')).split('\n').map(Number);
-      // A call that was under way has ended by then.
-      await pause(6);
-      const { calls } = this.recording;
-      const [{ lost }, { foreign }] = [checkSet(before, rows), checkSet(calls, rows)];
-      // Standbys answer reads with old data.
-      const registers = checkRegisters(calls.filter(({ kind }) => kind !== 'read'));
-      measured({ ...measurementOf({ calls: before.slice(first), registers, lost, foreign }), reads: undefined });
-      expect({ lost, foreign, ofTwoPrimaries: ofReplacedPrimaries(calls), swaps: registers.swaps })
-        .toEqual({ lost: [], foreign: [], ofTwoPrimaries: [], swaps: 'Ok' });
-    });
+    await recorded(
+      { table: 'failover', server: POSTGRESQL.server, event },
+      () => this.cluster,
+      async (measured) => {
+        await this.settled();
+        const first = this.recording.calls.length;
+        await this.isWritten();
+        await cause(await this.primary());
+        await this.settled();
+        await this.isWritten();
+        const before = [...this.recording.calls];
+        const rows = (await this.ask(await this.primary(), 'SELECT element FROM disasters.elements', 'shop'))
+          .split('\n')
+          .map(Number);
+        // A call that was under way has ended by then.
+        await pause(6);
+        const { calls } = this.recording;
+        const [{ lost }, { foreign }] = [checkSet(before, rows), checkSet(calls, rows)];
+        // Standbys answer reads with old data.
+        const registers = checkRegisters(calls.filter(({ kind }) => kind !== 'read'));
+        measured({ ...measurementOf({ calls: before.slice(first), registers, lost, foreign }), reads: undefined });
+        expect({ lost, foreign, ofTwoPrimaries: ofReplacedPrimaries(calls), swaps: registers.swaps }).toEqual({
+          lost: [],
+          foreign: [],
+          ofTwoPrimaries: [],
+          swaps: 'Ok',
+        });
+      },
+    );
   }
 
   /** Cuts the power of the nodes of these pods. The control plane hears nothing of them, and keeps the pods. */
   public powerOff(...members: readonly string[]): void {
-    const pods = members.map(member => this.pod(member));
+    const pods = members.map((member) => this.pod(member));
     // The scheduler would put new pods on these nodes, which are ready for another 40 seconds.
     this.cluster.kubectl(['cordon', ...pods.map(({ spec }) => spec.nodeName)]);
     for (const pod of pods) pod.setKubeletFrozen(true);
@@ -132,10 +184,12 @@ export class Database {
 
   /** Waits until the kubelets have noticed that the containers are gone. */
   public async powerOn(...members: readonly string[]): Promise<void> {
-    const pods = members.map(member => this.pod(member)).map(pod => ({ pod, restarts: pod.restarts }));
+    const pods = members.map((member) => this.pod(member)).map((pod) => ({ pod, restarts: pod.restarts }));
     for (const { pod } of pods) pod.mend();
     this.cluster.kubectl(['uncordon', ...pods.map(({ pod }) => pod.spec.nodeName)]);
-    await this.until('the nodes are back', () => pods.every(({ pod, restarts }) => pod.hasEnded || pod.restarts > restarts));
+    await this.until('the nodes are back', () =>
+      pods.every(({ pod, restarts }) => pod.hasEnded || pod.restarts > restarts),
+    );
   }
 
   public execute(member: string, sql: string, database?: string): Promise<Result> {
@@ -156,13 +210,15 @@ export class Database {
 
   public until(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {
     // Most conditions start kubectl.
-    return this.cluster.until(description, async () => await condition() || pause(0.75).then(() => false));
+    return this.cluster.until(description, async () => (await condition()) || pause(0.75).then(() => false));
   }
 
   /** Removes the servers with their claims, but not Patroni's ConfigMaps. */
   public async remove(): Promise<void> {
     const { name } = this;
-    await this.cluster.type(`kubectl delete statefulset ${name} --cascade=foreground; kubectl delete pvc -l app.kubernetes.io/instance=${name}`);
+    await this.cluster.type(
+      `kubectl delete statefulset ${name} --cascade=foreground; kubectl delete pvc -l app.kubernetes.io/instance=${name}`,
+    );
   }
 
   private get service(): string {

@@ -10,11 +10,17 @@ const PROGRAMS: { readonly [release: string]: () => Partial<Image> } = {
   15: () => ({ system: installed('debian-12'), packages: ['postgresql-15', 'locales'] }),
   17: () => ({ packages: ['postgresql-17', 'locales'] }),
   // With the libraries of Debian's build, which the programs of 17 need during an upgrade.
-  18: () => ({ packages: ['locales', 'openssl', 'libpq5', 'libicu76', 'libxml2', 'libxslt1.1', 'libreadline8t64', 'tzdata'], folders: { '/usr/lib/postgresql/18': join(installed('postgresql-18.6'), 'programs') } }),
+  18: () => ({
+    packages: ['locales', 'openssl', 'libpq5', 'libicu76', 'libxml2', 'libxslt1.1', 'libreadline8t64', 'tzdata'],
+    folders: { '/usr/lib/postgresql/18': join(installed('postgresql-18.6'), 'programs') },
+  }),
 };
 
 /** For upgrades: 18.6 refuses the tables of 17.12, which is younger, and gives their columns the option pg_attver. */
-const EARLY_17 = (): Partial<Image> => ({ packages: ['locales'], folders: { '/usr/lib/postgresql/17': join(installed('postgresql-17.10'), 'programs') } });
+const EARLY_17 = (): Partial<Image> => ({
+  packages: ['locales'],
+  folders: { '/usr/lib/postgresql/17': join(installed('postgresql-17.10'), 'programs') },
+});
 
 export const RELEASES = Object.keys(PROGRAMS);
 
@@ -43,13 +49,20 @@ function official(release: string, programs = PROGRAMS[release]): Image {
 
 /** integrations/patroni/Dockerfile on top of that. */
 function withPatroni(image: Image): Image {
-  const [, run] = /^RUN ((?:.*\\\n)*.*)/m.exec(readFileSync(join(__dirname, '../../../integrations/patroni/Dockerfile'), 'utf8'))!;
+  const [, run] = /^RUN ((?:.*\\\n)*.*)/m.exec(
+    readFileSync(join(__dirname, '../../../integrations/patroni/Dockerfile'), 'utf8'),
+  )!;
   const environment = { ...image.environment, PATH: `/opt/patroni/bin:${image.environment!.PATH}` };
   return { ...image, environment, build: `${image.build}\n${run}`, stopSignal: 'SIGTERM' };
 }
 
 /** https://github.com/cloudnative-pg/pgbouncer-containers, with the package of Debian in place of that of PGDG. */
-const PGBOUNCER: Image = { packages: ['pgbouncer'], users: { pgbouncer: 998 }, user: 998, build: 'ln -s /usr/sbin/pgbouncer /usr/bin/pgbouncer' };
+const PGBOUNCER: Image = {
+  packages: ['pgbouncer'],
+  users: { pgbouncer: 998 },
+  user: 998,
+  build: 'ln -s /usr/sbin/pgbouncer /usr/bin/pgbouncer',
+};
 
 /** The stand-in for an image that the manifests name. */
 export function postgresqlImage(name: string): Image {
@@ -57,6 +70,8 @@ export function postgresqlImage(name: string): Image {
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;
   const plain = official(/:(?:pg)?(\d+)/.exec(name)![1], name.includes(':17.10-') ? EARLY_17 : undefined);
-  const image = name.includes('pgvector') ? { ...plain, packages: [...plain.packages!, 'postgresql-17-pgvector'] } : plain;
+  const image = name.includes('pgvector')
+    ? { ...plain, packages: [...plain.packages!, 'postgresql-17-pgvector'] }
+    : plain;
   return name.includes('patroni') ? withPatroni(image) : image;
 }

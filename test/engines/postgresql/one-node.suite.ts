@@ -8,19 +8,32 @@ import { diagnosisOfText } from '../../diagnose/live';
 import { Cluster } from '../../nodes/cluster';
 
 let cluster: Cluster;
-beforeAll(() => { cluster = new Cluster({ imageOf: postgresqlImage }); });
+beforeAll(() => {
+  cluster = new Cluster({ imageOf: postgresqlImage });
+});
 afterAll(() => cluster.end());
 
 function apply(antiAffinity?: AntiAffinity): void {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17' });
   const database = new StatefulDatabase(chart, 'db', {
-    defaults: Defaults.V1_3, engine, replicas: 3, storage: Size.gibibytes(1), credentials: Credentials.generated(), antiAffinity,
+    defaults: Defaults.V1_3,
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(1),
+    credentials: Credentials.generated(),
+    antiAffinity,
   });
   const node = cluster.kubectl(['get', 'nodes', '--output=jsonpath={.items[0].metadata.name}']);
   database.workload.scheduling.attract(Node.labeled(NodeLabelQuery.is('kubernetes.io/hostname', node)));
-  const container = { image: database.workload.containers[0].image, command: ['sleep', '1000'], securityContext: { user: 999 } };
-  database.addDatabase('shop').connect(new Deployment(chart, 'api', { metadata: { name: 'api' }, replicas: 1, containers: [container] }));
+  const container = {
+    image: database.workload.containers[0].image,
+    command: ['sleep', '1000'],
+    securityContext: { user: 999 },
+  };
+  database
+    .addDatabase('shop')
+    .connect(new Deployment(chart, 'api', { metadata: { name: 'api' }, replicas: 1, containers: [container] }));
   cluster.apply(Testing.synth(chart));
 }
 

@@ -17,12 +17,18 @@ const BY_HAND = `CREATE ROLE migrator LOGIN; CREATE ROLE tenant; GRANT tenant TO
   CREATE TABLE notes AS SELECT generate_series(1, 3) AS id; ALTER TABLE notes ENABLE ROW LEVEL SECURITY;
   CREATE POLICY first ON notes USING (id = 1); GRANT SELECT ON notes TO shop`;
 
-const [FIND, REPAIR] = blocksOf(readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8')).filter(({ language }) => language === 'sql').map(({ text }) => text);
+const [FIND, REPAIR] = blocksOf(readFileSync(join(ROOT, 'CHANGELOG.md'), 'utf8'))
+  .filter(({ language }) => language === 'sql')
+  .map(({ text }) => text);
 const claim = backupClaim();
 
 let cluster: Cluster;
 
-async function deploy({ Engine, StatefulDatabase }: typeof present, props: Partial<present.StatefulDatabaseProps> = {}, user = 'shop'): Promise<void> {
+async function deploy(
+  { Engine, StatefulDatabase }: typeof present,
+  props: Partial<present.StatefulDatabaseProps> = {},
+  user = 'shop',
+): Promise<void> {
   const chart = Testing.chart();
   const databases = ['shop', 'stock'].map((name) => ({ name, user, credentialsSecretName: 'shop' }));
   const { workload } = new StatefulDatabase(chart, 'orders', {
@@ -43,13 +49,20 @@ const ownerOfNotes = (pod?: string) => sql("SELECT tableowner FROM pg_tables WHE
 
 /** All roles, owners, rights and settings, but for the library's record of the declared owner. */
 async function catalog(): Promise<string[]> {
-  const { stdout } = await cluster.exec('orders-0', 'postgresql', ['pg_dumpall', '--schema-only', '--no-role-passwords']);
+  const { stdout } = await cluster.exec('orders-0', 'postgresql', [
+    'pg_dumpall',
+    '--schema-only',
+    '--no-role-passwords',
+  ]);
   const statements = stdout.split('\n').filter((line) => !/^(--|\\|SET |SELECT pg_catalog.set_config|$)/.test(line));
   return statements.filter((line) => !line.includes('cdk8s_stateful.owner'));
 }
 
 beforeAll(async () => {
-  cluster = new Cluster({ imageOf: postgresqlImage, secrets: { credentials: CREDENTIALS, shop: { password: 'first' } } });
+  cluster = new Cluster({
+    imageOf: postgresqlImage,
+    secrets: { credentials: CREDENTIALS, shop: { password: 'first' } },
+  });
   await deploy(releasedLibrary('1.1.0'));
   await sql(BY_HAND);
   // 1.1.0 grants the role `backup` access to new databases only at its next start.
@@ -63,7 +76,9 @@ test('the update from 1.1.0 leaves the catalog as it is, and adds no pod', async
   const before = await catalog();
   expect(before).toContain('ALTER TABLE public.notes OWNER TO migrator;');
   await deploy(present);
-  await cluster.until('the log names the owner', () => cluster.pod('orders-0').log('postgresql').includes('shop belongs to migrator'));
+  await cluster.until('the log names the owner', () =>
+    cluster.pod('orders-0').log('postgresql').includes('shop belongs to migrator'),
+  );
   expect(await catalog()).toEqual(before);
   expect([await visibleRows(), await sql(FIND)]).toEqual(['1', '']);
   expect([...cluster.pods.keys()]).toEqual(['orders-0']);
@@ -72,15 +87,23 @@ test('the update from 1.1.0 leaves the catalog as it is, and adds no pod', async
 test('a new password comes into force without a restart', async () => {
   const { uid } = cluster.pod('orders-0').metadata;
   cluster.setSecret('shop', { password: 'second' });
-  await cluster.untilSucceeds('it works', () => cluster.exec('orders-0', 'postgresql', ['psql', 'host=127.0.0.1 user=shop password=second', '-c', '']));
+  await cluster.untilSucceeds('it works', () =>
+    cluster.exec('orders-0', 'postgresql', ['psql', 'host=127.0.0.1 user=shop password=second', '-c', '']),
+  );
   expect(cluster.pod('orders-0')).toMatchObject({ metadata: { uid }, restarts: 0 });
 });
 
-test.each([['same', 'shop', 'migrator'], ['other', 'keeper', 'keeper']])('restored for the %s declared owner, %s, the table belongs to %s', async (name, user, owner) => {
+test.each([
+  ['same', 'shop', 'migrator'],
+  ['other', 'keeper', 'keeper'],
+])('restored for the %s declared owner, %s, the table belongs to %s', async (name, user, owner) => {
   const file = readdirSync(cluster.claim(claim.name)).find((each) => each.startsWith('orders-'))!;
   await deploy(present, { name, restore: { claim, file } }, user);
   expect(await cluster.run(`${name}-restore`)).toMatchObject({ status: 0 });
-  await cluster.until('the owner is applied', async () => await sql("SELECT current_setting('cdk8s_stateful.owner', true)", `${name}-0`) === user);
+  await cluster.until(
+    'the owner is applied',
+    async () => (await sql("SELECT current_setting('cdk8s_stateful.owner', true)", `${name}-0`)) === user,
+  );
   expect(await ownerOfNotes(`${name}-0`)).toBe(owner);
   expect(await cluster.run(`${name}-backup`)).toMatchObject({ status: 0 });
   cluster.kubectl(['delete', 'statefulset', name]);
@@ -101,5 +124,5 @@ test('another declared owner takes nothing from one that was chosen by hand, unt
   await deploy(present, { accounts: {} }, 'keeper');
   expect(await ownerOfNotes()).toBe('migrator');
   await sql(/with all objects: (ALTER DATABASE shop .*)/.exec(cluster.pod('orders-0').log('postgresql'))![1]);
-  await cluster.until('keeper has the table', async () => await ownerOfNotes() === 'keeper');
+  await cluster.until('keeper has the table', async () => (await ownerOfNotes()) === 'keeper');
 });

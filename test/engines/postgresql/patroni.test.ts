@@ -11,54 +11,87 @@ const FAILOVER = { failover: { image: 'example.com/patroni:17' } };
 function synth(options: Partial<PostgresqlOptions> = FAILOVER, props: Partial<StatefulDatabaseProps> = {}): any[] {
   const chart = Testing.chart();
   const engine = Engine.postgresql({ version: '17', ...options });
-  new StatefulDatabase(chart, 'orders', { engine, replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'passwords', ...props });
+  new StatefulDatabase(chart, 'orders', {
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(10),
+    credentialsSecretName: 'passwords',
+    ...props,
+  });
   return Testing.synth(chart);
 }
-const find = (objects: any[], kind: string, name = 'orders') => objects.find((each) => each.kind === kind && each.metadata.name === name);
+const find = (objects: any[], kind: string, name = 'orders') =>
+  objects.find((each) => each.kind === kind && each.metadata.name === name);
 const yaml = (objects: any[]): string => Yaml.stringify(...objects);
 
 test('the set keeps its claims, its selector and its data folder', () => {
   const [without, with_] = [synth({}), synth()].map((objects) => {
     const { selector, serviceName, volumeClaimTemplates, template } = find(objects, 'StatefulSet').spec;
-    return { selector, serviceName, volumeClaimTemplates, data: template.spec.containers[0].env.find(({ name }: any) => name === 'PGDATA') };
+    return {
+      selector,
+      serviceName,
+      volumeClaimTemplates,
+      data: template.spec.containers[0].env.find(({ name }: any) => name === 'PGDATA'),
+    };
   });
   expect(with_).toEqual(without);
 });
 
 test('pods without failover keep the scripts that they run, if the ConfigMap changes before they stop', () => {
-  const [without, with_] = [synth({}), synth()].map((objects) => find(objects, 'ConfigMap', 'orders-configuration').data);
-  for (const name of ['library.sh', 'prepare.sh', 'start.sh', 'alive.sh', 'ready.sh']) expect(with_[name]).toBe(without[name]);
+  const [without, with_] = [synth({}), synth()].map(
+    (objects) => find(objects, 'ConfigMap', 'orders-configuration').data,
+  );
+  for (const name of ['library.sh', 'prepare.sh', 'start.sh', 'alive.sh', 'ready.sh'])
+    expect(with_[name]).toBe(without[name]);
 });
 
 test('another number of servers restarts none, and gives the new pods their rights', () => {
   const [three, five] = [3, 5].map((replicas) => synth(FAILOVER, { replicas }));
   expect(find(five, 'StatefulSet').spec.template).toEqual(find(three, 'StatefulSet').spec.template);
-  expect(find(five, 'Role').rules).toContainEqual(expect.objectContaining({ verbs: ['patch'], resourceNames: [0, 1, 2, 3, 4].map((n) => `orders-${n}`) }));
+  expect(find(five, 'Role').rules).toContainEqual(
+    expect.objectContaining({ verbs: ['patch'], resourceNames: [0, 1, 2, 3, 4].map((n) => `orders-${n}`) }),
+  );
 });
 
 test('without servers, the Role still names its pods: an empty list would allow all', () =>
-  expect(find(synth(FAILOVER, { replicas: 0 }), 'Role').rules.filter(({ resourceNames }: any) => resourceNames?.length === 0)).toEqual([]));
+  expect(
+    find(synth(FAILOVER, { replicas: 0 }), 'Role').rules.filter(
+      ({ resourceNames }: any) => resourceNames?.length === 0,
+    ),
+  ).toEqual([]));
 
 test("the user's ServiceAccount gets the rights", () => {
-  const objects = synth(FAILOVER, { serviceAccount: kplus.ServiceAccount.fromServiceAccountName(Testing.chart(), 'own', 'own') });
+  const objects = synth(FAILOVER, {
+    serviceAccount: kplus.ServiceAccount.fromServiceAccountName(Testing.chart(), 'own', 'own'),
+  });
   expect(find(objects, 'ServiceAccount')).toBeUndefined();
   expect(find(objects, 'RoleBinding').subjects).toEqual([{ kind: 'ServiceAccount', name: 'own' }]);
-  expect(find(objects, 'StatefulSet').spec.template.spec).toMatchObject({ serviceAccountName: 'own', automountServiceAccountToken: true });
+  expect(find(objects, 'StatefulSet').spec.template.spec).toMatchObject({
+    serviceAccountName: 'own',
+    automountServiceAccountToken: true,
+  });
 });
 
 test.each(['postgres:17', 'docker.io/library/postgres:17-trixie', ''])('the image %j is refused', (image) =>
-  expect(() => synth({ failover: { image } })).toThrow('the official image has no Patroni'));
+  expect(() => synth({ failover: { image } })).toThrow('the official image has no Patroni'),
+);
 
 test('a parameter that Patroni sets is refused', () =>
-  expect(() => synth({ ...FAILOVER, parameters: { synchronous_standby_names: '*' } })).toThrow('Leave synchronous_standby_names out'));
+  expect(() => synth({ ...FAILOVER, parameters: { synchronous_standby_names: '*' } })).toThrow(
+    'Leave synchronous_standby_names out',
+  ));
 
 test('it is proved', () => expect(prove(read(yaml(synth()))).exitCode).toBe(0));
 
 describe('plan', () => {
   const consequences = (old: any[], written: any[]) => planOf(yaml(old), yaml(written)).sets[0].consequences;
-  const commands = (found: ReturnType<typeof consequences>) => found.flatMap(({ details }) => details.flatMap((each) => each.commands ?? []))
-    .filter((line) => line.startsWith('kubectl'));
-  const STOP = ['statefulset orders --cascade=orphan', 'pod orders-0', 'pod orders-1', 'pod orders-2'].map((what) => `kubectl delete ${what}`);
+  const commands = (found: ReturnType<typeof consequences>) =>
+    found
+      .flatMap(({ details }) => details.flatMap((each) => each.commands ?? []))
+      .filter((line) => line.startsWith('kubectl'));
+  const STOP = ['statefulset orders --cascade=orphan', 'pod orders-0', 'pod orders-1', 'pod orders-2'].map(
+    (what) => `kubectl delete ${what}`,
+  );
 
   test.each([
     ['refused', {}],
@@ -77,5 +110,7 @@ describe('plan', () => {
   });
 
   test('rolls a new image', () =>
-    expect(consequences(synth(), synth({ failover: { image: 'example.com/patroni:17.1' } })).map(({ rule }) => rule)).toEqual(['rollout']));
+    expect(
+      consequences(synth(), synth({ failover: { image: 'example.com/patroni:17.1' } })).map(({ rule }) => rule),
+    ).toEqual(['rollout']));
 });

@@ -20,18 +20,26 @@ const SCRIPTS = {
 function database(options: PostgresqlOptions = { version: '17' }, props: Partial<StatefulDatabaseProps> = {}): any[] {
   const chart = Testing.chart();
   new StatefulDatabase(chart, 'db', {
-    engine: Engine.postgresql(options), replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'db-credentials', ...props,
+    engine: Engine.postgresql(options),
+    replicas: 3,
+    storage: Size.gibibytes(10),
+    credentialsSecretName: 'db-credentials',
+    ...props,
   });
   return Testing.synth(chart);
 }
 
 function podOf(objects: any[]): any {
-  return objects.find(object => object.kind === 'StatefulSet').spec.template.spec;
+  return objects.find((object) => object.kind === 'StatefulSet').spec.template.spec;
 }
 
 const labels = { 'app.kubernetes.io/name': 'postgresql', 'app.kubernetes.io/instance': 'db' };
 const podName = { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } };
-const securityContext = { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] }, seccompProfile: { type: 'RuntimeDefault' } };
+const securityContext = {
+  allowPrivilegeEscalation: false,
+  capabilities: { drop: ['ALL'] },
+  seccompProfile: { type: 'RuntimeDefault' },
+};
 
 test('a database synthesizes these objects', () => {
   const mounts = [
@@ -40,12 +48,22 @@ test('a database synthesizes these objects', () => {
     { mountPath: '/accounts', name: 'declared-accounts', readOnly: true },
     { mountPath: '/run/replication', name: 'replication' },
     { mountPath: '/dev/shm', name: 'shared-memory' },
-    ...Object.keys(SCRIPTS).map(subPath => ({ mountPath: `/pinned-scripts/${subPath}`, name: 'configuration', readOnly: true, subPath })),
+    ...Object.keys(SCRIPTS).map((subPath) => ({
+      mountPath: `/pinned-scripts/${subPath}`,
+      name: 'configuration',
+      readOnly: true,
+      subPath,
+    })),
   ];
-  const items = ['password', 'replication-password'].map(key => ({ key, path: `admin/${key}` }));
+  const items = ['password', 'replication-password'].map((key) => ({ key, path: `admin/${key}` }));
   const logins = { encrypted: false, superuser: true, backupRole: false, localReplication: false, anyUser: false };
   const optional = { name: 'db-accounts', optional: true };
-  const accounts = { name: 'declared-accounts', projected: { sources: [{ configMap: optional }, { secret: optional }, { secret: { name: 'db-credentials', items } }] } };
+  const accounts = {
+    name: 'declared-accounts',
+    projected: {
+      sources: [{ configMap: optional }, { secret: optional }, { secret: { name: 'db-credentials', items } }],
+    },
+  };
   const pgdata = { name: 'PGDATA', value: '/var/lib/postgresql/data/pgdata' };
   const alive = { exec: { command: ['sh', '/pinned-scripts/alive.sh'] }, periodSeconds: 10, timeoutSeconds: 30 };
   const place = [
@@ -53,17 +71,25 @@ test('a database synthesizes these objects', () => {
     pgdata,
     { name: 'PRIMARY', value: 'db-0' },
     { name: 'PRIMARY_HOST', value: 'db-0.db-headless' },
-    { name: 'PRIMARY_CONNECTION', value: 'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000' },
+    {
+      name: 'PRIMARY_CONNECTION',
+      value: 'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000',
+    },
     { name: 'SERVICE', value: 'db-headless' },
     { name: 'PASSFILE', value: '/run/replication/passfile' },
   ];
   const args = [
     'postgres',
-    '-c', 'listen_addresses=*',
-    '-c', 'unix_socket_directories=/var/run/postgresql',
-    '-c', 'hba_file=/etc/postgresql-configuration/pg_hba.conf',
-    '-c', 'ident_file=/etc/postgresql-configuration/pg_ident.conf',
-    '-c', 'primary_conninfo=host=db-0.db-headless,db-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)',
+    '-c',
+    'listen_addresses=*',
+    '-c',
+    'unix_socket_directories=/var/run/postgresql',
+    '-c',
+    'hba_file=/etc/postgresql-configuration/pg_hba.conf',
+    '-c',
+    'ident_file=/etc/postgresql-configuration/pg_ident.conf',
+    '-c',
+    'primary_conninfo=host=db-0.db-headless,db-read-write port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 application_name=$(POD_NAME)',
   ];
 
   expect(database()).toEqual([
@@ -71,7 +97,12 @@ test('a database synthesizes these objects', () => {
       apiVersion: 'v1',
       kind: 'Service',
       metadata: { name: 'db-headless', labels },
-      spec: { clusterIP: 'None', publishNotReadyAddresses: true, selector: labels, ports: [{ name: 'postgresql', port: 5432 }] },
+      spec: {
+        clusterIP: 'None',
+        publishNotReadyAddresses: true,
+        selector: labels,
+        ports: [{ name: 'postgresql', port: 5432 }],
+      },
     },
     {
       apiVersion: 'v1',
@@ -111,52 +142,83 @@ test('a database synthesizes these objects', () => {
           spec: {
             affinity: {
               podAntiAffinity: {
-                requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } }],
+                requiredDuringSchedulingIgnoredDuringExecution: [
+                  { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } },
+                ],
               },
             },
             automountServiceAccountToken: false,
-            initContainers: [{
-              name: 'prepare',
-              image: 'postgres:17-trixie',
-              imagePullPolicy: 'IfNotPresent',
-              command: ['sh', '/pinned-scripts/prepare.sh'],
-              args,
-              env: [
-                ...place,
-                { name: 'VOLUME', value: '/var/lib/postgresql/data' },
-                { name: 'POSTGRES_PASSWORD', valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'password' } } },
-                { name: 'REPLICATION_PASSWORD', valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'replication-password' } } },
-              ],
-              securityContext,
-              volumeMounts: mounts,
-            }],
-            containers: [{
-              name: 'postgresql',
-              image: 'postgres:17-trixie',
-              imagePullPolicy: 'IfNotPresent',
-              command: ['sh', '/pinned-scripts/start.sh'],
-              args,
-              env: place,
-              ports: [{ containerPort: 5432, name: 'postgresql' }],
-              startupProbe: { ...alive, periodSeconds: 2, timeoutSeconds: 10, failureThreshold: 1800 },
-              livenessProbe: { ...alive, failureThreshold: 6 },
-              readinessProbe: {
-                exec: { command: ['sh', '/pinned-scripts/ready.sh'] }, periodSeconds: 5, timeoutSeconds: 15, failureThreshold: 3,
+            initContainers: [
+              {
+                name: 'prepare',
+                image: 'postgres:17-trixie',
+                imagePullPolicy: 'IfNotPresent',
+                command: ['sh', '/pinned-scripts/prepare.sh'],
+                args,
+                env: [
+                  ...place,
+                  { name: 'VOLUME', value: '/var/lib/postgresql/data' },
+                  {
+                    name: 'POSTGRES_PASSWORD',
+                    valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'password' } },
+                  },
+                  {
+                    name: 'REPLICATION_PASSWORD',
+                    valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'replication-password' } },
+                  },
+                ],
+                securityContext,
+                volumeMounts: mounts,
               },
-              securityContext,
-              volumeMounts: mounts,
-            }],
+            ],
+            containers: [
+              {
+                name: 'postgresql',
+                image: 'postgres:17-trixie',
+                imagePullPolicy: 'IfNotPresent',
+                command: ['sh', '/pinned-scripts/start.sh'],
+                args,
+                env: place,
+                ports: [{ containerPort: 5432, name: 'postgresql' }],
+                startupProbe: { ...alive, periodSeconds: 2, timeoutSeconds: 10, failureThreshold: 1800 },
+                livenessProbe: { ...alive, failureThreshold: 6 },
+                readinessProbe: {
+                  exec: { command: ['sh', '/pinned-scripts/ready.sh'] },
+                  periodSeconds: 5,
+                  timeoutSeconds: 15,
+                  failureThreshold: 3,
+                },
+                securityContext,
+                volumeMounts: mounts,
+              },
+            ],
             dnsPolicy: 'ClusterFirst',
             enableServiceLinks: false,
             hostNetwork: false,
             restartPolicy: 'Always',
-            securityContext: { fsGroup: 999, fsGroupChangePolicy: 'OnRootMismatch', runAsGroup: 999, runAsNonRoot: true, runAsUser: 999 },
+            securityContext: {
+              fsGroup: 999,
+              fsGroupChangePolicy: 'OnRootMismatch',
+              runAsGroup: 999,
+              runAsNonRoot: true,
+              runAsUser: 999,
+            },
             setHostnameAsFQDN: false,
             terminationGracePeriodSeconds: 300,
-            volumes: [{ name: 'configuration', configMap: { name: 'db-configuration' } }, accounts, { name: 'replication', emptyDir: { medium: 'Memory' } }, { name: 'shared-memory', emptyDir: { medium: 'Memory' } }],
+            volumes: [
+              { name: 'configuration', configMap: { name: 'db-configuration' } },
+              accounts,
+              { name: 'replication', emptyDir: { medium: 'Memory' } },
+              { name: 'shared-memory', emptyDir: { medium: 'Memory' } },
+            ],
           },
         },
-        volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } } } }],
+        volumeClaimTemplates: [
+          {
+            metadata: { name: 'data' },
+            spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '10Gi' } } },
+          },
+        ],
       },
     },
     {
@@ -169,7 +231,11 @@ test('a database synthesizes these objects', () => {
       apiVersion: 'v1',
       kind: 'Service',
       metadata: { name: 'db-read-write', labels },
-      spec: { type: 'ClusterIP', selector: { ...labels, 'statefulset.kubernetes.io/pod-name': 'db-0' }, ports: [{ name: 'postgresql', port: 5432 }] },
+      spec: {
+        type: 'ClusterIP',
+        selector: { ...labels, 'statefulset.kubernetes.io/pod-name': 'db-0' },
+        ports: [{ name: 'postgresql', port: 5432 }],
+      },
     },
     {
       apiVersion: 'v1',
@@ -193,32 +259,38 @@ test.each([
 });
 
 test('parameters of the user override the defaults', () => {
-  const [server] = podOf(database({ version: '17', parameters: { max_connections: '200', wal_keep_size: '2GB' } })).containers;
+  const [server] = podOf(
+    database({ version: '17', parameters: { max_connections: '200', wal_keep_size: '2GB' } }),
+  ).containers;
   expect(server.args.slice(-4)).toEqual(['-c', 'max_connections=200', '-c', 'wal_keep_size=2GB']);
 });
 
 test('the pod template does not depend on the number of replicas, so scaling restarts no pods', () => {
-  expect(podOf(database({ version: '17' }, { replicas: 2 }))).toEqual(podOf(database({ version: '17' }, { replicas: 5 })));
+  expect(podOf(database({ version: '17' }, { replicas: 2 }))).toEqual(
+    podOf(database({ version: '17' }, { replicas: 5 })),
+  );
 });
 
 test('manifests contain no passwords', () => {
   expect(JSON.stringify(database())).not.toMatch(/PASSWORD","value"/);
 });
 
-test.each(['13.9', 'latest', ''])('version %j is refused', version => {
+test.each(['13.9', 'latest', ''])('version %j is refused', (version) => {
   expect(() => database({ version })).toThrow(`test/db/Workload: the PostgreSQL version is '${version}'`);
 });
 
 test('a database without credentials is refused', () => {
   expect(() => database({ version: '17' }, { credentialsSecretName: undefined })).toThrow(
-    'test/db/Workload: PostgreSQL has no credentials: everybody who can reach it could read and change everything. '
-    + "Create a Secret with the keys 'password' and 'replication-password' and give its name in credentialsSecretName, or write credentials: Credentials.generated().");
+    'test/db/Workload: PostgreSQL has no credentials: everybody who can reach it could read and change everything. ' +
+      "Create a Secret with the keys 'password' and 'replication-password' and give its name in credentialsSecretName, or write credentials: Credentials.generated().",
+  );
 });
 
 test('eleven servers are refused unless max_wal_senders is raised', () => {
   expect(() => database({ version: '17' }, { replicas: 11 })).toThrow(
-    'test/db/Workload: PostgreSQL has 11 servers and a max_wal_senders of 10: there would be no connection left for the last standby to copy the primary. '
-    + "Write at most 10 replicas, or raise it in the parameters of the engine: { max_wal_senders: '11' }.");
+    'test/db/Workload: PostgreSQL has 11 servers and a max_wal_senders of 10: there would be no connection left for the last standby to copy the primary. ' +
+      "Write at most 10 replicas, or raise it in the parameters of the engine: { max_wal_senders: '11' }.",
+  );
   expect(database({ version: '17' }, { replicas: 10 })).toBeDefined();
   expect(database({ version: '17', parameters: { max_wal_senders: '11' } }, { replicas: 11 })).toBeDefined();
 });
@@ -227,14 +299,30 @@ test('with certificates, clients and standbys must use encrypted connections', (
   const objects = database({ version: '17' }, { tlsSecretName: 'db-certificate' });
   const pod = podOf(objects);
   // The server refuses a key that others can read.
-  expect(pod.volumes).toContainEqual({ name: 'certificates', secret: { secretName: 'db-certificate', defaultMode: 0o440 } });
+  expect(pod.volumes).toContainEqual({
+    name: 'certificates',
+    secret: { secretName: 'db-certificate', defaultMode: 0o440 },
+  });
   const mount = { name: 'certificates', mountPath: '/etc/postgresql-certificates', readOnly: true };
-  for (const container of [pod.initContainers[0], pod.containers[0]]) expect(container.volumeMounts).toContainEqual(mount);
-  expect(pod.containers[0].args).toEqual(expect.arrayContaining(['ssl=on', 'ssl_cert_file=/etc/postgresql-certificates/tls.crt', 'ssl_key_file=/etc/postgresql-certificates/tls.key']));
-  const connection = 'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 sslmode=verify-full sslrootcert=/etc/postgresql-certificates/ca.crt';
+  for (const container of [pod.initContainers[0], pod.containers[0]])
+    expect(container.volumeMounts).toContainEqual(mount);
+  expect(pod.containers[0].args).toEqual(
+    expect.arrayContaining([
+      'ssl=on',
+      'ssl_cert_file=/etc/postgresql-certificates/tls.crt',
+      'ssl_key_file=/etc/postgresql-certificates/tls.key',
+    ]),
+  );
+  const connection =
+    'host=db-0.db-headless port=5432 user=replicator passfile=/run/replication/passfile tcp_user_timeout=5000 sslmode=verify-full sslrootcert=/etc/postgresql-certificates/ca.crt';
   expect(pod.initContainers[0].env).toContainEqual({ name: 'PRIMARY_CONNECTION', value: connection });
-  expect(pod.containers[0].args).toContain(`primary_conninfo=${connection.replace('headless', 'headless,db-read-write')} application_name=$(POD_NAME)`);
-  const rules = objects.find(object => object.kind === 'ConfigMap').data['pg_hba.conf'].split('\n').filter((line: string) => line.startsWith('host'));
+  expect(pod.containers[0].args).toContain(
+    `primary_conninfo=${connection.replace('headless', 'headless,db-read-write')} application_name=$(POD_NAME)`,
+  );
+  const rules = objects
+    .find((object) => object.kind === 'ConfigMap')
+    .data['pg_hba.conf'].split('\n')
+    .filter((line: string) => line.startsWith('host'));
   expect(rules).toHaveLength(2);
   for (const rule of rules) expect(rule).toMatch(/^hostssl /);
 });
@@ -243,38 +331,72 @@ test('the exporter connects through the socket without a password', () => {
   const objects = database({ version: '17', exporterImage: 'exporter:1' }, { metrics: true });
   const [server, exporter] = podOf(objects).containers;
   expect(exporter).toMatchObject({
-    name: 'metrics', image: 'exporter:1', ports: [{ containerPort: 9187, name: 'metrics' }], env: [{ name: 'DATA_SOURCE_NAME', value: 'host=/var/run/postgresql user=exporter dbname=postgres' }],
+    name: 'metrics',
+    image: 'exporter:1',
+    ports: [{ containerPort: 9187, name: 'metrics' }],
+    env: [{ name: 'DATA_SOURCE_NAME', value: 'host=/var/run/postgresql user=exporter dbname=postgres' }],
   });
   // A probe of the exporter could make the server's pod unready.
   expect(exporter.readinessProbe ?? exporter.startupProbe ?? exporter.livenessProbe).toBeUndefined();
-  for (const container of [server, exporter]) expect(container.volumeMounts).toContainEqual({ name: 'socket', mountPath: '/var/run/postgresql' });
-  expect(objects.find(object => object.metadata.name === 'db-metrics').spec).toEqual({
-    clusterIP: 'None', publishNotReadyAddresses: true, selector: labels, ports: [{ name: 'metrics', port: 9187 }],
+  for (const container of [server, exporter])
+    expect(container.volumeMounts).toContainEqual({ name: 'socket', mountPath: '/var/run/postgresql' });
+  expect(objects.find((object) => object.metadata.name === 'db-metrics').spec).toEqual({
+    clusterIP: 'None',
+    publishNotReadyAddresses: true,
+    selector: labels,
+    ports: [{ name: 'metrics', port: 9187 }],
   });
 });
 
 test('backup and restore connect to the primary, with TLS if the servers have certificates', () => {
   const chart = Testing.chart();
   const claim = kplus.PersistentVolumeClaim.fromClaimName(chart, 'claim', 'backups');
-  const props = { backup: { schedule: Cron.schedule({ minute: '0', hour: '3' }), claim }, restore: { claim, file: 'db-20260102T030000Z.sql.gz' } };
+  const props = {
+    backup: { schedule: Cron.schedule({ minute: '0', hour: '3' }), claim },
+    restore: { claim, file: 'db-20260102T030000Z.sql.gz' },
+  };
   const plain = database({ version: '17' }, props);
   const encrypted = database({ version: '17' }, { ...props, tlsSecretName: 'db-certificate' });
-  const cronJob = plain.find(object => object.kind === 'CronJob');
+  const cronJob = plain.find((object) => object.kind === 'CronJob');
   expect(cronJob.spec).toMatchObject({ schedule: '0 3 * * *', concurrencyPolicy: 'Forbid' });
-  const pods = (objects: any[]) => [objects.find(object => object.kind === 'CronJob').spec.jobTemplate, objects.find(object => object.kind === 'Job')].map(each => each.spec.template.spec);
+  const pods = (objects: any[]) =>
+    [
+      objects.find((object) => object.kind === 'CronJob').spec.jobTemplate,
+      objects.find((object) => object.kind === 'Job'),
+    ].map((each) => each.spec.template.spec);
   const password = { name: 'PGPASSWORD', valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'password' } } };
-  const common = [{ name: 'FOLDER', value: '/backups' }, { name: 'NAME', value: 'db' }, { name: 'PGHOST', value: 'db-read-write' }, { name: 'PGUSER', value: 'postgres' }];
-  const ssl = [{ name: 'PGSSLMODE', value: 'verify-full' }, { name: 'PGSSLROOTCERT', value: '/etc/postgresql-certificates/ca.crt' }];
-  expect(pods(plain).map(pod => pod.containers[0].env)).toEqual([
-    [{ name: 'KEEP', value: '7' }, ...common, password, { name: 'ARCHIVE', value: '' }], [{ name: 'FILE', value: 'db-20260102T030000Z.sql.gz' }, ...common, password],
+  const common = [
+    { name: 'FOLDER', value: '/backups' },
+    { name: 'NAME', value: 'db' },
+    { name: 'PGHOST', value: 'db-read-write' },
+    { name: 'PGUSER', value: 'postgres' },
+  ];
+  const ssl = [
+    { name: 'PGSSLMODE', value: 'verify-full' },
+    { name: 'PGSSLROOTCERT', value: '/etc/postgresql-certificates/ca.crt' },
+  ];
+  expect(pods(plain).map((pod) => pod.containers[0].env)).toEqual([
+    [{ name: 'KEEP', value: '7' }, ...common, password, { name: 'ARCHIVE', value: '' }],
+    [{ name: 'FILE', value: 'db-20260102T030000Z.sql.gz' }, ...common, password],
   ]);
   for (const pod of pods(encrypted)) {
     expect(pod.containers[0].env).toEqual(expect.arrayContaining(ssl));
-    expect(pod.volumes).toContainEqual({ name: 'certificates', secret: { secretName: 'db-certificate', defaultMode: 0o440 } });
+    expect(pod.volumes).toContainEqual({
+      name: 'certificates',
+      secret: { secretName: 'db-certificate', defaultMode: 0o440 },
+    });
   }
   for (const pod of pods(plain)) {
-    expect(pod).toMatchObject({ restartPolicy: 'Never', securityContext: { runAsUser: 999, fsGroup: 999 }, containers: [{ image: 'postgres:17-trixie', securityContext, resources: { requests: { cpu: '100m', memory: '128Mi' } } }] });
-    expect(pod.volumes).toEqual([{ name: 'backups', persistentVolumeClaim: { claimName: 'backups', readOnly: false } }]);
+    expect(pod).toMatchObject({
+      restartPolicy: 'Never',
+      securityContext: { runAsUser: 999, fsGroup: 999 },
+      containers: [
+        { image: 'postgres:17-trixie', securityContext, resources: { requests: { cpu: '100m', memory: '128Mi' } } },
+      ],
+    });
+    expect(pod.volumes).toEqual([
+      { name: 'backups', persistentVolumeClaim: { claimName: 'backups', readOnly: false } },
+    ]);
     expect(pod.containers[0].volumeMounts).toEqual([{ name: 'backups', mountPath: '/backups' }]);
   }
 });
@@ -284,13 +406,21 @@ const shop = { name: 'shop', credentialsSecretName: 'shop' };
 test('an application gets its environment, with the password from its Secret', () => {
   const chart = Testing.chart();
   const props = { replicas: 3, storage: Size.gibibytes(10), credentialsSecretName: 'db-credentials' };
-  const db = new StatefulDatabase(chart, 'db', { ...props, engine: Engine.postgresql({ version: '17', databases: [shop, { ...shop, name: 'stock', user: 'shop' }] }) });
+  const db = new StatefulDatabase(chart, 'db', {
+    ...props,
+    engine: Engine.postgresql({ version: '17', databases: [shop, { ...shop, name: 'stock', user: 'shop' }] }),
+  });
   new kplus.Pod(chart, 'app', { containers: [{ image: 'app', envVariables: db.clientEnvironment('stock') }] });
   expect(Testing.synth(chart).find(({ kind }) => kind === 'Pod').spec.containers[0].env).toEqual([
-    { name: 'PGHOST', value: 'db-read-write' }, { name: 'PGPORT', value: '5432' }, { name: 'PGDATABASE', value: 'stock' }, { name: 'PGUSER', value: 'shop' },
+    { name: 'PGHOST', value: 'db-read-write' },
+    { name: 'PGPORT', value: '5432' },
+    { name: 'PGDATABASE', value: 'stock' },
+    { name: 'PGUSER', value: 'shop' },
     { name: 'PGPASSWORD', valueFrom: { secretKeyRef: { name: 'shop', key: 'password' } } },
   ]);
-  expect(() => db.clientEnvironment('other')).toThrow("the engine declares no database 'other': the application would have nothing to connect to. Write one of shop, stock, or add it to the databases of the engine.");
+  expect(() => db.clientEnvironment('other')).toThrow(
+    "the engine declares no database 'other': the application would have nothing to connect to. Write one of shop, stock, or add it to the databases of the engine.",
+  );
 });
 
 test.each([
@@ -305,60 +435,104 @@ test.each([
 
 test('`*` in synchronous_standby_names is replaced with the names of all possible standbys of this database', () => {
   const parameters = { synchronous_standby_names: 'ANY 1 (*)', max_wal_senders: '3' };
-  expect(podOf(database({ version: '17', parameters })).containers[0].args).toContain('synchronous_standby_names=ANY 1 ("db-1", "db-2", "db-3")');
+  expect(podOf(database({ version: '17', parameters })).containers[0].args).toContain(
+    'synchronous_standby_names=ANY 1 ("db-1", "db-2", "db-3")',
+  );
 });
 
-test.each([['POSTGRES_DB', 'shop'], ['POSTGRES_USER', 'me'], ['POSTGRES_INITDB_ARGS', '--locale=C']])('the variable %s gets a warning, because the synthesized command does not read it', (name, value) => {
+test.each([
+  ['POSTGRES_DB', 'shop'],
+  ['POSTGRES_USER', 'me'],
+  ['POSTGRES_INITDB_ARGS', '--locale=C'],
+])('the variable %s gets a warning, because the synthesized command does not read it', (name, value) => {
   const app = Testing.app();
   const db = new StatefulDatabase(new Chart(app, 'chart'), 'db', {
-    engine: Engine.postgresql({ version: '17' }), replicas: 1, storage: Size.gibibytes(10), credentialsSecretName: 'db-credentials',
+    engine: Engine.postgresql({ version: '17' }),
+    replicas: 1,
+    storage: Size.gibibytes(10),
+    credentialsSecretName: 'db-credentials',
   });
   db.workload.containers[0].env.addVariable(name, kplus.EnvValue.fromValue(value));
-  expect(warningsOf(() => app.synth())).toMatch(`the server is given the variable ${name}: only the entry point of the image reads it`);
+  expect(warningsOf(() => app.synth())).toMatch(
+    `the server is given the variable ${name}: only the entry point of the image reads it`,
+  );
 });
 
 test('only one Service has a port called metrics, so that each server is scraped once', () => {
-  const named = database({ version: '17' }, { metrics: true }).filter(({ kind, spec }) => kind === 'Service' && spec.ports.some((port: any) => port.name === 'metrics'));
+  const named = database({ version: '17' }, { metrics: true }).filter(
+    ({ kind, spec }) => kind === 'Service' && spec.ports.some((port: any) => port.name === 'metrics'),
+  );
   expect(named.map(({ metadata }) => metadata.name)).toEqual(['db-metrics']);
 });
 
-test.each([['17-alpine', 70], ['17-trixie', 999]])('the image %s runs as user %i', (version, user) => {
-  expect(podOf(database({ version })).securityContext).toMatchObject({ runAsUser: user, runAsGroup: user, fsGroup: user });
+test.each([
+  ['17-alpine', 70],
+  ['17-trixie', 999],
+])('the image %s runs as user %i', (version, user) => {
+  expect(podOf(database({ version })).securityContext).toMatchObject({
+    runAsUser: user,
+    runAsGroup: user,
+    fsGroup: user,
+  });
 });
 
 test('an Alpine image gets a warning if neither the version nor the user matches it', () => {
   const image = 'registry.example.com/postgres:17-alpine';
-  expect(warningsOf(() => database({ version: '17' }, { image }))).toMatch("the servers run as user 999, and the image is 'registry.example.com/postgres:17-alpine'");
+  expect(warningsOf(() => database({ version: '17' }, { image }))).toMatch(
+    "the servers run as user 999, and the image is 'registry.example.com/postgres:17-alpine'",
+  );
   expect(podOf(database({ version: '17-alpine' }, { image })).securityContext.runAsUser).toBe(70);
-  expect(podOf(database({ version: '17' }, { image, securityContext: { user: 70 } })).securityContext.runAsUser).toBe(70);
+  expect(podOf(database({ version: '17' }, { image, securityContext: { user: 70 } })).securityContext.runAsUser).toBe(
+    70,
+  );
 });
 
-test.each([['200Mi', '32MB'], ['5Gi', '512MB'], ['100Gi', undefined]])('the maximum size of the write-ahead log fits a claim of %s', (size, expected) => {
-  const storage = size.endsWith('Gi') ? Size.gibibytes(Number.parseInt(size, 10)) : Size.mebibytes(Number.parseInt(size, 10));
+test.each([
+  ['200Mi', '32MB'],
+  ['5Gi', '512MB'],
+  ['100Gi', undefined],
+])('the maximum size of the write-ahead log fits a claim of %s', (size, expected) => {
+  const storage = size.endsWith('Gi')
+    ? Size.gibibytes(Number.parseInt(size, 10))
+    : Size.mebibytes(Number.parseInt(size, 10));
   const { data } = database({ version: '17' }, { storage }).find(({ kind }) => kind === 'ConfigMap');
   expect(/max_wal_size = (.*)/.exec(data['sizes.conf'])?.[1]).toBe(expected);
 });
 
 test.each([undefined, { image: 'patroni' }])('a larger claim restarts no server, with failover %j', (failover) => {
-  const [small, large] = [5, 50].map(size => podOf(database({ version: '17', failover }, { storage: Size.gibibytes(size) })));
+  const [small, large] = [5, 50].map((size) =>
+    podOf(database({ version: '17', failover }, { storage: Size.gibibytes(size) })),
+  );
   expect(large).toEqual(small);
 });
 
 test('a standalone server has half the lines, and the claims and Services of the others', () => {
-  const [small, other] = [true, false].map(standalone => database({ version: '17', standalone }, { replicas: 1 }));
-  const lasting = (objects: any[]) => objects.map(({ kind, metadata, spec }) => kind === 'Service' ? spec : [metadata.name, spec?.selector, spec?.volumeClaimTemplates]);
+  const [small, other] = [true, false].map((standalone) => database({ version: '17', standalone }, { replicas: 1 }));
+  const lasting = (objects: any[]) =>
+    objects.map(({ kind, metadata, spec }) =>
+      kind === 'Service' ? spec : [metadata.name, spec?.selector, spec?.volumeClaimTemplates],
+    );
   const lines = (objects: any[]) => Yaml.stringify(...objects).split('\n').length;
   expect(lines(small)).toBeLessThan(lines(other) / 2);
   expect(lasting(small)).toEqual(lasting(other));
   expect(() => database({ version: '17', standalone: true })).toThrow('PostgreSQL is standalone, and has 3 replicas');
-  expect(() => database({ version: '17', standalone: true, failover: { image: 'patroni' } }, { replicas: 1 })).toThrow('and has failover');
+  expect(() => database({ version: '17', standalone: true, failover: { image: 'patroni' } }, { replicas: 1 })).toThrow(
+    'and has failover',
+  );
 });
 
-test.each([['backups', ['backups'], 'backups'], ['log', ['backups', 'log'], 'archive']])(
-  'with the archive in the claim %s, the pod of the backup has each claim once', (name, claims, volume) => {
-    const [claim, archive] = ['backups', name].map((each) => kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', each));
-    const objects = database({ version: '17', archive }, { backup: { schedule: Cron.daily(), claim } });
-    const { volumes, containers } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec;
-    expect(volumes.flatMap(({ persistentVolumeClaim }: any) => persistentVolumeClaim?.claimName ?? [])).toEqual(claims);
-    expect(containers[0].volumeMounts).toEqual([{ mountPath: '/backups', name: 'backups' }, { mountPath: '/archive', name: volume }]);
-  });
+test.each([
+  ['backups', ['backups'], 'backups'],
+  ['log', ['backups', 'log'], 'archive'],
+])('with the archive in the claim %s, the pod of the backup has each claim once', (name, claims, volume) => {
+  const [claim, archive] = ['backups', name].map((each) =>
+    kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'claim', each),
+  );
+  const objects = database({ version: '17', archive }, { backup: { schedule: Cron.daily(), claim } });
+  const { volumes, containers } = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec;
+  expect(volumes.flatMap(({ persistentVolumeClaim }: any) => persistentVolumeClaim?.claimName ?? [])).toEqual(claims);
+  expect(containers[0].volumeMounts).toEqual([
+    { mountPath: '/backups', name: 'backups' },
+    { mountPath: '/archive', name: volume },
+  ]);
+});

@@ -5,7 +5,8 @@ export const POSTGRESQL: Target = {
   name: 'postgresql',
   server: 'PostgreSQL 17.12',
   versions: ['17'],
-  engine: ({ Engine, version }) => Engine.postgresql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) =>
+    Engine.postgresql({ version, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
   imageOf: postgresqlImage,
   fromRelease1: 'update',
   service: 'read-write',

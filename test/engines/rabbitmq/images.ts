@@ -14,10 +14,11 @@ const image = (programs: string, own: Partial<Image>): Image => ({
 
 const IMAGES: { readonly [name: string]: () => Image } = {
   'rabbitmq:4.0': () => image('/usr/lib/rabbitmq/bin', { system: installed('trixie') }),
-  'rabbitmq:4.2': () => image('/opt/rabbitmq/lib/rabbitmq/sbin:/opt/rabbitmq/bin', {
-    packages: ['curl', 'python3'],
-    folders: { '/opt/rabbitmq': join(installed('rabbitmq-4.2'), 'programs') },
-  }),
+  'rabbitmq:4.2': () =>
+    image('/opt/rabbitmq/lib/rabbitmq/sbin:/opt/rabbitmq/bin', {
+      packages: ['curl', 'python3'],
+      folders: { '/opt/rabbitmq': join(installed('rabbitmq-4.2'), 'programs') },
+    }),
   'rabbitmq:4.3': () => image('/usr/lib/rabbitmq/bin', { system: installed('rabbitmq') }),
 };
 

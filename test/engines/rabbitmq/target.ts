@@ -19,5 +19,5 @@ export const RABBITMQ: Target = {
   secretKeys: ['password', 'erlang-cookie'],
   isQueue: true,
   guardsWithoutTls: true,
-  afterUpgrade: database => database.ask(PODS[0], snippet('reference/engines/rabbitmq', 'rabbitmqctl enable')),
+  afterUpgrade: (database) => database.ask(PODS[0], snippet('reference/engines/rabbitmq', 'rabbitmqctl enable')),
 };

@@ -20,31 +20,50 @@ interface Product {
   readonly hasDataStreams: boolean;
 }
 
-const [FIRST, RENEWED] = withRenewal('DNS:*.search-headless, DNS:search-client, DNS:*.again-headless, DNS:again-client');
+const [FIRST, RENEWED] = withRenewal(
+  'DNS:*.search-headless, DNS:search-client, DNS:*.again-headless, DNS:again-client',
+);
 const PASSWORD = 'a "pass\\word" of $HOME';
 
 /** Defines the tests of backups, certificates, zones and the exporter. */
 export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: Product): void {
-  const synthesize = (props: Partial<StatefulDatabaseProps>): any[] => synthesized({
-    name: 'search', engine, replicas: 2, credentialsSecretName: 'search', tlsSecretName: 'certificate', resources: { memory: { limit: Size.gibibytes(1) } }, ...props,
-  });
+  const synthesize = (props: Partial<StatefulDatabaseProps>): any[] =>
+    synthesized({
+      name: 'search',
+      engine,
+      replicas: 2,
+      credentialsSecretName: 'search',
+      tlsSecretName: 'certificate',
+      resources: { memory: { limit: Size.gibibytes(1) } },
+      ...props,
+    });
   let cluster: Cluster;
   let objects: any[];
   let objectStore: ObjectStore;
-  const request = (pod: string, method: string, path: string, body?: object) => ask(cluster, pod,
-    `curl -ks --fail-with-body -u "${login}" -H 'Content-Type: application/json' -X ${method} ${body ? `-d '${JSON.stringify(body)}'` : ''} 'https://localhost:9200/${path}'`);
+  const request = (pod: string, method: string, path: string, body?: object) =>
+    ask(
+      cluster,
+      pod,
+      `curl -ks --fail-with-body -u "${login}" -H 'Content-Type: application/json' -X ${method} ${body ? `-d '${JSON.stringify(body)}'` : ''} 'https://localhost:9200/${path}'`,
+    );
 
   beforeAll(async () => {
     cluster = new Cluster({ imageOf, secrets: { search: { password: PASSWORD }, certificate: FIRST } });
     objectStore = startObjectStore(cluster);
-    objects = inOwnZones(synthesize({ metrics: true, zones: Zones.fromPodLabel(), backup: { ...backedUp().backup!, objectStore } }));
+    objects = inOwnZones(
+      synthesize({ metrics: true, zones: Zones.fromPodLabel(), backup: { ...backedUp().backup!, objectStore } }),
+    );
     await deploy(cluster, objects);
   });
   afterAll(() => cluster.end());
 
   test('servers know their zones, and place copies by them', async () => {
-    expect(await request('search-0', 'GET', '_cat/nodeattrs?h=node,attr,value&s=node')).toMatch(/search-0 +zone +zone-of-search-0.*search-1 +zone +zone-of-search-1/s);
-    expect(await request('search-0', 'GET', '_nodes/_local/settings?flat_settings')).toMatch(/"cluster.routing.allocation.awareness.attributes":\[?"zone"/);
+    expect(await request('search-0', 'GET', '_cat/nodeattrs?h=node,attr,value&s=node')).toMatch(
+      /search-0 +zone +zone-of-search-0.*search-1 +zone +zone-of-search-1/s,
+    );
+    expect(await request('search-0', 'GET', '_nodes/_local/settings?flat_settings')).toMatch(
+      /"cluster.routing.allocation.awareness.attributes":\[?"zone"/,
+    );
   });
 
   test('a cluster without indices writes no backup', async () => {
@@ -55,33 +74,51 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
   test('the exporter has its metrics, and can read no document', async () => {
     await request('search-0', 'PUT', 'secrets/_doc/1', { card: 4711 });
     for (const pod of ['search-0', 'search-1']) {
-      await ask(cluster, pod, `${metrics(9114)} > /tmp/metrics && grep '^elasticsearch_cluster_health_number_of_nodes.* 2$' /tmp/metrics && grep ^elasticsearch_jvm_memory_used_bytes /tmp/metrics`);
+      await ask(
+        cluster,
+        pod,
+        `${metrics(9114)} > /tmp/metrics && grep '^elasticsearch_cluster_health_number_of_nodes.* 2$' /tmp/metrics && grep ^elasticsearch_jvm_memory_used_bytes /tmp/metrics`,
+      );
     }
-    const read = 'curl -ks -o /dev/null -w "%{http_code}" -u "$ES_USERNAME:$ES_PASSWORD" https://localhost:9200/secrets/_doc/1';
+    const read =
+      'curl -ks -o /dev/null -w "%{http_code}" -u "$ES_USERNAME:$ES_PASSWORD" https://localhost:9200/secrets/_doc/1';
     expect((await cluster.exec('search-0', 'metrics', ['sh', '-c', read])).stdout).toBe('403');
   });
 
   test('servers take a renewed certificate without a restart', async () => {
     await renew(cluster, RENEWED, ['search-0', 'search-1'], [9200, 9300]);
-    expect(['search-0', 'search-1'].map(pod => cluster.pod(pod).restarts)).toEqual([0, 0]);
+    expect(['search-0', 'search-1'].map((pod) => cluster.pod(pod).restarts)).toEqual([0, 0]);
   });
 
   test('a server that starts is not ready before it has its copies', async () => {
-    const limit = (value: string | null) => request('search-0', 'PUT', '_cluster/settings', { persistent: { 'indices.recovery.max_bytes_per_sec': value } });
-    await ask(cluster, 'search-0', 'printf \'{"text":"%s"}\' "$(head -c 300000 /dev/urandom | base64 -w 0)" > /tmp/large');
+    const limit = (value: string | null) =>
+      request('search-0', 'PUT', '_cluster/settings', { persistent: { 'indices.recovery.max_bytes_per_sec': value } });
+    await ask(
+      cluster,
+      'search-0',
+      'printf \'{"text":"%s"}\' "$(head -c 300000 /dev/urandom | base64 -w 0)" > /tmp/large',
+    );
     await request('search-0', 'PUT', 'large', { mappings: { enabled: false } });
-    await ask(cluster, 'search-0', `curl -ksf -u "${login}" -H 'Content-Type: application/json' -d @/tmp/large https://localhost:9200/large/_doc`);
+    await ask(
+      cluster,
+      'search-0',
+      `curl -ksf -u "${login}" -H 'Content-Type: application/json' -d @/tmp/large https://localhost:9200/large/_doc`,
+    );
     await request('search-0', 'POST', 'large/_flush');
     await limit('8kb');
     // The third copy can only go to a third server.
     await request('search-0', 'PUT', 'large/_settings', { number_of_replicas: 2 });
     const set = objects.find(({ kind }) => kind === 'StatefulSet');
     cluster.apply([{ ...set, spec: { ...set.spec, replicas: 3 } }]);
-    const isCopying = async () => /INITIALIZING +search-2/.test(await request('search-0', 'GET', '_cat/shards/large?h=state,node'));
+    const isCopying = async () =>
+      /INITIALIZING +search-2/.test(await request('search-0', 'GET', '_cat/shards/large?h=state,node'));
     await cluster.until('the new server copies the index', isCopying);
     await ask(cluster, 'search-2', `curl -ksf -u "${login}" https://localhost:9200/_cluster/health`);
     const [{ name, readinessProbe }] = set.spec.template.spec.containers;
-    expect([(await cluster.exec('search-2', name, readinessProbe.exec.command)).status, await isCopying()]).toEqual([1, true]);
+    expect([(await cluster.exec('search-2', name, readinessProbe.exec.command)).status, await isCopying()]).toEqual([
+      1,
+      true,
+    ]);
     await limit(null);
     await cluster.settled('search');
   });
@@ -102,8 +139,15 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
     const [file] = backupsIn(cluster);
 
     const restoring = (name: string, from = file) =>
-      synthesize({ name, replicas: 1, restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined } });
-    writeFileSync(join(cluster.claim('backups'), 'cut.tar'), readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480));
+      synthesize({
+        name,
+        replicas: 1,
+        restore: { claim: backupClaim(), file: from, objectStore: from === file ? objectStore : undefined },
+      });
+    writeFileSync(
+      join(cluster.claim('backups'), 'cut.tar'),
+      readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
+    );
     expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is damaged/s);
     expect(await runTask(cluster, restoring('search'), 'restore')).toMatch(/^1: .*search has data/s);
     await stop(cluster, objects);
@@ -111,13 +155,20 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
 
     const again = restoring('again');
     await deploy(cluster, again);
-    expect(await runTask(cluster, again, 'restore')).toBe(`0: Waiting for again-client.\nRestoring ${file}.\nRestored ${file}.`);
+    expect(await runTask(cluster, again, 'restore')).toBe(
+      `0: Waiting for again-client.\nRestoring ${file}.\nRestored ${file}.`,
+    );
     const get = async (path: string) => JSON.parse(await request('again-0', 'GET', path));
     expect(await get('shop/_count')).toMatchObject({ count: 9 });
     if (hasDataStreams) expect(await get('events/_count')).toMatchObject({ count: 1 });
-    expect({ ...await get('_ingest/pipeline/tidy'), ...await get('_template/old%25') }).toMatchObject({ 'tidy': { description: 'a ": b' }, 'old%': { index_patterns: ['old-*'] } });
+    expect({ ...(await get('_ingest/pipeline/tidy')), ...(await get('_template/old%25')) }).toMatchObject({
+      'tidy': { description: 'a ": b' },
+      'old%': { index_patterns: ['old-*'] },
+    });
     await request('again-0', 'PUT', 'shop-2');
-    expect(await get('shop-2/_mapping')).toMatchObject({ 'shop-2': { mappings: { properties: { size: { type: 'short' } } } } });
+    expect(await get('shop-2/_mapping')).toMatchObject({
+      'shop-2': { mappings: { properties: { size: { type: 'short' } } } },
+    });
     expect(await runTask(cluster, again, 'restore')).toMatch(/^0: .*is restored already/s);
 
     // As after a Job that was interrupted.

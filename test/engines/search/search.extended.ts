@@ -15,13 +15,35 @@ const REFUSED = '{"status":401}401';
  * `others` has the list of shards, the plan for an unassigned one, and the exit code of curl for the Service of the clients.
  */
 function probes(engine: DatabaseEngine, answers: readonly string[], others: object = {}): number {
-  const objects = synthesized({ name: 'db', engine, replicas: 3, credentialsSecretName: 'passwords', tlsSecretName: 'certificate' });
+  const objects = synthesized({
+    name: 'db',
+    engine,
+    replicas: 3,
+    credentialsSecretName: 'passwords',
+    tlsSecretName: 'certificate',
+  });
   const [{ readinessProbe }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
   const folder = mkdtempSync(join(tmpdir(), 'search-'));
   try {
-    writeFileSync(join(folder, 'curl'), '#!/bin/sh\ncase $* in *_cat/shards*) printf "$SHARDS" ;; *explain*) printf %s "$PLANNED" ;; *db-client*) exit "$SERVICE" ;; *) printf %s "$ANSWER" ;; esac\n', { mode: 0o755 });
-    const [program, ...args] = readinessProbe.exec.command.map((word: string) => word.replaceAll('/tmp/', `${folder}/`));
-    const isReady = (ANSWER: string) => spawnSync(program, args, { env: { PATH: `${folder}:${process.env.PATH}`, POD_NAME: 'db-0', ANSWER, SHARDS: '200', SERVICE: '0', ...others } }).status === 0;
+    writeFileSync(
+      join(folder, 'curl'),
+      '#!/bin/sh\ncase $* in *_cat/shards*) printf "$SHARDS" ;; *explain*) printf %s "$PLANNED" ;; *db-client*) exit "$SERVICE" ;; *) printf %s "$ANSWER" ;; esac\n',
+      { mode: 0o755 },
+    );
+    const [program, ...args] = readinessProbe.exec.command.map((word: string) =>
+      word.replaceAll('/tmp/', `${folder}/`),
+    );
+    const isReady = (ANSWER: string) =>
+      spawnSync(program, args, {
+        env: {
+          PATH: `${folder}:${process.env.PATH}`,
+          POD_NAME: 'db-0',
+          ANSWER,
+          SHARDS: '200',
+          SERVICE: '0',
+          ...others,
+        },
+      }).status === 0;
     let count = 1;
     while (count < NEVER && !isReady(answers[count - 1] ?? answers.at(-1)!)) count++;
     return count;
@@ -52,18 +74,37 @@ test.each([
   expect(probes(Engine.opensearch({ version: '3.4.0' }), [HEALTHY], { SHARDS, SERVICE })).toBe(count);
 });
 
-test.each([['yes', NEVER], ['throttled', NEVER], ['no', 1]])('a server that has started waits for an unassigned copy only if it can be placed: %s', (answer, count) => {
-  expect(probes(Engine.opensearch({ version: '3.4.0' }), [HEALTHY], { PLANNED: `{"can_allocate":"${answer}"}200` })).toBe(count);
+test.each([
+  ['yes', NEVER],
+  ['throttled', NEVER],
+  ['no', 1],
+])('a server that has started waits for an unassigned copy only if it can be placed: %s', (answer, count) => {
+  expect(
+    probes(Engine.opensearch({ version: '3.4.0' }), [HEALTHY], { PLANNED: `{"can_allocate":"${answer}"}200` }),
+  ).toBe(count);
 });
 
 test('the probe gives curl the password as input, not as an argument', () => {
-  const objects = synthesized({ name: 'db', engine: Engine.elasticsearch({ version: '9.2.3' }), replicas: 3, credentialsSecretName: 'passwords', tlsSecretName: 'certificate' });
+  const objects = synthesized({
+    name: 'db',
+    engine: Engine.elasticsearch({ version: '9.2.3' }),
+    replicas: 3,
+    credentialsSecretName: 'passwords',
+    tlsSecretName: 'certificate',
+  });
   const [{ readinessProbe }] = objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec.containers;
   const folder = mkdtempSync(join(tmpdir(), 'search-'));
   writeFileSync(join(folder, 'curl'), '#!/bin/sh\necho "$*" >&2; cat >&2\n', { mode: 0o755 });
   const [program, ...args] = readinessProbe.exec.command.map((word: string) => word.replaceAll('/tmp/', `${folder}/`));
   const password = `it's "secret" \\n${'x'.repeat(80)}`;
-  const { stderr } = spawnSync(program, args, { env: { PATH: `${folder}:${process.env.PATH}`, ELASTIC_PASSWORD: password }, encoding: 'utf8' });
+  const { stderr } = spawnSync(program, args, {
+    env: { PATH: `${folder}:${process.env.PATH}`, ELASTIC_PASSWORD: password },
+    encoding: 'utf8',
+  });
   rmSync(folder, { recursive: true });
-  expect(stderr.split('\n')).toEqual([expect.not.stringContaining('secret'), `Authorization: Basic ${Buffer.from(`elastic:${password}`).toString('base64')}`, '']);
+  expect(stderr.split('\n')).toEqual([
+    expect.not.stringContaining('secret'),
+    `Authorization: Basic ${Buffer.from(`elastic:${password}`).toString('base64')}`,
+    '',
+  ]);
 });

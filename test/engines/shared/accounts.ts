@@ -8,7 +8,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ApiObject, Chart, Size, Testing, Yaml } from 'cdk8s';
 import { Descriptor, engineOf } from './descriptor';
-import { Access, Credentials, DatabaseRole, LogicalDatabaseOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import {
+  Access,
+  Credentials,
+  DatabaseRole,
+  LogicalDatabaseOptions,
+  StatefulDatabase,
+  StatefulDatabaseProps,
+} from '../../../src';
 import { CURL_IMAGE } from '../../../src/constructs/engines/shared/curl-image';
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
@@ -62,7 +69,11 @@ export class AccountsTrial {
 
   /** Applies the program with these changes. */
   public apply(changes: Program = {}): void {
-    this.cluster.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'List', items: this.synthesize(changes) });
+    this.cluster.kubectl(['apply', '--filename=-'], {
+      apiVersion: 'v1',
+      kind: 'List',
+      items: this.synthesize(changes),
+    });
   }
 
   public synthesize(changes: Program = {}): any[] {
@@ -70,52 +81,97 @@ export class AccountsTrial {
     const { descriptor, options, props, client } = this.subject;
     const chart = new Chart(Testing.app(), 'chart', { namespace: this.cluster.namespace });
     const engine = engineOf(descriptor, { ...options, ...this.program.options });
-    const servers = new StatefulDatabase(chart, SET, { engine, replicas: 3, storage: Size.gibibytes(1), credentials: Credentials.generated(), ...props });
+    const servers = new StatefulDatabase(chart, SET, {
+      engine,
+      replicas: 3,
+      storage: Size.gibibytes(1),
+      credentials: Credentials.generated(),
+      ...props,
+    });
     const { image } = servers.workload.containers[0];
     const shell = (work: string) => ['sh', '-c', `trap 'exit 0' TERM\n${work}`.replaceAll('$', '$$$$')];
     const application = (name: string, role: DatabaseRole, work: string) => {
       const containers = [{ name: 'application', image, command: shell(work) }];
-      const spec = { selector: { matchLabels: { app: name } }, template: { metadata: { labels: { app: name } }, spec: { containers } } };
-      const deployment = new ApiObject(chart, name, { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec });
+      const spec = {
+        selector: { matchLabels: { app: name } },
+        template: { metadata: { labels: { app: name } }, spec: { containers } },
+      };
+      const deployment = new ApiObject(chart, name, {
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata: { name },
+        spec,
+      });
       role.connect(deployment);
       return deployment;
     };
     const shop = servers.addDatabase('shop', this.program.shop);
-    const writer = application('writer', shop.owner, `[ "$(${client.count})" -gt 0 ] || echo failed: not migrated
-      while true; do if out=$({ ${client.write}; } 2>&1); then echo written; else echo "failed: $out"; fi; sleep 0.3; done`);
+    const writer = application(
+      'writer',
+      shop.owner,
+      `[ "$(${client.count})" -gt 0 ] || echo failed: not migrated
+      while true; do if out=$({ ${client.write}; } 2>&1); then echo written; else echo "failed: $out"; fi; sleep 0.3; done`,
+    );
     shop.addMigration({ image, command: shell(`${client.create} && { ${client.write}; }`), before: [writer] });
-    for (const [name, role] of Object.entries(this.program.more?.(servers) ?? {})) application(name, role, 'sleep 3600 & wait');
+    for (const [name, role] of Object.entries(this.program.more?.(servers) ?? {}))
+      application(name, role, 'sleep 3600 & wait');
     this.noteWriters();
     this.cluster.load(image, CURL_IMAGE);
-    return this.objects = Testing.synth(chart);
+    return (this.objects = Testing.synth(chart));
   }
 
   /** Waits as a user does: for the rollout of each Deployment. */
   public async inForce(): Promise<void> {
-    for (const { metadata: { name } } of this.objects.filter(({ kind }) => kind === 'Deployment')) {
+    for (const {
+      metadata: { name },
+    } of this.objects.filter(({ kind }) => kind === 'Deployment')) {
       await this.cluster.until(`${name} is rolled out`, () =>
-        this.cluster.type(`kubectl rollout status deployment/${name} --timeout=10s`).then(() => true, () => false));
+        this.cluster.type(`kubectl rollout status deployment/${name} --timeout=10s`).then(
+          () => true,
+          () => false,
+        ),
+      );
     }
-    await this.cluster.until('the old pods have ended', () => [...this.cluster.pods.values()].every(({ stopping }) => !stopping));
+    await this.cluster.until('the old pods have ended', () =>
+      [...this.cluster.pods.values()].every(({ stopping }) => !stopping),
+    );
     const before = this.lines('written').length;
     await this.cluster.until('the client writes', () => this.lines('written').length > before + 2);
   }
 
   /** Runs a command in the pod of an application, or with other variables. */
-  public run(application: string, command: string, variables: { readonly [name: string]: string } = {}): Promise<Result> {
-    const pod = [...this.cluster.pods.values()].find(({ metadata, stopping }) => metadata.labels.app === application && !stopping)!;
-    return this.cluster.exec(pod.name, 'application', ['env', ...Object.entries(variables).map(each => each.join('=')), 'sh', '-c', command]);
+  public run(
+    application: string,
+    command: string,
+    variables: { readonly [name: string]: string } = {},
+  ): Promise<Result> {
+    const pod = [...this.cluster.pods.values()].find(
+      ({ metadata, stopping }) => metadata.labels.app === application && !stopping,
+    )!;
+    return this.cluster.exec(pod.name, 'application', [
+      'env',
+      ...Object.entries(variables).map((each) => each.join('=')),
+      'sh',
+      '-c',
+      command,
+    ]);
   }
 
   public secret(name: string): { [key: string]: string } {
-    const { data = {} } = JSON.parse(this.cluster.kubectl(['get', 'secret', name, '--ignore-not-found', '--output=json']) || '{}');
-    return Object.fromEntries(Object.entries<string>(data).map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]));
+    const { data = {} } = JSON.parse(
+      this.cluster.kubectl(['get', 'secret', name, '--ignore-not-found', '--output=json']) || '{}',
+    );
+    return Object.fromEntries(
+      Object.entries<string>(data).map(([key, value]) => [key, Buffer.from(value, 'base64').toString()]),
+    );
   }
 
   /** The lines in the logs of all writers so far that begin with this word. */
   public lines(word: 'written' | 'failed'): string[] {
     this.noteWriters();
-    return [...this.writers].flatMap(pod => pod.log('application').split('\n')).filter(line => line.startsWith(word));
+    return [...this.writers]
+      .flatMap((pod) => pod.log('application').split('\n'))
+      .filter((line) => line.startsWith(word));
   }
 
   public get servers(): Pod[] {
@@ -130,7 +186,10 @@ export class AccountsTrial {
   /** Deletes all objects of the program and the workloads of earlier ones, as pruning does. */
   public async prune(): Promise<void> {
     const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: this.objects });
-    await this.cluster.type('kubectl delete --filename=- --cascade=foreground && kubectl delete deployments,jobs --all', list);
+    await this.cluster.type(
+      'kubectl delete --filename=- --cascade=foreground && kubectl delete deployments,jobs --all',
+      list,
+    );
     await this.cluster.until('all pods are gone', () => this.cluster.pods.size === 0);
   }
 
@@ -142,11 +201,15 @@ export class AccountsTrial {
 export function testAccounts(subject: AccountsSubject): void {
   const { client, extension, imageOf } = subject;
   const trial = new AccountsTrial(subject);
-  const works = async (application: string, command: string, variables = {}) => (await trial.run(application, command, variables)).status === 0;
-  const expectUndisturbed = () => expect({ failed: trial.lines('failed'), runs: trial.runs }).toEqual({ failed: [], runs: firstRuns });
+  const works = async (application: string, command: string, variables = {}) =>
+    (await trial.run(application, command, variables)).status === 0;
+  const expectUndisturbed = () =>
+    expect({ failed: trial.lines('failed'), runs: trial.runs }).toEqual({ failed: [], runs: firstRuns });
   let firstRuns: string[];
 
-  beforeAll(() => { trial.cluster = new Cluster({ imageOf }); });
+  beforeAll(() => {
+    trial.cluster = new Cluster({ imageOf });
+  });
   afterAll(() => trial.cluster.end());
 
   test('one apply without a Secret gives the application its migrated database', async () => {
@@ -154,7 +217,11 @@ export function testAccounts(subject: AccountsSubject): void {
     await trial.cluster.settled(SET);
     await trial.inForce();
     firstRuns = trial.runs;
-    expect(trial.secret(`${SET}-login-shop`)).toEqual({ 'username': 'shop', 'password': expect.stringMatching(/^\w{32}$/), 'password-urlencoded': expect.any(String) });
+    expect(trial.secret(`${SET}-login-shop`)).toEqual({
+      'username': 'shop',
+      'password': expect.stringMatching(/^\w{32}$/),
+      'password-urlencoded': expect.any(String),
+    });
     expectUndisturbed();
   });
 
@@ -162,9 +229,11 @@ export function testAccounts(subject: AccountsSubject): void {
     trial.cluster.setSecret('own', { word: ODD });
     trial.apply({
       shop: { extensions: extension && [extension.name] },
-      more: servers => ({
+      more: (servers) => ({
         stock: servers.addDatabase('stock').owner,
-        reports: servers.database('shop').addReader('reports', { credentials: Credentials.fromSecretName('own', { password: 'word' }) }),
+        reports: servers
+          .database('shop')
+          .addReader('reports', { credentials: Credentials.fromSecretName('own', { password: 'word' }) }),
         clerk: servers.database('shop').addRole('clerk', { access: Access.READ_WRITE }),
       }),
     });
@@ -173,16 +242,21 @@ export function testAccounts(subject: AccountsSubject): void {
     expect(await trial.run('clerk', client.write)).toMatchObject({ status: 0 });
     expect(Number((await trial.run('reports', client.count)).stdout)).toBeGreaterThan(0);
     expect(await works('reports', client.write)).toBe(false);
-    expect(trial.secret(`${SET}-login-reports`)['password-urlencoded']).toBe(encodeURIComponent(ODD).replace("'", '%27'));
+    expect(trial.secret(`${SET}-login-reports`)['password-urlencoded']).toBe(
+      encodeURIComponent(ODD).replace("'", '%27'),
+    );
     if (extension) expect(await trial.run('writer', extension.use)).toMatchObject({ status: 0 });
     expectUndisturbed();
   });
 
   test('a password that changes in its Secret comes into force', async () => {
     trial.cluster.setSecret('own', { word: 'another one' });
-    await trial.cluster.until('applications have the new password', () => trial.secret(`${SET}-login-reports`).password === 'another one');
+    await trial.cluster.until(
+      'applications have the new password',
+      () => trial.secret(`${SET}-login-reports`).password === 'another one',
+    );
     expect(await works('reports', client.count, { [client.password]: 'another one' })).toBe(true);
-    await trial.cluster.until('the old password is refused', async () => !await works('reports', client.count));
+    await trial.cluster.until('the old password is refused', async () => !(await works('reports', client.count)));
     expectUndisturbed();
   });
 
@@ -195,24 +269,34 @@ export function testAccounts(subject: AccountsSubject): void {
     expect(await works('writer', client.count, old)).toBe(true);
     trial.apply({ shop: { ...trial.program.shop, oldestPasswordVersion: 2 } });
     await trial.inForce();
-    await trial.cluster.until('the old login is refused', async () => !await works('writer', client.count, old));
+    await trial.cluster.until('the old login is refused', async () => !(await works('writer', client.count, old)));
     expectUndisturbed();
   });
 
   test('no password is in a log or a process list', async () => {
     const passwords = Object.values(trial.secret(`${SET}-accounts`));
     const pods = [...trial.cluster.pods.values()];
-    const lists = await Promise.all(pods.filter(({ metadata }) => !metadata.labels.app).flatMap(({ name, spec }) =>
-      spec.containers.map((each: any) => trial.cluster.exec(name, each.name, ['sh', '-c', 'cat /proc/[0-9]*/cmdline']))));
-    const texts = [...pods.flatMap(pod => pod.containerNames.map(name => pod.log(name))), ...lists.map(({ stdout }) => stdout)].join();
+    const lists = await Promise.all(
+      pods
+        .filter(({ metadata }) => !metadata.labels.app)
+        .flatMap(({ name, spec }) =>
+          spec.containers.map((each: any) =>
+            trial.cluster.exec(name, each.name, ['sh', '-c', 'cat /proc/[0-9]*/cmdline']),
+          ),
+        ),
+    );
+    const texts = [
+      ...pods.flatMap((pod) => pod.containerNames.map((name) => pod.log(name))),
+      ...lists.map(({ stdout }) => stdout),
+    ].join();
     expect(passwords.length).toBeGreaterThan(4);
     expect(texts).toContain('copy-passwords.sh');
-    expect([...passwords, ODD].filter(password => texts.includes(password))).toEqual([]);
+    expect([...passwords, ODD].filter((password) => texts.includes(password))).toEqual([]);
   });
 
   test('a deleted Secret comes back as it was', async () => {
     for (const names of [[`${SET}-credentials`, `${SET}-login-shop.v2`], [`${SET}-accounts`]]) {
-      const inUse = () => JSON.stringify(names.map(name => ({ ...trial.secret(name), 'login.shop': undefined })));
+      const inUse = () => JSON.stringify(names.map((name) => ({ ...trial.secret(name), 'login.shop': undefined })));
       const before = inUse();
       trial.cluster.kubectl(['delete', 'secret', ...names]);
       await trial.cluster.until(`${names.join(' and ')} are back`, () => inUse() === before);
@@ -242,10 +326,11 @@ export function testUnderArgoCd(subject: AccountsSubject): void {
 
   test('under Argo CD, one sync is enough, and a merge adds a database and rotates a password', async () => {
     const trial = new AccountsTrial(subject);
-    const cluster = trial.cluster = new Cluster({ imageOf });
+    const cluster = (trial.cluster = new Cluster({ imageOf }));
     const folder = mkdtempSync(join(tmpdir(), 'accounts-'));
     const application = new ArgoApplication(cluster, folder);
-    const write = (changes: Program) => writeFileSync(join(folder, 'all.yaml'), Yaml.stringify(...trial.synthesize(changes)));
+    const write = (changes: Program) =>
+      writeFileSync(join(folder, 'all.yaml'), Yaml.stringify(...trial.synthesize(changes)));
     const reader = (servers: StatefulDatabase) => ({ reports: servers.database('shop').addReader('reports') });
     const inForce = async () => {
       await application.synced();
@@ -263,7 +348,7 @@ export function testUnderArgoCd(subject: AccountsSubject): void {
 
       write({
         shop: { ...trial.program.shop, passwordVersion: 2 },
-        more: servers => ({ ...reader(servers), stock: servers.addDatabase('stock').owner }),
+        more: (servers) => ({ ...reader(servers), stock: servers.addDatabase('stock').owner }),
       });
       await application.commit();
       await inForce();

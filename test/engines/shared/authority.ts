@@ -17,12 +17,44 @@ export function issue(...lists: string[]): Files[] {
   const folder = mkdtempSync('/dev/shm/authority-');
   const openssl = (...args: string[]) => execFileSync('openssl', args, { cwd: folder, stdio: 'ignore' });
   const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
-  openssl('req', '-x509', ...key, '-keyout', 'ca.key', '-out', 'ca.crt', '-subj', '/CN=authority', '-days', '2', '-addext', 'keyUsage=critical,keyCertSign');
+  openssl(
+    'req',
+    '-x509',
+    ...key,
+    '-keyout',
+    'ca.key',
+    '-out',
+    'ca.crt',
+    '-subj',
+    '/CN=authority',
+    '-days',
+    '2',
+    '-addext',
+    'keyUsage=critical,keyCertSign',
+  );
   const certificates = lists.map((names): Files => {
     writeFileSync(join(folder, 'names'), `subjectAltName=${names}\n`);
     openssl('req', ...key, '-keyout', 'tls.key', '-out', 'tls.csr', '-subj', '/CN=server');
-    openssl('x509', '-req', '-in', 'tls.csr', '-CA', 'ca.crt', '-CAkey', 'ca.key', '-CAcreateserial', '-out', 'tls.crt', '-days', '2', '-extfile', 'names');
-    return Object.fromEntries(['ca.crt', 'tls.key', 'tls.crt'].map(name => [name, readFileSync(join(folder, name), 'utf8')]));
+    openssl(
+      'x509',
+      '-req',
+      '-in',
+      'tls.csr',
+      '-CA',
+      'ca.crt',
+      '-CAkey',
+      'ca.key',
+      '-CAcreateserial',
+      '-out',
+      'tls.crt',
+      '-days',
+      '2',
+      '-extfile',
+      'names',
+    );
+    return Object.fromEntries(
+      ['ca.crt', 'tls.key', 'tls.crt'].map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
+    );
   });
   rmSync(folder, { recursive: true });
   return certificates;

@@ -20,7 +20,11 @@ interface ShellFinding {
 const IGNORED = [2120];
 
 /** Runs a linter in a folder with these files, and returns the JSON that it prints. */
-function lint<Report>(program: string, args: readonly string[], files: readonly [name: string, text: string][]): Report {
+function lint<Report>(
+  program: string,
+  args: readonly string[],
+  files: readonly [name: string, text: string][],
+): Report {
   const cwd = mkdtempSync(join(tmpdir(), 'scripts-'));
   try {
     for (const [name, text] of files) writeFileSync(join(cwd, name), text);
@@ -38,13 +42,17 @@ const shellcheck = (scripts: readonly string[]): ShellFinding[] =>
 /** The warnings and errors of each script. The scripts begin with a `#!` line. */
 export function checkShell(scripts: readonly string[]): string[][] {
   const findings = shellcheck(scripts).filter(({ code }) => !IGNORED.includes(code));
-  return scripts.map((text, index) => findings.filter(({ file }) => file === String(index))
-    .map(({ line, code, message }) => `SC${code} ${message} In: ${text.split('\n')[line - 1]}`));
+  return scripts.map((text, index) =>
+    findings
+      .filter(({ file }) => file === String(index))
+      .map(({ line, code, message }) => `SC${code} ${message} In: ${text.split('\n')[line - 1]}`),
+  );
 }
 
 /** The rules of Pyflakes, for the oldest Python in an image. */
 export const checkPython = (text: string): string[] =>
-  new Workspace({ 'target-version': 'py38', 'lint': { select: ['E9', 'F'] } }, PositionEncoding.Utf16).check(text)
+  new Workspace({ 'target-version': 'py38', 'lint': { select: ['E9', 'F'] } }, PositionEncoding.Utf16)
+    .check(text)
     .map(({ code, message }: any) => `${code} ${message}`);
 
 /** https://www.mongodb.com/docs/mongodb-shell/reference/methods/ */
@@ -53,13 +61,23 @@ const MONGOSH = { connect: false, db: true, print: false, process: false, quit: 
 const OXLINT = {
   categories: { correctness: 'off' },
   globals: MONGOSH,
-  rules: { 'no-const-assign': 'error', 'no-global-assign': 'error', 'no-undef': 'error', 'no-unreachable': 'error', 'no-unused-vars': 'error' },
+  rules: {
+    'no-const-assign': 'error',
+    'no-global-assign': 'error',
+    'no-undef': 'error',
+    'no-unreachable': 'error',
+    'no-unused-vars': 'error',
+  },
 };
 
 export function checkJavaScript(text: string): string[] {
-  const { diagnostics } = lint<{ diagnostics: { message: string }[] }>(toolProgram('check', 'oxlint'), ['script.cjs'], [
-    ['.oxlintrc.json', JSON.stringify(OXLINT)],
-    ['script.cjs', text],
-  ]);
+  const { diagnostics } = lint<{ diagnostics: { message: string }[] }>(
+    toolProgram('check', 'oxlint'),
+    ['script.cjs'],
+    [
+      ['.oxlintrc.json', JSON.stringify(OXLINT)],
+      ['script.cjs', text],
+    ],
+  );
   return diagnostics.map(({ message }) => message);
 }

@@ -73,5 +73,10 @@ export const engineOf = ({ name, version }: Descriptor, options: object = {}, en
   engines[name]({ version, ...options });
 
 /** The Secrets without which the engine has no passwords. */
-export const secretsOf = ({ needsSecret = true, needsTls }: Descriptor, name = 'passwords'): Partial<StatefulDatabaseProps> =>
-  ({ credentialsSecretName: needsSecret ? name : undefined, tlsSecretName: needsTls ? 'certificate' : undefined });
+export const secretsOf = (
+  { needsSecret = true, needsTls }: Descriptor,
+  name = 'passwords',
+): Partial<StatefulDatabaseProps> => ({
+  credentialsSecretName: needsSecret ? name : undefined,
+  tlsSecretName: needsTls ? 'certificate' : undefined,
+});

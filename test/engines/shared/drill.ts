@@ -3,7 +3,10 @@ import { ObjectStore } from '../../../src';
 import { Cluster, ClusterProps } from '../../nodes/cluster';
 
 /** Runs a check, and then ends what it has used. */
-export async function endedAfter<T extends { end(): Promise<void> }>(used: T, check: (used: T) => Promise<void>): Promise<void> {
+export async function endedAfter<T extends { end(): Promise<void> }>(
+  used: T,
+  check: (used: T) => Promise<void>,
+): Promise<void> {
   try {
     await check(used);
   } finally {
@@ -12,7 +15,8 @@ export async function endedAfter<T extends { end(): Promise<void> }>(used: T, ch
 }
 
 /** Runs a check with a cluster in which nothing is deployed yet. */
-export const withCluster = (props: ClusterProps, check: (cluster: Cluster) => Promise<void>): Promise<void> => endedAfter(new Cluster(props), check);
+export const withCluster = (props: ClusterProps, check: (cluster: Cluster) => Promise<void>): Promise<void> =>
+  endedAfter(new Cluster(props), check);
 
 /** Like `kubectl apply` followed by `kubectl rollout status`. */
 export async function deploy(cluster: Cluster, objects: any[]): Promise<void> {
@@ -22,23 +26,41 @@ export async function deploy(cluster: Cluster, objects: any[]): Promise<void> {
 
 /** Runs a shell command in the container of a server until it succeeds, and returns its output. */
 export const ask = (cluster: Cluster, pod: string, command: string, seconds?: number): Promise<string> =>
-  cluster.untilSucceeds(`${command} succeeds in ${pod}`,
-    () => cluster.exec(pod, cluster.pods.get(pod)?.spec.containers[0].name ?? '', ['sh', '-c', command], 300), seconds);
+  cluster.untilSucceeds(
+    `${command} succeeds in ${pod}`,
+    () => cluster.exec(pod, cluster.pods.get(pod)?.spec.containers[0].name ?? '', ['sh', '-c', command], 300),
+    seconds,
+  );
 
 /** Starts the S3 server of rclone in a pod, and creates the Secret for it. */
 export function startObjectStore(cluster: Cluster): ObjectStore {
-  const command = ['sh', '-c', 'mkdir /tmp/bucket; exec rclone serve s3 --config= --addr=:9000 --auth-key=key,secret /tmp'];
-  cluster.apply([{ kind: 'Pod', metadata: { name: 's3' }, spec: { containers: [{ name: 's3', image: 'rclone/rclone', command }] } }]);
-  cluster.setSecret('store', { TYPE: 's3', PROVIDER: 'Rclone', ENDPOINT: `http://${cluster.pod('s3').address}:9000`, ACCESS_KEY_ID: 'key', SECRET_ACCESS_KEY: 'secret' });
+  const command = [
+    'sh',
+    '-c',
+    'mkdir /tmp/bucket; exec rclone serve s3 --config= --addr=:9000 --auth-key=key,secret /tmp',
+  ];
+  cluster.apply([
+    { kind: 'Pod', metadata: { name: 's3' }, spec: { containers: [{ name: 's3', image: 'rclone/rclone', command }] } },
+  ]);
+  cluster.setSecret('store', {
+    TYPE: 's3',
+    PROVIDER: 'Rclone',
+    ENDPOINT: `http://${cluster.pod('s3').address}:9000`,
+    ACCESS_KEY_ID: 'key',
+    SECRET_ACCESS_KEY: 'secret',
+  });
   return { path: 'bucket/production', secretName: 'store' };
 }
 
 /** The names of the backups in the claim. */
-export const backupsIn = (cluster: Cluster): string[] => readdirSync(cluster.claim('backups')).filter(name => /^\w+-\d{8}T/.test(name));
+export const backupsIn = (cluster: Cluster): string[] =>
+  readdirSync(cluster.claim('backups')).filter((name) => /^\w+-\d{8}T/.test(name));
 
 /** Runs the Job or CronJob of these manifests whose pod has this role. Returns its exit status and all of its output. */
 export async function runTask(cluster: Cluster, objects: any[], role: string): Promise<string> {
-  const { spec } = objects.find(({ kind, metadata }) => kind.endsWith('Job') && metadata.labels['app.kubernetes.io/name'] === role);
+  const { spec } = objects.find(
+    ({ kind, metadata }) => kind.endsWith('Job') && metadata.labels['app.kubernetes.io/name'] === role,
+  );
   const { status, stdout, stderr } = await cluster.run(role, (spec.jobTemplate?.spec ?? spec).template);
   return `${status}: ${stdout}${stderr}`.trim();
 }
@@ -50,9 +72,13 @@ export async function stop(cluster: Cluster, objects: any[]): Promise<void> {
 }
 
 /** The manifests as pods see them in another namespace. */
-export const inNamespace = (namespace: string, objects: any[]): any[] => JSON.parse(JSON.stringify(objects), (_, value) =>
-  value?.valueFrom?.fieldRef?.fieldPath === 'metadata.namespace' ? { name: value.name, value: namespace } : value);
+export const inNamespace = (namespace: string, objects: any[]): any[] =>
+  JSON.parse(JSON.stringify(objects), (_, value) =>
+    value?.valueFrom?.fieldRef?.fieldPath === 'metadata.namespace' ? { name: value.name, value: namespace } : value,
+  );
 
 /** The manifests as pods see them if each is in a zone of its own. */
-export const inOwnZones = (objects: any[]): any[] => JSON.parse(JSON.stringify(objects), (_, value) =>
-  value?.name === 'ZONE' ? { name: 'ZONE', value: 'zone-of-$(POD_NAME)' } : value);
+export const inOwnZones = (objects: any[]): any[] =>
+  JSON.parse(JSON.stringify(objects), (_, value) =>
+    value?.name === 'ZONE' ? { name: 'ZONE', value: 'zone-of-$(POD_NAME)' } : value,
+  );

@@ -18,4 +18,5 @@ export const javaAgent = (): Image => ({
 });
 
 /** A shell command that reads the metrics inside the pod. */
-export const metrics = (port: number): string => `bash -c 'exec 3<> /dev/tcp/127.0.0.1/${port}; printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3; cat <&3'`;
+export const metrics = (port: number): string =>
+  `bash -c 'exec 3<> /dev/tcp/127.0.0.1/${port}; printf "GET /metrics HTTP/1.0\\r\\n\\r\\n" >&3; cat <&3'`;

@@ -23,11 +23,16 @@ const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 /** @throws unless the check, a command of bash, succeeds in every pod */
 export function runOnIpv6(objects: any[], imageOf: (name: string) => Image, check: string): void {
-  const { replicas, template: { spec: pod } } = objects.find(({ kind }) => kind === 'StatefulSet').spec;
+  const {
+    replicas,
+    template: { spec: pod },
+  } = objects.find(({ kind }) => kind === 'StatefulSet').spec;
   const image = imageOf(pod.containers[0].image);
   const layers = layersOf(image).reverse().join(':');
   const ordinals = Array.from({ length: replicas }, (_, ordinal) => ordinal);
-  const hosts = ordinals.map((ordinal) => `fd77::1${ordinal}\tdb-${ordinal}.db-headless.shop.svc db-${ordinal}.db-headless db-${ordinal}\n`).join('');
+  const hosts = ordinals
+    .map((ordinal) => `fd77::1${ordinal}\tdb-${ordinal}.db-headless.shop.svc db-${ordinal}.db-headless db-${ordinal}\n`)
+    .join('');
   const certificates = authority(ordinals.map((ordinal) => `DNS:db-${ordinal}.db-headless`).join());
   const folder = mkdtempSync(join(tmpdir(), 'ipv6-'));
   try {
@@ -39,8 +44,18 @@ export function runOnIpv6(objects: any[], imageOf: (name: string) => Image, chec
       write(join(root, 'container.sh'), containerScript(pod.containers[0], image, ordinal, check));
     }
     const namespaces = ['--net', '--pid', '--mount-proc', '--kill-child'];
-    const { status } = spawnSync('unshare', [...namespaces, 'bash', '-ec', NETWORK, join(__dirname, 'ipv6-pod.sh'), folder, layers]);
-    const logs = ordinals.map((ordinal) => `db-${ordinal}:\n${readFileSync(join(folder, `${ordinal}/log`), 'utf8').slice(-3000)}`);
+    const { status } = spawnSync('unshare', [
+      ...namespaces,
+      'bash',
+      '-ec',
+      NETWORK,
+      join(__dirname, 'ipv6-pod.sh'),
+      folder,
+      layers,
+    ]);
+    const logs = ordinals.map(
+      (ordinal) => `db-${ordinal}:\n${readFileSync(join(folder, `${ordinal}/log`), 'utf8').slice(-3000)}`,
+    );
     if (status !== 0) throw new Error(`not within ${TIMEOUT} seconds: ${check}\n${logs.join('\n')}`);
   } finally {
     rmSync(folder, { recursive: true });
@@ -55,7 +70,8 @@ function write(path: string, text: string): void {
 function writeVolumes(root: string, pod: any, objects: any[], certificates: object): void {
   for (const { name, mountPath, subPath } of pod.containers[0].volumeMounts) {
     const { configMap, secret } = pod.volumes.find((volume: any) => volume.name === name) ?? {};
-    const { data = {} } = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === configMap?.name) ?? {};
+    const { data = {} } =
+      objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === configMap?.name) ?? {};
     const files = secret ? certificates : data;
     const path = join(root, mountPath);
     if (subPath) {
@@ -69,13 +85,24 @@ function writeVolumes(root: string, pod: any, objects: any[], certificates: obje
 }
 
 function containerScript({ command, args = [], env }: any, image: Image, ordinal: number, check: string): string {
-  const fields: Record<string, string> = { 'metadata.name': `db-${ordinal}`, 'metadata.namespace': 'shop', 'status.podIP': `fd77::1${ordinal}` };
-  const variables: Record<string, string> = { PATH: '/usr/local/bin:/usr/sbin:/usr/bin', HOME: '/', ...image.environment };
-  const expand = (text: string): string => text.replace(/\$\((\w+)\)/g, (reference, name) => variables[name] ?? reference);
+  const fields: Record<string, string> = {
+    'metadata.name': `db-${ordinal}`,
+    'metadata.namespace': 'shop',
+    'status.podIP': `fd77::1${ordinal}`,
+  };
+  const variables: Record<string, string> = {
+    PATH: '/usr/local/bin:/usr/sbin:/usr/bin',
+    HOME: '/',
+    ...image.environment,
+  };
+  const expand = (text: string): string =>
+    text.replace(/\$\((\w+)\)/g, (reference, name) => variables[name] ?? reference);
   for (const { name, value = '', valueFrom } of env) {
-    variables[name] = valueFrom ? fields[valueFrom.fieldRef?.fieldPath] ?? SECRET : expand(value);
+    variables[name] = valueFrom ? (fields[valueFrom.fieldRef?.fieldPath] ?? SECRET) : expand(value);
   }
-  const environment = Object.entries(variables).map(([name, value]) => quoted(`${name}=${value}`)).join(' ');
+  const environment = Object.entries(variables)
+    .map(([name, value]) => quoted(`${name}=${value}`))
+    .join(' ');
   return `env -i ${environment} ${[...command, ...args].map(expand).map(quoted).join(' ')} &
     until env -i ${environment} timeout 60 bash -c ${quoted(check)} > /dev/null 2>&1; do sleep 5; done
     touch /tmp/passed

@@ -13,12 +13,20 @@ export interface Sample {
   readonly synthesize: (library?: typeof present) => string;
 }
 
-const isAtLeast = (release: string, since: string): boolean => release.localeCompare(since, 'en', { numeric: true }) >= 0;
+const isAtLeast = (release: string, since: string): boolean =>
+  release.localeCompare(since, 'en', { numeric: true }) >= 0;
 
 /** The samples of an engine that a release has: the default one, and those of its modes. */
 export function samplesOf(descriptor: Descriptor, release: string): Sample[] {
-  const { name, sample: { version = descriptor.version, ...sample } } = descriptor;
-  const modes = Object.entries(descriptor.modes ?? {}).map(([mode, { since, options }]) => ({ suffix: `-${mode}`, since, options }));
+  const {
+    name,
+    sample: { version = descriptor.version, ...sample },
+  } = descriptor;
+  const modes = Object.entries(descriptor.modes ?? {}).map(([mode, { since, options }]) => ({
+    suffix: `-${mode}`,
+    since,
+    options,
+  }));
   return [{ suffix: '', since: descriptor.since, options: {} }, ...modes]
     .filter(({ since }) => since !== undefined && isAtLeast(release, since))
     .map(({ suffix, options }) => ({
@@ -26,7 +34,13 @@ export function samplesOf(descriptor: Descriptor, release: string): Sample[] {
       synthesize: ({ Engine, StatefulDatabase } = present) => {
         const chart = Testing.chart();
         const engine = Engine[name]({ version, ...options });
-        new StatefulDatabase(chart, sample.name, { engine, replicas: 3, storage: Size.gibibytes(1), ...secretsOf(descriptor, sample.name), ...sample });
+        new StatefulDatabase(chart, sample.name, {
+          engine,
+          replicas: 3,
+          storage: Size.gibibytes(1),
+          ...secretsOf(descriptor, sample.name),
+          ...sample,
+        });
         return Yaml.stringify(...Testing.synth(chart));
       },
     }));

@@ -5,17 +5,26 @@ import { pause } from '../../nodes/processes';
 export async function shownAt(cluster: Cluster, pod: string, port: number): Promise<string> {
   const found = cluster.pods.get(pod);
   if (!found) return '';
-  const command = ['sh', '-c', `openssl s_client -connect ${found.address}:${port} < /dev/null 2> /dev/null | openssl x509`];
+  const command = [
+    'sh',
+    '-c',
+    `openssl s_client -connect ${found.address}:${port} < /dev/null 2> /dev/null | openssl x509`,
+  ];
   return (await cluster.exec(pod, found.spec.containers[0].name, command, 20)).stdout;
 }
 
 /** Changes the Secret `certificate`, as cert-manager does, and waits until these ports of these pods show the new one. */
-export async function renew(cluster: Cluster, files: { readonly [file: string]: string }, pods: readonly string[], ports: readonly number[]): Promise<void> {
+export async function renew(
+  cluster: Cluster,
+  files: { readonly [file: string]: string },
+  pods: readonly string[],
+  ports: readonly number[],
+): Promise<void> {
   cluster.setSecret('certificate', files);
   for (const pod of pods) {
     for (const port of ports) {
       await cluster.until(`${pod}:${port} shows the renewed certificate`, async () => {
-        if (await shownAt(cluster, pod, port) === files['tls.crt']) return true;
+        if ((await shownAt(cluster, pod, port)) === files['tls.crt']) return true;
         await pause(2);
         return false;
       });

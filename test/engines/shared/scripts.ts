@@ -16,21 +16,33 @@ const ORIGIN = /^(?:#|\/\/|--) From cdk8s-stateful, src\/constructs\/engines\/(\
 /** Undoes `hideFromFlux`, as a shell does. ShellCheck does not. */
 export const joinLines = (text: string): string => text.replaceAll('$\\\n', '$');
 
-const scriptOf = (text: string, shell?: string, siblings = {}): Script => ({ text, origin: ORIGIN.exec(text)?.[1], shell, siblings });
+const scriptOf = (text: string, shell?: string, siblings = {}): Script => ({
+  text,
+  origin: ORIGIN.exec(text)?.[1],
+  shell,
+  siblings,
+});
 
 /** The commands of containers, probes and hooks. */
 function commandsIn(value: any): string[][] {
   if (typeof value !== 'object' || value === null) return [];
-  return [...Array.isArray(value.command) ? [value.command] : [], ...Object.values(value).flatMap(commandsIn)];
+  return [...(Array.isArray(value.command) ? [value.command] : []), ...Object.values(value).flatMap(commandsIn)];
 }
 
 /** The scripts in ConfigMaps, and those that are arguments of a shell. */
 export function scriptsIn(objects: readonly any[]): Script[] {
-  const calls = commandsIn(objects).map(([program, ...args]) => [basename(program), ...args]).filter(([program]) => /^(ba)?sh$/.test(program));
+  const calls = commandsIn(objects)
+    .map(([program, ...args]) => [basename(program), ...args])
+    .filter(([program]) => /^(ba)?sh$/.test(program));
   const shellOf = (name: string) => calls.find(([, file]) => basename(file) === name)?.[0];
   return [
     ...calls.filter(([, option]) => /^-\w*c$/.test(option)).map(([shell, , text]) => scriptOf(text, shell)),
-    ...objects.filter(({ kind }) => kind === 'ConfigMap').flatMap(({ data = {} }) =>
-      Object.keys(data).filter(name => /\.(sh|py|js|sql)$/.test(name)).map(name => scriptOf(data[name], shellOf(name), data))),
+    ...objects
+      .filter(({ kind }) => kind === 'ConfigMap')
+      .flatMap(({ data = {} }) =>
+        Object.keys(data)
+          .filter((name) => /\.(sh|py|js|sql)$/.test(name))
+          .map((name) => scriptOf(data[name], shellOf(name), data)),
+      ),
   ];
 }

@@ -1,5 +1,15 @@
 import { execFileSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
 
 const LINK = resolve(__dirname, '../../../.cache');
@@ -32,7 +42,9 @@ const opensearch = (pom: string, release: string, java: string, transport: strin
  * Installs the server with scripts that read settings from variables, as the Docker image does. Java and most modules are missing. Our plugin
  * EmailAnalysis replaces the parts of them that the index of users needs.
  */
-const elasticsearch = (release: string): string => `mvn -q -B dependency:copy -Dartifact=org.elasticsearch.distribution.integ-test-zip:elasticsearch:${release}:zip -DoutputDirectory=.
+const elasticsearch = (
+  release: string,
+): string => `mvn -q -B dependency:copy -Dartifact=org.elasticsearch.distribution.integ-test-zip:elasticsearch:${release}:zip -DoutputDirectory=.
   python3 -m zipfile -e *.zip .
   mv elasticsearch-${release}/* .
   rm -r *.zip elasticsearch-${release}
@@ -68,12 +80,24 @@ const go = (program: string): string => `${GO}\nGOBIN="$PWD" go install ${progra
  * Builds the programs of etcd in a module that requires them, because `go install` refuses modules with `replace`
  * directives.
  */
-const etcd = (version: string): string => [GO, 'go mod init etcd', ...['server', 'etcdctl', 'etcdutl'].map(name =>
-  `go get go.etcd.io/etcd/${name}/v3@v${version}; go build -o ${name.replace('server', 'etcd')} go.etcd.io/etcd/${name}/v3`)].join('\n');
+const etcd = (version: string): string =>
+  [
+    GO,
+    'go mod init etcd',
+    ...['server', 'etcdctl', 'etcdutl'].map(
+      (name) =>
+        `go get go.etcd.io/etcd/${name}/v3@v${version}; go build -o ${name.replace('server', 'etcd')} go.etcd.io/etcd/${name}/v3`,
+    ),
+  ].join('\n');
 
 /** Builds our program around Flux's library. The steps have its text, so that a change builds it again. */
-const fluxSsa = (): string => [...['go.mod', 'go.sum', 'main.go'].map(name =>
-  `cat > ${name} <<'END'\n${readFileSync(join(__dirname, '../../tools/flux-ssa', name), 'utf8')}END`), 'go build -o flux-ssa .'].join('\n');
+const fluxSsa = (): string =>
+  [
+    ...['go.mod', 'go.sum', 'main.go'].map(
+      (name) => `cat > ${name} <<'END'\n${readFileSync(join(__dirname, '../../tools/flux-ssa', name), 'utf8')}END`,
+    ),
+    'go build -o flux-ssa .',
+  ].join('\n');
 
 /** MongoDB's tools and shell. */
 const MONGODB_TOOLS = 'github.com/mongodb/mongo-tools';
@@ -132,7 +156,8 @@ const STEPS = {
   'cqlsh': () => 'python3 -m pip install --quiet --root-user-action=ignore --target . cqlsh==6.2.2',
   /** ClickHouse's engine without its server. */
   'chdb': () => 'python3 -m pip install --quiet --disable-pip-version-check --no-deps --target=. chdb-core==26.11.1',
-  'javaagent': () => 'mvn -q -B dependency:copy -Dartifact=io.opentelemetry.javaagent:opentelemetry-javaagent:2.30.0 -DoutputDirectory=. -Dmdep.stripVersion',
+  'javaagent': () =>
+    'mvn -q -B dependency:copy -Dartifact=io.opentelemetry.javaagent:opentelemetry-javaagent:2.30.0 -DoutputDirectory=. -Dmdep.stripVersion',
   'opensearch': () => opensearch('opensearch/pom.xml', '3.4.0', '25.0.2.1', 'Netty4ModulePlugin'),
   'opensearch-2.19': () => opensearch('opensearch/pom-2.19.xml', '2.19.1', '21.0.8.2', 'Netty4Plugin'),
   'elasticsearch': () => elasticsearch('9.1.0'),
@@ -143,7 +168,18 @@ const STEPS = {
   'kube-router': () => go('github.com/cloudnativelabs/kube-router/v2/cmd/kube-router@v2.1.0'),
   'coredns': () => conda('/opt/coredns', 'coredns'),
   /** The current stable release of Debian, for recent servers. */
-  'trixie': () => debian('trixie', 'rabbitmq-server', 'mariadb-server', 'mariadb-backup', 'galera-4', 'socat', 'procps', 'curl', 'openssl'),
+  'trixie': () =>
+    debian(
+      'trixie',
+      'rabbitmq-server',
+      'mariadb-server',
+      'mariadb-backup',
+      'galera-4',
+      'socat',
+      'procps',
+      'curl',
+      'openssl',
+    ),
   /** The previous release of Debian, for an earlier MariaDB. */
   'bookworm': () => debian('bookworm', 'mariadb-server', 'mariadb-backup', 'galera-4', 'socat', 'procps'),
   /** The oldest MariaDB that `asynchronous` accepts. */
@@ -173,7 +209,8 @@ const STEPS = {
 export function installed(name: keyof typeof STEPS): string {
   const folder = join(CACHE, name);
   const steps = STEPS[name]();
-  const isInstalled = (): boolean => existsSync(join(folder, NOTE)) && readFileSync(join(folder, NOTE), 'utf8') === steps;
+  const isInstalled = (): boolean =>
+    existsSync(join(folder, NOTE)) && readFileSync(join(folder, NOTE), 'utf8') === steps;
   if (isInstalled()) return folder;
   mkdirSync(CACHE, { recursive: true });
   // Another suite may install the same server at the same time, so use a separate folder and rename it.

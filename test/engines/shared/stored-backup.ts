@@ -14,7 +14,7 @@ export async function storeBackup(cluster: Cluster, set: string): Promise<Restor
   startObjectStore(cluster);
   const { status, stdout, stderr } = await cluster.run(`${set}-backup`);
   if (status !== 0) throw new Error(`the backup failed: ${stdout}${stderr}`);
-  const [file, ...others] = readdirSync(cluster.claim('backups')).filter(name => name !== 'lost+found');
+  const [file, ...others] = readdirSync(cluster.claim('backups')).filter((name) => name !== 'lost+found');
   expect(others).toEqual([]);
   cluster.loseClaim('backups');
   return { claim: backupClaim(), file, objectStore };
@@ -22,6 +22,9 @@ export async function storeBackup(cluster: Cluster, set: string): Promise<Restor
 
 /** Runs the Job among these objects, and returns its exit code and everything that it printed. */
 export async function runRestore(cluster: Cluster, objects: readonly any[]): Promise<string> {
-  const { status, stdout, stderr } = await cluster.run('restore', objects.find(({ kind }) => kind === 'Job').spec.template);
+  const { status, stdout, stderr } = await cluster.run(
+    'restore',
+    objects.find(({ kind }) => kind === 'Job').spec.template,
+  );
   return `${status}: ${stdout}${stderr}`;
 }

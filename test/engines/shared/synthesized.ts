@@ -15,14 +15,29 @@ export function synthesized(props: Props, application?: string): any[] {
     const [{ image }] = database.workload.containers;
     // Clients write to /tmp.
     const securityContext = { readOnlyRootFilesystem: false };
-    const containers = [{ name: 'application', image, command: ['sleep', 'infinity'], envVariables: database.clientEnvironment(application), securityContext }];
+    const containers = [
+      {
+        name: 'application',
+        image,
+        command: ['sleep', 'infinity'],
+        envVariables: database.clientEnvironment(application),
+        securityContext,
+      },
+    ];
     // Most images of servers name no user, and cdk8s-plus forbids root.
-    new kplus.Pod(chart, 'application', { metadata: { name: 'application' }, securityContext: props.engine.securityContext, containers });
+    new kplus.Pod(chart, 'application', {
+      metadata: { name: 'application' },
+      securityContext: props.engine.securityContext,
+      containers,
+    });
   }
   return Testing.synth(chart);
 }
 
 /** The claim that backups are written to. */
-export const backupClaim = (): kplus.IPersistentVolumeClaim => kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
+export const backupClaim = (): kplus.IPersistentVolumeClaim =>
+  kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
 
-export const backedUp = (): Pick<StatefulDatabaseProps, 'backup'> => ({ backup: { schedule: Cron.daily(), claim: backupClaim(), keep: 2 } });
+export const backedUp = (): Pick<StatefulDatabaseProps, 'backup'> => ({
+  backup: { schedule: Cron.daily(), claim: backupClaim(), keep: 2 },
+});

@@ -11,14 +11,23 @@ export const BUSYBOX = {
 } satisfies Image;
 
 /** One layer with Java 17, and with the programs that only some of the images with Java have. */
-export const withJava = (): Pick<Image, 'system' | 'packages'> =>
-  ({ system: installed('debian-12'), packages: ['openjdk-17-jre-headless', 'busybox', 'netcat-openbsd', 'python3', 'procps'] });
+export const withJava = (): Pick<Image, 'system' | 'packages'> => ({
+  system: installed('debian-12'),
+  packages: ['openjdk-17-jre-headless', 'busybox', 'netcat-openbsd', 'python3', 'procps'],
+});
 
 /** The stand-in for the image of BusyBox, curl or rclone. Undefined for other images. */
 export function toolImage(name: string): Image | undefined {
   if (name.startsWith('busybox:')) return BUSYBOX;
-  if (name.includes('/curl:')) return { ...BUSYBOX, packages: ['busybox', 'curl'], users: { curl_user: 100 }, user: 100, without: ['bash'] };
+  if (name.includes('/curl:'))
+    return { ...BUSYBOX, packages: ['busybox', 'curl'], users: { curl_user: 100 }, user: 100, without: ['bash'] };
   if (!name.startsWith('rclone/rclone')) return undefined;
   const folders = { '/opt/rclone': join(installed('rclone'), 'programs') };
-  return { ...BUSYBOX, folders, environment: { PATH: `/opt/rclone/bin:${BUSYBOX.environment.PATH}` }, entrypoint: ['rclone'], without: ['bash'] };
+  return {
+    ...BUSYBOX,
+    folders,
+    environment: { PATH: `/opt/rclone/bin:${BUSYBOX.environment.PATH}` },
+    entrypoint: ['rclone'],
+    without: ['bash'],
+  };
 }

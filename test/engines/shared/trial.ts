@@ -37,7 +37,11 @@ export class Trial {
 
   constructor(public readonly subject: Subject) {
     const namespace = newNamespaceName();
-    this.cluster = new Cluster({ imageOf: subject.imageOf, namespace, secrets: { ...subject.secrets, ...subject.secretsIn?.(namespace) } });
+    this.cluster = new Cluster({
+      imageOf: subject.imageOf,
+      namespace,
+      secrets: { ...subject.secrets, ...subject.secretsIn?.(namespace) },
+    });
     this.writer = new Writer(this.cluster);
   }
 
@@ -78,7 +82,14 @@ export class Trial {
   /** Starts a client that writes until the end. It uses the image of the servers. */
   private async write(): Promise<void> {
     await this.subject.prepare?.(this);
-    const containers = [{ name: 'writer', image: this.container.image, command: ['sh', '-c', this.subject.writer], env: this.subject.environment ?? [] }];
+    const containers = [
+      {
+        name: 'writer',
+        image: this.container.image,
+        command: ['sh', '-c', this.subject.writer],
+        env: this.subject.environment ?? [],
+      },
+    ];
     this.cluster.apply([{ kind: 'Pod', metadata: { name: 'writer' }, spec: { containers } }]);
     await this.writer.moreWrites();
   }
@@ -94,7 +105,10 @@ export class Trial {
   }
 
   private readers(replicas: number): Reader[] {
-    return Array.from({ length: this.subject.asksLeader ? 1 : replicas }, (_, ordinal) => () => this.subject.read(this, ordinal));
+    return Array.from(
+      { length: this.subject.asksLeader ? 1 : replicas },
+      (_, ordinal) => () => this.subject.read(this, ordinal),
+    );
   }
 
   public async kill(pod: string, container = this.container.name): Promise<void> {
@@ -105,7 +119,9 @@ export class Trial {
   }
 
   public async loseAll(replicas = 3): Promise<void> {
-    await Promise.all(Array.from({ length: replicas }, (_, ordinal) => this.cluster.delete(`${this.subject.set}-${ordinal}`, 0)));
+    await Promise.all(
+      Array.from({ length: replicas }, (_, ordinal) => this.cluster.delete(`${this.subject.set}-${ordinal}`, 0)),
+    );
     await this.cluster.settled(this.subject.set);
   }
 
@@ -116,14 +132,15 @@ export class Trial {
 
 /** Runs a check with a new cluster, such as one with certificates. */
 export function withNewTrial(subject: Subject, objects: any[], check: (trial: Trial) => Promise<void>): Promise<void> {
-  return withEmptyCluster(subject, async other => {
+  return withEmptyCluster(subject, async (other) => {
     await other.deploy(3, objects);
     await check(other);
   });
 }
 
 /** Runs a check with a cluster in which nothing is deployed yet. */
-export const withEmptyCluster = (subject: Subject, check: (trial: Trial) => Promise<void>): Promise<void> => endedAfter(new Trial(subject), check);
+export const withEmptyCluster = (subject: Subject, check: (trial: Trial) => Promise<void>): Promise<void> =>
+  endedAfter(new Trial(subject), check);
 
 /** Defines the tests that every engine has to pass. */
 export function testCommonFailures(trial: () => Trial): void {

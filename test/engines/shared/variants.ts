@@ -28,8 +28,12 @@ function synthesize(props: StatefulDatabaseProps): any[] {
   return Testing.synth(chart);
 }
 
-const plain = (descriptor: Descriptor, { options, isOpen, replicas = 3 }: Mode): StatefulDatabaseProps =>
-  ({ engine: engineOf(descriptor, options), replicas, storage: Size.gibibytes(10), ...isOpen ? {} : secretsOf(descriptor) });
+const plain = (descriptor: Descriptor, { options, isOpen, replicas = 3 }: Mode): StatefulDatabaseProps => ({
+  engine: engineOf(descriptor, options),
+  replicas,
+  storage: Size.gibibytes(10),
+  ...(isOpen ? {} : secretsOf(descriptor)),
+});
 
 function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps {
   const databases = mode.isOpen ? undefined : [{ name: 'shop', credentialsSecretName: 'shop' }];
@@ -40,9 +44,14 @@ function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps
     ...base,
     engine,
     metrics: true,
-    ...base.credentialsSecretName && { credentialsSecretName: undefined, credentials: Credentials.generated() },
+    ...(base.credentialsSecretName && { credentialsSecretName: undefined, credentials: Credentials.generated() }),
     tlsSecretName: mode.isOpen ? undefined : 'certificate',
     zones: engine.supportsZones ? Zones.fromNode() : undefined,
-    ...descriptor.hasBackups === false ? {} : { backup: { schedule: Cron.daily(), claim, objectStore: STORE }, restore: { claim, file: 'db-20260102T030000Z' } },
+    ...(descriptor.hasBackups === false
+      ? {}
+      : {
+          backup: { schedule: Cron.daily(), claim, objectStore: STORE },
+          restore: { claim, file: 'db-20260102T030000Z' },
+        }),
   };
 }

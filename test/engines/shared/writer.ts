@@ -52,21 +52,36 @@ export class Writer {
     const { answered } = this;
     let lost = answered;
     for (const [index, read] of readers.entries()) {
-      await this.cluster.until(`reader ${index} has all acknowledged writes`, async () => {
-        const found = new Set(await read());
-        lost = answered.filter(number => !found.has(number));
-        count?.(lost.length);
-        return lost.length === 0 || pause(1).then(() => false);
-      }).catch((error) => { throw new Error(`${lost.length} of ${answered.length} lost: ${lost.slice(0, 20).join(' ')}\n${error.message}`); });
+      await this.cluster
+        .until(`reader ${index} has all acknowledged writes`, async () => {
+          const found = new Set(await read());
+          lost = answered.filter((number) => !found.has(number));
+          count?.(lost.length);
+          return lost.length === 0 || pause(1).then(() => false);
+        })
+        .catch((error) => {
+          throw new Error(
+            `${lost.length} of ${answered.length} lost: ${lost.slice(0, 20).join(' ')}\n${error.message}`,
+          );
+        });
     }
   }
 
   /** Causes an event, checks that the readers have all acknowledged writes, and adds the run to the record. */
-  public survives(server: string, event: string, cause: () => Promise<void>, readers: readonly Reader[]): Promise<void> {
-    return recorded({ table: 'restarts', server, event }, () => this.cluster, async (measured) => {
-      const before = this.answered.length;
-      measured({ pause: await this.pauseDuring(cause), answered: this.answered.length - before });
-      await this.isReadBy(readers, lost => measured({ lost }));
-    });
+  public survives(
+    server: string,
+    event: string,
+    cause: () => Promise<void>,
+    readers: readonly Reader[],
+  ): Promise<void> {
+    return recorded(
+      { table: 'restarts', server, event },
+      () => this.cluster,
+      async (measured) => {
+        const before = this.answered.length;
+        measured({ pause: await this.pauseDuring(cause), answered: this.answered.length - before });
+        await this.isReadBy(readers, (lost) => measured({ lost }));
+      },
+    );
   }
 }

@@ -10,7 +10,12 @@ const cli = (command: string) => `export REDISCLI_AUTH="$REDIS_PASSWORD"
 const SUBJECT: AccountsSubject = {
   descriptor: valkey,
   imageOf: valkeyImage,
-  client: { create: 'true', write: cli('rpush "${REDIS_PREFIX}items" 1'), count: cli('llen "${REDIS_PREFIX}items"'), password: 'REDIS_PASSWORD' },
+  client: {
+    create: 'true',
+    write: cli('rpush "${REDIS_PREFIX}items" 1'),
+    count: cli('llen "${REDIS_PREFIX}items"'),
+    password: 'REDIS_PASSWORD',
+  },
 };
 
 function testOwnPassword(trial: AccountsTrial): void {
@@ -18,10 +23,21 @@ function testOwnPassword(trial: AccountsTrial): void {
     const { cluster } = trial;
     const old = trial.secret(`${SET}-credentials`).password;
     const ping = async (password: string) =>
-      (await cluster.exec(`${SET}-2`, 'valkey', ['env', `REDISCLI_AUTH=${password}`, 'valkey-cli', 'ping'])).stdout.trim();
-    cluster.kubectl(['patch', 'secret', `${SET}-credentials`, '--patch', JSON.stringify({ stringData: { password: 'new "o\\ne"' } })]);
+      (
+        await cluster.exec(`${SET}-2`, 'valkey', ['env', `REDISCLI_AUTH=${password}`, 'valkey-cli', 'ping'])
+      ).stdout.trim();
+    cluster.kubectl([
+      'patch',
+      'secret',
+      `${SET}-credentials`,
+      '--patch',
+      JSON.stringify({ stringData: { password: 'new "o\\ne"' } }),
+    ]);
     await cluster.until('all have changed it', () =>
-      trial.servers.every(pod => pod.containerNames.every(name => pod.log(name).includes('The new password is in force.'))));
+      trial.servers.every((pod) =>
+        pod.containerNames.every((name) => pod.log(name).includes('The new password is in force.')),
+      ),
+    );
     expect([await ping(old), await ping('new "o\\ne"'), trial.lines('failed')]).toEqual(['PONG', 'PONG', []]);
     await cluster.delete(`${SET}-2`);
     await cluster.settled(SET);

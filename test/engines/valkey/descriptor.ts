@@ -12,7 +12,13 @@ export const valkey: Descriptor = {
     'named-primary': { options: { primaryName: 'mymaster' } },
   },
   applications: {
-    environment: { REDIS_SENTINEL_HOST: 'db-sentinel', REDIS_SENTINEL_PORT: '26379', REDIS_MASTER_NAME: 'db', REDIS_PREFIX: 'stock:', REDIS_USERNAME: 'clerk' },
+    environment: {
+      REDIS_SENTINEL_HOST: 'db-sentinel',
+      REDIS_SENTINEL_PORT: '26379',
+      REDIS_MASTER_NAME: 'db',
+      REDIS_PREFIX: 'stock:',
+      REDIS_USERNAME: 'clerk',
+    },
     password: 'REDIS_PASSWORD',
     reserved: [{ user: 'default' }],
     invalid: [{ name: 'stock:old' }, { name: 'st?ck' }, { name: 'my stock' }, { user: 'my clerk' }],

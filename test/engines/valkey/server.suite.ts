@@ -18,22 +18,35 @@ const DATABASES = [
   { name: 'another', credentialsSecretName: 'application' },
 ];
 
-const backups = (): kplus.IPersistentVolumeClaim => kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
+const backups = (): kplus.IPersistentVolumeClaim =>
+  kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'backups', 'backups');
 
-const synthesize = (replicas: number, options: Partial<ValkeyOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
-  name: 'sessions',
-  engine: Engine.valkey({ version: '9.1', databases: DATABASES, ...options }),
-  replicas,
-  credentialsSecretName: 'sessions',
-  backup: { schedule: Cron.daily(), claim: backups(), keep: 2 },
-  ...props,
-}, 'orders');
+const synthesize = (
+  replicas: number,
+  options: Partial<ValkeyOptions> = {},
+  props: Partial<StatefulDatabaseProps> = {},
+): any[] =>
+  synthesized(
+    {
+      name: 'sessions',
+      engine: Engine.valkey({ version: '9.1', databases: DATABASES, ...options }),
+      replicas,
+      credentialsSecretName: 'sessions',
+      backup: { schedule: Cron.daily(), claim: backups(), keep: 2 },
+      ...props,
+    },
+    'orders',
+  );
 
 const AUTHENTICATED = 'export REDISCLI_AUTH="$(printf %s "$PASSWORD")"';
 
 /** Runs a command of the client in a pod, and returns the answer. */
 async function ask(pod: string, command: string): Promise<string> {
-  const { stdout, stderr } = await trial.cluster.exec(pod, 'valkey', ['sh', '-c', `${AUTHENTICATED}; redis-cli --raw ${command}`]);
+  const { stdout, stderr } = await trial.cluster.exec(pod, 'valkey', [
+    'sh',
+    '-c',
+    `${AUTHENTICATED}; redis-cli --raw ${command}`,
+  ]);
   return (stdout + stderr).trim();
 }
 
@@ -74,7 +87,7 @@ const PASSWORD = { name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'session
 const SUBJECT: Subject = {
   server: 'Valkey 9.1.2',
   set: 'sessions',
-  imageOf: name => name === 'recording' ? RECORDING : valkeyImage(name),
+  imageOf: (name) => (name === 'recording' ? RECORDING : valkeyImage(name)),
   secrets: {
     sessions: { password: 'a "pass\\word"\n' },
     application: { password: 'cucumber\'s $(POD_NAME) "\\é\n' },
@@ -88,7 +101,9 @@ const SUBJECT: Subject = {
 };
 
 let trial: Trial;
-beforeAll(() => { trial = new Trial(SUBJECT); });
+beforeAll(() => {
+  trial = new Trial(SUBJECT);
+});
 afterAll(() => trial.end());
 
 testCommonFailures(() => trial);
@@ -119,18 +134,27 @@ async function checkApplicationAccess(given: Trial): Promise<void> {
   expect(await run('primary set stock:1 3')).toBe('OK');
   expect(await run('primary publish "${REDIS_PREFIX}new" 1')).toBe('0');
   expect(await run('primary get another:1')).toMatch(refused('key'));
-  expect(await run('primary eval "return redis.call(\'get\', \'another:1\')" 0')).toContain('access');
+  expect(await run("primary eval \"return redis.call('get', 'another:1')\" 0")).toContain('access');
   expect(await run('primary publish another:new 1')).toMatch(refused('channel'));
-  for (const command of ['flushall', 'config get requirepass', 'function flush', 'client list', 'shutdown']) expect(await run(`primary ${command}`)).toMatch(refused('command'));
-  for (const command of ['set $REDIS_MASTER_NAME quorum 9', 'failover $REDIS_MASTER_NAME']) expect(await run(`sentinel sentinel ${command}`)).toMatch(refused('command'));
+  for (const command of ['flushall', 'config get requirepass', 'function flush', 'client list', 'shutdown'])
+    expect(await run(`primary ${command}`)).toMatch(refused('command'));
+  for (const command of ['set $REDIS_MASTER_NAME quorum 9', 'failover $REDIS_MASTER_NAME'])
+    expect(await run(`sentinel sentinel ${command}`)).toMatch(refused('command'));
   expect(await run('REDISCLI_AUTH=wrong primary get "${REDIS_PREFIX}1"')).toContain('WRONGPASS');
 
   const [lost] = (await run('sentinel sentinel get-master-addr-by-name "$REDIS_MASTER_NAME"')).split('.');
   const other = lost === 'sessions-0' ? 'sessions-1' : 'sessions-0';
-  await run(`(exec > /tmp/events 2>&1; REDIS_SENTINEL_HOST=${other}.sessions-headless sentinel subscribe +switch-master) &`);
+  await run(
+    `(exec > /tmp/events 2>&1; REDIS_SENTINEL_HOST=${other}.sessions-headless sentinel subscribe +switch-master) &`,
+  );
   const back = cluster.delete(lost, 0, 30);
-  await cluster.until('the application is notified of a new primary', async () => (await run('cat /tmp/events')).includes('+switch-master\nsessions '));
-  await cluster.until('the application can write again', async () => await run('primary set "${REDIS_PREFIX}2" new') === 'OK');
+  await cluster.until('the application is notified of a new primary', async () =>
+    (await run('cat /tmp/events')).includes('+switch-master\nsessions '),
+  );
+  await cluster.until(
+    'the application can write again',
+    async () => (await run('primary set "${REDIS_PREFIX}2" new')) === 'OK',
+  );
   expect(await run('primary get "${REDIS_PREFIX}1"')).toBe('kept');
   await back;
   await cluster.settled('sessions');
@@ -144,8 +168,13 @@ async function checkApplicationAccess(given: Trial): Promise<void> {
 test('an application can use only its own keys and channels', async () => {
   await trial.survives('a lost primary', () => checkApplicationAccess(trial));
   trial.cluster.setSecret('application', { password: 'changed' });
-  await trial.cluster.until('the new password works', async () => await asApplication(trial, 'REDISCLI_AUTH=changed; primary get "${REDIS_PREFIX}1"') === 'kept');
-  await trial.cluster.until('the old one is refused', async () => (await asApplication(trial, 'primary get "${REDIS_PREFIX}1"')).includes('WRONGPASS'));
+  await trial.cluster.until(
+    'the new password works',
+    async () => (await asApplication(trial, 'REDISCLI_AUTH=changed; primary get "${REDIS_PREFIX}1"')) === 'kept',
+  );
+  await trial.cluster.until('the old one is refused', async () =>
+    (await asApplication(trial, 'primary get "${REDIS_PREFIX}1"')).includes('WRONGPASS'),
+  );
 });
 
 test('with Redis, an application can use only its own keys and channels too', () =>
@@ -163,29 +192,43 @@ test('servers can be added and settings changed in one deployment', async () => 
   // Keep the old primary away for two seconds, so that Sentinel replaces it. If it returned at once without its data,
   // its replicas would copy that state.
   trial.cluster.absence = 2;
-  await trial.survives('3 to 5 servers and another setting', () => trial.deploy(5, synthesize(5, { configuration: { 'repl-diskless-sync-delay': '0' } })), 5);
+  await trial.survives(
+    '3 to 5 servers and another setting',
+    () => trial.deploy(5, synthesize(5, { configuration: { 'repl-diskless-sync-delay': '0' } })),
+    5,
+  );
   trial.cluster.absence = 0;
 });
 
 test('without a majority, a user can promote another server with the command in the log', async () => {
-  await trial.survives('a loss of the majority', async () => {
-    const old = await primary();
-    const [kept, ...lost] = [0, 1, 2, 3, 4].map(ordinal => `sessions-${ordinal}`).filter(pod => pod !== old);
-    const recreated = Promise.all(lost.map(pod => trial.cluster.delete(pod, 0, 120)));
-    await trial.cluster.until('they are gone', () => lost.every(pod => trial.cluster.pods.get(pod)?.stopping ?? true));
-    await trial.cluster.delete(old, 0);
-    const command = (): RegExpExecArray | null => /exec POD -c sentinel -- (sh \S+)/.exec(trial.cluster.pods.get(old)?.log('valkey') ?? '');
-    await trial.cluster.until('the log names a command', () => command() !== null);
-    await trial.cluster.exec(kept, 'sentinel', command()![1].split(' '));
-    await trial.cluster.until('another has taken over', async () => (await ask(kept, 'role')).startsWith('master'));
-    await recreated;
-    await trial.cluster.settled('sessions');
-  }, 5);
+  await trial.survives(
+    'a loss of the majority',
+    async () => {
+      const old = await primary();
+      const [kept, ...lost] = [0, 1, 2, 3, 4].map((ordinal) => `sessions-${ordinal}`).filter((pod) => pod !== old);
+      const recreated = Promise.all(lost.map((pod) => trial.cluster.delete(pod, 0, 120)));
+      await trial.cluster.until('they are gone', () =>
+        lost.every((pod) => trial.cluster.pods.get(pod)?.stopping ?? true),
+      );
+      await trial.cluster.delete(old, 0);
+      const command = (): RegExpExecArray | null =>
+        /exec POD -c sentinel -- (sh \S+)/.exec(trial.cluster.pods.get(old)?.log('valkey') ?? '');
+      await trial.cluster.until('the log names a command', () => command() !== null);
+      await trial.cluster.exec(kept, 'sentinel', command()![1].split(' '));
+      await trial.cluster.until('another has taken over', async () => (await ask(kept, 'role')).startsWith('master'));
+      await recreated;
+      await trial.cluster.settled('sessions');
+    },
+    5,
+  );
   await trial.deploy();
 });
 
 test('settings are changed by a rolling restart', async () => {
-  await trial.deploy(3, synthesize(3, { configuration: { 'maxmemory-policy': 'allkeys-lru', 'save': '3600 1 300 100' } }));
+  await trial.deploy(
+    3,
+    synthesize(3, { configuration: { 'maxmemory-policy': 'allkeys-lru', 'save': '3600 1 300 100' } }),
+  );
   expect(await ask('sessions-1', 'config get maxmemory-policy')).toBe('maxmemory-policy\nallkeys-lru');
   expect(await ask('sessions-1', 'config get save')).toBe('save\n3600 1 300 100');
 });
@@ -203,17 +246,19 @@ test('a primary that lost its volume is replaced, and then follows the new prima
 test('no acknowledged writes are lost if all servers and the volume of the primary are lost at once', async () => {
   await trial.survives('a loss of all and of the volume of the primary', async () => {
     const lost = await primary();
-    await Promise.all(['sessions-0', 'sessions-1', 'sessions-2'].map(async pod => {
-      await trial.cluster.delete(pod, 0);
-      if (pod === lost) trial.cluster.loseClaim(`data-${lost}`);
-    }));
+    await Promise.all(
+      ['sessions-0', 'sessions-1', 'sessions-2'].map(async (pod) => {
+        await trial.cluster.delete(pod, 0);
+        if (pod === lost) trial.cluster.loseClaim(`data-${lost}`);
+      }),
+    );
     await trial.cluster.settled('sessions');
   });
 });
 
 test('servers that are all replaced at once find each other, with another password', async () => {
   trial.cluster.setSecret('sessions', { password: 'another' });
-  await Promise.all(['sessions-0', 'sessions-1', 'sessions-2'].map(pod => trial.cluster.delete(pod)));
+  await Promise.all(['sessions-0', 'sessions-1', 'sessions-2'].map((pod) => trial.cluster.delete(pod)));
   await trial.cluster.settled('sessions');
   expect(await put('set key value')).toBe('OK\n2');
   expect(await ask('sessions-0', '-a wrong --no-auth-warning get key')).toContain('NOAUTH');
@@ -224,23 +269,37 @@ async function deploy(props: Partial<StatefulDatabaseProps> & { readonly name: s
   await trial.cluster.settled(props.name);
 }
 
-test.each([['without certificates', undefined], ['with certificates', 'certificate']])('%s a backup is restored to a new database, but only once', async (_, tlsSecretName) => {
+test.each([
+  ['without certificates', undefined],
+  ['with certificates', 'certificate'],
+])('%s a backup is restored to a new database, but only once', async (_, tlsSecretName) => {
   const name = tlsSecretName === undefined ? 'plain' : 'sealed';
   const tls = tlsSecretName === undefined ? '' : '--tls --cacert /certificates/ca.crt';
   await deploy({ name, tlsSecretName, metrics: true });
   expect(await ask(`${name}-0`, `${tls} -n 3 <<'END'\nset "a key" 3\nwait 2 60000\nEND`)).toBe('OK\n2');
   if (tlsSecretName !== undefined) expect(await ask(`${name}-0`, 'ping')).not.toContain('PONG');
-  expect((await trial.cluster.exec(`${name}-0`, 'valkey', ['sh', '-c', metrics(9121)])).stdout).toMatch(/^redis_up 1$/m);
+  expect((await trial.cluster.exec(`${name}-0`, 'valkey', ['sh', '-c', metrics(9121)])).stdout).toMatch(
+    /^redis_up 1$/m,
+  );
   const result = await trial.cluster.run(`${name}-backup`);
   expect(result).toMatchObject({ status: 0, stdout: expect.stringMatching(new RegExp(`^Wrote ${name}-`)) });
   const file = /^Wrote (.*)\.$/m.exec(result.stdout)![1];
 
   const again = `${name}-again`;
   await deploy({ name: again, replicas: 1, tlsSecretName, restore: { claim: backups(), file } });
-  expect(await trial.cluster.run(`${again}-restore`)).toMatchObject({ status: 0, stdout: expect.stringContaining(`Restored ${file}.`) });
+  expect(await trial.cluster.run(`${again}-restore`)).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining(`Restored ${file}.`),
+  });
   expect(await ask(`${again}-0`, `${tls} -n 3 get "a key"`)).toBe('3');
-  expect(await trial.cluster.run(`${again}-restore`)).toMatchObject({ status: 0, stdout: expect.stringContaining('is restored already') });
-  expect(await trial.cluster.run(`${again}-restore`, undefined, { FILE: 'none.rdb' })).toMatchObject({ status: 1, stderr: expect.stringContaining('There is no backup none.rdb') });
+  expect(await trial.cluster.run(`${again}-restore`)).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('is restored already'),
+  });
+  expect(await trial.cluster.run(`${again}-restore`, undefined, { FILE: 'none.rdb' })).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('There is no backup none.rdb'),
+  });
 });
 
 test('the password is in no arguments of a restore', async () => {
@@ -258,28 +317,41 @@ test('the password is in no arguments of a restore', async () => {
 });
 
 describe.each(['6.2', '8.8'])('Redis %s', (version) => {
-  test('starts with an application, and its backup is restored with the keys of modules', () => withEmptyCluster(SUBJECT, async ({ cluster }) => {
-    const engine = Engine.redis({ version, sentinel: false, databases: DATABASES });
-    const run = async (set: string, command: string) => (await cluster.exec(`${set}-0`, 'redis', ['sh', '-c', `${AUTHENTICATED}; redis-cli ${command}`])).stdout;
-    cluster.apply(synthesize(1, {}, { engine }));
-    await cluster.settled('sessions');
-    await run('sessions', version === '6.2' ? 'set key 1' : 'flag.set key');
-    const file = /^Wrote (.*)\.$/m.exec((await cluster.run('sessions-backup')).stdout)![1];
-    cluster.apply(synthesized({ name: 'again', engine: Engine.redis({ version, standalone: true }), replicas: 1, credentialsSecretName: 'sessions', restore: { claim: backups(), file } }));
-    await cluster.settled('again');
-    expect(await cluster.run('again-restore')).toMatchObject({ status: 0 });
-    expect(await run('again', 'type key')).toBe(version === '6.2' ? 'string\n' : 'test-flag\n');
-  }));
+  test('starts with an application, and its backup is restored with the keys of modules', () =>
+    withEmptyCluster(SUBJECT, async ({ cluster }) => {
+      const engine = Engine.redis({ version, sentinel: false, databases: DATABASES });
+      const run = async (set: string, command: string) =>
+        (await cluster.exec(`${set}-0`, 'redis', ['sh', '-c', `${AUTHENTICATED}; redis-cli ${command}`])).stdout;
+      cluster.apply(synthesize(1, {}, { engine }));
+      await cluster.settled('sessions');
+      await run('sessions', version === '6.2' ? 'set key 1' : 'flag.set key');
+      const file = /^Wrote (.*)\.$/m.exec((await cluster.run('sessions-backup')).stdout)![1];
+      cluster.apply(
+        synthesized({
+          name: 'again',
+          engine: Engine.redis({ version, standalone: true }),
+          replicas: 1,
+          credentialsSecretName: 'sessions',
+          restore: { claim: backups(), file },
+        }),
+      );
+      await cluster.settled('again');
+      expect(await cluster.run('again-restore')).toMatchObject({ status: 0 });
+      expect(await run('again', 'type key')).toBe(version === '6.2' ? 'string\n' : 'test-flag\n');
+    }));
 });
 
 describe('with DNS that caches old addresses', () => {
   const logs = (container: string): string =>
-    [...trial.cluster.pods.values()].filter(({ name }) => /^sessions-\d$/.test(name)).map(pod => pod.log(container)).join();
+    [...trial.cluster.pods.values()]
+      .filter(({ name }) => /^sessions-\d$/.test(name))
+      .map((pod) => pod.log(container))
+      .join();
 
   beforeAll(async () => {
     await trial.end();
     const resources = { cpu: { limit: kplus.Cpu.millis(250) } };
-    trial = new Trial({ ...SUBJECT, synthesize: replicas => synthesize(replicas, {}, { resources }) });
+    trial = new Trial({ ...SUBJECT, synthesize: (replicas) => synthesize(replicas, {}, { resources }) });
     await trial.bootstrap();
   });
 
@@ -287,30 +359,42 @@ describe('with DNS that caches old addresses', () => {
     const { cluster } = trial;
     const load = `timeout 70 valkey-benchmark -h ${await primary()}.sessions-headless -a "$(printf %s "$PASSWORD")" -c 40 -P 10 -l -t lrange_600`;
     await cluster.exec('sessions-0', 'valkey', ['sh', '-c', '(sleep 1; exit 2) > /dev/null 2>&1 &']);
-    expect(await cluster.exec('writer', 'writer', ['sh', '-c', `${load} > /dev/null`], 100)).toMatchObject({ status: 124 });
-    expect([0, 1, 2].map(ordinal => cluster.pod(`sessions-${ordinal}`).restarts)).toEqual([0, 0, 0]);
+    expect(await cluster.exec('writer', 'writer', ['sh', '-c', `${load} > /dev/null`], 100)).toMatchObject({
+      status: 124,
+    });
+    expect([0, 1, 2].map((ordinal) => cluster.pod(`sessions-${ordinal}`).restarts)).toEqual([0, 0, 0]);
     expect(logs('sentinel')).not.toContain('+odown');
-    await cluster.until('no zombie is left', async () => (await cluster.exec('sessions-0', 'valkey', ['sh', '-c', 'grep -l "^State:.Z" /proc/[0-9]*/status'])).stdout === '');
+    await cluster.until(
+      'no zombie is left',
+      async () =>
+        (await cluster.exec('sessions-0', 'valkey', ['sh', '-c', 'grep -l "^State:.Z" /proc/[0-9]*/status'])).stdout ===
+        '',
+    );
   });
 
   test('in a rolling restart, the primary hands over before the Sentinels miss it', async () => {
-    const pods = [0, 1, 2].map(ordinal => trial.cluster.pod(`sessions-${ordinal}`));
+    const pods = [0, 1, 2].map((ordinal) => trial.cluster.pod(`sessions-${ordinal}`));
     await trial.survives('rolling restart', () => trial.restart());
-    const all = pods.map(pod => pod.log('sentinel')).join() + logs('sentinel');
+    const all = pods.map((pod) => pod.log('sentinel')).join() + logs('sentinel');
     expect(all).toContain('user requested FAILOVER');
     expect(all).not.toContain('+odown');
   });
 
   test('a replica gives up the address of a deleted pod, and then has its usual time limit again', async () => {
     const leader = await primary();
-    const [gone, replica] = [0, 1, 2].map(ordinal => `sessions-${ordinal}`).filter(pod => pod !== leader);
+    const [gone, replica] = [0, 1, 2].map((ordinal) => `sessions-${ordinal}`).filter((pod) => pod !== leader);
     const { address } = trial.cluster.pod(gone);
     await trial.cluster.delete(gone);
     await ask(replica, `replicaof ${address} 6379`);
-    await trial.cluster.until('it has given up', () => trial.cluster.pod(replica).log('valkey').includes('Timeout connecting'));
+    await trial.cluster.until('it has given up', () =>
+      trial.cluster.pod(replica).log('valkey').includes('Timeout connecting'),
+    );
     expect(await ask(replica, 'config get repl-timeout')).toBe('repl-timeout\n2');
     await ask(replica, `replicaof ${leader}.sessions-headless 6379`);
-    await trial.cluster.until('the limit is as before', async () => await ask(replica, 'config get repl-timeout') === 'repl-timeout\n60');
+    await trial.cluster.until(
+      'the limit is as before',
+      async () => (await ask(replica, 'config get repl-timeout')) === 'repl-timeout\n60',
+    );
     await trial.cluster.settled('sessions');
   });
 
@@ -320,20 +404,25 @@ describe('with DNS that caches old addresses', () => {
       await trial.cluster.delete(former, 0);
       await trial.cluster.settled('sessions');
     });
-    expect(trial.cluster.pod(former).log('valkey').includes('PRIMARY MODE enabled')).toBe(await primary() === former);
+    expect(trial.cluster.pod(former).log('valkey').includes('PRIMARY MODE enabled')).toBe((await primary()) === former);
   });
 
   test('a Sentinel starts although it has saved the primary in place of each replica', async () => {
     const pod = trial.cluster.pod('sessions-0');
     const damage = `s/^\\(sentinel known-replica sessions\\) [^ ]*/\\1 ${await primary()}.sessions-headless/`;
     pod.container('sentinel').signalAll('SIGSTOP');
-    await trial.ask(0, `sed -i '${damage}' /data/sentinel.conf && grep known-replica /data/sentinel.conf | uniq -d | grep .`);
+    await trial.ask(
+      0,
+      `sed -i '${damage}' /data/sentinel.conf && grep known-replica /data/sentinel.conf | uniq -d | grep .`,
+    );
     await trial.kill(pod.name, 'sentinel');
-    expect((await ask(pod.name, '-p 26379 sentinel replicas sessions')).match(/^sessions-\d.*:6379$/gm)).toHaveLength(2);
+    expect((await ask(pod.name, '-p 26379 sentinel replicas sessions')).match(/^sessions-\d.*:6379$/gm)).toHaveLength(
+      2,
+    );
   });
 
   test('from three servers to one, a primary that leaves hands over to the one that stays', async () => {
-    while (await primary() === 'sessions-0') {
+    while ((await primary()) === 'sessions-0') {
       await trial.cluster.delete('sessions-0');
       await trial.cluster.settled('sessions');
     }
@@ -347,12 +436,16 @@ describe('with DNS that caches old addresses', () => {
     await trial.cluster.delete('sessions-0');
     await trial.cluster.settled('sessions');
     expect(await primary()).not.toBe('sessions-0');
-    await trial.survives('3 servers to 1 without a handover', async () => {
-      await trial.cluster.powerOff('sessions-1', 'sessions-2');
-      const deployed = trial.restart(1);
-      trial.cluster.bringBack('sessions-1', 'sessions-2');
-      await deployed;
-    }, 1);
+    await trial.survives(
+      '3 servers to 1 without a handover',
+      async () => {
+        await trial.cluster.powerOff('sessions-1', 'sessions-2');
+        const deployed = trial.restart(1);
+        trial.cluster.bringBack('sessions-1', 'sessions-2');
+        await deployed;
+      },
+      1,
+    );
     expect(trial.cluster.pod('sessions-0').log('valkey')).toContain('was scaled away without handing over');
   });
 });

@@ -6,7 +6,12 @@ export const VALKEY: Target = {
   server: 'Valkey 9.1.2',
   versions: ['8.1', '9.1'],
   // With its default, it loses the last second in a power cut: see known-anomalies.suite.ts.
-  engine: ({ Engine, version }) => Engine.valkey({ version, configuration: { appendfsync: 'always' }, databases: [{ name: 'orders', credentialsSecretName: 'application' }] }),
+  engine: ({ Engine, version }) =>
+    Engine.valkey({
+      version,
+      configuration: { appendfsync: 'always' },
+      databases: [{ name: 'orders', credentialsSecretName: 'application' }],
+    }),
   imageOf: valkeyImage,
   fromRelease1: 'update',
   service: 'sentinel',

@@ -6,29 +6,46 @@ import { joinLines } from '../shared/scripts';
 import { synthesized } from '../shared/synthesized';
 
 /** Synthesized manifests of Valkey. server.suite.ts tests them with real servers. */
-const database = (options: Partial<ValkeyOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] => synthesized({
-  name: 'db', engine: Engine.valkey({ version: '9.1', ...options }), replicas: 3, credentialsSecretName: 'passwords', ...props,
-});
+const database = (options: Partial<ValkeyOptions> = {}, props: Partial<StatefulDatabaseProps> = {}): any[] =>
+  synthesized({
+    name: 'db',
+    engine: Engine.valkey({ version: '9.1', ...options }),
+    replicas: 3,
+    credentialsSecretName: 'passwords',
+    ...props,
+  });
 
 const setOf = (objects: any[]): any => objects.find(({ kind }) => kind === 'StatefulSet');
-const containerOf = (objects: any[], name: string): any => setOf(objects).spec.template.spec.containers.find((container: any) => container.name === name);
+const containerOf = (objects: any[], name: string): any =>
+  setOf(objects).spec.template.spec.containers.find((container: any) => container.name === name);
 
 test('all servers start in parallel, because a new one waits for the others', () => {
   const { metadata, spec } = setOf(database());
-  expect(metadata.annotations).toMatchObject({ 'cdk8s-stateful/readiness': 'majority', 'cdk8s-stateful/quorum': 'majority' });
+  expect(metadata.annotations).toMatchObject({
+    'cdk8s-stateful/readiness': 'majority',
+    'cdk8s-stateful/quorum': 'majority',
+  });
   expect(spec.podManagementPolicy).toBe('Parallel');
 });
 
 test('clients find the primary through Sentinel, and a Service for reads selects all servers', () => {
-  const services = database({}, { metrics: true }).filter(({ kind, spec }) => kind === 'Service' && spec.clusterIP === undefined);
+  const services = database({}, { metrics: true }).filter(
+    ({ kind, spec }) => kind === 'Service' && spec.clusterIP === undefined,
+  );
   expect(services.map(({ metadata, spec }) => [metadata.name, spec.ports])).toEqual([
-    ['db-sentinel', [{ name: 'sentinel', port: 26379 }]], ['db-read-only', [{ name: 'valkey', port: 6379 }]],
+    ['db-sentinel', [{ name: 'sentinel', port: 26379 }]],
+    ['db-read-only', [{ name: 'valkey', port: 6379 }]],
   ]);
 });
 
 test('the memory limit leaves a reserve, and settings of the user override the defaults', () => {
   const resources = { memory: { limit: Size.gibibytes(1) } };
-  expect(containerOf(database({}, { resources }), 'valkey').args).toEqual(['--appendonly', 'yes', '--maxmemory', '768mb']);
+  expect(containerOf(database({}, { resources }), 'valkey').args).toEqual([
+    '--appendonly',
+    'yes',
+    '--maxmemory',
+    '768mb',
+  ]);
   expect(containerOf(database({ configuration: { appendonly: 'no' } }), 'valkey').args).toEqual(['--appendonly', 'no']);
 });
 
@@ -37,16 +54,20 @@ test('a change of replicas does not restart the servers', () => {
 });
 
 test('the exporter has the password, and uses TLS if the server does', () => {
-  const environment = (props: Partial<StatefulDatabaseProps>) => containerOf(database({}, { metrics: true, ...props }), 'metrics').env.map(({ name, value }: any) => [name, value]);
-  expect(environment({})).toEqual([['REDIS_ADDR', 'redis://127.0.0.1:6379'], ['PASSWORD', undefined]]);
+  const environment = (props: Partial<StatefulDatabaseProps>) =>
+    containerOf(database({}, { metrics: true, ...props }), 'metrics').env.map(({ name, value }: any) => [name, value]);
+  expect(environment({})).toEqual([
+    ['REDIS_ADDR', 'redis://127.0.0.1:6379'],
+    ['PASSWORD', undefined],
+  ]);
   expect(environment({ tlsSecretName: 'tls' })).toContainEqual(['REDIS_ADDR', 'rediss://127.0.0.1:6379']);
 });
 
-test.each(['7.1', '6', 'latest', ''])('version %j is refused', version => {
+test.each(['7.1', '6', 'latest', ''])('version %j is refused', (version) => {
   expect(() => database({ version })).toThrow(`the Valkey version is '${version}': a tag that names no release moves`);
 });
 
-test.each(['7.2', '8', '8.1-alpine', '10.0.1'])('version %j is accepted', version => {
+test.each(['7.2', '8', '8.1-alpine', '10.0.1'])('version %j is accepted', (version) => {
   expect(containerOf(database({ version }), 'sentinel').image).toBe(`valkey/valkey:${version}`);
 });
 
@@ -58,31 +79,44 @@ test('a missing Secret, two replicas and an invalid backup file are refused', ()
 });
 
 test('with `accounts`, an entry of databases does not restart the servers', () => {
-  expect(setOf(database({ databases: [{ name: 'shop', credentialsSecretName: 'shop' }] }, { accounts: {} })).spec.template).toEqual(setOf(database()).spec.template);
+  expect(
+    setOf(database({ databases: [{ name: 'shop', credentialsSecretName: 'shop' }] }, { accounts: {} })).spec.template,
+  ).toEqual(setOf(database()).spec.template);
 });
 
 test('Redis 6.2 has no readers', () => {
   const addReader = (version: string) => () =>
-    new StatefulDatabase(Testing.chart(), 'db', { engine: Engine.redis({ version }), replicas: 1, storage: Size.gibibytes(1), credentialsSecretName: 'passwords' })
-      .addDatabase('shop').addReader('reports');
+    new StatefulDatabase(Testing.chart(), 'db', {
+      engine: Engine.redis({ version }),
+      replicas: 1,
+      storage: Size.gibibytes(1),
+      credentialsSecretName: 'passwords',
+    })
+      .addDatabase('shop')
+      .addReader('reports');
   expect(addReader('6.2')).toThrow('a role has the access read-only');
   expect(addReader('7.2')).not.toThrow();
 });
 
 test('for a scale-down, plan advises a failover, and does not advise to delete the claims', () => {
-  const [three, one] = [3, 1].map(replicas => Yaml.stringify(...database({}, { replicas })));
+  const [three, one] = [3, 1].map((replicas) => Yaml.stringify(...database({}, { replicas })));
   const details = planOf(three, one).sets[0].consequences.find(({ rule }) => rule === 'quorum')!.details;
-  expect(JSON.stringify(details)).toMatch(/SENTINEL FAILOVER until the primary is a pod that stays.*one may have the last writes/);
+  expect(JSON.stringify(details)).toMatch(
+    /SENTINEL FAILOVER until the primary is a pod that stays.*one may have the last writes/,
+  );
 });
 
 describe('a standalone server', () => {
   const standalone = Yaml.stringify(...database({ standalone: true }, { replicas: 1 }));
 
-  test('takes at most 300 lines, apart from line continuations', () => expect(joinLines(standalone).split('\n').length).toBeLessThanOrEqual(300));
+  test('takes at most 300 lines, apart from line continuations', () =>
+    expect(joinLines(standalone).split('\n').length).toBeLessThanOrEqual(300));
 
   test('refuses replicas and a Sentinel', () => {
     expect(() => database({ standalone: true })).toThrow('a standalone server has 3 replicas');
-    expect(() => database({ standalone: true, sentinel: true }, { replicas: 1 })).toThrow('a standalone server has a Sentinel');
+    expect(() => database({ standalone: true, sentinel: true }, { replicas: 1 })).toThrow(
+      'a standalone server has a Sentinel',
+    );
   });
 
   test('can get replicas on its claim, with sentinel: false', () => {
@@ -91,7 +125,8 @@ describe('a standalone server', () => {
   });
 
   test('restarts for other configurationLines', () => {
-    const templateOf = (line: string) => setOf(database({ standalone: true, configurationLines: [line] }, { replicas: 1 })).spec.template;
+    const templateOf = (line: string) =>
+      setOf(database({ standalone: true, configurationLines: [line] }, { replicas: 1 })).spec.template;
     expect(templateOf('save ""')).not.toEqual(templateOf('save 60 1'));
   });
 });

@@ -18,9 +18,16 @@ const image = (servers: 'zookeeper' | 'zookeeper-3.8'): Image => ({
   folders: { '/opt/zookeeper': installed(servers) },
   without: ['python3', 'busybox'],
   users: { zookeeper: 1000 },
-  environment: { ZOO_CONF_DIR: '/conf', ZOOCFGDIR: '/conf', ZOO_DATA_DIR: '/data', ZOO_DATA_LOG_DIR: '/datalog', ZOO_AUTOPURGE_PURGEINTERVAL: '0' },
+  environment: {
+    ZOO_CONF_DIR: '/conf',
+    ZOOCFGDIR: '/conf',
+    ZOO_DATA_DIR: '/data',
+    ZOO_DATA_LOG_DIR: '/datalog',
+    ZOO_AUTOPURGE_PURGEINTERVAL: '0',
+  },
   build: `install -d -o zookeeper /conf; cat > /docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND\nchmod 755 /docker-entrypoint.sh`,
 });
 
 /** The stand-in for an image that the manifests name. */
-export const zookeeperImage = (name: string): Image => toolImage(name) ?? image(name.includes(':3.8') ? 'zookeeper-3.8' : 'zookeeper');
+export const zookeeperImage = (name: string): Image =>
+  toolImage(name) ?? image(name.includes(':3.8') ? 'zookeeper-3.8' : 'zookeeper');

@@ -3,7 +3,11 @@ import { Transport } from '../../../src/input/fetch/relay/transport';
 
 /** The host that a request is sent to. */
 async function firstHop(address: string, noProxy: string): Promise<string> {
-  const http = { request: ({ hostname }: URL) => { throw new Error(hostname); } };
+  const http = {
+    request: ({ hostname }: URL) => {
+      throw new Error(hostname);
+    },
+  };
   const modules: any = { http, net, tls: { createSecureContext: () => ({}) } };
   const transport = new Transport(modules, { httpProxy: 'proxy:3128', noProxy: [noProxy], authorities: [] });
   return transport.send(new URL(address), 'GET', {}).catch(({ message }) => message);

@@ -12,27 +12,47 @@ const FLUX = {
   'apps/blog/app.yaml': BLOG,
   'apps/wiki/app.yaml': yaml(deployment('wiki', 'wiki:1')),
 };
-const release = (version: string) => yaml(
-  resource('source.toolkit.fluxcd.io/v1', 'HelmRepository', 'vendor', { spec: { url: 'https://charts.example.invalid' } }),
-  resource('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'notes', {
-    spec: { chart: { spec: { chart: 'notes', version, sourceRef: { kind: 'HelmRepository', name: 'vendor' } } } },
-  }),
-);
+const release = (version: string) =>
+  yaml(
+    resource('source.toolkit.fluxcd.io/v1', 'HelmRepository', 'vendor', {
+      spec: { url: 'https://charts.example.invalid' },
+    }),
+    resource('helm.toolkit.fluxcd.io/v2', 'HelmRelease', 'notes', {
+      spec: { chart: { spec: { chart: 'notes', version, sourceRef: { kind: 'HelmRepository', name: 'vendor' } } } },
+    }),
+  );
 
 describe('every changed file is accounted for', () => {
   test('as judged, as no input, or as not checked', () => {
-    merge(FLUX, { 'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:2'), 'README.md': 'text', '.github/ci.yaml': 'on: push', 'values/prod.yaml': 'size: 70Gi' });
+    merge(FLUX, {
+      'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:2'),
+      'README.md': 'text',
+      '.github/ci.yaml': 'on: push',
+      'values/prod.yaml': 'size: 70Gi',
+    });
     const { statuses, rows, text, last } = plan();
-    expect(statuses).toEqual({ 'apps/blog/app.yaml': 'judged', 'README.md': 'no input', '.github/ci.yaml': 'no input', 'values/prod.yaml': 'not checked' });
+    expect(statuses).toEqual({
+      'apps/blog/app.yaml': 'judged',
+      'README.md': 'no input',
+      '.github/ci.yaml': 'no input',
+      'values/prod.yaml': 'not checked',
+    });
     expect(rows).toEqual(['ROLLS blog']);
     expect(text).toContain('Not checked: values/prod.yaml, because no unit reads it');
     expect(last).toMatch(/^Exit 0: in the 2 objects checked, /);
   });
 
-  test.each(['values.yaml', 'env/prod.jsonnet', 'helm/main.tf', 'values.yaml.gotmpl'])('%s alone is not "nothing changes"', (file) => {
-    merge(FLUX, { [file]: 'size: 70Gi' });
-    expect(plan()).toMatchObject({ exitCode: 0, notChecked: [{ name: file }], last: 'Exit 0: the effects of what is not checked are not known.' });
-  });
+  test.each(['values.yaml', 'env/prod.jsonnet', 'helm/main.tf', 'values.yaml.gotmpl'])(
+    '%s alone is not "nothing changes"',
+    (file) => {
+      merge(FLUX, { [file]: 'size: 70Gi' });
+      expect(plan()).toMatchObject({
+        exitCode: 0,
+        notChecked: [{ name: file }],
+        last: 'Exit 0: the effects of what is not checked are not known.',
+      });
+    },
+  );
 
   test('a manifest in a hidden folder is not "no input"', () => {
     merge(FLUX, { '.deploy/app.yaml': BLOG, '.drone.yml': 'kind: pipeline' });
@@ -51,12 +71,19 @@ describe('every changed file is accounted for', () => {
 
   test('a unit whose declaration cannot be read any more does not lose its data', () => {
     merge(FLUX, { 'clusters/prod/apps.yaml': FLUX['clusters/prod/apps.yaml'].replace('kind', '\tkind: [') });
-    expect(plan()).toMatchObject({ exitCode: 2, rows: ['REMOVED blog'], notChecked: [{ name: expect.stringContaining('blog') }] });
+    expect(plan()).toMatchObject({
+      exitCode: 2,
+      rows: ['REMOVED blog'],
+      notChecked: [{ name: expect.stringContaining('blog') }],
+    });
   });
 
   test('the remedy for such a file works', () => {
     merge({ ...FLUX, 'cdk8s-stateful.yaml': 'ignore: [values.yaml]' }, { 'values.yaml': 'size: 70Gi' });
-    expect(plan()).toMatchObject({ statuses: { 'values.yaml': 'no input' }, last: 'Exit 0: no unit reads the 1 changed file.' });
+    expect(plan()).toMatchObject({
+      statuses: { 'values.yaml': 'no input' },
+      last: 'Exit 0: no unit reads the 1 changed file.',
+    });
   });
 
   test('a file of which only the time has changed is not changed', () => {
@@ -85,18 +112,31 @@ describe('every changed file is accounted for', () => {
   test('a ConfigMap that nothing names has effects that are not known', () => {
     const settings = (size: string) => yaml(resource('v1', 'ConfigMap', 'monitoring', { data: { size } }));
     merge({ ...FLUX, 'apps/wiki/settings.yaml': settings('1Gi') }, { 'apps/wiki/settings.yaml': settings('2Gi') });
-    expect(plan().text).toBe('Not checked: ConfigMap monitoring. The effects of such a change are not known. Exit 0: the effects of what is not checked are not known. ');
+    expect(plan().text).toBe(
+      'Not checked: ConfigMap monitoring. The effects of such a change are not known. Exit 0: the effects of what is not checked are not known. ',
+    );
   });
 
   test('a manifest that Terraform hands on is not judged as if Flux applied it', () => {
-    const job = (image: string) => yaml(resource('batch/v1', 'Job', 'install', { spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image }] } } } }));
-    merge({ ...FLUX, 'infra/main.tf': '', 'infra/inline/job.yaml': job('a:1') }, { 'infra/inline/job.yaml': job('a:2') });
+    const job = (image: string) =>
+      yaml(
+        resource('batch/v1', 'Job', 'install', {
+          spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image }] } } },
+        }),
+      );
+    merge(
+      { ...FLUX, 'infra/main.tf': '', 'infra/inline/job.yaml': job('a:1') },
+      { 'infra/inline/job.yaml': job('a:2') },
+    );
     expect(plan()).toMatchObject({ exitCode: 0, statuses: { 'infra/inline/job.yaml': 'not checked' } });
   });
 });
 
 test('a unit that the merge does not touch is not read, and cannot make the plan inconclusive', () => {
-  merge({ ...FLUX, 'charts/db/Chart.yaml': 'name: db', 'charts/db/templates/set.yaml': 'kind: StatefulSet' }, { 'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:2') });
+  merge(
+    { ...FLUX, 'charts/db/Chart.yaml': 'name: db', 'charts/db/templates/set.yaml': 'kind: StatefulSet' },
+    { 'apps/blog/app.yaml': BLOG.replace('blog:1', 'blog:2') },
+  );
   const { exitCode, objects } = plan(['--no-render']);
   expect([exitCode, [...new Set(objects.map(({ unit }) => unit))]]).toEqual([0, ['apps/blog']]);
 });
@@ -108,76 +148,168 @@ describe('Flux', () => {
   });
 
   test('one that moves to another file of the cluster changes nothing', () => {
-    merge(FLUX, { 'clusters/prod/apps.yaml': yaml(kustomization('wiki', './apps/wiki')), 'clusters/prod/more/blog.yaml': yaml(kustomization('blog', './apps/blog')) });
+    merge(FLUX, {
+      'clusters/prod/apps.yaml': yaml(kustomization('wiki', './apps/wiki')),
+      'clusters/prod/more/blog.yaml': yaml(kustomization('blog', './apps/blog')),
+    });
     expect(plan()).toMatchObject({ exitCode: 0, rows: [] });
   });
 
   test('one that moves to another cluster leaves its data behind', () => {
-    const staging = { 'clusters/staging/flux-system/sync.yaml': yaml(kustomization('flux-system', './clusters/staging')) };
-    merge({ ...FLUX, ...staging }, { 'clusters/prod/apps.yaml': yaml(kustomization('wiki', './apps/wiki')), 'clusters/staging/blog.yaml': yaml(kustomization('blog', './apps/blog')) });
+    const staging = {
+      'clusters/staging/flux-system/sync.yaml': yaml(kustomization('flux-system', './clusters/staging')),
+    };
+    merge(
+      { ...FLUX, ...staging },
+      {
+        'clusters/prod/apps.yaml': yaml(kustomization('wiki', './apps/wiki')),
+        'clusters/staging/blog.yaml': yaml(kustomization('blog', './apps/blog')),
+      },
+    );
     expect(plan()).toMatchObject({ exitCode: 1, rows: expect.arrayContaining(['DATA LOSS blog']) });
   });
 
   test('a folder that is gone is not taken for pruned: Flux fails', () => {
     merge(FLUX, { 'apps/blog/app.yaml': undefined });
-    expect(plan()).toMatchObject({ exitCode: 0, rows: [], text: expect.stringContaining('because there is no folder apps/blog') });
+    expect(plan()).toMatchObject({
+      exitCode: 0,
+      rows: [],
+      text: expect.stringContaining('because there is no folder apps/blog'),
+    });
   });
 
   test('a variable of substituteFrom reaches the units that use it', () => {
-    const settings = (name: string) => yaml(resource('v1', 'ConfigMap', 'settings', { data: { CLAIM: name } }, { namespace: 'flux-system' }));
-    merge({
-      'clusters/prod/apps.yaml': yaml(
-        kustomization('blog', './apps/blog', { postBuild: { substituteFrom: [{ kind: 'ConfigMap', name: 'settings' }] } }), kustomization('settings', './settings'),
-      ),
-      'settings/map.yaml': settings('posts'),
-      'apps/blog/app.yaml': BLOG.replaceAll('posts', '${CLAIM}'),
-    }, { 'settings/map.yaml': settings('files') });
+    const settings = (name: string) =>
+      yaml(resource('v1', 'ConfigMap', 'settings', { data: { CLAIM: name } }, { namespace: 'flux-system' }));
+    merge(
+      {
+        'clusters/prod/apps.yaml': yaml(
+          kustomization('blog', './apps/blog', {
+            postBuild: { substituteFrom: [{ kind: 'ConfigMap', name: 'settings' }] },
+          }),
+          kustomization('settings', './settings'),
+        ),
+        'settings/map.yaml': settings('posts'),
+        'apps/blog/app.yaml': BLOG.replaceAll('posts', '${CLAIM}'),
+      },
+      { 'settings/map.yaml': settings('files') },
+    );
     expect(plan()).toMatchObject({ exitCode: 1, text: expect.stringContaining('posts is deleted with its data') });
   });
 });
 
 describe('Argo CD', () => {
-  const set = (generators: readonly object[], path: string, more = {}) => yaml(resource('argoproj.io/v1alpha1', 'ApplicationSet', 'all', {
-    spec: { generators, template: { metadata: { name: path.replace('apps/', '') }, spec: application('', { source: { repoURL: OWN, path } }).spec }, ...more },
-  }, { namespace: 'argocd' }));
-  const ROOT = { 'root.yaml': yaml(application('root', { source: { repoURL: OWN, path: 'argocd' } })), 'apps/blog/app.yaml': BLOG, 'apps/wiki/app.yaml': FLUX['apps/wiki/app.yaml'] };
+  const set = (generators: readonly object[], path: string, more = {}) =>
+    yaml(
+      resource(
+        'argoproj.io/v1alpha1',
+        'ApplicationSet',
+        'all',
+        {
+          spec: {
+            generators,
+            template: {
+              metadata: { name: path.replace('apps/', '') },
+              spec: application('', { source: { repoURL: OWN, path } }).spec,
+            },
+            ...more,
+          },
+        },
+        { namespace: 'argocd' },
+      ),
+    );
+  const ROOT = {
+    'root.yaml': yaml(application('root', { source: { repoURL: OWN, path: 'argocd' } })),
+    'apps/blog/app.yaml': BLOG,
+    'apps/wiki/app.yaml': FLUX['apps/wiki/app.yaml'],
+  };
   const list = (...apps: string[]) => ({ list: { elements: apps.map((app) => ({ app })) } });
-  const folders = (...more: object[]) => ({ git: { repoURL: OWN, revision: 'HEAD', directories: [{ path: 'apps/*' }, ...more] } });
+  const folders = (...more: object[]) => ({
+    git: { repoURL: OWN, revision: 'HEAD', directories: [{ path: 'apps/*' }, ...more] },
+  });
 
   test.each([
     ['a list', [list('blog', 'wiki')], [list('wiki')], 'apps/{{app}}', {}],
     ['a list with Go templates', [list('blog', 'wiki')], [list('wiki')], 'apps/{{ .app }}', { goTemplate: true }],
     ['folders', [folders()], [folders({ path: 'apps/blog', exclude: true })], 'apps/{{path.basename}}', {}],
-    ['a matrix', ...[list('blog', 'wiki'), list('wiki')].map((apps) => [{ matrix: { generators: [{ list: { elements: [{ root: 'apps' }] } }, apps] } }]), 'apps/{{app}}', {}],
-    ['a selector', [list('blog', 'wiki')], [{ ...list('blog', 'wiki'), selector: { matchLabels: { app: 'wiki' } } }], 'apps/{{app}}', {}],
-  ] as [string, object[], object[], string, object][])('an Application that an ApplicationSet of %s no longer generates takes its data along', (_name, before, after, path, more) => {
-    merge({ ...ROOT, 'argocd/set.yaml': set(before, path, more) }, { 'argocd/set.yaml': set(after, path, more) });
-    const { rows, notChecked } = plan();
-    expect([rows.filter((row) => !row.startsWith('REMOVED')), notChecked]).toEqual([['DATA LOSS blog'], undefined]);
-  });
+    [
+      'a matrix',
+      ...[list('blog', 'wiki'), list('wiki')].map((apps) => [
+        { matrix: { generators: [{ list: { elements: [{ root: 'apps' }] } }, apps] } },
+      ]),
+      'apps/{{app}}',
+      {},
+    ],
+    [
+      'a selector',
+      [list('blog', 'wiki')],
+      [{ ...list('blog', 'wiki'), selector: { matchLabels: { app: 'wiki' } } }],
+      'apps/{{app}}',
+      {},
+    ],
+  ] as [string, object[], object[], string, object][])(
+    'an Application that an ApplicationSet of %s no longer generates takes its data along',
+    (_name, before, after, path, more) => {
+      merge({ ...ROOT, 'argocd/set.yaml': set(before, path, more) }, { 'argocd/set.yaml': set(after, path, more) });
+      const { rows, notChecked } = plan();
+      expect([rows.filter((row) => !row.startsWith('REMOVED')), notChecked]).toEqual([['DATA LOSS blog'], undefined]);
+    },
+  );
 
   test('the files of a git generator are inputs', () => {
     const generator = { git: { repoURL: OWN, revision: 'HEAD', files: [{ path: 'config/*.json' }] } };
-    merge({ ...ROOT, 'argocd/set.yaml': set([generator], 'apps/{{app.name}}'), 'config/blog.json': '{"app": {"name": "blog"}}' }, { 'config/blog.json': undefined });
-    expect(plan()).toMatchObject({ statuses: { 'config/blog.json': 'judged' }, rows: expect.arrayContaining(['DATA LOSS blog']) });
+    merge(
+      {
+        ...ROOT,
+        'argocd/set.yaml': set([generator], 'apps/{{app.name}}'),
+        'config/blog.json': '{"app": {"name": "blog"}}',
+      },
+      { 'config/blog.json': undefined },
+    );
+    expect(plan()).toMatchObject({
+      statuses: { 'config/blog.json': 'judged' },
+      rows: expect.arrayContaining(['DATA LOSS blog']),
+    });
   });
 
   test('another generator is named as not checked', () => {
-    merge({ ...ROOT, 'argocd/set.yaml': set([{ clusters: {} }], 'apps/blog') }, { 'argocd/set.yaml': set([{ clusters: {} }], 'apps/wiki') });
-    expect(plan().text).toContain('Not checked: ApplicationSet argocd/all, because the result of its clusters generator is not in the repository');
+    merge(
+      { ...ROOT, 'argocd/set.yaml': set([{ clusters: {} }], 'apps/blog') },
+      { 'argocd/set.yaml': set([{ clusters: {} }], 'apps/wiki') },
+    );
+    expect(plan().text).toContain(
+      'Not checked: ApplicationSet argocd/all, because the result of its clusters generator is not in the repository',
+    );
   });
 
   test.each([
-    ['branch', { source: { repoURL: OWN, path: 'apps/blog', targetRevision: 'next' } }, 'it now applies the branch next'],
-    ['cluster', { source: { repoURL: OWN, path: 'apps/blog' }, destination: { name: 'edge', namespace: 'shop' } }, 'the cluster edge'],
+    [
+      'branch',
+      { source: { repoURL: OWN, path: 'apps/blog', targetRevision: 'next' } },
+      'it now applies the branch next',
+    ],
+    [
+      'cluster',
+      { source: { repoURL: OWN, path: 'apps/blog' }, destination: { name: 'edge', namespace: 'shop' } },
+      'the cluster edge',
+    ],
     ['tag', { source: { repoURL: OWN, path: 'apps/blog', targetRevision: 'v2.0.0' } }, 'not opened without --fetch'],
   ])('the files do not show what another %s does', (_name, spec, words) => {
-    merge({ ...ROOT, 'argocd/blog.yaml': yaml(application('blog', { source: { repoURL: OWN, path: 'apps/blog' } })) }, { 'argocd/blog.yaml': yaml(application('blog', spec)) });
-    expect(plan()).toMatchObject({ exitCode: 0, rows: [], statuses: { 'argocd/blog.yaml': 'not checked' }, text: expect.stringContaining(words) });
+    merge(
+      { ...ROOT, 'argocd/blog.yaml': yaml(application('blog', { source: { repoURL: OWN, path: 'apps/blog' } })) },
+      { 'argocd/blog.yaml': yaml(application('blog', spec)) },
+    );
+    expect(plan()).toMatchObject({
+      exitCode: 0,
+      rows: [],
+      statuses: { 'argocd/blog.yaml': 'not checked' },
+      text: expect.stringContaining(words),
+    });
   });
 
   test('another namespace of the destination moves the objects that name none', () => {
-    const blog = (namespace: string) => yaml(application('blog', { source: { repoURL: OWN, path: 'apps/blog' }, destination: { namespace } }));
+    const blog = (namespace: string) =>
+      yaml(application('blog', { source: { repoURL: OWN, path: 'apps/blog' }, destination: { namespace } }));
     merge({ ...ROOT, 'argocd/blog.yaml': blog('shop') }, { 'argocd/blog.yaml': blog('office') });
     expect(plan()).toMatchObject({ exitCode: 1, text: expect.stringContaining('deleted with its data') });
   });

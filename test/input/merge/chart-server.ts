@@ -69,7 +69,12 @@ export interface ChartServer {
   readonly tag: (name: string, tag: string, files: Contents) => void;
   readonly serve: (files: Contents) => void;
   /** The answer to all requests: a status, or 0 for none; a redirect to an origin; or a demand for a token. */
-  readonly mode: (mode: { readonly status?: number; readonly login?: string; readonly redirect?: string; readonly realm?: string }) => void;
+  readonly mode: (mode: {
+    readonly status?: number;
+    readonly login?: string;
+    readonly redirect?: string;
+    readonly realm?: string;
+  }) => void;
   /** The requests since the last call. */
   readonly requests: () => { readonly path: string; readonly authorization?: string }[];
   readonly stop: () => Promise<void>;
@@ -95,19 +100,40 @@ export async function startChartServer(tls?: { readonly key: string; readonly ce
         writeAll(base, { [`${kind}/${digest}`]: content });
         return { mediaType, digest, size: content.length };
       };
-      const manifest = Buffer.from(JSON.stringify({
-        schemaVersion: 2,
-        config: stored('blobs', 'application/vnd.cncf.helm.config.v1+json', Buffer.from(JSON.stringify({ apiVersion: 'v2', name, version }))),
-        layers: [stored('blobs', 'application/vnd.cncf.helm.chart.content.v1.tar+gzip', readFileSync(join(served, 'charts', `${name}-${version}.tgz`)))],
-      }));
+      const manifest = Buffer.from(
+        JSON.stringify({
+          schemaVersion: 2,
+          config: stored(
+            'blobs',
+            'application/vnd.cncf.helm.config.v1+json',
+            Buffer.from(JSON.stringify({ apiVersion: 'v2', name, version })),
+          ),
+          layers: [
+            stored(
+              'blobs',
+              'application/vnd.cncf.helm.chart.content.v1.tar+gzip',
+              readFileSync(join(served, 'charts', `${name}-${version}.tgz`)),
+            ),
+          ],
+        }),
+      );
       stored('manifests', '', manifest);
       writeAll(base, { [`manifests/${version}`]: manifest });
-      writeAll(base, { 'tags/list': JSON.stringify({ tags: readdirSync(join(base, 'manifests')).filter((tag) => !tag.startsWith('sha256')) }) });
+      writeAll(base, {
+        'tags/list': JSON.stringify({
+          tags: readdirSync(join(base, 'manifests')).filter((tag) => !tag.startsWith('sha256')),
+        }),
+      });
     },
     tag: (name, tag, files) => {
       const cwd = join(served, 'org', `${name}.git`);
       writeAll(cwd, files);
-      for (const args of [['init', '-q'], ['add', '-A'], ['commit', '-qm', tag], ['tag', tag]]) {
+      for (const args of [
+        ['init', '-q'],
+        ['add', '-A'],
+        ['commit', '-qm', tag],
+        ['tag', tag],
+      ]) {
         execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.com', ...args], { cwd });
       }
     },

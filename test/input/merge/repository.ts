@@ -10,38 +10,62 @@ import { git, write } from '../../cli/scratch-repository';
 /** Contents by path. A change removes the files that it has as undefined. */
 export type Files = { readonly [path: string]: string | undefined };
 
-export const yaml = (...objects: readonly object[]): string => objects.map((each) => `${JSON.stringify(each)}\n`).join('---\n');
+export const yaml = (...objects: readonly object[]): string =>
+  objects.map((each) => `${JSON.stringify(each)}\n`).join('---\n');
 
-export const resource = <F extends object>(apiVersion: string, kind: string, name: string, fields: F, metadata: object = {}) =>
-  ({ apiVersion, kind, metadata: { name, ...metadata }, ...fields });
+export const resource = <F extends object>(
+  apiVersion: string,
+  kind: string,
+  name: string,
+  fields: F,
+  metadata: object = {},
+) => ({ apiVersion, kind, metadata: { name, ...metadata }, ...fields });
 
-export const kustomization = (name: string, path: string, spec: object = {}) => resource(
-  'kustomize.toolkit.fluxcd.io/v1', 'Kustomization', name,
-  { spec: { path, prune: true, sourceRef: { kind: 'GitRepository', name: 'flux-system' }, ...spec } }, { namespace: 'flux-system' },
-);
+export const kustomization = (name: string, path: string, spec: object = {}) =>
+  resource(
+    'kustomize.toolkit.fluxcd.io/v1',
+    'Kustomization',
+    name,
+    { spec: { path, prune: true, sourceRef: { kind: 'GitRepository', name: 'flux-system' }, ...spec } },
+    { namespace: 'flux-system' },
+  );
 
 export const OWN = 'https://git.example.invalid/platform.git';
 
-export const application = (name: string, spec: object) => resource('argoproj.io/v1alpha1', 'Application', name, {
-  spec: { destination: { server: 'https://kubernetes.default.svc', namespace: 'shop' }, syncPolicy: { automated: { prune: true } }, ...spec },
-}, { namespace: 'argocd', finalizers: ['resources-finalizer.argocd.argoproj.io'] });
-
-export const claim = (name: string) =>
-  resource('v1', 'PersistentVolumeClaim', name, { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } });
-
-export const deployment = (name: string, image: string, claimName?: string) => resource('apps/v1', 'Deployment', name, {
-  spec: {
-    strategy: { type: 'Recreate' },
-    selector: { matchLabels: { app: name } },
-    template: {
-      metadata: { labels: { app: name } },
+export const application = (name: string, spec: object) =>
+  resource(
+    'argoproj.io/v1alpha1',
+    'Application',
+    name,
+    {
       spec: {
-        containers: [{ name, image, ...claimName && { volumeMounts: [{ name: 'data', mountPath: '/data' }] } }],
-        ...claimName && { volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }] },
+        destination: { server: 'https://kubernetes.default.svc', namespace: 'shop' },
+        syncPolicy: { automated: { prune: true } },
+        ...spec,
       },
     },
-  },
-});
+    { namespace: 'argocd', finalizers: ['resources-finalizer.argocd.argoproj.io'] },
+  );
+
+export const claim = (name: string) =>
+  resource('v1', 'PersistentVolumeClaim', name, {
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  });
+
+export const deployment = (name: string, image: string, claimName?: string) =>
+  resource('apps/v1', 'Deployment', name, {
+    spec: {
+      strategy: { type: 'Recreate' },
+      selector: { matchLabels: { app: name } },
+      template: {
+        metadata: { labels: { app: name } },
+        spec: {
+          containers: [{ name, image, ...(claimName && { volumeMounts: [{ name: 'data', mountPath: '/data' }] }) }],
+          ...(claimName && { volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }] }),
+        },
+      },
+    },
+  });
 
 export function change(files: Files): void {
   for (const [path, text] of Object.entries(files)) {
@@ -60,7 +84,11 @@ export function merge(old: Files, changed: Files): void {
 }
 
 export function plan(args: readonly string[] = [], terminal: Partial<Terminal> = {}) {
-  const { out, error, exitCode } = runCli(['plan', 'HEAD', ...args, '--output', 'text', '--output', 'json=.git/plan.json'], CORE, terminal);
+  const { out, error, exitCode } = runCli(
+    ['plan', 'HEAD', ...args, '--output', 'text', '--output', 'json=.git/plan.json'],
+    CORE,
+    terminal,
+  );
   expect(error).toBe('');
   const json = JSON.parse(readFileSync('.git/plan.json', 'utf8')) as Plan;
   return {

@@ -21,7 +21,9 @@ function program(where: string, name: string, script: string): void {
 /** The output or error for a unit, with the programs in `bin` and a repository in `repository`. */
 function render(job: Job, { path = at('bin'), bounds }: { path?: string; bounds?: Bounds } = {}): string {
   mkdirSync(at('repository'), { recursive: true });
-  const written = rendererOn({ programs: programsOutside([at('repository')], path), kubernetes: '1.34.4', bounds })(job);
+  const written = rendererOn({ programs: programsOutside([at('repository')], path), kubernetes: '1.34.4', bounds })(
+    job,
+  );
   return written.reason === undefined ? Buffer.from(written.output).toString() : `no: ${written.reason}`;
 }
 
@@ -35,20 +37,34 @@ test('kustomize is preferred to kubectl, and a folder is never taken for an opti
 test('helm gets the values, and does not take names for options', () => {
   program('bin', 'helm', 'echo "$@"');
   const job = { ...CHART, values: ['db/a.yaml'], set: ['c=2'], release: '--post-renderer=x', namespace: 'shop' };
-  expect(render(job).replace(/--api-versions=\S*,policy\/v1\/PodDisruptionBudget,\S* /, '').replace(/\S*cdk8s-stateful-\S*\/db/g, 'db'))
-    .toBe('template --skip-tests --kube-version=1.34.4 --skip-schema-validation --namespace=shop db/a.yaml --set=c=2 -- --post-renderer=x db\n');
+  expect(
+    render(job)
+      .replace(/--api-versions=\S*,policy\/v1\/PodDisruptionBudget,\S* /, '')
+      .replace(/\S*cdk8s-stateful-\S*\/db/g, 'db'),
+  ).toBe(
+    'template --skip-tests --kube-version=1.34.4 --skip-schema-validation --namespace=shop db/a.yaml --set=c=2 -- --post-renderer=x db\n',
+  );
 });
 
 test('equal files are rendered once, and other files again', () => {
   program('bin', 'helm', `echo >> ${at('runs')}; /usr/bin/wc -l < ${at('runs')}`);
   const renderer = rendererOn({ programs: programsOutside([], at('bin')), kubernetes: '1.34.4' });
-  const runOf = (values: string, more = {}) => Number(Buffer.from((renderer({ ...CHART, copy: new Map([['db/values.yaml', values]]), ...more }) as { output: Uint8Array }).output));
+  const runOf = (values: string, more = {}) =>
+    Number(
+      Buffer.from(
+        (renderer({ ...CHART, copy: new Map([['db/values.yaml', values]]), ...more }) as { output: Uint8Array }).output,
+      ),
+    );
   expect([runOf('a: 1'), runOf('a: 1'), runOf('a: 2'), runOf('a: 1', { repeat: 'at once' })]).toEqual([1, 1, 2, 3]);
 });
 
 test('the error for a missing file names only the file', () => {
   const file = join(process.cwd(), 'prod/db.yaml');
-  program('bin', 'kustomize', `echo "Error: accumulating resources: accumulation err='evalsymlink failure on '${file}' : lstat ${file}: no such file or directory': must build" >&2; exit 1`);
+  program(
+    'bin',
+    'kustomize',
+    `echo "Error: accumulating resources: accumulation err='evalsymlink failure on '${file}' : lstat ${file}: no such file or directory': must build" >&2; exit 1`,
+  );
   expect(render(KUSTOMIZATION)).toBe('no: prod/db.yaml is not there');
 });
 
@@ -62,7 +78,9 @@ test('a program in the repository is never run, whatever PATH says, nor one by a
   program('repository/..bin', 'kustomize', 'echo wrong');
   mkdirSync(at('links'));
   symlinkSync(at('repository/node_modules/.bin/kustomize'), at('links/kustomize'));
-  const path = [at('repository/node_modules/.bin'), at('repository/..bin'), at('links'), '', '.', 'bin'].join(delimiter);
+  const path = [at('repository/node_modules/.bin'), at('repository/..bin'), at('links'), '', '.', 'bin'].join(
+    delimiter,
+  );
   expect(render(KUSTOMIZATION, { path })).toMatch(/^no: there is neither/);
   program('bin', 'kustomize', 'echo right');
   expect(render(KUSTOMIZATION, { path: `${path}${delimiter}${at('bin')}` })).toBe('right\n');
@@ -76,10 +94,22 @@ test('programs get neither the environment nor the PATH', () => {
 });
 
 test.each([
-  ['fails', 'echo "# Warning: old" >&2; echo "Error: no such file" >&2; echo "  db.yaml" >&2; exit 1', 'no such file db.yaml'],
-  ['fails with the time of day', 'echo "E1222 03:36:17.123456    4711 run.go:72] no such folder" >&2; exit 1', 'no such folder'],
+  [
+    'fails',
+    'echo "# Warning: old" >&2; echo "Error: no such file" >&2; echo "  db.yaml" >&2; exit 1',
+    'no such file db.yaml',
+  ],
+  [
+    'fails with the time of day',
+    'echo "E1222 03:36:17.123456    4711 run.go:72] no such folder" >&2; exit 1',
+    'no such folder',
+  ],
   ['fails with a date', 'echo "2026/12/22 03:36:17 no such folder" >&2; exit 1', 'no such folder'],
-  ['fails with the words of a logger', 'echo \'E1222 03:36:17.123456    4711 run.go:72] "command failed" err="no \\"folder\\""\' >&2; exit 1', 'no "folder"'],
+  [
+    'fails with the words of a logger',
+    'echo \'E1222 03:36:17.123456    4711 run.go:72] "command failed" err="no \\"folder\\""\' >&2; exit 1',
+    'no "folder"',
+  ],
   ['fails without a word', 'exit 4', 'it ended with exit code 4'],
   ['takes too long', 'exec /bin/sleep 60', 'it took more than 1 s'],
   ['writes too much', 'while :; do echo aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa; done', 'it wrote more than 4096 bytes'],

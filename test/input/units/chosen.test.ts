@@ -17,7 +17,8 @@ const files = {
 };
 const outputs = { base: set('db'), prod: set('db', 5), db: set('release-name') };
 
-const choosing = (written: readonly string[], more: Files = {}) => read({ ...files, ...more }, { outputs, chosen: written.map(chosenIn) });
+const choosing = (written: readonly string[], more: Files = {}) =>
+  read({ ...files, ...more }, { outputs, chosen: written.map(chosenIn) });
 
 const FOUND = { plain: ['cache', 'web'], prod: ['db'], db: ['release-name'] };
 
@@ -41,18 +42,28 @@ describe('a chosen folder is a unit, and the others are found as before', () => 
   });
 
   test('plain folders inside each other do not share files', () => {
-    expect(setsIn(choosing(['plain', 'plain/web', 'plain']))).toEqual({ ...FOUND, 'plain': ['cache'], 'plain/web': ['web'] });
+    expect(setsIn(choosing(['plain', 'plain/web', 'plain']))).toEqual({
+      ...FOUND,
+      'plain': ['cache'],
+      'plain/web': ['web'],
+    });
   });
 
   test('the resources of a kustomization elsewhere, without its patches', () => {
-    const more = { 'kustomization.yaml': 'resources: [raw/a.yaml]\npatches: [{path: raw/patch.yaml}]\n', 'raw/a.yaml': set('a'), 'raw/patch.yaml': set('a', 1) };
+    const more = {
+      'kustomization.yaml': 'resources: [raw/a.yaml]\npatches: [{path: raw/patch.yaml}]\n',
+      'raw/a.yaml': set('a'),
+      'raw/patch.yaml': set('a', 1),
+    };
     expect(setsIn(choosing(['raw'], more))).toEqual({ ...FOUND, raw: ['a'] });
   });
 
   test('an object that is defined twice in it is reported', () => {
     const twice = { 'env/a/db.yaml': set('db'), 'env/b/db.yaml': set('db') };
     expect(choosing([], twice).units.flatMap(({ diagnostics }) => diagnostics)).toEqual([]);
-    expect(choosing(['env'], twice).units.flatMap(({ diagnostics }) => diagnostics)).toMatchObject([{ rule: 'manifest/duplicate-object', where: { file: 'env/b/db.yaml' } }]);
+    expect(choosing(['env'], twice).units.flatMap(({ diagnostics }) => diagnostics)).toMatchObject([
+      { rule: 'manifest/duplicate-object', where: { file: 'env/b/db.yaml' } },
+    ]);
   });
 
   test('the whole tree as one, whatever else is in it', () => {
@@ -63,15 +74,27 @@ describe('a chosen folder is a unit, and the others are found as before', () => 
 
   test('with the variables of Flux', () => {
     const flux = `${object('Kustomization', 'x', 'kustomize.toolkit.fluxcd.io/v1')}spec: {path: apps, postBuild: {substitute: {APP: shop}}}\n`;
-    const units = choosing(['apps/db'], { 'flux.yaml': flux, 'apps/db/db.yaml': set('x-${APP}'), 'apps/web.yaml': set('y-${APP}') });
-    expect(setsIn(units)).toEqual({ 'prod': ['db'], 'db': ['release-name'], '.': ['cache', 'web'], 'apps': ['y-shop'], 'apps/db': ['x-shop'] });
+    const units = choosing(['apps/db'], {
+      'flux.yaml': flux,
+      'apps/db/db.yaml': set('x-${APP}'),
+      'apps/web.yaml': set('y-${APP}'),
+    });
+    expect(setsIn(units)).toEqual({
+      'prod': ['db'],
+      'db': ['release-name'],
+      '.': ['cache', 'web'],
+      'apps': ['y-shop'],
+      'apps/db': ['x-shop'],
+    });
   });
 });
 
 describe('a chart with values', () => {
   test('is rendered with them, once for each choice', () => {
     choosing(['db', 'db=db/prod.yaml', './db/=db/prod.yaml', 'db=db/prod.yaml,./plain/cache.yaml']);
-    expect(rendered.filter(({ folder }) => folder === 'db')).toMatchObject([[], ['db/prod.yaml'], ['db/prod.yaml', 'plain/cache.yaml']].map((values) => ({ values })));
+    expect(rendered.filter(({ folder }) => folder === 'db')).toMatchObject(
+      [[], ['db/prod.yaml'], ['db/prod.yaml', 'plain/cache.yaml']].map((values) => ({ values })),
+    );
   });
 });
 
@@ -85,7 +108,11 @@ test.each([
   ['db/templates', 'no manifest of a unit lies there, among those that are read'],
   ['overlays', 'all manifests in it belong to kustomizations or charts further down'],
 ])('--unit %s is refused, and what the message offers is not', (written, wrong) => {
-  const more = { 'deploy/prod/db.yaml': set('x'), 'overlays/dev/kustomization.yaml': kustomization('a.yaml'), 'overlays/dev/a.yaml': set('a') };
+  const more = {
+    'deploy/prod/db.yaml': set('x'),
+    'overlays/dev/kustomization.yaml': kustomization('a.yaml'),
+    'overlays/dev/a.yaml': set('a'),
+  };
   const refusal = messageOf(() => choosing([written], more));
   expect(refusal).toContain(`--unit ${written}: ${wrong}: `);
   const [, instead] = / --unit (\S+)$/.exec(refusal)!;

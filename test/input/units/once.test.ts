@@ -11,7 +11,10 @@ jest.mock('../../../src/manifest/read', () => {
 function parsed(files: { readonly [path: string]: string }): [times: number, sets: number] {
   jest.mocked(readManifests).mockClear();
   const { units } = read(files);
-  return [jest.mocked(readManifests).mock.calls.filter(([each]) => each.length > 1).length, units[0].manifests.statefulSets.length];
+  return [
+    jest.mocked(readManifests).mock.calls.filter(([each]) => each.length > 1).length,
+    units[0].manifests.statefulSets.length,
+  ];
 }
 
 test('files that are one unit are parsed once', () => {

@@ -19,25 +19,38 @@ export interface Around extends Partial<Surroundings> {
 export const rendered: Job[] = [];
 /** The files that each got. */
 export const copies: Files[] = [];
-beforeEach(() => { rendered.length = copies.length = 0; });
+beforeEach(() => {
+  rendered.length = copies.length = 0;
+});
 
 export function read(files: Files, { outputs = {}, outside = {}, chosen, ...around }: Around = {}): ReadUnits {
-  return readUnits(filesOf(files), {
-    named: ['.'],
-    repository: '.',
-    bytesAt: (path) => path in outside ? Buffer.from(outside[path]) : undefined,
-    exists: (path) => path === '.' || Object.keys({ ...files, ...outside }).some((each) => each === path || each.startsWith(`${path}/`)),
-    filesBelow: (folder) => Object.keys(files).filter((path) => folder === '.' || path.startsWith(`${folder}/`)),
-    fetch: NO_FETCH,
-    render: (job) => {
-      rendered.push(job);
-      copies.push(Object.fromEntries([...job.copy].map(([path, content]) => [path, Buffer.from(content).toString()])));
-      const output = outputs[job.folder];
-      return output === undefined ? { reason: 'it is broken' } : { output: Buffer.from(output) };
+  return readUnits(
+    filesOf(files),
+    {
+      named: ['.'],
+      repository: '.',
+      bytesAt: (path) => (path in outside ? Buffer.from(outside[path]) : undefined),
+      exists: (path) =>
+        path === '.' ||
+        Object.keys({ ...files, ...outside }).some((each) => each === path || each.startsWith(`${path}/`)),
+      filesBelow: (folder) => Object.keys(files).filter((path) => folder === '.' || path.startsWith(`${folder}/`)),
+      fetch: NO_FETCH,
+      render: (job) => {
+        rendered.push(job);
+        copies.push(
+          Object.fromEntries([...job.copy].map(([path, content]) => [path, Buffer.from(content).toString()])),
+        );
+        const output = outputs[job.folder];
+        return output === undefined ? { reason: 'it is broken' } : { output: Buffer.from(output) };
+      },
+      ...around,
     },
-    ...around,
-  }, chosen);
+    chosen,
+  );
 }
 
 /** The names of the sets of each unit. */
-export const setsIn = ({ units }: ReadUnits) => Object.fromEntries(units.map(({ unit = '(all)', manifests }) => [unit, manifests.statefulSets.map(({ name }) => name)]));
+export const setsIn = ({ units }: ReadUnits) =>
+  Object.fromEntries(
+    units.map(({ unit = '(all)', manifests }) => [unit, manifests.statefulSets.map(({ name }) => name)]),
+  );

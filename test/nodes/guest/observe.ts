@@ -28,24 +28,28 @@ const POD = {
   spec: {
     restartPolicy: 'Never',
     volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
-    containers: [{
-      name: 'store',
-      image: 'store:1',
-      command: ['bash', '-c', SCRIPT],
-      resources: { limits: { cpu: '500m', memory: '64Mi' } },
-      volumeMounts: [{ name: 'data', mountPath: '/data' }],
-    }],
+    containers: [
+      {
+        name: 'store',
+        image: 'store:1',
+        command: ['bash', '-c', SCRIPT],
+        resources: { limits: { cpu: '500m', memory: '64Mi' } },
+        volumeMounts: [{ name: 'data', mountPath: '/data' }],
+      },
+    ],
   },
 };
 
 const report = (facts: object): void => console.log(`observed ${JSON.stringify(facts)}`);
-const clusterGroups = (): string[] => readdirSync('/sys/fs/cgroup').filter(name => name.startsWith('nodes-'));
+const clusterGroups = (): string[] => readdirSync('/sys/fs/cgroup').filter((name) => name.startsWith('nodes-'));
 
 function main(): void {
   const machine = Machine.start(undefined, 1);
   report({ groupsAtStart: clusterGroups().length });
   const kubectl = (args: readonly string[], input?: string): any =>
-    JSON.parse(execFileSync(join(machine.programs, 'kubectl'), [...args, '--output=json'], { input, encoding: 'utf8' }));
+    JSON.parse(
+      execFileSync(join(machine.programs, 'kubectl'), [...args, '--output=json'], { input, encoding: 'utf8' }),
+    );
   const podWith = (condition: string): any => kubectl(['wait', `--for=${condition}`, '--timeout=3m', 'pod/store']);
 
   machine.load('store:1', { users: {} });

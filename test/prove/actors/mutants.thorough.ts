@@ -6,7 +6,12 @@ import { programWith } from '../../../conformance/mutants/program';
 const SOUND = new Map(STORIES.map((story) => [story.title, outcomeOf(story)]));
 
 test.each(MUTANTS)('a story detects the mutant: %s', (rule, { file, right, wrong }) => {
-  const broken: typeof import('./stories') = programWith('test/prove/actors/stories.ts', { rule, file: `src/${file}`, right, wrong });
+  const broken: typeof import('./stories') = programWith('test/prove/actors/stories.ts', {
+    rule,
+    file: `src/${file}`,
+    right,
+    wrong,
+  });
   const differs = broken.STORIES.find((story) => {
     try {
       return broken.outcomeOf(story) !== SOUND.get(story.title);

@@ -9,41 +9,60 @@ import { planOf } from '../../plan/manifests';
 
 /** Goal: the advice of each rule works. Applied to the broken manifest of the rule's page, it removes the finding and causes no other. */
 const FOLDER = join(__dirname, '../../../docs/reference/guarantees');
-const broken = STATIC_RULES.flatMap(({ id }) => blocksOf(readFileSync(join(FOLDER, `${id.replace('/', '-')}.md`), 'utf8'))
-  .filter(({ name }) => name === 'broken').map(({ text, args: [, kubernetes] }) => ({ id, text, kubernetes })));
+const broken = STATIC_RULES.flatMap(({ id }) =>
+  blocksOf(readFileSync(join(FOLDER, `${id.replace('/', '-')}.md`), 'utf8'))
+    .filter(({ name }) => name === 'broken')
+    .map(({ text, args: [, kubernetes] }) => ({ id, text, kubernetes })),
+);
 
 /** Limits are left out, because no manifest avoids them. */
-const found = (text: string, kubernetes: string) => diagnosticsOf(text, { kubernetes }).filter(({ severity }) => severity !== 'limit');
+const found = (text: string, kubernetes: string) =>
+  diagnosticsOf(text, { kubernetes }).filter(({ severity }) => severity !== 'limit');
 
 /**
  * Rules without advice that changes the manifest: the API server refuses it, or the rule reports a limit. Advice in TypeScript, and that for
  * a repository of Flux, is applied by the rule's own test.
  */
 const WITHOUT_ADVICE = [
-  'rollout/admitted', 'identity/stable', 'hygiene/by-hand',
-  'hygiene/database-traffic', 'hygiene/helper-nodes', 'hygiene/image-mirror', 'hygiene/substitution',
+  'rollout/admitted',
+  'identity/stable',
+  'hygiene/by-hand',
+  'hygiene/database-traffic',
+  'hygiene/helper-nodes',
+  'hygiene/image-mirror',
+  'hygiene/substitution',
 ];
 
-test.each(broken.filter(({ id }) => !WITHOUT_ADVICE.includes(id)))('the advice of $id removes its finding', ({ text, kubernetes }) => {
-  const findings = found(text, kubernetes);
-  expect(findings).not.toEqual([]);
-  for (const { advice, message } of findings) {
-    const left = found(withAdvice(text, advice!, message), kubernetes).map((each) => each.message);
-    expect(left).toEqual(findings.map((each) => each.message).filter((each) => each !== message));
-  }
-});
+test.each(broken.filter(({ id }) => !WITHOUT_ADVICE.includes(id)))(
+  'the advice of $id removes its finding',
+  ({ text, kubernetes }) => {
+    const findings = found(text, kubernetes);
+    expect(findings).not.toEqual([]);
+    for (const { advice, message } of findings) {
+      const left = found(withAdvice(text, advice!, message), kubernetes).map((each) => each.message);
+      expect(left).toEqual(findings.map((each) => each.message).filter((each) => each !== message));
+    }
+  },
+);
 
 /**
  * Goal: `plan` accepts what `prove` advises. Where it fails the change for a set that runs, the advice has to begin with the step that keeps
  * the data.
  */
-test.each(broken.filter(({ id }) => !WITHOUT_ADVICE.includes(id)))('plan agrees with the advice of $id', ({ text, kubernetes }) => {
-  for (const { advice = '', message } of found(text, kubernetes)) {
-    const { sets, objects } = planOf(text, withAdvice(text, advice, message), { kubernetes });
-    const failing = [...sets, ...objects].flatMap(({ consequences = [] }) => consequences).filter(({ fails }) => fails);
-    const first = Object.entries(IF_RUNNING).find(([, words]) => advice.includes(`${words}; `))?.[0] ?? 'none';
-    // Deleting the set without its pods gets round a refusal, and nothing else.
-    const left = failing.filter(({ headline }) => first === 'none' || first === 'orphan' && headline !== 'REJECTED');
-    expect(left.map(({ rule, details }) => [advice, rule, details])).toEqual([]);
-  }
-});
+test.each(broken.filter(({ id }) => !WITHOUT_ADVICE.includes(id)))(
+  'plan agrees with the advice of $id',
+  ({ text, kubernetes }) => {
+    for (const { advice = '', message } of found(text, kubernetes)) {
+      const { sets, objects } = planOf(text, withAdvice(text, advice, message), { kubernetes });
+      const failing = [...sets, ...objects]
+        .flatMap(({ consequences = [] }) => consequences)
+        .filter(({ fails }) => fails);
+      const first = Object.entries(IF_RUNNING).find(([, words]) => advice.includes(`${words}; `))?.[0] ?? 'none';
+      // Deleting the set without its pods gets round a refusal, and nothing else.
+      const left = failing.filter(
+        ({ headline }) => first === 'none' || (first === 'orphan' && headline !== 'REJECTED'),
+      );
+      expect(left.map(({ rule, details }) => [advice, rule, details])).toEqual([]);
+    }
+  },
+);

@@ -10,8 +10,13 @@ const ownFindings = (text: string): string[] => findings(text).filter((finding) 
 
 describe(rule, () => {
   it('reports Vault and Galera, with the manual steps', () => {
-    const vault = using('hashicorp/vault:1.18').replace('      containers:\n', '      containers:\n      - {name: agent, image: "agent:1.2.3"}\n');
-    expect(ownFindings(vault)).toEqual([`${rule} limit 10:5 vault in StatefulSet db needs help if a Vault server restarts`]);
+    const vault = using('hashicorp/vault:1.18').replace(
+      '      containers:\n',
+      '      containers:\n      - {name: agent, image: "agent:1.2.3"}\n',
+    );
+    expect(ownFindings(vault)).toEqual([
+      `${rule} limit 10:5 vault in StatefulSet db needs help if a Vault server restarts`,
+    ]);
     const manifests = manifestsIn(using('bitnami/mariadb-galera:11.4'));
     const [finding] = byHand.check(subjectOf(manifests.statefulSets[0], kubernetesOf({}), manifests), manifests);
     expect(finding.runbook).toEqual({
@@ -23,7 +28,8 @@ describe(rule, () => {
 
   it('accepts a Vault that unseals itself, and a development server', () => {
     expect(ownFindings(using('hashicorp/vault:1.18', '        args: [server, -dev]\n'))).toEqual([]);
-    const config = '---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: db, namespace: shop}\ndata: {vault.hcl: \'seal "awskms" {}\'}\n';
+    const config =
+      '---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: db, namespace: shop}\ndata: {vault.hcl: \'seal "awskms" {}\'}\n';
     expect(ownFindings(using('hashicorp/vault:1.18') + config)).toEqual([]);
   });
 });

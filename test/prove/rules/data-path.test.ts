@@ -2,9 +2,14 @@ import { env, one, other, saidBy, server, withFile } from './server';
 import { changed, diagnosticsOf, findings } from './sound';
 
 const rule = 'hygiene/data-path';
-const mounted = (image: string, mountPath: string, ...more: [string, string][]) => findings(changed(
-  ['registry.example:5000/db:17.2', image], ['{name: data, mountPath: /data}', `{name: data, mountPath: ${mountPath}}`], ...more,
-)).filter((finding) => finding.startsWith(rule));
+const mounted = (image: string, mountPath: string, ...more: [string, string][]) =>
+  findings(
+    changed(
+      ['registry.example:5000/db:17.2', image],
+      ['{name: data, mountPath: /data}', `{name: data, mountPath: ${mountPath}}`],
+      ...more,
+    ),
+  ).filter((finding) => finding.startsWith(rule));
 
 describe(rule, () => {
   it.each([
@@ -21,7 +26,9 @@ describe(rule, () => {
     ['influxdb:2.7', '/var/lib/influxdb', '/var/lib/influxdb2'],
     ['quay.io/prometheus/prometheus:v2.54.1', '/data', '/prometheus'],
   ])('reports %s with its claim at %s', (image, mountPath, path) => {
-    expect(mounted(image, mountPath)).toEqual([expect.stringContaining(`writes to ${path}, and its claim is mounted at ${mountPath}`)]);
+    expect(mounted(image, mountPath)).toEqual([
+      expect.stringContaining(`writes to ${path}, and its claim is mounted at ${mountPath}`),
+    ]);
   });
 
   it.each([
@@ -42,7 +49,9 @@ describe(rule, () => {
     ['sonatype/nexus3:3.80.0', '/nexus-data'],
     ['sonarqube:10.7-community', '/opt/sonarqube/data'],
   ])('knows that %s writes to %s', (image, path) => {
-    expect(mounted(image, '/srv')).toEqual([expect.stringContaining(`writes to ${path}, and its claim is mounted at /srv`)]);
+    expect(mounted(image, '/srv')).toEqual([
+      expect.stringContaining(`writes to ${path}, and its claim is mounted at /srv`),
+    ]);
     expect(mounted(image, path)).toEqual([]);
   });
 
@@ -61,19 +70,27 @@ describe(rule, () => {
   });
 
   it('leaves a server that mounts no claim to hygiene/data-volume', () => {
-    expect(mounted('postgres:17.2', '/data', ['{name: data, mountPath: /data}', '{name: config, mountPath: /data}'])).toEqual([]);
+    expect(
+      mounted('postgres:17.2', '/data', ['{name: data, mountPath: /data}', '{name: config, mountPath: /data}']),
+    ).toEqual([]);
   });
 
   it('follows a variable that moves the data folder, and accepts an option that does', () => {
-    const moved = (value: string): [string, string] => ['        env:\n', `        env:\n        - {name: PGDATA, value: ${value}}\n`];
+    const moved = (value: string): [string, string] => [
+      '        env:\n',
+      `        env:\n        - {name: PGDATA, value: ${value}}\n`,
+    ];
     expect(mounted('postgres:17.2', '/data', moved('/data/db'))).toEqual([]);
     expect(mounted('postgres:17.2', '/data', moved('/other'))).toHaveLength(1);
-    expect(mounted('postgres:17.2', '/data', ['        env:\n', '        args: [postgres, -D, /data]\n        env:\n'])).toEqual([]);
+    expect(
+      mounted('postgres:17.2', '/data', ['        env:\n', '        args: [postgres, -D, /data]\n        env:\n']),
+    ).toEqual([]);
   });
 
   it('follows a variable from a ConfigMap, and accepts one that is not among the files', () => {
     const from: [string, string] = ['        env:\n', '        envFrom: [{configMapRef: {name: db}}]\n        env:\n'];
-    const given = (path: string) => `---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: db, namespace: shop}\ndata: {PGDATA: ${path}}\n`;
+    const given = (path: string) =>
+      `---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: db, namespace: shop}\ndata: {PGDATA: ${path}}\n`;
     const text = changed(['registry.example:5000/db:17.2', 'postgres:17.2'], from);
     const ownFindings = (more: string) => findings(text + more).filter((finding) => finding.startsWith(rule));
     expect(ownFindings('')).toEqual([]);
@@ -82,14 +99,26 @@ describe(rule, () => {
   });
 
   it('reports a transaction log that no claim stores', () => {
-    expect(mounted('zookeeper:3.9.3', '/data')).toEqual([expect.stringContaining('some of the data of StatefulSet db are lost with each pod')]);
+    expect(mounted('zookeeper:3.9.3', '/data')).toEqual([
+      expect.stringContaining('some of the data of StatefulSet db are lost with each pod'),
+    ]);
     expect(mounted('zookeeper:3.9.3', '/data}\n        - {name: data, mountPath: /datalog, subPath: log')).toEqual([]);
-    expect(mounted('zookeeper:3.9.3', '/data', ['        env:\n', '        env:\n        - {name: ZOO_DATA_LOG_DIR, value: /data/log}\n'])).toEqual([]);
+    expect(
+      mounted('zookeeper:3.9.3', '/data', [
+        '        env:\n',
+        '        env:\n        - {name: ZOO_DATA_LOG_DIR, value: /data/log}\n',
+      ]),
+    ).toEqual([]);
   });
 
   it('reports a mount path with which the version does not start', () => {
     expect(mounted('postgres:18.1', '/var/lib/postgresql/data')).toHaveLength(1);
-    expect(mounted('postgres:18.1', '/var/lib/postgresql/data', ['        env:\n', '        env:\n        - {name: PGDATA, value: /var/lib/postgresql/data/db}\n'])).toEqual([]);
+    expect(
+      mounted('postgres:18.1', '/var/lib/postgresql/data', [
+        '        env:\n',
+        '        env:\n        - {name: PGDATA, value: /var/lib/postgresql/data/db}\n',
+      ]),
+    ).toEqual([]);
   });
 });
 
@@ -120,19 +149,29 @@ describe(`${rule}: what moves a folder`, () => {
   });
 
   it('follows the key of a mounted configuration', () => {
-    const reading = (dir: string) => ({ ...withFile('/conf', 'redis.conf', `dir ${dir}`, '/srv'), container: 'args: [/conf/redis.conf]' });
+    const reading = (dir: string) => ({
+      ...withFile('/conf', 'redis.conf', `dir ${dir}`, '/srv'),
+      container: 'args: [/conf/redis.conf]',
+    });
     expect(said('redis:7.4', reading('/srv'))).toEqual([]);
     expect(said('redis:7.4', reading('/elsewhere'))).toEqual(one('error', 'writes to /elsewhere'));
-    expect(said('bitnamilegacy/valkey:8.1', { ...withFile('/conf', 'a.conf', 'dir /data'), container: SCRIPT })).toEqual([]);
+    expect(
+      said('bitnamilegacy/valkey:8.1', { ...withFile('/conf', 'a.conf', 'dir /data'), container: SCRIPT }),
+    ).toEqual([]);
   });
 
   it('only asks where a script decides, and not even that if the script names the claim', () => {
-    expect(said('bitnamilegacy/redis:7.4', at('/data', SCRIPT))).toEqual(one('question', 'a script or configuration decides'));
-    expect(said('mysql:8.4', { ...withFile('/scripts', 'start.sh', 'exec mysqld --datadir=/data/db'), container: SCRIPT })).toEqual([]);
+    expect(said('bitnamilegacy/redis:7.4', at('/data', SCRIPT))).toEqual(
+      one('question', 'a script or configuration decides'),
+    );
+    expect(
+      said('mysql:8.4', { ...withFile('/scripts', 'start.sh', 'exec mysqld --datadir=/data/db'), container: SCRIPT }),
+    ).toEqual([]);
   });
 
   it('knows that CRI-O makes no volume for a VOLUME of the image', () => {
-    const node = (runtime: string) => other('Node', 'a', `status: {nodeInfo: {containerRuntimeVersion: "${runtime}://1.33"}}`);
+    const node = (runtime: string) =>
+      other('Node', 'a', `status: {nodeInfo: {containerRuntimeVersion: "${runtime}://1.33"}}`);
     const on = (object: string) => said('postgres:17.2', { ...at('/var/lib/postgresql'), objects: [object] });
     expect(on(node('containerd'))).toHaveLength(1);
     expect(on(node('cri-o'))).toEqual([]);
@@ -144,7 +183,8 @@ test.each([
   ['redis:7.2.4', 'args: [--dir, /srv/data]'],
   ['neo4j:5.20.0', env({ NEO4J_server_directories_data: '/srv/data' })],
 ])('the advice for %s names the folder that a setting has chosen, and it helps', (image, container) => {
-  const said = (mounts?: string) => diagnosticsOf(server(image, { container, mounts })).filter((each) => each.rule === rule);
+  const said = (mounts?: string) =>
+    diagnosticsOf(server(image, { container, mounts })).filter((each) => each.rule === rule);
   expect(said()[0].advice).toContain('{name: data, mountPath: /srv/data}');
   expect(said('{name: data, mountPath: /srv/data}')).toEqual([]);
 });

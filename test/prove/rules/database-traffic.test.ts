@@ -26,12 +26,16 @@ it('reports missing DNS', () => {
 it.each([
   ['policies that allow all that is needed', SHOP + egress(DNS, NEIGHBOURS, API_SERVER)],
   ['a policy for other pods', SHOP + policy('other', { podSelector: { matchLabels: { app: 'other' } } })],
-  ['a policy of Cilium', SHOP + egress() + yamlOf([{ apiVersion: 'cilium.io/v2', kind: 'CiliumNetworkPolicy', metadata: { name: 'all' } }])],
+  [
+    'a policy of Cilium',
+    SHOP + egress() + yamlOf([{ apiVersion: 'cilium.io/v2', kind: 'CiliumNetworkPolicy', metadata: { name: 'all' } }]),
+  ],
   ['a Service of the same name elsewhere', shop({ props: { clients: [] } }) + reports('db-read-write', 'other')],
 ])('accepts %s', (_, text) => expect(check(text)).toEqual([]));
 
 it.each([
-  ['db-read-write', 'shop'], ['db-pooler.shop.svc.cluster.local', 'other'],
+  ['db-read-write', 'shop'],
+  ['db-pooler.shop.svc.cluster.local', 'other'],
 ])('prints the entry of clients for a pod that names %s in %s', (host, namespace) => {
   const [{ advice }] = check(shop({ props: { clients: [], metrics: true } }) + reports(host, namespace));
   const [, entry] = /^add (.*) to clients/.exec(advice!)!;

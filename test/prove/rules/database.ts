@@ -2,7 +2,14 @@
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import * as kplus from 'cdk8s-plus-28';
 import { diagnosticsOf } from './sound';
-import { AntiAffinity, Credentials, Defaults, Engine, StatefulDatabase, type StatefulDatabaseProps } from '../../../src';
+import {
+  AntiAffinity,
+  Credentials,
+  Defaults,
+  Engine,
+  StatefulDatabase,
+  type StatefulDatabaseProps,
+} from '../../../src';
 import type { Diagnostic } from '../../../src/manifest/diagnostic';
 
 export type Props = Partial<StatefulDatabaseProps>;
@@ -23,11 +30,15 @@ export function evaluate(properties: string, chart?: Chart): any {
   return new Function(...Object.keys(scope), `return { ${properties} };`)(...Object.values(scope));
 }
 
-export const yamlOf = (objects: readonly object[]): string => objects.map((each) => `---\n${JSON.stringify(each)}\n`).join('');
+export const yamlOf = (objects: readonly object[]): string =>
+  objects.map((each) => `---\n${JSON.stringify(each)}\n`).join('');
 
 export function shop({ props, typed = '', container = '', poolerImage, storeImage, edit }: Shop = {}): string {
   const chart = new Chart(Testing.app(), 'shop', { namespace: 'shop' });
-  const api = new kplus.Deployment(chart, 'api', { metadata: { name: 'api' }, containers: [{ image: 'shop:42', ...evaluate(container, chart) }] });
+  const api = new kplus.Deployment(chart, 'api', {
+    metadata: { name: 'api' },
+    containers: [{ image: 'shop:42', ...evaluate(container, chart) }],
+  });
   const claim = kplus.PersistentVolumeClaim.fromClaimName(chart, 'backups', 'backups');
   const objectStore = { path: 's3:backups', secretName: 'store', image: storeImage };
   const database = new StatefulDatabase(chart, 'db', {
@@ -48,7 +59,8 @@ export function shop({ props, typed = '', container = '', poolerImage, storeImag
   return yamlOf(Testing.synth(chart));
 }
 
-export const findingsBy = (rule: string, text: string): Diagnostic[] => diagnosticsOf(text).filter((each) => each.rule === rule);
+export const findingsBy = (rule: string, text: string): Diagnostic[] =>
+  diagnosticsOf(text).filter((each) => each.rule === rule);
 
 /** The properties that the findings tell the user to write. */
 export const advisedBy = (findings: readonly Diagnostic[]): string =>
@@ -63,14 +75,24 @@ export function workloadsIn(findings: readonly Diagnostic[]): string[] {
 export const HELPERS = ['db-accounts', 'db-backup', 'db-orders-migrate', 'db-pooler', 'db-restore'];
 
 export const policy = (name: string, spec: object): string =>
-  yamlOf([{ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, namespace: 'shop' }, spec: { podSelector: {}, ...spec } }]);
+  yamlOf([
+    {
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name, namespace: 'shop' },
+      spec: { podSelector: {}, ...spec },
+    },
+  ]);
 
-export const namespace = (metadata: object): string => yamlOf([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop', ...metadata } }]);
+export const namespace = (metadata: object): string =>
+  yamlOf([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop', ...metadata } }]);
 
 /** A Deployment that names a host, and that no construct has connected. */
 export function reports(host: string, inNamespace = 'shop'): string {
   const labels = { app: 'reports' };
   const containers = [{ name: 'reports', image: 'reports:1', env: [{ name: 'PGHOST', value: host }] }];
   const spec = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers } } };
-  return yamlOf([{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'reports', namespace: inNamespace }, spec }]);
+  return yamlOf([
+    { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'reports', namespace: inNamespace }, spec },
+  ]);
 }

@@ -4,8 +4,14 @@ const rule = 'hygiene/dns-policy';
 const ENV = '- {name: DB_PASSWORD,';
 const GRACE = '      terminationGracePeriodSeconds: 60\n';
 const having = (value: string, spec: string) =>
-  findings(changed([ENV, `- {name: PEERS, value: '${value}'}\n        ${ENV}`], [GRACE, `${GRACE}      ${spec}\n`])).filter((each) => each.startsWith(rule));
-const asksNode = (name: string) => [expect.stringMatching(new RegExp(`^${rule} error \\d+:\\d+ the pods of StatefulSet db look up ${name}, but ask the DNS of their node`))];
+  findings(
+    changed([ENV, `- {name: PEERS, value: '${value}'}\n        ${ENV}`], [GRACE, `${GRACE}      ${spec}\n`]),
+  ).filter((each) => each.startsWith(rule));
+const asksNode = (name: string) => [
+  expect.stringMatching(
+    new RegExp(`^${rule} error \\d+:\\d+ the pods of StatefulSet db look up ${name}, but ask the DNS of their node`),
+  ),
+];
 
 it.each([
   ['http://db-0.db-headless:5432', 'hostNetwork: true', 'db-0.db-headless'],

@@ -6,19 +6,35 @@ const probe = (path: string, field = 'readinessProbe'): string => `${field}: {ht
 const toPod = (name: string, pod: string): string =>
   `\n---\n{apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {selector: {statefulset.kubernetes.io/pod-name: ${pod}}, ports: [{port: 5432}]}}\n`;
 
-const setOf = (image: string, fields: readonly string[], spec = 'podManagementPolicy: Parallel', replicas = 3): string =>
-  web(spec, { image, replicas }).replace(/containers:[^]*?(?=\n {2}volumeClaimTemplates)/, `containers: [{name: db, image: '${image}', ${fields.join(', ')}}]`);
+const setOf = (
+  image: string,
+  fields: readonly string[],
+  spec = 'podManagementPolicy: Parallel',
+  replicas = 3,
+): string =>
+  web(spec, { image, replicas }).replace(
+    /containers:[^]*?(?=\n {2}volumeClaimTemplates)/,
+    `containers: [{name: db, image: '${image}', ${fields.join(', ')}}]`,
+  );
 
-const findings = (text: string): string[] => prove(read(text), { guarantees: ['hygiene/failover'] }).sets[0].diagnostics
-  .filter(({ rule }) => rule === 'hygiene/failover').map(({ severity, message }) => `${severity}: ${message}`);
+const findings = (text: string): string[] =>
+  prove(read(text), { guarantees: ['hygiene/failover'] })
+    .sets[0].diagnostics.filter(({ rule }) => rule === 'hygiene/failover')
+    .map(({ severity, message }) => `${severity}: ${message}`);
 
 test.each(['/', '/primary', '/leader', '/read-write', '/master'])('a readiness probe of %s is an error', (path) =>
-  expect(findings(setOf('patroni', [probe(path)]))).toEqual(['error: the readinessProbe of StatefulSet web succeeds only on the primary of patroni']));
+  expect(findings(setOf('patroni', [probe(path)]))).toEqual([
+    'error: the readinessProbe of StatefulSet web succeeds only on the primary of patroni',
+  ]),
+);
 
-test('so is a liveness probe', () => expect(findings(setOf('patroni', [probe('/leader', 'livenessProbe')]))).toHaveLength(1));
+test('so is a liveness probe', () =>
+  expect(findings(setOf('patroni', [probe('/leader', 'livenessProbe')]))).toHaveLength(1));
 
-test('a Service to one pod is a warning', () => expect(findings(setOf('patroni', []) + toPod('writers', 'web-0')))
-  .toEqual(['warning: Service writers always leads to web-0, and patroni can make another pod the primary']));
+test('a Service to one pod is a warning', () =>
+  expect(findings(setOf('patroni', []) + toPod('writers', 'web-0'))).toEqual([
+    'warning: Service writers always leads to web-0, and patroni can make another pod the primary',
+  ]));
 
 test.each([
   ['a probe of /read-only', setOf('patroni', [probe('/read-only')])],
@@ -31,11 +47,18 @@ test.each([
 describe.each([
   ['patroni', []],
   ['ghcr.io/zalando/spilo-17:4.0-p3', []],
-  ['timescale/timescaledb-ha:pg17', ['env: [{name: PATRONI_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: PATRONI_KUBERNETES_LABELS, value: x}]']],
+  [
+    'timescale/timescaledb-ha:pg17',
+    [
+      'env: [{name: PATRONI_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}, {name: PATRONI_KUBERNETES_LABELS, value: x}]',
+    ],
+  ],
   ['percona/percona-distribution-postgresql:18.4', [PATRONI]],
   ['registry.example.com/crunchy-postgres:ubi9-17.5', ['command: [patroni, /etc/patroni]']],
 ])('%s', (image, fields) => {
-  const restarts = (spec: string): string => prove(read(setOf(image, [...fields, probe('/readiness')], spec)), { guarantees: ['boot/restarts'] }).sets[0].verdict;
+  const restarts = (spec: string): string =>
+    prove(read(setOf(image, [...fields, probe('/readiness')], spec)), { guarantees: ['boot/restarts'] }).sets[0]
+      .verdict;
 
   test('may never start again under OrderedReady, and does under Parallel', () =>
     expect([restarts(''), restarts('podManagementPolicy: Parallel')]).toEqual(['REFUTED', 'PROVED']));

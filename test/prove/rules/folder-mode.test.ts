@@ -1,12 +1,17 @@
 import { type Parts, one, saidBy } from './server';
 
-const said = (container: string, parts: Parts = {}): string[] => saidBy('hygiene/folder-mode')('postgres:18.1-trixie', {
-  container, mounts: '{name: data, mountPath: /var/lib/postgresql}', pod: 'securityContext: {runAsUser: 999, fsGroup: 999}', ...parts,
-});
+const said = (container: string, parts: Parts = {}): string[] =>
+  saidBy('hygiene/folder-mode')('postgres:18.1-trixie', {
+    container,
+    mounts: '{name: data, mountPath: /var/lib/postgresql}',
+    pod: 'securityContext: {runAsUser: 999, fsGroup: 999}',
+    ...parts,
+  });
 const SERVER = 'command: [postgres, -c, fsync=on]';
 const ON_MISMATCH = { pod: 'securityContext: {fsGroup: 999, fsGroupChangePolicy: OnRootMismatch}' };
-const withInit = (command: string): Parts =>
-  ({ pod: `securityContext: {fsGroup: 999}, initContainers: [{name: a, image: "a:1", command: ${command}, volumeMounts: [{name: data, mountPath: /d}]}]` });
+const withInit = (command: string): Parts => ({
+  pod: `securityContext: {fsGroup: 999}, initContainers: [{name: a, image: "a:1", command: ${command}, volumeMounts: [{name: data, mountPath: /d}]}]`,
+});
 
 it.each<[string, Parts, string]>([
   [SERVER, {}, 'error'],

@@ -5,13 +5,16 @@ import { planOf } from '../../plan/manifests';
 
 const check = (text: string) => findingsBy('hygiene/helper-nodes', text);
 const TAINTED = object('v1', 'Node', 'a', 'spec: {taints: [{key: dedicated, value: db, effect: NoSchedule}]}', '');
-const edit: Shop['edit'] = ({ workload }) => workload.scheduling.tolerate(Node.tainted(NodeTaintQuery.is('dedicated', 'db')));
+const edit: Shop['edit'] = ({ workload }) =>
+  workload.scheduling.tolerate(Node.tainted(NodeTaintQuery.is('dedicated', 'db')));
 const SHOP = shop({ edit });
 
 it('reports the pods that lack the tolerations of the servers', () => {
   const findings = check(SHOP + TAINTED);
   expect(workloadsIn(findings)).toEqual(HELPERS);
-  const [, node] = /scheduling\.tolerate\((.*)\) of the application/.exec(findings.map(({ advice }) => advice).join('\n'))!;
+  const [, node] = /scheduling\.tolerate\((.*)\) of the application/.exec(
+    findings.map(({ advice }) => advice).join('\n'),
+  )!;
   const mended = shop({
     typed: advisedBy(findings),
     edit: (database, api) => {
@@ -42,7 +45,10 @@ describe('servers that find no node', () => {
   it('get the line that tolerates a taint', () => {
     const props = { replicas: 1 };
     const [, node] = /workload\.scheduling\.tolerate\((.*)\) of/.exec(adviceFor(shop({ props }) + TAINTED))!;
-    const mended = shop({ props, edit: ({ workload }) => workload.scheduling.tolerate(evaluate(`node: ${node}`).node) });
+    const mended = shop({
+      props,
+      edit: ({ workload }) => workload.scheduling.tolerate(evaluate(`node: ${node}`).node),
+    });
     expect(adviceFor(mended + TAINTED)).toBe('');
   });
 });

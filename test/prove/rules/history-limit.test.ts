@@ -5,7 +5,11 @@ const text = changed(['  replicas: 3\n', '  replicas: 3\n  revisionHistoryLimit:
 
 describe(rule, () => {
   it.each(['1.28', '1.29.12', '1.32.0'])('reports a negative limit in %s', (kubernetes) => {
-    expect(findings(text, { kubernetes })).toContainEqual(expect.stringMatching(`^${rule} error 6:3 revisionHistoryLimit -1 of StatefulSet db makes the controller manager`));
+    expect(findings(text, { kubernetes })).toContainEqual(
+      expect.stringMatching(
+        `^${rule} error 6:3 revisionHistoryLimit -1 of StatefulSet db makes the controller manager`,
+      ),
+    );
   });
 
   it.each(['1.29', '1.32.1', '1.34', '1.36'])('accepts a negative limit in %s', (kubernetes) => {

@@ -9,12 +9,16 @@ it('names the option for each public image', () => {
   expect(workloadsIn(findings)).toEqual(['db', 'db-accounts', 'db-backup', 'db-orders-migrate', 'db-pooler']);
   expect(findings.every(({ severity }) => severity === 'warning')).toBe(true);
   const imageFor = (option: string) => findings.find(({ advice }) => advice!.includes(option))!.advice!.split("'")[1];
-  expect(check(shop({
-    props: { ...props, engine: Engine.postgresql({ version: '17', exporterImage: imageFor('exporterImage') }) },
-    typed: advisedBy(findings),
-    poolerImage: imageFor('addPooler'),
-    storeImage: imageFor('objectStore'),
-  }))).toEqual([]);
+  expect(
+    check(
+      shop({
+        props: { ...props, engine: Engine.postgresql({ version: '17', exporterImage: imageFor('exporterImage') }) },
+        typed: advisedBy(findings),
+        poolerImage: imageFor('addPooler'),
+        storeImage: imageFor('objectStore'),
+      }),
+    ),
+  ).toEqual([]);
 });
 
 it('accepts servers from a public registry', () => {

@@ -22,35 +22,54 @@ it.each([
   ['OpenShift', 'postgres:17', { pod: NON_ROOT, objects: [other('route.openshift.io/v1 Route', 'web')] }],
 ])('accepts %s', (_, image, parts) => expect(said(image, parts)).toEqual([]));
 
-describe.each([Engine.mysql({ version: '8.4' }), Engine.mariadb({ version: '11.8' })])('$applicationName under a user without a name', (engine) => {
-  const OTHER_USER = 'securityContext: { user: 1001, fsGroup: 1001 }';
+describe.each([Engine.mysql({ version: '8.4' }), Engine.mariadb({ version: '11.8' })])(
+  '$applicationName under a user without a name',
+  (engine) => {
+    const OTHER_USER = 'securityContext: { user: 1001, fsGroup: 1001 }';
 
-  function check(typed: string, { mountsUsers = false, platform = '' } = {}) {
-    const chart = Testing.chart();
-    const props = { engine, replicas: 3, storage: Size.gibibytes(1), credentialsSecretName: 'passwords', ...evaluate(typed) };
-    const { workload } = new StatefulDatabase(chart, 'db', props);
-    const users = Volume.fromConfigMap(chart, 'volume', ConfigMap.fromConfigMapName(chart, 'users', 'users'));
-    if (mountsUsers) workload.containers[0].mount('/etc/passwd', users, { subPath: 'passwd' });
-    return findingsBy('hygiene/image-user', `${yamlOf(Testing.synth(chart))}---\n${platform}`);
-  }
+    function check(typed: string, { mountsUsers = false, platform = '' } = {}) {
+      const chart = Testing.chart();
+      const props = {
+        engine,
+        replicas: 3,
+        storage: Size.gibibytes(1),
+        credentialsSecretName: 'passwords',
+        ...evaluate(typed),
+      };
+      const { workload } = new StatefulDatabase(chart, 'db', props);
+      const users = Volume.fromConfigMap(chart, 'volume', ConfigMap.fromConfigMapName(chart, 'users', 'users'));
+      if (mountsUsers) workload.containers[0].mount('/etc/passwd', users, { subPath: 'passwd' });
+      return findingsBy('hygiene/image-user', `${yamlOf(Testing.synth(chart))}---\n${platform}`);
+    }
 
-  it('fails, until the printed line is written', () => {
-    const findings = check(OTHER_USER);
-    expect(findings).toMatchObject([{ severity: 'error' }]);
-    expect(check(advisedBy(findings))).toEqual([]);
-  });
+    it('fails, until the printed line is written', () => {
+      const findings = check(OTHER_USER);
+      expect(findings).toMatchObject([{ severity: 'error' }]);
+      expect(check(advisedBy(findings))).toEqual([]);
+    });
 
-  it('passes with a file of users, with another image, and with CRI-O', () => {
-    expect(check(OTHER_USER, { mountsUsers: true })).toEqual([]);
-    expect(check(`${OTHER_USER}, image: 'registry.example/server:1'`)).toEqual([]);
-    expect(check(OTHER_USER, { platform: other('Node', 'a', 'status: {nodeInfo: {containerRuntimeVersion: "cri-o://1.34.0"}}') })).toEqual([]);
-  });
-});
+    it('passes with a file of users, with another image, and with CRI-O', () => {
+      expect(check(OTHER_USER, { mountsUsers: true })).toEqual([]);
+      expect(check(`${OTHER_USER}, image: 'registry.example/server:1'`)).toEqual([]);
+      expect(
+        check(OTHER_USER, {
+          platform: other('Node', 'a', 'status: {nodeInfo: {containerRuntimeVersion: "cri-o://1.34.0"}}'),
+        }),
+      ).toEqual([]);
+    });
+  },
+);
 
 function database(engine: DatabaseEngine, typed: string): string {
   const chart = Testing.chart();
   const secrets = { credentialsSecretName: 'passwords', tlsSecretName: 'certificates' };
-  new StatefulDatabase(chart, 'db', { engine, replicas: 3, storage: Size.gibibytes(1), ...secrets, ...evaluate(typed) });
+  new StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(1),
+    ...secrets,
+    ...evaluate(typed),
+  });
   return yamlOf(Testing.synth(chart));
 }
 
@@ -60,12 +79,20 @@ it('accepts any user for asynchronous MySQL', () => {
 });
 
 it('leads OpenSearch on OpenShift to its own user and another SCC', () => {
-  const onOpenShift = (typed: string) => `${database(engineOf(opensearch), typed)}---\n${other('route.openshift.io/v1 Route', 'web')}\n`;
+  const onOpenShift = (typed: string) =>
+    `${database(engineOf(opensearch), typed)}---\n${other('route.openshift.io/v1 Route', 'web')}\n`;
   const findings = findingsBy('hygiene/image-user', onOpenShift('securityContext: {}'));
   expect(findings).toMatchObject([{ severity: 'error' }]);
   const withUser = onOpenShift(advisedBy(findings));
   expect(findingsBy('hygiene/image-user', withUser)).toEqual([]);
-  const [, role, account] = /ClusterRole (\S+) for the ServiceAccount (\S+)/.exec(findingsBy('hygiene/openshift-user', withUser)[0].advice!)!;
+  const [, role, account] = /ClusterRole (\S+) for the ServiceAccount (\S+)/.exec(
+    findingsBy('hygiene/openshift-user', withUser)[0].advice!,
+  )!;
   const fields = `roleRef: {kind: ClusterRole, name: "${role}"}, subjects: [{kind: ServiceAccount, name: ${account}}]`;
-  expect(findingsBy('hygiene/openshift-user', `${withUser}---\n${other('rbac.authorization.k8s.io/v1 RoleBinding', 'scc', fields)}`)).toEqual([]);
+  expect(
+    findingsBy(
+      'hygiene/openshift-user',
+      `${withUser}---\n${other('rbac.authorization.k8s.io/v1 RoleBinding', 'scc', fields)}`,
+    ),
+  ).toEqual([]);
 });

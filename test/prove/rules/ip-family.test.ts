@@ -2,7 +2,10 @@ import { env, one, other, saidBy } from './server';
 
 const said = saidBy('hygiene/ip-family');
 const behind = (families: string, image: string, container: string) =>
-  said(image, { container, objects: [other('Service', 'db', `spec: {clusterIP: None, selector: {app: db}, ${families}}`)] });
+  said(image, {
+    container,
+    objects: [other('Service', 'db', `spec: {clusterIP: None, selector: {app: db}, ${families}}`)],
+  });
 const IPV6 = 'ipFamilies: [IPv6]';
 
 it.each([

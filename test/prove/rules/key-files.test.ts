@@ -5,7 +5,11 @@ const TLS = 'args: [-c, ssl=on, -c, ssl_key_file=/keys/key]';
 const KEY_FILE = 'command: [mongod, --keyFile=/keys/key]';
 const GROUP = 'securityContext: {fsGroup: 999}';
 const having = (image: string, container: string, source: string, pod = '') =>
-  said(image, { container, mounts: '{name: keys, mountPath: /keys}', pod: `volumes: [{name: keys, ${source}}], ${pod}` });
+  said(image, {
+    container,
+    mounts: '{name: keys, mountPath: /keys}',
+    pod: `volumes: [{name: keys, ${source}}], ${pod}`,
+  });
 const secret = (more = ''): string => `secret: {secretName: keys, ${more}}`;
 
 it.each([
@@ -25,10 +29,19 @@ it.each([
   ['postgres:17', 'args: [-c, ssl_key_file=/keys/key]', secret(), ''],
   ['mongo:8.0', KEY_FILE, secret('defaultMode: 256'), ''],
   ['mongo:8.0', KEY_FILE, 'emptyDir: {}', ''],
-  ['percona/percona-server-mongodb:8.0', 'command: [mongod, --keyFile=/keys/key, --relaxPermChecks]', secret('defaultMode: 288'), GROUP],
-])('accepts %s with %s and %s', (image, container, source, pod) => expect(having(image, container, source, pod)).toEqual([]));
+  [
+    'percona/percona-server-mongodb:8.0',
+    'command: [mongod, --keyFile=/keys/key, --relaxPermChecks]',
+    secret('defaultMode: 288'),
+    GROUP,
+  ],
+])('accepts %s with %s and %s', (image, container, source, pod) =>
+  expect(having(image, container, source, pod)).toEqual([]),
+);
 
 it('reports the cookie of RabbitMQ', () => {
   const mounts = '{name: keys, mountPath: /var/lib/rabbitmq/.erlang.cookie, subPath: cookie}';
-  expect(said('rabbitmq:4.1', { mounts, pod: `volumes: [{name: keys, ${secret()}}]` })).toEqual(one('error', 'Erlang cookie'));
+  expect(said('rabbitmq:4.1', { mounts, pod: `volumes: [{name: keys, ${secret()}}]` })).toEqual(
+    one('error', 'Erlang cookie'),
+  );
 });

@@ -12,12 +12,25 @@ it.each([
   ['zookeeper:3.9', env(SERVERS), 'warning', 'ZOO_MY_ID is 1 by default'],
   ['quay.io/coreos/etcd:v3.6.4', 'command: [etcd, --name=db, --initial-cluster=a]', 'error', '--name is db'],
   ['mysql:8.4', 'args: [--server-id=1, --log-bin]', 'error', 'server_id is 1'],
-  ['apache/kafka:4.1.0', `${env({ KAFKA_NODE_ID: '1' })}, command: [sh, -c, exec /etc/kafka/docker/run]`, 'warning', 'is 1'],
-])('reports %s with %s', (image, container, severity, words) => expect(three(image, container)).toEqual(one(severity, words)));
+  [
+    'apache/kafka:4.1.0',
+    `${env({ KAFKA_NODE_ID: '1' })}, command: [sh, -c, exec /etc/kafka/docker/run]`,
+    'warning',
+    'is 1',
+  ],
+])('reports %s with %s', (image, container, severity, words) =>
+  expect(three(image, container)).toEqual(one(severity, words)),
+);
 
 it.each([
-  ['apache/kafka:4.1.0', 'env: [{name: KAFKA_NODE_ID, valueFrom: {fieldRef: {fieldPath: "metadata.labels[\'apps.kubernetes.io/pod-index\']"}}}]'],
-  ['apache/kafka:4.1.0', `${env({ KAFKA_NODE_ID: '1' })}, command: [sh, -c, "KAFKA_NODE_ID=\${HOSTNAME##*-} /etc/kafka/docker/run"]`],
+  [
+    'apache/kafka:4.1.0',
+    'env: [{name: KAFKA_NODE_ID, valueFrom: {fieldRef: {fieldPath: "metadata.labels[\'apps.kubernetes.io/pod-index\']"}}}]',
+  ],
+  [
+    'apache/kafka:4.1.0',
+    `${env({ KAFKA_NODE_ID: '1' })}, command: [sh, -c, "KAFKA_NODE_ID=\${HOSTNAME##*-} /etc/kafka/docker/run"]`,
+  ],
   ['confluentinc/cp-kafka:7.8.0', env({ KAFKA_BROKER_ID: '-1' })],
   ['quay.io/coreos/etcd:v3.6.4', `env: [${POD}], command: [etcd, "--name=$(POD)", --initial-cluster=a]`],
   ['zookeeper:3.9', `${env(SERVERS)}, command: [/start.sh]`],

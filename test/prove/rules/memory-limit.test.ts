@@ -14,8 +14,15 @@ it.each([
   ['mysql:8.4', '2Gi', 'args: [--innodb-buffer-pool-size=2G]', '100%'],
   ['mongo:8.0', '2Gi', 'args: [--wiredTigerCacheSizeGB, "1.9"]', '95%'],
   ['redis:7.4', '512Mi', 'args: [--maxmemory, 512mb]', '100%'],
-  ['neo4j:5.23.0', '4Gi', env({ NEO4J_server_memory_heap_max__size: '2G', NEO4J_server_memory_pagecache_size: '2G' }), '100%'],
-])('reports %s with a limit of %s and %s', (image, memory, more, words) => expect(limited(image, memory, more)).toEqual(one('warning', words)));
+  [
+    'neo4j:5.23.0',
+    '4Gi',
+    env({ NEO4J_server_memory_heap_max__size: '2G', NEO4J_server_memory_pagecache_size: '2G' }),
+    '100%',
+  ],
+])('reports %s with a limit of %s and %s', (image, memory, more, words) =>
+  expect(limited(image, memory, more)).toEqual(one('warning', words)),
+);
 
 it.each([
   ['elasticsearch:8.15.0', '4Gi', env({ ES_JAVA_OPTS: '-Xms3g -Xmx3g' })],
@@ -29,9 +36,12 @@ it.each([
 ])('accepts %s with a limit of %s and %s', (image, memory, more) => expect(limited(image, memory, more)).toEqual([]));
 
 it('reads mounted files, without their comments', () => {
-  expect(limited('postgres:17', '1Gi', '', withFile('/etc/pg', 'a.conf', 'shared_buffers = \'1GB\' # all'))).toHaveLength(1);
+  expect(limited('postgres:17', '1Gi', '', withFile('/etc/pg', 'a.conf', "shared_buffers = '1GB' # all"))).toHaveLength(
+    1,
+  );
   expect(limited('elasticsearch:8.15.0', '1Gi', '', withFile('/etc/es', 'jvm.options', '-Xmx1g'))).toHaveLength(1);
   expect(limited('elasticsearch:8.15.0', '1Gi', '', withFile('/etc/es', 'jvm.options', '## -Xmx4g'))).toEqual([]);
 });
 
-it('accepts any heap without a limit', () => expect(said('a:1', { container: env({ JAVA_OPTS: '-Xmx64g' }) })).toEqual([]));
+it('accepts any heap without a limit', () =>
+  expect(said('a:1', { container: env({ JAVA_OPTS: '-Xmx64g' }) })).toEqual([]));

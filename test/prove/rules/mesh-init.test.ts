@@ -5,7 +5,11 @@ const ISTIO = other('Namespace', 'default', '', 'labels: {istio-injection: enabl
 const SERVICE = other('Service', 'orders', 'spec: {selector: {app: orders}, ports: [{port: 5432}]}');
 const WAIT = 'command: [sh, -c, "until nc -z orders 5432; do sleep 1; done"]';
 const having = (init: string, annotations: string, ...objects: string[]) =>
-  said('a:1', { pod: `initContainers: [{name: wait, image: "b:1", ${init}}]`, podMetadata: `annotations: {${annotations}}`, objects: [SERVICE, ...objects] });
+  said('a:1', {
+    pod: `initContainers: [{name: wait, image: "b:1", ${init}}]`,
+    podMetadata: `annotations: {${annotations}}`,
+    objects: [SERVICE, ...objects],
+  });
 
 it('reports an init container that connects, in either mesh', () => {
   expect(having(WAIT, '', ISTIO)).toEqual(one('warning', 'may run before the proxy of Istio'));

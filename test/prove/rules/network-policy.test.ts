@@ -3,20 +3,31 @@ import { prove } from '../../../src/prove';
 import { read } from '../manifests';
 
 const rule = 'hygiene/network-policy';
-const policy = (spec: string, name = 'policy') => object('networking.k8s.io/v1', 'NetworkPolicy', name, `spec: ${spec}`);
-const peers = changed(['        env:\n', '        args: ["--name=db-0", "--join=db-0.db-headless:5432"]\n        ports: [{containerPort: 7000}, {name: peers, containerPort: 7001}]\n        env:\n']);
+const policy = (spec: string, name = 'policy') =>
+  object('networking.k8s.io/v1', 'NetworkPolicy', name, `spec: ${spec}`);
+const peers = changed([
+  '        env:\n',
+  '        args: ["--name=db-0", "--join=db-0.db-headless:5432"]\n        ports: [{containerPort: 7000}, {name: peers, containerPort: 7001}]\n        env:\n',
+]);
 const cut = (text: string) => findingsOf(rule, text);
 
 it.each([
   ['{podSelector: {}}', 'talk to each other'],
   ['{podSelector: {}, policyTypes: [Egress]}', 'talk to each other'],
-  ['{podSelector: {matchLabels: {app: db}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}', 'talk to each other'],
+  [
+    '{podSelector: {matchLabels: {app: db}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}',
+    'talk to each other',
+  ],
   ['{podSelector: {}, ingress: [{ports: [{port: 80}]}]}', 'talk to each other'],
   ['{podSelector: {}, ingress: [{ports: [{port: 8000, endPort: 9000}]}]}', 'talk to each other'],
   ['{podSelector: {}, policyTypes: [Egress], egress: [{to: [{podSelector: {}}]}]}', 'look each other up'],
   ['{podSelector: {}, ingress: [{}], egress: [{to: [{podSelector: {}}]}]}', 'look each other up'],
 ])('reports the NetworkPolicy %s', (spec, what) => {
-  expect(cut(peers + policy(spec))).toEqual([expect.stringContaining(`error the members of StatefulSet db cannot ${what}: the NetworkPolicy policy selects them`)]);
+  expect(cut(peers + policy(spec))).toEqual([
+    expect.stringContaining(
+      `error the members of StatefulSet db cannot ${what}: the NetworkPolicy policy selects them`,
+    ),
+  ]);
 });
 
 it.each([

@@ -5,7 +5,9 @@ const ENV = '- {name: DB_PASSWORD,';
 /** The findings on the sound set with one more variable. */
 const having = (name: string, value: string, ...more: readonly (readonly [string, string])[]) =>
   findings(changed([ENV, `- {name: ${name}, value: '${value}'}\n        ${ENV}`], ...more));
-const dead = (text: string, severity = 'error') => [expect.stringMatching(new RegExp(`^${rule} ${severity} \\d+:\\d+ StatefulSet db looks for ${text}`))];
+const dead = (text: string, severity = 'error') => [
+  expect.stringMatching(new RegExp(`^${rule} ${severity} \\d+:\\d+ StatefulSet db looks for ${text}`)),
+];
 
 describe(`${rule}: accepted names`, () => {
   it.each([
@@ -26,17 +28,26 @@ describe(`${rule}: accepted names`, () => {
     expect(having(name, value)).toEqual([]);
   });
 
-  it('the pod\'s own short name, which is in its /etc/hosts, unless other pods get it', () => {
+  it("the pod's own short name, which is in its /etc/hosts, unless other pods get it", () => {
     const own = ['- name: db\n', '- name: db\n        command: [sh, -c, "curl http://$(hostname):5432"]\n'] as const;
     const advertised = ['- name: db\n', '- name: db\n        args: ["--advertise-url=http://$(POD):5432"]\n'] as const;
     expect(having('X', '', own)).toEqual([]);
-    expect(findings(changed([ENV, `- {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}\n        ${ENV}`], advertised))).toEqual(dead('db-0: a pod'));
+    expect(
+      findings(
+        changed([ENV, `- {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}\n        ${ENV}`], advertised),
+      ),
+    ).toEqual(dead('db-0: a pod'));
   });
 
   it('names from a Service for each pod, /etc/hosts and a DNS search domain', () => {
-    const each = '---\napiVersion: v1\nkind: Service\nmetadata: {name: db-1, namespace: shop}\nspec: {selector: {statefulset.kubernetes.io/pod-name: db-1}, ports: [{port: 5432}]}\n';
+    const each =
+      '---\napiVersion: v1\nkind: Service\nmetadata: {name: db-1, namespace: shop}\nspec: {selector: {statefulset.kubernetes.io/pod-name: db-1}, ports: [{port: 5432}]}\n';
     const text = changed([ENV, `- {name: PEER, value: 'http://db-1:5432'}\n        ${ENV}`]);
-    const spec = (more: string) => text.replace('      terminationGracePeriodSeconds: 60\n', `      terminationGracePeriodSeconds: 60\n      ${more}\n`);
+    const spec = (more: string) =>
+      text.replace(
+        '      terminationGracePeriodSeconds: 60\n',
+        `      terminationGracePeriodSeconds: 60\n      ${more}\n`,
+      );
     expect(findings(text)).toEqual(dead('db-1: a pod'));
     expect(findings(text + each)).toEqual([]);
     expect(findings(spec('hostAliases: [{ip: 10.0.0.1, hostnames: [db-1]}]'))).toEqual([]);
@@ -45,8 +56,12 @@ describe(`${rule}: accepted names`, () => {
 
   it('names below a Service with manual endpoints, or below the headless Service that serviceName does not name', () => {
     const peers = (service: string) => changed([ENV, `- {name: PEERS, value: 'db-0.${service}:5432'}\n        ${ENV}`]);
-    expect(findings(peers('outside') + object('v1', 'Service', 'outside', 'spec: {clusterIP: None, ports: [{port: 5432}]}'))).toEqual([]);
-    expect(findings(peers('db-headless').replace('serviceName: db-headless', 'serviceName: db'))).toEqual([expect.stringContaining('network/governing-service')]);
+    expect(
+      findings(peers('outside') + object('v1', 'Service', 'outside', 'spec: {clusterIP: None, ports: [{port: 5432}]}')),
+    ).toEqual([]);
+    expect(findings(peers('db-headless').replace('serviceName: db-headless', 'serviceName: db'))).toEqual([
+      expect.stringContaining('network/governing-service'),
+    ]);
   });
 });
 
@@ -63,7 +78,11 @@ describe(`${rule}: reported names`, () => {
   });
 
   it('names from a ConfigMap with a prefix, and names that a shell computes', () => {
-    const run = (args: string) => changed(['        env:\n', `        args: ["${args}"]\n        envFrom: [{prefix: DB_, configMapRef: {name: env}}]\n        env:\n`]) + object('v1', 'ConfigMap', 'env', 'data: {PEERS: "db-1.peers:5432"}');
+    const run = (args: string) =>
+      changed([
+        '        env:\n',
+        `        args: ["${args}"]\n        envFrom: [{prefix: DB_, configMapRef: {name: env}}]\n        env:\n`,
+      ]) + object('v1', 'ConfigMap', 'env', 'data: {PEERS: "db-1.peers:5432"}');
     expect(findings(run('--join=$(DB_PEERS)'))).toEqual(dead('db-1.peers, which no pod is called'));
     expect(findings(run('join http://$$(hostname).peers:5432'))).toEqual(dead('db-0.peers, which no pod is called'));
   });
@@ -74,14 +93,23 @@ describe(`${rule}: reported names`, () => {
     ['PEERS', 'http://db-0.db:5432', 'db-0.db, which no pod is called'],
     ['PRIMARY', 'db-0.db:5432', 'db-0.db, which no pod is called'],
     ['PEERS', 'db-0.peers:5432,db-1.peers:5432,db-2.peers:5432', 'db-0.peers, db-1.peers and db-2.peers, which'],
-    ['PEERS', 'db-0.db-headless.default.svc.cluster.local', 'db-0.db-headless.default.svc.cluster.local, and db is in the namespace shop'],
+    [
+      'PEERS',
+      'db-0.db-headless.default.svc.cluster.local',
+      'db-0.db-headless.default.svc.cluster.local, and db is in the namespace shop',
+    ],
   ])('%s=%s', (name, value, text) => {
     expect(having(name, value)).toEqual(dead(text));
   });
 
   it('names in an option for hosts, with their line', () => {
-    const run = (script: string) => findings(changed(['        env:\n', `        command: [sh, -c]\n        args:\n        - ${script}\n        env:\n`]));
-    expect(run('serve --name db-2 --seeds db-0,db-1')).toEqual([expect.stringMatching(`^${rule} error 21:11 StatefulSet db looks for db-0 and db-1: a pod`)]);
+    const run = (script: string) =>
+      findings(
+        changed(['        env:\n', `        command: [sh, -c]\n        args:\n        - ${script}\n        env:\n`]),
+      );
+    expect(run('serve --name db-2 --seeds db-0,db-1')).toEqual([
+      expect.stringMatching(`^${rule} error 21:11 StatefulSet db looks for db-0 and db-1: a pod`),
+    ]);
   });
 
   it('an ordinal that no pod has, unless an autoscaler can add it', () => {
@@ -95,13 +123,19 @@ describe(`${rule}: reported names`, () => {
     const text = changed([ENV, `- {name: PRIMARY, value: 'http://db-0.db-headless:5432'}\n        ${ENV}`], from1);
     const of = (written: string) => findings(written).filter((each) => each.startsWith(rule));
     expect(of(text)).toEqual(dead('db-0.db-headless, and the first pod of db is db-1', 'warning'));
-    const waits = text.replace('namespace: shop}', 'namespace: shop, annotations: {cdk8s-stateful/readiness: ordinal-0}}');
+    const waits = text.replace(
+      'namespace: shop}',
+      'namespace: shop, annotations: {cdk8s-stateful/readiness: ordinal-0}}',
+    );
     expect(of(waits)).toEqual(dead('db-0.db-headless, and the first pod of db is db-1'));
   });
 
   it('names in a mounted ConfigMap, but not in its comments or in other ConfigMaps', () => {
-    const config = (name: string, text: string) => `---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: shop}\ndata:\n  run.sh: |\n    ${text}\n`;
-    expect(findings(SOUND + config('db', 'join http://db-0.peers:5432'))).toEqual([expect.stringMatching(`^${rule} error 51:3 StatefulSet db looks for db-0.peers`)]);
+    const config = (name: string, text: string) =>
+      `---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, namespace: shop}\ndata:\n  run.sh: |\n    ${text}\n`;
+    expect(findings(SOUND + config('db', 'join http://db-0.peers:5432'))).toEqual([
+      expect.stringMatching(`^${rule} error 51:3 StatefulSet db looks for db-0.peers`),
+    ]);
     expect(findings(SOUND + config('db', '# join http://db-0.peers:5432'))).toEqual([]);
     expect(findings(SOUND + config('other', 'join http://db-0.peers:5432'))).toEqual([]);
   });

@@ -23,14 +23,17 @@ describe('a quota', () => {
   });
 
   it('needs room for three servers, the accounts, two poolers and one Job', () => {
-    expect(check(SHOP + quota('pods: 3'))).toMatchObject([{ severity: 'error', advice: expect.stringContaining('raise pods to 7 ') }]);
+    expect(check(SHOP + quota('pods: 3'))).toMatchObject([
+      { severity: 'error', advice: expect.stringContaining('raise pods to 7 ') },
+    ]);
     expect(workloadsIn(check(SHOP + quota('pods: 6')))).toEqual(['db', 'db-backup', 'db-orders-migrate', 'db-restore']);
     expect(check(SHOP + quota('pods: 7'))).toEqual([]);
   });
 });
 
 it.each([
-  ['min: {cpu: 50m}', 'db-accounts'], ['default: {cpu: 50m}', 'db-backup'],
+  ['min: {cpu: 50m}', 'db-accounts'],
+  ['default: {cpu: 50m}', 'db-backup'],
 ])('a LimitRange with %s refuses %s, until it is changed as advised', (item, workload) => {
   const findings = findingsBy('hygiene/limit-range', SHOP + range(item));
   expect(workloadsIn(findings)).toContain(workload);
@@ -87,6 +90,8 @@ it.each([
   const rule = `hygiene/${name}`;
   const typed = advisedBy(findingsBy(rule, SHOP + platform));
   expect(typed).not.toBe('');
-  const left = diagnosticsOf(shop({ typed }) + platform).filter((finding) => finding.rule === rule || finding.severity === 'error');
+  const left = diagnosticsOf(shop({ typed }) + platform).filter(
+    (finding) => finding.rule === rule || finding.severity === 'error',
+  );
   expect(left.map(({ message }) => message)).toEqual([]);
 });

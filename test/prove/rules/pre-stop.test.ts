@@ -2,7 +2,8 @@ import { changed, findings } from './sound';
 
 const rule = 'hygiene/pre-stop';
 const IMAGE = '        image: registry.example:5000/db:17.2\n';
-const hooked = (hook: string, grace = 60) => changed([IMAGE, `${IMAGE}        lifecycle: {preStop: ${hook}}\n`], ['PeriodSeconds: 60', `PeriodSeconds: ${grace}`]);
+const hooked = (hook: string, grace = 60) =>
+  changed([IMAGE, `${IMAGE}        lifecycle: {preStop: ${hook}}\n`], ['PeriodSeconds: 60', `PeriodSeconds: ${grace}`]);
 const script = (text: string) => `{exec: {command: [/bin/sh, -ec, ${JSON.stringify(text)}]}}`;
 const message = (seconds: number, grace = 60) =>
   `${rule} warning 19:21 the preStop hook of container db of StatefulSet db sleeps ${seconds} seconds, and its pods have ${grace} seconds to end`;
@@ -20,7 +21,9 @@ describe(rule, () => {
   });
 
   it('reports a sleep that is longer than the default grace period of 30 seconds', () => {
-    expect(findings(hooked(script('sleep 45')).replace('      terminationGracePeriodSeconds: 60\n', ''))).toEqual([message(45, 30).replace('19:', '18:')]);
+    expect(findings(hooked(script('sleep 45')).replace('      terminationGracePeriodSeconds: 60\n', ''))).toEqual([
+      message(45, 30).replace('19:', '18:'),
+    ]);
   });
 
   it.each([
@@ -38,14 +41,21 @@ describe(rule, () => {
   });
 
   it.each([
-    ['etcdctl member remove', script('etcdctl --endpoints=$PEERS member remove $(cat /var/lib/etcd/id) && rm -rf /var/lib/etcd/*')],
+    [
+      'etcdctl member remove',
+      script('etcdctl --endpoints=$PEERS member remove $(cat /var/lib/etcd/id) && rm -rf /var/lib/etcd/*'),
+    ],
     ['nodetool decommission', '{exec: {command: [nodetool, decommission]}}'],
     ['rm -rf /data/db', script('pg_ctl stop; rm -rf /data/db')],
   ])('reports %s, because the hook runs at every restart', (what, hook) => {
     expect(findings(hooked(hook))).toEqual([expect.stringContaining(`of StatefulSet db runs ${what.split(' ')[0]}`)]);
   });
 
-  it.each([script('nodetool drain'), script('rm -rf /tmp/ready'), script('[ "$(replicas)" -gt 2 ] || etcdctl member remove $ID')])('accepts %s', (hook) => {
+  it.each([
+    script('nodetool drain'),
+    script('rm -rf /tmp/ready'),
+    script('[ "$(replicas)" -gt 2 ] || etcdctl member remove $ID'),
+  ])('accepts %s', (hook) => {
     expect(findings(hooked(hook))).toEqual([]);
   });
 

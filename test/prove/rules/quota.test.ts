@@ -1,11 +1,16 @@
 import { SOUND, autoscaler, changed, findings } from './sound';
 
 const rule = 'hygiene/quota';
-const quota = (hard: string, more = '') => `---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: small, namespace: shop}\nspec: {hard: ${hard}${more}}\n`;
+const quota = (hard: string, more = '') =>
+  `---\napiVersion: v1\nkind: ResourceQuota\nmetadata: {name: small, namespace: shop}\nspec: {hard: ${hard}${more}}\n`;
 const REQUESTS = 'resources: {requests: {cpu: 500m, memory: 1Gi}}';
 const LINE = SOUND.split('\n').length + 4;
 const small = (room: number, why: string, severity = 'error', most = 3) =>
-  expect.stringMatching(new RegExp(`^${rule} ${severity} \\d+:\\d+ ResourceQuota small has room for ${room} of ${most} pods of StatefulSet db: ${why}$`));
+  expect.stringMatching(
+    new RegExp(
+      `^${rule} ${severity} \\d+:\\d+ ResourceQuota small has room for ${room} of ${most} pods of StatefulSet db: ${why}$`,
+    ),
+  );
 
 describe(`${rule}: number of pods`, () => {
   // Each pod of the sound set asks for 500m of cpu, 1Gi of memory and 1Gi of storage.
@@ -28,25 +33,48 @@ describe(`${rule}: number of pods`, () => {
   });
 
   it('counts limits, the claims of a storage class, and all claims of a pod', () => {
-    const limited = changed([REQUESTS, 'resources: {limits: {cpu: 1, memory: 1Gi}}'], ['accessModes: [ReadWriteOnce]', 'storageClassName: fast, accessModes: [ReadWriteOnce]'], ['resources: {requests: {storage: 1Gi}}}\n',
-      'resources: {requests: {storage: 1Gi}}}\n  - {metadata: {name: log}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 512Mi}}}}\n'], ['        - {name: config', '        - {name: log, mountPath: /log}\n        - {name: config']);
+    const limited = changed(
+      [REQUESTS, 'resources: {limits: {cpu: 1, memory: 1Gi}}'],
+      ['accessModes: [ReadWriteOnce]', 'storageClassName: fast, accessModes: [ReadWriteOnce]'],
+      [
+        'resources: {requests: {storage: 1Gi}}}\n',
+        'resources: {requests: {storage: 1Gi}}}\n  - {metadata: {name: log}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 512Mi}}}}\n',
+      ],
+      ['        - {name: config', '        - {name: log, mountPath: /log}\n        - {name: config'],
+    );
     expect(findings(limited + quota('{limits.cpu: 2}'))).toEqual([small(2, 'limits.cpu is 2, and each takes 1')]);
     expect(findings(limited + quota('{requests.cpu: 2}'))).toEqual([small(2, 'requests.cpu is 2, and each takes 1')]);
-    expect(findings(limited + quota('{fast.storageclass.storage.k8s.io/requests.storage: 2Gi}'))).toEqual([small(2, 'fast.storageclass.storage.k8s.io/requests.storage is 2Gi, and each takes 1Gi')]);
-    expect(findings(limited + quota('{requests.storage: 3Gi, persistentvolumeclaims: 5}'))).toEqual([small(2, 'requests.storage is 3Gi, and each takes 1536Mi')]);
+    expect(findings(limited + quota('{fast.storageclass.storage.k8s.io/requests.storage: 2Gi}'))).toEqual([
+      small(2, 'fast.storageclass.storage.k8s.io/requests.storage is 2Gi, and each takes 1Gi'),
+    ]);
+    expect(findings(limited + quota('{requests.storage: 3Gi, persistentvolumeclaims: 5}'))).toEqual([
+      small(2, 'requests.storage is 3Gi, and each takes 1536Mi'),
+    ]);
   });
 
   it('counts limits and requests separately', () => {
-    const bursting = changed([REQUESTS, 'resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {cpu: 1, memory: 2Gi}}']);
-    expect(findings(bursting + quota('{limits.cpu: 2, requests.cpu: 2}'))).toEqual([small(2, 'limits.cpu is 2, and each takes 1')]);
+    const bursting = changed([
+      REQUESTS,
+      'resources: {requests: {cpu: 500m, memory: 1Gi}, limits: {cpu: 1, memory: 2Gi}}',
+    ]);
+    expect(findings(bursting + quota('{limits.cpu: 2, requests.cpu: 2}'))).toEqual([
+      small(2, 'limits.cpu is 2, and each takes 1'),
+    ]);
     expect(findings(bursting + quota('{limits.memory: 6Gi, requests.memory: 3Gi}'))).toEqual([]);
   });
 
   it.each([8, 3])('only warns if the set exceeds %d pods because of its autoscaler', (room) => {
-    expect(findings(changed(['  replicas: 3\n', '']) + autoscaler() + quota(`{pods: ${room}}`))).toEqual([small(room, `pods is ${room}, and each takes 1`, 'warning', 9)]);
+    expect(findings(changed(['  replicas: 3\n', '']) + autoscaler() + quota(`{pods: ${room}}`))).toEqual([
+      small(room, `pods is ${room}, and each takes 1`, 'warning', 9),
+    ]);
   });
 
-  it.each(['{pods: 3}', '{requests.cpu: 1500m, requests.memory: 3Gi, requests.storage: 3Gi, persistentvolumeclaims: 3}', '{slow.storageclass.storage.k8s.io/requests.storage: 1Gi}', '{services: 0, count/statefulsets.apps: 0}'])('accepts %s', (hard) => {
+  it.each([
+    '{pods: 3}',
+    '{requests.cpu: 1500m, requests.memory: 3Gi, requests.storage: 3Gi, persistentvolumeclaims: 3}',
+    '{slow.storageclass.storage.k8s.io/requests.storage: 1Gi}',
+    '{services: 0, count/statefulsets.apps: 0}',
+  ])('accepts %s', (hard) => {
     expect(findings(SOUND + quota(hard))).toEqual([]);
   });
 
@@ -54,7 +82,10 @@ describe(`${rule}: number of pods`, () => {
     ['a quota of another namespace', quota('{pods: 1}').replace('namespace: shop', 'namespace: other')],
     ['a quota with scopes', quota('{pods: 1}', ', scopes: [BestEffort]')],
     ['a quota with a scope selector', quota('{pods: 1}', ', scopeSelector: {matchExpressions: []}')],
-    ['a malformed quota', quota('[pods]') + quota('{pods: {max: 1}, requests.cpu: lots}').replace('name: small', 'name: odd')],
+    [
+      'a malformed quota',
+      quota('[pods]') + quota('{pods: {max: 1}, requests.cpu: lots}').replace('name: small', 'name: odd'),
+    ],
   ])('accepts %s', (_, text) => {
     expect(findings(SOUND + text)).toEqual([]);
   });
@@ -62,7 +93,11 @@ describe(`${rule}: number of pods`, () => {
 
 describe(`${rule}: required amounts`, () => {
   const refusal = (resource: string, names: string) =>
-    expect.stringMatching(new RegExp(`^${rule} error \\d+:\\d+ ResourceQuota small refuses every pod of StatefulSet db: it counts ${resource}, and no amount is given for ${names}$`));
+    expect.stringMatching(
+      new RegExp(
+        `^${rule} error \\d+:\\d+ ResourceQuota small refuses every pod of StatefulSet db: it counts ${resource}, and no amount is given for ${names}$`,
+      ),
+    );
 
   it('reports containers without an amount that the quota counts', () => {
     expect(findings(SOUND + quota('{limits.memory: 100Gi}'))).toEqual([refusal('limits.memory', 'db')]);
@@ -71,6 +106,10 @@ describe(`${rule}: required amounts`, () => {
   });
 
   it('accepts them with a LimitRange, which can provide defaults', () => {
-    expect(findings(`${SOUND}${quota('{limits.memory: 100Gi}')}---\napiVersion: v1\nkind: LimitRange\nmetadata: {name: defaults, namespace: shop}\nspec: {limits: [{type: Container, default: {memory: 1Gi}}]}\n`)).toEqual([]);
+    expect(
+      findings(
+        `${SOUND}${quota('{limits.memory: 100Gi}')}---\napiVersion: v1\nkind: LimitRange\nmetadata: {name: defaults, namespace: shop}\nspec: {limits: [{type: Container, default: {memory: 1Gi}}]}\n`,
+      ),
+    ).toEqual([]);
   });
 });

@@ -2,11 +2,15 @@ import { one, saidBy } from './server';
 
 const said = saidBy('hygiene/read-only-root');
 const READ_ONLY = 'securityContext: {readOnlyRootFilesystem: true}';
-const having = (image: string, folders: readonly string[], more = '') => said(image, {
-  container: `${READ_ONLY}, ${more}`,
-  mounts: ['{name: data, mountPath: /data}', ...folders.map((folder) => `{name: scratch, mountPath: ${folder}}`)].join(', '),
-  pod: 'volumes: [{name: scratch, emptyDir: {}}]',
-});
+const having = (image: string, folders: readonly string[], more = '') =>
+  said(image, {
+    container: `${READ_ONLY}, ${more}`,
+    mounts: [
+      '{name: data, mountPath: /data}',
+      ...folders.map((folder) => `{name: scratch, mountPath: ${folder}}`),
+    ].join(', '),
+    pod: 'volumes: [{name: scratch, emptyDir: {}}]',
+  });
 
 it.each([
   ['postgres:17', ['/tmp'], 'to /var/run/postgresql'],
@@ -29,5 +33,7 @@ it.each([
 it('accepts a root that can be written', () => expect(said('postgres:17')).toEqual([]));
 
 it('reports a data folder without any volume', () => {
-  expect(said('rabbitmq:4.1', { container: READ_ONLY, mounts: '' })).toEqual(one('warning', 'its data to /var/lib/rabbitmq'));
+  expect(said('rabbitmq:4.1', { container: READ_ONLY, mounts: '' })).toEqual(
+    one('warning', 'its data to /var/lib/rabbitmq'),
+  );
 });

@@ -6,10 +6,15 @@ const own = (text: string) => findings(text).filter((finding) => finding.startsW
 const rule = 'hygiene/recovery-time';
 const IMAGE = '        image: registry.example:5000/db:17.2\n';
 /** A set with this image, a liveness probe and optionally a startup probe. */
-const probed = (image: string, liveness: string, startup = '') => changed([IMAGE, `        image: ${image}\n${liveness && `        livenessProbe: ${liveness}\n`}${startup && `        startupProbe: ${startup}\n`}`]);
+const probed = (image: string, liveness: string, startup = '') =>
+  changed([
+    IMAGE,
+    `        image: ${image}\n${liveness && `        livenessProbe: ${liveness}\n`}${startup && `        startupProbe: ${startup}\n`}`,
+  ]);
 const exec = (command: string, times = '') => `{exec: {command: ${command}}${times}}`;
 const PG = '[sh, -c, "exec pg_isready -U postgres"]';
-const message = (probe: string, engine: string, seconds: number) => `${rule} warning 19:9 the ${probe} of container db of StatefulSet db gives ${engine} ${seconds} seconds to recover`;
+const message = (probe: string, engine: string, seconds: number) =>
+  `${rule} warning 19:9 the ${probe} of container db of StatefulSet db gives ${engine} ${seconds} seconds to recover`;
 
 describe(rule, () => {
   it.each([
@@ -24,17 +29,26 @@ describe(rule, () => {
   });
 
   it('also reports a single replica', () => {
-    expect(own(probed('postgres:17', exec(PG)).replace('replicas: 3', 'replicas: 1'))).toEqual([message('livenessProbe', 'postgresql', 30)]);
+    expect(own(probed('postgres:17', exec(PG)).replace('replicas: 3', 'replicas: 1'))).toEqual([
+      message('livenessProbe', 'postgresql', 30),
+    ]);
   });
 
   it('reports a startup probe that gives too little time, and a liveness probe after a startup probe that succeeds during recovery', () => {
     expect(own(probed('postgres:17', '', exec(PG)))).toEqual([message('startupProbe', 'postgresql', 30)]);
-    expect(own(probed('postgres:17', exec(PG), '{tcpSocket: {port: 5432}}'))).toEqual([message('livenessProbe', 'postgresql', 30)]);
+    expect(own(probed('postgres:17', exec(PG), '{tcpSocket: {port: 5432}}'))).toEqual([
+      message('livenessProbe', 'postgresql', 30),
+    ]);
   });
 
   it.each([
     ['a startup probe that gives enough time', 'postgres:17', exec(PG), exec(PG, ', failureThreshold: 30')],
-    ['a liveness probe that gives enough time', 'mysql:8.4', exec('[mysqladmin, ping]', ', initialDelaySeconds: 270'), ''],
+    [
+      'a liveness probe that gives enough time',
+      'mysql:8.4',
+      exec('[mysqladmin, ping]', ', initialDelaySeconds: 270'),
+      '',
+    ],
     ['a port that is open during recovery', 'postgres:17', '{tcpSocket: {port: 5432}}', ''],
     ['a script with unknown content', 'mysql:8.4', exec('[/probe.sh]'), ''],
     ['another engine', 'redis:8', exec('[redis-cli, ping]'), ''],

@@ -10,7 +10,9 @@ it.each([
   ['bitnamilegacy/redis:7.4', { ALLOW_EMPTY_PASSWORD: 'no' }, 'REDIS_PASSWORD'],
   ['opensearchproject/opensearch:2.12.0', {}, 'OPENSEARCH_INITIAL_ADMIN_PASSWORD'],
   ['mcr.microsoft.com/mssql/server:2022-latest', { SA_PASSWORD: 'x' }, 'ACCEPT_EULA'],
-])('reports %s with %j', (image, values, name) => expect(said(image, { container: env(values) })).toEqual(one('warning', `without ${name}`)));
+])('reports %s with %j', (image, values, name) =>
+  expect(said(image, { container: env(values) })).toEqual(one('warning', `without ${name}`)),
+);
 
 it.each([
   ['postgres:16', env({ POSTGRES_PASSWORD_FILE: '/run/password' })],
@@ -26,11 +28,19 @@ it.each([
 ])('accepts %s with %s', (image, container) => expect(said(image, { container })).toEqual([]));
 
 it('looks into a Secret among the files', () => {
-  const from = (key: string) => said('postgres:16', { container: 'envFrom: [{secretRef: {name: db}}]', objects: [other('Secret', 'db', `stringData: {${key}: x}`)] });
+  const from = (key: string) =>
+    said('postgres:16', {
+      container: 'envFrom: [{secretRef: {name: db}}]',
+      objects: [other('Secret', 'db', `stringData: {${key}: x}`)],
+    });
   expect(from('POSTGRES_PASSWORD')).toEqual([]);
   expect(from('password')).toHaveLength(1);
 });
 
 it('accepts a volume that an init container may fill', () => {
-  expect(said('postgres:16', { pod: 'initContainers: [{name: clone, image: "a:1", volumeMounts: [{name: data, mountPath: /data}]}]' })).toEqual([]);
+  expect(
+    said('postgres:16', {
+      pod: 'initContainers: [{name: clone, image: "a:1", volumeMounts: [{name: data, mountPath: /data}]}]',
+    }),
+  ).toEqual([]);
 });

@@ -16,7 +16,15 @@ export interface Parts {
 }
 
 export function server(image: string, parts: Parts = {}): string {
-  const { replicas = 1, container = '', mounts = '{name: data, mountPath: /data}', pod = '', podMetadata = '', metadata = '', objects = [] } = parts;
+  const {
+    replicas = 1,
+    container = '',
+    mounts = '{name: data, mountPath: /data}',
+    pod = '',
+    podMetadata = '',
+    metadata = '',
+    objects = [],
+  } = parts;
   const { claim = 'accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}' } = parts;
   return `apiVersion: apps/v1
 kind: StatefulSet
@@ -50,9 +58,14 @@ export const withFile = (folder: string, name: string, text: string, data = '/da
 });
 
 /** The findings of a rule on the set: `severity message`. */
-export const saidBy = (rule: string) => (image: string, parts: Parts = {}): string[] =>
-  diagnosticsOf(server(image, parts)).filter((each) => each.rule === rule).map(({ severity, message }) => `${severity} ${message}`);
+export const saidBy =
+  (rule: string) =>
+  (image: string, parts: Parts = {}): string[] =>
+    diagnosticsOf(server(image, parts))
+      .filter((each) => each.rule === rule)
+      .map(({ severity, message }) => `${severity} ${message}`);
 
 /** Expects one finding, with this severity at its beginning and these words in it. */
-export const one = (severity: string, words: string) =>
-  [expect.stringMatching(new RegExp(`^${severity} .*${words.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}`))];
+export const one = (severity: string, words: string) => [
+  expect.stringMatching(new RegExp(`^${severity} .*${words.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}`)),
+];

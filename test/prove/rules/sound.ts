@@ -82,7 +82,11 @@ spec: {scaleTargetRef: {apiVersion: ${target}, kind: StatefulSet, name: db}, min
 export const manifestsIn = (text: string, options: KubernetesOptions = {}): Manifests => admittedBy(text, options);
 
 /** The findings of all rules on a set. Checks that each has a known severity, and message, reason and advice without a full stop. */
-function checkedFindings(set: Manifests['statefulSets'][number], manifests: Manifests, options: KubernetesOptions): Diagnostic[] {
+function checkedFindings(
+  set: Manifests['statefulSets'][number],
+  manifests: Manifests,
+  options: KubernetesOptions,
+): Diagnostic[] {
   const subject = subjectOf(set, kubernetesOf(options), manifests);
   const found = STATIC_RULES.flatMap(({ check }) => check(subject, manifests));
   for (const { severity, message, reason, advice } of found) {
@@ -101,7 +105,11 @@ export function diagnosticsOf(text: string, options: KubernetesOptions = {}): Di
 /** The findings on the first set whose name begins with db: `rule severity line:column message`. */
 export function findings(text: string, options: KubernetesOptions = {}): string[] {
   const manifests = manifestsIn(text, options);
-  return checkedFindings(manifests.statefulSets.find(({ name }) => name.startsWith('db'))!, manifests, options).map(({ rule, severity, message, where }) => {
+  return checkedFindings(
+    manifests.statefulSets.find(({ name }) => name.startsWith('db'))!,
+    manifests,
+    options,
+  ).map(({ rule, severity, message, where }) => {
     if (rule !== 'rollout/admitted') expect(message).toContain('StatefulSet db');
     return `${rule} ${severity} ${where?.line}:${where?.column} ${message}`;
   });
@@ -113,7 +121,9 @@ export const object = (apiVersion: string, kind: string, name: string, rest: str
 
 /** The findings of one rule on that set: `severity message`. */
 export const findingsOf = (rule: string, text: string): string[] =>
-  findings(text).filter((each) => each.startsWith(`${rule} `)).map((each) => each.replace(/^\S+ (\S+) \S+ /, '$1 '));
+  findings(text)
+    .filter((each) => each.startsWith(`${rule} `))
+    .map((each) => each.replace(/^\S+ (\S+) \S+ /, '$1 '));
 
 /** A line of the pod in the sound set. Tests insert other fields after it. */
 export const GRACE = '      terminationGracePeriodSeconds: 60\n';

@@ -6,13 +6,15 @@ import { storageClass as theRule } from '../../../src/prove/rules/storage-class'
 import { subjectOf } from '../../../src/subject';
 
 const rule = 'hygiene/storage-class';
-const storageClass = (name: string) => `---\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: ${name}}\nprovisioner: example.com/disk\n`;
+const storageClass = (name: string) =>
+  `---\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: ${name}}\nprovisioner: example.com/disk\n`;
 const named = changed(['{accessModes: [ReadWriteOnce]', '{storageClassName: fast, accessModes: [ReadWriteOnce]']);
 
 describe(rule, () => {
   it('asks for a missing storage class if the files have others', () => {
-    expect(findings(named + storageClass('slow')))
-      .toEqual([`${rule} question 30:12 StorageClass fast, which the claims data of StatefulSet db name, is not among the files given, and slow is`]);
+    expect(findings(named + storageClass('slow'))).toEqual([
+      `${rule} question 30:12 StorageClass fast, which the claims data of StatefulSet db name, is not among the files given, and slow is`,
+    ]);
     expect(findings(named + storageClass('slow') + storageClass('cheap'))[0]).toMatch(/and slow, cheap are$/);
   });
 
@@ -20,7 +22,10 @@ describe(rule, () => {
     ['a class that is given', named + storageClass('slow') + storageClass('fast')],
     ['a missing class if the files have none', named],
     ['the default class', SOUND + storageClass('slow')],
-    ['the class of a volume among the files', `${named}${storageClass('slow')}---\napiVersion: v1\nkind: PersistentVolume\nmetadata: {name: disk}\nspec: {storageClassName: fast}\n`],
+    [
+      'the class of a volume among the files',
+      `${named}${storageClass('slow')}---\napiVersion: v1\nkind: PersistentVolume\nmetadata: {name: disk}\nspec: {storageClassName: fast}\n`,
+    ],
   ])('accepts %s', (_, text) => {
     expect(findings(text)).toEqual([]);
   });
@@ -30,7 +35,10 @@ describe(rule, () => {
     const findingsWith = (profile: string) => {
       const read = readClusterProfile({ path: 'cluster.yaml', bytes: Buffer.from(profile) });
       if (!('profile' in read)) throw new Error(JSON.stringify(read));
-      return theRule.check(subjectOf(manifests.statefulSets[0], kubernetesOf({}), manifests, clusterOf(read.profile, manifests)), manifests);
+      return theRule.check(
+        subjectOf(manifests.statefulSets[0], kubernetesOf({}), manifests, clusterOf(read.profile, manifests)),
+        manifests,
+      );
     };
     expect(findingsWith('storageClasses: [{name: fast}]')).toEqual([]);
     expect(findingsWith('storageClasses: []')).toEqual([]);

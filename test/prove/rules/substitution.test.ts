@@ -10,15 +10,18 @@ import { frozenText } from '../../released/frozen';
 
 inScratchRepository();
 
-const released = (version: string) => frozenText(join(__dirname, `../../engines/postgresql/testdata/released-${version}.yaml.gz`));
+const released = (version: string) =>
+  frozenText(join(__dirname, `../../engines/postgresql/testdata/released-${version}.yaml.gz`));
 const VARIABLES = { substitute: { STAGE: 'production' } };
 const UNREADABLE = { substituteFrom: [{ kind: 'Secret', name: 'cluster' }] };
 const OLD = released('1.2.0');
 
 const inBlocks = (objects: unknown[]): string => objects.map((object) => dump(object)).join('---\n');
 
-const repository = (manifests: string, postBuild?: object) =>
-  ({ 'cluster/apps.yaml': yaml(kustomization('apps', './apps', { postBuild })), 'apps/db.yaml': manifests });
+const repository = (manifests: string, postBuild?: object) => ({
+  'cluster/apps.yaml': yaml(kustomization('apps', './apps', { postBuild })),
+  'apps/db.yaml': manifests,
+});
 
 it.each<[string, number, string, object]>([
   ['the scripts of 1.2.0', 1, OLD, VARIABLES],
@@ -27,7 +30,12 @@ it.each<[string, number, string, object]>([
   ['old scripts without any variable', 0, OLD, { substitute: {} }],
   ['escaped scripts', 0, OLD.replaceAll('$', '$$$$'), VARIABLES],
   ['disabled objects', 0, disabled(OLD), VARIABLES],
-  ['the present scripts with a variable of the user', 0, inBlocks(loadAll(shop())).replaceAll('shop:42', 'shop:${TAG}'), UNREADABLE],
+  [
+    'the present scripts with a variable of the user',
+    0,
+    inBlocks(loadAll(shop())).replaceAll('shop:42', 'shop:${TAG}'),
+    UNREADABLE,
+  ],
 ])('for %s, prove and plan exit with %d', (_, code, manifests, postBuild) => {
   merge(repository(manifests), repository(manifests, postBuild));
   const { sets, exitCode } = plan();
@@ -43,17 +51,28 @@ it('plan stops an edit of a set whose scripts were damaged before', () => {
 
 function disabled(manifests: string): string {
   const objects = loadAll(manifests) as any[];
-  for (const { metadata } of objects) metadata.annotations = { ...metadata.annotations, 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
+  for (const { metadata } of objects)
+    metadata.annotations = { ...metadata.annotations, 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' };
   return inBlocks(objects);
 }
 
 it.each([
-  ['echo ${items[0]}', true], ['echo ${name-other}', true], ['echo ${@}', true], ['${file.name}', true],
-  ['echo ${HOSTNAME##*-}', false], ['echo ${1:-a}', false], ['id=1; echo ${id}', false], ['for id in 1; do echo $$${id}; done', false],
+  ['echo ${items[0]}', true],
+  ['echo ${name-other}', true],
+  ['echo ${@}', true],
+  ['${file.name}', true],
+  ['echo ${HOSTNAME##*-}', false],
+  ['echo ${1:-a}', false],
+  ['id=1; echo ${id}', false],
+  ['for id in 1; do echo $$${id}; done', false],
 ])('finds the damage in %s', (script, isUnparsable) => {
   expect(findDamage(script, {})).toMatchObject({ isUnparsable });
 });
 
 it.each([
-  'echo ${DOMAIN} ${STAGE:=test} ${APP,,}', 'id=1; echo $${id} $id $$id', 'PORT="${PORT}"', 'echo $${items[0]}', 'host: ${HOSTNAME}',
+  'echo ${DOMAIN} ${STAGE:=test} ${APP,,}',
+  'id=1; echo $${id} $id $$id',
+  'PORT="${PORT}"',
+  'echo $${items[0]}',
+  'host: ${HOSTNAME}',
 ])('accepts %s', (script) => expect(findDamage(script, {})).toBeUndefined());

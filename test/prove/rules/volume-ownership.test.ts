@@ -2,7 +2,10 @@ import { one, saidBy } from './server';
 
 const said = saidBy('hygiene/volume-ownership');
 const having = (storage: string, context: string, mode = 'ReadWriteOnce') =>
-  said('a:1', { claim: `accessModes: [${mode}], resources: {requests: {storage: ${storage}}}`, pod: `securityContext: {${context}}` });
+  said('a:1', {
+    claim: `accessModes: [${mode}], resources: {requests: {storage: ${storage}}}`,
+    pod: `securityContext: {${context}}`,
+  });
 
 it('reports an fsGroup for a large volume', () => {
   expect(having('2Ti', 'fsGroup: 1000')).toEqual(one('warning', 'every file on a volume of 2Ti'));

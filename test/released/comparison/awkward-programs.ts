@@ -4,50 +4,90 @@ import { Program, Stage } from './synthesis';
 import { StatefulDatabase, StatefulDatabaseProps } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 
-function addDatabase({ library, chart }: Stage, props: Partial<StatefulDatabaseProps> = {}, options: object = {}): StatefulDatabase {
-  const engine = props.engine
-    ?? library.Engine.postgresql({ version: '17', databases: [{ name: 'stock', credentialsSecretName: 'stock' }], ...options });
-  return new library.StatefulDatabase(chart, 'db', { engine, replicas: 1, storage: Size.gibibytes(1), credentialsSecretName: 'admin', ...props });
+function addDatabase(
+  { library, chart }: Stage,
+  props: Partial<StatefulDatabaseProps> = {},
+  options: object = {},
+): StatefulDatabase {
+  const engine =
+    props.engine ??
+    library.Engine.postgresql({
+      version: '17',
+      databases: [{ name: 'stock', credentialsSecretName: 'stock' }],
+      ...options,
+    });
+  return new library.StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 1,
+    storage: Size.gibibytes(1),
+    credentialsSecretName: 'admin',
+    ...props,
+  });
 }
 
 function addApplication(chart: Chart, database: StatefulDatabase, props: kplus.DeploymentProps = {}): void {
-  new kplus.Deployment(chart, 'web', { containers: [{ image: 'web:1', envVariables: database.clientEnvironment('stock') }], ...props });
+  new kplus.Deployment(chart, 'web', {
+    containers: [{ image: 'web:1', envVariables: database.clientEnvironment('stock') }],
+    ...props,
+  });
 }
 
 const PROGRAMS: Record<string, (stage: Stage) => unknown> = {
   'only the application is a client': (stage) => addApplication(stage.chart, addDatabase(stage, { clients: [] })),
   'a client in another namespace, with a search domain': (stage) => {
-    addApplication(stage.chart, addDatabase(stage, { clients: [] }), { metadata: { namespace: 'front' }, dns: { searches: ['shop.svc.cluster.local'] } });
+    addApplication(stage.chart, addDatabase(stage, { clients: [] }), {
+      metadata: { namespace: 'front' },
+      dns: { searches: ['shop.svc.cluster.local'] },
+    });
   },
   'a client in another namespace, with an alias of the Service': (stage) => {
-    new kplus.Service(stage.chart, 'alias', { metadata: { name: 'db-read-write', namespace: 'front' }, externalName: 'db-read-write.shop.svc.cluster.local' });
+    new kplus.Service(stage.chart, 'alias', {
+      metadata: { name: 'db-read-write', namespace: 'front' },
+      externalName: 'db-read-write.shop.svc.cluster.local',
+    });
     const clients = [kplus.Pods.select(stage.chart, 'reports', { labels: { app: 'reports' } })];
     addApplication(stage.chart, addDatabase(stage, { clients }), { metadata: { namespace: 'front' } });
   },
   'a client that Helm renders': (stage) => {
     const variables = addDatabase(stage, { clients: [] }).clientEnvironment('stock');
-    new ApiObject(stage.chart, 'web', { apiVersion: 'helm.toolkit.fluxcd.io/v2', kind: 'HelmRelease', spec: { values: { host: variables.PGHOST.value } } });
+    new ApiObject(stage.chart, 'web', {
+      apiVersion: 'helm.toolkit.fluxcd.io/v2',
+      kind: 'HelmRelease',
+      spec: { values: { host: variables.PGHOST.value } },
+    });
   },
   'the ServiceAccount of the application': (stage) => {
     addDatabase(stage, { serviceAccount: new kplus.ServiceAccount(stage.chart, 'web', { metadata: { name: 'web' } }) });
   },
-  'a Deployment called db-accounts': (stage) => addApplication(stage.chart, addDatabase(stage), { metadata: { name: 'db-accounts' } }),
-  'a Secret called db-accounts': (stage) => addDatabase(stage, {}, { databases: [{ name: 'accounts', credentialsSecretName: 'db-accounts' }] }),
+  'a Deployment called db-accounts': (stage) =>
+    addApplication(stage.chart, addDatabase(stage), { metadata: { name: 'db-accounts' } }),
+  'a Secret called db-accounts': (stage) =>
+    addDatabase(stage, {}, { databases: [{ name: 'accounts', credentialsSecretName: 'db-accounts' }] }),
   'a volume called accounts': (stage) => {
-    addDatabase(stage).workload.containers[0].mount('/import', kplus.Volume.fromEmptyDir(stage.chart, 'import', 'accounts'));
+    addDatabase(stage).workload.containers[0].mount(
+      '/import',
+      kplus.Volume.fromEmptyDir(stage.chart, 'import', 'accounts'),
+    );
   },
   'a mirrored image': (stage) => addDatabase(stage, { image: 'mirror.example.com/postgres:17' }),
   'a number as a parameter': (stage) => addDatabase(stage, {}, { parameters: { max_connections: 200 } }),
   'a placeholder in the version': (stage) => addDatabase(stage, {}, { version: '17.${MINOR}' }),
-  'names for Helm and sed': (stage) => addDatabase(stage, { credentialsSecretName: '{{ .Values.admin }}', tlsSecretName: '__TLS__' }),
+  'names for Helm and sed': (stage) =>
+    addDatabase(stage, { credentialsSecretName: '{{ .Values.admin }}', tlsSecretName: '__TLS__' }),
   'PostgreSQL as another user': (stage) => addDatabase(stage, { securityContext: { user: 1001 } }),
-  'MySQL as another user': (stage) => addDatabase(stage, { engine: stage.library.Engine.mysql({ version: '8.4' }), securityContext: { user: 1001 } }),
+  'MySQL as another user': (stage) =>
+    addDatabase(stage, { engine: stage.library.Engine.mysql({ version: '8.4' }), securityContext: { user: 1001 } }),
   'MariaDB on UBI': (stage) => addDatabase(stage, { engine: stage.library.Engine.mariadb({ version: '11.8-ubi' }) }),
   'two lines in a setting': (stage) => {
-    addDatabase(stage, { engine: stage.library.Engine.rabbitmq({ version: '4.1', configuration: { heartbeat: '30\nchannel_max = 64' } }) });
+    addDatabase(stage, {
+      engine: stage.library.Engine.rabbitmq({ version: '4.1', configuration: { heartbeat: '30\nchannel_max = 64' } }),
+    });
   },
   'a variable of the entry point': (stage) => {
-    addDatabase(stage, {}, { databases: undefined }).workload.containers[0].env.addVariable('POSTGRES_DB', kplus.EnvValue.fromValue('postgres'));
+    addDatabase(stage, {}, { databases: undefined }).workload.containers[0].env.addVariable(
+      'POSTGRES_DB',
+      kplus.EnvValue.fromValue('postgres'),
+    );
   },
 };
 

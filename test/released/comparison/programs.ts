@@ -18,7 +18,8 @@ function enginePrograms(descriptor: Descriptor, name: string, { options, isOpen,
   return LEVELS.map((title, level) => ({
     name: `${descriptor.name}, ${name}, ${title}`,
     run: ({ library, chart }) => {
-      const hasDatabases = level >= 1 && !isOpen && (descriptor.applications !== undefined || descriptor.name === 'postgresql');
+      const hasDatabases =
+        level >= 1 && !isOpen && (descriptor.applications !== undefined || descriptor.name === 'postgresql');
       const databases = hasDatabases ? [{ name: 'shop', credentialsSecretName: 'login' }] : undefined;
       const engine = engineOf(descriptor, { ...options, databases }, library.Engine);
       const claim = backupClaim();
@@ -27,22 +28,32 @@ function enginePrograms(descriptor: Descriptor, name: string, { options, isOpen,
         engine,
         replicas,
         storage: cdk8s.Size.gibibytes(10),
-        ...!isOpen && secretsOf(descriptor),
+        ...(!isOpen && secretsOf(descriptor)),
         metrics: level >= 1,
         backup: level >= 2 && hasBackups ? { claim, schedule: cdk8s.Cron.daily() } : undefined,
         clients: level >= 1 ? [kplus.Pods.select(chart, 'reports', { labels: { app: 'reports' } })] : undefined,
-        restore: level >= 3 && hasBackups ? { claim, file: 'db-20260102T030000Z', objectStore: { path: 'backups', secretName: 'store' } } : undefined,
+        restore:
+          level >= 3 && hasBackups
+            ? { claim, file: 'db-20260102T030000Z', objectStore: { path: 'backups', secretName: 'store' } }
+            : undefined,
         zones: level >= 3 && engineOf(descriptor).supportsZones ? library.Zones.fromNode() : undefined,
       });
-      if (hasDatabases) new kplus.Deployment(chart, 'api', { containers: [{ image: 'shop:42', envVariables: database.clientEnvironment('shop') }] });
+      if (hasDatabases)
+        new kplus.Deployment(chart, 'api', {
+          containers: [{ image: 'shop:42', envVariables: database.clientEnvironment('shop') }],
+        });
     },
   }));
 }
 
 /** Runs TypeScript up to its first assertion, test or synthesis. It gets the names that the pages take for granted. */
 function fromSource(name: string, source: string): Program {
-  const [constructs] = source.split(/^(?:const assertions|Proof\.|app\.synth|exports\.|expect\b|test\(|if \(require\.main)/m);
-  const { outputText } = transpileModule(constructs, { compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 } });
+  const [constructs] = source.split(
+    /^(?:const assertions|Proof\.|app\.synth|exports\.|expect\b|test\(|if \(require\.main)/m,
+  );
+  const { outputText } = transpileModule(constructs, {
+    compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
+  });
   const code = new Function('require', 'exports', 'given', `with (given) {\n${outputText}\n}`);
   return {
     name,
@@ -59,16 +70,22 @@ function fromSource(name: string, source: string): Program {
 
 const FILES = [
   ...readdirSync(join(ROOT, 'examples'), { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^[\w-]+\/(main|first-try)\.ts$/.test(path)).map((path) => `examples/${path}`),
+    .filter((path) => /^[\w-]+\/(main|first-try)\.ts$/.test(path))
+    .map((path) => `examples/${path}`),
   'test/released/0.0.0/program/main.cts',
   'test/released/1.1.0/adopted/main.ts.txt',
   'test/released/1.2.0/application/program.js.txt',
 ];
 
 export const PROGRAMS: readonly Program[] = [
-  ...ENGINES.flatMap((descriptor) => Object.entries<Mode>({ default: { options: {} }, ...descriptor.modes })
-    .flatMap(([name, mode]) => enginePrograms(descriptor, name, mode))),
-  ...programsOf(snippets('', 'typescript')).map(({ page, text }, index) => fromSource(`${page}, program ${index}`, text)),
+  ...ENGINES.flatMap((descriptor) =>
+    Object.entries<Mode>({ default: { options: {} }, ...descriptor.modes }).flatMap(([name, mode]) =>
+      enginePrograms(descriptor, name, mode),
+    ),
+  ),
+  ...programsOf(snippets('', 'typescript')).map(({ page, text }, index) =>
+    fromSource(`${page}, program ${index}`, text),
+  ),
   ...FILES.map((path) => fromSource(path, readFileSync(join(ROOT, path), 'utf8'))),
   ...AWKWARD_PROGRAMS,
 ];

@@ -20,14 +20,16 @@ export function findRegressions(before: any[], after: any[] | Error): string[] {
     const known = list(before);
     return list(after).filter((fact) => !known.includes(fact));
   };
-  return [...new Set([
-    ...added((objects) => listPods(objects).map(({ id }) => `pod: ${id}`)),
-    ...added(listImages),
-    ...added(listRights),
-    ...added(listUnfollowedSecrets),
-    ...movedContainers(before, after),
-    ...lostClients(before, after),
-  ])];
+  return [
+    ...new Set([
+      ...added((objects) => listPods(objects).map(({ id }) => `pod: ${id}`)),
+      ...added(listImages),
+      ...added(listRights),
+      ...added(listUnfollowedSecrets),
+      ...movedContainers(before, after),
+      ...lostClients(before, after),
+    ]),
+  ];
 }
 
 function listPods(objects: any[]): Pod[] {
@@ -40,7 +42,12 @@ function listPods(objects: any[]): Pod[] {
     // The name of a Job ends with a checksum of its pod.
     const name = kind === 'Job' ? metadata.name.replace(/-[0-9a-f]{6,}$/, '') : metadata.name;
     const id = `${kind} ${name}`;
-    pods.set(`${metadata.namespace}/${id}`, { id, namespace: metadata.namespace, labels: template.metadata?.labels ?? {}, spec: template.spec });
+    pods.set(`${metadata.namespace}/${id}`, {
+      id,
+      namespace: metadata.namespace,
+      labels: template.metadata?.labels ?? {},
+      spec: template.spec,
+    });
   }
   return [...pods.values()];
 }
@@ -50,7 +57,9 @@ function findPod(objects: any[], { id, namespace }: Client): Pod | undefined {
 }
 
 function listImages(objects: any[]): string[] {
-  return listPods(objects).flatMap(({ spec }) => [...spec.initContainers ?? [], ...spec.containers]).map(({ image }) => `image: ${image}`);
+  return listPods(objects)
+    .flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers])
+    .map(({ image }) => `image: ${image}`);
 }
 
 function listRights(objects: any[]): string[] {
@@ -66,7 +75,9 @@ function listRights(objects: any[]): string[] {
 /** `watch` counts as `get`: for an object that the rule names, it shows the same. */
 function listActions({ verbs, resources, resourceNames = [] }: Record<string, string[]>): string[] {
   const isNamed = resourceNames.length > 0;
-  const targets = resources.flatMap((resource) => (isNamed ? resourceNames : ['*']).map((name) => `${resource}/${name}`));
+  const targets = resources.flatMap((resource) =>
+    (isNamed ? resourceNames : ['*']).map((name) => `${resource}/${name}`),
+  );
   return verbs.flatMap((verb) => targets.map((target) => `${isNamed && verb === 'watch' ? 'get' : verb} ${target}`));
 }
 
@@ -100,7 +111,8 @@ function lostClients(before: any[], after: any[]): string[] {
       const clientAfter = 'spec' in client ? findPod(after, client) : client;
       if (!clientAfter) continue;
       for (const port of servedPorts(before, server)) {
-        if (admits(before, server, client, port) && !admits(after, serverAfter, clientAfter, port)) lost.push(`client: ${server.id}:${port} loses ${client.id}`);
+        if (admits(before, server, client, port) && !admits(after, serverAfter, clientAfter, port))
+          lost.push(`client: ${server.id}:${port} loses ${client.id}`);
       }
     }
   }
@@ -109,7 +121,9 @@ function lostClients(before: any[], after: any[]): string[] {
 
 /** A pod without labels, and one for each selector of a policy that matches no pod of the program. */
 function outsideClients(objects: any[], server: Pod): Client[] {
-  const peers = ingressPolicies(objects, server).flatMap(({ spec }) => spec.ingress ?? []).flatMap(({ from = [] }) => from);
+  const peers = ingressPolicies(objects, server)
+    .flatMap(({ spec }) => spec.ingress ?? [])
+    .flatMap(({ from = [] }) => from);
   const clients = peers
     .filter(({ podSelector }) => !podSelector || !listPods(objects).some(({ labels }) => matches(podSelector, labels)))
     .map(({ podSelector, namespaceSelector }) => ({
@@ -122,16 +136,24 @@ function outsideClients(objects: any[], server: Pod): Client[] {
 
 /** The ports of a pod that Services with an address have. */
 function servedPorts(objects: any[], { spec: pod }: Pod): number[] {
-  const targets = objects.filter(({ kind, spec }) => kind === 'Service' && spec.clusterIP !== 'None')
-    .flatMap(({ spec }) => spec.ports ?? []).map(({ port, targetPort = port }) => targetPort);
-  return pod.containers.flatMap(({ ports = [] }) => ports)
+  const targets = objects
+    .filter(({ kind, spec }) => kind === 'Service' && spec.clusterIP !== 'None')
+    .flatMap(({ spec }) => spec.ports ?? [])
+    .map(({ port, targetPort = port }) => targetPort);
+  return pod.containers
+    .flatMap(({ ports = [] }) => ports)
     .filter(({ name, containerPort }: any) => targets.includes(name) || targets.includes(containerPort))
     .map(({ containerPort }: any) => containerPort);
 }
 
 function ingressPolicies(objects: any[], server: Pod): any[] {
-  return objects.filter(({ kind, metadata, spec }) => kind === 'NetworkPolicy' && metadata.namespace === server.namespace
-    && (spec.policyTypes ?? ['Ingress']).includes('Ingress') && matches(spec.podSelector, server.labels));
+  return objects.filter(
+    ({ kind, metadata, spec }) =>
+      kind === 'NetworkPolicy' &&
+      metadata.namespace === server.namespace &&
+      (spec.policyTypes ?? ['Ingress']).includes('Ingress') &&
+      matches(spec.podSelector, server.labels),
+  );
 }
 
 /** https://kubernetes.io/docs/concepts/services-networking/network-policies/ */
@@ -144,8 +166,12 @@ function admits(objects: any[], server: Pod, client: Client, wanted: number): bo
     if (!namespaceSelector) return client.namespace === server.namespace;
     return matches(namespaceSelector, { 'kubernetes.io/metadata.name': client.namespace ?? 'default' });
   };
-  return policies.flatMap(({ spec }) => spec.ingress ?? [])
-    .some(({ ports = [], from = [] }) => (ports.length === 0 || ports.some(isPort)) && (from.length === 0 || from.some(isClient)));
+  return policies
+    .flatMap(({ spec }) => spec.ingress ?? [])
+    .some(
+      ({ ports = [], from = [] }) =>
+        (ports.length === 0 || ports.some(isPort)) && (from.length === 0 || from.some(isClient)),
+    );
 }
 
 function matches({ matchLabels = {}, matchExpressions = [] }: any = {}, labels: Labels): boolean {

@@ -31,7 +31,7 @@ export interface Program {
 }
 
 export const VARIATIONS = ['as written', 'patches', 'placeholders', 'two stages', 'kustomization'] as const;
-export type Variation = typeof VARIATIONS[number];
+export type Variation = (typeof VARIATIONS)[number];
 
 /** Under a kustomization, the names of the user's Secrets match this until kustomize adds a hash. */
 export const UNHASHED_SECRET = /generator-[a-z0-9.-]+-end(?!-)/g;
@@ -47,7 +47,9 @@ export function synthesize(program: Program, release: Release, variation: Variat
     const errors = app.node.findAll().flatMap(({ node }) => node.validate());
     if (errors.length > 0) return new Error(errors.join('\n'));
     const charts = app.charts.filter(({ node }) => node.id.startsWith('production'));
-    objects = charts.flatMap(({ node }) => node.findAll().filter(ApiObject.isApiObject)).map((object) => object.toJson());
+    objects = charts
+      .flatMap(({ node }) => node.findAll().filter(ApiObject.isApiObject))
+      .map((object) => object.toJson());
   } catch (error) {
     return new Error((error as Error).message);
   }
@@ -89,14 +91,17 @@ function varied({ library, surface }: Release, variation: Variation): Library {
 function requireKnown(surface: string | undefined, type: string, props: object = {}): void {
   if (surface === undefined) return;
   for (const [name, value] of Object.entries(props)) {
-    if (value !== undefined && !new RegExp(` ${type} readonly ${name}\\b`).test(surface)) throw new Error(`${type} has no ${name}`);
+    if (value !== undefined && !new RegExp(` ${type} readonly ${name}\\b`).test(surface))
+      throw new Error(`${type} has no ${name}`);
   }
 }
 
 function renameSecrets(value: any, variation: Variation, key = ''): any {
   if (Array.isArray(value)) return value.map((item) => renameSecrets(item, variation));
   if (value?.constructor === Object) {
-    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, renameSecrets(inner, variation, name)]));
+    return Object.fromEntries(
+      Object.entries(value).map(([name, inner]) => [name, renameSecrets(inner, variation, name)]),
+    );
   }
   if (typeof value !== 'string' || !/secretName$/i.test(key)) return value;
   if (variation === 'placeholders') return `${value}-\${STAGE}`;
@@ -122,7 +127,10 @@ function kustomize(objects: any[]): any[] | Error {
   const folder = mkdtempSync(join(tmpdir(), 'kustomization-'));
   try {
     writeFileSync(join(folder, 'objects.yaml'), objects.map((object) => JSON.stringify(object)).join('\n---\n'));
-    writeFileSync(join(folder, 'kustomization.yaml'), JSON.stringify({ resources: ['objects.yaml'], secretGenerator: [...generators.values()] }));
+    writeFileSync(
+      join(folder, 'kustomization.yaml'),
+      JSON.stringify({ resources: ['objects.yaml'], secretGenerator: [...generators.values()] }),
+    );
     return loadAll(execFileSync('kustomize', ['build', folder], { encoding: 'utf8', stdio: 'pipe' }));
   } catch (error: any) {
     if (!error.status) throw error;

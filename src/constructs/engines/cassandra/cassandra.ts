@@ -134,7 +134,9 @@ export class Cassandra extends SharedEngine {
         POD_NAMESPACE: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAMESPACE),
         ...values({
           // The name is all that keeps a server out of another cluster, whose pod may have got the address of a peer.
-          ...(this.options.configuration?.cluster_name ? {} : { NEW_CLUSTER_NAME: `${workload.name}.$(POD_NAMESPACE)` }),
+          ...(this.options.configuration?.cluster_name
+            ? {}
+            : { NEW_CLUSTER_NAME: `${workload.name}.$(POD_NAMESPACE)` }),
           COPIES: copies(request),
           ...this.heap(request),
         }),
@@ -145,7 +147,8 @@ export class Cassandra extends SharedEngine {
       scripts: {
         'start.sh': script('cassandra/start.sh', { replicas_file: REPLICAS_FILE, ...ZONE_VALUES }),
         'agent.py': script('cassandra/agent.py', {
-          AGENT_PORT, SYSTEM_KEYSPACES: CASSANDRA_NAMING.databases.reserved!.source,
+          AGENT_PORT,
+          SYSTEM_KEYSPACES: CASSANDRA_NAMING.databases.reserved!.source,
         }),
         'tasks.py': script('cassandra/tasks.py', { AGENT_PORT, REPLICAS_FILE }),
         'cqlshrc': CQLSHRC,
@@ -264,8 +267,9 @@ const copies = ({ replicas }: DatabaseRequest): string => String(Math.min(COPIES
 
 /** https://cassandra.apache.org/doc/latest/cassandra/managing/operating/security.html */
 function encryption(): { [name: string]: string } {
-  const files = 'ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}, '
-    + `keystore: /tmp/server.pem, truststore: ${CERTIFICATES}/ca.crt`;
+  const files =
+    'ssl_context_factory: {class_name: org.apache.cassandra.security.PEMBasedSslContextFactory}, ' +
+    `keystore: /tmp/server.pem, truststore: ${CERTIFICATES}/ca.crt`;
   return {
     client_encryption_options: `{enabled: true, ${files}}`,
     server_encryption_options: `{internode_encryption: all, require_client_auth: true, ${files}}`,

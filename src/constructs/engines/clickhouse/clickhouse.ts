@@ -1,6 +1,14 @@
 import { Duration } from 'cdk8s';
 import {
-  CLUSTER_PORT, KEEPER_PORT, memberFiles, MEMBERS, METRICS_PORT, portsOf, RAFT_PORT, serverFile, settingsFile,
+  CLUSTER_PORT,
+  KEEPER_PORT,
+  memberFiles,
+  MEMBERS,
+  METRICS_PORT,
+  portsOf,
+  RAFT_PORT,
+  serverFile,
+  settingsFile,
   usersFile,
 } from './configuration';
 import { clickhouseUsers, databasesFile } from './databases';
@@ -88,7 +96,10 @@ export class Clickhouse extends SharedEngine {
 
   public clientServices(request: DatabaseRequest): ClientService[] {
     const { client, http } = portsOf(request);
-    return [{ name: 'client', port: client }, { name: 'http', port: http }];
+    return [
+      { name: 'client', port: client },
+      { name: 'http', port: http },
+    ];
   }
 
   public addTo(workload: StatefulWorkload, request: DatabaseRequest): void {

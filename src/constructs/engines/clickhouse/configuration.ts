@@ -14,9 +14,8 @@ export const KEEPER_PORT = 9181;
 export const RAFT_PORT = 9234;
 
 /** The ports in config.xml of the image. With certificates, the ports that its comments suggest for encryption. */
-export const portsOf = ({ tls }: DatabaseRequest): { client: number; http: number; interserver: number } => tls
-  ? { client: 9440, http: 8443, interserver: 9010 }
-  : { client: 9000, http: 8123, interserver: 9009 };
+export const portsOf = ({ tls }: DatabaseRequest): { client: number; http: number; interserver: number } =>
+  tls ? { client: 9440, http: 8443, interserver: 9010 } : { client: 9000, http: 8123, interserver: 9009 };
 
 /**
  * With certificates, the port for queries between servers. It has to be `tcp_port_secure`, by which a server finds
@@ -29,8 +28,11 @@ export const file = (...parts: string[]): string => `<clickhouse>\n${parts.join(
 
 /** The configuration that all servers share. It includes the file of each server, and environment variables. */
 export function serverFile(workload: StatefulWorkload, request: DatabaseRequest): string {
-  const keepers = members(workload, { ...request, replicas: voters(request) }, (host) =>
-    `    <node><host>${host}</host><port>${KEEPER_PORT}</port>${secure(request)}</node>\n`).join('');
+  const keepers = members(
+    workload,
+    { ...request, replicas: voters(request) },
+    (host) => `    <node><host>${host}</host><port>${KEEPER_PORT}</port>${secure(request)}</node>\n`,
+  ).join('');
   const memory = plannedMemory(request);
   return file(
     `  <listen_host>::</listen_host>
@@ -87,7 +89,7 @@ ${keepers}    <!-- With it, only the servers can read and change what they creat
 }
 
 /** Encrypts connections to another server. */
-const secure = ({ tls }: DatabaseRequest): string => tls ? '<secure>1</secure>' : '';
+const secure = ({ tls }: DatabaseRequest): string => (tls ? '<secure>1</secure>' : '');
 
 /**
  * Keeper, Raft and the ports between servers share `openSSL.server`, and accept only certificates of the authority.
@@ -136,7 +138,8 @@ function encryption(request: DatabaseRequest): string {
 }
 
 /** The user `default`, who creates other users, and the users of applications from `clickhouseUsers`, if any. */
-export const usersFile = (hasDatabases: boolean): string => file(`  <profiles><default/></profiles>
+export const usersFile = (hasDatabases: boolean): string =>
+  file(`  <profiles><default/></profiles>
   <quotas><default/></quotas>
   <users hide_in_preprocessed="true">
     <default>
@@ -155,8 +158,11 @@ export const usersFile = (hasDatabases: boolean): string => file(`  <profiles><d
  */
 export function memberFiles(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
   const port = request.tls ? CLUSTER_PORT : portsOf(request).client;
-  const replicas = members(workload, request, (host) =>
-    `        <replica><host>${host}</host><port>${port}</port>${secure(request)}</replica>\n`).join('');
+  const replicas = members(
+    workload,
+    request,
+    (host) => `        <replica><host>${host}</host><port>${port}</port>${secure(request)}</replica>\n`,
+  ).join('');
   const cluster = `  <remote_servers>
     <${workload.name}>
       <secret from_env="INTERSERVER_PASSWORD" hide_in_preprocessed="true"/>
@@ -166,15 +172,20 @@ ${replicas}      </shard>
     </${workload.name}>
   </remote_servers>`;
   const files = members(workload, request, (_, ordinal) =>
-    file(cluster, ...(ordinal < voters(request) ? [keeper(workload, request, ordinal)] : [])));
+    file(cluster, ...(ordinal < voters(request) ? [keeper(workload, request, ordinal)] : [])),
+  );
   return Object.fromEntries(files.map((text, ordinal) => [`${workload.name}-${ordinal}.xml`, text]));
 }
 
 /** https://clickhouse.com/docs/guides/oss/deployment-and-scaling/keeper */
 function keeper(workload: StatefulWorkload, request: DatabaseRequest, ordinal: number): string {
   const count = voters(request);
-  const servers = members(workload, { ...request, replicas: count }, (host, each) =>
-    `      <server><id>${each + 1}</id><hostname>${host}</hostname><port>${RAFT_PORT}</port></server>\n`).join('');
+  const servers = members(
+    workload,
+    { ...request, replicas: count },
+    (host, each) =>
+      `      <server><id>${each + 1}</id><hostname>${host}</hostname><port>${RAFT_PORT}</port></server>\n`,
+  ).join('');
   // Keeper's folder names the number of voters. When one server grows to three, all three start in new folders;
   // otherwise the two new, empty ones could outvote the first.
   return `  <keeper_server>
@@ -233,7 +244,8 @@ interface Setting {
 
 function elements(settings: readonly Setting[]): string[] {
   return [...new Set(settings.map(({ path }) => path[0]))].map((name) => {
-    const inner = settings.filter(({ path }) => path[0] === name)
+    const inner = settings
+      .filter(({ path }) => path[0] === name)
       .map(({ path, value }) => ({ path: path.slice(1), value }));
     const attributes = inner.filter(({ path }) => path[0]?.startsWith('@'));
     const text = inner.find(({ path }) => path.length === 0);

@@ -13,7 +13,10 @@ const CLICKHOUSE_NAMING: Naming = {
     reserved: /^(default|include)$/,
     maxLength: 63,
     // Each user is an XML element of that file.
-    only: { pattern: /^[A-Za-z_][\w-]*$/, description: 'letters, underscores and, but for the first, digits and hyphens' },
+    only: {
+      pattern: /^[A-Za-z_][\w-]*$/,
+      description: 'letters, underscores and, but for the first, digits and hyphens',
+    },
   },
 };
 
@@ -45,9 +48,9 @@ export function clickhouseUsers(
     const grants = [...own.map(({ name }) => `${EVERYTHING} ON ${quoted(name)}.*`), 'CLUSTER ON *.*'];
     return {
       password: [variable, passwordOf(workload, own[0])],
-      element: `<${user}><password><![CDATA[$(${variable})]]></password><grants>${
-        grants.map((grant) => `<query>GRANT ${grant.replace(/\$/g, '$$$$')}</query>`).join('')
-      }</grants></${user}>`,
+      element: `<${user}><password><![CDATA[$(${variable})]]></password><grants>${grants
+        .map((grant) => `<query>GRANT ${grant.replace(/\$/g, '$$$$')}</query>`)
+        .join('')}</grants></${user}>`,
     };
   });
   return {
@@ -58,7 +61,8 @@ export function clickhouseUsers(
 
 /** Creates the databases before a server opens its ports: https://clickhouse.com/docs/operations/startup-scripts */
 export function databasesFile(databases: readonly ApplicationDatabase[]): string {
-  const scripts = databases.map(({ name }) =>
-    `    <database><query>CREATE DATABASE IF NOT EXISTS ${quoted(name)}</query></database>\n`);
+  const scripts = databases.map(
+    ({ name }) => `    <database><query>CREATE DATABASE IF NOT EXISTS ${quoted(name)}</query></database>\n`,
+  );
   return file(`  <startup_scripts>\n${scripts.join('')}  </startup_scripts>`);
 }

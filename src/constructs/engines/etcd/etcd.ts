@@ -1,7 +1,10 @@
 import { Duration } from 'cdk8s';
 import { keepBehindUserContainers } from './container-order';
 import {
-  APPLIED_LIVE_ANNOTATION, FOUNDING_ANNOTATION, JOINING_ANNOTATION, LEAVING_ANNOTATION,
+  APPLIED_LIVE_ANNOTATION,
+  FOUNDING_ANNOTATION,
+  JOINING_ANNOTATION,
+  LEAVING_ANNOTATION,
 } from '../../../manifest/annotations';
 import { ClientService } from '../../client-service';
 import * as kplus from '../../kplus';
@@ -156,7 +159,10 @@ export class Etcd extends DatabaseEngine {
       args: argumentsOf(settings),
       ports: { client: CLIENT_PORT, peer: PEER_PORT, metrics: METRICS_PORT },
       environment: {
-        ...namespace, ETCD_INITIAL_CLUSTER: initial, ETCD_INITIAL_CLUSTER_STATE: state, ...values(goMemory(request)),
+        ...namespace,
+        ETCD_INITIAL_CLUSTER: initial,
+        ETCD_INITIAL_CLUSTER_STATE: state,
+        ...values(goMemory(request)),
       },
       dataPath: DATA,
       startup: alive(360),
@@ -208,24 +214,28 @@ export class Etcd extends DatabaseEngine {
     data: kplus.VolumeMount,
     founding: Variables,
   ): void {
-    const { copy: { image, command }, mount } = copyShell(workload, this.options.shellImage);
+    const {
+      copy: { image, command },
+      mount,
+    } = copyShell(workload, this.options.shellImage);
     const common = { resources: request.resources, securityContext: UNPRIVILEGED };
     workload.addInitContainer({ ...common, name: 'shell', image, command, volumeMounts: [mount] });
     const scheme = schemeOf(request);
-    const add = (name: string, text: string, variables: Variables, args?: string[]) => workload.addInitContainer({
-      ...common,
-      name,
-      image: request.image,
-      command: [`${SHELL}/sh`, '-c', text, name],
-      args,
-      envVariables: {
-        ...founding,
-        POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
-        ...values({ SCHEME: scheme, URL: `${scheme}://$(POD_NAME).${workload.serviceName}:${PEER_PORT}` }),
-        ...variables,
-      },
-      volumeMounts: [data, mount, ...certificates(workload, request, CERTIFICATES)],
-    });
+    const add = (name: string, text: string, variables: Variables, args?: string[]) =>
+      workload.addInitContainer({
+        ...common,
+        name,
+        image: request.image,
+        command: [`${SHELL}/sh`, '-c', text, name],
+        args,
+        envVariables: {
+          ...founding,
+          POD_NAME: kplus.EnvValue.fromFieldRef(kplus.EnvFieldPaths.POD_NAME),
+          ...values({ SCHEME: scheme, URL: `${scheme}://$(POD_NAME).${workload.serviceName}:${PEER_PORT}` }),
+          ...variables,
+        },
+        volumeMounts: [data, mount, ...certificates(workload, request, CERTIFICATES)],
+      });
     const folders = { shell_folder: SHELL, data_folder: DATA };
     if (request.restore) {
       const receive = script('etcd/receive.sh', { ...folders, inbox_port: INBOX_PORT });
@@ -278,17 +288,13 @@ export class Etcd extends DatabaseEngine {
   private login(workload: StatefulWorkload): Variables {
     const { rootSecretName } = this.options;
     if (rootSecretName === undefined) return {};
-    const root = workload.node.tryFindChild('Root') as kplus.ISecret | undefined
-      ?? kplus.Secret.fromSecretName(workload, 'Root', rootSecretName);
+    const root =
+      (workload.node.tryFindChild('Root') as kplus.ISecret | undefined) ??
+      kplus.Secret.fromSecretName(workload, 'Root', rootSecretName);
     return { ...values({ ETCDCTL_USER: 'root' }), ETCDCTL_PASSWORD: root.envValue('password') };
   }
 
-  private task(
-    workload: StatefulWorkload,
-    request: DatabaseRequest,
-    text: string,
-    variables: Variables,
-  ): DatabaseTask {
+  private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, variables: Variables): DatabaseTask {
     const { copy, mount } = copyShell(workload, this.options.shellImage);
     return {
       prepare: copy,
@@ -301,21 +307,27 @@ export class Etcd extends DatabaseEngine {
 
 type Variables = { [name: string]: kplus.EnvValue };
 
-const schemeOf = ({ tls }: DatabaseRequest): string => tls ? 'https' : 'http';
+const schemeOf = ({ tls }: DatabaseRequest): string => (tls ? 'https' : 'http');
 
-const clientCertificate = ({ tls }: DatabaseRequest): Variables => tls === undefined ? {} : values({
-  ETCDCTL_CACERT: `${CERTIFICATES}/ca.crt`,
-  ETCDCTL_CERT: `${CERTIFICATES}/tls.crt`,
-  ETCDCTL_KEY: `${CERTIFICATES}/tls.key`,
-});
+const clientCertificate = ({ tls }: DatabaseRequest): Variables =>
+  tls === undefined
+    ? {}
+    : values({
+        ETCDCTL_CACERT: `${CERTIFICATES}/ca.crt`,
+        ETCDCTL_CERT: `${CERTIFICATES}/tls.crt`,
+        ETCDCTL_KEY: `${CERTIFICATES}/tls.key`,
+      });
 
 const initialCluster = (workload: StatefulWorkload, request: DatabaseRequest): string =>
-  members(workload, request, (host, ordinal) =>
-    `${workload.name}-${ordinal}=${schemeOf(request)}://${host}:${PEER_PORT}`).join();
+  members(
+    workload,
+    request,
+    (host, ordinal) => `${workload.name}-${ordinal}=${schemeOf(request)}://${host}:${PEER_PORT}`,
+  ).join();
 
 const joiningSteps = ({ serviceName }: StatefulWorkload, request: DatabaseRequest): string =>
-  `etcdctl member add POD --learner --peer-urls=${schemeOf(request)}://POD.${serviceName}:${PEER_PORT}\n`
-  + 'when POD runs, etcdctl member promote with its id';
+  `etcdctl member add POD --learner --peer-urls=${schemeOf(request)}://POD.${serviceName}:${PEER_PORT}\n` +
+  'when POD runs, etcdctl member promote with its id';
 
 const argumentsOf = (options: { [name: string]: string }): string[] =>
   Object.entries(options).map(([name, value]) => `--${name}=${value}`);

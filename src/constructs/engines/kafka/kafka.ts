@@ -191,8 +191,11 @@ export class Kafka extends SharedEngine {
   private settings(workload: StatefulWorkload, request: DatabaseRequest): { [name: string]: string } {
     const copies = String(Math.min(COPIES, request.replicas));
     const written = String(Math.min(COPIES - 1, request.replicas));
-    const controllers = members(workload, { ...request, replicas: voters(request) }, (host, ordinal) =>
-      `${ordinal}@${host}:${CONTROLLER_PORT}`);
+    const controllers = members(
+      workload,
+      { ...request, replicas: voters(request) },
+      (host, ordinal) => `${ordinal}@${host}:${CONTROLLER_PORT}`,
+    );
     const protocol = request.tls ? 'SSL' : 'PLAINTEXT';
     return {
       'log.dirs': `${DATA}/log`,
@@ -227,8 +230,7 @@ function requireEncryption(workload: StatefulWorkload, { credentials, tls }: Dat
 }
 
 /** 16 bytes in Base64. The first letter is replaced, because a hyphen would look like an option. */
-const clusterId = (workload: StatefulWorkload): string =>
-  `K${identityOf(workload).toString('base64url').slice(1)}`;
+const clusterId = (workload: StatefulWorkload): string => `K${identityOf(workload).toString('base64url').slice(1)}`;
 
 /** https://kafka.apache.org/documentation/#brokerconfigs_ssl.keystore.type */
 function encryption(): { [name: string]: string } {

@@ -12,7 +12,13 @@ import { DatabaseTask } from '../database-task';
 import { MARIADB_NAMING, mysqlSettings } from '../mysql/databases';
 import { MARIADB_DIALECT } from '../mysql/dialects';
 import {
-  addMysqlExporter, backupScript, encryption, mysqlAccounts, probes, warnOfUbi, restoreScript,
+  addMysqlExporter,
+  backupScript,
+  encryption,
+  mysqlAccounts,
+  probes,
+  warnOfUbi,
+  restoreScript,
 } from '../mysql/protocol';
 import { ApplicationDatabase } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
@@ -128,7 +134,8 @@ export class Mariadb extends SharedEngine {
       dataPath: IMAGE.dataPath,
       scripts: {
         'start.sh': script('mariadb/start.sh', {
-          replicas_file: REPLICAS_FILE, create_exporter: MARIADB_DIALECT.create_exporter,
+          replicas_file: REPLICAS_FILE,
+          create_exporter: MARIADB_DIALECT.create_exporter,
         }),
         'member.sh': script('mariadb/member.sh', { replicas_file: REPLICAS_FILE }),
         'databases.sh': script('mysql/databases.sh'),
@@ -182,7 +189,7 @@ export class Mariadb extends SharedEngine {
       binlog_format: 'ROW',
       innodb_autoinc_lock_mode: '2',
       skip_name_resolve: 'ON',
-      ...(memory ? { innodb_buffer_pool_size: `${Math.floor(memory * 2 / 3)}M` } : {}),
+      ...(memory ? { innodb_buffer_pool_size: `${Math.floor((memory * 2) / 3)}M` } : {}),
       ...encryption(request),
       ...userSettings(workload, this.options.configuration),
     };
@@ -201,5 +208,9 @@ function providerOptions({ tls }: DatabaseRequest): { [name: string]: string } {
     'socket.ssl_cert': `${CERTIFICATES}/tls.crt`,
     'socket.ssl_key': `${CERTIFICATES}/tls.key`,
   };
-  return { wsrep_provider_options: Object.entries(encrypted).map(([name, value]) => `${name}=${value}`).join(';') };
+  return {
+    wsrep_provider_options: Object.entries(encrypted)
+      .map(([name, value]) => `${name}=${value}`)
+      .join(';'),
+  };
 }

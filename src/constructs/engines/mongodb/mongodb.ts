@@ -140,7 +140,9 @@ export class Mongodb extends SharedEngine {
       dataPath: IMAGE.dataPath,
       scripts: {
         'start.sh': script('mongodb/start.sh', {
-          replicas_file: REPLICAS_FILE, data_folder: IMAGE.dataPath, empty_port: EMPTY_PORT,
+          replicas_file: REPLICAS_FILE,
+          data_folder: IMAGE.dataPath,
+          empty_port: EMPTY_PORT,
         }),
         'join.js': script('mongodb/join.js'),
         'remove-members.js': script('mongodb/remove-members.js'),
@@ -183,7 +185,10 @@ export class Mongodb extends SharedEngine {
   public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
     const host = client.host('client');
     const parameters = { replicaSet: name, authSource: 'admin', tls: tls && 'true', tlsCAFile: client.authority };
-    const options = Object.entries(parameters).filter(([, value]) => value).map((entry) => entry.join('=')).join('&');
+    const options = Object.entries(parameters)
+      .filter(([, value]) => value)
+      .map((entry) => entry.join('='))
+      .join('&');
     return {
       host,
       port: PORT,
@@ -199,8 +204,9 @@ export class Mongodb extends SharedEngine {
 
   /** The image of the exporter has no shell, so the servers create its user. */
   public addMetrics(workload: StatefulWorkload, request: DatabaseRequest): number {
-    const password = requireCredentials(workload, request, 'MongoDB', ['exporter-password'])
-      .envValue('exporter-password');
+    const password = requireCredentials(workload, request, 'MongoDB', ['exporter-password']).envValue(
+      'exporter-password',
+    );
     workload.containers[0].env.addVariable('EXPORTER_PASSWORD', password);
     // The server is in the same pod, so its certificate need not be verified.
     const encryption = request.tls ? '?tls=true&tlsInsecure=true' : '';
@@ -224,11 +230,13 @@ export class Mongodb extends SharedEngine {
       ...(request.tls ? ENCRYPTION : {}),
       // MongoDB accepts no less than a quarter of a gibibyte.
       ...(memory
-        ? { 'storage.wiredTiger.engineConfig.cacheSizeGB': String(Math.max(0.25, memory * 2 / 3 / 1024)) }
+        ? { 'storage.wiredTiger.engineConfig.cacheSizeGB': String(Math.max(0.25, (memory * 2) / 3 / 1024)) }
         : {}),
       ...this.options.configuration,
     };
-    return Object.entries(settings).map(([name, value]) => `${name}: ${value}\n`).join('');
+    return Object.entries(settings)
+      .map(([name, value]) => `${name}: ${value}\n`)
+      .join('');
   }
 }
 

@@ -2,8 +2,15 @@ import { Duration } from 'cdk8s';
 import { MARIADB_NAMING, MYSQL_NAMING, mysqlSettings } from './databases';
 import { Dialect, MARIADB_DIALECT, MARIADB_REPLICA, MYSQL_DIALECT, mysqlReplica, ReplicaDialect } from './dialects';
 import {
-  addMysqlExporter, backupScript, encryption, LOCAL_USER, mysqlAccounts, probes, warnOfUbi,
-  restoreScript, temporaryTables,
+  addMysqlExporter,
+  backupScript,
+  encryption,
+  LOCAL_USER,
+  mysqlAccounts,
+  probes,
+  warnOfUbi,
+  restoreScript,
+  temporaryTables,
 } from './protocol';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
@@ -223,7 +230,7 @@ export class AsynchronousMysql extends SharedEngine {
 
   /** Two thirds of the memory that an idle server leaves, if that is more than the default. */
   private bufferPool(request: DatabaseRequest): { [name: string]: string } {
-    const size = Math.floor(((plannedMemory(request) ?? 0) - this.product.idleMemory) * 2 / 3);
+    const size = Math.floor((((plannedMemory(request) ?? 0) - this.product.idleMemory) * 2) / 3);
     const isSet = Object.keys(this.options.configuration ?? {}).some((name) => SETS_BUFFER_POOL.test(name));
     return size > DEFAULT_BUFFER_POOL && !isSet ? { innodb_buffer_pool_size: `${size}M` } : {};
   }
@@ -231,4 +238,4 @@ export class AsynchronousMysql extends SharedEngine {
 
 /** Some options with `skip` take no value. */
 const option = (name: string, value: string): string =>
-  (/^skip[-_]/.test(name) && value === 'ON' ? `--${name}` : `--${name}=${value}`);
+  /^skip[-_]/.test(name) && value === 'ON' ? `--${name}` : `--${name}=${value}`;

@@ -35,8 +35,9 @@ export const MARIADB_DIALECT: Dialect = {
   client: 'mariadb',
   install: 'mariadb-install-db',
   install_options: '--auth-root-authentication-method=normal --skip-test-db',
-  create_exporter: `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED VIA unix_socket; `
-    + `GRANT SLAVE MONITOR ON *.* TO ${EXPORTER_ACCOUNT}`,
+  create_exporter:
+    `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED VIA unix_socket; ` +
+    `GRANT SLAVE MONITOR ON *.* TO ${EXPORTER_ACCOUNT}`,
 };
 
 export const MYSQL_DIALECT: Dialect = {
@@ -44,18 +45,26 @@ export const MYSQL_DIALECT: Dialect = {
   client: 'mysql',
   install: 'mysqld',
   install_options: '--initialize-insecure',
-  create_exporter: `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED WITH auth_socket; `
-    + `GRANT REPLICATION CLIENT ON *.* TO ${EXPORTER_ACCOUNT}`,
+  create_exporter:
+    `CREATE USER IF NOT EXISTS ${EXPORTER_ACCOUNT} IDENTIFIED WITH auth_socket; ` +
+    `GRANT REPLICATION CLIENT ON *.* TO ${EXPORTER_ACCOUNT}`,
 };
 
 /** MariaDB has kept the words that MySQL had before 8.0.26. */
 const OLD_WORDS = { position_option: '--master-data', change: 'CHANGE MASTER TO', source: 'MASTER', replica: 'SLAVE' };
 const NEW_WORDS = {
-  position_option: '--source-data', change: 'CHANGE REPLICATION SOURCE TO', source: 'SOURCE', replica: 'REPLICA',
+  position_option: '--source-data',
+  change: 'CHANGE REPLICATION SOURCE TO',
+  source: 'SOURCE',
+  replica: 'REPLICA',
 };
 
 export const MARIADB_REPLICA: ReplicaDialect = {
-  dump: 'mariadb-dump', ...OLD_WORDS, public_key: '', retries: '', threads: '',
+  dump: 'mariadb-dump',
+  ...OLD_WORDS,
+  public_key: '',
+  retries: '',
+  threads: '',
 };
 
 export function mysqlReplica(version: string): ReplicaDialect {

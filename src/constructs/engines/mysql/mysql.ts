@@ -1,7 +1,13 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { MYSQL_NAMING, mysqlSettings } from './databases';
 import {
-  addMysqlExporter, backupScript, encryption, EXPORTER_ACCOUNT, mysqlAccounts, probes, restoreScript,
+  addMysqlExporter,
+  backupScript,
+  encryption,
+  EXPORTER_ACCOUNT,
+  mysqlAccounts,
+  probes,
+  restoreScript,
   temporaryTables,
 } from './protocol';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
@@ -193,15 +199,17 @@ export class Mysql extends SharedEngine {
     // A server that shuts down leaves the group, whose majority shrinks with it.
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
     const files = server.mounts.find(({ path }) => path === SCRIPTS)!;
-    workload.addContainer({
-      name: 'proxy',
-      image: this.options.proxyImage ?? 'haproxy:3.2',
-      command: ['haproxy', '-db', '-f', `${SCRIPTS}/haproxy.cfg`],
-      ports: [{ number: PROXY_PORT, name: 'mysql' }],
-      resources: SMALL,
-      readiness: kplus.Probe.fromTcpSocket({ port: PROXY_PORT, periodSeconds: Duration.seconds(5) }),
-      securityContext: UNPRIVILEGED,
-    }).mount(SCRIPTS, files.volume, { readOnly: true });
+    workload
+      .addContainer({
+        name: 'proxy',
+        image: this.options.proxyImage ?? 'haproxy:3.2',
+        command: ['haproxy', '-db', '-f', `${SCRIPTS}/haproxy.cfg`],
+        ports: [{ number: PROXY_PORT, name: 'mysql' }],
+        resources: SMALL,
+        readiness: kplus.Probe.fromTcpSocket({ port: PROXY_PORT, periodSeconds: Duration.seconds(5) }),
+        securityContext: UNPRIVILEGED,
+      })
+      .mount(SCRIPTS, files.volume, { readOnly: true });
   }
 
   /** @internal */
@@ -257,7 +265,7 @@ const credentialsOf = (workload: StatefulWorkload, request: DatabaseRequest): kp
 
 /** With `loose_`, the server ignores settings of plugins that are not loaded yet, while it creates the data folder. */
 const optional = (name: string): string =>
-  (/^(?:group_replication_|clone_|mysqlx)/.test(name) ? `loose_${name}` : name);
+  /^(?:group_replication_|clone_|mysqlx)/.test(name) ? `loose_${name}` : name;
 
 function requireGroupSize(workload: StatefulWorkload, { replicas }: DatabaseRequest): void {
   if (replicas <= MAX_MEMBERS) return;
@@ -326,7 +334,9 @@ function group(workload: StatefulWorkload): { [name: string]: string } {
 
 /** A UUID (RFC 9562, version 8). It is part of every transaction id, so it must never change. */
 const groupName = (workload: StatefulWorkload): string =>
-  identityOf(workload).toString('hex').replace(/^(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-8$3-8$4-');
+  identityOf(workload)
+    .toString('hex')
+    .replace(/^(.{8})(.{4}).(.{3}).(.{3})/, '$1-$2-8$3-8$4-');
 
 /** With certificates, the members verify each other. */
 function verification({ tls }: DatabaseRequest): { [name: string]: string } {

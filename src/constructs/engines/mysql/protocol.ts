@@ -42,7 +42,10 @@ const SOCKET = '/run/mysqld';
  * @see https://github.com/prometheus/mysqld_exporter
  */
 export function addMysqlExporter(
-  workload: StatefulWorkload, request: DatabaseRequest, image: string | undefined, ...options: string[]
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  image: string | undefined,
+  ...options: string[]
 ): number {
   const metrics = leavesIdsToPlatform(workload, request) ? 'same-user' : 'true';
   workload.containers[0].env.addVariable('METRICS', kplus.EnvValue.fromValue(metrics));
@@ -112,7 +115,9 @@ export function probes(
 ): Pick<Server, 'startup' | 'liveness' | 'readiness'> {
   const probe = (command: string, period: number, timeout: number, failureThreshold: number): kplus.Probe =>
     kplus.Probe.fromCommand(['sh', '-c', command], {
-      periodSeconds: Duration.seconds(period), timeoutSeconds: Duration.seconds(timeout), failureThreshold,
+      periodSeconds: Duration.seconds(period),
+      timeoutSeconds: Duration.seconds(timeout),
+      failureThreshold,
     });
   return {
     startup: probe(alive, 5, 30, start.toSeconds() / 5),

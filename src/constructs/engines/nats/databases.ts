@@ -8,7 +8,7 @@ import { values } from '../shared/values';
 export const NATS_NAMING: Naming = {
   engine: 'NATS',
   databases: { reserved: /^(APPLICATIONS|SYSTEM)$/, without: ' \t./*>"$' },
-  roles: { reserved: /^(application|system)$/, without: '\'' },
+  roles: { reserved: /^(application|system)$/, without: "'" },
 };
 
 /**
@@ -38,12 +38,16 @@ export function natsVariables(
       `Write another user for '${shared.name}'`,
     );
   }
-  const logins = databases.map((_, index) =>
-    [loginOf(index), `{ password: '$(DATABASE_${index + 1}_PASSWORD)', user: '$(DATABASE_${index + 1}_USER)' }`]);
+  const logins = databases.map((_, index) => [
+    loginOf(index),
+    `{ password: '$(DATABASE_${index + 1}_PASSWORD)', user: '$(DATABASE_${index + 1}_USER)' }`,
+  ]);
   return { ...variables, ...values(Object.fromEntries(logins)) };
 }
 
 /** The accounts of applications, as lines of the configuration. */
 export function natsAccounts(databases: readonly ApplicationDatabase[]): string {
-  return databases.map(({ name }, index) => `  "${name}" { jetstream: enabled, users: [$${loginOf(index)}] }\n`).join('');
+  return databases
+    .map(({ name }, index) => `  "${name}" { jetstream: enabled, users: [$${loginOf(index)}] }\n`)
+    .join('');
 }

@@ -249,7 +249,9 @@ const urlOf = ({ name }: StatefulWorkload, { tls }: DatabaseRequest): string =>
 
 function healthy(query: string, options: kplus.HttpGetProbeOptions): kplus.Probe {
   return kplus.Probe.fromHttpGet(`/healthz${query}`, {
-    port: MONITOR_PORT, timeoutSeconds: Duration.seconds(5), ...options,
+    port: MONITOR_PORT,
+    timeoutSeconds: Duration.seconds(5),
+    ...options,
   });
 }
 
@@ -262,10 +264,11 @@ function configurationFile(
   const { tls } = request;
   const memory = plannedMemory(request);
   // By default, streams in memory may take 75% of the node, whatever the limit of the container is.
-  const memoryStore = memory ? `  max_memory_store: ${Math.floor(memory * 2 / 3)}MB\n` : '';
-  const files = (verify: string) => tls
-    ? `tls { cert_file: ${CERTIFICATES}/tls.crt, key_file: ${CERTIFICATES}/tls.key, ca_file: ${CERTIFICATES}/ca.crt${verify} }`
-    : '';
+  const memoryStore = memory ? `  max_memory_store: ${Math.floor((memory * 2) / 3)}MB\n` : '';
+  const files = (verify: string) =>
+    tls
+      ? `tls { cert_file: ${CERTIFICATES}/tls.crt, key_file: ${CERTIFICATES}/tls.key, ca_file: ${CERTIFICATES}/ca.crt${verify} }`
+      : '';
   return `server_name: $POD_NAME
 port: ${CLIENT_PORT}
 http_port: ${MONITOR_PORT}
@@ -294,5 +297,7 @@ accounts {
 ${natsAccounts(databases)}}
 system_account: SYSTEM
 
-${Object.entries(more).map(([name, value]) => `${name}: ${value}\n`).join('')}`;
+${Object.entries(more)
+  .map(([name, value]) => `${name}: ${value}\n`)
+  .join('')}`;
 }

@@ -32,7 +32,7 @@ export function postgresqlAccounts(
         PGPORT: String(PORT),
         PGCONNECT_TIMEOUT: '5',
         PGCLIENTENCODING: 'UTF8',
-        ...isEncrypted ? { PGSSLMODE: 'require' } : {},
+        ...(isEncrypted ? { PGSSLMODE: 'require' } : {}),
       }),
     },
   };

@@ -32,7 +32,7 @@ export function logSizes(request: DatabaseRequest): Parameters {
     MIN_WAL,
     Math.floor(request.storage.toMebibytes({ rounding: SizeRoundingBehavior.FLOOR }) / 10),
   );
-  return { wal_keep_size: `${tenth}MB`, ...tenth < DEFAULT_WAL ? { max_wal_size: `${tenth}MB` } : {} };
+  return { wal_keep_size: `${tenth}MB`, ...(tenth < DEFAULT_WAL ? { max_wal_size: `${tenth}MB` } : {}) };
 }
 
 /**
@@ -72,5 +72,7 @@ export function settings(parameters: Parameters): string[] {
 
 /** The text of a configuration file with these parameters, except those that the user sets. */
 export function settingsFile(parameters: Parameters, own: Parameters = {}): string {
-  return Object.entries(parameters).map(([name, value]) => (name in own ? '' : `${name} = ${value}\n`)).join('');
+  return Object.entries(parameters)
+    .map(([name, value]) => (name in own ? '' : `${name} = ${value}\n`))
+    .join('');
 }

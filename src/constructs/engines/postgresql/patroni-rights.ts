@@ -20,7 +20,11 @@ export function allowPatroni(workload: StatefulWorkload, replicas: number): void
     { resources: ['pods'], verbs: ['list', 'watch'] },
     { resources: ['pods'], verbs: ['patch'], resourceNames: pods },
     { resources: ['configmaps'], verbs: ['list', 'watch', 'create'] },
-    { resources: ['configmaps'], verbs: ['get', 'patch'], resourceNames: STORE.map((key) => `${workload.name}-${key}`) },
+    {
+      resources: ['configmaps'],
+      verbs: ['get', 'patch'],
+      resourceNames: STORE.map((key) => `${workload.name}-${key}`),
+    },
   ];
   const role = new kplus.k8s.KubeRole(workload, 'Role', {
     metadata,
@@ -32,7 +36,7 @@ export function allowPatroni(workload: StatefulWorkload, replicas: number): void
     subjects: [{ kind: 'ServiceAccount', name: account.name }],
   });
   const set = ApiObject.of(workload);
-  set.addDependency(role, binding, ...workload.serviceAccount ? [] : [account]);
+  set.addDependency(role, binding, ...(workload.serviceAccount ? [] : [account]));
   // The workload exists before its engine is asked, and cdk8s-plus takes these only in the constructor.
   set.addJsonPatch(
     JsonPatch.add('/spec/template/spec/serviceAccountName', account.name),

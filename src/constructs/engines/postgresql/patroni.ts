@@ -25,8 +25,16 @@ const CONNECTION_DEFAULTS = { PGSERVICEFILE: `${MEMORY}/pg_service.conf`, PGSERV
 
 /** Patroni reads these only from the store: patroni/postgresql/config.py, CMDLINE_OPTIONS. */
 const SHARED_PARAMETERS = [
-  'max_connections', 'max_locks_per_transaction', 'max_prepared_transactions', 'max_replication_slots',
-  'max_wal_senders', 'max_worker_processes', 'track_commit_timestamp', 'wal_keep_size', 'wal_level', 'wal_log_hints',
+  'max_connections',
+  'max_locks_per_transaction',
+  'max_prepared_transactions',
+  'max_replication_slots',
+  'max_wal_senders',
+  'max_worker_processes',
+  'track_commit_timestamp',
+  'wal_keep_size',
+  'wal_level',
+  'wal_log_hints',
 ];
 /** Patroni sets these itself. */
 const OWN_PARAMETERS = ['synchronous_standby_names', 'primary_conninfo', 'listen_addresses', 'port', 'hot_standby'];
@@ -57,8 +65,11 @@ export class Patroni extends Postgresql {
   public readonly reloadsCertificates: boolean = false;
 
   public clientServices(request: DatabaseRequest): ClientService[] {
-    return super.clientServices(request).map(({ onlyOrdinal0, ...service }) =>
-      onlyOrdinal0 ? { ...service, roleLabels: { [ROLE_LABEL]: 'primary' } } : service);
+    return super
+      .clientServices(request)
+      .map(({ onlyOrdinal0, ...service }) =>
+        onlyOrdinal0 ? { ...service, roleLabels: { [ROLE_LABEL]: 'primary' } } : service,
+      );
   }
 
   protected addContainers(
@@ -88,7 +99,10 @@ export class Patroni extends Postgresql {
         // As process 1, it gets the signal to stop, and hands over before it ends.
         command: ['sh', `${PINNED}/patroni.sh`],
         envVariables: { ...environment, ...values({ PATRONICTL_CONFIG_FILE: SETTINGS, ...CONNECTION_DEFAULTS }) },
-        ports: [{ number: PORT, name: 'postgresql' }, { number: API_PORT, name: 'patroni' }],
+        ports: [
+          { number: PORT, name: 'postgresql' },
+          { number: API_PORT, name: 'patroni' },
+        ],
         lifecycle: { preStop: kplus.Handler.fromCommand(['python3', `${PINNED}/member.py`, 'leave']) },
         ...probes(request),
       }),
@@ -107,7 +121,7 @@ export class Patroni extends Postgresql {
       'member.py': script('postgresql/member.py', { REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT }),
       'patroni.sh': script('postgresql/patroni.sh'),
       'on-role.sh': script('postgresql/on-role.sh'),
-      ...this.options.archive && { 'fetch.sh': script('postgresql/fetch.sh') },
+      ...(this.options.archive && { 'fetch.sh': script('postgresql/fetch.sh') }),
     };
   }
 
@@ -128,19 +142,22 @@ export class Patroni extends Postgresql {
   private settings(workload: StatefulWorkload, request: DatabaseRequest): object {
     const { archive } = this.options;
     // Standbys archive, too: a lost primary may not have archived its last segments.
-    const parameters = { ...this.parameters(request, TIMEOUTS), ...archive ? { archive_mode: 'always' } : {} };
+    const parameters = { ...this.parameters(request, TIMEOUTS), ...(archive ? { archive_mode: 'always' } : {}) };
     const all = Object.entries(parameters);
     const shared = Object.fromEntries(all.filter(([name]) => SHARED_PARAMETERS.includes(name)));
     const [certfile, keyfile, cacert] = ['tls.crt', 'tls.key', 'ca.crt'].map((file) => `${CERTIFICATES}/${file}`);
-    const replicator = { username: 'replicator', ...request.tls ? { sslmode: 'verify-full', sslrootcert: cacert } : {} };
+    const replicator = {
+      username: 'replicator',
+      ...(request.tls ? { sslmode: 'verify-full', sslrootcert: cacert } : {}),
+    };
     const onRole = `sh ${PINNED}/on-role.sh`;
     return {
       scope: workload.name,
       kubernetes: { labels: {}, scope_label: SCOPE_LABEL, role_label: ROLE_LABEL },
-      restapi: { listen: `*:${API_PORT}`, ...request.tls ? { certfile, keyfile } : {} },
+      restapi: { listen: `*:${API_PORT}`, ...(request.tls ? { certfile, keyfile } : {}) },
       // With a certfile, `insecure` still checks the authority, and only leaves out the host name (patroni/request.py).
       // Members reach each other's API by address, which the certificate does not have.
-      ...request.tls ? { ctl: { cacert, certfile, keyfile, insecure: true } } : {},
+      ...(request.tls ? { ctl: { cacert, certfile, keyfile, insecure: true } } : {}),
       watchdog: { mode: 'off' },
       // Without slots, as without failover: the slot of a lost standby would fill the volume of the primary.
       bootstrap: { dcs: { ...SHARED_SETTINGS, postgresql: { use_slots: false, parameters: shared } } },
@@ -155,7 +172,7 @@ export class Patroni extends Postgresql {
         remove_data_directory_on_rewind_failure: true,
         basebackup: { checkpoint: 'fast' },
         callbacks: { on_start: onRole, on_role_change: onRole },
-        ...archive ? { recovery_conf: { restore_command: `sh ${PINNED}/fetch.sh %f %p` } } : {},
+        ...(archive ? { recovery_conf: { restore_command: `sh ${PINNED}/fetch.sh %f %p` } } : {}),
         parameters: Object.fromEntries(all.filter(([name]) => !(name in shared))),
       },
     };
@@ -163,13 +180,14 @@ export class Patroni extends Postgresql {
 }
 
 function probes({ tls }: DatabaseRequest): kplus.ContainerOpts {
-  const ask = (path: string, failureThreshold: number): kplus.Probe => kplus.Probe.fromHttpGet(path, {
-    port: API_PORT,
-    scheme: tls ? kplus.ConnectionScheme.HTTPS : kplus.ConnectionScheme.HTTP,
-    periodSeconds: Duration.seconds(5),
-    timeoutSeconds: Duration.seconds(4),
-    failureThreshold,
-  });
+  const ask = (path: string, failureThreshold: number): kplus.Probe =>
+    kplus.Probe.fromHttpGet(path, {
+      port: API_PORT,
+      scheme: tls ? kplus.ConnectionScheme.HTTPS : kplus.ConnectionScheme.HTTP,
+      periodSeconds: Duration.seconds(5),
+      timeoutSeconds: Duration.seconds(4),
+      failureThreshold,
+    });
   // Patroni answers also while its server recovers or is copied.
   return { startup: ask('/liveness', 60), liveness: ask('/liveness', 3), readiness: ask('/readiness', 3) };
 }

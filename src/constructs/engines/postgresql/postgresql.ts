@@ -4,7 +4,13 @@ import { hostBasedAuthentication, Logins, userNameMaps } from './authentication'
 import { PostgresqlDatabase } from './databases';
 import { PostgresqlFailover } from './failover';
 import {
-  logSizes, MAX_WAL_SENDERS, memorySizes, PEER_TIMEOUT, settings, settingsFile, withStandbyNames,
+  logSizes,
+  MAX_WAL_SENDERS,
+  memorySizes,
+  PEER_TIMEOUT,
+  settings,
+  settingsFile,
+  withStandbyNames,
 } from './parameters';
 import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
 import { PostgresqlUpgrade } from './upgrade-options';
@@ -44,7 +50,9 @@ const OLDEST_VERSION = 14;
  */
 const DEBIAN = 'trixie';
 
-const [DEBIAN_USER, ALPINE_USER] = ['postgres', 'postgres:alpine'].map((image) => officialImage(image).securityContext.user);
+const [DEBIAN_USER, ALPINE_USER] = ['postgres', 'postgres:alpine'].map(
+  (image) => officialImage(image).securityContext.user,
+);
 
 /**
  * Variables and a folder that only the entry point of the image reads, when it creates the database. This engine does
@@ -230,7 +238,7 @@ export class Postgresql extends SharedEngine {
     if (!logins.superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
     const files = configuration(workload, {
       ...scripts,
-      ...this.hasStandbys && { replicas: String(request.replicas) },
+      ...(this.hasStandbys && { replicas: String(request.replicas) }),
       'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
       'pg_hba.conf': hostBasedAuthentication(logins),
       'pg_ident.conf': userNameMaps(logins),
@@ -281,18 +289,16 @@ export class Postgresql extends SharedEngine {
       environment: {
         ...environment,
         ...values({ ARCHIVE: archive ? `${ARCHIVE}/${workload.name}` : '' }),
-        ...(archive
-          ? { REPLICATION_PASSWORD: credentialsOf(workload, request).envValue('replication-password') }
-          : {}),
+        ...(archive ? { REPLICATION_PASSWORD: credentialsOf(workload, request).envValue('replication-password') } : {}),
       },
       mounts: archive
         ? [
-          ...mounts,
-          {
-            path: ARCHIVE,
-            volume: kplus.Volume.fromPersistentVolumeClaim(workload, 'ArchiveOfBackup', archive, { name: 'archive' }),
-          },
-        ]
+            ...mounts,
+            {
+              path: ARCHIVE,
+              volume: kplus.Volume.fromPersistentVolumeClaim(workload, 'ArchiveOfBackup', archive, { name: 'archive' }),
+            },
+          ]
         : mounts,
     };
   }
@@ -376,7 +382,9 @@ export class Postgresql extends SharedEngine {
   }
 
   protected commandOfServer(
-    workload: StatefulWorkload, request: DatabaseRequest, replication: { [name: string]: string },
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    replication: { [name: string]: string },
   ): string[] {
     const own = userSettings(workload, this.options.parameters);
     const parameters = { listen_addresses: '*', ...this.parameters(request, replication), ...own };
@@ -392,9 +400,10 @@ export class Postgresql extends SharedEngine {
       'passfile.sh': script('postgresql/passfile.sh'),
       'start.sh': script('postgresql/start.sh'),
       'take-over.sh': script('postgresql/take-over.sh'),
-      ...this.options.archive && {
-        'archive.sh': script('postgresql/archive.sh'), 'recover.sh': script('postgresql/recover.sh'),
-      },
+      ...(this.options.archive && {
+        'archive.sh': script('postgresql/archive.sh'),
+        'recover.sh': script('postgresql/recover.sh'),
+      }),
       'alive.sh': script('postgresql/alive.sh'),
       'ready.sh': script('postgresql/ready.sh'),
     };
@@ -493,8 +502,10 @@ function probes(): kplus.ContainerOpts {
   const probe = (name: string, options: kplus.CommandProbeOptions) =>
     kplus.Probe.fromCommand(['sh', `${PINNED}/${name}`], options);
   // A probe shares the container's CPU limit with every busy session, and may then take many seconds.
-  const timing = (period: number, timeout: number): kplus.ProbeOptions =>
-    ({ periodSeconds: Duration.seconds(period), timeoutSeconds: Duration.seconds(timeout) });
+  const timing = (period: number, timeout: number): kplus.ProbeOptions => ({
+    periodSeconds: Duration.seconds(period),
+    timeoutSeconds: Duration.seconds(timeout),
+  });
   return {
     startup: probe('alive.sh', { ...timing(2, 10), failureThreshold: 1800 }),
     liveness: probe('alive.sh', { ...timing(10, 30), failureThreshold: 6 }),
@@ -504,7 +515,10 @@ function probes(): kplus.ContainerOpts {
 
 /** The data are always below the mount: a new volume may contain `lost+found`, and PostgreSQL needs an empty folder. */
 export function dataDirectories(version: number): { mount: string; data: string } {
-  const { dataPath, folders: [{ path }] } = officialImage(`postgres:${version}`);
+  const {
+    dataPath,
+    folders: [{ path }],
+  } = officialImage(`postgres:${version}`);
   return { mount: dataPath, data: path === dataPath ? `${path}/pgdata` : path };
 }
 

@@ -21,18 +21,21 @@ export class StandalonePostgresql extends Postgresql {
     { common, environment: { PGDATA }, preparation: { VOLUME } }: ContainerParts,
   ): kplus.Container[] {
     this.requireAlone(workload, request);
-    return [workload.addContainer({
-      ...common,
-      name: 'postgresql',
-      command: ['sh', `${PINNED}/standalone.sh`],
-      args: this.commandOfServer(workload, request, {}),
-      envVariables: { PGDATA, VOLUME },
-      ports: [{ number: PORT, name: 'postgresql' }],
-      // No liveness probe: no other server could take over, and a restart would only add a recovery.
-      readiness: kplus.Probe.fromCommand(['pg_isready', '--username=postgres', '--timeout=0'], {
-        periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(15),
+    return [
+      workload.addContainer({
+        ...common,
+        name: 'postgresql',
+        command: ['sh', `${PINNED}/standalone.sh`],
+        args: this.commandOfServer(workload, request, {}),
+        envVariables: { PGDATA, VOLUME },
+        ports: [{ number: PORT, name: 'postgresql' }],
+        // No liveness probe: no other server could take over, and a restart would only add a recovery.
+        readiness: kplus.Probe.fromCommand(['pg_isready', '--username=postgres', '--timeout=0'], {
+          periodSeconds: Duration.seconds(5),
+          timeoutSeconds: Duration.seconds(15),
+        }),
       }),
-    })];
+    ];
   }
 
   protected scripts(): { [name: string]: string } {

@@ -23,7 +23,9 @@ export class UpgradingPostgresql extends Postgresql {
   }
 
   protected addContainers(
-    workload: StatefulWorkload, request: DatabaseRequest, { common, environment, preparation }: ContainerParts,
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    { common, environment, preparation }: ContainerParts,
   ): kplus.Container[] {
     const [from, to] = this.releases(workload);
     const [old, written] = [from, to].map(dataDirectories);
@@ -95,11 +97,16 @@ export class UpgradingPostgresql extends Postgresql {
   /** The old programs run with the locales of the new image, so both are of the same system. */
   private oldImage(workload: StatefulWorkload, { image }: DatabaseRequest, release: number): string {
     const [, system] = /^postgres:[\d.]+(-[\w.]+)$/.exec(image) ?? [];
-    return this.options.upgradeFrom!.image ?? (system !== undefined ? `postgres:${release}${system}` : refuse(
-      workload,
-      `the servers have the image '${image}', and upgradeFrom has no image`,
-      'pg_upgrade needs the programs and extensions of the old release',
-      `Write the image of release ${release} in upgradeFrom.image, of the same Debian release as the new one`,
-    ));
+    return (
+      this.options.upgradeFrom!.image ??
+      (system !== undefined
+        ? `postgres:${release}${system}`
+        : refuse(
+            workload,
+            `the servers have the image '${image}', and upgradeFrom has no image`,
+            'pg_upgrade needs the programs and extensions of the old release',
+            `Write the image of release ${release} in upgradeFrom.image, of the same Debian release as the new one`,
+          ))
+    );
   }
 }

@@ -136,8 +136,11 @@ export class Rabbitmq extends SharedEngine {
       // Servers read this only when they start without data. In the pod template, a new number of servers would restart
       // all.
       files: {
-        'members.conf': members(workload, request, (host, ordinal) =>
-          `cluster_formation.classic_config.nodes.${ordinal + 1} = rabbit@${host}\n`).join(''),
+        'members.conf': members(
+          workload,
+          request,
+          (host, ordinal) => `cluster_formation.classic_config.nodes.${ordinal + 1} = rabbit@${host}\n`,
+        ).join(''),
       },
       filesPath: MEMBERS,
       readiness: kplus.Probe.fromCommand(['bash', '-c', ready], {
@@ -150,7 +153,10 @@ export class Rabbitmq extends SharedEngine {
     checkSingleLines(workload, { name: 'rabbitmq.conf' }, configuration);
     const settings = workload.addConfigurationFiles('settings', {
       'start.sh': script('rabbitmq/start.sh', {
-        client_port: PORT, tls_port: TLS_PORT, distribution_port: DISTRIBUTION_PORT, empty_port: EMPTY_PORT,
+        client_port: PORT,
+        tls_port: TLS_PORT,
+        distribution_port: DISTRIBUTION_PORT,
+        empty_port: EMPTY_PORT,
       }),
       'rabbitmq.conf': lines({ ...defaults(request), ...diskLimits(request, configuration), ...configuration }),
       'enabled_plugins': '[rabbitmq_management,rabbitmq_prometheus].\n',
@@ -279,5 +285,7 @@ function encryption(): { [name: string]: string } {
 }
 
 function lines(settings: { [name: string]: string }): string {
-  return Object.entries(settings).map(([name, value]) => `${name} = ${value}\n`).join('');
+  return Object.entries(settings)
+    .map(([name, value]) => `${name} = ${value}\n`)
+    .join('');
 }

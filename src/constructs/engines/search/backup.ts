@@ -24,8 +24,9 @@ interface SnapshotScript {
 
 /** The claims of backup and restore. A pod that has one claim in two volumes does not start, so each is named once. */
 function claimsOf({ backupClaim, restoreClaim }: DatabaseRequest): kplus.IPersistentVolumeClaim[] {
-  return [backupClaim, restoreClaim?.name === backupClaim?.name ? undefined : restoreClaim]
-    .filter((claim): claim is kplus.IPersistentVolumeClaim => claim !== undefined);
+  return [backupClaim, restoreClaim?.name === backupClaim?.name ? undefined : restoreClaim].filter(
+    (claim): claim is kplus.IPersistentVolumeClaim => claim !== undefined,
+  );
 }
 
 const folderOf = ({ name }: kplus.IPersistentVolumeClaim): string => `/claims/${name}`;

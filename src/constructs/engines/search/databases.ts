@@ -17,13 +17,19 @@ export interface SearchSecurity {
   readonly monitor: object;
 }
 
-const NAMES = { pattern: /^[a-z0-9][a-z0-9._-]*$/, description: 'lower-case letters, digits, dots, underscores and hyphens' };
+const NAMES = {
+  pattern: /^[a-z0-9][a-z0-9._-]*$/,
+  description: 'lower-case letters, digits, dots, underscores and hyphens',
+};
 
 /** https://www.elastic.co/guide/en/elasticsearch/reference/current/indices-create-index.html */
 export const searchNaming = (engine: string): Naming => ({
   engine,
   databases: { maxLength: 200, only: NAMES },
-  roles: { reserved: /^(admin|elastic|kibana|(kibana|logstash|beats|apm)_system|remote_monitoring_user)$/, only: NAMES },
+  roles: {
+    reserved: /^(admin|elastic|kibana|(kibana|logstash|beats|apm)_system|remote_monitoring_user)$/,
+    only: NAMES,
+  },
 });
 
 /** Clients call this first, to find out the product and its version. */
@@ -37,16 +43,23 @@ export const EXPORTER = 'exporter';
 
 /** The start script, and the definitions of the roles that it creates. */
 export function searchStartFiles(
-  { security: { roles, users, rolesOfUser, role, monitor }, user, password }: {
-    readonly security: SearchSecurity; readonly user: string; readonly password: string;
+  {
+    security: { roles, users, rolesOfUser, role, monitor },
+    user,
+    password,
+  }: {
+    readonly security: SearchSecurity;
+    readonly user: string;
+    readonly password: string;
   },
   databases: readonly ApplicationDatabase[],
 ): { [name: string]: string } {
   const indicesOf = (name: string): string[] =>
     databases.filter((each) => userOf(each) === name).flatMap((each) => [each.name, `${each.name}-*`]);
   return {
-    ...Object.fromEntries(databases.map((database, index) =>
-      [`role-${index + 1}.json`, JSON.stringify(role(indicesOf(userOf(database))))])),
+    ...Object.fromEntries(
+      databases.map((database, index) => [`role-${index + 1}.json`, JSON.stringify(role(indicesOf(userOf(database))))]),
+    ),
     [`role-${EXPORTER}.json`]: JSON.stringify(monitor),
     'start.sh': script('search/start.sh', {
       ...ZONE_VALUES,

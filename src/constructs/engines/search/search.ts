@@ -195,10 +195,10 @@ export class Search extends SharedEngine {
       },
       dataPath: this.officialImage.dataPath,
       certificatesPath: `${this.officialImage.configuration}/${CERTIFICATES}`,
-      readiness: kplus.Probe.fromCommand(
-        ['sh', '-c', ready],
-        { periodSeconds: Duration.seconds(5), timeoutSeconds: Duration.seconds(10) },
-      ),
+      readiness: kplus.Probe.fromCommand(['sh', '-c', ready], {
+        periodSeconds: Duration.seconds(5),
+        timeoutSeconds: Duration.seconds(10),
+      }),
     });
     if (hasScript) {
       const volume = kplus.Volume.fromConfigMap(workload, 'ConfigurationVolume', files, { name: 'configuration' });
@@ -258,7 +258,10 @@ export class Search extends SharedEngine {
     path: ScriptPath,
     claim: kplus.IPersistentVolumeClaim,
   ): DatabaseTask {
-    const { product: { user, restoresGlobalState }, options: { shellImage } } = this;
+    const {
+      product: { user, restoresGlobalState },
+      options: { shellImage },
+    } = this;
     const password = this.password(workload, request);
     return snapshotTask(workload, request, { path, claim, user, password, restoresGlobalState, shellImage });
   }
@@ -283,7 +286,10 @@ export class Search extends SharedEngine {
     request: DatabaseRequest,
     isClosed: boolean,
   ): { [name: string]: string } {
-    const { product: { closed, reload }, options: { configuration } } = this;
+    const {
+      product: { closed, reload },
+      options: { configuration },
+    } = this;
     return {
       'cluster.name': workload.name,
       'node.name': '$(POD_NAME)',
@@ -302,7 +308,10 @@ export class Search extends SharedEngine {
 
   /** @throws unless there are a password and certificates, or the user explicitly chose full access for everybody */
   private password(workload: StatefulWorkload, { credentials, tls }: DatabaseRequest): kplus.EnvValue | undefined {
-    const { name, open: [setting, value] } = this.product;
+    const {
+      name,
+      open: [setting, value],
+    } = this.product;
     const isOpen = String(this.options.configuration?.[setting]) === value;
     if (isOpen && (credentials || tls || this.databases.length > 0)) {
       refuse(

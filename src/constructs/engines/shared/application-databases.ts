@@ -83,11 +83,14 @@ export function declaredDatabase(
   wanted: string,
 ): ApplicationDatabase {
   const names = databases.map(({ name }) => name);
-  return databases.find(({ name }) => name === wanted) ?? refuse(
-    workload,
-    `the engine declares no database '${wanted}'`,
-    'the application would have nothing to connect to',
-    `${names.length > 0 ? `Write one of ${names.join(', ')}, or add` : 'Add'} it to the databases of the engine`,
+  return (
+    databases.find(({ name }) => name === wanted) ??
+    refuse(
+      workload,
+      `the engine declares no database '${wanted}'`,
+      'the application would have nothing to connect to',
+      `${names.length > 0 ? `Write one of ${names.join(', ')}, or add` : 'Add'} it to the databases of the engine`,
+    )
   );
 }
 

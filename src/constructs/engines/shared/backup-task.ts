@@ -22,7 +22,9 @@ export const clientTask = (
 ): DatabaseTask => ({
   command: ['bash', '-c', script],
   environment: values({
-    NAME: workload.name, HOST: `${workload.name}-${service}`, CERTIFICATES: request.tls ? CERTIFICATES : '',
+    NAME: workload.name,
+    HOST: `${workload.name}-${service}`,
+    CERTIFICATES: request.tls ? CERTIFICATES : '',
   }),
   mounts: certificates(workload, request, CERTIFICATES),
 });

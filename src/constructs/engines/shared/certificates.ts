@@ -6,13 +6,17 @@ import { DatabaseRequest } from '../database-request';
 const VOLUME = 'Certificates';
 
 const createVolume = (
-  workload: StatefulWorkload, tls: kplus.ISecret, items?: { [key: string]: kplus.PathMapping },
+  workload: StatefulWorkload,
+  tls: kplus.ISecret,
+  items?: { [key: string]: kplus.PathMapping },
 ): kplus.Volume =>
   kplus.Volume.fromSecret(workload, VOLUME, tls, { name: CERTIFICATES_VOLUME, defaultMode: 0o440, items });
 
 /** Makes the volume, before an engine asks for it. @param keys for each file, the key of the Secret */
 export function renameCertificates(
-  workload: StatefulWorkload, { tls }: DatabaseRequest, keys: { [file: string]: string },
+  workload: StatefulWorkload,
+  { tls }: DatabaseRequest,
+  keys: { [file: string]: string },
 ): void {
   if (tls) createVolume(workload, tls, Object.fromEntries(Object.entries(keys).map(([path, key]) => [key, { path }])));
 }
@@ -26,8 +30,7 @@ export const RELOAD_ANNOTATION = 'secret.reloader.stakater.com/reload';
  */
 export function certificates(workload: StatefulWorkload, { tls }: DatabaseRequest, path: string): kplus.VolumeMount[] {
   if (!tls) return [];
-  const volume = workload.node.tryFindChild(VOLUME) as kplus.Volume | undefined
-    ?? createVolume(workload, tls);
+  const volume = (workload.node.tryFindChild(VOLUME) as kplus.Volume | undefined) ?? createVolume(workload, tls);
   return [{ path, volume, readOnly: true }];
 }
 

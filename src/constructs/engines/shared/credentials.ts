@@ -11,11 +11,14 @@ export function requireCredentials(
   keys: readonly string[],
 ): kplus.ISecret {
   const quoted = keys.map((key) => `'${key}'`);
-  return credentials ?? refuse(
-    workload,
-    `${engine} has no credentials`,
-    'everybody who can reach it could read and change everything',
-    `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and give its name in `
-      + 'credentialsSecretName, or write credentials: Credentials.generated()',
+  return (
+    credentials ??
+    refuse(
+      workload,
+      `${engine} has no credentials`,
+      'everybody who can reach it could read and change everything',
+      `Create a Secret with the key${keys.length > 1 ? 's' : ''} ${quoted.join(' and ')} and give its name in ` +
+        'credentialsSecretName, or write credentials: Credentials.generated()',
+    )
   );
 }

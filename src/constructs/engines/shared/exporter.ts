@@ -15,8 +15,10 @@ export const SMALL: kplus.ContainerResources = {
 const NOBODY = 65534;
 
 /** A container that exports the metrics of the server in the same pod. */
-export interface Exporter
-  extends Pick<kplus.ContainerProps, 'image' | 'command' | 'args' | 'envVariables' | 'resources'> {
+export interface Exporter extends Pick<
+  kplus.ContainerProps,
+  'image' | 'command' | 'args' | 'envVariables' | 'resources'
+> {
   readonly port: number;
   /** The folder of the server's socket, if the exporter logs in there as the system user `nobody`. */
   readonly socket?: string;

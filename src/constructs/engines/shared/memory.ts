@@ -17,7 +17,7 @@ const MAX_HEAP = 31 * 1024;
 export function heap(request: DatabaseRequest): string | undefined {
   const memory = plannedMemory(request);
   if (!memory) return undefined;
-  const size = Math.min(Math.floor(memory * 2 / 3), MAX_HEAP);
+  const size = Math.min(Math.floor((memory * 2) / 3), MAX_HEAP);
   return `-Xms${size}m -Xmx${size}m`;
 }
 

@@ -14,7 +14,8 @@ export function script(path: ScriptPath, values: ScriptValues = {}): string {
   const comment = { js: '//', sql: '--' }[path.split('.')[1]] ?? '#';
   const origin = `${comment} From cdk8s-stateful, src/constructs/engines/${path}`;
   const assignments = Object.entries(values).map(([name, value]) =>
-    path.endsWith('.sh') ? `${name}=${shellWord(String(value))}` : `${name} = ${JSON.stringify(value)}`);
+    path.endsWith('.sh') ? `${name}=${shellWord(String(value))}` : `${name} = ${JSON.stringify(value)}`,
+  );
   const code = path.endsWith('.sh') ? hideFromFlux(SCRIPT_CODE[path]) : SCRIPT_CODE[path];
   return [origin, ...assignments, code, ''].join('\n');
 }

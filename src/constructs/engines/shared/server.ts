@@ -12,8 +12,10 @@ import { DatabaseRequest } from '../database-request';
 export const CERTIFICATES = '/certificates';
 
 /** A server that runs in one container with one claim. */
-export interface Server
-  extends Pick<kplus.ContainerProps, 'command' | 'args' | 'startup' | 'readiness' | 'liveness' | 'lifecycle'> {
+export interface Server extends Pick<
+  kplus.ContainerProps,
+  'command' | 'args' | 'startup' | 'readiness' | 'liveness' | 'lifecycle'
+> {
   readonly name: string;
   readonly ports: { [name: string]: number };
   readonly environment?: { [name: string]: kplus.EnvValue };

@@ -34,11 +34,13 @@ export abstract class SharedEngine extends DatabaseEngine {
     wanted: string,
   ): { [name: string]: kplus.EnvValue } {
     const database = declaredDatabase(workload, this.databases, wanted);
-    return environmentOf(this.clientSettings(workload, request, {
-      database: database.name,
-      user: userOf(database),
-      password: { secretName: database.credentialsSecretName, key: 'password' },
-      host: (service) => `${workload.name}-${service}`,
-    }));
+    return environmentOf(
+      this.clientSettings(workload, request, {
+        database: database.name,
+        user: userOf(database),
+        password: { secretName: database.credentialsSecretName, key: 'password' },
+        host: (service) => `${workload.name}-${service}`,
+      }),
+    );
   }
 }

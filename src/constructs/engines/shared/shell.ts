@@ -14,8 +14,9 @@ export function copyShell(
   workload: StatefulWorkload,
   image: string = SHELL_IMAGE,
 ): { readonly copy: DatabaseTask & { readonly image: string }; readonly mount: kplus.VolumeMount } {
-  const volume = workload.node.tryFindChild('Shell') as kplus.Volume | undefined
-    ?? kplus.Volume.fromEmptyDir(workload, 'Shell', 'shell');
+  const volume =
+    (workload.node.tryFindChild('Shell') as kplus.Volume | undefined) ??
+    kplus.Volume.fromEmptyDir(workload, 'Shell', 'shell');
   const mount = { path: SHELL, volume };
   const command = ['sh', '-c', script('shared/copy-shell.sh', { shell_folder: SHELL })];
   return { copy: { image, command, mounts: [mount] }, mount };

@@ -40,7 +40,7 @@ export function keepReferences(text: string, ownNames: readonly string[] = []): 
 
 /** Escapes a user's text for an argument or a variable of a server. `expandUserVariables` restores its references. */
 export function userText(workload: StatefulWorkload, text: string): string {
-  escapedNames.set(workload, [...escapedNames.get(workload) ?? [], ...referencedNames(text)]);
+  escapedNames.set(workload, [...(escapedNames.get(workload) ?? []), ...referencedNames(text)]);
   return literal(text);
 }
 
@@ -56,28 +56,35 @@ export function expandUserVariables(workload: StatefulWorkload): void {
   const ownNames = containers.flatMap(({ env }) => Object.keys(env.variables));
   const isOwn = (name: string): boolean => ownNames.includes(name) || KUBELET_VARIABLE.test(name);
 
-  editRendered(ApiObject.of(workload), ({ spec: { template: { spec: pod } } }) => {
-    const all: RenderedContainer[] = [...pod.containers, ...pod.initContainers ?? []];
-    const server = all.find(({ name }) => name === containers[0].name);
-    if (!server) return;
-    const given = givenVariables(server, containers[0], ownVariables.get(containers[0])!);
-    const isExpanded = (name: string): boolean => !isOwn(name) || hasVariable(given, name);
-    const escaped = escapedNames.get(workload) ?? [];
-    for (const name of escaped.filter((each) => !isExpanded(each))) warnOfText(workload, name);
-    const restore = (text: string) => restoreReferences(text, (name) => escaped.includes(name) && isExpanded(name));
+  editRendered(
+    ApiObject.of(workload),
+    ({
+      spec: {
+        template: { spec: pod },
+      },
+    }) => {
+      const all: RenderedContainer[] = [...pod.containers, ...(pod.initContainers ?? [])];
+      const server = all.find(({ name }) => name === containers[0].name);
+      if (!server) return;
+      const given = givenVariables(server, containers[0], ownVariables.get(containers[0])!);
+      const isExpanded = (name: string): boolean => !isOwn(name) || hasVariable(given, name);
+      const escaped = escapedNames.get(workload) ?? [];
+      for (const name of escaped.filter((each) => !isExpanded(each))) warnOfText(workload, name);
+      const restore = (text: string) => restoreReferences(text, (name) => escaped.includes(name) && isExpanded(name));
 
-    for (const [container, own] of ownVariables) {
-      const rendered = all.find(({ name }) => name === container.name);
-      if (!rendered) continue;
-      const settings = (rendered.env ?? []).filter(({ name, value }) => name in own && typeof value === 'string');
-      for (const setting of settings) setting.value = restore(setting.value!);
-      rendered.args &&= rendered.args.map(restore);
-      const texts = [...rendered.args ?? [], ...settings.map(({ value }) => value)];
-      const needed = texts.flatMap((text) => referencedNames(text)).filter(isExpanded);
-      if (rendered !== server) copyVariables(server, rendered, needed);
-      for (const setting of settings) moveBelowReferences(rendered.env!, setting, isExpanded);
-    }
-  });
+      for (const [container, own] of ownVariables) {
+        const rendered = all.find(({ name }) => name === container.name);
+        if (!rendered) continue;
+        const settings = (rendered.env ?? []).filter(({ name, value }) => name in own && typeof value === 'string');
+        for (const setting of settings) setting.value = restore(setting.value!);
+        rendered.args &&= rendered.args.map(restore);
+        const texts = [...(rendered.args ?? []), ...settings.map(({ value }) => value)];
+        const needed = texts.flatMap((text) => referencedNames(text)).filter(isExpanded);
+        if (rendered !== server) copyVariables(server, rendered, needed);
+        for (const setting of settings) moveBelowReferences(rendered.env!, setting, isExpanded);
+      }
+    },
+  );
 }
 
 function restoreReferences(text: string, isExpanded: (name: string) => boolean): string {
@@ -90,8 +97,10 @@ function hasVariable(variables: readonly Variable[] = [], wanted: string): boole
 
 /** The variables that the user has added, replaced, or defined a second time with a patch. */
 function givenVariables({ env = [] }: RenderedContainer, container: kplus.Container, own: Variables): Variable[] {
-  return env.filter(({ name }, index) =>
-    !(name in own) || own[name] !== container.env.variables[name] || hasVariable(env.slice(0, index), name));
+  return env.filter(
+    ({ name }, index) =>
+      !(name in own) || own[name] !== container.env.variables[name] || hasVariable(env.slice(0, index), name),
+  );
 }
 
 /** An init container that runs with the settings of the server needs the same variables. */
@@ -99,21 +108,25 @@ function copyVariables(server: RenderedContainer, target: RenderedContainer, nam
   const missing = new Set(names.filter((name) => !hasVariable(target.env, name)));
   const copies: Variable[] = [];
   // Backwards, because a variable may refer to earlier ones.
-  for (const variable of [...server.env ?? []].reverse()) {
+  for (const variable of [...(server.env ?? [])].reverse()) {
     if (!missing.delete(variable.name)) continue;
     copies.unshift({ ...variable });
     for (const name of referencedNames(variable.value)) {
       if (!hasVariable(target.env, name)) missing.add(name);
     }
   }
-  if (copies.length > 0) target.env = [...target.env ?? [], ...copies];
+  if (copies.length > 0) target.env = [...(target.env ?? []), ...copies];
   if (missing.size > 0 && server.envFrom) target.envFrom ??= structuredClone(server.envFrom);
 }
 
 /** In the value of a variable, the kubelet expands only the variables above it. */
 function moveBelowReferences(env: Variable[], setting: Variable, isExpanded: (name: string) => boolean): void {
   const names = env.map(({ name }) => name);
-  const last = Math.max(...referencedNames(setting.value).filter(isExpanded).map((name) => names.indexOf(name)));
+  const last = Math.max(
+    ...referencedNames(setting.value)
+      .filter(isExpanded)
+      .map((name) => names.indexOf(name)),
+  );
   const index = env.indexOf(setting);
   if (last <= index) return;
   env.splice(index, 1);

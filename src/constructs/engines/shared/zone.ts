@@ -45,7 +45,11 @@ export function addZone(workload: StatefulWorkload, server: kplus.Container, { i
 
 /** Binds the right to get nodes to the user's ServiceAccount, or to a new one. */
 function allowReadingNodes(workload: StatefulWorkload): void {
-  const { name, matchLabels: labels, metadata: { namespace } } = workload;
+  const {
+    name,
+    matchLabels: labels,
+    metadata: { namespace },
+  } = workload;
   if (namespace === undefined) {
     refuse(
       workload,
@@ -54,8 +58,9 @@ function allowReadingNodes(workload: StatefulWorkload): void {
       'Give the chart a namespace, or with Kubernetes 1.35 or later write zones: Zones.fromPodLabel()',
     );
   }
-  const account = workload.serviceAccount
-    ?? new kplus.ServiceAccount(workload, 'ServiceAccount', { metadata: { name, namespace, labels } });
+  const account =
+    workload.serviceAccount ??
+    new kplus.ServiceAccount(workload, 'ServiceAccount', { metadata: { name, namespace, labels } });
   const metadata = { name: `cdk8s-stateful:zones:${namespace}:${name}`, labels };
   const role = new kplus.k8s.KubeClusterRole(workload, 'ZoneRole', {
     metadata,
@@ -67,6 +72,6 @@ function allowReadingNodes(workload: StatefulWorkload): void {
     subjects: [{ kind: 'ServiceAccount', name: account.name, namespace }],
   });
   const set = ApiObject.of(workload);
-  set.addDependency(role, binding, ...workload.serviceAccount ? [] : [account]);
+  set.addDependency(role, binding, ...(workload.serviceAccount ? [] : [account]));
   set.addJsonPatch(JsonPatch.add('/spec/template/spec/serviceAccountName', account.name));
 }

@@ -48,31 +48,36 @@ export function addMember(workload: StatefulWorkload, request: DatabaseRequest, 
       DATABASE: workload.name,
       DATA,
       CERTIFICATES: request.tls ? CERTIFICATES : '',
-      ...primaryName && { PRIMARY_NAME: userText(workload, primaryName) },
+      ...(primaryName && { PRIMARY_NAME: userText(workload, primaryName) }),
     }),
     PASSWORD: server.password,
   };
   const probe = (name: string, options: kplus.CommandProbeOptions) => probeOf(['sh', `${PINNED}/${name}`], options);
-  const containers = addContainers(workload, request, [
-    {
-      ...serverContainer(request, server),
-      envVariables,
-      command: ['sh', `${PINNED}/start.sh`],
-      startup: probe('alive.sh', { failureThreshold: 360 }),
-      liveness: probe('alive.sh', { failureThreshold: 6 }),
-      readiness: probe('ready.sh', { periodSeconds: Duration.seconds(5) }),
-      lifecycle: hasSentinel ? leave('server') : undefined,
-    },
-    ...hasSentinel ? [{ ...sentinelContainer(), envVariables }] : [],
-  ], ['replicas']);
+  const containers = addContainers(
+    workload,
+    request,
+    [
+      {
+        ...serverContainer(request, server),
+        envVariables,
+        command: ['sh', `${PINNED}/start.sh`],
+        startup: probe('alive.sh', { failureThreshold: 360 }),
+        liveness: probe('alive.sh', { failureThreshold: 6 }),
+        readiness: probe('ready.sh', { periodSeconds: Duration.seconds(5) }),
+        lifecycle: hasSentinel ? leave('server') : undefined,
+      },
+      ...(hasSentinel ? [{ ...sentinelContainer(), envVariables }] : []),
+    ],
+    ['replicas'],
+  );
   const scripts = {
     'library.sh': script('valkey/library.sh', { replicas_file: REPLICAS_FILE }),
     'start.sh': script(hasSentinel ? 'valkey/start.sh' : 'valkey/start-fixed.sh', { lines_file: LINES_FILE }),
-    ...hasSentinel && {
+    ...(hasSentinel && {
       'sentinel.sh': script('valkey/sentinel.sh'),
       'leave.sh': script('valkey/leave.sh'),
       'take-over.sh': script('valkey/take-over.sh'),
-    },
+    }),
     'alive.sh': script('valkey/alive.sh'),
     'ready.sh': script('valkey/ready.sh'),
   };
@@ -83,26 +88,31 @@ export function addMember(workload: StatefulWorkload, request: DatabaseRequest, 
 
 /** Adds a server without peers. Nothing could take its place, so no liveness probe restarts it. */
 export function addStandalone(workload: StatefulWorkload, request: DatabaseRequest, server: Server): void {
-  const [container] = addContainers(workload, request, [{
-    ...serverContainer(request, server),
-    envVariables: {
-      ...values({
-        PRIMARY: `${workload.name}-0.${serviceOf(workload, server)}`,
-        DATA,
-        CERTIFICATES: request.tls ? CERTIFICATES : '',
-      }),
-      PASSWORD: server.password,
+  const [container] = addContainers(workload, request, [
+    {
+      ...serverContainer(request, server),
+      envVariables: {
+        ...values({
+          PRIMARY: `${workload.name}-0.${serviceOf(workload, server)}`,
+          DATA,
+          CERTIFICATES: request.tls ? CERTIFICATES : '',
+        }),
+        PASSWORD: server.password,
+      },
+      command: ['sh', '-c', script('valkey/standalone.sh', { lines_file: LINES_FILE }), server.name],
+      readiness: probeOf(['sh', '-c', script('valkey/standalone-ready.sh')], { periodSeconds: Duration.seconds(5) }),
     },
-    command: ['sh', '-c', script('valkey/standalone.sh', { lines_file: LINES_FILE }), server.name],
-    readiness: probeOf(['sh', '-c', script('valkey/standalone-ready.sh')], { periodSeconds: Duration.seconds(5) }),
-  }]);
+  ]);
   const lines = linesOf(server);
   if (lines) container.mount(SCRIPTS, workload.addConfigurationFiles('settings', lines), { readOnly: true });
 }
 
 /** @param live see `accountsVolume` */
 function addContainers(
-  workload: StatefulWorkload, request: DatabaseRequest, all: readonly kplus.ContainerOpts[], live: string[] = [],
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  all: readonly kplus.ContainerOpts[],
+  live: string[] = [],
 ): kplus.Container[] {
   const data = workload.addClaim('data', { storage: request.storage, storageClassName: request.storageClassName });
   return all.map((options) => {
@@ -114,8 +124,12 @@ function addContainers(
   });
 }
 
-const serverContainer = ({ resources }: DatabaseRequest, { name, args }: Server): kplus.ContainerOpts =>
-  ({ name, args, ports: [{ number: PORT, name }], resources });
+const serverContainer = ({ resources }: DatabaseRequest, { name, args }: Server): kplus.ContainerOpts => ({
+  name,
+  args,
+  ports: [{ number: PORT, name }],
+  resources,
+});
 
 const sentinelContainer = (): kplus.ContainerOpts => ({
   name: 'sentinel',
@@ -126,8 +140,9 @@ const sentinelContainer = (): kplus.ContainerOpts => ({
   lifecycle: leave('sentinel'),
 });
 
-const leave = (container: string): kplus.ContainerLifecycle =>
-  ({ preStop: kplus.Handler.fromCommand(['sh', `${PINNED}/leave.sh`, container]) });
+const leave = (container: string): kplus.ContainerLifecycle => ({
+  preStop: kplus.Handler.fromCommand(['sh', `${PINNED}/leave.sh`, container]),
+});
 
 const serviceOf = ({ serviceName }: StatefulWorkload, { domain }: Server): string =>
   domain ? `${serviceName}.${domain}` : serviceName;
@@ -137,5 +152,7 @@ const linesOf = ({ configurationLines }: Server): { [name: string]: string } | u
 
 const probeOf = (command: string[], options: kplus.CommandProbeOptions): kplus.Probe =>
   kplus.Probe.fromCommand(command, {
-    periodSeconds: Duration.seconds(10), timeoutSeconds: Duration.seconds(5), ...options,
+    periodSeconds: Duration.seconds(10),
+    timeoutSeconds: Duration.seconds(5),
+    ...options,
   });

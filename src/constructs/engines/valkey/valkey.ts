@@ -171,12 +171,19 @@ export class Valkey extends SharedEngine {
 
   /** @internal */
   public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
-    const { databases, hasSentinel, options: { version } } = this;
+    const {
+      databases,
+      hasSentinel,
+      options: { version },
+    } = this;
     return valkeyAccounts(workload, request, { databases, hasSentinel, version });
   }
 
   public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
-    const { hasSentinel, options: { primaryName = name } } = this;
+    const {
+      hasSentinel,
+      options: { primaryName = name },
+    } = this;
     const host = client.host(hasSentinel ? 'sentinel' : 'read-write');
     const port = hasSentinel ? SENTINEL_PORT : PORT;
     const scheme = tls ? 'rediss' : 'redis';
@@ -184,9 +191,9 @@ export class Valkey extends SharedEngine {
       host,
       port,
       variables: {
-        ...hasSentinel
+        ...(hasSentinel
           ? { REDIS_SENTINEL_HOST: host, REDIS_SENTINEL_PORT: String(port), REDIS_MASTER_NAME: primaryName }
-          : { REDIS_HOST: host, REDIS_PORT: String(port) },
+          : { REDIS_HOST: host, REDIS_PORT: String(port) }),
         REDIS_PREFIX: `${client.database}:`,
         REDIS_USERNAME: client.user,
         REDIS_PASSWORD: client.password,
@@ -201,9 +208,11 @@ export class Valkey extends SharedEngine {
       image: this.options.exporterImage ?? 'oliver006/redis_exporter:v1.74.0-alpine',
       command: ['sh', '-c', script('valkey/exporter.sh')],
       envVariables: {
-        ...values(request.tls
-          ? { REDIS_ADDR: `rediss://127.0.0.1:${PORT}`, REDIS_EXPORTER_SKIP_TLS_VERIFICATION: 'true' }
-          : { REDIS_ADDR: `redis://127.0.0.1:${PORT}` }),
+        ...values(
+          request.tls
+            ? { REDIS_ADDR: `rediss://127.0.0.1:${PORT}`, REDIS_EXPORTER_SKIP_TLS_VERIFICATION: 'true' }
+            : { REDIS_ADDR: `redis://127.0.0.1:${PORT}` },
+        ),
         PASSWORD: passwordOf(workload, request, this.options),
       },
       port: METRICS_PORT,
@@ -220,8 +229,8 @@ export class Valkey extends SharedEngine {
     const primaryName = this.options.primaryName || workload.name;
     const ownNames = Object.keys({ ...restore.environment, ...workload.containers[0].env.variables });
     const more = values({
-      ...this.hasSentinel && { PRIMARY_NAME: keepReferences(primaryName, ownNames) },
-      ...modules.length > 0 && { MODULES: keepReferences(modules.join('\n'), ownNames) },
+      ...(this.hasSentinel && { PRIMARY_NAME: keepReferences(primaryName, ownNames) }),
+      ...(modules.length > 0 && { MODULES: keepReferences(modules.join('\n'), ownNames) }),
     });
     return { ...restore, environment: { ...restore.environment, ...more } };
   }
@@ -233,7 +242,7 @@ export class Valkey extends SharedEngine {
       // At this limit the server refuses writes. Otherwise it would be killed at the memory limit.
       ...(memory ? { maxmemory: `${memory}mb` } : {}),
       ...this.options.configuration,
-      ...this.options.configurationLines && { include: LINES_FILE },
+      ...(this.options.configurationLines && { include: LINES_FILE }),
     };
   }
 }
@@ -276,7 +285,10 @@ function checkNames(workload: StatefulWorkload, { primaryName, domain }: ValkeyO
 }
 
 function task(
-  workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions, commands: string,
+  workload: StatefulWorkload,
+  request: DatabaseRequest,
+  options: ValkeyOptions,
+  commands: string,
 ): DatabaseTask {
   return {
     command: ['sh', '-c', commands],

@@ -143,13 +143,15 @@ export class Zookeeper extends DatabaseEngine {
     server.mount(DATA_LOG, log);
     const scripts = {
       'start.sh': script('zookeeper/start.sh', {
-        server_port: SERVER_PORT, empty_port: EMPTY_PORT, restore_flag: `${SCRIPTS}/restore`,
+        server_port: SERVER_PORT,
+        empty_port: EMPTY_PORT,
+        restore_flag: `${SCRIPTS}/restore`,
       }),
       'ready.sh': script('zookeeper/ready.sh', { server_port: SERVER_PORT }),
       'receive.sh': script('zookeeper/receive.sh', { restore_port: RESTORE_PORT }),
     };
     // A file marks the restore, so that its removal restarts no server.
-    const files = configuration(workload, { ...scripts, ...request.restore && { restore: 'yes' } });
+    const files = configuration(workload, { ...scripts, ...(request.restore && { restore: 'yes' }) });
     server.mount(SCRIPTS, files, { readOnly: true });
     pinScripts(workload, [server], files, scripts);
     mountCertificates(server, workload, request, CERTIFICATES);
@@ -172,7 +174,9 @@ export class Zookeeper extends DatabaseEngine {
     // The observer needs the settings of the user, such as `jute.maxbuffer`, but it has folders of its own.
     const own = Object.entries(this.options.configuration ?? {}).filter(([name]) => !/^data(Log)?Dir$/.test(name));
     const lines: { [name: string]: string } = {
-      ...settings({ ...request, metrics: false }, keystore), ...Object.fromEntries(own), ...OBSERVER,
+      ...settings({ ...request, metrics: false }, keystore),
+      ...Object.fromEntries(own),
+      ...OBSERVER,
     };
     delete lines.secureClientPort;
     return task(workload, request, script('zookeeper/backup.sh', QUORUM_PORTS), {
@@ -228,8 +232,11 @@ function clientPort(request: DatabaseRequest): number {
 /** The list of members. With certificates, the unencrypted client port is open only within the pod, for the probes. */
 function ensemble(workload: StatefulWorkload, request: DatabaseRequest): string {
   const client = request.tls ? `127.0.0.1:${CLIENT_PORT}` : CLIENT_PORT;
-  return members(workload, request, (host, ordinal) =>
-    `server.${ordinal + 1}=${host}:${SERVER_PORT}:${ELECTION_PORT};${client}`).join(' ');
+  return members(
+    workload,
+    request,
+    (host, ordinal) => `server.${ordinal + 1}=${host}:${SERVER_PORT}:${ELECTION_PORT};${client}`,
+  ).join(' ');
 }
 
 function settings(request: DatabaseRequest, keystore: string): { [name: string]: string } {
@@ -240,10 +247,12 @@ function settings(request: DatabaseRequest, keystore: string): { [name: string]:
     'admin.enableServer': 'false',
     // A standalone server has no port at which a backup could get its data.
     'standaloneEnabled': 'false',
-    ...(request.metrics ? {
-      'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
-      'metricsProvider.httpPort': String(METRICS_PORT),
-    } : {}),
+    ...(request.metrics
+      ? {
+          'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
+          'metricsProvider.httpPort': String(METRICS_PORT),
+        }
+      : {}),
     ...(request.tls ? encryption(keystore) : {}),
   };
 }
@@ -286,7 +295,9 @@ function configurationLines(workload: StatefulWorkload, lines: { [name: string]:
       'Remove the white space, or put zoo.cfg into an image of your own',
     );
   }
-  return Object.entries(lines).map(([name, value]) => `${name}=${value}`).join(' ');
+  return Object.entries(lines)
+    .map(([name, value]) => `${name}=${value}`)
+    .join(' ');
 }
 
 function ruok(options: kplus.CommandProbeOptions): kplus.Probe {

@@ -21,7 +21,10 @@ export function readNetwork(environment: NodeJS.ProcessEnv): Network {
   return {
     httpProxy: variable('HTTP_PROXY'),
     httpsProxy: variable('HTTPS_PROXY'),
-    noProxy: variable('NO_PROXY')?.toLowerCase().match(/[^\s,]+/g) ?? [],
+    noProxy:
+      variable('NO_PROXY')
+        ?.toLowerCase()
+        .match(/[^\s,]+/g) ?? [],
     authorities: readAuthorities(environment),
   };
 }
@@ -34,7 +37,7 @@ function readAuthorities({ SSL_CERT_FILE, SSL_CERT_DIR }: NodeJS.ProcessEnv): st
   if (process.platform === 'linux') return [...fromFiles];
   // Node reads the stores of macOS and Windows since 22.15.
   const { getCACertificates } = tls as { getCACertificates?: (type: 'system') => string[] };
-  return [...fromFiles, ...tls.rootCertificates, ...getCACertificates?.('system') ?? []];
+  return [...fromFiles, ...tls.rootCertificates, ...(getCACertificates?.('system') ?? [])];
 }
 
 function ifReadable(read: () => string[]): string[] {

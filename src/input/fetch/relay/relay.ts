@@ -33,7 +33,10 @@ export class Relay {
   /** For a registry, it is known after its first challenge. */
   private authorization?: string;
 
-  constructor(private readonly transport: Transport, private readonly options: RelayOptions) {
+  constructor(
+    private readonly transport: Transport,
+    private readonly options: RelayOptions,
+  ) {
     if (!options.isRegistry) this.authorization = this.basic(options.login);
   }
 
@@ -52,8 +55,15 @@ export class Relay {
   }
 
   private async serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
-    const { client, login: { origin } } = this.options;
-    const { method = 'GET', url: path = '', headers: { authorization, accept = '*/*', host } } = request;
+    const {
+      client,
+      login: { origin },
+    } = this.options;
+    const {
+      method = 'GET',
+      url: path = '',
+      headers: { authorization, accept = '*/*', host },
+    } = request;
     if (authorization !== this.basic(client) || !path.startsWith('/')) {
       response.writeHead(401, { 'www-authenticate': 'Basic realm="relay"' }).end();
       return;

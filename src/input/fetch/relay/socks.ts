@@ -9,7 +9,10 @@ export class Socks {
   private readonly methods = { none: 0, password: 2 };
   private readonly addressTypes = { ipv4: 1, name: 3, ipv6: 4 };
 
-  constructor(private readonly socket: Socket, private readonly proxy: URL) {}
+  constructor(
+    private readonly socket: Socket,
+    private readonly proxy: URL,
+  ) {}
 
   /** Afterwards the socket leads to the host. The proxy resolves its name, as for helm. */
   public async connect(host: string, port: number): Promise<void> {
@@ -26,7 +29,12 @@ export class Socks {
   }
 
   private async logIn(): Promise<void> {
-    const { socket, version, methods, proxy: { username, password } } = this;
+    const {
+      socket,
+      version,
+      methods,
+      proxy: { username, password },
+    } = this;
     const offered = username === '' ? [methods.none] : [methods.none, methods.password];
     socket.write(Buffer.from([version, offered.length, ...offered]));
     const [, method] = await this.read(2);

@@ -20,7 +20,10 @@ interface Modules {
 export class Transport {
   private readonly secureContext: tls.SecureContext;
 
-  constructor(private readonly modules: Modules, private readonly network: Network) {
+  constructor(
+    private readonly modules: Modules,
+    private readonly network: Network,
+  ) {
     this.secureContext = modules.tls.createSecureContext({ ca: network.authorities });
   }
 

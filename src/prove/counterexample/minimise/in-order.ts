@@ -18,9 +18,9 @@ function swapped(model: Model, before: Int32Array, one: Step, other: Step): read
   const second = first && stepWith(model, first, one.label);
   return second && isSameRow(second, other.row)
     ? [
-      { label: other.label, row: first },
-      { label: one.label, row: second },
-    ]
+        { label: other.label, row: first },
+        { label: one.label, row: second },
+      ]
     : undefined;
 }
 

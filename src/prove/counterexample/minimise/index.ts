@@ -41,7 +41,13 @@ function shortestOf(problem: Problem, run: Run, goal: Goal): Run {
   const fewest = withFewestOrdinals(aim, leaveOut(aim, run));
   const ordered = inOrder(aim, fewest, 'monitor' in goal ? 1 : 0);
   // In the new order, an earlier step may reach the goal.
-  return runFor(aim, startAt(ordered.first), ordered.steps.map(({ label }) => label)) ?? ordered;
+  return (
+    runFor(
+      aim,
+      startAt(ordered.first),
+      ordered.steps.map(({ label }) => label),
+    ) ?? ordered
+  );
 }
 
 /** Longer runs are not shortened by pairs: there would be too many. */

@@ -26,7 +26,9 @@ const OF_A_CLAIM = [f.claim, f.claimDeleting, f.claimOwner, f.claimData, f.colle
 export function bitsOfOrdinals({ problem: { slots, claims }, layout }: Model): Int32Array[] {
   return Array.from({ length: slots }, (_, i) => {
     const bits = new Int32Array(layout.words);
-    const add = (field: number) => { bits[layout.word[field]] |= layout.mask[field] << layout.shift[field]; };
+    const add = (field: number) => {
+      bits[layout.word[field]] |= layout.mask[field] << layout.shift[field];
+    };
     for (const field of OF_A_POD) add(field(i));
     for (let k = i * claims; k < (i + 1) * claims; k++) for (const field of OF_A_CLAIM) add(field(k));
     return bits;

@@ -17,7 +17,6 @@ import { EXERCISED, type Monitor, SILENT, VIOLATED } from '../../search/monitor'
 import type { Obstacle } from '../../timeline/obstacle';
 import { type Scenario, replacesYoung } from '../scenarios';
 
-
 /** The number in the budget; with several budgets, the selector of the second. */
 function placeOf({ budgets }: Subject): Pick<Explanation, 'where'> {
   const [first, second] = budgets;
@@ -133,7 +132,9 @@ export const QUORUM: Guarantee = {
   onlyTheseReplicas: ({ problem: { maxUnavailable, maxUnavailableIsPercent } }) =>
     maxUnavailableIsPercent
       ? 'maxUnavailable is a percentage of the replicas'
-      : maxUnavailable > 1 ? 'maxUnavailable is more than 1' : undefined,
+      : maxUnavailable > 1
+        ? 'maxUnavailable is more than 1'
+        : undefined,
   explain: (subject: Subject, scenario: Scenario) =>
     scenario.name === 'drain-each-node'
       ? lostToDrain(subject)
@@ -164,15 +165,20 @@ function nodeForEach({ placement, replicas }: Subject, filter: Obstacle['filter'
   const nodes = mostPodsApart(placement);
   const forVolumes = 'add a second node wherever their volumes are';
   if (nodes >= replicas) {
-    return 'give each pod a node of its own: write podAntiAffinity with requiredDuringSchedulingIgnoredDuringExecution'
-      + ' and topologyKey: kubernetes.io/hostname'
-      + (filter === 'volume' ? `; or ${forVolumes}` : '');
+    return (
+      'give each pod a node of its own: write podAntiAffinity with requiredDuringSchedulingIgnoredDuringExecution' +
+      ' and topologyKey: kubernetes.io/hostname' +
+      (filter === 'volume' ? `; or ${forVolumes}` : '')
+    );
   }
-  const more = filter === 'volume'
-    ? forVolumes
-    : 'let the pods use more nodes: add some, or widen nodeSelector, node affinity and tolerations';
-  return `${more}. They can use ${plural(nodes, 'node')},`
-    + ` so anti-affinity alone would leave ${plural(replicas - nodes, 'pod')} Pending`;
+  const more =
+    filter === 'volume'
+      ? forVolumes
+      : 'let the pods use more nodes: add some, or widen nodeSelector, node affinity and tolerations';
+  return (
+    `${more}. They can use ${plural(nodes, 'node')},` +
+    ` so anti-affinity alone would leave ${plural(replicas - nodes, 'pod')} Pending`
+  );
 }
 
 /**
@@ -217,7 +223,7 @@ export const DRAINABLE: Guarantee = {
   id: 'availability/drainable',
   title: 'every drain of a node finishes',
   cause: UNDRAINED,
-  notPromised: ({ sharesBudget }) => sharesBudget ? SHARED : undefined,
+  notPromised: ({ sharesBudget }) => (sharesBudget ? SHARED : undefined),
   explain: (subject, _, { obstacle, slot }) => {
     if (obstacle !== undefined) return withoutPlace(subject, obstacle);
     return letsOneGo(subject) ? neverReadyAgain(subject, slot) : undrainable(subject);

@@ -5,7 +5,6 @@ import { type Subject, podName } from '../../../subject';
 import type { Endless, Wait } from '../../../subject/readiness/waits';
 import type { Scenario } from '../scenarios';
 
-
 export const BOOTS: Guarantee = {
   id: 'boot/completes',
   title: 'all replicas of a new set become ready',
@@ -84,7 +83,7 @@ function waitsForPeers(subject: Subject, scenario: Scenario): Explanation {
 
 /** Why a wait in a script never ends, and the advice. */
 const ENDLESS: {
-  readonly [why in Endless]: (subject: Subject, wait: Wait) => Pick<Explanation, 'reason' | 'advice'>
+  readonly [why in Endless]: (subject: Subject, wait: Wait) => Pick<Explanation, 'reason' | 'advice'>;
 } = {
   'no such pod': ({ replicas }, { name }) => ({
     reason: `there is no pod of this name while replicas is ${replicas}`,
@@ -94,7 +93,11 @@ const ENDLESS: {
     reason: 'every pod waits there before its server runs, so nothing ever answers',
     advice: `do not wait in ${container}: the server itself has to try again until it finds the others`,
   }),
-  'no name': ({ manifest: { object: { spec } } }) => ({
+  'no name': ({
+    manifest: {
+      object: { spec },
+    },
+  }) => ({
     reason: 'DNS resolves the name of a pod only once the pod is ready, and it is ready only after the wait',
     advice: `write publishNotReadyAddresses: true in the Service ${spec.serviceName}, or do not wait`,
   }),

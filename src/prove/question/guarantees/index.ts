@@ -37,7 +37,7 @@ export const GUARANTEES: readonly Guarantee[] = [
 
 /** The monitors of these guarantees. */
 export const monitorsFor = (ids: readonly string[]): Monitor[] =>
-  GUARANTEES.flatMap(({ id, monitor }) => monitor !== undefined && ids.includes(id) ? [monitor] : []);
+  GUARANTEES.flatMap(({ id, monitor }) => (monitor !== undefined && ids.includes(id) ? [monitor] : []));
 
 /** The guarantee that a stuck run with this cause refutes; undefined for a cause that refutes rollout/converges. */
 export const guaranteeOf = (cause: Cause): Guarantee | undefined =>

@@ -16,7 +16,15 @@ function wrongNames(subject: Subject): Explanation | undefined {
   const error = found.find(({ severity }) => severity === 'error');
   if (error === undefined) return undefined;
   const { message, reason = '', advice = '', where } = error;
-  return { severity: 'error', message, reason, advice, path: [], ...where === undefined ? {} : { where }, ending: ENDING };
+  return {
+    severity: 'error',
+    message,
+    reason,
+    advice,
+    path: [],
+    ...(where === undefined ? {} : { where }),
+    ending: ENDING,
+  };
 }
 
 /** DNS has the addresses of unready pods only if the Service publishes them (kubernetes#66234, #92559). */
@@ -49,13 +57,13 @@ const unpublished = ({ name, problem, manifest: { object } }: Subject): Explanat
   severity: 'error',
   message: `the pods of ${name} wait for each other's names, which do not resolve before they are ready`,
   reason:
-      problem.names === NAMES_NEVER
-        ? 'serviceName leads to no headless Service that selects these pods, so they have no names of their own'
-        : `the Service ${object.spec.serviceName} gives out the addresses of ready pods only, and none can become ready without its peers`,
+    problem.names === NAMES_NEVER
+      ? 'serviceName leads to no headless Service that selects these pods, so they have no names of their own'
+      : `the Service ${object.spec.serviceName} gives out the addresses of ready pods only, and none can become ready without its peers`,
   advice:
-      problem.names === NAMES_NEVER
-        ? 'write a headless Service (clusterIP: None) of that name, with the selector of the set and publishNotReadyAddresses: true'
-        : `write publishNotReadyAddresses: true in the Service ${object.spec.serviceName}; clients get a second Service that gives out ready pods only`,
+    problem.names === NAMES_NEVER
+      ? 'write a headless Service (clusterIP: None) of that name, with the selector of the set and publishNotReadyAddresses: true'
+      : `write publishNotReadyAddresses: true in the Service ${object.spec.serviceName}; clients get a second Service that gives out ready pods only`,
   path: ['spec', 'serviceName'],
   ending: ENDING,
 });

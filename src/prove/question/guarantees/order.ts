@@ -22,8 +22,7 @@ const isTaken = (i: number): boolean =>
   get(f.deleting(i)) === 0 &&
   (now(f.phase(i)) === f.ABSENT || now(f.deleting(i)) === 1);
 
-const isOutdated = (i: number): boolean =>
-  get(f.phase(i)) !== f.ABSENT && get(f.revision(i)) !== get(f.TEMPLATE);
+const isOutdated = (i: number): boolean => get(f.phase(i)) !== f.ABSENT && get(f.revision(i)) !== get(f.TEMPLATE);
 
 /**
  * A pod is created only when every predecessor is running, ready and available, in the actual state and not only in the

@@ -11,7 +11,6 @@ import type { Filter } from '../../timeline/scheduling-texts';
 
 const POD = ['spec', 'template', 'spec'];
 
-
 export const SCHEDULABLE: Guarantee = {
   id: 'placement/schedulable',
   title: 'every replica fits on a node, given the affinity, spread, taints, resources and volumes',
@@ -55,16 +54,20 @@ function advise(subject: Subject, filter: Filter | undefined): string {
   if (filter === undefined) return 'add a node';
   if (!isDatabase(subject)) return LETS_THROUGH[filter];
   if (filter === 'apart') return `${FEWER} ${writeInDatabase('antiAffinity: AntiAffinity.PREFERRED')}`;
-  const taint = untolerated(podOf(subject.manifest.raw), subject.nodes.flatMap(({ taints }) => taints));
+  const taint = untolerated(
+    podOf(subject.manifest.raw),
+    subject.nodes.flatMap(({ taints }) => taints),
+  );
   if (filter !== 'taint' || taint === undefined) return LETS_THROUGH[filter];
   return `call workload.scheduling.tolerate(${taintedNode(taint)}) of the StatefulDatabase, or add other nodes`;
 }
 
 /** A volume is out of reach with the last node that reaches it; on the node's own disk, it is lost. */
 function lostWithNode({ name }: Subject, scenario: string, { why, filter }: Obstacle): Explanation {
-  const event = scenario === 'force-deletion'
-    ? `a pod of ${name} is deleted by force from a lost node`
-    : `a node of ${name} is given up`;
+  const event =
+    scenario === 'force-deletion'
+      ? `a pod of ${name} is deleted by force from a lost node`
+      : `a node of ${name} is given up`;
   const isVolume = filter === 'volume';
   const effect = isVolume ? 'a pod whose volume no other node reaches stays Pending' : 'a pod finds no other node';
   const action = isVolume
@@ -104,13 +107,13 @@ export function noRoomForMore(subject: Subject, obstacle: Obstacle | undefined):
  */
 function madeTooEarly(subject: Subject): Partial<Explanation> {
   const { eligible, room } = subject.placement;
-  const free = room.reduce((total, most, node) => total + ((eligible >>> node & 1) === 1 ? most : 0), 0);
+  const free = room.reduce((total, most, node) => total + (((eligible >>> node) & 1) === 1 ? most : 0), 0);
   const class_ = free < subject.replicas ? undefined : immediateClass(subject);
   return class_ === undefined
     ? {}
     : {
-      reason: `StorageClass ${class_.name} has volumeBindingMode: Immediate, so its volume is made before the pod has a node, perhaps in a zone that the pod may not use`,
-      advice: waiting(class_.name),
-      path: CLAIMS,
-    };
+        reason: `StorageClass ${class_.name} has volumeBindingMode: Immediate, so its volume is made before the pod has a node, perhaps in a zone that the pod may not use`,
+        advice: waiting(class_.name),
+        path: CLAIMS,
+      };
 }

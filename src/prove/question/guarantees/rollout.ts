@@ -7,7 +7,6 @@ import { type Subject, podName } from '../../../subject';
 import { CLAIM_GONE, LOST_NODE } from '../../search/causes';
 import type { Scenario } from '../scenarios';
 
-
 export const CONVERGES: Guarantee = {
   id: 'rollout/converges',
   title: 'once faults and edits stop, the set reaches the state that its spec asks for, and keeps it',

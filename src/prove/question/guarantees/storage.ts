@@ -1,4 +1,12 @@
-import { CLAIMS, type Explanation, type Guarantee, NODE_GIVEN_UP, lastPod, onlyWithClaims, unexpected } from './guarantee';
+import {
+  CLAIMS,
+  type Explanation,
+  type Guarantee,
+  NODE_GIVEN_UP,
+  lastPod,
+  onlyWithClaims,
+  unexpected,
+} from './guarantee';
 import { noRoomForMore, whyPending } from './placement';
 import { kubectl } from '../../../advice/kubectl';
 import * as f from '../../../cluster/fields';
@@ -13,7 +21,6 @@ import { LEFT_BEHIND, UNBOUND } from '../../search/causes';
 import { EXERCISED, type Monitor, SILENT, type StepResult, VIOLATED } from '../../search/monitor';
 import type { Obstacle } from '../../timeline/obstacle';
 import type { Scenario } from '../scenarios';
-
 
 const WHEN_SCALED = ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenScaled'];
 
@@ -92,7 +99,8 @@ const storageKept: Monitor = {
 
 export const KEPT: Guarantee = {
   id: 'storage/kept',
-  title: 'a claim with data is deleted only if the retention policy says so and replicas no longer includes its ordinal',
+  title:
+    'a claim with data is deleted only if the retention policy says so and replicas no longer includes its ordinal',
   everyReplicaCount: 'one ordinal',
   monitor: storageKept,
   notPromised: onlyWithClaims,
@@ -169,7 +177,7 @@ const singleWriter: Monitor = {
     const i = objectOf(label);
     const at = now(f.node(i));
     if (at === 0) return SILENT;
-    return (now(f.leftover(i)) & ~(1 << at - 1)) === 0 ? EXERCISED : VIOLATED;
+    return (now(f.leftover(i)) & ~(1 << (at - 1))) === 0 ? EXERCISED : VIOLATED;
   },
 };
 
@@ -200,12 +208,15 @@ export const BINDS: Guarantee = {
   cause: UNBOUND,
   shownIn: ['placement'],
   notPromised: onlyWithClaims,
-  explain: (subject, { name }, { obstacle }) => name === 'scale-up' ? noRoomForMore(subject, obstacle) : {
-    severity: 'error',
-    message: `a claim of ${subject.name} never gets a volume`,
-    ...whyUnbound(subject, obstacle),
-    ending: 'the claim stays Pending',
-  },
+  explain: (subject, { name }, { obstacle }) =>
+    name === 'scale-up'
+      ? noRoomForMore(subject, obstacle)
+      : {
+          severity: 'error',
+          message: `a claim of ${subject.name} never gets a volume`,
+          ...whyUnbound(subject, obstacle),
+          ending: 'the claim stays Pending',
+        },
 };
 
 function whyUnbound(subject: Subject, obstacle: Obstacle | undefined): Pick<Explanation, 'reason' | 'advice' | 'path'> {

@@ -14,8 +14,7 @@ const CHANGES_SIZE: readonly EditKind[] = [EDIT_REPLICAS, EDIT_DRAIN_ANY_NODE, E
 
 /** Whether the number of members is constant, and no drain takes one. */
 const keepsItsSize = ({ edits, autoscalesTo }: Problem): boolean =>
-  autoscalesTo === 0 &&
-  edits.every(({ kind }) => !CHANGES_SIZE.includes(kind));
+  autoscalesTo === 0 && edits.every(({ kind }) => !CHANGES_SIZE.includes(kind));
 
 /**
  * The guarantees that the windows prove. A scenario that they cover need not be reported as BOUNDED if it has too many
@@ -24,7 +23,10 @@ const keepsItsSize = ({ edits, autoscalesTo }: Problem): boolean =>
 export function provedForEveryCount(windowed: readonly Decision[]): ForEveryCount {
   const proved = new Set(windowed.filter(({ cell }) => cell.verdict === 'PROVED').map(({ cell }) => cell.guarantee));
   // With a counterexample as well, only a part is proved.
-  for (const { cell: { verdict, guarantee } } of windowed) if (verdict === 'REFUTED') proved.delete(guarantee);
+  for (const {
+    cell: { verdict, guarantee },
+  } of windowed)
+    if (verdict === 'REFUTED') proved.delete(guarantee);
   const unscaled = new Set(
     windowed.flatMap((decision) => ('holdsUnscaled' in decision ? [decision.cell.guarantee] : [])),
   );

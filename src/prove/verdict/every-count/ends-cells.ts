@@ -34,7 +34,10 @@ function cellsOf(set: Traits, guarantee: Guarantee, explorer: SetExplorer): Deci
   const { query } = explorer;
   const window = guarantee.everyReplicaCount as EndsWindow;
   const ends = endsOf(
-    endsProblem(set, window), Math.max(2, set.problem.maxUnavailable), query.maxStates, explorer.recall,
+    endsProblem(set, window),
+    Math.max(2, set.problem.maxUnavailable),
+    query.maxStates,
+    explorer.recall,
   );
   if (ends === undefined) return [];
   const cell = (changes: string, proved: boolean) => ({

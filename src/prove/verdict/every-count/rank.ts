@@ -65,7 +65,7 @@ export function oneOrdinal(problem: Problem, maxStates: number): OneOrdinal {
     if (isQuiet) quiet.push(row);
   }
   const rank = rows.length > maxStates ? undefined : longestPath(next);
-  return { states: rows.length, transitions, actors, quiet, ...rank === undefined ? {} : { rank } };
+  return { states: rows.length, transitions, actors, quiet, ...(rank === undefined ? {} : { rank }) };
 }
 
 /** Numbers rows in the order in which they are first seen. */

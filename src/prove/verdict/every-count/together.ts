@@ -51,8 +51,14 @@ function joined(one: Layout, several: Layout, kinds: readonly number[], parts: r
   const put = (field: number, value: number) => {
     row[several.word[field]] |= (value & several.mask[field]) << several.shift[field];
   };
-  put(f.REPLICAS, parts.reduce((sum, { replicas }) => sum + replicas, 0));
-  put(f.PARTITION, parts.reduce((sum, { partition }) => sum + partition, 0));
+  put(
+    f.REPLICAS,
+    parts.reduce((sum, { replicas }) => sum + replicas, 0),
+  );
+  put(
+    f.PARTITION,
+    parts.reduce((sum, { partition }) => sum + partition, 0),
+  );
   put(f.TEMPLATE, parts[0].template);
   put(f.CURRENT_REVISION, parts[0].current);
   parts.forEach((part, i) => kinds.forEach((kind) => put(kind + i, fieldOf(one, part.row, 0, kind))));
