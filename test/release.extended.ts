@@ -8,7 +8,7 @@ import { temporaryFolder } from './cli/fake';
 /** Runs the checks of .github/workflows/release.yml on the current version. */
 const ROOT = join(__dirname, '..');
 const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8');
-const { dependencies, version } = JSON.parse(read('package.json'));
+const { version } = JSON.parse(read('package.json'));
 const { jobs } = load(read('.github/workflows/release.yml')) as {
   jobs: { publish: { steps: { name?: string; run?: string }[] } };
 };
