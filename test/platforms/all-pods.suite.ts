@@ -1,7 +1,16 @@
 /** Goal: each pod that a database brings works in a namespace with all restrictions at once, on real nodes. */
 import { readdirSync } from 'node:fs';
 import { Cron, Size, Testing } from 'cdk8s';
-import { Capability, Cpu, ImagePullPolicy, Job, Node, NodeTaintQuery, SeccompProfileType } from 'cdk8s-plus-28';
+import {
+  Capability,
+  Cpu,
+  EnvValue,
+  ImagePullPolicy,
+  Job,
+  Node,
+  NodeTaintQuery,
+  SeccompProfileType,
+} from 'cdk8s-plus-28';
 import { substituted } from './flux';
 import { applyAsItIs, DEFAULT_DENY, QUOTA, withRandomUser } from './namespaces';
 import { Credentials, Defaults, Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../src';
@@ -141,8 +150,13 @@ test('a backup is restored into a standalone server', async () => {
   expect(await ask('copy-0', 'TABLE items')).toBe('orders-pooler\n');
 });
 
-test('servers with failover replicate', async () => {
-  deploy('pair', { failover: { image: PATRONI } }, { replicas: 2 }, (pair) => pair.addDatabase('shop'));
+test('servers with failover replicate, and take a parameter from a variable', async () => {
+  const options = { failover: { image: PATRONI }, parameters: { 'app.key': '$(KEY)', 'app.text': '$(UNSET)' } };
+  deploy('pair', options, { replicas: 2 }, (pair) => {
+    pair.addDatabase('shop');
+    pair.workload.containers[0].env.addVariable('KEY', EnvValue.fromValue('a "b" \\c'));
+  });
   await cluster.settled('pair');
-  expect(await ask('pair-1', 'SELECT pg_is_in_recovery()')).toBe('t\n');
+  const query = "SELECT pg_is_in_recovery(), current_setting('app.key'), current_setting('app.text')";
+  expect(await ask('pair-1', query)).toBe('t|a "b" \\c|$(UNSET)\n');
 });
