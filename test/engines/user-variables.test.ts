@@ -32,8 +32,6 @@ function received(objects: any[], patched: object = {}): string[] {
     const expand = (text: string) =>
       text.replace(/\$\$|\$\(([^)]*)\)/g, (all, name) => (all === '$$' ? '$' : (variables[name] ?? all)));
     for (const { name, value = 'of the cluster' } of env) variables[name] = expand(value);
-    // Patroni's arguments replace its SETTINGS.
-    if (args.length > 0) delete variables.SETTINGS;
     texts.push(...args.map(expand), ...Object.values(variables));
   }
   return [...new Set(texts.join().match(/(?<=<<).*?(?=>>)/g))];

@@ -143,7 +143,11 @@ export class Patroni extends Postgresql {
     const { archive } = this.options;
     // Standbys archive, too: a lost primary may not have archived its last segments.
     const parameters = { ...this.parameters(request, TIMEOUTS), ...(archive ? { archive_mode: 'always' } : {}) };
-    const all = Object.entries(parameters);
+    // An expanded variable could break the JSON. These values come from `parametersWithVariables` instead.
+    const all = Object.entries(parameters).map(([name, value]) => [
+      name,
+      referencedNames(value).length > 0 ? '' : value,
+    ]);
     const shared = Object.fromEntries(all.filter(([name]) => SHARED_PARAMETERS.includes(name)));
     const [certfile, keyfile, cacert] = ['tls.crt', 'tls.key', 'ca.crt'].map((file) => `${CERTIFICATES}/${file}`);
     const replicator = {
