@@ -2,7 +2,6 @@ import { Size, Testing, Yaml } from 'cdk8s';
 import { Engine, StatefulDatabase, StatefulDatabaseProps, ValkeyOptions } from '../../../src';
 import * as kplus from '../../../src/constructs/kplus';
 import { planOf } from '../../plan/manifests';
-import { joinLines } from '../shared/scripts';
 import { synthesized } from '../shared/synthesized';
 
 /** Synthesized manifests of Valkey. server.suite.ts tests them with real servers. */
@@ -109,8 +108,10 @@ test('for a scale-down, plan advises a failover, and does not advise to delete t
 describe('a standalone server', () => {
   const standalone = Yaml.stringify(...database({ standalone: true }, { replicas: 1 }));
 
-  test('takes at most 300 lines, apart from line continuations', () =>
-    expect(joinLines(standalone).split('\n').length).toBeLessThanOrEqual(300));
+  test('takes less than half the lines of the others', () => {
+    const replicated = Yaml.stringify(...database());
+    expect(standalone.split('\n').length).toBeLessThan(replicated.split('\n').length / 2);
+  });
 
   test('refuses replicas and a Sentinel', () => {
     expect(() => database({ standalone: true })).toThrow('a standalone server has 3 replicas');
