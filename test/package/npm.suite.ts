@@ -192,10 +192,9 @@ describe.each<PeerVersions>(['lowest', 'highest'])('with the %s peers', (version
     writeFileSync(join(folder, 'proved.cjs'), proved(''));
     expect(synthesized('proved.cjs')).toBe(expected);
     const noService = "require('cdk8s').JsonPatch.replace('/spec/serviceName', 'nowhere')";
-    writeFileSync(
-      join(folder, 'refuted.cjs'),
-      proved(`require('cdk8s').ApiObject.of(chart.node.findChild('db')).addJsonPatch(${noService});`),
-    );
+    const broken = proved(`require('cdk8s').ApiObject.of(chart.node.findChild('db')).addJsonPatch(${noService});`);
+    // A single server has no peers that need its name.
+    writeFileSync(join(folder, 'refuted.cjs'), broken.replace('replicas: 1', 'replicas: 3'));
     const refuted = run(process.execPath, ['refuted.cjs'], folder);
     expect(refuted.status).not.toBe(0);
     expect(refuted.stderr).toContain('network/governing-service');
