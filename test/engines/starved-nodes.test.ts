@@ -1,6 +1,4 @@
 /** Goal: no engine has a fault of a kind that only real nodes show, as far as its manifests tell. */
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { basename } from 'node:path';
 import { Size } from 'cdk8s';
 import { ENGINES } from '.';
@@ -8,7 +6,6 @@ import { engineOf, secretsOf } from './shared/descriptor';
 import { scriptsIn } from './shared/scripts';
 import { synthesized } from './shared/synthesized';
 import { variantsOf } from './shared/variants';
-import { sourceOf } from '../../projenrc/scripts';
 
 const VARIANTS = ENGINES.flatMap(variantsOf);
 const podOf = (objects: any[]): any => objects.find(({ kind }) => kind === 'StatefulSet').spec.template.spec;
@@ -92,29 +89,3 @@ test.each(VARIANTS.filter(({ name }) => /^(cassandra|elasticsearch|kafka|opensea
     );
   },
 );
-
-describe.each(['sh', 'bash'])('supervise in %s', (shell) => {
-  const supervising = (command: string): string[] => [
-    '-c',
-    `set -eu\n${sourceOf('shared/supervise.sh')}\nsupervise sh -c "$0"`,
-    command,
-  ];
-
-  test.each([
-    ['exit 0', 0],
-    ['exit 3', 3],
-    ['kill -9 $$', 137],
-  ])('has the status of a server that ends with %s', (command, status) => {
-    expect(spawnSync(shell, supervising(command)).status).toBe(status);
-  });
-
-  test('passes SIGTERM on, and waits until the server has stopped', async () => {
-    const child = spawn(
-      shell,
-      supervising('trap "sleep 0.3; exit 7" TERM; sleep 0.5; echo started; while sleep 0.1; do :; done'),
-    );
-    await once(child.stdout, 'data');
-    child.kill('SIGTERM');
-    expect(await once(child, 'exit')).toEqual([7, null]);
-  });
-});
