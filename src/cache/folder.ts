@@ -78,7 +78,16 @@ export const isCi = ({ CI }: NodeJS.ProcessEnv): boolean => CI !== undefined && 
 export function cacheFolder(environment: NodeJS.ProcessEnv): string | undefined {
   if (isCi(environment)) return undefined;
   const folder = environment.XDG_CACHE_HOME;
-  const home = homedir();
   if (folder !== undefined && isAbsolute(folder)) return join(folder, 'cdk8s-stateful');
+  const home = homeFolder();
   return isAbsolute(home) ? join(home, '.cache', 'cdk8s-stateful') : undefined;
+}
+
+/** Empty for a user who has neither HOME nor an entry in /etc/passwd, as in a container with a random id. */
+function homeFolder(): string {
+  try {
+    return homedir();
+  } catch {
+    return '';
+  }
 }
