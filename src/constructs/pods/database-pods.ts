@@ -14,7 +14,7 @@ import { StatefulWorkload } from '../stateful-workload';
 export interface SupportingPod {
   /** The role in its `taskLabels`. */
   readonly role: string;
-  /** What it connects to, besides the servers and DNS. */
+  /** The destination that its egress policy allows, besides the servers and DNS. */
   readonly destination?: Destination;
   /** Whether it runs the image of an application, with the nodes and the ids of that application. */
   readonly followsApplication?: boolean;

@@ -1,4 +1,4 @@
-/** What a StatefulDatabase gains or loses with its Deployment NAME-accounts, and the property that chooses. */
+/** The consequences of having or losing the Deployment NAME-accounts, and the property that chooses. */
 import { detail, listed, ruleFor } from './rule';
 import { DATABASES_ANNOTATION } from '../../manifest/annotations';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';

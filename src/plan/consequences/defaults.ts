@@ -7,7 +7,7 @@ import type { Consequence } from '../report';
 /** The version of a set without the annotation. */
 const FIRST_VERSION = '1.2';
 
-/** What each version adds to the one before, the oldest first. */
+/** The defaults that each version adds to the one before, the oldest first. */
 const ADDED: { readonly [version: string]: readonly string[] } = {
   [FIRST_VERSION]: [],
   1.3: [

@@ -6,7 +6,7 @@ import { StatefulWorkload } from '../../stateful-workload';
 const CONTAINERS = '/spec/template/spec/containers';
 const CONTAINER_PATH = new RegExp(`^${CONTAINERS}/(?<index>\\d+)(?<field>/.*)?$`);
 
-/** What a JsonPatch has in it. */
+/** The fields of a JSON patch operation (RFC 6902) that tell which container it changes. */
 interface Operation {
   readonly op: string;
   readonly path: string;

@@ -1,4 +1,4 @@
-/** Who may log in. Connections from other pods always need a password. */
+/** The login rules of a server. Connections from other pods always need a password. */
 export interface Logins {
   /** Whether connections from other pods have to be encrypted. */
   readonly encrypted: boolean;
