@@ -47,7 +47,7 @@ const textOf = (path) =>
 /** The text of each script, by its path. Parts that are only included have no `#!` line. */
 function scriptTexts() {
   const included = new Set(scriptFiles().flatMap(includesOf));
-  const isPart = (path) => path.endsWith('.sh') || included.has(path);
+  const isPart = (path) => path.endsWith('.sh') || path.startsWith('shared/') || included.has(path);
   const scripts = scriptFiles().filter((path) => !isPart(path) || sourceOf(path).startsWith('#!'));
   return Object.fromEntries(scripts.map((path) => [path, textOf(path)]));
 }

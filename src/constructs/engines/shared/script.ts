@@ -1,3 +1,4 @@
+import { expandPythonRefusals, expandShellRefusals } from './expand-refusals';
 import { SCRIPT_CODE } from './script-code';
 
 /** The path of a script in the folder of the engines. */
@@ -16,8 +17,14 @@ export function script(path: ScriptPath, values: ScriptValues = {}): string {
   const assignments = Object.entries(values).map(([name, value]) =>
     path.endsWith('.sh') ? `${name}=${shellWord(String(value))}` : `${name} = ${JSON.stringify(value)}`,
   );
-  const code = path.endsWith('.sh') ? hideFromFlux(SCRIPT_CODE[path]) : SCRIPT_CODE[path];
-  return [origin, ...assignments, code, ''].join('\n');
+  return [origin, ...assignments, renderCode(path), ''].join('\n');
+}
+
+function renderCode(path: ScriptPath): string {
+  const code = SCRIPT_CODE[path];
+  if (path.endsWith('.sh')) return hideFromFlux(expandShellRefusals(code));
+  if (path.endsWith('.py')) return expandPythonRefusals(code);
+  return code;
 }
 
 /**

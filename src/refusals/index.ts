@@ -1,0 +1,10 @@
+import { BACKUP_REFUSALS } from './backups';
+import { PEER_REFUSALS } from './peers';
+import { RECORD_REFUSALS } from './record';
+import type { Refusal } from './refusal';
+
+export const REFUSALS: readonly Refusal[] = [...RECORD_REFUSALS, ...PEER_REFUSALS, ...BACKUP_REFUSALS];
+
+export function findRefusal(id: string): Refusal | undefined {
+  return REFUSALS.find((refusal) => refusal.id === id);
+}
