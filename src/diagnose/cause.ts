@@ -78,7 +78,7 @@ export const isLate = ({ live }: PodContext, since: number, patience = PATIENCE)
 export const quoted = ({ about, reason, message }: LiveEvent): Evidence => ({
   object: `${about.kind} ${about.name}`,
   reason,
-  message,
+  message: message.trim().replace(/\r?\n\s*/g, ' '),
 });
 
 export const keyOfRemedy = ({ key, steps }: Remedy): string => key ?? JSON.stringify(steps);

@@ -15,6 +15,7 @@ import { answersTo } from './messages';
 import type { Diagnosed } from './missing';
 import { missingFor, missingForText } from './missing';
 import { type Diagnosis, type SetDiagnosis, type State, type WorkloadDiagnosis, repairSteps } from './report';
+import { withRefusals } from './script-refusals';
 import { setDiagnosis } from './set-diagnosis';
 import { withSketches } from './sketches';
 import { thenApplied } from './then';
@@ -114,7 +115,10 @@ function diagnoseAll(live: LiveObjects, kubernetes: Kubernetes): Diagnosed[] {
       found: setDiagnosis(set) ?? workloadDiagnosis(live, set.workload),
     })),
     ...otherWorkloads(live, modelled).map((workload) => ({ workload, found: workloadDiagnosis(live, workload) })),
-  ].map(({ workload, found }) => ({ workload, found: withDataLoss(live, workload, found) }));
+  ].map(({ workload, found }) => ({
+    workload,
+    found: withDataLoss(live, workload, withRefusals(live, workload, found)),
+  }));
 }
 
 /** By default, the version of the first node. */

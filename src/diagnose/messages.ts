@@ -1,9 +1,11 @@
-/** Errors of helm and kubectl that people paste, and that are about no pod. */
+/** Errors of helm and kubectl, and lines of logs, that people paste. They name no pod. */
 import { refusedClaim, refusedObject, refusedSet } from './refusals';
 import type { Findings, State, WorkloadDiagnosis } from './report';
 import { TROUBLED, repairSteps } from './report';
+import { refusalSteps } from './script-refusals';
 import type { Location } from '../manifest/diagnostic';
 import { groupedBy } from '../manifest/grouped';
+import { readRefusal, REFUSAL_START } from '../refusals/read';
 
 /** A line of the input that is no part of an object. */
 export interface PastedLine {
@@ -26,6 +28,29 @@ interface Message {
 }
 
 const MESSAGES: readonly Message[] = [
+  {
+    // The event of a probe is a cause of its pod.
+    pattern: new RegExp(`^(?!.*probe failed).*${REFUSAL_START.source}`),
+    answer: (_, namespace, whole) => {
+      const refusal = readRefusal(whole)!;
+      return {
+        name: 'the log',
+        state: 'STUCK',
+        what: `is that of a pod which refuses to go on (${refusal.id})`,
+        steps: refusalSteps(refusal, refusal.namespace ?? namespace),
+      };
+    },
+  },
+  {
+    // The C library writes a capital. The kubelet and the runtimes, whose errors are about the node, do not.
+    pattern: /^(?!.*(?:shared memory|inotify|\bWarning )).*No space left on device/,
+    answer: () => ({
+      name: 'the log',
+      state: 'STUCK',
+      what: 'is that of a pod whose volume is full',
+      steps: [{ words: 'raise spec.resources.requests.storage of its claim; delete no files of a database by hand' }],
+    }),
+  },
   {
     pattern: /StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: .*updates to statefulset spec for fields other than/,
     answer: ([, name], namespace) => ({ kind: 'StatefulSet', name, ...refusedSet(name, namespace) }),

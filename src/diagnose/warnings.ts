@@ -18,6 +18,7 @@ const HARMLESS = [
   'InvalidDiskCapacity',
   'ProbeWarning',
   'RecreatingFailedPod',
+  'UnexpectedJob',
   'VolumePermissionChangeInProgress',
 ];
 

@@ -12,6 +12,7 @@ import { eventsAbout, eventsOfNamespace } from './events';
 import { revisionsOf } from './history';
 import { conditionOf, createdAt, nameOf, ordinalIn, specOf, statusOf, uidOf } from './live';
 import type { LiveObjects } from './live-objects';
+import { lastFailedAttempt } from './own-pods';
 import { hasEnded, isReady, podPhase, revisionOfPod } from './pod';
 import type { Evidence, Findings } from './report';
 import { undoStep } from './undo';
@@ -61,7 +62,8 @@ const newestFirst = (a: JsonObject, b: JsonObject): number => createdAt(b) - cre
 /** Pods that have ended count only if nothing has come after them. In a set, the next pod would have the same name. */
 function unreadyPods(live: LiveObjects, workload: Workload): Trouble[] {
   const { pods, kind, template, observedTemplate } = workload;
-  const active = pods.filter((pod) => !hasEnded(pod));
+  const failed = lastFailedAttempt(live, workload);
+  const active = pods.filter((pod) => !hasEnded(pod) || pod === failed);
   const isDone = active.length > 0 || pods.some((pod) => podPhase(pod) === 'Succeeded');
   const counted = kind === 'StatefulSet' ? pods : isDone ? active : [...pods].sort(newestFirst).slice(0, 1);
   return counted

@@ -25,3 +25,9 @@ export function formatRefusal({ id, problem, steps }: Refusal): string {
   }
   return lines.join('\n');
 }
+
+/** A variable in the text of a refusal. */
+export const VARIABLE = /\$(?:[A-Za-z_]\w*|\{[^}]*\})/g;
+
+/** `SILENT` for `$silent`, where the value is not known. */
+export const placeholderFor = (variable: string): string => /\w+/.exec(variable)![0].toUpperCase();

@@ -3,12 +3,12 @@ import { kubectl, patched } from '../../advice/kubectl';
 import { MIGRATED_VARIABLE } from '../../manifest/annotations';
 import type { JsonObject } from '../../manifest/objects';
 import { list, object, text } from '../../manifest/values';
-import { looking } from '../advice';
+import { looking, provide } from '../advice';
 import type { Cause, ExistingPod, Remedy } from '../cause';
 import { specOf } from '../live';
 import { allContainersIn } from '../pod';
 import type { Evidence } from '../report';
-import { generatedSecret } from './database';
+import { generatedSecret, looksGenerated } from './database';
 
 export interface Reference {
   readonly kind: 'Secret' | 'ConfigMap';
@@ -56,6 +56,9 @@ export function absentIn(message: string, pod: JsonObject): Reference | undefine
 const hasKey = (holder: JsonObject, key: string): boolean =>
   ['data', 'stringData', 'binaryData'].some((field) => object(holder, field)[key] !== undefined);
 
+const UNLESS_GENERATED =
+  'if a StatefulDatabase generates this Secret, repair its Deployment for accounts; create only a Secret of your own';
+
 /** Undefined if the object was created or completed after the message: the kubelet retries within minutes. */
 export function absence(context: ExistingPod, reported: Reference, evidence: readonly Evidence[]): Cause | undefined {
   const { kind, name } = reported;
@@ -67,13 +70,15 @@ export function absence(context: ExistingPod, reported: Reference, evidence: rea
   if (isOfMigration(context.pod, reported)) return migration(context, name, evidence);
   const generated = kind === 'Secret' ? generatedSecret(context, name, evidence) : undefined;
   if (generated !== undefined) return generated;
+  const remedy = lacking === undefined ? creation(context, reported, needed) : completion(context, reported, lacking);
+  const mayBeGenerated = kind === 'Secret' && looksGenerated(name) && context.live.ofKind('Deployment').length === 0;
   return {
     id: 'configuration',
     stage: 'start',
     which: `which lacks ${lacking === undefined ? '' : `the key ${lacking} in `}the ${kind} ${name}`,
     why: 'the kubelet retries, and starts the pod as soon as it is there',
     evidence,
-    remedy: lacking === undefined ? creation(context, reported, needed) : completion(context, reported, lacking),
+    remedy: mayBeGenerated ? provide(UNLESS_GENERATED) : remedy,
     persistsIn: (template) =>
       referencesIn(template).some((each) => isSame(each) && (lacking === undefined || each.key === lacking)),
   };

@@ -71,9 +71,7 @@ export function closedNodes(
   const spec = specOf(context.pod);
   const candidates = candidatesOf(context, message);
   const closed = candidates.filter((node) => !isOpen(node, spec));
-  const isTied = volumesOfPod(context).some((volume) => reachOf(volume).length > 0);
-  const on = (node: JsonObject): string =>
-    isTied ? `whose volume ties it to ${nameOf(node)}, which` : `which needs ${nameOf(node)}, a node that`;
+  const on = (node: JsonObject): string => describeNeed(context, message, nameOf(node));
   const cordoned = closed.find((node) => !isNodeDown(node) && taintOn(node, spec) === undefined);
   if (cordoned !== undefined) {
     const step = {
@@ -94,6 +92,15 @@ export function closedNodes(
   // With nodes in the input, no candidate means that the selector is the cause.
   const hasNodes = context.live.ofKind('Node').length > 0;
   return hasNodes || (certainty === 'certain' && !isAlone) ? undefined : byMessage(context, message);
+}
+
+/** Says why no other node will do. A volume can have a node affinity that many nodes match. */
+function describeNeed(context: ExistingPod, message: string, node: string): string {
+  const spec = specOf(context.pod);
+  const reachesOpenNode = nodesReaching(context).some((each) => isOpen(each, spec));
+  if (reachesOpenNode && /anti-affinity/.test(message)) return `whose anti-affinity leaves it only ${node}, which`;
+  const isTied = !reachesOpenNode && volumesOfPod(context).some((volume) => reachOf(volume).length > 0);
+  return isTied ? `whose volume ties it to ${node}, which` : `which needs ${node}, a node that`;
 }
 
 /** Stands for the taint of a node that is down, before the node controller sets it. */

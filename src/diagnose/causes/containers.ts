@@ -11,6 +11,7 @@ import { isLate } from '../cause';
 import { PATIENCE } from '../clock';
 import { revisionsOf, templateBefore } from '../history';
 import { conditionOf, seconds, specOf, statusOf, uidOf } from '../live';
+import { databaseOfTask, isOwnWorkload, isServerSet } from '../own-pods';
 import type { LiveContainer } from '../pod';
 import {
   containerIn,
@@ -25,6 +26,7 @@ import {
 import type { Evidence } from '../report';
 import { nodesReaching } from '../storage';
 import { durationText } from '../time';
+import { isTrouble } from '../trouble';
 import { absence, absentIn } from './absent';
 import { architectureOf, architectureRemedy, fullDisk, workingArchitectures } from './node-faults';
 import { hasReadyTwin, killedByProbe } from './probes';
@@ -88,10 +90,12 @@ function rootForbidden(context: ExistingPod, container: LiveContainer): Explaine
 }
 
 /** Between two crashes a container runs for a while, so its last end counts for longer than the longest back-off. */
-function isCrashing(context: ExistingPod, { reason, ended, restarts, isReady, isOver }: LiveContainer): boolean {
+function isCrashing(context: ExistingPod, container: LiveContainer): boolean {
+  const { reason, ended, restarts, isReady, isOver } = container;
   if (reason === 'CrashLoopBackOff') return true;
   if (ended === undefined || isReady) return false;
   if (isOver && podPhase(context.pod) === 'Failed') return ended.exitCode !== 0 && ended.reason !== 'Completed';
+  if (isOver && ended.exitCode !== 0 && isOwnWorkload(context.workload) && failsAgain(container)) return true;
   const isLongUnready = isLate(
     context,
     seconds(conditionOf(context.pod, 'Ready') ?? {}, 'lastTransitionTime') || Infinity,
@@ -101,6 +105,21 @@ function isCrashing(context: ExistingPod, { reason, ended, restarts, isReady, is
   const isRepeated = restarts >= (isOnceEnough ? 1 : 2);
   return isRepeated && (isOver || !isLate(context, seconds(ended, 'finishedAt'), 2 * PATIENCE));
 }
+
+/** For our own containers, whose first failure can show that a restart does not help. */
+const failsAgain = (container: LiveContainer): boolean =>
+  container.isInit || FULL_VOLUME.test(lastWords(container)) || WRONG_SETTING.test(lastWords(container));
+
+/** The kubelet copies up to 80 lines of the log. */
+function excerptOf(message: string): string {
+  const lines = message.trim().split('\n');
+  const known = lines.filter((line) => FULL_VOLUME.test(line) || WRONG_SETTING.test(line));
+  const telling = [known, lines.filter(isTrouble)].find((some) => some.length > 0) ?? lines;
+  const shown = lines.length > MAX_QUOTED_LINES ? telling.slice(-MAX_QUOTED_LINES) : lines;
+  return shown.join(' ').replace(/\s+/g, ' ');
+}
+
+const MAX_QUOTED_LINES = 4;
 
 export const crashes: CauseRule = (context) => {
   const { pod, name, workload } = context;
@@ -118,7 +137,7 @@ export const crashes: CauseRule = (context) => {
       : {
           object: `Pod ${name}`,
           reason: text(ended, 'reason'),
-          message: [end, text(ended, 'message').trim().replace(/\s+/g, ' ')].filter((part) => part !== '').join(': '),
+          message: [end, excerptOf(lastWords(container))].filter((part) => part !== '').join(': '),
         },
   ];
   const known = { id: 'crash', stage: 'start', evidence } as const;
@@ -218,15 +237,40 @@ const otherArchitecture: Explanation = (context, container) => {
   };
 };
 
-const fullVolume: Explanation = ({ claims }, container) =>
-  /no space left on device|disk (?:is )?full/i.test(lastWords(container)) && claims.length > 0
-    ? {
-        id: 'full-volume',
-        which: `whose ${containerText(container)} crashes because its volume is full`,
-        remedy: provide(`more space: raise spec.resources.requests.storage of the claim ${claims.join(', ')}`),
-        persistsIn: undefined,
-      }
-    : undefined;
+const FULL_VOLUME = /no space left on device|disk (?:is )?full|\benospc\b/i;
+
+const fullVolume: Explanation = ({ claims, pod }, container) => {
+  if (!FULL_VOLUME.test(lastWords(container)) || claims.length === 0) return undefined;
+  const otherwise = databaseOfTask(pod, 'backup') === undefined ? '' : ', or lower keep in backup';
+  return {
+    id: 'full-volume',
+    which: `whose ${containerText(container)} crashes because its volume is full`,
+    remedy: provide(`more space: raise spec.resources.requests.storage of the claim ${claims.join(', ')}${otherwise}`),
+    persistsIn: undefined,
+  };
+};
+
+/** The words of PostgreSQL, MySQL and MariaDB, Valkey, MongoDB, the search engines, Kafka and etcd. */
+const WRONG_SETTING = new RegExp(
+  [
+    '(?:invalid value for|unrecognized configuration|outside the valid range for) parameter',
+    'unknown variable',
+    'FATAL CONFIG FILE ERROR',
+    'unrecognised option',
+    'unknown setting',
+    'ConfigException',
+    'flag provided but not defined',
+  ].join('|'),
+);
+
+const wrongSetting: Explanation = ({ workload, name }, container) => {
+  if (!isServerSet(workload) || !WRONG_SETTING.test(lastWords(container))) return undefined;
+  return {
+    id: 'setting',
+    which: 'whose server refuses a setting',
+    remedy: provide(`correct that setting in the options of the engine, and apply it; then delete ${name}`),
+  };
+};
 
 /** A new volume belongs to root, unless the pod has an fsGroup. */
 const wrongUser: Explanation = (context, container) => {
@@ -278,6 +322,7 @@ const wrongCommand: Explanation = (context, container) =>
 
 const EXPLANATIONS: readonly Explanation[] = [
   fullVolume,
+  wrongSetting,
   brokenMount,
   wrongUser,
   otherArchitecture,
@@ -314,7 +359,7 @@ function unknownCrash(context: ExistingPod, container: LiveContainer): Explained
   return {
     which: `whose ${containerText(container)} ${how}`,
     why: [
-      'only the log knows why',
+      lastWords(container) === '' ? 'only the log knows why' : 'its last words follow, and the log has more',
       ...(isAlone ? ['another pod is ready with this template, so look at its data and its node'] : []),
       ...suspicions(context, container),
     ].join('; '),

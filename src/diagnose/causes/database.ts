@@ -1,10 +1,12 @@
 /** Causes whose remedy is in the program of a `StatefulDatabase`, or in another of its pods. */
 import { kubectl } from '../../advice/kubectl';
 import { ENGINE_ANNOTATION } from '../../manifest/annotations';
-import { number, object, pairs, text } from '../../manifest/values';
+import type { JsonObject } from '../../manifest/objects';
+import { number, object, pairs } from '../../manifest/values';
 import { looking, provide } from '../advice';
 import type { Cause, CauseRule, ExistingPod, Explained } from '../cause';
-import { annotationsOf, conditionOf, controllerIn, labelsOf, nameOf, ownersOf, specOf } from '../live';
+import { annotationsOf, conditionOf, controllerIn, createdAt, nameOf, ownersOf, specOf } from '../live';
+import { databaseOfTask, isServerSet } from '../own-pods';
 import { isReady, podPhase } from '../pod';
 import type { Evidence } from '../report';
 import { isPlacedAlike } from './closed-nodes';
@@ -41,20 +43,13 @@ function unplacedServer({ live, workload }: ExistingPod, set: string): string | 
   return unplaced && nameOf(unplaced);
 }
 
-/** The name of the database, if the object is its Deployment for accounts, or a pod of that. */
-function databaseOfAccounts(raw: ExistingPod['pod']): string | undefined {
-  const labels = labelsOf(raw);
-  const set = text(labels, 'app.kubernetes.io/part-of');
-  return labels['app.kubernetes.io/instance'] === `${set}-accounts` ? set : undefined;
-}
-
 /** The pod for accounts is ready once it has tried each login. */
 export const accountsAwaitServers: CauseRule = (context) => {
   const { pod } = context;
-  const set = databaseOfAccounts(pod);
+  const set = databaseOfTask(pod, 'accounts');
   if (set === undefined || podPhase(pod) !== 'Running' || isReady(pod)) return undefined;
   const server = unplacedServer(context, set);
-  if (server === undefined) return undefined;
+  if (server === undefined) return awaitedRestore(context, set);
   return {
     id: 'probe',
     stage: 'start',
@@ -65,11 +60,49 @@ export const accountsAwaitServers: CauseRule = (context) => {
   };
 };
 
+/** The Job that restores a database, until it has succeeded. */
+function unfinishedRestore({ live, workload }: ExistingPod, set: string): JsonObject | undefined {
+  const jobs = live.ofKind('Job', workload.namespace).map(({ raw }) => raw);
+  const restores = jobs.filter((job) => databaseOfTask(job, 'restore') === set);
+  const [latest] = restores.sort((a, b) => createdAt(b) - createdAt(a));
+  return latest && conditionOf(latest, 'Complete')?.status !== 'True' ? latest : undefined;
+}
+
+/** No login works and no migration runs until a restore is whole. Its Job has a diagnosis of its own. */
+function awaitedRestore(context: ExistingPod, set: string): Cause | undefined {
+  const job = unfinishedRestore(context, set);
+  if (job === undefined) return undefined;
+  const cause: Cause = {
+    id: 'restore',
+    stage: 'start',
+    which: `which gets no login before ${set} is restored`,
+    why: `Job ${nameOf(job)} has not succeeded yet; create no Secret by hand`,
+    evidence: [],
+  };
+  if (conditionOf(job, 'Failed')?.status !== 'True') return { ...cause, movesUntil: context.live.now };
+  return { ...cause, remedy: provide(`repair Job ${nameOf(job)} first`) };
+}
+
+/** The names of the Secrets that the pod for accounts writes. */
+const GENERATED = /^(?<set>.+?)-(?:login-.+|accounts(?:-copies)?|pooler-logins|credentials)$/;
+
+/** Whether a Secret may be a generated one, although the input does not show its database. */
+export const looksGenerated = (secret: string): boolean => GENERATED.test(secret) && !secret.endsWith('-credentials');
+
 /** The database whose pod for accounts writes a Secret. */
-function findWriter({ live, workload: { namespace } }: ExistingPod, secret: string): string | undefined {
-  const candidates = [...live.ofKind('Deployment', namespace), ...live.ofKind('Pod', namespace)];
-  const sets = candidates.flatMap(({ raw }) => databaseOfAccounts(raw) ?? []);
-  return sets.find((set) => secret.startsWith(`${set}-login-`) || secret === `${set}-accounts`);
+function findWriter({ live, workload }: ExistingPod, secret: string): string | undefined {
+  const deployments = live.ofKind('Deployment', workload.namespace);
+  const candidates = [...deployments, ...live.ofKind('Pod', workload.namespace)];
+  const sets = candidates.flatMap(({ raw }) => databaseOfTask(raw, 'accounts') ?? []);
+  if (deployments.length === 0 && isServerSet(workload)) sets.push(workload.name);
+  return sets.find((set) => secret.startsWith(`${set}-login-`) || GENERATED.exec(secret)?.groups!.set === set);
+}
+
+/** The workload that keeps the pod for accounts from writing. */
+function findObstacle(context: ExistingPod, set: string): string | undefined {
+  const deployment = context.live.find('Deployment', `${set}-accounts`, context.workload.namespace) ?? {};
+  if (conditionOf(deployment, 'ReplicaFailure')?.status === 'True') return `Deployment ${set}-accounts`;
+  return unplacedServer(context, set) && `StatefulSet ${set}`;
 }
 
 /** A Secret that is created by hand would have a password that the servers do not know. */
@@ -80,15 +113,18 @@ export function generatedSecret(
 ): Cause | undefined {
   const set = findWriter(context, secret);
   if (set === undefined) return undefined;
-  const cause: Cause = {
-    id: 'configuration',
-    stage: 'start',
-    which: `whose Secret ${secret} is not written yet`,
-    why: `Deployment ${set}-accounts writes it, and that of a login once the servers accept it; do not create it by hand`,
-    evidence,
-  };
-  if (unplacedServer(context, set) !== undefined)
-    return { ...cause, remedy: provide(`repair StatefulSet ${set} first`) };
+  const restore = secret.startsWith(`${set}-login-`) ? awaitedRestore(context, set) : undefined;
+  if (restore !== undefined) return { ...restore, evidence };
+  const writer = `Deployment ${set}-accounts writes it`;
+  // No live object shows whether the user has given a Secret of their own this name.
+  const why =
+    secret === `${set}-credentials`
+      ? `with Credentials.generated(), ${writer}; create it only if the program names it as yours`
+      : `${writer}, and that of a login once the servers accept it; do not create it by hand`;
+  const which = `whose Secret ${secret} is not written yet`;
+  const cause: Cause = { id: 'configuration', stage: 'start', which, why, evidence };
+  const obstacle = findObstacle(context, set);
+  if (obstacle !== undefined) return { ...cause, remedy: provide(`repair ${obstacle} first`) };
   const logs = kubectl(context.workload, ['logs', `deployment/${set}-accounts`, '--all-containers']);
   return { ...cause, look: looking(logs) };
 }

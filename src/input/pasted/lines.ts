@@ -7,6 +7,7 @@ import { isKnownMessage } from '../../diagnose/messages';
 import type { Location } from '../../manifest/diagnostic';
 import type { JsonObject } from '../../manifest/objects';
 import { text as textOf } from '../../manifest/values';
+import { REFUSAL_LINE, REFUSAL_START } from '../../refusals/read';
 
 export interface Line {
   readonly text: string;
@@ -29,18 +30,23 @@ const LONGEST_MESSAGE = 8000;
 
 export function readLines(lines: readonly Line[]): ReadLines {
   const { objects, messages, unread }: ReadLines = { objects: [], messages: [], unread: [] };
-  let open: 'output' | 'difference' | undefined;
+  let open: 'output' | 'difference' | 'steps' | undefined;
   for (const { text, where, around } of lines) {
     const pasted = { text: text.trim().replace(/\s+/g, ' '), where, namespace: around.namespace ?? 'default' };
+    const [event, message] = [objects.at(-1)!, messages.at(-1)!];
+    if (open === 'steps' && REFUSAL_LINE.test(text) && (message.below ?? '').length < LONGEST_MESSAGE) {
+      messages[messages.length - 1] = { ...message, below: `${message.below ?? ''}\n${text}` };
+      continue;
+    }
     const [found] = objectsIn(text, around);
     // The refusal of a pod is a cause of its workload.
     const isMessage = isKnownMessage(text) && found?.reason !== 'FailedCreate';
-    const [event, message] = [objects.at(-1)!, messages.at(-1)!];
     if (found !== undefined || isMessage) {
       if (found !== undefined) objects.push(found);
       if (isMessage) messages.push(pasted);
       const hasOutput = WITH_OUTPUT.test(textOf(found ?? {}, 'reason'));
       open = isMessage && text.includes(' is invalid: ') ? 'difference' : hasOutput ? 'output' : undefined;
+      if (isMessage && found === undefined && REFUSAL_START.test(text)) open = 'steps';
     } else if (pasted.text === '' || isNoise(text)) {
       open = undefined;
     } else if (open === 'output' && !isRemark(pasted.text) && textOf(event, 'message').length < LONGEST_MESSAGE) {

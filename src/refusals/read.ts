@@ -1,0 +1,64 @@
+/** Reads a refusal from the output of a pod. */
+import { findRefusal } from '.';
+import { formatRefusal, placeholderFor, type Refusal, VARIABLE } from './refusal';
+
+export const REFUSAL_START = /Refused \((?<id>[a-z][a-z0-9-]*)\): /;
+
+/** The lines of `formatRefusal` after the first. */
+export const REFUSAL_LINE = /^(?:- | {4})/;
+
+/** Names, paths and lists of them. Any other value stays out of commands, because every pod can print a refusal. */
+const PLAIN_VALUE = /^(?: ?[\w/][\w./:=,@+-]*(?= |$))*$/;
+
+export interface PrintedRefusal extends Refusal {
+  /** The namespace in its commands. */
+  readonly namespace?: string;
+}
+
+/**
+ * The steps are those of this release, with the values that the output has. A value that it lacks becomes a word in
+ * capitals. An id of a later release has no steps.
+ */
+export function readRefusal(output: string): PrintedRefusal | undefined {
+  const start = REFUSAL_START.exec(output);
+  if (start === null) return undefined;
+  const { id } = start.groups!;
+  const [first, ...others] = output.slice(start.index).split('\n');
+  const end = others.findIndex((line) => !REFUSAL_LINE.test(line));
+  const lines = [first, ...(end < 0 ? others : others.slice(0, end))];
+  const [problem] = first.slice(start[0].length).split(' - ');
+  const known = findRefusal(id);
+  if (known === undefined) return { id, problem, steps: [] };
+
+  const printed = inOneLine(lines.join('\n'));
+  const namespace = /kubectl -n ([a-z0-9-]+) /.exec(printed)?.[1];
+  const withoutNamespace = printed.replaceAll(`kubectl -n ${namespace} `, 'kubectl ');
+  const values = readValues(inOneLine(formatRefusal(known)), withoutNamespace, lines.length > 1);
+  const fill = (text: string): string => text.replace(VARIABLE, (name) => values.get(name) ?? placeholderFor(name));
+  const steps = known.steps.map(({ text, command }) => ({ text: fill(text), command: command && fill(command) }));
+  return { id, problem, steps, namespace };
+}
+
+/** Tables and descriptions lose the ends of lines. */
+const inOneLine = (text: string): string => text.replace(/\n */g, ' ').trimEnd();
+
+/** @param isEndKnown false if other output may follow the refusal in `printed` */
+function readValues(template: string, printed: string, isEndKnown: boolean): Map<string, string> {
+  const values = new Map<string, string>();
+  const [beginning, ...literals] = template.split(VARIABLE);
+  if (!printed.startsWith(beginning)) return values;
+  const names = template.match(VARIABLE) ?? [];
+  let rest = printed.slice(beginning.length);
+  for (const [index, name] of names.entries()) {
+    const literal = literals[index];
+    const isAtEnd = literal === '' && index === names.length - 1;
+    if (isAtEnd && !isEndKnown) rest = /^ ?\S*/.exec(rest)![0];
+    // The value of an earlier place tells where this one ends, as in `$POD_NAME-$number`.
+    const length = isAtEnd ? rest.length : rest.indexOf(literal, values.get(name)?.length);
+    if (length < 0) break;
+    const value = rest.slice(0, length);
+    if (!values.has(name) && PLAIN_VALUE.test(value)) values.set(name, value);
+    rest = rest.slice(length + literal.length);
+  }
+  return values;
+}
