@@ -4,6 +4,8 @@ const { join, posix } = require('path');
 
 const FOLDER = join(__dirname, '../src/constructs/engines');
 const INCLUDE = /^( *)#include (\S+)$/;
+/** Parts that only define functions, and that several parts of one script may include. */
+const ONCE = /^shared\/(refuse|print-refusal|may-found)\.sh$/;
 
 /** The paths of all files with code for pods, in the folder of the engines. */
 const scriptFiles = () =>
@@ -25,21 +27,24 @@ const includesOf = (path) =>
 const commentOf = (path) => ({ '.js': '//', '.sql': '--' })[posix.extname(path)] ?? '#';
 
 /** Expands `#include`, and drops comments: all lines that begin like one, also within strings and here-documents. */
-function linesOf(path) {
+function linesOf(path, seen) {
   const comment = commentOf(path);
   return sourceOf(path)
     .split('\n')
     .flatMap((line) => {
       const [, indent, included] = INCLUDE.exec(line) ?? [];
       if (included === undefined) return line.trimStart().startsWith(comment) ? [] : [line];
-      return textOf(resolved(path, included))
+      const part = resolved(path, included);
+      if (ONCE.test(part) && seen.has(part)) return [];
+      seen.add(part);
+      return textOf(part, seen)
         .split('\n')
         .map((each) => each && indent + each);
     });
 }
 
-const textOf = (path) =>
-  linesOf(path)
+const textOf = (path, seen = new Set()) =>
+  linesOf(path, seen)
     .join('\n')
     .replace(/\n{3,}/g, '\n\n')
     .trim();

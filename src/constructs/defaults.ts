@@ -13,7 +13,8 @@ export enum Defaults {
 
   /**
    * Servers request CPU and memory. The other pods of the database follow the servers' nodes, pull secrets, user and
-   * kinds of limits. All pods ask Istio and Linkerd for native sidecars.
+   * kinds of limits. All pods ask Istio and Linkerd for native sidecars. A Job records that the database exists, so
+   * that it does not start empty after the loss of its volumes.
    */
   V1_3 = '1.3',
 }

@@ -173,6 +173,15 @@ export interface StatefulDatabaseProps {
   readonly restore?: RestoreOptions;
 
   /**
+   * Whether the servers create an empty database when all volumes are lost, as a cache should. If not, the Job
+   * `<name>-record` notes in a ConfigMap that the database exists, and they stay closed until it is restored.
+   *
+   * @default - true before `Defaults.V1_3`. From then on false, except for a database without `backup` whose retention
+   * policy deletes its claims, or that is a Valkey which evicts any key or saves none
+   */
+  readonly mayStartEmpty?: boolean;
+
+  /**
    * The clients that may connect: pods, namespaces or addresses. A NetworkPolicy allows clients the ports for clients,
    * the servers all ports among themselves, and everybody the metrics port. Needs a network plug-in that enforces
    * NetworkPolicies. Workloads that you `connect`, or that use `clientEnvironment`, are clients, too, so an empty list

@@ -13,6 +13,7 @@ import { policyFor } from './engines/database-engine';
 import { DatabaseRequest } from './engines/database-request';
 import { RELOAD_ANNOTATION, renameCertificates } from './engines/shared/certificates';
 import { expandUserVariables } from './engines/shared/user-variables';
+import { FoundingRecord, isRecorded } from './founding-record';
 import * as kplus from './kplus';
 import { markStart } from './mark-start';
 import { DatabasePods } from './pods/database-pods';
@@ -96,6 +97,7 @@ export class StatefulDatabase extends Construct {
       zones: this.zones(),
       metrics: props.metrics,
       restore: props.restore !== undefined,
+      recorded: isRecorded(this, props),
       backupClaim: props.backup?.claim,
       restoreClaim: props.restore?.claim,
     };
@@ -120,6 +122,7 @@ export class StatefulDatabase extends Construct {
     const servers = { scope: this, props, accounts, pods, workload, engine, request, certificateNames };
     this.connections = accounts.connections = new DatabaseConnections(servers);
 
+    if (request.recorded) new FoundingRecord(servers);
     const metricsPort = props.metrics ? engine.addMetrics(this.workload, this.request) : undefined;
     if (metricsPort !== undefined) metricsService(this, this.workload, metricsPort);
     if (engine._isBuiltIn) expandUserVariables(this.workload);

@@ -27,6 +27,12 @@ export const MIGRATION_ANNOTATION = 'cdk8s-stateful/migration';
 /** The beginning of the name of the variable by which a container waits for that key. */
 export const MIGRATED_VARIABLE = 'MIGRATED_';
 
+/** The variable by which a server knows since when its database exists. Only a recorded database has it. */
+export const FOUNDED_VARIABLE = 'FOUNDED_AT';
+
+/** On a pod: `true` lets it create an empty database, although the record shows that there was one. */
+export const START_EMPTY_ANNOTATION = 'cdk8s-stateful/start-empty';
+
 /** The engine of a `StatefulDatabase`, such as `postgresql`. Advice for such a set names its properties. */
 export const ENGINE_ANNOTATION = 'cdk8s-stateful/engine';
 

@@ -2,8 +2,14 @@ import { BACKUP_REFUSALS } from './backups';
 import { PEER_REFUSALS } from './peers';
 import { RECORD_REFUSALS } from './record';
 import type { Refusal } from './refusal';
+import { SERVER_REFUSALS } from './servers';
 
-export const REFUSALS: readonly Refusal[] = [...RECORD_REFUSALS, ...PEER_REFUSALS, ...BACKUP_REFUSALS];
+export const REFUSALS: readonly Refusal[] = [
+  ...RECORD_REFUSALS,
+  ...PEER_REFUSALS,
+  ...SERVER_REFUSALS,
+  ...BACKUP_REFUSALS,
+];
 
 export function findRefusal(id: string): Refusal | undefined {
   return REFUSALS.find((refusal) => refusal.id === id);

@@ -58,10 +58,10 @@ function place({ workload }: StatefulDatabase): void {
   );
 }
 
-test('all six kinds of pod have the nodes, the pull secrets and the mesh of the servers', () => {
+test('all seven kinds of pod have the nodes, the pull secrets and the mesh of the servers', () => {
   const nodeSelectorTerms = [{ matchExpressions: [{ key: 'pool', operator: 'In', values: ['databases'] }] }];
   expect(templatesOf(synthesize({}, place))).toMatchObject(
-    Array(6).fill({
+    Array(7).fill({
       metadata: {
         annotations: {
           'linkerd.io/inject': 'enabled',
@@ -167,10 +167,11 @@ describe('defaultDeny', () => {
       'migration',
       'pooler',
       'postgresql',
+      'record',
       'restore',
     ]);
-    expect(allowedTo(objects, 6443)).toEqual(['accounts', 'migration', 'pooler']);
-    expect(allowedTo(objects, 443)).toEqual(['accounts', 'backup', 'migration', 'pooler']);
+    expect(allowedTo(objects, 6443)).toEqual(['accounts', 'migration', 'pooler', 'record']);
+    expect(allowedTo(objects, 443)).toEqual(['accounts', 'backup', 'migration', 'pooler', 'record']);
   });
 
   test.each<Props>([

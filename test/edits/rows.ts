@@ -44,6 +44,7 @@ export const PROPERTIES: { readonly [Name in Exclude<keyof StatefulDatabaseProps
   replicas: { values: [5] },
   storage: { values: [gibibytes(10), gibibytes(20)], isRequired: true },
   defaults: { values: [Defaults.V1_3] },
+  mayStartEmpty: { values: [false] },
   initialStorage: { values: [gibibytes(10), gibibytes(5)], along: { storage: gibibytes(20) } },
   storageClassName: { values: ['fast', 'slow'] },
   claim: { values: [Claim.template({ labels: { backup: 'daily' } }), Claim.none()] },

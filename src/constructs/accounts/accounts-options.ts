@@ -58,7 +58,7 @@ export interface DatabaseRoleOptions extends PasswordOptions {
 /** Options of the Deployment `<name>-accounts`, which hands the passwords to the servers and tries each login. */
 export interface AccountsOptions {
   /**
-   * An image with a shell and curl, for the requests to the API server.
+   * An image with a shell and curl, for the requests to the API server. The Job `<name>-record` runs it, too.
    *
    * @default 'curlimages/curl:8.16.0'
    */

@@ -16,8 +16,10 @@ export interface Metadata {
   readonly labels: { [key: string]: string };
 }
 
-/** A rule of a Role, for objects of the core group. */
+/** A rule of a Role. */
 export interface Right {
+  /** Default: the core group. */
+  readonly apiGroups?: string[];
   readonly resources: string[];
   readonly resourceNames: string[];
   readonly verbs: string[];

@@ -30,6 +30,7 @@ export interface Container {
   readonly imagePullPolicy?: string;
   readonly securityContext?: object;
   resources?: { readonly [kind in 'limits' | 'requests']?: { [resource: string]: string } };
+  terminationMessagePolicy?: string;
   env?: Variable[];
   volumeMounts?: { readonly name: string }[];
 }

@@ -192,6 +192,15 @@ export abstract class DatabaseEngine {
   }
 
   /**
+   * Whether the settings let the servers drop any data.
+   *
+   * @internal
+   */
+  public get _isCache(): boolean {
+    return false;
+  }
+
+  /**
    * Undefined unless the running servers apply declared databases and roles.
    *
    * @internal

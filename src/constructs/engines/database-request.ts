@@ -78,6 +78,13 @@ export interface DatabaseRequest {
   readonly restore?: boolean;
 
   /**
+   * Whether a record outside of the volumes shows that the database exists. Only engines of this library have one.
+   *
+   * @default false
+   */
+  readonly recorded?: boolean;
+
+  /**
    * The claim that backups are written to, for engines whose servers write them.
    *
    * @default - there are no backups

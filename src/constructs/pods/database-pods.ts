@@ -18,6 +18,8 @@ export interface SupportingPod {
   readonly destination?: Destination;
   /** Whether it runs the image of an application, with the nodes and the ids of that application. */
   readonly followsApplication?: boolean;
+  /** Whether it is a Job that only waits, and so needs no more than a helper. */
+  readonly isIdle?: boolean;
 }
 
 /**
@@ -39,9 +41,10 @@ export class DatabasePods {
   /** Completes the containers that the engine has added. Later ones are the user's. */
   public addServers(): void {
     const { workload, props } = this;
-    if (!hasDefaults(props, Defaults.V1_3)) return;
     const set = ApiObject.of(workload);
     const names = [...workload.initContainers, ...workload.containers].map(({ name }) => name);
+    if (props.engine._isBuiltIn) reportLastLines(set, names);
+    if (!hasDefaults(props, Defaults.V1_3)) return;
     editRendered(set, (json) => {
       const pod = requirePod(set, json);
       const own = containersOf(pod).filter(({ name }) => names.includes(name));
@@ -51,9 +54,12 @@ export class DatabasePods {
   }
 
   /** @param object a Deployment, Job or CronJob */
-  public add(object: ApiObject, { role, destination, followsApplication }: SupportingPod): void {
+  public add(object: ApiObject, { role, destination, followsApplication, isIdle }: SupportingPod): void {
     const { props } = this;
     this.egress?.allowOwnPods(role, destination);
+    // A changed Job runs again.
+    const mayChange = props.engine._isBuiltIn && object.kind !== 'Job';
+    if (mayChange || hasDefaults(props, Defaults.V1_3)) reportLastLines(object);
     if (!hasDefaults(props, Defaults.V1_3)) return;
     const work = object.kind === 'Deployment' ? 'helper' : 'job';
     editRendered(object, (json) => {
@@ -63,11 +69,23 @@ export class DatabasePods {
       // Clients need these pods as much as the servers. A Job can wait, and should preempt nobody.
       if (work === 'helper') pod.spec.priorityClassName ??= servers.spec.priorityClassName;
       addPullSecrets(pod, servers, props);
-      for (const container of containersOf(pod)) completeResources(container, servers, work);
+      for (const container of containersOf(pod)) completeResources(container, servers, isIdle ? 'helper' : work);
       joinMesh(pod, servers);
       askForNativeSidecars(pod, props.kubernetes);
     });
   }
+}
+
+/**
+ * Has the kubelet copy the end of the log of a failed container into the pod's status, where `diagnose` reads it.
+ *
+ * @param names of the containers. Default: all
+ */
+function reportLastLines(object: ApiObject, names?: readonly string[]): void {
+  editRendered(object, (json) => {
+    const own = containersOf(requirePod(object, json)).filter(({ name }) => names?.includes(name) ?? true);
+    for (const container of own) container.terminationMessagePolicy ??= 'FallbackToLogsOnError';
+  });
 }
 
 function followServers({ spec }: Pod, servers: Pod): void {

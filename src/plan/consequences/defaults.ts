@@ -14,6 +14,7 @@ const ADDED: { readonly [version: string]: readonly string[] } = {
     'requests of CPU and memory for each container without them',
     "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
     'native sidecars under Istio and Linkerd',
+    'a Job with a Role that records the database, so that it stays closed without its volumes (see mayStartEmpty)',
   ],
 };
 

@@ -44,6 +44,7 @@ function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps
     ...base,
     engine,
     metrics: true,
+    mayStartEmpty: false,
     ...(base.credentialsSecretName && { credentialsSecretName: undefined, credentials: Credentials.generated() }),
     tlsSecretName: mode.isOpen ? undefined : 'certificate',
     zones: engine.supportsZones ? Zones.fromNode() : undefined,

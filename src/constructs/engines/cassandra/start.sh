@@ -11,6 +11,8 @@
 
 set -eu
 umask 077
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 #include ../shared/supervise.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
@@ -35,10 +37,25 @@ is_next_to_join() {
   return 1
 }
 
+# Whether that server waits without data. It serves a file with its name, because DNS may lead to another pod.
+is_new() {
+  timeout 2 bash -c 'exec 3<> "/dev/tcp/$0.$1/7009" && printf "GET /%s HTTP/1.0\r\n\r\n" "$0" >&3 && exec cat <&3' \
+    "$DATABASE-$1" "$SERVICE" 2> /dev/null | grep -q '^HTTP/[0-9.]* 200'
+}
+
 # Whether all other servers are waiting without data. An unreachable server may have some.
 are_all_new() {
   [ "$ordinal" = 0 ] || return 1
-  for other in $(seq $((replicas - 1))); do is_listening "$other" 7009 || return 1; done
+  for other in $(seq $((replicas - 1))); do is_new "$other" || return 1; done
+}
+
+# create_database deletes the remains of an interrupted start, which have only keyspaces of the system.
+may_create_database() {
+  if find "$storage/data" -name '*-Data.db' ! -path "$storage/data/system*" 2> /dev/null | grep -q .; then
+    refuse cassandra-rows-without-member
+    return 1
+  fi
+  may_found
 }
 
 # print_configuration SEEDS LINE... prints cassandra.yaml.
@@ -77,7 +94,7 @@ join_cluster() {
   elif [ -n "${ZONE:-}" ]; then
     save_identity "${cluster#* }" "$ZONE"
   else
-    echo 'The other servers are in racks, and this one does not know its zone. Write zones again, and delete this pod.' >&2
+    refuse cassandra-without-rack
     exit 1
   fi
 }
@@ -112,13 +129,14 @@ END
   kill "$first"
   wait "$first" || true
   touch "$storage/member"
+  sync -f "$storage"
 }
 
 # A full volume tears the last writes of the commit log, which is mapped into memory, and the server would never start
 # again. So after that, and only then, it skips what it cannot read.
 was_full=$storage/was-full
 while [ "$(df -Pm "$storage" | awk 'NR == 2 { print $4 }')" -lt 64 ]; do
-  echo 'This server waits, because its volume is full. Grow the claim, or delete folders called snapshots.' >&2
+  refuse cassandra-volume-full
   touch "$was_full" || true
   sleep 10
 done
@@ -134,10 +152,13 @@ if [ -n "${CERTIFICATES:-}" ]; then write_keystore /tmp/server.pem; fi
 
 if [ ! -e "$storage/member" ]; then
   echo 'This server is new: it waits until the one before it takes clients, or, if it is the first, until all have started.'
-  python3 -m http.server --bind "$POD_IP" --directory "$(mktemp -d)" 7009 > /dev/null 2>&1 &
+  mkdir -p /tmp/new
+  touch "/tmp/new/$POD_NAME"
+  python3 -m http.server --bind "$POD_IP" --directory /tmp/new 7009 > /dev/null 2>&1 &
   waiting=$!
   until is_next_to_join; do
-    if are_all_new; then
+    if are_all_new && may_create_database; then
+      clear_refusal
       echo 'All servers are new: this one makes the database.'
       create_database "$@"
       break
@@ -147,6 +168,7 @@ if [ ! -e "$storage/member" ]; then
   kill "$waiting"
   if [ ! -e "$storage/member" ]; then join_cluster; fi
 fi
+clear_refusal
 load_identity
 if [ -n "${ZONE:-}" ] && [ "$RACK" != "$ZONE" ]; then
   echo "This server is in the zone $ZONE, and stays in the rack ${RACK:-of the image}: racks cannot be changed. To place copies by zone, restore a backup to a new database." >&2

@@ -22,6 +22,7 @@ import { ApplicationDatabase } from '../shared/application-databases';
 import { requireCredentials } from '../shared/credentials';
 import { officialImage } from '../shared/official-image';
 import { requireRelease } from '../shared/release';
+import { script } from '../shared/script';
 import { addServer } from '../shared/server';
 import { SharedEngine } from '../shared/shared-engine';
 import { values } from '../shared/values';
@@ -117,9 +118,11 @@ export class Clickhouse extends SharedEngine {
       { type: 'ExperimentalWarning', code: 'CDK8S_STATEFUL_CLICKHOUSE' },
     );
     const ports = portsOf(request);
+    const command = ['clickhouse-server', '--config-file=/etc/clickhouse-server/config.xml'];
+    const start = script('clickhouse/start.sh', { data_folder: IMAGE.dataPath, client_port: ports.client });
     const server = addServer(workload, request, {
       name: 'clickhouse',
-      command: ['clickhouse-server', '--config-file=/etc/clickhouse-server/config.xml'],
+      command: request.recorded ? ['bash', '-c', start, 'start', ...command] : command,
       ports: {
         ...ports,
         ...(request.tls ? { cluster: CLUSTER_PORT } : {}),

@@ -8,6 +8,7 @@
 # first running replica, so the script may have to reassign the partition. The tool refuses a server that is down, so
 # this one is left out until catch-up.sh runs. Values: empty_port.
 
+#include ../shared/refuse.sh
 #include tools.sh
 server=
 until [ -n "$server" ]; do
@@ -47,7 +48,7 @@ while describe; do
     done
     named="\"topic\":\"$topic\",\"partition\":$partition"
     if [ -n "$unreachable" ] && [ ! -e /tmp/elect ]; then
-      echo "This server has no data, and would lead $topic-$partition. It waits to compare the copies of:$unreachable. To elect the first copy that runs, which deletes what only the others have: kubectl exec $POD_NAME -- touch /tmp/elect"
+      refuse kafka-copies-away
     elif [ -n "$unreachable" ] || [ "$best" = "$first" ]; then
       chosen="$chosen${chosen:+,}{$named}"
     else
@@ -73,4 +74,5 @@ while describe; do
   fi
   sleep 5
 done
+clear_refusal
 exit 0

@@ -7,6 +7,8 @@
 
 set -eu
 umask 077
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 #include ../shared/empty-voter.sh
 #include ../shared/supervise.sh
 #include ../shared/save.sh
@@ -21,7 +23,8 @@ export KAFKA_OPTS="$java_names ${KAFKA_OPTS:-}"
 # Controllers with different voter lists could each form a majority, and lose each other's writes.
 known=/var/lib/kafka/data/controllers
 if [ -s "$known" ] && [ "$(cat "$known")" != "$CONTROLLERS" ]; then
-  echo "This cluster has $(cat "$known") controllers, and was started with $CONTROLLERS. Their number stays: go back to the number of replicas that it had, or make a new cluster and copy the data with MirrorMaker." >&2
+  known_controllers=$(cat "$known")
+  refuse kafka-controllers-changed
   exit 1
 fi
 [ -s "$known" ] || echo "$CONTROLLERS" | save "$known"
@@ -40,7 +43,7 @@ fi
 if [ -n "${PASSWORD:-}" ]; then
   password=$(printf %s "$PASSWORD")
   if [ "$(printf %s "$password" | LC_ALL=C tr -d ' -+.-~-' | wc -c)" -gt 0 ]; then
-    echo 'The password has a comma, a line end, or a sign that is not in ASCII, and Kafka would read another one. Write a new one into the Secret, and delete this pod.' >&2
+    refuse kafka-password
     exit 1
   fi
   user="SCRAM-SHA-512=[name=admin,password=\"$password\"]"
@@ -59,6 +62,7 @@ metadata=$(setting metadata.log.dir)
 metadata=${metadata:-$(setting log.dirs | cut -d , -f 1)}/__cluster_metadata-0
 has_data() { [ -n "$(find "$metadata" \( -name '*.log' -o -name '*.checkpoint' ! -name '00000000000000000000-*' \) -size +0 2> /dev/null)" ]; }
 others=$(setting controller.quorum.voters | tr , '\n' | sed "/^$ordinal@/d; s/.*@//; s/:.*//")
+if [ -z "$others" ] && ! has_data; then may_found || exit 1; fi
 is_founder=no
 if [ "$ordinal" -lt "$CONTROLLERS" ] && [ "$CONTROLLERS" -gt 1 ] && ! has_data; then
   #include ../shared/is-open.sh

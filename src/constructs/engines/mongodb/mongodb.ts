@@ -154,7 +154,11 @@ export class Mongodb extends SharedEngine {
       files: { replicas: String(request.replicas) },
       filesPath: SCRIPTS,
       // The port opens after recovery.
-      startup: kplus.Probe.fromTcpSocket({ port: PORT, periodSeconds: Duration.seconds(2), failureThreshold: 1800 }),
+      startup: kplus.Probe.fromCommand(['bash', '-c', script('mongodb/started.sh')], {
+        periodSeconds: Duration.seconds(2),
+        timeoutSeconds: Duration.seconds(5),
+        failureThreshold: 1800,
+      }),
       liveness: kplus.Probe.fromTcpSocket({ port: PORT, failureThreshold: 6 }),
       readiness: kplus.Probe.fromCommand(['bash', `${PINNED}/ready.sh`], {
         periodSeconds: Duration.seconds(5),

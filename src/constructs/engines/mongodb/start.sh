@@ -7,6 +7,8 @@
 
 set -eu
 umask 077
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 #include ../shared/empty-voter.sh
 #include ../shared/watch-certificates.sh
 #include ../shared/write-keystore.sh
@@ -38,13 +40,17 @@ until timeout 5 getent ahosts "$HOST" | grep -qwF "$POD_IP"; do
   sleep 1
 done
 
+if [ "$REPLICAS" -le 1 ] && [ ! -e "$data_folder/WiredTiger" ]; then may_found || exit 1; fi
+
 # A member votes as soon as it has the configuration of the set, before it has copied any data.
 if [ "$REPLICAS" -gt 1 ] && [ ! -e "$data_folder/WiredTiger" ]; then
+  # DNS may still lead to an address that the primary of another database has by now.
+  is_own_primary='const peer = db.hello(); quit(peer.isWritablePrimary && peer.setName === process.env.DATABASE ? 0 : 1)'
   have_leader() {
     for host; do
       is_open "$host" 27017 || continue
       if shell "mongodb://$host/?directConnection=true&serverSelectionTimeoutMS=5000$OPTIONS" \
-        --eval 'quit(db.hello().isWritablePrimary ? 0 : 1)' 2> /dev/null; then return 0; fi
+        --eval "$is_own_primary" 2> /dev/null; then return 0; fi
     done
     return 1
   }

@@ -156,7 +156,11 @@ export class Nats extends SharedEngine {
     });
     const settings = workload.addConfigurationFiles('settings', {
       'nats.conf': configurationFile(workload, request, this.databases, configuration),
-      'prepare.sh': script('nats/prepare.sh', { file_store_line: FILE_STORE, routes_line: ROUTES }),
+      'prepare.sh': script('nats/prepare.sh', {
+        client_port: CLIENT_PORT,
+        file_store_line: FILE_STORE,
+        routes_line: ROUTES,
+      }),
       ...(renews ? { 'start.sh': script('nats/start.sh') } : {}),
     });
     if (renews) server.mount(SETTINGS, settings, { readOnly: true });

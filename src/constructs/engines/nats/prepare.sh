@@ -6,10 +6,15 @@
 # accepts any server, with the accounts that it claims to have (server/auth.go:isRouterAuthorized).
 #
 # Variables: DATA, ROUTES (URLs with commas between them), SYSTEM_PASSWORD, and optionally ROUTE_PASSWORD. Values:
-# file_store_line, routes_line.
+# client_port, file_store_line, routes_line.
 
 set -eu
 umask 077
+#include ../shared/join-or-found.sh
+# A server greets each client. The proxy of a mesh would accept the connection without a server, too.
+is_cluster_ready() { sleep 1 | timeout 3 nc "$(hostname | sed 's/[0-9]*$/client/')" "$client_port" | grep -q ^INFO; }
+if [ ! -d "$DATA/jetstream" ]; then join_or_found is_cluster_ready; fi
+
 # Read the size from the file system: the claim may have grown. The rest is for the logs of Raft.
 kibibytes=$(df -Pk "$DATA" | awk 'NR == 2 { print $2 }')
 # A route has its password in a URL, which cannot contain every character.

@@ -4,6 +4,7 @@
 # Variables: NAME, NEW_RELEASE, and those of libpq.
 
 set -eu
+#include ../shared/refuse.sh
 PGPASSWORD=$(printf %s "$PGPASSWORD")
 export PGDATABASE=postgres PGCONNECT_TIMEOUT=5
 echo "Waiting until $PGHOST has release $NEW_RELEASE."
@@ -12,7 +13,7 @@ while true; do
   case $(psql -X -A -t -w -c "$query" 2> /dev/null || true) in
     "$NEW_RELEASE|"*) echo 'It has.'; exit 0 ;;
     *'|on')
-      echo "The upgrade has failed, and the old release goes on. See: kubectl logs $NAME-0 -c upgrade" >&2
+      refuse upgrade-failed
       exit 1
       ;;
   esac

@@ -1,10 +1,11 @@
 # Ends the script if a new database would hide data. Variables: PGDATA, VOLUME (mount path of the claim).
 
+#include ../shared/refuse.sh
 # The data path of the image differs between releases. An empty database beside the old one would look like data loss.
 for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
   if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
-    echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
-      'Write that release in upgradeFrom, or go back to it.' >&2
+    other_release=$(cat "$other/PG_VERSION")
+    refuse postgresql-other-release
     exit 1
   fi
 done

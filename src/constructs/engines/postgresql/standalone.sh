@@ -5,12 +5,15 @@
 
 set -eu
 #include any-user.sh
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ] || [ -e "$PGDATA.closed" ]; then
-  echo 'This server is not the primary of its database yet. Remove standalone until it is.' >&2
+  refuse postgresql-not-standalone
   exit 1
 fi
 if [ ! -s "$PGDATA/PG_VERSION" ]; then
   #include refuse-other-data.sh
+  may_found || exit 1
   # Build in $PGDATA.new and rename at the end, so that an interrupted start leaves no partial database.
   rm -rf "$PGDATA.new"
   initdb -D "$PGDATA.new" -U postgres --auth-host=reject --auth-local=peer --data-checksums > /dev/null

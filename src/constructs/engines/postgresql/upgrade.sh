@@ -13,6 +13,7 @@
 
 path_of_image=$PATH
 . "$(dirname "$0")/library.sh"
+#include ../shared/refuse.sh
 kept=$VOLUME/kept
 action=$1
 shift
@@ -66,7 +67,8 @@ run_pg_upgrade() {
   free=$(df -Pk "$VOLUME" | awk 'NR == 2 { print $4 }')
   needed=$(($(du -sk "$OLD_PGDATA" | cut -f 1) * 11 / 10 + 65536))
   if [ "$free" -lt "$needed" ]; then
-    echo "The copy needs $((needed / 1024)) MiB, and the volume has $((free / 1024)) MiB free. Grow the claims." >&2
+    needed_mib=$((needed / 1024)) free_mib=$((free / 1024))
+    refuse upgrade-without-room
     exit 1
   fi
   chmod 700 "$OLD_PGDATA"
@@ -103,11 +105,11 @@ upgrade_primary() {
   rm -rf "$kept/building"
   mkdir -p "$kept"
   if [ -e "$kept/back" ]; then
-    echo "This database went back from an upgrade. To try again, delete $kept/back, and then this pod."
+    refuse upgrade-taken-back
     return
   fi
   if [ -e "$PGDATA.closed" ] || [ -e "$PGDATA/recovery.signal" ]; then
-    echo 'This server is not the primary yet. When it is, delete this pod.'
+    refuse upgrade-before-primary
     return
   fi
   echo "Upgrading from $OLD_RELEASE to $NEW_RELEASE. The log is $kept/log."

@@ -6,6 +6,8 @@
 # distribution_port, empty_port.
 
 set -euo pipefail
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 #include ../shared/empty-voter.sh
 
 #include ../shared/json-string.sh
@@ -54,6 +56,8 @@ if [ "$(printf %s "$RABBITMQ_ERLANG_COOKIE" | LC_ALL=C tr -d ' -~' | wc -c)" = 0
   (umask 077; printf %s "$RABBITMQ_ERLANG_COOKIE" > "$HOME/.erlang.cookie")
   unset RABBITMQ_ERLANG_COOKIE
 fi
+
+if [ -z "$others" ] && [ ! -d "$data" ]; then may_found || exit 1; fi
 
 # Keeps a server without data from starting while another one with data is away. It has its old name, so
 # the queues and the metadata store would count its vote, and two such servers would found a second cluster. The file

@@ -47,12 +47,15 @@ export function searchStartFiles(
     security: { roles, users, rolesOfUser, role, monitor },
     user,
     password,
+    founders,
   }: {
     readonly security: SearchSecurity;
     readonly user: string;
     readonly password: string;
+    readonly founders: string;
   },
   databases: readonly ApplicationDatabase[],
+  dataFolder: string,
 ): { [name: string]: string } {
   const indicesOf = (name: string): string[] =>
     databases.filter((each) => userOf(each) === name).flatMap((each) => [each.name, `${each.name}-*`]);
@@ -69,6 +72,8 @@ export function searchStartFiles(
       users_path: users,
       roles_field: rolesOfUser,
       exporter_role: EXPORTER,
+      data_folder: dataFolder,
+      founders_variable: founders,
     }),
   };
 }

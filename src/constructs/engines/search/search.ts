@@ -168,8 +168,8 @@ export class Search extends SharedEngine {
     requireNames(workload, product.settings, this.options.configuration);
     const password = this.password(workload, request);
     const hasExporterUser = password !== undefined && request.metrics === true;
-    const hasScript = this.databases.length > 0 || hasExporterUser || request.zones !== undefined;
-    const scripts = hasScript ? searchStartFiles(product, this.databases) : {};
+    const hasScript = this.databases.length > 0 || hasExporterUser || request.zones !== undefined || request.recorded;
+    const scripts = hasScript ? searchStartFiles(product, this.databases, this.officialImage.dataPath) : {};
     const ready = script('search/ready.sh', {
       admin_user: password ? product.user : '',
       password_variable: password ? product.password : '',

@@ -4,13 +4,24 @@
 # EXPORTER_PASSWORD on every server the user of its exporter. It retries until that succeeds. All servers share the
 # users.
 #
-# Values: admin_user, password_variable, roles_path, users_path, roles_field, exporter_role.
+# Values: admin_user, password_variable, roles_path, users_path, roles_field, exporter_role, data_folder,
+# founders_variable.
 
 set -eu
 here=$(dirname "$0")
+#include ../shared/join-or-found.sh
+#include ../shared/is-open.sh
 #include ../shared/read-zone.sh
 #include ../shared/json-string.sh
 #include authorization.sh
+
+if [ ! -e "$data_folder/nodes" ] && [ ! -d "$data_folder/_state" ]; then
+  join_or_found is_open "${POD_NAME%-*}-client" 9200
+fi
+# With the list of founders, two servers that have lost their volumes would form a second cluster.
+without_founders=
+if ! may_found 2> /dev/null; then without_founders=--unset=$founders_variable; fi
+clear_refusal
 
 # The server is in the same pod, so there is nothing to verify.
 http_request() {
@@ -38,4 +49,4 @@ if [ "${POD_NAME##*-}" = 0 ]; then
   done &
 fi
 if [ -n "${EXPORTER_PASSWORD:-}" ]; then apply_user "$exporter_role-$POD_NAME" "$EXPORTER_PASSWORD" "$exporter_role" "$exporter_role" & fi
-exec env ${ZONE:+"node.attr.zone=$ZONE"} "$@"
+exec env $without_founders ${ZONE:+"node.attr.zone=$ZONE"} "$@"

@@ -5,16 +5,17 @@
 # Variables: NODE_NAME, and those that the kubelet sets for the API server. Values: zone_file, zone_label, token_folder.
 
 set -eu
+#include refuse.sh
 host=$KUBERNETES_SERVICE_HOST
 case $host in *:*) host="[$host]" ;; esac
 node=$(printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 30 --cacert "$token_folder/ca.crt" --header @- \
   "https://$host:$KUBERNETES_SERVICE_PORT/api/v1/nodes/$NODE_NAME?pretty=true") || {
-  echo "Cannot read the node $NODE_NAME, so the server does not know its zone. Apply the ClusterRole and its binding, and let this pod reach the API server." >&2
+  refuse node-not-read
   exit 1
 }
 zone=$(printf '%s\n' "$node" | sed -n '/^    "labels": {/,/^    }/ s,^ *"'"$zone_label"'": "\([^"]*\)".*,\1,p')
 if [ -z "$zone" ]; then
-  echo "The node $NODE_NAME has no label $zone_label, so the server does not know its zone. Label the node, or leave zones out." >&2
+  refuse node-without-zone
   exit 1
 fi
 echo "$zone" > "$zone_file"

@@ -13,5 +13,4 @@ refuse() {
   if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
 }
 clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
-# Fails if there is no refusal.
-print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+#include print-refusal.sh

@@ -5,6 +5,10 @@
 
 #include common.sh
 #include server.sh
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
+# A volume from a chart has only the files of the server.
+find "$DATA" -maxdepth 1 -name primary -o -name '*.rdb' -o -name 'appendonly*' | grep -q . || may_found || exit 1
 apply_accounts() { apply_users 6379; }
 # With this file, the server can later start as the primary of replicas.
 [ -s "$DATA/primary" ] || echo "$PRIMARY" | save "$DATA/primary"

@@ -170,6 +170,14 @@ export class Valkey extends SharedEngine {
   }
 
   /** @internal */
+  public get _isCache(): boolean {
+    const { configuration = {}, configurationLines = [] } = this.options;
+    const lines = [...Object.entries(configuration).map((entry) => entry.join(' ')), ...configurationLines];
+    const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
+    return has(/^maxmemory-policy +allkeys-/) || (has(/^appendonly +no/) && has(/^save[ "']*$/));
+  }
+
+  /** @internal */
   public _accountSupport(workload: StatefulWorkload, request: DatabaseRequest): AccountSupport {
     const {
       databases,

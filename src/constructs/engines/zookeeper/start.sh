@@ -7,6 +7,8 @@
 
 set -eu
 umask 077
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 #include ../shared/empty-voter.sh
 #include ../shared/own-name.sh
 #include ../shared/save.sh
@@ -20,7 +22,8 @@ export ZOO_MY_ID=$((ordinal + 1))
 set -- $ZOO_SERVERS
 known="$ZOO_DATA_DIR/ensemble-size"
 if [ -s "$known" ] && [ "$(cat "$known")" -lt $# ]; then
-  echo "This server is one of $(cat "$known"), and was started as one of $#. An ensemble does not grow by starting more servers: go back to $(cat "$known") replicas, or make a new ensemble of $# and copy the data." >&2
+  known_size=$(cat "$known") size=$#
+  refuse zookeeper-grown
   exit 1
 fi
 grep -qsx $# "$known" || echo $# | save "$known"
@@ -36,7 +39,7 @@ has_data() {
   grep -qs '^[1-9]' "$data/version-2/currentEpoch" "$data/version-2/currentEpoch.tmp" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
 }
 if has_data && [ ! -d "$log/version-2" ] && [ ! -e "$log/initialize" ]; then
-  echo "This server has snapshots, but its transaction log is lost: it would vote without its last writes. Delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod. To start from the snapshots instead, create the file $log/initialize." >&2
+  refuse zookeeper-log-lost
   exit 1
 fi
 
@@ -54,6 +57,8 @@ fi
 # A founder that never got data has acknowledged no write, so its vote is safe.
 founder=$data/version-2/founder
 if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
+# A single server has no epoch, and at first only the snapshot 0.
+if [ -z "$others" ] && [ ! -d "$data/version-2" ]; then may_found || exit 1; fi
 is_founder=yes
 if [ -n "$others" ] && ! has_data; then
   touch /tmp/waiting

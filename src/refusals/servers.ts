@@ -1,0 +1,113 @@
+import type { Refusal } from './refusal';
+
+const DELETE_POD = 'kubectl delete pod $POD_NAME';
+
+/** Refusals of servers whose settings do not fit their volume or their node. */
+export const SERVER_REFUSALS: readonly Refusal[] = [
+  {
+    id: 'pod-without-zone',
+    problem: 'This pod has no label $zone_label, so the server does not know its zone.',
+    steps: [
+      {
+        text: 'Label the node. Before Kubernetes 1.35, also write zones: Zones.fromNode(). Then:',
+        command: DELETE_POD,
+      },
+    ],
+  },
+  {
+    id: 'node-not-read',
+    problem: 'Cannot read the node $NODE_NAME, so the server does not know its zone.',
+    steps: [{ text: 'Apply the ClusterRole and its binding, and let this pod reach the API server.' }],
+  },
+  {
+    id: 'node-without-zone',
+    problem: 'The node $NODE_NAME has no label $zone_label, so the server does not know its zone.',
+    steps: [{ text: 'Label the node, or leave zones out.' }],
+  },
+  {
+    id: 'postgresql-other-release',
+    problem: 'There is a database of PostgreSQL $other_release in $other.',
+    steps: [{ text: 'Write that release in upgradeFrom, or go back to it. Then delete this pod.' }],
+  },
+  {
+    id: 'postgresql-not-standalone',
+    problem: 'This server is not the primary of its database yet.',
+    steps: [{ text: 'Remove standalone until it is, and delete this pod.' }],
+  },
+  {
+    id: 'upgrade-failed',
+    problem: 'The upgrade has failed, and the old release goes on.',
+    steps: [{ text: 'Read the reason:', command: 'kubectl logs $NAME-0 -c upgrade' }],
+  },
+  {
+    id: 'upgrade-without-room',
+    problem: 'The copy needs $needed_mib MiB, and the volume has $free_mib MiB free.',
+    steps: [{ text: 'Grow the claims. Then:', command: DELETE_POD }],
+  },
+  {
+    id: 'upgrade-taken-back',
+    problem: 'This database went back from an upgrade.',
+    steps: [{ text: 'To try again, delete $kept/back, and then this pod.' }],
+  },
+  {
+    id: 'upgrade-before-primary',
+    problem: 'This server is not the primary yet, so it does not upgrade.',
+    steps: [{ text: 'When it is:', command: DELETE_POD }],
+  },
+  {
+    id: 'cassandra-without-rack',
+    problem: 'The other servers are in racks, and this one does not know its zone.',
+    steps: [{ text: 'Write zones again. Then:', command: DELETE_POD }],
+  },
+  {
+    id: 'cassandra-volume-full',
+    problem: 'This server waits, because its volume is full.',
+    steps: [{ text: 'Grow the claim, or delete folders called snapshots.' }],
+  },
+  {
+    id: 'cassandra-rows-without-member',
+    problem: 'All other servers are new, and this one never finished joining, but has rows. They may be the last copy.',
+    steps: [{ text: 'Copy $storage/data out of this pod. Then delete its claim and the pod, and restore a backup.' }],
+  },
+  {
+    id: 'kafka-controllers-changed',
+    problem: 'This cluster has $known_controllers controllers, and was started with $CONTROLLERS. Their number stays.',
+    steps: [
+      { text: 'Go back to the number of replicas that it had. Then:', command: DELETE_POD },
+      { text: 'Or make a new cluster, and copy the data with MirrorMaker.' },
+    ],
+  },
+  {
+    id: 'kafka-password',
+    problem: 'The password has a comma, a line end, or a sign that is not in ASCII, and Kafka would read another one.',
+    steps: [{ text: 'Write a new one into the Secret. Then:', command: DELETE_POD }],
+  },
+  {
+    id: 'kafka-copies-away',
+    problem:
+      'This server has no data, and would lead $topic-$partition. It waits to compare the copies of:$unreachable.',
+    steps: [
+      { text: 'Start those servers.' },
+      {
+        text: 'Or elect the first copy that runs, which deletes what only the others have:',
+        command: 'kubectl exec $POD_NAME -- touch /tmp/elect',
+      },
+    ],
+  },
+  {
+    id: 'zookeeper-grown',
+    problem: 'This server is one of $known_size, and was started as one of $size. An ensemble does not grow.',
+    steps: [
+      { text: 'Go back to $known_size replicas. Then:', command: DELETE_POD },
+      { text: 'Or make a new ensemble of $size, and copy the data.' },
+    ],
+  },
+  {
+    id: 'zookeeper-log-lost',
+    problem: 'This server has snapshots, but its transaction log is lost: it would vote without its last writes.',
+    steps: [
+      { text: 'If the others have a leader, delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod.' },
+      { text: 'To start from the snapshots instead, create the file $log/initialize.' },
+    ],
+  },
+];

@@ -1,0 +1,35 @@
+import { diagnosisOfText } from '../diagnose/live';
+import { Cluster } from '../nodes/cluster';
+import { pause } from '../nodes/processes';
+
+/** The command of docs/how-to/unstick-a-rollout.md. */
+const GET = 'kubectl get all,pvc,pv,sc,volumeattachments,controllerrevisions,nodes,pdb,quota,events -o json';
+
+export const liveObjects = (cluster: Cluster): Promise<string> => cluster.type(GET);
+
+/** Waits until `diagnose` advises such a command, takes the step that has to come `first`, and types it. */
+export async function followDiagnosis(cluster: Cluster, wanted: RegExp, first?: () => Promise<void>): Promise<void> {
+  let command: string | undefined;
+  await cluster.until(`diagnose advises ${wanted}`, async () => {
+    await pause(3);
+    const { sets, workloads } = diagnosisOfText(await liveObjects(cluster));
+    const steps = [...sets, ...workloads].flatMap((each) => each.steps);
+    command = steps.find((step) => wanted.test(step.command ?? ''))?.command;
+    return command !== undefined;
+  });
+  await first?.();
+  await cluster.type(command!);
+}
+
+/** Like `kubectl apply`: unlike `Cluster.apply`, it also starts the Jobs. */
+export function applyWithJobs(cluster: Cluster, objects: any[]): void {
+  cluster.apply(objects);
+  for (const job of structuredClone(objects.filter(({ kind }) => kind === 'Job'))) {
+    const { containers, initContainers = [] } = job.spec.template.spec;
+    for (const container of [...initContainers, ...containers]) {
+      container.imagePullPolicy = 'IfNotPresent';
+      cluster.load(container.image);
+    }
+    cluster.kubectl(['apply', '--filename=-'], job);
+  }
+}
