@@ -7,11 +7,14 @@ import { COMMANDS, type Invocation } from '../src/cli/commands';
 import { GUARANTEES } from '../src/prove';
 import { GUARANTEES as EXPLORED } from '../src/prove/question/guarantees';
 import { SCENARIOS } from '../src/prove/question/scenarios';
+import { REFUSALS } from '../src/refusals';
+import { placeholderFor, type Refusal, VARIABLE } from '../src/refusals/refusal';
 
 type Row = readonly string[];
 
 const COMMAND_LINE = 'docs/reference/command-line.md';
 const ENGINES = 'docs/reference/engines.md';
+const REFUSAL_PAGE = 'docs/reference/refusals.md';
 const RULES = 'docs/reference/guarantees/README.md';
 
 const code = (text: string): string => `\`${text}\``;
@@ -89,19 +92,25 @@ function rulesTable(): string {
   );
 }
 
+function refusalSection({ id, problem, steps }: Refusal): string {
+  const items = steps.map(({ text, command }) => (command === undefined ? `- ${text}` : `- ${text} ${code(command)}`));
+  return [`## ${id}`, '', problem, '', ...items].join('\n').replace(VARIABLE, placeholderFor);
+}
+
 const TABLES: Readonly<Record<string, () => string>> = {
   commands: commandsTable,
   options: optionsTables,
   settings: settingsTable,
   scenarios: scenariosTable,
   rules: rulesTable,
+  refusals: () => REFUSALS.map(refusalSection).join('\n\n'),
   features: () => table(['engine', ...FEATURE_NAMES.map(code)], featureRows()),
 };
 
 /** The pages, with the present table between each `<!-- generated: NAME -->` and the next `<!-- end -->`. */
 export const manualPages = (): Files =>
   Object.fromEntries(
-    [COMMAND_LINE, ENGINES, RULES].map((path) => [
+    [COMMAND_LINE, ENGINES, REFUSAL_PAGE, RULES].map((path) => [
       path,
       read(path).replace(
         /(<!-- generated: (\w+) -->)[^]*?(<!-- end -->)/g,

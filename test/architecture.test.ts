@@ -56,6 +56,7 @@ const PURE = [
 const STAGES = [
   'search',
   'timeline',
+  'losses',
   'report',
   'rules',
   'question',

@@ -76,7 +76,7 @@ export class Claim {
   public static none(): Claim {
     return new Claim((_database, workload) => {
       workload._replaceClaims((storage) => ({ emptyDir: { sizeLimit: { value: storage.asString() } } }));
-    });
+    }, true);
   }
 
   /**
@@ -86,7 +86,15 @@ export class Claim {
    */
   public readonly _applyTo: (database: IConstruct, workload: StatefulWorkload) => void;
 
-  private constructor(apply: (database: IConstruct, workload: StatefulWorkload) => void) {
+  /**
+   * Whether the data are lost with each pod.
+   *
+   * @internal
+   */
+  public readonly _isEphemeral: boolean;
+
+  private constructor(apply: (database: IConstruct, workload: StatefulWorkload) => void, isEphemeral = false) {
+    this._isEphemeral = isEphemeral;
     this._applyTo = apply;
   }
 }

@@ -27,8 +27,9 @@ const FOLDER = '/etc/founding';
 /** Whether a database gets a `FoundingRecord`. */
 export function isRecorded(scope: Construct, props: StatefulDatabaseProps): boolean {
   const { engine, mayStartEmpty } = props;
-  if (mayStartEmpty === undefined)
+  if (mayStartEmpty === undefined) {
     return engine._isBuiltIn && hasDefaults(props, Defaults.V1_3) && !isDisposable(props);
+  }
   if (mayStartEmpty || engine._isBuiltIn) return !mayStartEmpty;
   return refuse(
     scope,
@@ -38,7 +39,9 @@ export function isRecorded(scope: Construct, props: StatefulDatabaseProps): bool
   );
 }
 
-function isDisposable({ backup, engine, persistentVolumeClaimRetentionPolicy }: StatefulDatabaseProps): boolean {
+function isDisposable(props: StatefulDatabaseProps): boolean {
+  const { backup, claim, engine, persistentVolumeClaimRetentionPolicy } = props;
+  if (claim?._isEphemeral) return true;
   if (backup) return false;
   const { whenDeleted, whenScaled } = persistentVolumeClaimRetentionPolicy ?? {};
   return engine._isCache || whenDeleted === ClaimRetention.DELETE || whenScaled === ClaimRetention.DELETE;

@@ -176,8 +176,8 @@ export interface StatefulDatabaseProps {
    * Whether the servers create an empty database when all volumes are lost, as a cache should. If not, the Job
    * `<name>-record` notes in a ConfigMap that the database exists, and they stay closed until it is restored.
    *
-   * @default - true before `Defaults.V1_3`. From then on false, except for a database without `backup` whose retention
-   * policy deletes its claims, or that is a Valkey which evicts any key or saves none
+   * @default - true before `Defaults.V1_3`. From then on false, except with `Claim.none()`, and for a database without
+   * `backup` whose retention policy deletes its claims, or that is a Valkey which evicts any key or saves none
    */
   readonly mayStartEmpty?: boolean;
 

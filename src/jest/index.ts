@@ -8,6 +8,7 @@
  *     expect(chart).toUpgradeSafelyFrom(released);
  *     expect(chart).toChangeNothing(released);
  *     expect(timeline(chart, 'roll-image')).toMatchSnapshot();
+ *     expect(losses(chart).volume.writes).toBe('kept');
  *
  * `expect.addSnapshotSerializer(scriptSerializer)` shortens the scripts in snapshots of manifests to one line each.
  */
@@ -17,6 +18,7 @@ import type { PlanOptions } from '../plan';
 import type { ProveOptions, TokenOptions } from '../prove';
 
 export {
+  losses,
   type Provable,
   scriptSerializer,
   timeline,

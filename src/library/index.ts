@@ -3,6 +3,7 @@
  * `Proof.inSynth`. The package has it as one module, which loads faster than hundreds (projenrc/bundle.js).
  */
 export type { Provable } from './charts';
+export { losses } from './losses';
 export { matchers, toBeProved, toBeRefutedBy, toChangeNothing, toUpgradeSafelyFrom } from './matchers';
 export type { StatefulValidationProperties } from './properties';
 export { scriptSerializer } from './script-serializer';

@@ -118,6 +118,7 @@ export const PLAN_RULES = [
   'network-policy',
   'substitution',
   'migration',
+  'losses',
 ] as const;
 
 /** One consequence of a change for a set. */

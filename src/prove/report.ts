@@ -1,3 +1,4 @@
+import type { LossTable } from './losses/table';
 import type { Exploration, Stopped } from './search/outcome';
 import type { Timeline } from './timeline';
 import type { Gates } from '../kubernetes/gates';
@@ -179,6 +180,8 @@ export interface SetReport {
   readonly notes: readonly Sentence[];
   /** The notes that concern the author of the manifest, such as an acceptance that matches nothing. */
   readonly remarks?: readonly Sentence[];
+  /** Only for a StatefulDatabase with an engine of this library. */
+  readonly losses?: LossTable;
   /** For texts only: see `INTERNAL` in report/json.ts. */
   readonly internal?: {
     /** The guarantees that are not promised to this set, each with its reason. They are among the notes, too. */
@@ -192,6 +195,8 @@ export interface SetReport {
     readonly started?: string;
     /** Present if a rule has found something that may keep the pods from starting. */
     readonly mayNotStart?: true;
+    /** Present for a StatefulDatabase that takes no writes without its ordinal 0. */
+    readonly needsFirstServer?: true;
     /** Absent in the shard reports of 1.1.0. */
     readonly data?: DataFate;
     /** Fields that affect where pods run, and that the proofs do not cover. They are among the notes, too. */

@@ -34,10 +34,16 @@ export function readRefusal(output: string): PrintedRefusal | undefined {
   const namespace = /kubectl -n ([a-z0-9-]+) /.exec(printed)?.[1];
   const withoutNamespace = printed.replaceAll(`kubectl -n ${namespace} `, 'kubectl ');
   const values = readValues(inOneLine(formatRefusal(known)), withoutNamespace, lines.length > 1);
-  const fill = (text: string): string => text.replace(VARIABLE, (name) => values.get(name) ?? placeholderFor(name));
-  const steps = known.steps.map(({ text, command }) => ({ text: fill(text), command: command && fill(command) }));
+  const plainValues = new Map([...values].filter(([, value]) => PLAIN_VALUE.test(value)));
+  const steps = known.steps.map(({ text, command }) => ({
+    text: fill(text, values),
+    command: command && fill(command, plainValues),
+  }));
   return { id, problem, steps, namespace };
 }
+
+const fill = (text: string, values: ReadonlyMap<string, string>): string =>
+  text.replace(VARIABLE, (name) => values.get(name) ?? placeholderFor(name));
 
 /** Tables and descriptions lose the ends of lines. */
 const inOneLine = (text: string): string => text.replace(/\n */g, ' ').trimEnd();
@@ -51,13 +57,13 @@ function readValues(template: string, printed: string, isEndKnown: boolean): Map
   let rest = printed.slice(beginning.length);
   for (const [index, name] of names.entries()) {
     const literal = literals[index];
-    const isAtEnd = literal === '' && index === names.length - 1;
-    if (isAtEnd && !isEndKnown) rest = /^ ?\S*/.exec(rest)![0];
+    const isLast = index === names.length - 1;
+    if (isLast && literal === '' && !isEndKnown) rest = /^ ?\S*/.exec(rest)![0];
     // The value of an earlier place tells where this one ends, as in `$POD_NAME-$number`.
-    const length = isAtEnd ? rest.length : rest.indexOf(literal, values.get(name)?.length);
+    const length = isLast ? rest.lastIndexOf(literal) : rest.indexOf(literal, values.get(name)?.length);
     if (length < 0) break;
     const value = rest.slice(0, length);
-    if (!values.has(name) && PLAIN_VALUE.test(value)) values.set(name, value);
+    if (!values.has(name)) values.set(name, value);
     rest = rest.slice(length + literal.length);
   }
   return values;

@@ -11,7 +11,7 @@ export function assurances(sets: Sets): string {
     ...(open.length === 0 ? aboutStart(sets) : [aboutPlacement(open)]),
     ...aboutVolumes(sets),
     ...(areProved(sets, 'availability/quorum') ? ['Updates and drains leave a majority running.'] : []),
-    ...(open.length === 0 && areProved(sets, 'availability/drainable') ? ['Every node can be drained.'] : []),
+    ...(open.length === 0 && areProved(sets, 'availability/drainable') ? [aboutDrains(sets)] : []),
   ].join(' ');
 }
 
@@ -30,6 +30,14 @@ const named = (sets: Sets): string =>
 const aboutPlacement = (sets: Sets): string =>
   `The proofs of scheduling and drains of ${named(sets)} leave out` +
   ` ${sets.length > 1 ? 'fields, such as ' : ''}${sets[0].internal!.notDecided!.join('; ')}.`;
+
+function aboutDrains(sets: Sets): string {
+  const stopping = sets.filter(({ internal }) => internal?.needsFirstServer);
+  if (stopping.length === 0) return 'Every node can be drained.';
+  const [{ name }] = stopping;
+  const others = stopping.some((set) => set.name !== name) ? ', and likewise others' : '';
+  return `Every node can be drained, but ${name} takes no writes until a drained ${name}-0 runs again${others}.`;
+}
 
 const keepData = (sets: Sets): boolean =>
   sets.every(({ internal }) => internal?.data === 'no loss found' || internal?.data === 'unknown program');

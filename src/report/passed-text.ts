@@ -2,10 +2,12 @@
 import { assurances } from './assurances';
 import { type Finding, isAboutLostData, isFormal } from './findings';
 import { counted, wrap } from './layout';
+import { worstLosses } from './losses';
 import type { Palette } from './palette';
 import type { SameSet } from './same-sets';
 import { nameOf } from './set-text';
 import { groupedBy } from '../manifest/grouped';
+import type { SetReport } from '../prove/report';
 
 /** How many names a list has. The others are counted. */
 const NAMED = 6;
@@ -47,6 +49,7 @@ export function passedText(
     ...names,
     ...aboutData.flatMap(([, found]) => wrap(suggestionText(found), '  - ', '    ')),
     ...(common === '' ? [] : wrap(common, '  ')),
+    ...lossesText(all.map(({ set }) => set)),
     ...[
       ...rules.filter((rule) => ![...formal, ...aboutData].includes(rule)).map(([, found]) => suggestionText(found)),
       ...new Set(accepted),
@@ -61,6 +64,14 @@ export function passedText(
     ].flatMap((line) => wrap(line, '  - ', '    ')),
     '',
   ];
+}
+
+/** The worst loss of each database, once for all that have it. */
+function lossesText(sets: readonly SetReport[]): string[] {
+  const databases = sets.filter(({ losses }) => losses !== undefined);
+  const titleOf = (set: SetReport): string => (set.unit === undefined ? nameOf(set) : `${set.name} in ${set.unit}`);
+  const groups = groupedBy(databases, ({ losses }) => worstLosses(losses)[0]);
+  return [...groups].flatMap(([sentence, same]) => wrap(`${listed(same.map(titleOf), 2)}: ${sentence}`, '  ', '    '));
 }
 
 function suggestionText(found: readonly OfSet[]): string {

@@ -1,6 +1,7 @@
 import { inWords } from './finding';
 import type { Finding } from './findings';
 import { fails, findingOf } from './findings';
+import { worstLosses } from './losses';
 import { comment, fenced, folded, plainText } from './markdown';
 import { PLAIN } from './palette';
 import { runbook } from './runbook';
@@ -50,6 +51,7 @@ function section({ set, outcome, units }: SameSet): string[] {
   const lines = [
     ...(units.length === 0 ? [] : [`in ${plainText(units.join(', '))}`, '']),
     ...failing.flatMap(([finding]) => findingText(finding)),
+    ...worstLosses(set.losses).map((sentence) => `- ${plainText(sentence)}`),
     ...undecidedOf(open).map(({ names, why }) => `- **undecided** ${plainText(`${names.join(', ')}: ${why}`)}`),
     ...suggestions.map(
       ({ diagnostic: { message, advice } }) =>

@@ -1,6 +1,7 @@
 import { place } from './finding';
 import type { Finding } from './findings';
 import { counted, wrap } from './layout';
+import { worstLosses } from './losses';
 import { nameOf, outcomeOf, type SetOutcome } from './set-text';
 import type { FailOn } from '../manifest/diagnostic';
 import { groupedBy } from '../manifest/grouped';
@@ -46,7 +47,9 @@ const sharesStem = (a: string, b: string): boolean => a.split('-').some((part) =
 function answersOf(alike: readonly Judged[]): SameSet[] {
   const suggestionCount = ([{ outcome }]: readonly Judged[]): number => outcome.suggestions.length;
   const answers = [
-    ...groupedBy(alike, (each) => JSON.stringify([each.set.replicas, failureOf(each), suggestionsOf(each)])).values(),
+    ...groupedBy(alike, (each) =>
+      JSON.stringify([each.set.replicas, failureOf(each), suggestionsOf(each), worstLosses(each.set.losses)]),
+    ).values(),
   ].sort((a, b) => suggestionCount(b) - suggestionCount(a) || b.length - a.length);
   return [...groupedBy(answers, ([first]) => failureOf(first)).values()].map(([first, ...rest]) => {
     const members = [first, ...rest].flat();
@@ -90,11 +93,13 @@ const suggestionsOf = ({ set, outcome }: Judged): string[] =>
 /** The findings about one set that the other, which has more suggestions, does not have. */
 function differenceOf(each: Judged, other: Judged): string {
   const known = suggestionsOf(other);
+  const losses = worstLosses(each.set.losses).join(' ');
   const own = [
     ...(each.set.replicas === other.set.replicas ? [] : [counted(each.set.replicas, 'replica')]),
     ...each.outcome.suggestions
       .filter((finding) => !known.includes(wordsOf(each.set, finding)))
       .map(({ diagnostic }) => diagnostic.message),
+    ...(losses === worstLosses(other.set.losses).join(' ') || losses === '' ? [] : [losses]),
   ];
   return own.length > 0 ? own.join('; ') : 'fewer suggestions';
 }

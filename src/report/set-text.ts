@@ -3,6 +3,7 @@ import { type Earlier, type EarlierOf, failure, type FailureOptions, repeated } 
 import { place } from './finding';
 import { fails, type Finding, findings, isAboutLostData, isFormal } from './findings';
 import { counted, presentWidth, wrap } from './layout';
+import { worstLosses } from './losses';
 import { isOnlyHygiene } from './matrix';
 import type { FailOn } from '../manifest/diagnostic';
 import { groupedBy } from '../manifest/grouped';
@@ -91,6 +92,7 @@ export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions
       const earlier = earlierOf(first);
       return earlier === undefined ? failure(first, same, options) : repeated(first, earlier, options);
     }),
+    ...worstLosses(set.losses).flatMap((sentence) => wrap(sentence, '  ')),
     ...undecidedOf(open).flatMap(({ names, why }) => wrap(`undecided: ${names.join(', ')}: ${why}`, '  ? ', '    ')),
     ...suggestions.filter((finding) => !isAboutLostData(finding)).flatMap(suggested),
     ...accepted.flatMap((finding) =>

@@ -1,6 +1,7 @@
 import { longFinding, place, repeatedFinding, shortFinding, unavoidableLimits, warning } from './finding';
 import { fails, findingOf, findings, type Finding, worstRule } from './findings';
 import { counted, wrap } from './layout';
+import { lossLines } from './losses';
 import { byGuarantee, type Label, matrix, SEVERITY_LABEL } from './matrix';
 import { PLAIN, type Palette } from './palette';
 import { harmless, join } from './safe';
@@ -53,6 +54,7 @@ function setText(set: SetReport, settings: Settings): string[] {
     ...heading(set, settings.palette),
     ...matrix(set, settings.palette),
     '',
+    ...lossLines(set.losses),
     ...long.flatMap((finding, i) => {
       const earlier = long.slice(0, i).find((other) => sameCause(other, finding));
       return earlier ? paragraph(repeatedFinding(finding, earlier, settings.palette)) : block(finding, set, settings);

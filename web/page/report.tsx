@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { linkTo, type Position, positionIn } from './link';
 import { Run } from './run';
-import type { Card as CardView, CardRow, Section as SectionView, View } from '../../src/report/html/view';
+import type { Card as CardView, CardRow, Section as SectionView, TableView, View } from '../../src/report/html/view';
 
 /** Keys for the previous and the next step. */
 const STEPS: { readonly [key: string]: number } = { ArrowLeft: -1, k: -1, ArrowRight: 1, j: 1 };
@@ -79,6 +79,7 @@ const Section = ({
     {section.cards.map((card) => (
       <Card key={card.id} card={card} at={position?.card === card.id ? position.moment : undefined} />
     ))}
+    {section.table !== undefined && <Table table={section.table} />}
     {section.remarks.length > 0 && (
       <ul class="remarks">
         {section.remarks.map((each) => (
@@ -87,6 +88,31 @@ const Section = ({
       </ul>
     )}
   </section>
+);
+
+const Table = ({ table }: { readonly table: TableView }): JSX.Element => (
+  <table class="prose">
+    <caption>{table.legend}</caption>
+    <thead>
+      <tr>
+        {table.heading.map((title) => (
+          <th key={title} scope="col">
+            {title}
+          </th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {table.rows.map(({ tone, cells: [title, ...cells] }) => (
+        <tr key={title} class={tone}>
+          <th scope="row">{title}</th>
+          {cells.map((cell) => (
+            <td key={cell}>{cell}</td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
+  </table>
 );
 
 /** @param at the step in the address. By default the last one is shown, where the guarantee breaks */

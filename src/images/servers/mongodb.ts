@@ -53,7 +53,7 @@ export const MONGODB: Engine = {
   oneWriter: true,
   leave: 'rs.remove() on the primary, one by one',
   leaveCommand: /rs\.remove\(/,
-  failsInRecovery: /^tcp |^exec [^]*\bmongo(?:sh)?\s/,
+  failsInRecovery: /^tcp |^exec [^]*(?:\bmongo(?:sh)?\s|\/dev\/tcp\/)/,
   upgrades: {
     formatParts: { 0: 2, 5: 1, 8: 2 },
     up: {

@@ -14,6 +14,7 @@ import { fileOwner } from './file-owner';
 import { firstPods } from './first-pods';
 import { lastingSettings } from './lasting-settings';
 import { logins } from './logins';
+import { losses } from './losses';
 import { lostItems } from './lost-items';
 import { members } from './members';
 import { created, removed, renamed, withoutNamespace } from './new-and-removed-sets';
@@ -64,6 +65,7 @@ const RULES: readonly Rule[] = [
   scaling,
   created,
   claimPolicy,
+  losses,
   defaults,
   accountsDeployment,
   configuration,

@@ -67,7 +67,7 @@ const hasContainer = (pods: PodGroup, name: string): boolean =>
   placedContainers(pods).some(({ container }) => container.name === name);
 
 const usesServers = (pods: PodGroup): boolean =>
-  pods.role === 'accounts' ? hasContainer(pods, 'check') : pods.role !== SERVERS;
+  pods.role === 'accounts' ? hasContainer(pods, 'check') : ![SERVERS, 'record'].includes(pods.role);
 
 const usesObjectStore = (pods: PodGroup): boolean =>
   pods.role !== SERVERS && (hasContainer(pods, 'upload') || hasContainer(pods, 'download'));

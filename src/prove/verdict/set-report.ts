@@ -3,6 +3,7 @@ import { type Acceptance, type Judgement, acceptedBy, judged, judgedCell } from 
 import { type Answer, renderCell } from './decision';
 import type { Kinds } from './kinds';
 import { startedServerOf } from './started';
+import { findLosses, needsFirstServer } from '../losses';
 import { type Check, isHygiene, staticCells } from './static-cells';
 import type { Refusal } from '../../admission/admitted';
 import { patchNote } from '../../environment/patch-note';
@@ -64,6 +65,7 @@ export function proveSet(
   const isDecided = decidedRules(subject, query, cells, obstacle !== undefined);
   const unused = unusedOf(reasons, (rule) => used.has(rule) || (isRule(rule) && !isDecided(rule)));
   const remarks = [...notes, ...unknownReadiness(subject), ...unused, ...(read.isShortened ? [FOR_TRIAL] : [])];
+  const losses = findLosses(subject, manifests);
   const report: SetReport = {
     name: subject.name,
     namespace: subject.namespace,
@@ -79,7 +81,9 @@ export function proveSet(
     ...(accepted.length === 0 ? {} : { accepted }),
     notes: [...notes, ...caveats(subject), ...kinds.restrictions(subject), ...explored.notes, ...unused],
     ...(remarks.length === 0 ? {} : { remarks }),
+    ...(losses && { losses }),
     internal: {
+      ...(needsFirstServer(subject, manifests) && { needsFirstServer: true }),
       notPromised: kinds.notPromised(subject),
       data: dataFateOf(subject, manifests),
       ...(subject.notDecided.length === 0 ? {} : { notDecided: subject.notDecided }),

@@ -1,13 +1,15 @@
 import { cardIds, code, type IfItFits, type MakeId, row, runsThatFit } from './cards';
 import { runView } from './run-view';
-import type { Card, RunView, Section, Tone, View } from './view';
+import type { Card, RunView, Section, TableView, Tone, View } from './view';
 import { EXIT } from '../../manifest/exit-code';
 import { otherWaysOf } from '../../prove/counterexample/lazy-counterexample';
+import { LOSSES, type LossTable } from '../../prove/losses/table';
 import type { Counterexample, Report, SetReport } from '../../prove/report';
 import { codeAt, type Source } from '../code-window';
 import { place } from '../finding';
 import { fails, type Finding, findingOf, findings } from '../findings';
 import { firstFew } from '../first-few';
+import { BASIS_LEGEND, LOSS_HEADING, lossCells } from '../losses';
 import { PLAIN } from '../palette';
 import { harmless } from '../safe';
 import { type SameSet, sameSets } from '../same-sets';
@@ -103,6 +105,7 @@ function setSection({ set, outcome, units, others }: SameSet, isInFull: boolean,
     cards: isInFull
       ? failing.map((same) => failureCard(same, set, cardOptions))
       : failing.map((same) => failureCard(same, set, { ...cardOptions, ifItFits: () => [] })),
+    ...(set.losses && { table: lossView(set.losses) }),
     remarks: [
       ...(units.length === 0 ? [] : [`in ${units.join(', ')}`]),
       ...others.map((other) => `with a difference in ${other.units.join(', ')}: ${other.difference}`),
@@ -112,6 +115,18 @@ function setSection({ set, outcome, units, others }: SameSet, isInFull: boolean,
       ...(set.remarks ?? []),
     ],
   };
+}
+
+const FATE_TONES = {
+  'kept': 'good',
+  'latest lost': 'doubtful',
+  'lost since backup': 'doubtful',
+  'all lost': 'bad',
+} as const;
+
+function lossView(table: LossTable): TableView {
+  const rows = lossCells(table).map((cells, index) => ({ cells, tone: FATE_TONES[table[LOSSES[index]].writes] }));
+  return { heading: LOSS_HEADING, rows, legend: BASIS_LEGEND };
 }
 
 function failureCard(

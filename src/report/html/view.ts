@@ -22,7 +22,15 @@ export interface Section {
   readonly what: string;
   readonly place?: string;
   readonly cards: readonly Card[];
+  readonly table?: TableView;
   readonly remarks: readonly string[];
+}
+
+/** Sentences in columns. The first cell of a row is its title. */
+export interface TableView {
+  readonly heading: readonly string[];
+  readonly rows: readonly { readonly tone: Tone; readonly cells: readonly string[] }[];
+  readonly legend: string;
 }
 
 /** A finding or a change, with the runs that show it. */

@@ -153,6 +153,7 @@ test('a database synthesizes these objects', () => {
                 name: 'prepare',
                 image: 'postgres:17-trixie',
                 imagePullPolicy: 'IfNotPresent',
+                terminationMessagePolicy: 'FallbackToLogsOnError',
                 command: ['sh', '/pinned-scripts/prepare.sh'],
                 args,
                 env: [
@@ -176,6 +177,7 @@ test('a database synthesizes these objects', () => {
                 name: 'postgresql',
                 image: 'postgres:17-trixie',
                 imagePullPolicy: 'IfNotPresent',
+                terminationMessagePolicy: 'FallbackToLogsOnError',
                 command: ['sh', '/pinned-scripts/start.sh'],
                 args,
                 env: place,

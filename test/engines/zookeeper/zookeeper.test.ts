@@ -68,6 +68,7 @@ test('an ensemble synthesizes these objects', () => {
                 name: 'zookeeper',
                 image: 'zookeeper:3.9',
                 imagePullPolicy: 'IfNotPresent',
+                terminationMessagePolicy: 'FallbackToLogsOnError',
                 command: ['bash', '/pinned-scripts/start.sh'],
                 env: [
                   { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },

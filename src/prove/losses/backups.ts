@@ -1,0 +1,62 @@
+/** The part of a database that is left when all of its servers' volumes are lost. */
+import type { Form } from './forms';
+import type { Outcome } from './table';
+import type { Sentence } from '../../manifest/diagnostic';
+import { object, text } from '../../manifest/values';
+import type { PodGroup } from '../../subject/pod-groups';
+
+export interface Backups {
+  readonly schedule: string;
+  readonly isUploaded: boolean;
+  readonly isVerified: boolean;
+  /** The place of PostgreSQL's write-ahead log. */
+  readonly archive?: 'claim' | 'object store';
+}
+
+const allContainers = ({ spec }: PodGroup) => [...(spec.initContainers ?? []), ...spec.containers];
+
+/** Undefined if no backup is scheduled. */
+export function readBackups(servers: PodGroup, helpers: readonly PodGroup[]): Backups | undefined {
+  const running = helpers.filter(({ written }) => object(written.raw, 'spec').suspend !== true);
+  const backup = running.find(({ role }) => role === 'backup');
+  if (backup === undefined) return undefined;
+  const hasArchive = allContainers(servers).some(({ env = [] }) => env.some(({ name }) => name === 'ARCHIVE'));
+  return {
+    schedule: text(object(backup.written.raw, 'spec'), 'schedule'),
+    isUploaded: allContainers(backup).some(({ name }) => name === 'upload'),
+    isVerified: running.some(({ role }) => role === 'verify'),
+    archive: hasArchive ? 'claim' : undefined,
+  };
+}
+
+export interface TotalLoss {
+  /** The reason why no server has the data. */
+  readonly why?: Sentence;
+  /** The property with which one would have them. */
+  readonly better?: Sentence;
+  /** Whether the claims of the backups and of the archive may be lost, too. */
+  readonly takesClaims: boolean;
+}
+
+export function afterTotalLoss(form: Form, backups: Backups | undefined, loss: TotalLoss): Outcome {
+  const because = (reason: Sentence): Sentence => (loss.why === undefined ? reason : `${loss.why}, and ${reason}`);
+  const gone = { writes: 'all lost', acts: 'you', recovery: 'start anew' } as const;
+  if (form.withoutBackup) return { ...gone, why: because(form.withoutBackup), better: loss.better };
+  if (backups === undefined) {
+    return { ...gone, why: because('there is no backup'), better: 'add backup with an objectStore' };
+  }
+  if (loss.takesClaims && !backups.isUploaded) {
+    return { ...gone, why: because('the backups are only in a claim'), better: 'add objectStore to backup' };
+  }
+  if (backups.archive === 'object store' || (backups.archive === 'claim' && !loss.takesClaims)) {
+    const why = because('the archive lacks the last minutes');
+    return { writes: 'latest lost', why, better: loss.better, acts: 'you', recovery: 'recover from the archive' };
+  }
+  return {
+    writes: 'lost since backup',
+    why: because(`backups run at "${backups.schedule}"`),
+    better: loss.better ?? 'shorten backup.schedule',
+    acts: 'you',
+    recovery: backups.isVerified ? 'add restore' : 'add restore; without backup.verify, nobody has tried that',
+  };
+}

@@ -1,0 +1,185 @@
+/** The ways in which our engines keep writes. They are read from the pods, so manifests of 1.2.0 have them too. */
+import { ENGINE_ANNOTATION, QUORUM_ANNOTATION } from '../../manifest/annotations';
+import type { Sentence } from '../../manifest/diagnostic';
+import type { Manifests } from '../../manifest/objects';
+import type { Subject } from '../../subject';
+import { settingsOf } from '../../subject/settings';
+
+/** A reason why the latest writes can be lost. */
+export interface Gap {
+  readonly why: Sentence;
+  readonly better?: Sentence;
+}
+
+export interface Form {
+  /** The key in evidence.ts. */
+  readonly name: string;
+  /** The number of servers from which writes go on without any one of them. Absent if ordinal 0 takes all writes. */
+  readonly failsOverFrom?: number;
+  /** The servers that have an acknowledged write: two, a majority of all, or two of a few that hold its shard. */
+  readonly copies: 'two' | 'majority' | 'shard';
+  /** With fewer servers, ordinal 0 has data that no other has. @default 2 */
+  readonly redundantFrom?: number;
+  /** The duty of clients. */
+  readonly condition?: Sentence;
+  /** Present if a write is acknowledged before a second server has it. */
+  readonly unreplicated?: Gap;
+  /** Present if it is acknowledged before it is on the disk. */
+  readonly unsynced?: Gap;
+  /** Present if it is acknowledged while it is only in the server's memory. */
+  readonly unwritten?: Gap;
+  /** The server writes no data to its volume. */
+  readonly savesNothing?: boolean;
+  /** The step by hand after the loss of a volume. */
+  readonly volumeStep?: Sentence;
+  /** Present if `backup` does not save the writes. */
+  readonly withoutBackup?: Sentence;
+}
+
+interface Server {
+  readonly hasVoters: boolean;
+  readonly hasPatroni: boolean;
+  /** In lower case. */
+  readonly setting: (name: string) => string | undefined;
+}
+
+const ASYNCHRONOUS = 'replication is asynchronous';
+const FOLLOW_LOG = 'follow the log of the emptied server';
+
+const isOff = (value = ''): boolean => ['off', 'false', 'no', '0'].includes(value);
+
+const settingGap = (name: string, value?: string): Gap => ({
+  why: `${name} is ${value}`,
+  better: `remove the setting ${name}`,
+});
+
+function postgresql({ hasPatroni, setting }: Server): Form {
+  const commit = setting('synchronous_commit');
+  const local = isOff(commit) || commit === 'local' ? settingGap('synchronous_commit', commit) : undefined;
+  const common = {
+    copies: 'two',
+    unreplicated: local,
+    unsynced: isOff(setting('fsync')) ? settingGap('fsync', 'off') : undefined,
+    unwritten: isOff(commit) ? local : undefined,
+  } as const;
+  if (hasPatroni) return { ...common, name: 'postgresql with failover', failsOverFrom: 2 };
+  const fixed = { ...common, volumeStep: FOLLOW_LOG };
+  if (setting('synchronous_standby_names') && !local) return { ...fixed, name: 'synchronous postgresql' };
+  const better = 'add failover, or synchronous_standby_names';
+  return { ...fixed, name: 'postgresql', unreplicated: local ?? { why: ASYNCHRONOUS, better } };
+}
+
+function valkey({ hasVoters, setting }: Server): Form {
+  const hasLog = !isOff(setting('appendonly'));
+  const unsynced = { why: 'the file is not synced for each write', better: "set appendfsync: 'always'" };
+  const common = {
+    copies: 'two',
+    unreplicated: { why: ASYNCHRONOUS, better: 'let clients send WAIT' },
+    unsynced: setting('appendfsync') === 'always' ? undefined : unsynced,
+    unwritten: hasLog ? undefined : settingGap('appendonly', 'no'),
+    savesNothing: !hasLog && setting('save') === '',
+  } as const;
+  if (hasVoters) return { ...common, name: 'valkey with sentinel', failsOverFrom: 3 };
+  return { ...common, name: 'valkey', volumeStep: FOLLOW_LOG };
+}
+
+function mysql({ hasVoters, setting }: Server, name: string): Form {
+  const flush = setting('innodb_flush_log_at_trx_commit');
+  const gap = settingGap('innodb_flush_log_at_trx_commit', flush);
+  const disk = { unsynced: flush === '2' ? gap : undefined, unwritten: flush === '0' ? gap : undefined };
+  if (hasVoters) return { ...disk, ...voting(name) };
+  const unreplicated = { why: ASYNCHRONOUS, better: 'restore to a database without asynchronous' };
+  return { ...disk, name: `asynchronous ${name}`, copies: 'two', unreplicated, volumeStep: FOLLOW_LOG };
+}
+
+function kafka({ setting }: Server): Form {
+  const unsynced = { why: 'Kafka does not sync', better: "set 'log.flush.interval.messages': '1'" };
+  const hasOneReplica = setting('min.insync.replicas') === '1';
+  return {
+    ...sharded('kafka', 'with acks=all'),
+    redundantFrom: setting('default.replication.factor') === '1' ? Infinity : 3,
+    unreplicated: hasOneReplica ? settingGap('min.insync.replicas', '1') : undefined,
+    unsynced: setting('log.flush.interval.messages') === '1' ? undefined : unsynced,
+    withoutBackup: 'the engine has no backup',
+  };
+}
+
+const cassandra = ({ setting }: Server): Form => ({
+  ...sharded('cassandra', 'with LOCAL_QUORUM'),
+  redundantFrom: 2,
+  unsynced: setting('commitlog_sync') === 'periodic' ? settingGap('commitlog_sync', 'periodic') : undefined,
+  volumeStep: 'run nodetool removenode and repair',
+});
+
+const clickhouse = (): Form => ({
+  ...sharded('clickhouse'),
+  unreplicated: { why: 'one server acknowledges an insert', better: 'let clients set insert_quorum = 2' },
+  unsynced: { why: 'inserts are not synced' },
+  volumeStep: 'drop the replica, and create its tables again',
+  withoutBackup: 'the engine has no backup',
+});
+
+const voting = (name: string, condition?: Sentence): Form => ({
+  name,
+  condition,
+  copies: 'majority',
+  failsOverFrom: 3,
+});
+
+const sharded = (name: string, condition?: Sentence): Form => ({
+  ...voting(name, condition),
+  copies: 'shard',
+  redundantFrom: 3,
+});
+
+const FORMS: { readonly [engine: string]: (server: Server, engine: string) => Form } = {
+  cassandra,
+  clickhouse,
+  elasticsearch: () => sharded('elasticsearch', 'in indexes with a replica'),
+  etcd: () => voting('etcd'),
+  kafka,
+  mariadb: mysql,
+  mongodb: () => voting('mongodb', 'with the write concern majority'),
+  mysql,
+  nats: () => sharded('nats', 'in streams with three replicas'),
+  opensearch: () => sharded('opensearch', 'in indexes with a replica'),
+  postgresql,
+  rabbitmq: () => ({ ...sharded('rabbitmq', 'in quorum queues'), withoutBackup: 'backups have no messages' }),
+  redis: valkey,
+  valkey,
+  zookeeper: () => voting('zookeeper'),
+};
+
+/** Undefined for the sets and the engines of others. */
+export function readForm(subject: Subject, manifests: Manifests): Form | undefined {
+  const { metadata, spec } = subject.manifest.object;
+  const engine = metadata.annotations?.[ENGINE_ANNOTATION] ?? '';
+  if (!Object.hasOwn(FORMS, engine)) return undefined;
+  const { containers, initContainers = [] } = spec.template.spec;
+  const own = containers.find(({ name }) => name === engine) ?? containers[0];
+  const place = { set: subject.manifest, manifests };
+  const { files } = settingsOf(own, place);
+  const texts = [...containers, ...initContainers].map((container) => settingsOf(container, place).text);
+  // A custom engine can have the name of one of ours.
+  if (!OWN_SCRIPT.test(texts.join() + JSON.stringify(own))) return undefined;
+  const patroni = initContainers.flatMap(({ env = [] }) => env).find(({ name }) => name === 'SETTINGS')?.value;
+  const configurations = [...files].filter(([path]) => path.endsWith('.conf')).map(([, text]) => text);
+  const args = (own.args ?? []).join('\n').replace(/^(--[\w-]+)\n(?!--)/gm, '$1=');
+  const lines = [args, ...configurations, patroni?.replace(/[{},]/g, '\n') ?? ''].join('\n');
+  const server = {
+    hasVoters: metadata.annotations?.[QUORUM_ANNOTATION] !== undefined,
+    hasPatroni: patroni !== undefined,
+    setting: (name: string) => lastValue(lines, name),
+  };
+  return FORMS[engine](server, engine);
+}
+
+/** The first line of our scripts, or a variable of ClickHouse, which may have no script. */
+const OWN_SCRIPT = /From cdk8s-stateful,|KEEPER_IDENTITY/;
+
+/** Reads `--name=value`, `name: value`, `name value` and `"name":"value"`. */
+function lastValue(lines: string, name: string): string | undefined {
+  const pattern = new RegExp(`^[-" ]*${name.replace(/[_.]/g, '[-_.]')}"?[=: ]+(.*)$`, 'gim');
+  const value = [...lines.matchAll(pattern)].at(-1)?.[1];
+  return value?.replace(/["']/g, '').trim().toLowerCase();
+}

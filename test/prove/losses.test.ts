@@ -1,0 +1,162 @@
+/** Goal: the table of losses agrees with the pages of the engines, each advice helps, and its evidence exists. */
+import { Chart, Cron, Size, Testing } from 'cdk8s';
+import { AntiAffinity, Claim, Engine, ReadinessModel, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../src';
+import * as kplus from '../../src/constructs/kplus';
+import { losses } from '../../src/jest';
+import { readProvable } from '../../src/library/charts';
+import { plan } from '../../src/plan';
+import { prove } from '../../src/prove';
+import { RECORDED } from '../../src/prove/losses/evidence';
+import { LOSSES } from '../../src/prove/losses/table';
+import { proveView } from '../../src/report/html/prove-view';
+import { json } from '../../src/report/json';
+import { planText } from '../../src/report/plan-text';
+import { text } from '../../src/report/text';
+import { ENGINES } from '../engines';
+import { engineOf, secretsOf } from '../engines/shared/descriptor';
+import { backupClaim } from '../engines/shared/synthesized';
+import { recordedRuns } from '../nodes/record';
+
+type Props = Partial<StatefulDatabaseProps>;
+
+function database(name: string, options: object = {}, props: Props = {}): Chart {
+  const chart = Testing.chart();
+  const descriptor = ENGINES.find((each) => each.name === name)!;
+  const engine = engineOf(descriptor, options);
+  new StatefulDatabase(chart, 'db', {
+    engine,
+    replicas: 3,
+    storage: Size.gibibytes(10),
+    ...secretsOf(descriptor),
+    ...props,
+  });
+  return chart;
+}
+
+const WORDS = { 'kept': 'kept', 'latest lost': 'latest', 'lost since backup': 'backup', 'all lost': 'all' };
+
+/** A word for pod, node, volume, zone and cluster, with `!` where the user acts. */
+function summarize(chart: Chart, profile?: string): string {
+  const cluster = profile === undefined ? undefined : { path: 'cluster.yaml', bytes: Buffer.from(profile) };
+  const table = losses(chart, 'db', { cluster });
+  return LOSSES.map((loss) => WORDS[table[loss].writes] + (table[loss].acts === 'you' ? '!' : '')).join(' ');
+}
+
+const backup = { schedule: Cron.daily(), claim: backupClaim() };
+const objectStore = { path: 'bucket', secretName: 'store' };
+const UPLOADED = { backup: { ...backup, objectStore } };
+const SPREAD = { topologySpreadConstraints: [{ topology: kplus.Topology.ZONE }] };
+const SHARED = { antiAffinity: AntiAffinity.PREFERRED };
+const failover = { image: 'patroni:17' };
+const archive = kplus.PersistentVolumeClaim.fromClaimName(Testing.chart(), 'archive', 'archive');
+const synchronous = { synchronous_standby_names: 'ANY 1 (*)' };
+
+test.each<[string, object, Props, string]>([
+  ['postgresql', {}, {}, 'kept kept! latest! all! all!'],
+  ['postgresql', {}, { backup }, 'kept kept! latest! all! all!'],
+  ['postgresql', {}, UPLOADED, 'kept kept! latest! backup! backup!'],
+  ['postgresql', {}, SPREAD, 'kept kept! latest! latest! all!'],
+  ['postgresql', { parameters: synchronous }, SPREAD, 'kept kept! kept! kept! all!'],
+  ['postgresql', { parameters: { ...synchronous, synchronous_commit: 'local' } }, {}, 'kept kept! latest! all! all!'],
+  ['postgresql', { parameters: { synchronous_commit: 'off' } }, {}, 'latest latest! latest! all! all!'],
+  ['postgresql', { parameters: { fsync: 'off' } }, {}, 'kept latest! latest! all! all!'],
+  ['postgresql', { failover }, SPREAD, 'kept kept kept kept all!'],
+  ['postgresql', { failover }, { ...SPREAD, replicas: 4 }, 'kept kept kept latest! all!'],
+  ['postgresql', { failover, parameters: { synchronous_commit: 'off' } }, {}, 'latest latest latest all! all!'],
+  ['postgresql', { standalone: true }, { replicas: 1 }, 'kept kept! all! all! all!'],
+  ['postgresql', {}, { replicas: 1, backup }, 'kept kept! backup! all! all!'],
+  ['postgresql', { archive }, { replicas: 1, backup }, 'kept kept! latest! all! all!'],
+  ['postgresql', {}, { replicas: 1, claim: Claim.none() }, 'all! all! all! all! all!'],
+  ['valkey', {}, {}, 'latest latest latest all! all!'],
+  ['valkey', { sentinel: false }, {}, 'kept latest! latest! all! all!'],
+  ['valkey', { sentinel: false, configuration: { appendfsync: 'always' } }, {}, 'kept kept! latest! all! all!'],
+  ['valkey', { sentinel: false, configurationLines: ['appendonly no'] }, {}, 'latest latest! latest! all! all!'],
+  [
+    'valkey',
+    { standalone: true, configuration: { appendonly: 'no', save: '' } },
+    { replicas: 1 },
+    'all! all! all! all! all!',
+  ],
+  ['mysql', { asynchronous: true }, {}, 'kept kept! latest! all! all!'],
+  ['mariadb', { configuration: { innodb_flush_log_at_trx_commit: '2' } }, SHARED, 'kept latest! kept all! all!'],
+  ['etcd', {}, { ...SPREAD, replicas: 5 }, 'kept kept kept kept all!'],
+  ['kafka', {}, SHARED, 'kept latest! kept all! all!'],
+  ['kafka', { configuration: { 'log.flush.interval.messages': '1' } }, SHARED, 'kept kept! kept all! all!'],
+  ['cassandra', {}, { ...SPREAD, replicas: 9 }, 'kept kept kept! all! all!'],
+  ['cassandra', {}, { ...SPREAD, replicas: 9, zones: Zones.fromPodLabel() }, 'kept kept kept! kept! all!'],
+  ['rabbitmq', {}, UPLOADED, 'kept kept kept all! all!'],
+])('%#: %s', (name, options, props, expected) => {
+  expect(summarize(database(name, options, props))).toBe(expected);
+});
+
+test('described nodes and local volumes count', () => {
+  const nodes = (...zones: string[]) => JSON.stringify({ nodes: zones.map((zone, at) => ({ name: `n${at}`, zone })) });
+  expect(summarize(database('etcd'), nodes('a', 'b', 'c'))).toBe('kept kept kept kept all!');
+  expect(summarize(database('etcd', {}, SPREAD), nodes('a', 'a', 'b'))).toBe('kept kept kept latest! all!');
+  const local = 'storageClasses: [{ name: local, default: true, provisioner: rancher.io/local-path }]';
+  expect(summarize(database('etcd', {}, SHARED), local)).toBe('kept all! kept all! all!');
+  expect(summarize(database('postgresql'), local)).toBe('kept latest! latest! all! all!');
+});
+
+test.each(ENGINES)('$name has a table, and no test has lost its zone or its cluster', ({ name }) => {
+  const { zone, cluster } = losses(database(name));
+  expect([zone.basis.writes, cluster.basis.writes]).toEqual(['reasoning', 'reasoning']);
+});
+
+test('a custom engine has none, whatever its name', () => {
+  const engine = Engine.custom({
+    name: 'etcd',
+    image: 'etcd:1',
+    ports: { client: 1 },
+    clientPort: 'client',
+    dataPath: '/data',
+    readiness: kplus.Probe.fromTcpSocket({ port: 1 }),
+    readinessModel: ReadinessModel.MAJORITY,
+    securityContext: { user: 1, group: 1, fsGroup: 1 },
+  });
+  expect(() => losses(database('etcd', {}, { engine }))).toThrow('are not known');
+});
+
+const DISASTERS = {
+  pod: 'the pod of the leader is deleted',
+  node: 'the leader loses power',
+  volume: 'a volume is lost while another server is behind',
+};
+const FAILOVERS = {
+  pod: 'the primary is killed, and starts again',
+  node: 'the node of the primary is lost',
+  volume: 'the primary is killed, and its volume is lost',
+};
+
+test.each(Object.entries(RECORDED))('the latest runs of %s have the results of the table', (form, recorded) => {
+  const [name] = form.split(' ');
+  const events: { [loss: string]: string } = form === name ? DISASTERS : FAILOVERS;
+  const runs = recordedRuns().filter(({ server }) => server.toLowerCase().startsWith(`${name} `));
+  const configuration = name === 'kafka' ? { 'log.flush.interval.messages': '1' } : undefined;
+  const table = losses(database(name, form === name ? { configuration } : { failover }));
+  for (const loss of recorded) {
+    const { lost, error, isByHand } = runs.filter(({ event }) => event === events[loss]).at(-1)!;
+    expect({ lost, error }).toEqual({ lost: 0 });
+    expect(table[loss]).toMatchObject({ writes: 'kept', basis: { writes: 'record' } });
+    if (table[loss].basis.acts === 'record') expect(table[loss].acts).toBe(isByHand ? 'you' : 'nobody');
+  }
+});
+
+test('each format has it, and the run passes', () => {
+  const report = prove(readProvable(database('postgresql')).input, { guarantees: ['availability/drainable'] });
+  expect(report.exitCode).toBe(0);
+  expect(text(report)).toContain('Losing a zone or the cluster can cost all data: add backup with an objectStore.');
+  expect(text(report)).toContain('db takes no writes until a drained db-0 runs again');
+  expect(text(report, { verbose: true })).toMatch(/a volume +writes +latest lost: replication is asynchronous/);
+  expect(JSON.parse(json(report)).sets[0].losses.volume.writes).toBe('latest lost');
+  expect(proveView(report).sections[0].table!.rows).toHaveLength(5);
+});
+
+test('plan shows a removed backup and passes, and is silent about an added one', () => {
+  const protectedInput = readProvable(database('valkey', {}, UPLOADED)).input;
+  const plainInput = readProvable(database('valkey')).input;
+  const removal = plan(protectedInput, plainInput);
+  expect(removal.exitCode).toBe(0);
+  expect(planText(removal)).toContain('if the cluster is lost: writes lost since backup -> all lost');
+  expect(planText(plan(plainInput, protectedInput))).not.toContain('worse');
+});
