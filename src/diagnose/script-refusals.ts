@@ -58,14 +58,18 @@ export function withRefusals(live: LiveObjects, workload: Workload, found: Findi
   const others = contexts.filter((each) => refusing.every((one) => one.context !== each));
   const noted = { ...found, why: [...(found.why ?? []), ...notes], ...(proof && { proof }) };
   const fault = others.find(hasOwnFault);
-  if (fault !== undefined && found.what.includes(fault.name)) {
+  if (fault !== undefined && isReady(context.pod)) {
     return { ...noted, steps: [...(found.steps ?? []), ...steps] };
   }
   const isPeerStarting = others.some(({ pod }) => podPhase(pod) === 'Pending');
   if (age !== undefined && found.state === 'MOVES' && isPeerStarting) return noted;
 
   const why = [refusal.problem, ...notes.slice(1)];
-  if (fault !== undefined) why.push(`it also waits for ${fault.name}, ${causeOf(fault)!.which}`);
+  if (fault !== undefined) {
+    const { which, remedy } = causeOf(fault)!;
+    why.push(`it also waits for ${fault.name}, ${which}`);
+    steps.unshift(...(remedy?.steps ?? []));
+  }
   const mayBeOver = age !== undefined && container.isReady;
   if (mayBeOver) why.push(`the pod counts as ready, and last said so ${durationText(age)} ago`);
   return {

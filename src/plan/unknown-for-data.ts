@@ -5,6 +5,7 @@ import type { Consequence, SetPlan } from './report';
 import { engineOf } from '../images';
 import { containersOf, isWorkload, podSpecOf } from './storage/workloads';
 import { repositoryOf, versionOf } from '../images/reference';
+import { FOUNDED_VARIABLE } from '../manifest/annotations';
 import type { Json, JsonObject } from '../manifest/objects';
 import { list, object, text } from '../manifest/values';
 import { isLastingSource } from '../prove/rules/data-mounts';
@@ -60,6 +61,12 @@ export function unknownForData(
   return changes.length === 0 ? {} : { unknownForData: [...new Set(changes)] };
 }
 
+/** Without the variable of a database's record, which never changes what a server does with its data. */
+function readField(container: JsonObject, field: string): Json | undefined {
+  if (field !== 'env') return container[field];
+  return list(container, 'env').filter(({ name }) => name !== FOUNDED_VARIABLE);
+}
+
 function changesOf(name: string, from: Side, to: Side): string[] {
   const [old, now] = [from, to].map(({ pod }) => containersOf(pod).find((each) => text(each, 'name') === name));
   if (old === undefined || now === undefined) return ['containers'];
@@ -75,7 +82,7 @@ function changesOf(name: string, from: Side, to: Side): string[] {
   return [
     ...(isKnownUpgrade(text(old, 'image'), text(now, 'image')) ? [] : ['image']),
     ...Object.keys(FIELDS)
-      .filter((field) => differ(old[field], now[field]))
+      .filter((field) => differ(readField(old, field), readField(now, field)))
       .map((field) => FIELDS[field]),
     ...(differ(mountsOf(old, from.sources), mountsOf(now, to.sources)) ? ['mounts'] : []),
     ...(differ(was, is) ? [mayLackAccess ? 'user, who may not own the files' : 'user'] : []),

@@ -1,3 +1,4 @@
+import { ACCOUNT_REFUSALS } from './accounts';
 import { BACKUP_REFUSALS } from './backups';
 import { PEER_REFUSALS } from './peers';
 import { RECORD_REFUSALS } from './record';
@@ -8,6 +9,7 @@ export const REFUSALS: readonly Refusal[] = [
   ...RECORD_REFUSALS,
   ...PEER_REFUSALS,
   ...SERVER_REFUSALS,
+  ...ACCOUNT_REFUSALS,
   ...BACKUP_REFUSALS,
 ];
 

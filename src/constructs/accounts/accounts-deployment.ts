@@ -109,7 +109,7 @@ export class AccountsDeployment extends kplus.AbstractPod {
         POOLER_SECRET: Lazy.any({ produce: () => (accounts.hasPooler ? poolerSecretName(accounts.setName) : '') }),
       }),
       volumeMounts: [{ path: TOKEN_FOLDER, volume: token, readOnly: true }],
-      readiness: kplus.Probe.fromCommand(['test', '-e', `${LOGINS}/ready`], {
+      readiness: kplus.Probe.fromCommand(['sh', '-c', script('shared/passwords-ready.sh')], {
         periodSeconds: Duration.seconds(5),
         timeoutSeconds: Duration.seconds(5),
         failureThreshold: 1,

@@ -21,11 +21,12 @@ export function readBackups(servers: PodGroup, helpers: readonly PodGroup[]): Ba
   const backup = running.find(({ role }) => role === 'backup');
   if (backup === undefined) return undefined;
   const hasArchive = allContainers(servers).some(({ env = [] }) => env.some(({ name }) => name === 'ARCHIVE'));
+  const archivePlace = running.some(({ role }) => role === 'archive') ? 'object store' : 'claim';
   return {
     schedule: text(object(backup.written.raw, 'spec'), 'schedule'),
     isUploaded: allContainers(backup).some(({ name }) => name === 'upload'),
     isVerified: running.some(({ role }) => role === 'verify'),
-    archive: hasArchive ? 'claim' : undefined,
+    archive: hasArchive ? archivePlace : undefined,
   };
 }
 
@@ -55,8 +56,10 @@ export function afterTotalLoss(form: Form, backups: Backups | undefined, loss: T
   return {
     writes: 'lost since backup',
     why: because(`backups run at "${backups.schedule}"`),
-    better: loss.better ?? 'shorten backup.schedule',
+    better: loss.better ?? (form.canArchive ? 'add archive to the engine' : 'shorten backup.schedule'),
     acts: 'you',
-    recovery: backups.isVerified ? 'add restore' : 'add restore; without backup.verify, nobody has tried that',
+    recovery: backups.isVerified
+      ? 'add restore, which backup.verify tries regularly'
+      : 'add restore, which nothing has tried',
   };
 }

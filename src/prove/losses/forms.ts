@@ -34,11 +34,14 @@ export interface Form {
   readonly volumeStep?: Sentence;
   /** Present if `backup` does not save the writes. */
   readonly withoutBackup?: Sentence;
+  /** Whether the engine has the option `archive`. */
+  readonly canArchive?: boolean;
 }
 
 interface Server {
   readonly hasVoters: boolean;
   readonly hasPatroni: boolean;
+  readonly isStandalone: boolean;
   /** In lower case. */
   readonly setting: (name: string) => string | undefined;
 }
@@ -53,11 +56,12 @@ const settingGap = (name: string, value?: string): Gap => ({
   better: `remove the setting ${name}`,
 });
 
-function postgresql({ hasPatroni, setting }: Server): Form {
+function postgresql({ hasPatroni, isStandalone, setting }: Server): Form {
   const commit = setting('synchronous_commit');
   const local = isOff(commit) || commit === 'local' ? settingGap('synchronous_commit', commit) : undefined;
   const common = {
     copies: 'two',
+    canArchive: !isStandalone,
     unreplicated: local,
     unsynced: isOff(setting('fsync')) ? settingGap('fsync', 'off') : undefined,
     unwritten: isOff(commit) ? local : undefined,
@@ -169,6 +173,7 @@ export function readForm(subject: Subject, manifests: Manifests): Form | undefin
   const server = {
     hasVoters: metadata.annotations?.[QUORUM_ANNOTATION] !== undefined,
     hasPatroni: patroni !== undefined,
+    isStandalone: (own.command ?? []).some((word) => word.endsWith('/standalone.sh')),
     setting: (name: string) => lastValue(lines, name),
   };
   return FORMS[engine](server, engine);

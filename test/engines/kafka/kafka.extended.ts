@@ -70,12 +70,12 @@ function handOver(ends: Ends): string {
     .replace(/^peer_offsets.*/m, `peer_offsets() { cat "${folder}/$1"; }`)
     .replace('sleep 1', '')
     .replace('sleep 5', `cat ${folder}/calls; exit`);
-  const { stdout } = spawnSync('bash', ['-c', script, 'hand-over.sh', 'db-0'], {
+  const { stdout, stderr } = spawnSync('bash', ['-c', script, 'hand-over.sh', 'db-0'], {
     env: { PATH: process.env.PATH, POD_NAME: 'db-1' },
     encoding: 'utf8',
   });
   rmSync(folder, { recursive: true });
-  return stdout;
+  return stdout + (/^Refused.*(?:\n[- ].*)*/m.exec(stderr)?.[0] ?? '');
 }
 
 test('an emptied server has the first other copy elected if no copy is later', () => {
@@ -94,7 +94,7 @@ test('an emptied server first moves a later copy to the front', () => {
 test('an emptied server waits for a copy that does not answer with two numbers', () => {
   for (const ends of [{ 2: '3 900' }, { 0: '3 none', 2: '3 900' }] as Ends[]) {
     expect(handOver(ends)).toMatch(
-      /^This server has no data, and would lead orders-0\. It waits to compare the copies of: db-0\. .* touch \S+elect\n$/,
+      /^Refused .* would lead orders-0\. It waits to compare the copies of: db-0\.\n.* touch \S+elect$/s,
     );
   }
 });

@@ -51,7 +51,7 @@ test('where the control plane copies the label, the rack of a broker is the zone
 
 test('without that label, the server does not start, and names the other way', () =>
   withKafka(Zones.fromPodLabel(), false, async (cluster) => {
-    expect(await logged(cluster, 'kafka', /This pod has no label.*/)).toContain('Zones.fromNode()');
+    expect(await logged(cluster, 'kafka', /This pod has no label.*\n.*/)).toContain('Zones.fromNode()');
     expect(cluster.pod('events-0').ready).toBe(false);
   }));
 

@@ -153,7 +153,7 @@ test('a server that lost only its transaction log does not start, and the steps 
       'it has started or refused',
       () => cluster.areReady('zk-2') || (cluster.pods.get('zk-2')?.restarts ?? 0) > 0,
     );
-    expect(cluster.pod('zk-2').log('zookeeper')).toContain('Delete the claims data-zk-2 and datalog-zk-2');
+    expect(cluster.pod('zk-2').log('zookeeper')).toContain('delete the claims data-zk-2 and datalog-zk-2');
     await cluster.powerOff('zk-2');
     loseVolumes(other, 'zk-2');
     cluster.bringBack('zk-2');

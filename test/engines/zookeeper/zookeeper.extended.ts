@@ -48,7 +48,7 @@ test('a server with data refuses a longer list of members, but accepts a shorter
   expect(start(folder, 'zk-2', { servers: 5 })).toMatchObject({
     status: 1,
     stdout: '',
-    stderr: expect.stringContaining('go back to 3 replicas'),
+    stderr: expect.stringContaining('Go back to 3 replicas'),
   });
   expect(start(folder, 'zk-2', { servers: 3 }).status).toBe(0);
 });

@@ -18,6 +18,7 @@ trap 'exit 143' TERM INT
 tab=$(printf '\t')
 #include kubernetes-api.sh
 #include object-data.sh
+#include refuse.sh
 
 # request NAME?QUERY [OPTION...] asks about a Secret, and prints the status of the answer.
 request() {
@@ -33,10 +34,11 @@ read_secret() {
   status=$(request "$1") || true
   case $status in 200) kind=Secret ;; 404) kind=Status ;; *) kind=none ;; esac
   if object_data "$kind" < /logins/answer; then echo "$1" >> /logins/read; return 0; fi
+  secret=$1
   if [ "$kind" = none ]; then
-    echo "Cannot read the Secret $1 (status $status). Apply the Role of this Deployment, and let its pod reach the API server." >&2
+    refuse secret-not-read
   else
-    echo "Cannot read the Secret $1: the answer is not one of the API server. No password changes. Look for a proxy between this pod and the API server." >&2
+    refuse secret-answer-unknown
   fi
   return 1
 }
@@ -54,7 +56,8 @@ read_source() {
 read_copies() {
   found=$(read_secret "$1") || return 1
   if printf %s "$found" | grep -qvE '^(admin|login|user)\.' && ! grep -q 'cdk8s-stateful/passwords-of' /logins/answer; then
-    echo "The Secret $1 belongs to somebody else, and would get the passwords of all roles. Give that Secret another name." >&2
+    secret=$1
+    refuse secret-name-taken
     return 1
   fi
   printf '%s\n' "$found"
@@ -69,7 +72,11 @@ write_secret() {
   case $(request "$1?fieldManager=cdk8s-stateful&force=true" --request PATCH \
     --header 'Content-Type: application/apply-patch+yaml' --data-binary @/logins/request) in
     200 | 201) echo "Wrote the Secret $1." ;;
-    *) echo "Cannot write the Secret $1: $(sed -n 's/.*"message": *"\(.*\)",.*/\1/p' /logins/answer)" >&2; false ;;
+    *)
+      secret=$1 reason=$(sed -n 's/.*"message": *"\(.*\)",.*/\1/p' /logins/answer)
+      refuse secret-not-written
+      false
+      ;;
   esac
 }
 
@@ -90,7 +97,7 @@ copy_passwords() {
     if [ -n "$source" ]; then data=$(read_source "$source" "$source_field" "$key"); else data=$(read_secret "$target"); fi
     value=$(value_of "$data" "${source_field:-$field}")
     if [ -z "$value" ] && [ -n "$source" ]; then
-      echo "The role $user needs the key $source_field in the Secret $source." >&2
+      refuse password-missing
       pending=yes
     fi
     if [ -z "$value" ]; then value=$(value_of "$copies" "$key"); fi
@@ -99,6 +106,7 @@ copy_passwords() {
     if [ -n "$user" ]; then logins=$(printf '%s\n' "$logins" "$key $value" "user.$key $(printf %s "$user" | encode)"); fi
   done < /accounts/sources
   write_secret "$SECRET" "$copies" "$changes" "$copies"
+  lacks_password=$pending
   # The pooler has to forget a revoked login, so its Secret keeps no other keys.
   if [ -n "${POOLER_SECRET:-}" ]; then
     data=$(read_copies "$POOLER_SECRET")
@@ -124,6 +132,7 @@ copy_passwords() {
     fi
     write_secret "$target" "$data" "$fields" "$data"
   done < /accounts/sources
+  if [ -z "$lacks_password" ]; then clear_refusal; fi
   [ -z "$pending" ]
 }
 

@@ -1,0 +1,30 @@
+import type { Refusal } from './refusal';
+
+/** Refusals of the pod that hands the passwords to the servers. */
+export const ACCOUNT_REFUSALS: readonly Refusal[] = [
+  {
+    id: 'secret-not-read',
+    problem: 'Cannot read the Secret $secret (status $status).',
+    steps: [{ text: 'Apply the Role of this Deployment, and let its pod reach the API server.' }],
+  },
+  {
+    id: 'secret-answer-unknown',
+    problem: 'Cannot read the Secret $secret: the answer is not one of the API server. No password changes.',
+    steps: [{ text: 'Look for a proxy between this pod and the API server.' }],
+  },
+  {
+    id: 'secret-name-taken',
+    problem: 'The Secret $secret belongs to somebody else, and would get the passwords of all roles.',
+    steps: [{ text: 'Give that Secret another name.' }],
+  },
+  {
+    id: 'secret-not-written',
+    problem: 'Cannot write the Secret $secret: $reason',
+    steps: [{ text: 'Remove that obstacle, such as a quota. The pod tries again.' }],
+  },
+  {
+    id: 'password-missing',
+    problem: 'The role $user needs the key $source_field in the Secret $source.',
+    steps: [{ text: 'The program names that Secret as yours: create it, or add the key.' }],
+  },
+];
