@@ -1,4 +1,6 @@
 /** Goal: a database that has lost all of its volumes stays closed, and each printed way out works. */
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { ENGINES } from '.';
 import { cassandraImage } from './cassandra/images';
 import { etcdImage } from './etcd/images';
@@ -68,10 +70,26 @@ test.each<[string, number, object, (name: string) => Image]>([
   });
 });
 
-test('one server of NATS that has lost its volume joins the others', async () => {
-  const engine = Engine.nats({ version: '2.14.2' });
+test('the first server of Cassandra deletes no rows to found a cluster', async () => {
+  const engine = Engine.cassandra({ version: '5.0' });
+  await withCluster({ imageOf: cassandraImage, secrets }, async (cluster) => {
+    const table = join(cluster.claim('data-db-0'), 'data/shop/orders');
+    mkdirSync(table, { recursive: true });
+    writeFileSync(join(table, 'nb-1-big-Data.db'), '');
+    cluster.apply(synthesized({ name: 'db', engine, replicas: 1, credentialsSecretName: 'passwords' }));
+    await cluster.until('it refuses', async () =>
+      (await cluster.type('kubectl events')).includes('rows-without-member'),
+    );
+    expect(readdirSync(table)).toHaveLength(1);
+  });
+});
+
+test.each([
+  { engine: Engine.nats({ version: '2.14.2' }), imageOf: natsImage },
+  { engine: Engine.mongodb({ version: '8.0' }), imageOf: mongodbImage },
+])('one server of $engine.applicationName that has lost its volume joins the others', async ({ engine, imageOf }) => {
   const objects = synthesized({ ...COMMON, engine, replicas: 3, credentialsSecretName: 'passwords' });
-  await withCluster({ imageOf: natsImage, secrets }, async (cluster) => {
+  await withCluster({ imageOf, secrets }, async (cluster) => {
     await deployRecorded(cluster, objects);
     await cluster.delete('db-0');
     cluster.loseClaim('data-db-0');

@@ -4,5 +4,5 @@
 set -eu
 #include ../shared/join-or-found.sh
 #include ../shared/is-open.sh
-if [ ! -d "$data_folder/metadata" ]; then join_or_found is_open "${POD_NAME%-*}-client" "$client_port"; fi
+join_or_found "$data_folder" is_open "${POD_NAME%-*}-client" "$client_port"
 exec "$@"

@@ -13,7 +13,7 @@ umask 077
 #include ../shared/join-or-found.sh
 # A server greets each client. The proxy of a mesh would accept the connection without a server, too.
 is_cluster_ready() { sleep 1 | timeout 3 nc "$(hostname | sed 's/[0-9]*$/client/')" "$client_port" | grep -q ^INFO; }
-if [ ! -d "$DATA/jetstream" ]; then join_or_found is_cluster_ready; fi
+join_or_found "$DATA" is_cluster_ready
 
 # Read the size from the file system: the claim may have grown. The rest is for the logs of Raft.
 kibibytes=$(df -Pk "$DATA" | awk 'NR == 2 { print $2 }')

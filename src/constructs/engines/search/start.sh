@@ -15,9 +15,7 @@ here=$(dirname "$0")
 #include ../shared/json-string.sh
 #include authorization.sh
 
-if [ ! -e "$data_folder/nodes" ] && [ ! -d "$data_folder/_state" ]; then
-  join_or_found is_open "${POD_NAME%-*}-client" 9200
-fi
+join_or_found "$data_folder" is_open "${POD_NAME%-*}-client" 9200
 # With the list of founders, two servers that have lost their volumes would form a second cluster.
 without_founders=
 if ! may_found 2> /dev/null; then without_founders=--unset=$founders_variable; fi

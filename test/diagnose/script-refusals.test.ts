@@ -1,0 +1,35 @@
+/** Goal: a refusal is found in a pod that stays ready, and not after it has ended. */
+import { cluster, diagnosisOf, NOW, pod } from './live';
+
+const ago = (seconds: number) => new Date(Date.parse(NOW) - seconds * 1000).toISOString().replace('.000', '');
+
+const probeEvent = (seconds: number) => ({
+  apiVersion: 'v1',
+  kind: 'Event',
+  metadata: { name: 'db-0.1', namespace: 'shop' },
+  involvedObject: { kind: 'Pod', name: 'db-0', uid: 'uid-db-0' },
+  type: 'Warning',
+  reason: 'Unhealthy',
+  message: 'Readiness probe failed: Refused (data-lost): The volume is empty.\n',
+  lastTimestamp: ago(seconds),
+});
+
+function stateOf(age: number, change: (pods: any[]) => void = () => {}): string {
+  const pods = [pod(0), pod(1), pod(2)];
+  change(pods);
+  return diagnosisOf([...cluster(pods), probeEvent(age)]).sets[0].state;
+}
+
+test.each([
+  [30, 'STUCK'],
+  [280, 'UNDECIDED'],
+  [900, 'SETTLED'],
+])('a ready pod that refused %d seconds ago is %s', (age, state) => {
+  expect(stateOf(age)).toBe(state);
+});
+
+test('it is over when the container has restarted, or the last pod has become ready', () => {
+  const restart = ([first]: any[]) => (first.status.containerStatuses[0].state.running.startedAt = ago(10));
+  const becomeReady = (pods: any[]) => (pods[2].status.conditions[1].lastTransitionTime = ago(10));
+  expect([stateOf(30, restart), stateOf(30, becomeReady)]).toEqual(['SETTLED', 'SETTLED']);
+});
