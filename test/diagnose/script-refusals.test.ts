@@ -1,6 +1,7 @@
 /** Goal: a refusal is found in a pod that stays ready, and not after it has ended. */
-import { cluster, diagnosisOf, NOW, pod } from './live';
+import { claim, cluster, diagnosisOf, node, NOW, pod } from './live';
 
+const ORDINALS = [0, 1, 2];
 const ago = (seconds: number) => new Date(Date.parse(NOW) - seconds * 1000).toISOString().replace('.000', '');
 
 const probeEvent = (seconds: number) => ({
@@ -17,7 +18,10 @@ const probeEvent = (seconds: number) => ({
 function stateOf(age: number, change: (pods: any[]) => void = () => {}): string {
   const pods = [pod(0), pod(1), pod(2)];
   change(pods);
-  return diagnosisOf([...cluster(pods), probeEvent(age)]).sets[0].state;
+  return diagnosisOf([
+    ...cluster(pods, { claims: ORDINALS.map((at) => claim(at)), nodes: ORDINALS.map((at) => node(at)) }),
+    probeEvent(age),
+  ]).sets[0].state;
 }
 
 test.each([

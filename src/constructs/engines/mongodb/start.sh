@@ -40,12 +40,15 @@ until timeout 5 getent ahosts "$HOST" | grep -qwF "$POD_IP"; do
   sleep 1
 done
 
-if [ "$REPLICAS" -le 1 ] && [ ! -e "$data_folder/WiredTiger" ]; then may_found || exit 1; fi
+# storage.dbPath can name a folder within the volume.
+has_data() { [ -n "$(find "$data_folder" -name WiredTiger -print -quit 2> /dev/null)" ]; }
+if [ "$REPLICAS" -le 1 ] && ! has_data; then may_found || exit 1; fi
 
 # A member votes as soon as it has the configuration of the set, before it has copied any data.
-if [ "$REPLICAS" -gt 1 ] && [ ! -e "$data_folder/WiredTiger" ]; then
+if [ "$REPLICAS" -gt 1 ] && ! has_data; then
   # DNS may still lead to an address that the primary of another database has by now.
-  is_own_primary='const peer = db.hello(); quit(peer.isWritablePrimary && peer.setName === process.env.DATABASE ? 0 : 1)'
+  is_own_primary='const peer = db.hello();
+    quit(peer.isWritablePrimary && peer.setName === process.env.DATABASE ? 0 : 1)'
   have_leader() {
     for host; do
       is_open "$host" 27017 || continue
