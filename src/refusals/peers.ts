@@ -1,4 +1,147 @@
-import type { Refusal } from './refusal';
+import type { Refusal, RefusalStep } from './refusal';
+
+const EXEC = 'kubectl exec $POD_NAME --';
+
+const START_SILENT: RefusalStep = {
+  text: 'Bring those servers back. Their events say why they do not run:',
+  command: 'kubectl describe pod $silent',
+};
 
 /** Refusals of the scripts that decide which server founds, copies or takes over. */
-export const PEER_REFUSALS: readonly Refusal[] = [];
+export const PEER_REFUSALS: readonly Refusal[] = [
+  {
+    id: 'primary-behind',
+    problem: 'The primary stays closed: its volume is empty or older than the data of $ahead.',
+    steps: [
+      { text: 'Copy the replica with the most data, and open:', command: `${EXEC} $take_over` },
+      { text: 'Or give up the writes that only the replicas have:', command: `${EXEC} rm $closed` },
+    ],
+  },
+  {
+    id: 'take-over-waits',
+    problem:
+      'The primary stays closed: its volume is empty or older than the data of $ahead. ' +
+      'Still newer writes may be on servers that do not answer: $silent.',
+    steps: [
+      START_SILENT,
+      {
+        text: 'If they are lost, give up the writes that only they have:',
+        command: `${EXEC} $take_over without $silent`,
+      },
+    ],
+  },
+  {
+    id: 'replicas-differ',
+    problem: 'The primary stays closed: $ahead have copies of different databases.',
+    steps: [
+      {
+        text: 'Look at their data. Then take over, and name each replica with the wrong database:',
+        command: `${EXEC} $take_over without POD`,
+      },
+    ],
+  },
+  {
+    id: 'replicas-silent',
+    problem: 'The primary stays closed: it may lack the data of servers that do not answer: $silent.',
+    steps: [
+      START_SILENT,
+      { text: 'If the database is new, or they are lost, open without them:', command: `${EXEC} rm $closed` },
+    ],
+  },
+  {
+    id: 'other-history',
+    problem:
+      '$POD_NAME cannot follow the other servers, and may have writes that they lack. Its data stay as they are.',
+    steps: [
+      { text: 'Save what you need of its data, with a dump or a snapshot of its volume.' },
+      {
+        text: 'Then delete its data. It copies another server:',
+        command: 'kubectl delete pvc data-$POD_NAME --wait=false && kubectl delete pod $POD_NAME',
+      },
+    ],
+  },
+  {
+    id: 'standby-too-far-behind',
+    problem: '$POD_NAME needs WAL that the primary no longer has.',
+    steps: [{ text: 'Let it replace its data by a copy of the primary:', command: 'kubectl delete pod $POD_NAME' }],
+  },
+  {
+    id: 'members-silent',
+    problem:
+      'No server is open. None that answers has more data than $POD_NAME, ' +
+      'but newer writes may be on servers that do not answer: $silent.',
+    steps: [
+      START_SILENT,
+      {
+        text: 'If they are lost and cannot run, give up the writes that only they have:',
+        command: 'kubectl exec $POD_NAME -c $container -- touch $override',
+      },
+    ],
+  },
+  {
+    id: 'empty-voter',
+    problem:
+      '$POD_NAME has no data, so its vote could elect a server that lacks writes. ' +
+      'It waits until these have a leader, or say that they are new too: $silent.',
+    steps: [
+      START_SILENT,
+      {
+        text:
+          'If more than half of the volumes are lost, start all servers that have data. ' +
+          'Then let this one vote, which may lose their last writes:',
+        command: `${EXEC} touch $override`,
+      },
+    ],
+  },
+  {
+    id: 'no-successor',
+    problem: '$POD_NAME was the primary. It stays closed until a majority of the Sentinels confirms or replaces it.',
+    steps: [
+      { text: 'Bring the other servers back.' },
+      {
+        text: 'If most of them are lost, promote one that has data. Writes that it lacks are lost:',
+        command: 'kubectl exec POD -c sentinel -- sh $here/take-over.sh',
+      },
+    ],
+  },
+  {
+    id: 'last-server-empty',
+    problem: '$POD_NAME is the only server, and it never got the data of $primary.',
+    steps: [
+      { text: 'Raise `replicas` to its former value.' },
+      {
+        text: 'Or start with an empty database:',
+        command: 'kubectl delete pvc data-$POD_NAME --wait=false && kubectl delete pod $POD_NAME',
+      },
+    ],
+  },
+  {
+    id: 'no-primary-to-copy',
+    problem: '$POD_NAME has no data. It waits for a primary to copy, or until all servers say that they have none.',
+    steps: [
+      { text: 'Bring the other servers back:', command: 'kubectl describe pod -l $labels' },
+      { text: 'If all volumes were deleted on purpose:', command: 'kubectl delete configmap,pod -l $labels' },
+    ],
+  },
+  {
+    id: 'primary-without-patroni',
+    problem:
+      '$POD_NAME was a standby of $PRIMARY, and waits until that runs Patroni: it would become a second primary.',
+    steps: [
+      {
+        text: 'If the primary still runs without Patroni, replace it. Writes pause for a minute:',
+        command: 'kubectl delete pod $PRIMARY',
+      },
+    ],
+  },
+  {
+    id: 'failover-during-recovery',
+    problem: '$POD_NAME is not yet the primary of its database, so Patroni cannot take it over.',
+    steps: [{ text: 'Remove `failover` until it is the primary again.' }],
+  },
+  {
+    id: 'etcd-empty-member',
+    problem: '$POD_NAME has no data, and does not start: $why.',
+    steps: [{ text: '$remedy.' }],
+  },
+];

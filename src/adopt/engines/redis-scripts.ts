@@ -141,7 +141,7 @@ wait
 `;
 
 /** The files of the construct. server.conf has the password. */
-const OWN_FILES = 'rm -f primary empty server.conf sentinel.conf';
+const OWN_FILES = 'rm -f primary empty closed history first-epoch server.conf sentinel.conf';
 
 /**
  * @param configuration lines that decide which files the server loads, and how

@@ -1,6 +1,7 @@
 import { Size } from 'cdk8s';
 import { mariadbImage } from './images';
 import { Engine, MariadbOptions, StatefulDatabaseProps } from '../../../src';
+import { lastRefusal } from '../../durability/printed';
 import { snippet } from '../../docs/manual';
 import {
   checkApplicationAccess,
@@ -236,7 +237,7 @@ test('the cluster returns by itself after the loss of its majority', () =>
 test.each([
   ['while the others run', false],
   ['while all start', true],
-])('a server that was given up returns %s, and gets their rows instead of its own', (_, isCold) =>
+])('a server that was given up returns %s, and gets their rows when its claim is deleted', (_, isCold) =>
   withTable(async (other) => {
     const { cluster } = other;
     // These two confirm transactions, but cannot apply them.
@@ -264,6 +265,9 @@ test.each([
     await other.ask(0, insert(...written));
     if (isCold) await cluster.powerOff('shop-0', 'shop-1');
     cluster.bringBack(...PODS);
+    const refusal = () => lastRefusal(cluster.pods.get('shop-2')?.log('mariadb') ?? '');
+    await cluster.until('shop-2 keeps its rows', () => refusal()?.id === 'other-history');
+    await cluster.type(refusal()!.commands[0]);
     await expectRows(other, 1, ...written);
   }),
 );

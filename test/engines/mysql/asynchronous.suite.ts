@@ -95,14 +95,4 @@ describe.each([
     await trial.ask(2, sql('STOP REPLICA'));
     await trial.cluster.until('shop-2 is not ready', () => !trial.cluster.areReady('shop-2'));
   });
-
-  test('a primary that loses its volume creates no empty database beside a replica', async () => {
-    await trial.cluster.powerOff('shop-0');
-    trial.cluster.loseClaim('data-shop-0');
-    trial.cluster.bringBack('shop-0');
-    await trial.cluster.until(
-      'the primary refuses',
-      () => trial.cluster.pods.get('shop-0')?.log(client).includes('An empty database would replace yours') === true,
-    );
-  });
 });

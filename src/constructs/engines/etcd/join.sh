@@ -10,6 +10,9 @@
 set -eu
 #include busybox.sh
 #include peers.sh
+#include ../shared/has-waited.sh
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 others=$(for url in $urls; do if [ "$url" != "$URL" ]; then host_of "$url"; fi; done)
 
 # Waits until the name of this pod leads to it, as shared/own-name.sh does. BusyBox has no getent.
@@ -31,13 +34,23 @@ fi
 
 etcdctl_at() { to=$1; shift; etcdctl --endpoints="$SCHEME://$to:$client_port" --dial-timeout=5s --command-timeout=10s "$@"; }
 
-# Serve the metric that the others read from a running server, to show that this one is empty.
+# The id of a founding member is a hash of its URL: computeMemberID in server/etcdserver/api/membership/member.go
+founding_id() { printf %s "$1$FOUNDING_NAME" | sha1sum | cut -c 1-16 | sed 's/^0*//'; }
+id_metric() { echo "etcd_server_id{server_id=\"$(founding_id "$1")\"} 1"; }
+
+# Serve the metrics that the others read from a running server, to show that this one is empty.
 mkdir -p /tmp/empty
-echo 'etcd_debugging_mvcc_current_revision 0' > /tmp/empty/metrics
+{ echo 'etcd_debugging_mvcc_current_revision 0'; id_metric "$URL"; } > /tmp/empty/metrics
 httpd -f -p "$metrics_port" -h /tmp/empty &
 
+# The id shows that DNS has not led to another pod, which would count twice.
 are_all_new() {
-  for host in $others; do fetch "$host" metrics | grep -x 'etcd_debugging_mvcc_current_revision [01]' > /dev/null || return 1; done
+  for url in $urls; do
+    if [ "$url" = "$URL" ]; then continue; fi
+    metrics=$(fetch "$(host_of "$url")" metrics) || return 1
+    echo "$metrics" | grep -x 'etcd_debugging_mvcc_current_revision [01]' > /dev/null || return 1
+    echo "$metrics" | grep -xF "$(id_metric "$url")" > /dev/null || return 1
+  done
 }
 
 # Comparing all member lists also shows that no name resolves to a server of another cluster.
@@ -46,24 +59,30 @@ have_same_members() {
 }
 
 may_start() {
-  why='the others have no leader, and are not all new. If more than half of the volumes are lost, restore a backup'
+  why='the others have no leader, and are not all new'
+  remedy='Bring the other servers back. If more than half of the volumes are lost, restore a backup'
   members=
   for peer in $others; do
     if ! fetch "$peer" readyz > /dev/null; then continue; fi
     if members=$(etcdctl_at "$peer" member list 2> /tmp/error); then break; fi
-    why="it cannot list the members; with users, write rootSecretName. $(tail -n 1 /tmp/error)"
+    why="it cannot list the members: $(tail -n 1 /tmp/error)" remedy='If the cluster has users, write rootSecretName'
   done
-  if [ -z "$members" ]; then [ "$STATE" = new ] && are_all_new; return; fi
+  if [ -z "$members" ]; then
+    [ "$STATE" = new ] && are_all_new || return 1
+    why=
+    may_found
+    return
+  fi
 
   # The fields are id, status, name, peer URL and client URL. The client URL is empty until a member's first start.
   own=$(echo "$members" | grep -F ", $URL, " | tr -d ' ')
   id=$(echo "$own" | cut -d , -f 1) has_run=$(echo "$own" | cut -d , -f 5)
   if [ "$STATE" = new ]; then
-    # The id of a founding member is a hash: computeMemberID in server/etcdserver/api/membership/member.go
-    why='the cluster exists. Write isFormed: true, and delete this pod'
-    [ -z "$has_run" ] && [ "$id" = "$(printf %s "$URL$FOUNDING_NAME" | sha1sum | cut -c 1-16 | sed 's/^0*//')" ]
+    why='the cluster exists' remedy='Write isFormed: true, and delete this pod'
+    [ -z "$has_run" ] && [ "$id" = "$(founding_id "$URL")" ]
   elif [ -n "$has_run" ]; then
-    why='it has lost its volume, and replaces itself only while all others run. By hand: etcdctl member remove, then member add --learner, then member promote'
+    why='it has lost its volume, and replaces itself only while all others run'
+    remedy='Bring them back, or run etcdctl member remove, then member add --learner, then member promote'
     [ "$(echo "$members" | wc -l)" = "$(echo "$urls" | wc -l)" ] && have_same_members || return 1
     echo 'This server has lost its volume. It leaves the cluster, and joins it as a new member.'
     touch replacing
@@ -71,16 +90,18 @@ may_start() {
     etcdctl_at "$peer" member remove "$id"
     return 1
   elif [ -z "$own" ]; then
-    why="it is not a member. Run: etcdctl member add $POD_NAME --learner --peer-urls=$URL"
+    why='it is not a member' remedy="Run etcdctl member add $POD_NAME --learner --peer-urls=$URL"
     if [ -e replacing ]; then etcdctl_at "$peer" member add "$POD_NAME" --peer-urls="$URL" > /dev/null; fi
     return 1
   fi
 }
 
-round=0
 until may_start; do
-  if [ "$((round % 30))" = 5 ]; then echo "This server has no data, and waits: $why"; fi
-  round=$((round + 1))
+  if has_waited 15 && [ -n "$why" ]; then refuse etcd-empty-member; fi
+  # An init container has no probe, so only its end brings the refusal to the pod's status. Founders have to stay, because
+  # they all need the answers of the others at the same time.
+  if has_waited 300 && { [ "$STATE" != new ] || [ -n "$members" ]; }; then exit 1; fi
   sleep 1
 done
 rm -f replacing
+clear_refusal

@@ -70,7 +70,7 @@ if [ "$ordinal" -lt "$CONTROLLERS" ] && [ "$CONTROLLERS" -gt 1 ] && ! has_data; 
   # could still elect one that is behind.
   have_leader() { for each in $others; do is_open "$each" 9092 || return 1; done; }
   announce_empty() {
-    until has_data; do echo empty | timeout 2 nc -l -p "$empty_port" > /dev/null || sleep 0.1; done 2> /dev/null
+    until has_data; do echo "empty $POD_NAME" | timeout 2 nc -l -p "$empty_port" > /dev/null || sleep 0.1; done 2> /dev/null
   }
   await_other_voters /tmp/vote
 fi

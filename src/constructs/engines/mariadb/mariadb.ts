@@ -143,7 +143,7 @@ export class Mariadb extends SharedEngine {
       files: { replicas: String(request.replicas) },
       filesPath: SCRIPTS,
       // A new server answers only after it has copied another one. If it is killed earlier, the copy begins again.
-      ...probes('mariadb-admin ping', script('mariadb/ready.sh'), Duration.days(7)),
+      ...probes(script('mariadb/alive.sh'), script('mariadb/ready.sh'), Duration.days(7)),
     });
     server.mount(ACCOUNTS, accountsVolume(workload, request, ['password'], ['replicas']), { readOnly: true });
     // A server that shuts down leaves the cluster, whose majority shrinks with it.

@@ -7,6 +7,7 @@
 
 server=$1 first=$2
 #include allowlist.sh
+#include ../mysql/members.sh
 
 # Each server has a list of its own, and can change it without a majority.
 local_sql() { timeout 10 mariadb -NBe "SET wsrep_on = OFF, sql_log_bin = OFF; $1" 2> /dev/null; }
@@ -22,10 +23,15 @@ majority_timeout=60
 since=$SECONDS
 allowed=
 while sleep 1; do
-  answer=$(local_sql "SHOW STATUS WHERE Variable_name IN ('wsrep_cluster_status', 'wsrep_gcomm_uuid')")
-  component='' id=
+  answer=$(local_sql "SHOW STATUS WHERE Variable_name IN
+    ('wsrep_cluster_status', 'wsrep_gcomm_uuid', 'wsrep_local_state_uuid')")
+  component='' id='' history=''
   while read -r name value; do
-    if [ "$name" = wsrep_cluster_status ]; then component=$value; else id=$value; fi
+    case $name in
+      wsrep_cluster_status) component=$value ;;
+      wsrep_gcomm_uuid) id=$value ;;
+      wsrep_local_state_uuid) history=$value ;;
+    esac
   done <<< "$answer"
   # mariadb-backup does not sync its copy, and a power cut would leave files empty. So it counts only after a sync.
   if [ -e /var/lib/mysql/data/sst_in_progress ] && [ ! -e /var/lib/mysql/copying ]; then
@@ -37,13 +43,16 @@ while sleep 1; do
     first='done'
     echo "$id" > /tmp/id.new
     mv /tmp/id.new /tmp/id
+    case $history in 00000000-*) history= ;; esac
+    echo "$POD_NAME ${history:--}" > /tmp/history.new
+    mv /tmp/history.new /tmp/history
     wanted=$(addresses)
     if [ -e /var/lib/mysql/guarded ] && [ "$wanted" != "$allowed" ] && local_sql "$(allowlist_sql "$wanted")"; then
       allowed=$wanted
     fi
   fi
   case $component in
-    Primary) since=$SECONDS ;;
+    Primary) since=$SECONDS; note_members ;;
     # A server answers only after it has joined, which may include a long copy. The probes watch it from then on.
     '') if [ "$first" != no ] || is_peer_running; then since=$SECONDS; fi ;;
   esac

@@ -13,6 +13,9 @@ umask 077
 #include ../shared/supervise.sh
 #include ../mysql/passwords.sh
 #include ../mysql/system-user.sh
+#include ../mysql/members.sh
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 data=/var/lib/mysql/data
 replicas=$(cat "$replicas_file")
 #include allowlist.sh
@@ -57,7 +60,8 @@ if [ -d "$data/mysql" ]; then
   mariadbd --defaults-extra-file=/tmp/server.cnf --wsrep-recover --skip-networking --log-error=/tmp/recovery.err || true
   position=$(sed -n 's/.*Recovered position: *//p' /tmp/recovery.err | tail -n 1)
   if [ -z "$position" ]; then cat /tmp/recovery.err >&2; exit 1; fi
-  seqno=${position##*:}
+  # Data without a position still count for more than none.
+  seqno=$((${position##*:} < 0 ? 0 : ${position##*:}))
 fi
 echo "$POD_NAME $seqno" > /tmp/position
 
@@ -67,7 +71,9 @@ trap 'exit 143' TERM
 # Sends the position while this server waits, and later nothing. It sends its id only on request: during a revert, the
 # script of release 1.0.0 would take any answer for that of a waiting server, and start a second cluster.
 : > /tmp/id
-socat -T 5 "$listen:4569,fork,reuseaddr" SYSTEM:'if read -r request; then cat /tmp/id; else cat /tmp/position; fi' &
+echo "$POD_NAME -" > /tmp/history
+echo 'read -r request; case $request in id | history) cat "/tmp/$request" ;; *) cat /tmp/position ;; esac' > /tmp/answer
+socat -T 5 "$listen:4569,fork,reuseaddr" SYSTEM:'sh /tmp/answer' &
 
 # The others admit this server by the address of its name, and DNS may have cached that of the previous pod.
 while [ "$replicas" -gt 1 ] && ! timeout 5 getent ahosts "$POD_NAME.$SERVICE" | grep -qwF "$POD_IP"; do
@@ -75,49 +81,32 @@ while [ "$replicas" -gt 1 ] && ! timeout 5 getent ahosts "$POD_NAME.$SERVICE" | 
   sleep 2
 done
 
-first=
-round=0
+#include peers.sh
+#include ../shared/has-waited.sh
+override=/var/lib/mysql/first container=mariadb
+first='' round=0
 while [ -z "$first" ]; do
-  answered=0
-  known=
-  best=
-  highest_seqno=-2
-  running=
-  is_known_member=no
-  for host in $hosts; do
-    if [ "${host%%.*}" = "$POD_NAME" ]; then
-      answer=$(cat /tmp/position)
-    else
-      answer=$(socat -t 2 -T 2 - "TCP:$host:4569,connect-timeout=2" < /dev/null 2> /dev/null || true)
-    fi
-    if [ -n "$answer" ]; then
-      answered=$((answered + 1))
-      known="$known${known:+,} $answer"
-      if [ "${answer#* }" -gt "$highest_seqno" ]; then highest_seqno=${answer#* } best=${answer% *}; fi
-    elif socat -T 2 /dev/null "TCP:$host:3306,connect-timeout=2" 2> /dev/null; then
-      running=$host
-      id=$(echo id | socat -t 2 -T 2 - "TCP:$host:4569,connect-timeout=2" 2> /dev/null) || true
-      if [ -n "$id" ] && grep -qs "^member: $id " "$data/gvwstate.dat"; then is_known_member=yes; fi
-    fi
-  done
-  if [ -n "$running" ]; then
+  survey_peers
+  if [ -n "$running" ] && has_diverged; then
+    refuse other-history
+  elif [ -n "$running" ]; then
     echo "$running runs: this server joins it."
     first=no
-  elif [ "$answered" = "$replicas" ] && [ "$best" = "$POD_NAME" ] || [ -e /var/lib/mysql/first ]; then
-    first=yes
-  else
-    if [ "$((round % 30))" = 29 ]; then
-      echo "No server runs, and $answered of $replicas have said how far their data goes:$known. If one never comes" \
-        'back, its last writes are lost. Then let the server with the highest number start without it:' \
-        'kubectl exec POD -- touch /var/lib/mysql/first'
-    fi
-    round=$((round + 1))
-    sleep 1
+  elif [ -z "$silent" ] && [ "$best" = "$POD_NAME" ] || [ -e "$override" ]; then
+    if [ -n "$position" ] || may_found; then first=yes; fi
+  elif [ "$best" != "$POD_NAME" ]; then
+    clear_refusal
+    if [ "$((round % 30))" = 29 ]; then echo "No server runs. $best has no less data, and starts when all answer."; fi
+  elif has_waited 45; then
+    refuse members-silent
   fi
+  round=$((round + 1))
+  if [ -z "$first" ]; then sleep 1; fi
 done
 : > /tmp/position
 # The administrator's override counts for one start.
-rm -f /var/lib/mysql/first
+rm -f "$override"
+clear_refusal
 
 # With this file, a server that crashed keeps its id, so that a server without a majority recognizes it (pc.recovery).
 # If no running server is in the file, the old members could form a second cluster beside the present one.
@@ -136,10 +125,10 @@ if [ "$first" = yes ]; then
     sync -f "$data.new"
     rm -rf "$data"
     mv "$data.new" "$data"
-  elif [ "$answered" != "$replicas" ]; then
-    # A missing server may have other transactions under the next numbers. With a new id of the history it gets a
-    # complete copy when it returns, and with much higher numbers it never counts as the most recent.
-    position="$(cat /proc/sys/kernel/random/uuid):$((highest_seqno + 1000000000))"
+  elif [ -n "$silent" ] || [ "$best" != "$POD_NAME" ] || lacks_members; then
+    # A missing server may have other transactions under the next numbers. The new UUID shows that when it
+    # returns, and with much higher numbers it never counts as the most recent.
+    position="$(new_history):$((highest_seqno + 1000000000))"
     echo "This server starts without all others, and begins a new history at $position."
     rm -f "$data/galera.cache"
     printf '# GALERA saved state\nversion: 2.1\nuuid: %s\nseqno: %s\nsafe_to_bootstrap: 1\n' \

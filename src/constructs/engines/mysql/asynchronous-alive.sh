@@ -1,6 +1,6 @@
 #!/bin/sh
-# Succeeds if the server runs.
+# Succeeds if the server runs, or if it waits for others: a restart would begin a copy again.
 #
 # Values: admin.
 
-MYSQL_HOME=/tmp/local "$admin" ping
+[ -e /tmp/local/waits ] || MYSQL_HOME=/tmp/local "$admin" ping

@@ -4,5 +4,14 @@
 # Values: admin, client, replica.
 
 export MYSQL_HOME=/tmp/local
+memory=/tmp/local
+#include ../shared/refuse.sh
+#include ../shared/closed-probe.sh
+if [ -e "$DATA/closed" ]; then probe_closed; fi
 case $POD_NAME in *-0) exec "$admin" ping ;; esac
-[ "$("$client" -E -e "SHOW $replica STATUS" | grep -cE '_Running: (Yes|Connecting|Preparing)')" = 2 ]
+if [ -e "$memory/witness" ]; then exit 0; fi
+status=$("$client" -E -e "SHOW $replica STATUS")
+if [ "$(echo "$status" | grep -cE '_Running: (Yes|Connecting|Preparing)')" = 2 ]; then clear_refusal; exit 0; fi
+# The primary's log lacks the position of this replica.
+case $status in *'fatal error 1236'*) refuse other-history ;; esac
+exit 1

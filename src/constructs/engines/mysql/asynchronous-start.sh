@@ -9,12 +9,15 @@
 set -eo pipefail
 #include ../shared/accounts.sh
 #include ../shared/supervise.sh
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 #include passwords.sh
-here=$(dirname "$0") ordinal=${POD_NAME##*-} new=$DATA.new
+here=$(dirname "$0") ordinal=${POD_NAME##*-} new=$DATA.new binary_log=mysql-bin
 
 # Scripts and probes log in at the socket with an account of their own, so they work whatever the password of root is.
 # Each start gives it a new password. Its end satisfies password policies.
 install -d -m 700 /tmp/local
+rm -f /tmp/local/{donor,waits,witness}
 secret=$(head -c 18 /dev/urandom | base64)aA1-
 printf '[client]\nuser=%s\npassword=%s\nsocket=/run/mysqld/mysqld.sock\n' "$local_user" "$secret" > /tmp/local/my.cnf
 account="'$local_user'@localhost"
@@ -24,6 +27,7 @@ for option; do
   case ${option//-/_} in
     # These options have to be the same when the folder is created.
     __lower_case_table_names=* | __innodb_page_size=*) layout+=("$option") ;;
+    __log_bin=*) binary_log=${option##*[=/]} ;;
     __init_file=*) cat "${option#*=}" >> /tmp/local/init.sql ;;
   esac
 done
@@ -45,34 +49,51 @@ print_data() {
     DROP USER IF EXISTS root@localhost, root@'127.0.0.1', root@'::1', root@'$HOSTNAME';"
 }
 
-if [ ! -d "$DATA/mysql" ]; then
-  if [ "$ordinal" = 0 ] && timeout 5 bash -c ": < /dev/tcp/$DATABASE-1.$SERVICE/3306" 2> /dev/null; then
-    echo "The primary has no data, but $DATABASE-1 has. An empty database would replace yours. Dump the replica, and" \
-      'restore that to a new database.' >&2
-    exit 1
-  fi
+# build_data PRINT OPTION... creates the folder `new` from the statements of the function PRINT.
+build_data() {
+  print=$1
+  shift
   rm -rf "$new"
   mkdir -p "$new"
   "$install" --no-defaults "--datadir=$new" $install_options "${layout[@]}" > /dev/null
+  # The server numbers its logs after the highest that it finds. With the time as that number, no replica of an earlier
+  # history finds its position in this one.
+  highest_log=$new/$binary_log.$(($(date +%s) - 1700000000))
+  touch "$highest_log"
   "$server" "$@" "--datadir=$new" --skip-networking --socket=/tmp/setup.sock --max-allowed-packet=1G & setup_pid=$!
   setup() { "$client" --socket=/tmp/setup.sock --binary-mode --max-allowed-packet=1G "$@"; }
   until setup -e '' 2> /dev/null; do kill -0 "$setup_pid"; sleep 0.5; done
   # In the background, so that SIGTERM ends a replica that waits for its primary.
-  ({ echo 'SET sql_log_bin = OFF;'; print_data; } | setup) & wait "$!"
+  ({ echo 'SET sql_log_bin = OFF;'; "$print"; } | setup) & wait "$!"
   kill "$setup_pid"
   wait "$setup_pid"
+  rm "$highest_log"
   sync -f "$new" 2> /dev/null || sync
+}
+
+if [ ! -d "$DATA/mysql" ]; then
+  build_data print_data "$@"
+  if [ "$ordinal" = 0 ]; then echo new > "$new/closed"; sync "$new/closed"; fi
   # Fails if the folder has other files.
   mv -T "$new" "$DATA"
 fi
 
+if [ "$ordinal" = 0 ] && [ -e "$here/primary.sh" ]; then
+  . "$here/primary.sh"
+elif [ -e "$DATA/closed" ]; then
+  if grep -qx new "$DATA/closed"; then may_found; fi
+  rm "$DATA"/closed*
+fi
+
 apply() {
   if [ "$ordinal" != 0 ]; then bash "$here/replica.sh" follow; return; fi
+  if [ -e "$here/replica.sh" ]; then bash "$here/replica.sh" admit || return; fi
   bash "$here/databases.sh" "$client" "$replication_user"
 }
 {
   export MYSQL_HOME=/tmp/local
   until "$client" -e '' 2> /dev/null; do sleep 1; done
+  rm -f /tmp/local/waits
   # If the platform chooses the id, the exporter has the system user of the server.
   if [ "$METRICS" = same-user ]; then create_exporter=${create_exporter//nobody/\`$(id -un)\`}; fi
   if [ -n "$METRICS" ]; then "$client" -e "SET sql_log_bin = OFF; $create_exporter" || true; fi

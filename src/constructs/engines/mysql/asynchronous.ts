@@ -28,7 +28,7 @@ import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
 import { plannedMemory } from '../shared/memory';
 import { clientPorts, officialImage } from '../shared/official-image';
-import { PINNED, SCRIPTS } from '../shared/pinned-scripts';
+import { PINNED, REPLICAS_FILE, SCRIPTS } from '../shared/pinned-scripts';
 import { isAtLeast, requireRelease } from '../shared/release';
 import { script } from '../shared/script';
 import { addServer } from '../shared/server';
@@ -38,6 +38,8 @@ import { values } from '../shared/values';
 
 const PORT = clientPorts('mysql').client;
 const REPLICATION = { replication_user: 'replicator' };
+/** The primary listens at this port until it is open to clients. */
+const CLOSED = { closed_port: 3307 };
 
 /** In MiB. */
 const DEFAULT_BUFFER_POOL = 128;
@@ -153,9 +155,9 @@ export class AsynchronousMysql extends SharedEngine {
       scripts: {
         'start.sh': script('mysql/asynchronous-start.sh', { ...dialect, ...REPLICATION, local_user: LOCAL_USER }),
         'databases.sh': script('mysql/databases.sh'),
-        ...(hasReplicas ? { 'replica.sh': script('mysql/replica.sh', { client, ...replica, ...REPLICATION }) } : {}),
+        ...(hasReplicas && replicationScripts(client, replica)),
       },
-      files: { 'my.cnf': CLIENT_CONFIGURATION },
+      files: { 'my.cnf': CLIENT_CONFIGURATION, ...(hasReplicas && { replicas: String(request.replicas) }) },
       filesPath: SCRIPTS,
       // A new replica answers only after it has copied the primary. If it is killed earlier, the copy begins again.
       ...probes(
@@ -164,7 +166,7 @@ export class AsynchronousMysql extends SharedEngine {
         Duration.days(7),
       ),
     });
-    server.mount(ACCOUNTS, accountsVolume(workload, request, keys), { readOnly: true });
+    server.mount(ACCOUNTS, accountsVolume(workload, request, keys, ['replicas']), { readOnly: true });
   }
 
   /** @internal */
@@ -234,6 +236,16 @@ export class AsynchronousMysql extends SharedEngine {
     const isSet = Object.keys(this.options.configuration ?? {}).some((name) => SETS_BUFFER_POOL.test(name));
     return size > DEFAULT_BUFFER_POOL && !isSet ? { innodb_buffer_pool_size: `${size}M` } : {};
   }
+}
+
+function replicationScripts(client: string, dialect: ReplicaDialect): { [name: string]: string } {
+  const { dump, replica, change, source } = dialect;
+  const common = { client, dump, replica, replicas_file: REPLICAS_FILE };
+  return {
+    'primary.sh': script('mysql/primary.sh', { ...common, ...CLOSED, change, source }),
+    'replica.sh': script('mysql/replica.sh', { ...common, ...CLOSED, ...dialect, ...REPLICATION }),
+    'take-over.sh': script('mysql/take-over.sh', common),
+  };
 }
 
 /** Some options with `skip` take no value. */

@@ -9,12 +9,19 @@
 umask 077
 #include member-state.sh
 #include passwords.sh
+#include members.sh
+#include forks.sh
+#include ../shared/has-waited.sh
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
+override=/var/lib/mysql/first container=mysql
 
 # Pass SQL on stdin: arguments show in the process list.
 local_sql() { mysql -NB <<< "$1"; }
+# The answer begins with the id of its sender, because DNS may lead to another pod.
 query_peer() {
   MYSQL_PWD=$password timeout 10 mysql --no-defaults -u replication --connect-timeout=3 -h "$1" -P 3307 \
-    -NBe "$state_query" 2> /dev/null
+    -NBe "SELECT @@server_id,${state_query#SELECT}" 2> /dev/null
 }
 address_of() { timeout 3 getent hosts "$1" | { read -r found _ && echo "$found"; }; }
 
@@ -39,13 +46,57 @@ set_own_password() {
 # start_group_replication ON|OFF. With ON, it bootstraps the group.
 start_group_replication() {
   # The administrator's override counts for one start.
-  rm -f /var/lib/mysql/first
+  rm -f "$override"
+  clear_refusal
   if [ "$state" = ERROR ]; then local_sql 'STOP GROUP_REPLICATION'; fi
   # A new server clones a donor if it lacks more than 1000 transactions. Existing servers replay the binary log.
   if [ -z "$transactions" ]; then local_sql 'SET GLOBAL group_replication_clone_threshold = 1000'; fi
   local_sql "SET GLOBAL group_replication_group_seeds = '$seeds', GLOBAL group_replication_bootstrap_group = $1;
     START GROUP_REPLICATION"
   local_sql 'SET GLOBAL group_replication_bootstrap_group = OFF'
+}
+
+# Sets `seeds` to the members of a running group, `silent` to the servers that do not say what they have, `ahead` if one
+# of the others should found the group, and `has_diverged`.
+survey_peers() {
+  ordinal=${POD_NAME##*-}
+  seeds='' silent='' ahead='' has_diverged=''
+  for other in $(seq 0 $(($(cat "$replicas_file") - 1))); do
+    if [ "$other" = "$ordinal" ]; then continue; fi
+    peer=$DATABASE-$other
+    IFS=$'\t' read -r sender peer_state peer_primary peer_transactions <<< "$(query_peer "$peer.$SERVICE")"
+    if [ "$sender" != "$((other + 1))" ]; then silent="${silent:+$silent }$peer"; continue; fi
+    # Only members that answer are seeds: the address of a deleted pod would use up the time for joining.
+    if [ "$peer_primary" != - ]; then
+      seeds="$seeds${seeds:+,}$peer.$SERVICE:3307"
+      if has_diverged_from "$peer_transactions"; then has_diverged=yes; fi
+    elif [ "$peer_state" != OFFLINE ] && [ "$peer_state" != ERROR ]; then
+      # A member without a majority leaves its group soon.
+      silent="${silent:+$silent }$peer"
+    elif goes_first "$peer_transactions" "$other"; then
+      ahead=$peer
+    fi
+  done
+}
+
+# goes_first GTIDS ORDINAL: the later history wins, then the larger set, then the lower ordinal.
+goes_first() {
+  their_fork=$(last_fork "$1") own_fork=$(last_fork "$transactions")
+  if [ "$their_fork" != "$own_fork" ]; then [[ $their_fork > $own_fork ]]; return; fi
+  case $(local_sql "SELECT CONCAT(GTID_SUBSET('$1', '$transactions'), GTID_SUBSET('$transactions', '$1'))") in
+    10) false ;;
+    11) [ "$2" -lt "$ordinal" ] ;;
+  esac
+}
+
+found_group() {
+  if [ -z "$transactions" ]; then may_found || return; fi
+  if [ -n "$silent$ahead" ] || [ -z "$transactions" ] || lacks_members; then
+    if [ "$state" = ERROR ]; then local_sql 'STOP GROUP_REPLICATION'; fi
+    begin_history || return
+  fi
+  echo 'This server founds the group.'
+  start_group_replication ON
 }
 
 find_group() {
@@ -65,41 +116,19 @@ find_group() {
     if [ "$((round++ % 30))" = 0 ]; then echo "Waiting until $POD_HOST leads to $POD_IP."; fi
     return
   fi
-  ordinal=${POD_NAME##*-}
-  replicas=$(cat "$replicas_file")
-  seeds='' running='' answered=1 ahead=
-  for other in $(seq 0 $((replicas - 1))); do
-    host="$DATABASE-$other.$SERVICE"
-    if [ "$other" = "$ordinal" ] || ! answer=$(query_peer "$host"); then continue; fi
-    IFS=$'\t' read -r peer_state peer_primary peer_transactions <<< "$answer"
-    # Only members that answer are seeds: the address of a deleted pod would use up the time for joining.
-    if [ "$peer_primary" != - ]; then running=$host seeds="$seeds${seeds:+,}$host:3307"; fi
-    # Skip a member without a majority: it leaves its group soon.
-    if [ "$peer_state" != OFFLINE ] && [ "$peer_state" != ERROR ]; then continue; fi
-    answered=$((answered + 1))
-    # With equal GTID sets, the lowest ordinal wins.
-    if [ "$(local_sql "SELECT GTID_SUBSET('$peer_transactions', '$transactions')
-      AND ($ordinal < $other OR NOT GTID_SUBSET('$transactions', '$peer_transactions'))")" != 1 ]; then
-      ahead="$DATABASE-$other"
-    fi
-  done
-  if [ -n "$running" ]; then
-    echo "$running is in the group: this server joins it."
+  survey_peers
+  if [ -n "$has_diverged" ]; then
+    refuse other-history
+  elif [ -n "$seeds" ]; then
+    echo "${seeds%%:*} is in the group: this server joins it."
     start_group_replication OFF
-  elif [ "$answered" = "$replicas" ] && [ -z "$ahead" ] || [ -e /var/lib/mysql/first ]; then
-    echo 'This server founds the group: it has all that the others have.'
-    start_group_replication ON
-  elif [ "$((round++ % 30))" = 29 ]; then
-    if [ -z "$transactions" ]; then
-      echo 'This server is new. It waits for one that has data, or until all servers are there and new.'
-    elif [ -n "$ahead" ]; then
-      echo "No server is in the group. $ahead has no less than this one, and founds it when all $replicas servers" \
-        'answer.'
-    else
-      echo "No server is in the group, and $answered of $replicas answer. This one has all that they have. If the" \
-        'others never come back, let it go on without them, and delete their claims:' \
-        "kubectl exec $POD_NAME -- touch /var/lib/mysql/first"
-    fi
+  elif [ -z "$silent$ahead" ] || [ -e "$override" ]; then
+    found_group
+  elif [ -n "$ahead" ]; then
+    clear_refusal
+    if [ "$((round++ % 30))" = 29 ]; then echo "There is no group. $ahead founds it when all servers answer."; fi
+  elif has_waited 45; then
+    refuse members-silent
   fi
 }
 
@@ -138,7 +167,8 @@ while sleep 1; do
   IFS=$'\t' read -r state primary transactions <<< "$answer"
   point_proxy
   read_password
-  if [ "$state" = OFFLINE ] || [ "$state" = ERROR ]; then find_group; fi
+  if [ "$state" = OFFLINE ] || [ "$state" = ERROR ]; then find_group; else begin_wait; fi
+  if [ "$state" = ONLINE ] && [ "$primary" != - ]; then note_members; fi
   if [ "$state" = ONLINE ] && [ -n "$LOG_BYTES" ] && [ "$purge_at" -le "$SECONDS" ]; then
     purge_binary_logs
     purge_at=$((SECONDS + 5))

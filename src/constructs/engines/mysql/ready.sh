@@ -2,4 +2,7 @@
 # Succeeds if the server is in the group, together with a majority of the members.
 
 #include member-state.sh
-mysql -NBe "$state_query" | grep -q '^ONLINE[[:space:]]*[^-]'
+#include ../shared/print-refusal.sh
+if mysql -NBe "$state_query" | grep -q '^ONLINE[[:space:]][^-]'; then exit 0; fi
+print_refusal
+exit 1

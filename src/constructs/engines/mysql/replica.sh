@@ -1,40 +1,48 @@
 #!/bin/bash
 # The steps of an asynchronous replica.
 #
+#   replica.sh admit    creates the account of the replicas on the primary
 #   replica.sh copy     prints the statements that fill an empty server with a dump of the primary
 #   replica.sh follow   gives the running replica the present password and the time limits of its connection
 #
 # Variables: DATABASE (prefix of the names of pods and Services), PASSWORD, REPLICATION_PASSWORD. Values:
-# replication_user, and those of `ReplicaDialect` in dialects.ts.
+# replication_user, replicas_file, closed_port, and those of `ReplicaDialect` in dialects.ts.
 
 set -euo pipefail
 #include passwords.sh
+#include remote.sh
 replication_password() { quoted "$(admin_password replication-password "$REPLICATION_PASSWORD")"; }
+errors_only() { grep ^ERROR >&2 || true; }
+
+account_sql() {
+  echo "SET sql_mode = ''; CREATE USER IF NOT EXISTS $replication_user@'%' IDENTIFIED BY $(replication_password);
+    GRANT REPLICATION SLAVE ON *.* TO $replication_user@'%'"
+}
+admit() { account_sql | "$client" 2>&1 | errors_only; }
+
+# A closed primary opens when each replica has shown that it is empty, by a lock with its name. The probes pass
+# meanwhile, or the controller would not start the next replica.
+witness() {
+  closed_primary=("$DATABASE-0.$SERVICE" -P "$closed_port")
+  if ! remote_sql "${closed_primary[@]}" -e '' 2> /dev/null; then rm -f /tmp/local/witness; sleep 2; return; fi
+  touch /tmp/local/waits
+  if [ "${POD_NAME##*-}" -lt "$(($(cat "$replicas_file") - 1))" ]; then touch /tmp/local/witness; fi
+  remote_sql "${closed_primary[@]}" -e "DO GET_LOCK('$POD_NAME', 5); DO SLEEP(50)" 2> /dev/null || true
+}
 
 copy() {
   # The address of the Service stays when the primary restarts. DNS would cache that of its previous pod.
   primary=$DATABASE-read-write
   echo "This replica is new, and copies $primary." >&2
-  remote=(--no-defaults -h "$primary" -u root)
   encrypted=$public_key
-  if [ -e /certificates ]; then
-    # The certificate may have other names only.
-    if [ "$client" = mysql ]; then
-      remote+=(--ssl-mode=REQUIRED)
-    else
-      remote+=(--ssl --skip-ssl-verify-server-cert)
-    fi
-    encrypted=", ${source}_SSL = 1, ${source}_SSL_VERIFY_SERVER_CERT = 0"
-  fi
-  export MYSQL_PWD
-  until MYSQL_PWD=$(admin_password password "$PASSWORD") && "$client" "${remote[@]}" --connect-timeout=5 <<< "
-    SET sql_mode = ''; CREATE USER IF NOT EXISTS $replication_user@'%' IDENTIFIED BY $(replication_password);
-    GRANT REPLICATION SLAVE ON *.* TO $replication_user@'%'" 2>&1 | { grep ^ERROR >&2 || true; }; do sleep 2; done
+  if [ -e /certificates ]; then encrypted=", ${source}_SSL = 1, ${source}_SSL_VERIFY_SERVER_CERT = 0"; fi
+  # The primary may still run with the template of a single server, which has no such account.
+  until account_sql | remote_sql "$primary" 2>&1 | errors_only; do witness; done
+  rm -f /tmp/local/witness
   # Set the source before the dump, because a new host resets the position.
   echo "SET sql_mode = ''; $change ${source}_HOST = '$primary', ${source}_USER = '$replication_user',"
   echo "${source}_PASSWORD = $(replication_password)$encrypted;"
-  "$dump" "${remote[@]}" "$position_option" --all-databases --single-transaction --routines --events --hex-blob \
-    --max-allowed-packet=1G
+  remote_dump "$primary" "$position_option"
 }
 
 follow() {
@@ -43,7 +51,7 @@ follow() {
   trap '"$client" -e "START $replica $threads"' EXIT
   "$client" --binary-mode <<< "SET sql_mode = ''; STOP $replica $threads;
     $change ${source}_PASSWORD = $(replication_password), ${source}_CONNECT_RETRY = 2,
-    ${source}_HEARTBEAT_PERIOD = 2$retries" 2>&1 | { grep ^ERROR >&2 || true; }
+    ${source}_HEARTBEAT_PERIOD = 2$retries" 2>&1 | errors_only
 }
 
 "$1"

@@ -6,6 +6,6 @@
 if [ -e "$memory/behind" ]; then exit 0; fi
 answer=0
 port=5432
-if [ -e "$PGDATA.closed" ]; then port=$closed_port; fi
+if [ -e "$(closed_file)" ]; then port=$closed_port; fi
 is_accepting -t 0 -h 127.0.0.1 -p "$port" || answer=$?
 [ "$answer" -le 1 ]

@@ -4,22 +4,28 @@
 # Variables: PGDATA, POD_NAME, PRIMARY (name of the primary's pod), PRIMARY_HOST, PRIMARY_CONNECTION (connection string
 # for standbys), SERVICE, PASSFILE.
 #
-# Files and folders named like PGDATA, with a suffix: `.closed` exists while a new database waits for its first standby;
-# `.copy` is a standby's data that will replace PGDATA; `.outdated` exists if a standby can no longer follow the
-# primary. The file `behind` beside PASSFILE exists while such a standby copies the primary by itself. Values:
-# replicas_file.
+# Files and folders named like PGDATA, with a suffix:
+#   .closed     exists while a new database waits for its standbys
+#   .unchecked  has the position of a primary at the start of its pod, until it has compared that with its standbys
+#   .copy       is another server's data that will replace PGDATA
+#   .outdated   exists if a standby needs WAL that the primary no longer has
+#   .stalled    has the position at which a standby could not follow, although the primary had the WAL
+# The file `behind` beside PASSFILE exists while a standby copies the primary by itself. Values: replicas_file.
 
 set -eu
 umask 077
 #include any-user.sh
+#include ../shared/refuse.sh
+#include ../shared/may-found.sh
 here=${0%/*}
 memory=${PASSFILE%/*}
 # On Debian, the clients that come first on the PATH are a Perl script, which takes five times the processor time.
 server=$(command -v postgres)
 PATH=${server%/*}:$PATH
 socket=/var/run/postgresql
-# A new database is served at this port until it is open to clients.
+# The primary listens at this port until it is open to clients.
 closed_port=5433
+closed_file() { if [ -e "$PGDATA.closed" ]; then echo "$PGDATA.closed"; else echo "$PGDATA.unchecked"; fi; }
 
 # PID 1 ignores SIGTERM unless it has a handler, and a shell runs the handler only during `wait`.
 child=
@@ -38,17 +44,27 @@ sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 # The system identifier, equal in a primary and all its copies.
 system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 
-identify_system() { sql -F ' ' -d "$PRIMARY_CONNECTION host=$1 port=$2 replication=true connect_timeout=2" -c IDENTIFY_SYSTEM 2> /dev/null; }
-
-# Prints IDENTIFIER TIMELINE LSN POD for each standby that is reachable.
-list_standbys() {
-  ordinal=1
-  while [ "$ordinal" -lt "$(cat "$replicas_file")" ]; do
-    pod="$(printf %s "$PRIMARY" | sed 's/0$//')$ordinal"
-    if answer=$(identify_system "$pod.$SERVICE" 5432); then echo "$(echo "$answer" | cut -d ' ' -f 1-3) $pod"; fi
-    ordinal=$((ordinal + 1))
-  done
+# ask_server POD CONNECTION sets identifier, timeline, lsn, and `position`, which has both and sorts as text. For a copy
+# of a closed primary that has replayed no later transaction, `copied_at` is the position of that primary, or `new`.
+# It fails if another pod answers, or a standby that has not yet replayed its own WAL.
+identifier=''
+timeline=''
+lsn=''
+position=''
+copied_at=''
+ask_server() {
+  fields=$(sql -F ' ' -d "$2 dbname=postgres replication=database connect_timeout=2" -c IDENTIFY_SYSTEM -c "SELECT
+    coalesce(substring(current_setting('primary_conninfo') FROM 'application_name=([^ ]+-[0-9]+)'), '$1'),
+    CASE WHEN pg_snapshot_xmax(pg_current_snapshot()) <= current_setting('cdk8s_stateful.copied_xid', true)::xid8
+      THEN current_setting('cdk8s_stateful.copied_at', true) END
+    WHERE pg_last_wal_receive_lsn() IS NOT NULL OR NOT pg_is_in_recovery()" 2> /dev/null) || return
+  set -- "$1" $fields
+  [ "$1" = "${6:-}" ] || return
+  identifier=$2 timeline=$3 lsn=$4 copied_at=${7:-}
+  position=$(printf '%08X%08X%08X' "$timeline" "0x${lsn%/*}" "0x${lsn#*/}")
 }
+
+is_after() { [ "$(printf '%s\n' "$1" "$2" | LC_ALL=C sort | head -n 1)" != "$1" ]; }
 
 # Prints NAME VALUE from pg_control for each setting that a standby must not have lower than its primary.
 required_settings() {
@@ -61,7 +77,12 @@ finish_copy() { sync -f "$1"; mv "$1" "$PGDATA.copy"; }
 # Replaces PGDATA by a finished copy, if there is one.
 use_copy() {
   if [ ! -d "$PGDATA.copy" ]; then return; fi
-  rm -rf "$PGDATA"
+  if [ -e "$PGDATA.unchecked" ] && [ -d "$PGDATA" ]; then
+    aside=${PGDATA%/*}/set-aside/$(date +%s)
+    mkdir -p "${aside%/*}"
+    mv "$PGDATA" "$aside"
+    echo "The former data of this server stay in $aside until you delete them."
+  fi
+  rm -rf "$PGDATA" "$PGDATA".closed* "$PGDATA".unchecked*
   mv "$PGDATA.copy" "$PGDATA"
-  rm -f "$PGDATA.closed"
 }

@@ -10,8 +10,10 @@
 # Further arguments of `prepare` are parameters, as NAME=VALUE, that replace those in SETTINGS.
 # Values: REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT.
 
-import hashlib, json, os, shutil, signal, socket, ssl, subprocess, sys, time, urllib.request
+import hashlib, json, os, re, shutil, signal, socket, ssl, string, subprocess, sys, time, urllib.request
 from pathlib import Path
+
+#include ../shared/refuse.py
 
 ACCOUNT = Path('/var/run/secrets/kubernetes.io/serviceaccount')
 HERE = Path(__file__).parent
@@ -19,6 +21,8 @@ POD, FIRST = os.environ['POD_NAME'], os.environ['PRIMARY']
 DATA = Path(os.environ['PGDATA'])
 CLOSED = Path(f'{DATA}.closed')
 WRITTEN = Path(os.environ['PASSFILE']).with_name('patroni.json')
+OVERRIDE = WRITTEN.with_name('first')
+POSITION = 'cdk8s-stateful/wal-position'
 NAMESPACE = (ACCOUNT / 'namespace').read_text()
 
 settings = json.loads(os.environ.get('SETTINGS') or WRITTEN.read_text())
@@ -49,25 +53,75 @@ def annotation(item, key):
 def stored(suffix, key):
     return next((annotation(each, key) for each in listed('configmaps') if each['metadata']['name'] == f'{SCOPE}-{suffix}'), None)
 
-def wait_until(condition, message):
-    if not condition():
-        print(message, flush=True)
-        while not condition():
-            time.sleep(2)
+# An init container has no probe, so it exits after five minutes: only then does its refusal reach the pod's status.
+def wait_until(condition, explain):
+    for attempt in range(150):
+        if condition():
+            return clear_refusal()
+        if attempt >= 10:
+            explain()
+        time.sleep(2)
+    sys.exit(1)
 
 def role_of(pod):
     return json.loads(annotation(pod, 'status') or '{}').get('role')
 
-# Checks the pods: the store may still name a primary whose volume is gone.
-def has_primary():
-    return any(role_of(pod) == 'primary' for pod in other_pods())
+def has_store():
+    return stored('config', 'initialize') is not None
 
-# Whether no database exists: the store names none, and all other scheduled pods report `uninitialized`.
-def is_new():
-    if stored('config', 'initialize') is not None:
-        return False
-    roles = [role_of(pod) for pod in other_pods() if pod['spec'].get('nodeName')]
-    return set(roles) == {'uninitialized'} or (not roles and Path(REPLICAS_FILE).read_text() == '1')
+# Checks both: the store may still name a primary whose volume is gone, and the pod of a lost node keeps its last status.
+def has_primary():
+    return has_store() and any(role_of(pod) == 'primary' for pod in other_pods())
+
+def other_members():
+    pods = {pod['metadata']['name']: pod for pod in other_pods()}
+    names = [f'{SCOPE}-{ordinal}' for ordinal in range(int(Path(REPLICAS_FILE).read_text()))]
+    return {name: pods.get(name, {'metadata': {}}) for name in names if name != POD}
+
+# A member without data has the position 0, and one that has not said None.
+def position_of(pod):
+    return '0' if role_of(pod) == 'uninitialized' else annotation(pod, POSITION)
+
+def publish_position(position):
+    api(f'pods/{POD}', {'metadata': {'annotations': {POSITION: position}}})
+
+# The timeline and the place of the last WAL record, as text that sorts. Recycled segments have no valid record.
+def read_position():
+    for segment in sorted((DATA / 'pg_wal').glob('[0-9A-F]' * 24), reverse=True):
+        dump = subprocess.run(['pg_waldump', segment], capture_output=True, text=True, errors='replace', check=False)
+        records = re.findall(r'^rmgr: .*? lsn: ([0-9A-F]+)/([0-9A-F]+)', dump.stdout, re.M)
+        if records:
+            return segment.name[:8] + ''.join(half.zfill(8) for half in records[-1])
+    return '00'
+
+def silent_members():
+    return [name for name, pod in other_members().items() if position_of(pod) is None]
+
+# With equal positions, the lowest name counts as the most recent.
+def is_most_recent(own):
+    positions = [(position_of(pod), name) for name, pod in other_members().items()]
+    return all(position is None or (position, POD) < (own, name) for position, name in positions)
+
+def may_go_first(position):
+    return not has_store() and is_most_recent(position) and (not silent_members() or OVERRIDE.exists())
+
+# Without its store, Patroni promotes whichever member starts first. So all compare their WAL, and only the most recent
+# one starts before there is a primary.
+def await_turn(position):
+    def explain():
+        silent = ' '.join(silent_members())
+        if silent and not has_store() and is_most_recent(position):
+            refuse('members-silent', silent=silent, container='prepare', override=OVERRIDE)
+        elif position == '0':
+            refuse('no-primary-to-copy', labels=f"{settings['kubernetes']['scope_label']}={SCOPE}")
+
+    publish_position(position)
+    print('Waiting for a primary, or until all servers have said how far their data go.', flush=True)
+    wait_until(lambda: has_primary() or may_go_first(position), explain)
+    is_first = may_go_first(position)
+    OVERRIDE.unlink(missing_ok=True)
+    publish_position(None)
+    return is_first
 
 def prepare_data():
     # A closed database has never had a client.
@@ -78,20 +132,19 @@ def prepare_data():
         # fsGroup makes the folder group-writable, which PostgreSQL refuses.
         DATA.chmod(0o700)
         if (DATA / 'patroni.dynamic.json').exists():
-            return
-        if POD != FIRST:
-            wait_until(has_primary, (
-                f'This server was a standby of {FIRST}, and waits until that one runs Patroni: now it would become a second primary. '
-                f'If {FIRST} still runs without Patroni, stop it, which stops the database for a minute: kubectl delete pod {FIRST}'))
-        elif (DATA / 'recovery.signal').exists() or Path(f'{DATA}.copy').exists():
-            sys.exit('This server has not finished its recovery. Remove failover until it is the primary again.')
-    elif POD == FIRST:
-        wait_until(lambda: has_primary() or is_new(), (
-            'This server has no data. It waits for a primary to copy, or until the other servers say that they have no data either. '
-            f"If all volumes were deleted on purpose: kubectl delete configmap,pod -l {settings['kubernetes']['scope_label']}={SCOPE}"))
-        if is_new():
-            subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
-            CLOSED.unlink(missing_ok=True)
+            if not has_store():
+                await_turn(read_position())
+        elif POD != FIRST:
+            wait_until(has_primary, lambda: refuse('primary-without-patroni'))
+        elif any(Path(f'{DATA}{suffix}').exists() for suffix in ['/recovery.signal', '.copy', '.unchecked.behind']):
+            refuse('failover-during-recovery')
+            sys.exit(1)
+        Path(f'{DATA}.unchecked').unlink(missing_ok=True)
+    elif POD == FIRST and await_turn('0'):
+        if subprocess.run(['sh', '-c', '. "$0"; may_found', HERE / 'library.sh'], check=False).returncode:
+            sys.exit(1)
+        subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
+        CLOSED.unlink()
 
 def store_config(config):
     api(f'configmaps/{SCOPE}-config', {'metadata': {'annotations': {'config': json.dumps(config)}}})

@@ -16,10 +16,21 @@ if [ -n "$(ls -A /docker-entrypoint-initdb.d 2> /dev/null)" ] && [ ! -s "$PGDATA
   exit 1
 fi
 
-# Applies roles and databases on a temporary server, before clients can connect.
+# start.sh compares this position with the standbys. Each later write would hide a part of their lead.
+note_position() {
+  if [ -e "$(closed_file)" ] || [ -e "$PGDATA/standby.signal" ] || [ "$(cat "$replicas_file")" -le 1 ]; then return; fi
+  until ask_server "$POD_NAME" "host=$memory user=postgres"; do kill -0 "$child"; sleep 0.1; done
+  echo "$position" | save "$PGDATA.unchecked"
+}
+
+# apply_secrets FIRST COMMAND... runs FIRST, and applies roles and databases, on a temporary server. Its WAL is archived
+# later: it may be from an older snapshot.
 apply_secrets() {
-  "$@" -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
+  first=$1
+  shift
+  "$@" -c archive_command= -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
   until is_accepting -h "$memory"; do kill -0 "$child"; sleep 0.1; done
+  "$first"
   ACCOUNTS_SOCKET=$memory sh "$here/accounts.sh" once
   # SIGTERM is a smart shutdown: it waits for open sessions.
   kill -TERM "$child"
@@ -37,16 +48,11 @@ if [ -s "$PGDATA/PG_VERSION" ]; then
   if [ "$#" = 0 ]; then exit 0; fi
   #include include-sizes.sh
   if [ "$POD_NAME" = "$PRIMARY" ]; then
-    if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
+    if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets note_position "$@"; fi
     exit 0
   fi
-  # A standby with another system identifier would never receive WAL, and would keep serving stale data.
-  primary=$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1) || true
-  if [ -n "$primary" ] && [ "$primary" != "$(system_identifier)" ]; then
-    echo "It is not a copy of the database of $PRIMARY_HOST. If that one is right, delete the claim of this pod and the pod: it then copies it anew. If this one is right, copy its data before anything else." >&2
-    exit 1
-  fi
-  if [ -z "$primary" ] || [ ! -e "$PGDATA.outdated" ]; then exit 0; fi
+  if [ ! -e "$PGDATA.outdated" ] || ! ask_server "$PRIMARY" "$PRIMARY_CONNECTION"; then exit 0; fi
+  if [ "$identifier" != "$(system_identifier)" ]; then exit 0; fi
   echo "It cannot catch up with $PRIMARY_HOST."
   rm -rf "$PGDATA"
 fi
@@ -61,9 +67,10 @@ mkdir -p "$(dirname "$PGDATA")"
 if [ "$POD_NAME" = "$PRIMARY" ]; then
   echo "Making a new database."
   run_interruptible initdb -D "$new" -U postgres --auth-host=reject --auth-local=peer --data-checksums > /dev/null
-  (export PGDATA="$new"; apply_secrets "$@")
-  # Only the standbys can show whether this is a first start or a lost volume, so stay closed until one has copied it.
-  if [ "$(cat "$replicas_file")" -gt 1 ]; then touch "$PGDATA.closed"; fi
+  (export PGDATA="$new"; apply_secrets true "$@")
+  # Only the standbys can show whether this is a first start or a lost volume, so stay closed until they have.
+  rm -f "$PGDATA.unchecked"
+  touch "$PGDATA.closed"
 else
   echo "Waiting for $PRIMARY_HOST."
   port=5432
@@ -71,9 +78,15 @@ else
     if [ "$port" = 5432 ]; then port=$closed_port; else port=5432; run_interruptible sleep 2; fi
   done
   echo "Copying $PRIMARY_HOST."
-  # The slot `witness` shows a closed primary that this standby has no data either.
-  if [ "$port" = 5432 ]; then witness=; else witness='--create-slot --slot=witness'; fi
-  run_interruptible pg_basebackup -d "$PRIMARY_CONNECTION port=$port" -w -D "$new" --wal-method=stream --checkpoint=fast $witness
+  run_interruptible pg_basebackup -d "$PRIMARY_CONNECTION port=$port" -w -D "$new" --wal-method=stream --checkpoint=fast
+  if [ "$port" = "$closed_port" ]; then
+    # The settings are for `ask_server`. The slot shows the primary that this standby had no data.
+    sql -d "$PRIMARY_CONNECTION port=$port dbname=postgres" >> "$new/postgresql.auto.conf" -c "SELECT format(
+      E'cdk8s_stateful.copied_at = %L\\ncdk8s_stateful.copied_xid = %L',
+      current_setting('cdk8s_stateful.closed_at', true), pg_snapshot_xmax(pg_current_snapshot()))"
+    sql -d "$PRIMARY_CONNECTION port=$port dbname=postgres" > /dev/null \
+      -c "SELECT pg_create_physical_replication_slot('witness_${POD_NAME##*-}')" || true
+  fi
   touch "$new/standby.signal"
   rm -f "$PGDATA.outdated"
 fi

@@ -5,19 +5,10 @@
 # Values: replicas_file.
 
 . "$(dirname "$0")/library.sh"
-if [ -e "$PGDATA.closed" ]; then
-  # A closed primary counts as ready: the standbys start only after it, and it opens only after them. Clients cannot
-  # connect.
-  if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
+#include ../shared/closed-probe.sh
+if [ -e "$(closed_file)" ]; then
   is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
-  # One failure in a minute becomes an event of the pod, and is too few to make it unready.
-  if [ ! -e "$memory/reported" ]; then touch "$memory/reported"; fi
-  if [ -n "$(find "$memory/reported" -mmin +1)" ]; then
-    touch "$memory/reported"
-    echo "This database is new, and stays closed until a second server has copied it. If ${PRIMARY%0}1 is Pending because each server needs a node of its own, add nodes, or apply antiAffinity: AntiAffinity.PREFERRED and then: kubectl delete pod $PRIMARY ${PRIMARY%0}1" >&2
-    exit 1
-  fi
-  exit 0
+  probe_closed
 fi
 is_accepting -t 0 -h 127.0.0.1
 if [ "$POD_NAME" = "$PRIMARY" ]; then exit 0; fi
@@ -36,6 +27,7 @@ if [ "$(sql -d "$local" -c 'SELECT pg_get_wal_replay_pause_state()')" = paused ]
 fi
 if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
   rm -f "$PGDATA.outdated"
+  clear_refusal
   exit 0
 fi
 # Query in parallel, to stay within the timeout of the probe. A standby prints t if it has received from the primary
@@ -52,6 +44,9 @@ responses=$(
   wait
 )
 if ! echo "$responses" | grep -qx primary; then
+  # A closed primary waits for the standbys after this one.
+  if echo "$responses" | grep -qx closed; then clear_refusal; exit 0; fi
+  if print_refusal; then exit 1; fi
   # With two servers, a standby cannot tell a dead primary from a broken network.
   if echo "$responses" | grep -qx t || { [ -z "$responses" ] && [ "$(cat "$replicas_file")" -gt 2 ]; }; then
     echo "$POD_NAME is cut off: it cannot reach $PRIMARY, and no other standby confirms that $PRIMARY is down." >&2
@@ -65,22 +60,45 @@ case $PRIMARY_CONNECTION in
   *sslmode=*) if ! is_accepting -t 2 -h "$PRIMARY_HOST" -d sslmode=require; then exit 0; fi ;;
 esac
 
-position=$(sql -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
-timeline=$(sql -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')
-removed=$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c "SELECT substr(min(name), 9) > substr(pg_walfile_name('$position'::pg_lsn + 1), 9) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || true
-# A standby that is only behind has no data that the primary lacks, and may copy it. With an archive, it finds the WAL
-# there.
-if [ "$removed" = t ] && [ -z "${ARCHIVE:-}" ] &&
-   [ "$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1-2)" = "$(system_identifier) $timeline" ] &&
-   [ "$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')" -gt "$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')" ]; then
+not_streaming() { echo "$POD_NAME does not stream from $PRIMARY: see its log." >&2; exit 1; }
+copy_primary() {
   touch "$PGDATA.outdated" "$memory/behind"
   echo "$POD_NAME is too far behind $PRIMARY, and starts again to copy it." >&2
   pg_ctl stop -D "$PGDATA" -m fast -W -s
-elif [ "$removed" = t ] ||
-   sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c "START_REPLICATION $position TIMELINE $timeline" 2>&1 | grep -q "not in this server's history"; then
-  touch "$PGDATA.outdated"
-  echo "$POD_NAME cannot catch up with $PRIMARY. Delete the pod, and it copies the primary anew." >&2
-else
-  echo "$POD_NAME does not stream from $PRIMARY: see its log." >&2
+  exit 1
+}
+keep_data() { rm -f "$PGDATA.outdated"; refuse other-history; exit 1; }
+ask_primary() { sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2 ${2:-}" -c "$1"; }
+
+# The standby is asked first: if it begins to stream meanwhile, it must not seem to be ahead.
+ask_server "$POD_NAME" "$local" || not_streaming
+own_position=$position own_timeline=$timeline own_lsn=$lsn own_copied_at=$copied_at
+ask_server "$PRIMARY" "$PRIMARY_CONNECTION" || not_streaming
+if [ "$identifier" != "$(system_identifier)" ]; then
+  if [ "$own_copied_at" = new ]; then copy_primary; fi
+  keep_data
 fi
+if [ "$own_timeline" != "$timeline" ] &&
+   ask_primary "START_REPLICATION $own_lsn TIMELINE $own_timeline" replication=true 2>&1 | grep -q "server's history"; then
+  keep_data
+fi
+
+is_removed=$(ask_primary "SELECT substr(min(name), 9) > substr(pg_walfile_name('$own_lsn'::pg_lsn + 1), 9)
+  FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || not_streaming
+replayed=$(sql -d "$local" -c 'SELECT pg_last_wal_replay_lsn()')
+# A primary from an older snapshot writes other WAL at the same positions. Later, this standby would only seem behind.
+if [ "$is_removed" != t ]; then
+  if is_after "$own_position" "$position"; then echo "$replayed" > "$PGDATA.stalled"; keep_data; fi
+  if ! grep -qsxF "$replayed" "$PGDATA.stalled"; then echo "$replayed" > "$PGDATA.stalled"; fi
+  if [ -n "$(find "$PGDATA.stalled" -mmin +2)" ]; then keep_data; fi
+  not_streaming
+fi
+if grep -qsxF "$replayed" "$PGDATA.stalled"; then keep_data; fi
+
+# A standby that is only behind may copy the primary. With an archive, it finds the WAL there.
+free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
+needed=$(ask_primary 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')
+if [ -z "${ARCHIVE:-}" ] && [ "$free" -gt "$needed" ]; then copy_primary; fi
+touch "$PGDATA.outdated"
+refuse standby-too-far-behind
 exit 1

@@ -23,7 +23,7 @@ fi
 chmod 700 "$PGDATA"
 #include include-sizes.sh
 # A killed server leaves its lock files, and another process of this container may have the number that is in them.
-rm -f "$PGDATA/postmaster.pid" /var/run/postgresql/.s.PGSQL.*.lock
+rm -f "$PGDATA/postmaster.pid" "$PGDATA.unchecked" /var/run/postgresql/.s.PGSQL.*.lock
 { until pg_isready -q -U postgres; do sleep 0.2; done; exec sh "${0%/*}/accounts.sh" watch; } &
 # As process 1, the server would take an orphan that ends for a crashed backend. The signal interrupts the first wait.
 "$@" & trap 'kill -INT $!' INT TERM

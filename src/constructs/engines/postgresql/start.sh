@@ -7,7 +7,7 @@
 # ready.sh found this standby too far behind. Keep the old data until the new copy is complete.
 if [ -e "$memory/behind" ]; then
   trap stop TERM INT
-  echo "$PRIMARY no longer has the log that this standby needs. Copying $PRIMARY_HOST."
+  echo "This standby cannot catch up with $PRIMARY, and has nothing that it lacks. Copying $PRIMARY_HOST."
   rm -rf "$PGDATA.new"
   pg_basebackup -d "$PRIMARY_CONNECTION" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast & child=$!
   if wait "$child"; then
@@ -24,37 +24,24 @@ use_copy
 # A killed server leaves its lock files, and another process of this container may have the number that is in them.
 rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
 
-# A new database opens once an empty standby has copied it. A standby with other data means that the primary lost its
-# volume.
-if [ -e "$PGDATA.closed" ]; then
-  rm -f "$memory/refused"
-  "$@" -c port="$closed_port" & child=$!
+#include standbys.sh
+#include ../shared/fixed-primary.sh
+if ! may_open; then
+  echo 'The primary is closed until its standbys have shown that they have no newer data.'
+  if is_new; then own_position=new; else own_position=$(cat "$closed"); fi
+  "$@" -c port="$closed_port" -c archive_command= -c "cdk8s_stateful.closed_at=$own_position" & child=$!
   trap stop TERM INT
-  own=$(system_identifier)
-  last=
-  echo "This database is new, and closed until a standby has copied it. To open it without one: kubectl exec $POD_NAME -c postgresql -- rm $PGDATA.closed" >&2
-  while [ -e "$PGDATA.closed" ] && [ ! -d "$PGDATA.copy" ]; do
+  until [ -d "$PGDATA.copy" ] || may_open; do
     kill -0 "$child"
-    found=$(list_standbys)
-    foreign_pods=$(echo "$found" | grep -v "^$own " | cut -d ' ' -f 4 | xargs)
-    if [ -n "$foreign_pods" ]; then
-      # Stay ready until all standbys run: the controller starts them only after a ready primary.
-      if [ "$(echo "$found" | wc -l)" -ge "$(($(cat "$replicas_file") - 1))" ]; then touch "$memory/refused"; fi
-      if [ "$foreign_pods" != "$last" ]; then
-        echo "The data of this server is lost, and $foreign_pods has it. To go on from there: kubectl exec $POD_NAME -c postgresql -- sh $here/take-over.sh" >&2
-      fi
-      last=$foreign_pods
-    elif [ "$(sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT count(*) > 0 AND NOT EXISTS (SELECT FROM pg_stat_replication) FROM pg_replication_slots WHERE slot_name = 'witness'")" = t ]; then
-      sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT pg_drop_replication_slot('witness')" > /dev/null
-      rm "$PGDATA.closed"
-    fi
     sleep 1 & wait "$!"
   done
   kill -INT "$child"
   wait "$child" || true
   trap - TERM INT
-  exec sh "$0" "$@"
+  if [ -d "$PGDATA.copy" ]; then exec sh "$0" "$@"; fi
 fi
+rm -rf "$PGDATA"/pg_replslot/witness_[0-9]*
+mark_open
 
 # Recovery aborts if a setting such as max_connections is lower than in the WAL, so start with the higher value.
 if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ]; then

@@ -1,24 +1,17 @@
 #!/bin/sh
-# For a primary that lost its data: copies the most recent standby, and starts as the primary again. An administrator
-# has to run it, because writes that no standby received are lost.
+# take-over.sh [without POD...] lets a closed primary copy the most recent standby, and start with that. An
+# administrator has to run it, because writes that no standby received are lost.
 
 . "$(dirname "$0")/library.sh"
-if [ ! -e "$PGDATA.closed" ]; then
-  echo "$POD_NAME has its data. Nothing was done." >&2
-  exit 1
-fi
-# An LSN is two hexadecimal numbers. Pad them, so that they sort as text.
-best=$(list_standbys | grep -v "^$(system_identifier) " | while IFS=' /' read -r _ timeline high low pod; do
-  printf '%8s%8s%8s %s\n' "$timeline" "$high" "$low" "$pod"
-done | LC_ALL=C sort | tail -n 1 | sed 's/.* //')
-if [ -z "$best" ]; then
-  echo "No standby answers. Start one, or restore a backup." >&2
-  exit 1
-fi
-echo "Copying $best, which has most."
+#include standbys.sh
+#include ../shared/choose-donor.sh
+choose_donor "$@"
+echo "Copying $donor, which has most."
 rm -rf "$PGDATA.taken"
-pg_basebackup -d "$PRIMARY_CONNECTION host=$best.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream --checkpoint=fast --progress
-rm -f "$PGDATA.taken/standby.signal"
+pg_basebackup -d "$PRIMARY_CONNECTION host=$donor.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream \
+  --checkpoint=fast --progress
+if [ ! -e "$closed" ]; then echo "$POD_NAME has opened meanwhile, and keeps its data." >&2; exit 1; fi
+rm -f "$PGDATA.taken/standby.signal" "$PGDATA.moment"
 touch "$PGDATA.taken/recovery.signal"
 finish_copy "$PGDATA.taken"
 echo "$POD_NAME starts with it now, as the primary."

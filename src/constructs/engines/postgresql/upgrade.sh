@@ -108,7 +108,7 @@ upgrade_primary() {
     refuse upgrade-taken-back
     return
   fi
-  if [ -e "$PGDATA.closed" ] || [ -e "$PGDATA/recovery.signal" ]; then
+  if [ -e "$(closed_file)" ] || [ -e "$PGDATA/recovery.signal" ]; then
     refuse upgrade-before-primary
     return
   fi

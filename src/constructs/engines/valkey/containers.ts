@@ -76,10 +76,10 @@ export function addMember(workload: StatefulWorkload, request: DatabaseRequest, 
     ...(hasSentinel && {
       'sentinel.sh': script('valkey/sentinel.sh'),
       'leave.sh': script('valkey/leave.sh'),
-      'take-over.sh': script('valkey/take-over.sh'),
     }),
+    'take-over.sh': script(hasSentinel ? 'valkey/take-over.sh' : 'valkey/take-over-fixed.sh'),
     'alive.sh': script('valkey/alive.sh'),
-    'ready.sh': script('valkey/ready.sh'),
+    'ready.sh': script(hasSentinel ? 'valkey/ready.sh' : 'valkey/ready-fixed.sh'),
   };
   const files = configuration(workload, { ...scripts, ...linesOf(server), replicas: String(request.replicas) });
   for (const container of containers) container.mount(SCRIPTS, files, { readOnly: true });

@@ -8,14 +8,20 @@
 
 #include common.sh
 #include peers.sh
+#include ../shared/refuse.sh
 
 here=$(dirname "$0")
 me="$POD_NAME.$SERVICE"
 # The name by which Sentinel knows the primary.
 primary_name=${PRIMARY_NAME:-$DATABASE}
 replicas=$(cat "$replicas_file")
-# A new server listens at this port while it waits, so that ordinal 0 can see that all servers are new.
+# See waiting-server.sh. The answer names its sender, because DNS may lead to another pod.
 waiting_port=26380
+is_waiting() { send_command "$1" "$waiting_port" config get replica-announce-ip | grep -qxF "$1"; }
+is_serving() { send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; }
+# See shared/fixed-primary.sh.
+closed=$DATA/closed
+memory=/dev/shm
 
 # sentinel COMMAND ARGUMENT... asks the Sentinel of this pod about the primary.
 sentinel() { verb=$1; shift; send_command 127.0.0.1 26379 sentinel "$verb" "$primary_name" "$@"; }

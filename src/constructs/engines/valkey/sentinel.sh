@@ -38,10 +38,13 @@ until [ -s "$DATA/primary" ]; do pause; done
 file="$DATA/sentinel.conf"
 touch "$file"
 primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
-# The saved primary may have been scaled away. The last server then takes over when it starts.
-if [ "$replicas" = 1 ] && [ "${primary:-$me}" != "$me" ]; then
+# The only server begins a history when it starts, also if the saved primary was scaled away: see start.sh.
+is_new_history=
+if [ "$replicas" = 1 ]; then
   until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
-  if [ "$role" = role:master ]; then primary=$me; fi
+  first_epoch=$(cat "$DATA/first-epoch" 2> /dev/null || echo 0)
+  epoch=$(sed -n 's/^sentinel config-epoch [^ ]* //p' "$file")
+  if [ "$role" = role:master ] && [ "${epoch:-0}" -lt "$first_epoch" ]; then is_new_history=yes primary=$me; fi
 fi
 primary=${primary:-$(cat "$DATA/primary")}
 {
@@ -62,10 +65,14 @@ primary=${primary:-$(cat "$DATA/primary")}
     for each in "$me" $(other_hosts); do [ "$each" = "$primary" ] || setting known-replica "$each 6379"; done
   fi
   # Keep the state of Sentinel, except for servers that were scaled away.
-  awk -v replicas="$replicas" '
-    /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
+  awk -v replicas="$replicas" -v is_new_history="$is_new_history" '
+    /^sentinel myid / || (/^sentinel (current|config|leader)-epoch / && !is_new_history) { print }
     /^sentinel known-sentinel / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
   ' "$file"
+  if [ -n "$is_new_history" ]; then
+    setting config-epoch "$first_epoch"
+    echo "sentinel current-epoch $first_epoch"
+  fi
 } | save "$file"
 watch_accounts true apply_accounts &
 adjust_quorum &

@@ -3,11 +3,26 @@
 
 . "$(dirname "$0")/library.sh"
 #include member.sh
+#include ../shared/has-waited.sh
+
+# A server that goes on alone begins a history: its Sentinel gets an epoch that no former peer can have reached, a
+# million times the present time. The file `first-epoch` has the first epoch of the history of this server's data.
+first_epoch=$(cat "$DATA/first-epoch" 2> /dev/null || echo 0)
+epochs_per_history=1000000
+
+# The last view of this pod's Sentinel. It can be newer than that of each Sentinel that runs.
+saved_view() {
+  if [ ! -e "$DATA/primary" ] || [ ! -e "$DATA/sentinel.conf" ]; then return; fi
+  awk 'BEGIN { epoch = 0 } $2 == "monitor" { host = $4 } $2 == "config-epoch" { epoch = $4 }
+    END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
+}
 
 # Prints EPOCH PRIMARY FLAGS from the Sentinel of each other server and of each argument, highest epoch first. The flag
-# `silent` is added if the primary has not answered that Sentinel in the last two seconds.
+# `silent` is added if the primary has not answered that Sentinel in the last two seconds. Sentinels of an earlier
+# history are left out.
 sentinel_views() {
   for each in "$@" $(other_hosts); do
+    if [ "$each" = saved ]; then saved_view; continue; fi
     send_command "$each" 26379 sentinel master "$primary_name" | awk '
       NR % 2 { name = $0; next }
       { values[name] = $0 }
@@ -15,13 +30,26 @@ sentinel_views() {
         is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
         print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
       }'
-  done | grep " $DATABASE-[0-9]*\.$SERVICE " | sort -rn
+  done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -rn
 }
 newest_primary() { head -n 1 | cut -d ' ' -f 2; }
 
 all_are_new() {
-  for each in $(other_hosts); do [ "$(send_command "$each" "$waiting_port" ping)" = PONG ] || return 1; done
+  for each in $(other_hosts); do is_waiting "$each" || return 1; done
 }
+
+# Takes the history of the first view in `known`. That may lack writes of this server, if it is a later one.
+enter_history() {
+  epoch=${known%% *}
+  epoch=$((${epoch:-0} / epochs_per_history * epochs_per_history))
+  if [ "$epoch" -le "$first_epoch" ]; then return 0; fi
+  if [ ! -e "$DATA/empty" ]; then set_aside "$((epoch / epochs_per_history))"; fi
+  first_epoch=$epoch
+  echo "$first_epoch" | save "$DATA/first-epoch"
+}
+
+# An election takes some seconds, so only a longer wait is reported.
+await_election() { if has_waited 45; then refuse no-successor; fi; }
 
 is_scaled_away() { pod=${1%%.*}; [ "${pod##*-}" -ge "$replicas" ]; }
 
@@ -38,12 +66,15 @@ rejoin() {
   healthy_rounds=0
   until [ "$healthy_rounds" = 3 ]; do
     pause
+    await_election
     known=$(sentinel_views 127.0.0.1)
     primary=$(echo "$known" | newest_primary)
     if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
     healthy_rounds=$((healthy_rounds + 1))
     if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
   done
+  clear_refusal
+  enter_history
   if [ "$primary" = "$me" ]; then set -- no one; else set -- "$primary" 6379; fi
   until [ "$(send_command 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
 }
@@ -56,9 +87,13 @@ primary_timeout=300
 allow_election() {
   waited=0
   if is_scaled_away "$primary"; then waited=$((primary_timeout - 10)); fi
-  until send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; do
+  until is_serving; do
     waited=$((waited + 1))
-    if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || [ "$(send_command "$primary" "$waiting_port" ping)" = PONG ]; }; then break; fi
+    if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || is_waiting "$primary"; }; then
+      # The replica that is elected may have less than this one.
+      set_aside "$(date +%s)" || true
+      break
+    fi
     pause
   done
   rm -f "$DATA/empty"
@@ -81,20 +116,20 @@ adjust_required_replicas() {
 waiting=
 if [ ! -e "$DATA/primary" ]; then
   touch "$DATA/empty"
-  { listen_settings "$waiting_port"; printf '%s\n' 'save ""' 'dir /tmp' 'loglevel warning'; } | "$server" - &
-  waiting=$!
+  start_waiting_server
 fi
 while true; do
-  primary=$(sentinel_views | newest_primary)
+  known=$(sentinel_views saved)
+  primary=$(echo "$known" | newest_primary)
   if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
   if [ -e "$DATA/primary" ]; then
-    # No other Sentinel names another primary. Use the last one that the local Sentinel saved.
-    if [ -z "$primary" ]; then primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$DATA/sentinel.conf" 2> /dev/null || true); fi
     if [ -z "$primary" ]; then primary=$(cat "$DATA/primary"); fi
     break
   elif [ -n "$primary" ]; then
-    log_once "The data of this server is lost, and it was the primary. It waits until another has taken over. If that does not happen, ask one that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
+    log_once "The data of this server is lost, and it was the primary. It waits until another has taken over."
+    await_election
   elif [ "$POD_NAME" = "$DATABASE-0" ] && all_are_new; then
+    if ! may_found; then pause; continue; fi
     echo 'All servers are new: this is the first primary.'
     primary=$me
     break
@@ -103,21 +138,24 @@ while true; do
   fi
   pause
 done
-if [ -n "$waiting" ]; then
-  kill "$waiting"
-  wait "$waiting" || true
-fi
+if [ -n "$waiting" ]; then stop_waiting_server; fi
+clear_refusal
 
 is_only_server() { [ "$replicas" = 1 ] && [ "$POD_NAME" = "$DATABASE-0" ]; }
 if is_only_server && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
   if [ -e "$DATA/empty" ]; then
-    echo "This is the only server, and it never got the data of $primary." \
-      "Scale up again. To start empty, delete the claim and the pod." >&2
+    refuse last-server-empty
     exit 1
   fi
   echo "The primary $primary was scaled away without handing over, so this server takes over." \
     "Its last writes may be only on its claim." >&2
   primary=$me
+fi
+if is_only_server && [ "$primary" = "$me" ]; then
+  first_epoch=$(($(date +%s) * epochs_per_history))
+  echo "$first_epoch" | save "$DATA/first-epoch"
+else
+  enter_history
 fi
 
 # A former primary may have been replaced. Until that is known it replicates from a closed port, so it accepts no writes
@@ -126,7 +164,7 @@ follows=
 if [ "$primary" != "$me" ]; then
   follows="$primary 6379"
 elif [ -e "$DATA/primary" ] && [ "$replicas" -gt 1 ]; then
-  log_once "This server was the primary. It stays closed until a majority agrees that it still is. If that does not happen, ask another that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
+  log_once "This server was the primary. It stays closed until a majority agrees that it still is."
   # With its own port, the server would block on its own TLS handshake until Sentinel replaces it.
   follows='127.0.0.1 1'
   rejoin &

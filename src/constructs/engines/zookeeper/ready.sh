@@ -4,6 +4,9 @@
 # itself: the first server would wait for a majority that starts only after it.
 
 set -u
+memory=/tmp
+#include ../shared/print-refusal.sh
+#include ../shared/closed-probe.sh
 is_running() {
   #include alive.sh
 }
@@ -18,3 +21,4 @@ if have_leader $others; then
   echo "The others have a leader, and $POD_NAME has not joined them yet." >&2
   exit 1
 fi
+if [ -e /tmp/waiting ]; then probe_closed; fi

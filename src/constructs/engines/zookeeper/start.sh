@@ -63,7 +63,7 @@ is_founder=yes
 if [ -n "$others" ] && ! has_data; then
   touch /tmp/waiting
   announce_empty() {
-    until has_data; do echo empty | timeout 2 nc -l "$POD_NAME" "$empty_port" > /dev/null || sleep 0.1; done 2> /dev/null
+    until has_data; do echo "empty $POD_NAME" | timeout 2 nc -l "$POD_NAME" "$empty_port" > /dev/null || sleep 0.1; done 2> /dev/null
   }
   await_other_voters "$log/initialize"
 fi

@@ -1,0 +1,17 @@
+# The functions and variables for shared/fixed-primary.sh. Needs history.sh. Variables: is_cache.
+
+take_over="sh $here/take-over.sh"
+is_new() { [ ! -e "$DATA/primary" ]; }
+
+ask_replica() {
+  read_history
+  if ! ask_history "$1" "$1.$SERVICE"; then
+    if [ -n "$is_cache" ]; then echo contained; fi
+  elif has_no_keys "$1.$SERVICE"; then
+    echo contained
+  elif is_new || { [ "$their_id" = "$own_id" ] && [ "$their_time" -gt "$own_time" ]; }; then
+    printf '%s %012d\n' "$their_id" "$their_time"
+  else
+    echo contained
+  fi
+}
