@@ -132,6 +132,36 @@ export const SUITES: readonly Suite[] = [
     files: ['platforms/@(substitution|copy-passwords).suite.ts'],
   },
   {
+    name: 'durability',
+    checks:
+      '[no order of two faults loses an acknowledged write](durability/README.md), by a search that runs the scripts',
+    when: 'commit',
+    minutes: 4,
+    needs: ['namespaces', 'python'],
+    files: ['durability/*.suite.ts'],
+    isOffline: true,
+    isParallel: true,
+  },
+  {
+    name: 'three-faults',
+    checks: 'the same search with three faults, and a mutant of each guard',
+    when: 'nightly',
+    minutes: 20,
+    needs: ['namespaces', 'python'],
+    files: ['durability/*.suite.ts'],
+    env: { FAULTS: '3' },
+    isOffline: true,
+    isParallel: true,
+  },
+  {
+    name: 'lost-volumes',
+    checks: 'the runs and the assumptions of that search, on real nodes',
+    when: 'nightly',
+    minutes: 40,
+    needs: ['nodes', 'go', 'java'],
+    files: ['durability/nodes/*.suite.ts'],
+  },
+  {
     name: 'tools',
     checks:
       '[what Argo CD, Flux and Helm delete and keep](../docs/reference/tools.md), and their pause and resume, on a real control plane',

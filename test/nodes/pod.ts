@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { appendFileSync } from 'node:fs';
 import { readIfThere } from './machine';
 import { Namespace } from './namespace';
 import { pause, Result, resultOf } from './processes';
@@ -196,6 +197,12 @@ export class Pod {
   /** Stops all processes, or those with the name `program`, or lets them go on. The kubelet keeps probing. */
   public setFrozen(isFrozen: boolean, program?: string): void {
     send(this.processes(), isFrozen ? 'SIGSTOP' : 'SIGCONT', program);
+  }
+
+  /** Lets a name lead to this address in the running pod, as a cache of DNS does that is out of date. */
+  public misdirect(host: string, address: string): void {
+    const [process] = this.processes(this.status.containerStatuses[0].containerID.split('//')[1]);
+    appendFileSync(`/proc/${process}/root/etc/hosts`, `${address} ${host}\n`);
   }
 
   public kill(): void {

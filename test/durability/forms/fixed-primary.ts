@@ -1,0 +1,54 @@
+import { Texts } from '../files';
+import { Edit, Step } from '../form';
+import { Server } from '../server';
+import { World } from '../world';
+
+export const primaryOf = ({ world }: Server): Server => world.servers[0];
+export const openPrimary = ({ servers }: World): Server[][] => (servers[0].phase === 'serves' ? [[servers[0]]] : []);
+export const reachesPrimary = (server: Server): boolean =>
+  primaryOf(server).phase === 'serves' && server.reaches(primaryOf(server));
+
+export const WRITE: Step = { label: 'takes a write', act: (primary) => primary.world.acknowledge([primary]) };
+
+/**
+ * The steps of a primary that is not open yet. The manual names one limit: a primary from a snapshot that has seen no
+ * newer replica does not wait for a silent one if another has answered at its start, or after a time limit.
+ */
+export function openingSteps(start: (primary: Server, answers: Texts) => void): Step[] {
+  const act = (isTimeUp: boolean) => (primary: Server) => {
+    const { world } = primary;
+    const answering = primary.others.filter(
+      (each) => each.phase === 'serves' && primary.resolve(each.ordinal) === each,
+    );
+    const hadClients = primary.data.includes('a');
+    const mayGoOn =
+      hadClients && !primary.hasSeenNewer && (isTimeUp || (primary.phase !== 'closed' && answering.length > 0));
+    start(primary, isTimeUp ? { waited: '100' } : {});
+    if (primary.phase === 'serves') {
+      if (mayGoOn) world.serveOnly([primary, ...answering]);
+      primary.hasSeenNewer = false;
+    } else if (hadClients && ['primary-behind', 'take-over-waits'].includes(primary.refusal?.id ?? '')) {
+      primary.hasSeenNewer = true;
+    }
+  };
+  return [
+    { label: 'runs start.sh', act: act(false) },
+    { label: 'has waited until its time limit', act: act(true), kind: 'last resort' },
+  ];
+}
+
+export const hasTwoDatabases = ({ servers }: World): boolean => servers[0].refusal?.id === 'replicas-differ';
+
+/** The guards of shared/fixed-primary.sh and shared/replicas.sh. */
+export const SHARED_MUTANTS: { readonly [guard: string]: Edit } = {
+  'a replica with more data keeps the primary closed': ['if [ -n "$ahead" ]; then', 'if false; then'],
+  'a new primary waits for each replica': ['if is_new || [ -e "$closed.behind" ]', 'if [ -e "$closed.behind" ]'],
+  'a primary remembers that it was behind': ['touch "$closed.behind"', ':'],
+  'a primary waits if no replica runs': ['touch "$memory/cold-start"', ':'],
+  'a take-over waits for each replica': ['can_choose_donor() {', 'can_choose_donor() { silent='],
+  'a take-over copies the most recent replica': ['sort | tail -n 1 | sed', 'sort | head -n 1 | sed'],
+  'a closed primary lets the replicas start': [
+    'probe_closed() {',
+    'probe_closed() { [ ! -e "$closed.behind" ] || exit 1',
+  ],
+};

@@ -1,0 +1,101 @@
+/**
+ * PostgreSQL with failover. Assumptions about Patroni: with its store, it promotes only a member that has each
+ * acknowledged write. Without one, it promotes any member that has data. It rewinds or copies all others.
+ */
+import { PGDATA } from './postgresql';
+import { Engine } from '../../../src';
+import { Texts } from '../files';
+import { Form, Step } from '../form';
+import { loseAllPods } from '../moves';
+import { Server } from '../server';
+
+const SEGMENT = `${PGDATA}/pg_wal/${'0'.repeat(23)}1`;
+
+/** Positions are given by rank, around the 5 of the server that asks. */
+function podOf(peer: Server, asker: Server): object[] {
+  const { name, phase, link, data, world } = peer;
+  // The pod of a lost node may still be listed, with its last status.
+  const role = phase ? { primary: 'primary', runs: data ? 'replica' : 'uninitialized' }[phase] : 'primary';
+  if (!phase && world.store) return [];
+  const position = link.replace(/5$/, String(5 + Math.sign(data.length - asker.data.length)));
+  const annotations = {
+    'status': role && JSON.stringify({ role }),
+    'cdk8s-stateful/wal-position': position || undefined,
+  };
+  return [{ metadata: { name, annotations } }];
+}
+
+function answers(server: Server): Texts {
+  const config = { metadata: { name: 'db-config', annotations: { initialize: 'yes' } } };
+  return {
+    'pods': JSON.stringify({ items: server.others.flatMap((peer) => podOf(peer, server)) }),
+    'configmaps': JSON.stringify({ items: server.world.store ? [config] : [] }),
+    'last-record': 'rmgr: Heap len (rec/tot): 1/1, tx: 1, lsn: 0/5, prev 0/0',
+  };
+}
+
+/** `link` is the annotation with the position. */
+function prepare(server: Server): void {
+  const { decision, effects } = server.run({ container: 'prepare' });
+  server.link = effects.at(-1)?.replace('None', '') ?? server.link;
+  server.phase = decision === 'exits 0' ? 'runs' : 'waits';
+}
+
+function setData(server: Server, data: string): void {
+  server.data = data;
+  server.write({ [SEGMENT]: '', [`${PGDATA}/PG_VERSION`]: '17', [`${PGDATA}/patroni.dynamic.json`]: '' });
+}
+
+function runPatroni(server: Server): void {
+  const { world } = server;
+  const primary = server.others.find(({ phase }) => phase === 'primary');
+  if (primary) {
+    // The manual names the limit: Patroni rewinds a member that an administrator has given up.
+    if (server.data && !primary.data.startsWith(server.data)) world.kept = world.served;
+    setData(server, primary.data);
+    return;
+  }
+  const hasAll = [...world.served].every((letter) => server.data.includes(letter));
+  if (!server.data || (world.store && !hasAll)) return;
+  setData(server, server.data);
+  server.phase = 'primary';
+  world.store = 'initialized';
+}
+
+function loseStore(server: Server): void {
+  loseAllPods(server);
+  server.world.store = '';
+}
+
+function steps(server: Server): Step[] {
+  if (server.world.cutOff === server.ordinal) return [{ label: 'cannot reach the API server', act: () => {} }];
+  const fault: Step = { label: 'and all others lose their pods and ConfigMaps', act: loseStore, kind: 'fault' };
+  if (server.phase === 'runs') return [{ label: 'runs Patroni', act: runPatroni }, fault];
+  if (server.phase === 'primary')
+    return [{ label: 'takes a write', act: (next) => next.world.acknowledge([next]) }, fault];
+  return [{ label: 'runs member.py', act: prepare }, fault];
+}
+
+export const PATRONI: Form = {
+  name: 'PostgreSQL with failover',
+  engine: Engine.postgresql({ version: '17', failover: { image: 'example.com/patroni:17' } }),
+  hasPasswords: true,
+  stubs: 'postgresql.sh',
+  dataFile: `${PGDATA}/model-data`,
+  ignored: /postgresql\.conf$/,
+  memory: /^\/run\/replication\/first$/,
+  faults: [],
+  answers,
+  steps,
+  isReady: ({ phase }) => phase === 'runs' || phase === 'primary',
+  writers: ({ servers }) => servers.filter(({ phase }) => phase === 'primary').map((primary) => [primary]),
+  settle({ servers, cutOff }) {
+    if (cutOff !== undefined && servers[cutOff].phase === 'primary') servers[cutOff].phase = 'runs';
+  },
+  mutants: {
+    'the status of a pod alone shows no primary': ['has_store() and any(', 'any('],
+    'without the store, members compare their WAL': ['if not has_store():', 'if False:'],
+    'the first member waits for each other one': ['(not silent_members() or OVERRIDE.exists())', 'True'],
+    'the most recent member goes first': ['(position, POD) < (own, name)', 'POD < name'],
+  },
+};

@@ -1,0 +1,100 @@
+/**
+ * PostgreSQL without failover. Assumptions: a standby follows only a primary that has all its data, pg_basebackup copies
+ * all that its source has, and a promotion begins the next timeline.
+ *
+ * A synchronous commit is a write and then the catch-up of a standby, so these runs include those with `ANY 1 (*)`.
+ */
+import { hasTwoDatabases, openingSteps, openPrimary, primaryOf, reachesPrimary, WRITE } from './fixed-primary';
+import { Engine } from '../../../src';
+import { Texts } from '../files';
+import { Form, Step } from '../form';
+import { Server } from '../server';
+
+export const PGDATA = '/var/lib/postgresql/data/pgdata';
+/** The stub writes only the value of `copied_at` into this file. */
+const COPIED_AT = `${PGDATA}/postgresql.auto.conf`;
+
+export const timelineOf = ({ data }: Server): number => data.split(/[A-Z]/).length;
+const canFollow = (standby: Server): boolean => primaryOf(standby).data.startsWith(standby.data);
+const streams = (server: Server): boolean =>
+  server.ordinal > 0 && server.phase === 'serves' && reachesPrimary(server) && canFollow(server);
+
+const describeSystem = (server: Server): string =>
+  `${server.data[0]} ${timelineOf(server)} 0/${server.data.length} postgres\n${server.name} ${server.read(COPIED_AT) ?? ''}`;
+
+function answers(server: Server): Texts {
+  return {
+    'identifier': server.data[0],
+    'self.system': describeSystem(server),
+    'streams': streams(server) ? '1' : '0',
+    'replayed': `0/${server.data.length}`,
+    'start-replication': canFollow(server) ? '' : "ERROR:  requested starting point is not in this server's history",
+    ...server.askPeers((peer) => ({
+      'phase': peer.phase === 'starting' ? undefined : peer.phase,
+      'closed-at': peer.read(`${PGDATA}.unchecked`) ?? 'new',
+      ...(peer.phase === 'serves' && { system: describeSystem(peer), streams: streams(peer) ? 't' : 'f' }),
+    })),
+  };
+}
+
+function start(server: Server, more: Texts = {}): void {
+  if (server.phase === 'starting') {
+    const { decision, effects } = server.run({ container: 'prepare' });
+    if (decision !== 'exits 0') return;
+    if (effects.includes('witness'))
+      server.resolve(0)!.write({ [`${PGDATA}/pg_replslot/witness_${server.ordinal}/state`]: '' });
+  }
+  server.phase = server.run({ answers: more }).decision === 'serves' ? 'serves' : 'closed';
+  if (server.read(`${PGDATA}/recovery.signal`) === undefined) return;
+  server.write({ [`${PGDATA}/recovery.signal`]: undefined });
+  server.data += server.world.unused('TUVW');
+}
+
+function probe(standby: Server, more?: Texts): void {
+  if (standby.run({ command: 'readiness', answers: more }).effects.includes('restarts')) start(standby);
+}
+
+function catchUp(standby: Server): void {
+  standby.data = primaryOf(standby).data;
+  standby.write({ [COPIED_AT]: undefined });
+}
+
+function standbySteps(standby: Server): Step[] {
+  if (standby.phase !== 'serves') return [{ label: 'runs prepare.sh', act: start }];
+  const steps: Step[] = [{ label: 'is probed', act: probe }];
+  if (streams(standby)) steps.push({ label: 'catches up', act: catchUp });
+  if (!reachesPrimary(standby) || standby.data === primaryOf(standby).data) return steps;
+  const act = (next: Server) => {
+    // The manual names the limit: a standby that is away for all that time takes itself to be only behind.
+    probe(next);
+    probe(next, { 'is-removed': 't', 'streams': '0' });
+  };
+  return [
+    ...steps,
+    { label: 'needs WAL that the primary has removed', act, kind: canFollow(standby) ? 'fault' : undefined },
+  ];
+}
+
+export const POSTGRESQL: Form = {
+  name: 'PostgreSQL',
+  engine: Engine.postgresql({ version: '17' }),
+  hasPasswords: true,
+  stubs: 'postgresql.sh',
+  dataFile: `${PGDATA}/model-data`,
+  memory: /^\/run\/replication\/(cold-start|all-answered|behind)$/,
+  faults: ['snapshot', 'scale'],
+  answers,
+  steps(server) {
+    if (server.ordinal > 0) return standbySteps(server);
+    return server.phase === 'serves' ? [WRITE] : openingSteps(start);
+  },
+  isReady: (server) => server.phase !== 'starting' && server.passesProbe(),
+  writers: openPrimary,
+  needsJudgement: hasTwoDatabases,
+  mutants: {
+    'an answer names its sender': ['[ "$1" = "${6:-}" ] || return', ':'],
+    'a primary notes its position at its start': ['apply_secrets note_position', 'apply_secrets true'],
+    'a standby with other data keeps them': ['keep_data() {', 'keep_data() { copy_primary;'],
+    'a standby remembers that it could not follow': ['"$PGDATA.stalled"; then keep_data', '"$PGDATA.stalled"; then :'],
+  },
+};

@@ -1,0 +1,206 @@
+/**
+ * Valkey with Sentinel, for writes that `WAIT 1` confirms. Assumptions: a Sentinel takes the view with the higher epoch,
+ * and then points its server there. A majority that misses the primary promotes the eligible replica with the most data,
+ * and points the others there at once. A restarted one has forgotten how much it has. A primary with replicas refuses writes when none is connected.
+ *
+ * `link` is the server that a replica follows, and then `up`, `eligible` (it was up), or `stale` (eligible by the script).
+ */
+import { prefixed } from './valkey';
+import { Engine } from '../../../src';
+import { Texts } from '../files';
+import { Form, Step } from '../form';
+import { Server } from '../server';
+import { World } from '../world';
+
+const CONFIGURATION = '/data/sentinel.conf';
+const EPOCHS_PER_HISTORY = 1_000_000;
+
+const runs = ({ phase }: Server): boolean => phase === 'primary' || phase === 'replica' || phase === 'rejoins';
+const sourceOf = ({ world, link }: Server): Server => world.servers[Number(link[3])];
+const replicasOf = (primary: Server): Server[] => primary.others.filter(({ link }) => link === `${primary.name} up`);
+const isAlone = (primary: Server): boolean => primary.link === 'alone';
+const historyOf = (server: Server): string => server.read('/data/first-epoch') ?? '0';
+
+function viewOf(server: Server): { primary: Server; epoch: number } {
+  const text = server.read(CONFIGURATION) ?? '';
+  const primary = server.world.servers[Number(/monitor db db-(\d)/.exec(text)?.[1])];
+  return { primary, epoch: Number(/config-epoch db (\d+)/.exec(text)?.[1] ?? 0) };
+}
+
+function setView(server: Server, { primary, epoch }: ReturnType<typeof viewOf>): void {
+  server.write({
+    [CONFIGURATION]: `sentinel monitor db ${primary.name}.db-headless 6379 2\nsentinel config-epoch db ${epoch}\n`,
+  });
+}
+
+function ofPeer(peer: Server): Texts {
+  if (peer.phase === 'waits') return { waits: `replica-announce-ip\n${peer.name}.db-headless` };
+  if (!runs(peer)) return {};
+  const { primary, epoch } = viewOf(peer);
+  const flags = primary && peer.reaches(primary) && runs(primary) ? 'master' : 's_down,master';
+  return {
+    ping: 'PONG',
+    replication:
+      peer.phase === 'primary'
+        ? 'role:master'
+        : `role:slave\nmaster_link_status:${peer.link.endsWith('up') ? 'up' : 'down'}`,
+    view:
+      primary && ['ip', `${primary.name}.db-headless`, 'config-epoch', epoch, 'runid', 1, 'flags', flags].join('\n'),
+  };
+}
+
+function answers(server: Server): Texts {
+  const lastEpoch = Math.max(...server.world.servers.map((each) => viewOf(each).epoch));
+  return {
+    now: String(Math.floor(lastEpoch / EPOCHS_PER_HISTORY)),
+    ...server.askPeers(ofPeer),
+    ...prefixed('self', ofPeer(server)),
+  };
+}
+
+function start(server: Server): void {
+  const { decision } = server.run();
+  const [verb, source] = decision.split(' ');
+  if (verb !== 'follows') {
+    server.phase = 'waits';
+    return;
+  }
+  server.phase = { nobody: 'primary', 127: 'rejoins' }[source] ?? 'replica';
+  if (server.phase === 'replica') server.link = source;
+  if (server.world.replicas === 1) server.link = 'alone';
+  server.run({ container: 'sentinel' });
+  setView(server, viewOf(server));
+  if (server.phase === 'primary') allowElection(server);
+}
+
+function rejoin(server: Server): void {
+  const [effect] = server.run({ command: ['sh', '/pinned-scripts/rejoin.sh'], answers: { rounds: '3' } }).effects;
+  if (!effect) return;
+  server.link = /db-\d/.exec(effect)?.[0] ?? '';
+  server.phase = server.link ? 'replica' : 'primary';
+}
+
+function allowElection(server: Server, primaryTimeout = 300): boolean {
+  return (
+    server.run({ command: ['sh', '/pinned-scripts/allow-election.sh', String(primaryTimeout)] }).effects.length > 0
+  );
+}
+
+function replicate(replica: Server): void {
+  const source = sourceOf(replica);
+  if (source.phase === 'primary' && replica.reaches(source)) {
+    replica.data = source.data;
+    replica.link = `${source.name} up`;
+    source.link = '';
+    allowElection(replica);
+  } else if (replica.link === source.name && allowElection(replica)) {
+    replica.link += ' stale';
+  }
+}
+
+function gossip(server: Server): void {
+  for (const other of server.others) {
+    if (runs(other) && server.reaches(other) && viewOf(other).epoch > viewOf(server).epoch)
+      setView(server, viewOf(other));
+  }
+  const { primary } = viewOf(server);
+  if (
+    primary === server ||
+    primary.phase !== 'primary' ||
+    !server.reaches(primary) ||
+    server.link.startsWith(primary.name)
+  )
+    return;
+  if (server.phase === 'rejoins') return;
+  server.link =
+    server.phase === 'replica' ? `${primary.name}${server.link.slice(4).replace('up', 'eligible')}` : primary.name;
+  server.phase = 'replica';
+}
+
+function elect(candidate: Server): void {
+  const { world } = candidate;
+  const { primary, epoch } = viewOf(candidate);
+  const voters = world.servers.filter((each) => runs(each) && candidate.reaches(each));
+  const isMissed = !candidate.reaches(primary) || primary.phase !== 'primary';
+  if (!isMissed || voters.length < 2 || voters.some((each) => viewOf(each).epoch !== epoch)) return;
+  const eligible = voters.filter(({ link }) => /eligible|stale/.test(link));
+  const ranked = eligible.filter(({ link }) => link.endsWith('eligible'));
+  if (!eligible.includes(candidate) || ranked.some(({ data }) => data.length > candidate.data.length)) return;
+  // The manual names the limit: the election cannot count a replica that is away, or has restarted.
+  world.keepOnly(eligible);
+  world.serveOnly([candidate]);
+  candidate.phase = 'primary';
+  candidate.link = '';
+  const next = Math.max(...world.servers.map((each) => viewOf(each).epoch)) + 1;
+  for (const voter of voters) setView(voter, { primary: candidate, epoch: next });
+  voters.forEach(gossip);
+}
+
+const takesWrites = (server: Server): boolean =>
+  server.phase === 'primary' && (isAlone(server) || replicasOf(server).length > 0);
+
+function write(primary: Server): void {
+  if (takesWrites(primary)) primary.world.acknowledge([primary, ...replicasOf(primary)]);
+}
+
+const GIVE_UP_WAITING: Step = {
+  label: 'has waited five minutes for its primary',
+  kind: 'last resort',
+  act(replica) {
+    if (replica.link === sourceOf(replica).name && allowElection(replica, 0)) replica.link += ' stale';
+  },
+};
+
+function steps(server: Server): Step[] {
+  if (!runs(server)) return [{ label: 'runs start.sh', act: start }];
+  const hears: Step = { label: 'hears the other Sentinels', act: gossip };
+  if (server.phase === 'rejoins') return [{ label: 'asks whether it is still the primary', act: rejoin }, hears];
+  if (server.phase === 'primary') return [{ label: 'takes a write', act: write }, hears];
+  return [{ label: 'calls its primary', act: replicate }, { label: 'is elected', act: elect }, hears, GIVE_UP_WAITING];
+}
+
+function settle({ servers }: World): void {
+  for (const replica of servers.filter(({ link }) => link.endsWith('up'))) {
+    const source = sourceOf(replica);
+    if (source.phase !== 'primary' || !replica.reaches(source)) replica.link = `${source.name} eligible`;
+  }
+}
+
+const MAIN = '\nwaiting=\n';
+
+export const SENTINEL: Form = {
+  name: 'Valkey with Sentinel',
+  engine: Engine.valkey({ version: '9.1' }),
+  hasPasswords: true,
+  stubs: 'valkey.sh',
+  loops: {
+    'rejoin.sh': { script: 'start.sh', before: MAIN, call: 'rejoin' },
+    'allow-election.sh': {
+      script: 'start.sh',
+      before: MAIN,
+      call: 'primary=$(cat "$DATA/primary") primary_timeout=$1; allow_election',
+    },
+  },
+  dataFile: '/data/model-data',
+  ignored: /server\.conf$/,
+  faults: ['scale'],
+  answers,
+  steps,
+  isReady: ({ phase, link }) => phase === 'primary' || link.endsWith('up'),
+  writers: ({ servers }) => servers.filter(takesWrites).map((primary) => [primary]),
+  settle,
+  // "Delete the claims of removed servers before they return": two of them are a majority.
+  isExposed: ({ servers }) => servers.some((each) => each.data && historyOf(each) !== historyOf(servers[0])),
+  // "No majority is left, and a server stays closed."
+  needsJudgement: ({ servers }) =>
+    servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
+  mutants: {
+    'a server counts the saved view of its own Sentinel': ['sentinel_views saved', 'sentinel_views'],
+    'an answer names its sender': ['| grep -qxF "$1"; }', '| grep -q .; }'],
+    'a founder waits until all are new': ['&& all_are_new', ''],
+    'a former primary waits for a majority': ["follows='127.0.0.1 1'", 'follows='],
+    'a server that was left alone begins a history': ['if is_only_server && [ "$primary" = "$me" ]', 'if false'],
+    'a server of an earlier history sets its data aside': ['set_aside "$((epoch / epochs_per_history))"', ':'],
+    'a restarted replica sets its data aside before an election': ['set_aside "$(date +%s)"', ':'],
+  },
+};

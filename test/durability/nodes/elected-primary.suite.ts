@@ -1,0 +1,88 @@
+/** The runs that the search finds for sets whose servers elect a primary, if a guard is missing. */
+import { mysql, postgresql, valkey } from './clients';
+import { Servers } from './servers';
+import { FAILOVER } from '../../engines/postgresql/failover';
+import { ask, endedAfter } from '../../engines/shared/drill';
+import { pause } from '../../nodes/processes';
+
+const ALL = [0, 1, 2];
+
+/** Stops db-0 before the others take one more write, scales to it alone, writes there, and scales up again. */
+async function goOnAlone(servers: Servers, writeLast: () => Promise<void>): Promise<void> {
+  await servers.deploy(3);
+  await servers.write('first', ALL);
+  servers.cluster.absent.add('db-0');
+  await servers.cluster.delete('db-0');
+  await writeLast();
+  await servers.stop(1, 2);
+  servers.apply(1);
+  servers.start(...ALL);
+  await servers.write('alone', [0]);
+  await servers.write('still-alone', [0]);
+  servers.apply(3);
+}
+
+test.concurrent.each([
+  { name: 'Galera', client: mysql('mariadb', false) },
+  { name: 'Group replication', client: mysql('mysql', false) },
+])('$name: servers with writes that a single one lacked do not join it', ({ client }) =>
+  endedAfter(new Servers(client), async (servers) => {
+    await goOnAlone(servers, () => servers.write('last', [1, 2]));
+    await servers.cluster.until(
+      'db-1 joins or refuses',
+      () => servers.cluster.areReady('db-1') || servers.lastRefusal(1)?.id === 'other-history',
+    );
+    expect(servers.cluster.areReady('db-1')).toBe(false);
+    await Promise.all([servers.giveUp(1), servers.giveUp(2)]);
+    await servers.expectWord('alone', ALL);
+  }),
+);
+
+test.concurrent('Sentinel: servers with writes that a single one lacked set them aside, and follow it', () => {
+  const client = valkey(true);
+  return endedAfter(new Servers(client), async (servers) => {
+    await goOnAlone(servers, async () => {
+      await servers.cluster.until('the new primary takes a write', async () => {
+        const results = await Promise.all([1, 2].map((ordinal) => servers.run(ordinal, client.write('last'))));
+        return results.some(({ status }) => status === 0);
+      });
+      await servers.expectWord('last', [1, 2]);
+    });
+    await servers.cluster.settled('db');
+    await servers.expectWord('alone', ALL);
+    expect(await servers.run(1, 'grep -rl last /data/set-aside')).toMatchObject({ status: 0 });
+    // The Sentinels still elect a primary with their new epoch.
+    await ask(servers.cluster, 'db-0', 'grep -x 3 /scripts/replicas');
+    await servers.stop(0);
+    await ask(servers.cluster, 'db-1', "grep '^sentinel monitor db db-[12]' /data/sentinel.conf");
+  });
+});
+
+test.concurrent('Patroni: without its ConfigMaps, a standby that was behind waits for the others', () =>
+  endedAfter(new Servers(postgresql(FAILOVER)), async (servers) => {
+    await servers.deploy(3);
+    await servers.write('first', ALL);
+    await servers.stop(2);
+    await servers.write('last', [0, 1]);
+    await servers.stop(0, 1);
+    await servers.cluster.type('kubectl delete configmap -l cdk8s-stateful/cluster=db');
+    servers.start(2);
+    await servers.staysClosed(2, 'members-silent');
+    servers.start(0, 1);
+    await servers.cluster.settled('db');
+    await servers.expectWord('last', ALL);
+  }));
+
+test.concurrent('Galera: a server with the old address of a missing one does not count twice', () =>
+  endedAfter(new Servers(mysql('mariadb', false)), async (servers) => {
+    const { cluster } = servers;
+    await servers.deploy(3);
+    await servers.write('first', ALL);
+    await servers.stop(...ALL);
+    servers.start(0, 1);
+    await ask(cluster, 'db-1', 'grep db-1 /tmp/position');
+    await ask(cluster, 'db-0', 'grep db-0 /tmp/position');
+    cluster.pod('db-0').misdirect('db-2.db-headless', cluster.pod('db-1').address);
+    await pause(10);
+    await servers.staysClosed(0, 'members-silent');
+  }));

@@ -1,0 +1,108 @@
+/** The runs that the search finds for sets whose primary is ordinal 0, if a guard is missing. Each test goes on from the last. */
+import { mysql, postgresql, valkey } from './clients';
+import { Servers } from './servers';
+import { pause } from '../../nodes/processes';
+
+const ALL = [0, 1, 2];
+
+describe.each([
+  { name: 'PostgreSQL', client: postgresql({ parameters: { synchronous_standby_names: 'ANY 1 (*)' } }) },
+  { name: 'Valkey', client: valkey(false) },
+  { name: 'MariaDB', client: mysql('mariadb', true) },
+  { name: 'MySQL', client: mysql('mysql', true) },
+])('$name', ({ name, client }) => {
+  let servers: Servers;
+  beforeAll(async () => {
+    servers = new Servers(client);
+    await servers.deploy(3);
+    await servers.write('first', ALL);
+  });
+  afterAll(() => servers.end());
+
+  /** Types the first command in the log of db-0. Afterwards, all servers have this word and get a new one. */
+  async function takeOver(word: string): Promise<void> {
+    const [command] = await servers.staysClosed(0, 'primary-behind');
+    await servers.cluster.type(command);
+    await servers.expectWord(word, [0]);
+    await servers.write(`after-${word}`, ALL);
+    await servers.expectWord(word, ALL);
+    await servers.cluster.settled('db');
+  }
+
+  test('all pods stop, and the primary loses its volume', async () => {
+    await servers.stop(...ALL);
+    servers.cluster.loseClaim('data-db-0');
+    servers.start(...ALL);
+    await takeOver('first');
+  });
+
+  test('the primary returns from an older snapshot', async () => {
+    await servers.stop(0);
+    servers.cluster.copyClaim('data-db-0', 'snapshot');
+    servers.start(0);
+    await servers.write('newer', ALL);
+    // Valkey notes its progress every five seconds.
+    await pause(10);
+    await servers.stop(0);
+    servers.cluster.loseClaim('data-db-0');
+    servers.cluster.copyClaim('snapshot', 'data-db-0');
+    servers.start(0);
+    await takeOver('newer');
+  });
+
+  test('two servers lose their volumes while the third is away', async () => {
+    await servers.stop(...ALL);
+    servers.cluster.loseClaim('data-db-0');
+    servers.cluster.loseClaim('data-db-1');
+    servers.start(0, 1);
+    await servers.cluster.until('db-1 is ready', () => servers.cluster.areReady('db-1'));
+    await pause(5);
+    await servers.staysClosed(0, 'replicas-silent');
+    servers.start(2);
+    await servers.staysClosed(0, 'primary-behind');
+    await takeOver('after-first');
+  });
+
+  test('the replica with the last write is away, and keeps it if the others go on without it', async () => {
+    await servers.stop(1);
+    await servers.write('last', [0, 2]);
+    await servers.stop(0, 2);
+    servers.cluster.loseClaim('data-db-0');
+    servers.start(0, 1);
+    const override = (await servers.staysClosed(0, 'take-over-waits')).at(-1)!;
+    await expect(servers.cluster.type(override.replace(' without db-2', ''))).rejects.toThrow('take-over-waits');
+    await servers.cluster.type(override);
+    await servers.write('without', [0, 1]);
+
+    servers.start(2);
+    if (name === 'Valkey') {
+      await servers.expectWord('without', [2]);
+      expect(await servers.run(2, 'grep -rl last /data/set-aside')).toMatchObject({ status: 0 });
+      return;
+    }
+    await servers.refusal(2, 'other-history');
+    await servers.cluster.delete('db-2');
+    await servers.expectWord('last', [2]);
+    await servers.giveUp(2);
+    await servers.expectWord('without', [2]);
+  });
+
+  test('all pods restart, and the primary opens by itself', async () => {
+    await servers.stop(...ALL);
+    servers.start(...ALL);
+    await servers.write('restarted', ALL);
+  });
+
+  test('an administrator starts empty, and the replicas keep their data until their claims are deleted', async () => {
+    await servers.stop(...ALL);
+    servers.cluster.loseClaim('data-db-0');
+    servers.start(...ALL);
+    await servers.cluster.type((await servers.staysClosed(0, 'primary-behind')).at(-1)!);
+    for (const ordinal of [1, 2]) {
+      await servers.refusal(ordinal, 'other-history');
+      await servers.expectWord('first', [ordinal]);
+      await servers.giveUp(ordinal);
+    }
+    await servers.write('anew', ALL);
+  });
+});

@@ -1,0 +1,7 @@
+import { defineSearch } from './define-search';
+import { KAFKA, ZOOKEEPER } from './forms/empty-voter';
+import { ETCD } from './forms/etcd';
+
+defineSearch(KAFKA, ['empty-voter']);
+defineSearch(ZOOKEEPER, ['empty-voter']);
+defineSearch(ETCD, ['etcd-empty-member']);
