@@ -1,6 +1,7 @@
 /** Goal: a database that has lost all of its volumes stays closed, and each printed way out works. */
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Size } from 'cdk8s';
 import { ENGINES } from '.';
 import { cassandraImage } from './cassandra/images';
 import { etcdImage } from './etcd/images';
@@ -24,7 +25,7 @@ import { applyWithJobs, followDiagnosis } from '../refusals/advice';
 
 const KEYS = ['password', 'replication-password', 'system-password', 'keyfile', 'erlang-cookie'];
 const secrets = { passwords: Object.fromEntries(KEYS.map((key) => [key, 'LongEnough123'])) };
-const COMMON = { name: 'db', defaults: Defaults.V1_3 };
+const COMMON = { name: 'db', defaults: Defaults.V1_3, resources: { memory: { limit: Size.mebibytes(1366) } } };
 
 async function deployRecorded(cluster: Cluster, objects: any[]): Promise<void> {
   applyWithJobs(cluster, objects);
@@ -53,7 +54,7 @@ test.each<[string, number, object, (name: string) => Image]>([
   ['kafka', 1, {}, kafkaImage],
   ['zookeeper', 1, {}, zookeeperImage],
   ['nats', 3, {}, natsImage],
-  ['opensearch', 1, {}, opensearchImage],
+  ['opensearch', 1, { configuration: { 'plugins.security.disabled': 'true' } }, opensearchImage],
   ['cassandra', 2, {}, cassandraImage],
 ])('%s with %d servers and %j starts empty only on purpose', async (name, replicas, options, imageOf) => {
   const descriptor = ENGINES.find((each) => each.name === name)!;

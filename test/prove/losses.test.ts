@@ -1,4 +1,6 @@
 /** Goal: the table of losses agrees with the pages of the engines, each advice helps, and its evidence exists. */
+import { readdirSync, readFileSync } from 'fs';
+import { join } from 'path';
 import { Chart, Cron, Size, Testing } from 'cdk8s';
 import { AntiAffinity, Claim, Engine, ReadinessModel, StatefulDatabase, StatefulDatabaseProps, Zones } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
@@ -6,7 +8,7 @@ import { losses } from '../../src/jest';
 import { readProvable } from '../../src/library/charts';
 import { plan } from '../../src/plan';
 import { prove } from '../../src/prove';
-import { RECORDED } from '../../src/prove/losses/evidence';
+import { RECORDED, SEARCHED } from '../../src/prove/losses/evidence';
 import { LOSSES } from '../../src/prove/losses/table';
 import { proveView } from '../../src/report/html/prove-view';
 import { json } from '../../src/report/json';
@@ -140,6 +142,26 @@ test.each(Object.entries(RECORDED))('the latest runs of %s have the results of t
     expect(table[loss]).toMatchObject({ writes: 'kept', basis: { writes: 'record' } });
     if (table[loss].basis.acts === 'record') expect(table[loss].acts).toBe(isByHand ? 'you' : 'nobody');
   }
+});
+
+/** The two dialects have one script, and the runs of PostgreSQL include those in which each commit waits. */
+const SEARCHES: { [form: string]: string } = {
+  'asynchronous mariadb': 'MYSQL_ASYNCHRONOUS',
+  'asynchronous mysql': 'MYSQL_ASYNCHRONOUS',
+  'mariadb': 'GALERA',
+  'mysql': 'MYSQL_GROUP',
+  'postgresql with failover': 'PATRONI',
+  'synchronous postgresql': 'POSTGRESQL',
+  'valkey with sentinel': 'SENTINEL',
+};
+
+test('a suite searches each form that claims it, and only cells of three servers do', () => {
+  const folder = join(__dirname, '../durability');
+  const suites = readdirSync(folder).filter((name) => name.endsWith('.suite.ts'));
+  const code = suites.map((name) => readFileSync(join(folder, name), 'utf8')).join();
+  for (const form of SEARCHED) expect(code).toContain(`defineSearch(${SEARCHES[form] ?? form.toUpperCase()},`);
+  expect(losses(database('valkey')).volume.basis.writes).toBe('search');
+  expect(losses(database('valkey', {}, { replicas: 5 })).volume.basis.writes).toBe('reasoning');
 });
 
 test('each format has it, and the run passes', () => {

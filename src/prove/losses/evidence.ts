@@ -2,8 +2,23 @@
 import type { Form } from './forms';
 import type { Basis, Loss, LossRow, Outcome } from './table';
 
-/** The forms that the search in test/durability has. Its faults include the loss of a pod and of a volume. */
-export const SEARCHED: readonly string[] = [];
+/**
+ * The forms that the search in test/durability has. Its faults include the loss of a pod and of a volume. Of Kafka it
+ * has only the controllers, and no records.
+ */
+export const SEARCHED: readonly string[] = [
+  'asynchronous mariadb',
+  'asynchronous mysql',
+  'etcd',
+  'mariadb',
+  'mysql',
+  'postgresql',
+  'postgresql with failover',
+  'synchronous postgresql',
+  'valkey',
+  'valkey with sentinel',
+  'zookeeper',
+];
 
 /** The losses that real servers of a form have survived with all writes, in test/engines/record.jsonl. */
 export const RECORDED: { readonly [form: string]: readonly Loss[] } = {
