@@ -240,6 +240,14 @@ export const SUITES: readonly Suite[] = [
     files: ['docs/@(operation|shells).suite.ts'],
   },
   {
+    name: 'drill',
+    checks: 'five engines come back from nothing but the bucket, with their rows and rights, on real nodes',
+    when: 'nightly',
+    minutes: 25,
+    needs: ['nodes', 'go'],
+    files: ['drill/*.suite.ts'],
+  },
+  {
     name: 'pages',
     checks: 'the commands of the pages that need other checkers, pre-commit, or much time',
     when: 'nightly',

@@ -9,6 +9,40 @@ on:
 permissions:
   contents: read
 jobs:
+  three-faults:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 75
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run three-faults
+  lost-volumes:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 135
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run lost-volumes
   tools:
     runs-on: ubuntu-24.04
     timeout-minutes: 39
@@ -140,6 +174,27 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run guides
+  drill:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - uses: actions/setup-go@v5
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          post-cleanup: none
+      - run: .ci/run drill
   pages:
     runs-on: ubuntu-24.04
     timeout-minutes: 60

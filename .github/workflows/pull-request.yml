@@ -151,6 +151,19 @@ jobs:
           init-shell: none
           post-cleanup: none
       - run: .ci/run scripts
+  durability:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 27
+    container:
+      image: node:20-bookworm
+      options: --privileged --init --volume /tmp --volume /dev:/dev
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - run: git config --global --add safe.directory '*'
+      - run: .ci/run durability
   start:
     runs-on: ubuntu-24.04
     timeout-minutes: 57

@@ -1,4 +1,4 @@
-import { Cron } from 'cdk8s';
+import { Cron, Duration } from 'cdk8s';
 import * as kplus from './kplus';
 
 /**
@@ -46,6 +46,23 @@ export interface ObjectStore {
 }
 
 /**
+ * A regular test of the newest backup. A CronJob restores it into a scratch server in its own pod, checks it, and fails
+ * if it is damaged, has no data or does not load. With an object store, it tests the copy there.
+ */
+export interface VerifyOptions {
+  /** The schedule, such as `Cron.weekly()`. */
+  readonly schedule: Cron;
+
+  /**
+   * Requests and limits of the scratch server. Its data are on the disk of the node, so request `ephemeralStorage` for
+   * a large database.
+   *
+   * @default - those of a server
+   */
+  readonly resources?: kplus.ContainerResources;
+}
+
+/**
  * The schedule and the destination of backups.
  */
 export interface BackupOptions {
@@ -67,11 +84,26 @@ export interface BackupOptions {
   readonly objectStore?: ObjectStore;
 
   /**
-   * The number of backups to keep in the claim. At least 1.
+   * The number of backups to keep in the claim. At least 1. The claim needs room for one more. Backups of another
+   * history, such as those from before a lost volume, are neither counted nor deleted.
    *
    * @default 7
    */
   readonly keep?: number;
+
+  /**
+   * The time after which a backup or a verification fails, with all of its attempts. Until then, no later one starts.
+   *
+   * @default Duration.hours(23)
+   */
+  readonly timeout?: Duration;
+
+  /**
+   * Restores the newest backup regularly, as a test. For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and Redis.
+   *
+   * @default - no backup is tested
+   */
+  readonly verify?: VerifyOptions;
 
   /**
    * Requests and limits of the pod that makes the backup.
@@ -91,15 +123,36 @@ export interface BackupOptions {
 /**
  * The backup that a new database starts with.
  *
- * Only an empty database is filled; one with data is never touched. So restore under a new name, check the result, and
- * then switch your clients over. The damaged database stays as it is until you delete it.
+ * Only an empty database is filled; one with data is never touched. With PostgreSQL, MySQL, MariaDB, MongoDB and
+ * Valkey, logins and migrations wait until the restore is whole, so applications can be in the same apply.
  */
 export interface RestoreOptions {
   /** The claim with the backups. */
   readonly claim: kplus.IPersistentVolumeClaim;
 
-  /** The name of the backup file, such as `orders-20260102T030000Z.sql.gz`. */
-  readonly file: string;
+  /**
+   * The name of the backup file, such as `orders-20260102T030000Z.sql.gz`.
+   *
+   * @default - the newest backup of a database with this name. The restore fails if that may be of a server that had
+   * started empty
+   */
+  readonly file?: string;
+
+  /**
+   * For PostgreSQL, in place of a file: replays the `archive` of a database with this name from `objectStore`, up to a
+   * time in UTC, such as `2026-01-02T03:04:05Z`, or with `latest` to its end. The claim needs room for the archive, the
+   * data and a dump.
+   *
+   * @default - a file is restored
+   */
+  readonly pointInTime?: string;
+
+  /**
+   * Requests and limits of the pod that restores.
+   *
+   * @default - requests of 100m CPU and 128 MiB
+   */
+  readonly resources?: kplus.ContainerResources;
 
   /**
    * A store from which the file is first copied to the claim, which may be empty.

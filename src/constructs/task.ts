@@ -1,5 +1,5 @@
 import { createHash } from 'crypto';
-import { ApiObject, ApiObjectMetadataDefinition, Cron } from 'cdk8s';
+import { ApiObject, ApiObjectMetadataDefinition, Cron, Duration } from 'cdk8s';
 import { TaskScheduling } from './backup';
 import { editRendered } from './connections/rendered';
 import { withoutStatelessDefaults } from './container-defaults';
@@ -20,7 +20,7 @@ const MAX_CRON_JOB_NAME = 52;
 
 /** The pod of a task. */
 export interface TaskProps {
-  /** `backup`, `restore`, `initialize`, or the name of a maintenance task. */
+  /** `backup`, `verify`, `archive`, `restore`, `initialize`, or the name of a maintenance task. */
   readonly role: string;
   /** They run one after the other. A container without a name has that of the role. */
   readonly containers: readonly kplus.ContainerProps[];
@@ -28,6 +28,10 @@ export interface TaskProps {
   readonly serviceAccount?: kplus.IServiceAccount;
   readonly imagePullSecretNames?: readonly string[];
   readonly scheduling?: TaskScheduling;
+  /** The time for a Job with all of its attempts. */
+  readonly timeout?: Duration;
+  /** Whether a failure is a result: the Job then tries only once more, and keeps its pods with their logs. */
+  readonly isCheck?: boolean;
 }
 
 /** The schedule of a CronJob. */
@@ -55,7 +59,8 @@ export class Task extends kplus.AbstractPod {
     super(workload, props.role, {
       // With `Never`, a failed pod and its log are kept. But a new pod would repeat the steps that succeeded: each
       // failed upload would write another backup, and push an older one out of the claim.
-      restartPolicy: props.containers.length > 1 ? kplus.RestartPolicy.ON_FAILURE : kplus.RestartPolicy.NEVER,
+      restartPolicy:
+        props.containers.length > 1 && !props.isCheck ? kplus.RestartPolicy.ON_FAILURE : kplus.RestartPolicy.NEVER,
       serviceAccount: props.serviceAccount,
       securityContext: { fsGroupChangePolicy: kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH, ...props.securityContext },
     });
@@ -105,6 +110,8 @@ export class Task extends kplus.AbstractPod {
 
   private jobSpec(): kplus.k8s.JobSpec {
     return {
+      activeDeadlineSeconds: this.props.timeout?.toSeconds(),
+      backoffLimit: this.props.isCheck ? 1 : undefined,
       template: { metadata: this.podMetadata.toJson(), spec: { ...this.podSpec(), enableServiceLinks: false } },
     };
   }

@@ -1,4 +1,77 @@
 import type { Refusal } from './refusal';
 
 /** Refusals of backups, archives and restores. */
-export const BACKUP_REFUSALS: readonly Refusal[] = [];
+export const BACKUP_REFUSALS: readonly Refusal[] = [
+  {
+    id: 'backup-claim-full',
+    problem: 'The claim at $full is full, so $NAME has no new backup. The earlier ones stay.',
+    steps: [
+      { text: 'Grow that claim, or lower backup.keep: the next run first deletes the surplus, and then writes.' },
+      { text: 'Backups of another history are never deleted. Remove those that you no longer need.' },
+    ],
+  },
+  {
+    id: 'backup-before-restore',
+    problem: 'The restore of $NAME is not complete. A backup of it would count as the newest one.',
+    steps: [
+      {
+        text: 'Wait for the restore. Its log says how far it is:',
+        command: 'kubectl logs --all-containers --selector app.kubernetes.io/instance=$NAME-restore',
+      },
+    ],
+  },
+  {
+    id: 'backup-missing',
+    problem: 'There is no backup $wanted in $place. The log lists the files there.',
+    steps: [
+      { text: 'Correct the claim, the object store or the file. Without a file, the database needs its old name.' },
+      { text: 'To start with an empty database, remove restore.' },
+    ],
+  },
+  {
+    id: 'backup-damaged',
+    problem: '$FILE is not whole. It is damaged, or is not a backup that this server can read.',
+    steps: [{ text: 'To restore, write an earlier backup in restore.file.' }],
+  },
+  {
+    id: 'backup-histories-differ',
+    problem: 'The newest backup, $newest, may be of a server that started empty: it does not continue $earlier.',
+    steps: [
+      { text: 'Write the one that you want in restore.file, or its time in restore.pointInTime.' },
+      { text: 'If the database began anew on purpose, move the earlier backups to another folder.' },
+    ],
+  },
+  {
+    id: 'backup-not-restorable',
+    problem: '$FILE failed its verification in a scratch server. The log has the reason.',
+    steps: [
+      {
+        text: 'Keep the earlier backups, remove the cause, and take a new one:',
+        command: 'kubectl create job --from=cronjob/$NAME-backup $NAME-backup-now',
+      },
+    ],
+  },
+  {
+    id: 'restore-target-has-data',
+    problem: '$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty.',
+    steps: [{ text: 'If $NAME has the data that you want, remove restore. Nothing was changed.' }],
+  },
+  {
+    id: 'archive-no-base-backup',
+    problem: 'There is no base backup of $source_name from before $wanted.',
+    steps: [{ text: 'Name a later time, or restore a dump. Each run of backup adds a base backup.' }],
+  },
+  {
+    id: 'archive-histories-differ',
+    problem: 'The archive has several histories of $source_name. The newest may be of a server that started empty.',
+    steps: [{ text: 'Add a time at which the database had your data. For the newest history, that is: now' }],
+  },
+  {
+    id: 'archive-incomplete',
+    problem: 'The archive of $NAME cannot be replayed up to $POINT_IN_TIME. The log has the last transaction.',
+    steps: [
+      { text: 'For a time after the last transaction, write latest in restore.pointInTime.' },
+      { text: 'If a segment is missing or damaged, write a time before that transaction.' },
+    ],
+  },
+];

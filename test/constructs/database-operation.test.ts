@@ -69,7 +69,12 @@ test('a failed upload is repeated without another backup, and only rclone gets t
     containers: [{ name: 'upload', envFrom }],
   });
   expect(restore).toMatchObject({ initContainers: [{ name: 'download', envFrom }], containers: [{ name: 'restore' }] });
-  expect(restore.initContainers[0].command.slice(-4)).toEqual(['download', '/backups', 'bucket/folder', 'db.sql.gz']);
+  expect(restore.initContainers[0].env).toEqual(
+    expect.arrayContaining([
+      { name: 'STORE', value: 'bucket/folder' },
+      { name: 'FILE', value: 'db.sql.gz' },
+    ]),
+  );
   expect([backup.initContainers[0].envFrom, restore.containers[0].envFrom]).toEqual([undefined, undefined]);
 });
 

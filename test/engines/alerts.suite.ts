@@ -46,6 +46,16 @@ test.each<[string, Series, string[]]>([
   ['a volume that is 80% full', { [FREE]: 20 }, ['DatabaseVolumeFills']],
   ['an old backup', { [SUCCESS]: 60 }, ['DatabaseBackupMissing']],
   ['no backup yet', { [SUCCESS]: undefined }, ['DatabaseBackupMissing']],
+  [
+    'a failed verification',
+    { 'kube_job_failed{namespace="shop", job_name="orders-verify-1", condition="true"}': 1 },
+    ['DatabaseBackupNotVerified'],
+  ],
+  [
+    'no upload of the archive',
+    { 'kube_cronjob_created{namespace="shop", cronjob="orders-archive"}': 0 },
+    ['DatabaseArchiveNotUploaded'],
+  ],
   ['a repair a week ago', { [REPAIRED]: -6 * 86400 }, []],
   ['a repair nine days ago', { [REPAIRED]: -8 * 86400 }, ['DatabaseRepairMissing']],
   ['a renewed certificate', { [RENEWED]: 2000 }, ['DatabaseCertificateNotLoaded']],

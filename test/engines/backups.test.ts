@@ -1,6 +1,6 @@
-import { Cron, Size, Testing } from 'cdk8s';
+import { Cron, Duration, Size, Testing } from 'cdk8s';
 import { backedUp, backupClaim, synthesized } from './shared/synthesized';
-import { DatabaseEngine, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
+import { DatabaseEngine, Defaults, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 
 /** The manifests of backups, restores and repairs. The suites `operation.suite.ts` run them with real servers. */
@@ -35,6 +35,48 @@ test.each<[string, DatabaseEngine, Partial<StatefulDatabaseProps>, number[], num
     expect([portsOf(objects, 'backup'), portsOf(objects, 'restore')]).toEqual([ofBackup, ofRestore]);
   },
 );
+
+describe('the options of backups and restores', () => {
+  const claim = backupClaim();
+  const backup = backedUp().backup!;
+  const objectStore = { path: 'bucket', secretName: 'store' };
+  const verify = { schedule: Cron.weekly() };
+  const postgresql = (props: Partial<StatefulDatabaseProps>) =>
+    synthesize(Engine.postgresql({ version: '17', archive: claim }), { ...SECRETS, ...props });
+  const cronJobs = (objects: any[]) => objects.filter(({ kind }) => kind === 'CronJob');
+
+  test('only new defaults add a pod for the archive', () => {
+    const names = (defaults?: Defaults) =>
+      cronJobs(postgresql({ defaults, backup: { ...backup, objectStore } })).map(({ metadata }) => metadata.name);
+    expect(names()).toEqual(['db-backup']);
+    expect(names(Defaults.V1_3)).toEqual(['db-backup', 'db-archive']);
+  });
+
+  test('a verification has a deadline, and neither a password nor a way to the servers', () => {
+    const objects = postgresql({ backup: { ...backup, verify }, clients: [] });
+    const { spec } = cronJobs(objects)[1].spec.jobTemplate;
+    expect(spec.activeDeadlineSeconds).toBe(82_800);
+    expect(JSON.stringify(spec)).not.toContain('secretKeyRef');
+    expect(JSON.stringify(specOf(objects, 'NetworkPolicy'))).not.toContain('verify');
+  });
+
+  test('a restore has its resources', () => {
+    const objects = postgresql({ restore: { claim, resources: { memory: { limit: Size.mebibytes(700) } } } });
+    expect(specOf(objects, 'Job').template.spec.containers[0].resources).toEqual({ limits: { memory: '700Mi' } });
+  });
+
+  const engine = Engine.cassandra({ version: '5.0' });
+  test.each<[string, Partial<StatefulDatabaseProps>]>([
+    ['backup.timeout is 0', { backup: { ...backup, timeout: Duration.seconds(0) } }],
+    ['cannot verify its backups', { engine, backup: { ...backup, verify } }],
+    ['keeps no archive', { engine, restore: { claim, objectStore, pointInTime: 'latest' } }],
+    ['and no objectStore', { restore: { claim, pointInTime: 'latest' } }],
+    ['and a file', { restore: { claim, objectStore, pointInTime: 'latest', file: 'a' } }],
+    ['needs a time in UTC', { restore: { claim, objectStore, pointInTime: '2026-01-02 03:04:05' } }],
+  ])('are refused: %s', (message, props) => {
+    expect(() => postgresql(props)).toThrow(message);
+  });
+});
 
 describe('etcd', () => {
   const etcd = (configuration = {}, shellImage?: string) =>

@@ -3,9 +3,10 @@ import { ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Testing } from 'cdk8s';
 import { installed } from './shared/servers';
-import { download, Transfer, upload } from '../../src/constructs/object-store';
+import { backedUp, backupClaim, synthesized } from './shared/synthesized';
+import { taskContainer } from './shared/task-container';
+import { Engine } from '../../src';
 
 const FILE = 'db-20260102T030000Z.rdb';
 const PATH = `${join(installed('rclone'), 'programs/bin')}:${process.env.PATH}`;
@@ -30,7 +31,17 @@ afterAll(() => {
 });
 
 /** Runs a container with a Secret whose keys were written by `echo`. */
-function run({ command }: Transfer, more = {}): string {
+function run(role: 'backup' | 'restore', variables: object, more = {}): string {
+  const objectStore = { path: 'bucket/a "b"/', secretName: 'store' };
+  const objects = synthesized({
+    name: 'db',
+    engine: Engine.valkey({ version: '9.1' }),
+    replicas: 3,
+    credentialsSecretName: 'passwords',
+    backup: { ...backedUp().backup!, objectStore },
+    restore: { claim: backupClaim(), objectStore },
+  });
+  const container = taskContainer(objects, role, role === 'backup' ? 'upload' : 'download');
   const keys = {
     TYPE: 's3',
     PROVIDER: 'Rclone',
@@ -40,29 +51,42 @@ function run({ command }: Transfer, more = {}): string {
     ...more,
   };
   const env = {
+    ...container.env,
+    ...variables,
     PATH,
+    TMPDIR: root,
     ...Object.fromEntries(Object.entries(keys).map(([key, value]) => [`RCLONE_CONFIG_STORE_${key}`, value])),
   };
-  const { status, stderr } = spawnSync(command![0], command!.slice(1), { env, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(container.program, container.args, { env, encoding: 'utf8' });
   return `${status}: ${stderr}`;
 }
-const store = (path = 'bucket/a "b"/') => ({ path, secretName: 'store' });
 
 test('a backup reaches the store and comes back, although the keys end with a newline', () => {
-  expect(run(upload(Testing.chart(), store(), claim, 'db'))).toMatch(/^0:/);
-  expect(run(download(Testing.chart(), store(), empty, FILE))).toMatch(/^0:/);
+  expect(run('backup', { FOLDER: claim })).toMatch(/^0:/);
+  expect(run('restore', { FOLDER: empty, FILE })).toMatch(/^0:/);
   expect(readdirSync(empty)).toEqual([FILE]);
 });
 
 test('the download of a file that the store lacks fails, and lists the store', () => {
-  expect(run(download(Testing.chart(), store(), empty, 'none.rdb'))).toMatch(
-    new RegExp(`^1:.*The store has no backup none.rdb.*\n${FILE}\n$`, 's'),
+  expect(run('restore', { FOLDER: empty, FILE: 'none.rdb' })).toMatch(
+    new RegExp(`^1:.*There is no backup none.rdb in the store.*\n${FILE}\n$`, 's'),
   );
 });
 
 test('with NO_CHECK_BUCKET, an upload to a mistyped bucket fails', () => {
-  expect(run(upload(Testing.chart(), store('bukcet'), claim, 'db'), { NO_CHECK_BUCKET: 'true' })).toMatch(
-    /^1:.*NoSuchBucket/s,
-  );
+  expect(run('backup', { FOLDER: claim, STORE: 'bukcet' }, { NO_CHECK_BUCKET: 'true' })).toMatch(/^1:.*NoSuchBucket/s);
   expect(readdirSync(served)).toEqual(['bucket']);
+});
+
+test('without a file, the newest comes back, unless it is of another history', () => {
+  const upload = (file: string, mark: string) => {
+    writeFileSync(join(claim, file), 'data');
+    writeFileSync(join(claim, `.${file}.history`), `4 new ${mark}\n`);
+    expect(run('backup', { FOLDER: claim })).toMatch(/^0:/);
+  };
+  upload('db-20260103T030000Z.rdb', 'first');
+  expect(run('restore', { FOLDER: empty })).toMatch(/^0:/);
+  expect(readdirSync(empty)).toContain('db-20260103T030000Z.rdb');
+  upload('db-20260104T030000Z.rdb', 'second');
+  expect(run('restore', { FOLDER: empty })).toMatch(/^1:.*backup-histories-differ/s);
 });

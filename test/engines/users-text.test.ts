@@ -77,7 +77,10 @@ test('the path of an object store keeps $$ and may have a variable of its Secret
   const { jobTemplate } = stored({ path: 'b/a$$ $(RCLONE_CONFIG_STORE_REGION)', secretName: 'store' }).find(
     ({ kind }) => kind === 'CronJob',
   ).spec;
-  expect(jobTemplate.spec.template.spec.containers[0].command).toContain('b/a$$$ $(RCLONE_CONFIG_STORE_REGION)');
+  expect(jobTemplate.spec.template.spec.containers[0].env).toContainEqual({
+    name: 'STORE',
+    value: 'b/a$$$ $(RCLONE_CONFIG_STORE_REGION)',
+  });
   expect(warningsOf(() => stored({ path: 'b', secretName: 'a b' }))).toContain(
     "the Secret of the object store is 'a b'",
   );

@@ -37,6 +37,7 @@ export class Accounts extends Construct implements Declarations {
   public readonly roles: DatabaseRole[] = [];
   public readonly credentials?: BoundSecret;
   public readonly credentialKeys = new Set<string>();
+  public readonly hasRestore: boolean;
   public hasPooler = false;
   /** The StatefulDatabase sets this before any role is declared. */
   public connections!: DatabaseConnections;
@@ -55,6 +56,7 @@ export class Accounts extends Construct implements Declarations {
   ) {
     super(servers, 'Accounts');
     this.setName = workload.name;
+    this.hasRestore = props.restore !== undefined;
     const credentials = credentialsOf(servers, props);
     this.credentials = credentials && this.bind(credentials, 'credentials', this.credentialKeys);
     workload._accountSources = () => this.sourcesOfServers();

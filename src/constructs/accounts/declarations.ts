@@ -21,6 +21,7 @@ export interface Declarations {
   /** The Secret with the passwords of the servers themselves. */
   readonly credentials?: BoundSecret;
   readonly hasPooler: boolean;
+  readonly hasRestore: boolean;
   /** The keys of that Secret that the engine requires. */
   readonly credentialKeys: ReadonlySet<string>;
 }
@@ -28,8 +29,9 @@ export interface Declarations {
 const lines = (rows: readonly (readonly string[])[]): string => rows.map((row) => `${row.join('\t')}\n`).join('');
 
 /** The file that the servers apply. engines/shared/accounts.sh describes it. */
-export function declared({ databases, roles }: Declarations): string {
+export function declared({ databases, roles, hasRestore }: Declarations): string {
   return lines([
+    ...(hasRestore ? [['restore', 'yes']] : []),
     ...databases.flatMap(({ name, owner, extensions }) => [
       ['database', name, owner.name],
       ...[...extensions].map((extension) => ['extension', name, extension]),

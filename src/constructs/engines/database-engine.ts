@@ -1,4 +1,5 @@
 import { Duration } from 'cdk8s';
+import { ArchiveSupport } from './archive-support';
 import { DatabaseRequest } from './database-request';
 import { DatabaseTask, MaintenanceTask } from './database-task';
 import type { ApplicationDatabase } from './shared/application-databases';
@@ -198,6 +199,24 @@ export abstract class DatabaseEngine {
    */
   public get _isCache(): boolean {
     return false;
+  }
+
+  /**
+   * The task that restores the newest backup into a server in its own pod, in the folder SCRATCH, and checks it.
+   *
+   * @internal
+   */
+  public _verify(): DatabaseTask | undefined {
+    return undefined;
+  }
+
+  /**
+   * Undefined unless the engine has point-in-time recovery.
+   *
+   * @internal
+   */
+  public _archiveSupport(_workload: StatefulWorkload, _request: DatabaseRequest): ArchiveSupport | undefined {
+    return undefined;
   }
 
   /**

@@ -13,6 +13,7 @@ const ADDED: { readonly [version: string]: readonly string[] } = {
   1.3: [
     'requests of CPU and memory for each container without them',
     "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
+    "a CronJob that uploads PostgreSQL's archive, if there is one and an object store",
     'native sidecars under Istio and Linkerd',
     'a Job with a Role that records the database, so that it stays closed without its volumes (see mayStartEmpty)',
   ],

@@ -94,6 +94,8 @@ const RESOURCE_OPTIONS = new Map([
   ['migrate', 'resources of addMigration'],
   ['pgbouncer', 'resources of addPooler'],
   ['backup', 'backup.resources'],
+  ['verify', 'backup.verify.resources'],
+  ['restore', 'restore.resources'],
 ]);
 
 function adviseDatabase({ role, spec }: PodGroup, { type, name }: Sized, bound: string): Sentence {

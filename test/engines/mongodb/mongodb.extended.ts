@@ -167,10 +167,13 @@ test.each([
   ] = objects.find(({ kind }) => kind === 'Job').spec.template.spec.containers;
   const program = (name: string, text: string) =>
     writeFileSync(join(folder, name), `#!/bin/bash\n${text}\n`, { mode: 0o755 });
-  program('mongosh', 'true');
+  program(
+    'mongosh',
+    'case $STEP in state) cat "$0.state" 2> /dev/null || echo empty ;; finish) echo "restored $FILE" > "$0.state" ;; esac',
+  );
   program(
     'mongorestore',
-    `log=; for each; do case $each in --oplogReplay) log=" with $each" ;; --dryRun) dry=yes ;; esac; done
+    `log=; for each; do case $each in --oplogReplay) log=" with $each" ;; --dryRun | --nsTo=*) dry=yes ;; esac; done
     if [ -n "$log" ] && ! ${hasLog}; then echo 'Failed: no oplog file to replay; make sure you run mongodump with --oplog' >&2; exit 1; fi
     [ -n "$dry" ] || echo "restored$log"`,
   );

@@ -162,6 +162,9 @@ test.each<[string, number, Situation, unknown[], number]>([
   expect(step(ordinal, situation)).toEqual({ calls, code });
 });
 
+/** The database `restored` of a set that has had no restore. */
+const NOT_RESTORED = { backup: { findOne: () => null }, getCollectionNames: () => [] };
+
 describe('accounts.js', () => {
   type Users = { [name: string]: { pwd: string; roles: { role: string; db: string }[] } };
 
@@ -176,7 +179,8 @@ describe('accounts.js', () => {
     });
     const admin = {
       getUser: (name: string) => users[name] ?? null,
-      getMongo: () => ({ close: () => undefined }),
+      getMongo: () => ({ close: () => undefined, getDBNames: () => [] }),
+      getSiblingDB: () => NOT_RESTORED,
       ...write('createUser', ({ user, pwd, roles }) => (users[user] = { pwd, roles })),
       ...write('updateUser', (user, { pwd }) => (users[user].pwd = pwd)),
       ...write('grantRolesToUser', (user, roles) => users[user].roles.push(...roles)),
@@ -411,7 +415,7 @@ test.each<[string, readonly string[], readonly Member[], string[]]>([
     ],
     ['db-1'],
   ],
-  ['none, if there are no databases', ['restored'], [], []],
+  ['none, if there are no databases', ['restored'], [], ['-']],
 ])('a backup is read from the right server: %s', (_case, databases, members, chosen) => {
   const objects = synthesize(backedUp());
   const [{ command, env }] = objects.find(({ kind }) => kind === 'CronJob').spec.jobTemplate.spec.template.spec
@@ -425,9 +429,11 @@ test.each<[string, readonly string[], readonly Member[], string[]]>([
 
   const printed: string[] = [];
   const admin = {
+    ...NOT_RESTORED,
     getSiblingDB: () => admin,
     getMongo: () => ({ getDBNames: () => ['admin', 'config', 'local', ...databases] }),
     adminCommand: () => ({
+      config: { settings: { replicaSetId: { getTimestamp: () => new Date(0), toHexString: () => 'ab' } } },
       members: members.map(([name, stateStr, optime]) => ({ name, stateStr, optimeDate: new Date(optime) })),
     }),
   };
@@ -442,7 +448,7 @@ test.each<[string, readonly string[], readonly Member[], string[]]>([
       },
     }),
   );
-  expect(printed).toEqual(chosen);
+  expect(printed.map((line) => line.split(' ')[0])).toEqual(chosen);
 });
 
 test('the cache is half of the memory limit, but at least 0.25 GB', () => {

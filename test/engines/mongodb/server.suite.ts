@@ -228,16 +228,6 @@ test('a backup includes writes during the backup, and is restored to a new repli
   await cluster.delete('again-restore', 0);
   await cut;
   expect(await restore()).toMatchObject({
-    status: 1,
-    stderr: expect.stringContaining(
-      `again has a part of ${file}, because restoring it was cut short. Restore ${file} to a new database`,
-    ),
-  });
-
-  await cluster.delete('again-0', 0);
-  cluster.loseClaim('data-again-0');
-  await again();
-  expect(await restore()).toMatchObject({
     status: 0,
     stdout: expect.stringContaining(`Restored ${file}.`),
     stderr: expect.stringMatching(/applied [1-9]\d* oplog entries/),

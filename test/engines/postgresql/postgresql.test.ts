@@ -112,7 +112,7 @@ test('a database synthesizes these objects', () => {
       data: {
         ...SCRIPTS,
         'replicas': '3',
-        'sizes.conf': 'wal_keep_size = 1024MB\n',
+        'sizes.conf': "wal_keep_size = 1024MB\ninclude_if_exists = '/dev/shm/slot-limit.conf'\n",
         'pg_hba.conf': hostBasedAuthentication(logins),
         'pg_ident.conf': userNameMaps(logins),
       },
@@ -367,9 +367,11 @@ test('backup and restore connect to the primary, with TLS if the servers have ce
       objects.find((object) => object.kind === 'Job'),
     ].map((each) => each.spec.template.spec);
   const password = { name: 'PGPASSWORD', valueFrom: { secretKeyRef: { name: 'db-credentials', key: 'password' } } };
-  const common = [
+  const files = [
     { name: 'FOLDER', value: '/backups' },
     { name: 'NAME', value: 'db' },
+  ];
+  const common = [
     { name: 'PGHOST', value: 'db-read-write' },
     { name: 'PGUSER', value: 'postgres' },
   ];
@@ -378,8 +380,15 @@ test('backup and restore connect to the primary, with TLS if the servers have ce
     { name: 'PGSSLROOTCERT', value: '/etc/postgresql-certificates/ca.crt' },
   ];
   expect(pods(plain).map((pod) => pod.containers[0].env)).toEqual([
-    [{ name: 'KEEP', value: '7' }, ...common, password, { name: 'ARCHIVE', value: '' }],
-    [{ name: 'FILE', value: 'db-20260102T030000Z.sql.gz' }, ...common, password],
+    [
+      { name: 'KEEP', value: '7' },
+      ...files,
+      { name: 'HAS_RESTORE', value: 'yes' },
+      ...common,
+      password,
+      { name: 'ARCHIVE', value: '' },
+    ],
+    [{ name: 'FILE', value: 'db-20260102T030000Z.sql.gz' }, ...files, ...common, password],
   ]);
   for (const pod of pods(encrypted)) {
     expect(pod.containers[0].env).toEqual(expect.arrayContaining(ssl));

@@ -14,7 +14,9 @@ export async function storeBackup(cluster: Cluster, set: string): Promise<Restor
   startObjectStore(cluster);
   const { status, stdout, stderr } = await cluster.run(`${set}-backup`);
   if (status !== 0) throw new Error(`the backup failed: ${stdout}${stderr}`);
-  const [file, ...others] = readdirSync(cluster.claim('backups')).filter((name) => name !== 'lost+found');
+  const [file, ...others] = readdirSync(cluster.claim('backups')).filter(
+    (name) => !/^lost\+found$|\.history$/.test(name),
+  );
   expect(others).toEqual([]);
   cluster.loseClaim('backups');
   return { claim: backupClaim(), file, objectStore };

@@ -51,8 +51,13 @@ function withFeatures(descriptor: Descriptor, mode: Mode): StatefulDatabaseProps
     ...(descriptor.hasBackups === false
       ? {}
       : {
-          backup: { schedule: Cron.daily(), claim, objectStore: STORE },
-          restore: { claim, file: 'db-20260102T030000Z' },
+          backup: {
+            schedule: Cron.daily(),
+            claim,
+            objectStore: STORE,
+            verify: engine._verify() && { schedule: Cron.weekly() },
+          },
+          restore: { claim, objectStore: STORE, pointInTime: 'archive' in mode.options ? 'latest' : undefined },
         }),
   };
 }

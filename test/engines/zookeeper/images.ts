@@ -25,7 +25,9 @@ const image = (servers: 'zookeeper' | 'zookeeper-3.8'): Image => ({
     ZOO_DATA_LOG_DIR: '/datalog',
     ZOO_AUTOPURGE_PURGEINTERVAL: '0',
   },
-  build: `install -d -o zookeeper /conf; cat > /docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND\nchmod 755 /docker-entrypoint.sh`,
+  build: `install -d -o zookeeper /conf; cat > /docker-entrypoint.sh <<'END'\n${ENTRYPOINT}\nEND\nchmod 755 /docker-entrypoint.sh
+    printf '%s\\n' '#!/bin/sh' 'exec java -cp "/opt/zookeeper/*" org.apache.zookeeper.ZooKeeperMain "$@"' > /usr/local/bin/zkCli.sh
+    chmod 755 /usr/local/bin/zkCli.sh`,
 });
 
 /** The stand-in for an image that the manifests name. */

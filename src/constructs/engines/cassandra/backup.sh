@@ -6,9 +6,13 @@
 set -eu
 umask 077
 #include ../shared/backup-files.sh
+#include ../shared/backup-after-restore.sh
 
+answer=$(python3 "$scripts_folder/tasks.py" history)
+read -r state history <<< "$answer"
+require_restored "$state"
 begin_backup .tar
-python3 "$scripts_folder/tasks.py" backup "$new" || { rm -f "$new"; exit 1; }
+python3 "$scripts_folder/tasks.py" backup "$new"
 if [ ! -e "$new" ]; then
   echo "$NAME has no tables yet."
   exit 0

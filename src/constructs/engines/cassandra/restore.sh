@@ -5,4 +5,5 @@
 
 set -eu
 #include ../shared/require-backup.sh
-exec python3 "$scripts_folder/tasks.py" restore "$FOLDER/$FILE"
+require_backup
+exec python3 "$scripts_folder/tasks.py" restore "$FOLDER/$FILE" "$named_file"

@@ -1,4 +1,4 @@
-# The client of the agents: `tasks.py cluster|repair|backup|restore [FILE]`.
+# The client of the agents: `tasks.py cluster|repair|history|backup|restore [FILE]`.
 #
 # Variables: DATABASE, SERVICE, PASSWORD, CERTIFICATES with encryption, and POD_NAME for `cluster`. Values:
 # REPLICAS_FILE, AGENT_PORT.
@@ -98,6 +98,13 @@ def repair():
     if failures:
         raise Failure('\n'.join(failures))
 
+# Prints the state for require_restored, and the ids of the tables as the marks of ../shared/backup-history.sh.
+def history():
+    await_servers()
+    ids = re.findall(r'WITH ID = ([-0-9a-f]+)', read_schema())
+    record = call_agent(PODS[0], 'GET', '/restored').read().decode()
+    print('empty' if record.endswith(', not all') else 'data', *ids)
+
 # Writes schema.cql, the files of each server as ORDINAL/KEYSPACE/TABLE/FILE, and the entry 'complete'.
 def backup(path):
     await_servers()
@@ -128,7 +135,7 @@ def repeatable(statement):
     return re.sub(r'^(ALTER TABLE \S+ (DROP|ADD)) ', lambda found: found[1] + (' IF EXISTS ' if found[2] == 'DROP' else ' IF NOT EXISTS '), statement)
 
 # Every server gets all files, so the new cluster may have other tokens and another size. It may run again.
-def restore(path):
+def restore(path, named_file):
     file = os.path.basename(path)
     try:
         archive = tarfile.open(path)
@@ -141,8 +148,8 @@ def restore(path):
         while not has_joined(pod):
             time.sleep(2)
     state = call_agent(PODS[0], 'GET', '/restored').read().decode()
-    if state == file:
-        print('%s is restored already.' % file)
+    if state == file or (state and not named_file and not state.endswith(', not all')):
+        print('%s is restored already.' % state)
         return
     if state != file + ', not all' and read_schema():
         raise Failure('%s has data. Restore %s to a new database: under another name, whose claims are empty.' % (NAME, file))
@@ -170,6 +177,6 @@ def restore(path):
     print('Restored %s.' % file)
 
 try:
-    {task.__name__: task for task in (cluster, repair, backup, restore)}[sys.argv[1]](*sys.argv[2:])
+    {task.__name__: task for task in (cluster, repair, history, backup, restore)}[sys.argv[1]](*sys.argv[2:])
 except (Failure, OSError, tarfile.TarError, subprocess.CalledProcessError) as error:
     sys.exit(str(error))

@@ -7,9 +7,15 @@ set -eu
 #include busybox.sh
 umask 077
 #include ../shared/backup-files.sh
+#include ../shared/new-mark.sh
 #include ../shared/await-server.sh
 
 await_server etcdctl --endpoints="$ENDPOINT" endpoint status
+# A new cluster with the same members has the same id, so the first backup writes a mark. It is the name of a role
+# without rights, which changes no key and no revision.
+read_mark() { etcdctl --endpoints="$ENDPOINT" role list | grep '^history_' | xargs; }
+if [ -z "$(read_mark)" ]; then etcdctl --endpoints="$ENDPOINT" role add "$(new_mark)" > /dev/null || true; fi
+history=$(read_mark)
 begin_backup .db
 etcdctl --endpoints="$ENDPOINT" --command-timeout=1h snapshot save "$new"
 status=$(etcdutl snapshot status --write-out=json "$new")

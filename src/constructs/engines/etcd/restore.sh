@@ -6,17 +6,18 @@
 set -eu
 export PATH="$shell_folder:$PATH"
 #include ../shared/require-backup.sh
+require_backup
 backup="$FOLDER/$FILE" sent="$FOLDER/.restored-to-$NAME"
 # A snapshot ends with its checksum.
 if [ "$(head -c -32 "$backup" | sha256sum | cut -c 1-64)" != "$(tail -c 32 "$backup" | od -An -v -tx1 | tr -d ' \n')" ]; then
-  echo "$FILE is damaged, or is not a snapshot of etcd. Restore another backup." >&2
+  refuse backup-damaged
   exit 1
 fi
 #include peers.sh
 etcdctl_inbox() { to=$1; shift; etcdctl --endpoints="$SCHEME://$to:$inbox_port" "$@"; }
 serves() { fetch "$@" > /dev/null; }
-refuse() {
-  echo "$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
+refuse_data() {
+  refuse restore-target-has-data
   exit 1
 }
 
@@ -41,17 +42,17 @@ if [ -z "$started" ]; then
     etcdctl_inbox "$host" put parts "$parts" > /dev/null
   done
   echo "$FILE" > "$sent"
-elif [ "$(cat "$sent" 2> /dev/null)" != "$FILE" ]; then
-  refuse
+elif ! restored=$(cat "$sent" 2> /dev/null) || ! is_wanted "$restored"; then
+  refuse_data
 elif [ -z "$waiting" ]; then
-  echo "$FILE is restored already."
+  echo "$restored is restored already."
   exit 0
 fi
 
 # A server without the file has lost its volume since. With old data, it would take back its votes.
 for host in $waiting; do
   parts=$(etcdctl_inbox "$host" get --print-value-only parts)
-  if [ -z "$parts" ]; then refuse; fi
+  if [ -z "$parts" ]; then refuse_data; fi
 done
 for host in $waiting; do etcdctl_inbox "$host" put go yes > /dev/null; done
 for url in $urls; do until serves "$(host_of "$url")" readyz; do sleep 1; done; done

@@ -20,6 +20,7 @@ import {
   warnOfUbi,
   restoreScript,
 } from '../mysql/protocol';
+import { verifyTask } from '../mysql/verify-task';
 import { ApplicationDatabase } from '../shared/application-databases';
 import { backupTask } from '../shared/backup-task';
 import { requireCredentials } from '../shared/credentials';
@@ -162,12 +163,17 @@ export class Mariadb extends SharedEngine {
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const password = passwordOf(workload, request);
-    return backupTask(workload, request, { script: backupScript('mariadb'), service: 'client', password });
+    return backupTask(workload, request, { script: backupScript('mariadb', 'client'), service: 'client', password });
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const password = passwordOf(workload, request);
     return backupTask(workload, request, { script: restoreScript('mariadb'), service: 'client', password });
+  }
+
+  /** @internal */
+  public _verify(): DatabaseTask {
+    return verifyTask(MARIADB_DIALECT, this.options.configuration);
   }
 
   public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {

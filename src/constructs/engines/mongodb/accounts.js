@@ -43,6 +43,12 @@ function attempt(user, step) {
 }
 
 attempt('root', () => setPassword('root', rootPassword));
+#include restore-state.js
+const state = restoreState();
+if (state === 'unfinished' || hasWaitingUsers() || (state === 'empty' && declared('restore').length > 0)) {
+  print('The declared users wait for the restore.');
+  quit(1);
+}
 for (const [user, , key] of declared('login')) {
   const password = read('/accounts/' + key);
   if (password === undefined) continue;

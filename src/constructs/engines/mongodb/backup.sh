@@ -11,14 +11,17 @@ cat > /tmp/script.js << 'END'
 #include backup.js
 END
 
-server=$(run_script)
-if [ -z "$server" ]; then
+#include ../shared/backup-files.sh
+#include ../shared/backup-after-restore.sh
+
+answer=$(run_script)
+read -r server history began state <<< "$answer"
+require_restored "$state"
+if [ "$server" = - ]; then
   echo "$NAME has no databases yet."
   exit 0
 fi
 ADDRESS="mongodb://$server/?directConnection=true&$options"
-#include ../shared/backup-files.sh
-
 begin_backup .archive.gz
 tool mongodump --uri="$ADDRESS" --oplog --gzip --archive="$new"
 finish_backup

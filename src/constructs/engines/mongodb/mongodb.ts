@@ -185,6 +185,11 @@ export class Mongodb extends SharedEngine {
     return task(workload, request, script('mongodb/restore.sh'));
   }
 
+  /** @internal */
+  public _verify(): DatabaseTask {
+    return { command: ['bash', '-c', script('mongodb/verify.sh')] };
+  }
+
   /** User and password are separate variables, because special characters in a URI would have to be escaped. */
   public clientSettings({ name }: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
     const host = client.host('client');

@@ -12,6 +12,7 @@ import {
   restoreScript,
   temporaryTables,
 } from './protocol';
+import { verifyTask } from './verify-task';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import { ClientService } from '../../client-service';
@@ -191,6 +192,11 @@ export class AsynchronousMysql extends SharedEngine {
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     return this.task(workload, request, restoreScript(this.applicationName), 'read-write');
+  }
+
+  /** @internal */
+  public _verify(): DatabaseTask {
+    return verifyTask(this.product.dialect, this.options.configuration);
   }
 
   public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {

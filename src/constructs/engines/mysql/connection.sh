@@ -10,5 +10,4 @@ MYSQL_PWD=$(printf %s "$PASSWORD")
 export MYSQL_PWD
 #include client-options.sh
 options+=(-u root)
-sql() { "$client" "${options[@]}" -NBr -e "$1"; }
-not_system="NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys', 'restored')"
+#include task-client.sh

@@ -42,6 +42,14 @@ if password=$(cat /accounts/admin/replication-password 2> /dev/null); then
   fi
 fi
 
+query() { "$client" -NBr -e "$1"; }
+#include restore-state.sh
+state=$(restore_state) || exit
+case $state,$(declared restore) in unfinished,* | empty,yes)
+  echo 'The declared users wait for the restore.'
+  exit 1
+esac
+
 # CREATE DATABASE locks an existing database, even with IF NOT EXISTS. Galera would abort its transactions.
 while IFS=$tab read -r name _; do
   sql "The database $name" "SELECT 1 FROM information_schema.schemata WHERE schema_name = $(text "$name")

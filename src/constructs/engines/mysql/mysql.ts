@@ -1,5 +1,6 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { MYSQL_NAMING, mysqlSettings } from './databases';
+import { MYSQL_DIALECT } from './dialects';
 import {
   addMysqlExporter,
   backupScript,
@@ -10,6 +11,7 @@ import {
   restoreScript,
   temporaryTables,
 } from './protocol';
+import { verifyTask } from './verify-task';
 import { LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
@@ -234,6 +236,11 @@ export class Mysql extends SharedEngine {
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     const password = credentialsOf(workload, request).envValue('password');
     return backupTask(workload, request, { script: restoreScript('mysql'), service: 'read-write', password });
+  }
+
+  /** @internal */
+  public _verify(): DatabaseTask {
+    return verifyTask(MYSQL_DIALECT, this.options.configuration);
   }
 
   public clientSettings(_workload: StatefulWorkload, _request: DatabaseRequest, client: Client): ClientSettings {

@@ -28,11 +28,14 @@ export const mysqlAccounts = (
   check: clientTask(workload, request, script('mysql/check.sh', { client }), service),
 });
 
-/** The backup of MySQL or MariaDB, by the name of its client program. */
-export const backupScript = (client: string): string =>
-  script('mysql/backup.sh', { client, exporter_account: EXPORTER_ACCOUNT, local_user: LOCAL_USER });
+/** Values of scripts: the accounts that no backup has. */
+export const OWN_ACCOUNTS = { exporter_account: EXPORTER_ACCOUNT, local_user: LOCAL_USER };
 
-export const restoreScript = (client: string): string => script('mysql/restore.sh', { client });
+/** The backup of MySQL or MariaDB, by the name of its client program. */
+export const backupScript = (client: string, writeService = 'read-write'): string =>
+  script('mysql/backup.sh', { client, ...OWN_ACCOUNTS, write_service: writeService });
+
+export const restoreScript = (client: string): string => script('mysql/restore.sh', { client, ...OWN_ACCOUNTS });
 
 const SOCKET = '/run/mysqld';
 

@@ -19,6 +19,7 @@ log_in() {
 }
 
 # The stream RESTORED records which file is restored.
+restore_record() { nats stream info RESTORED --json 2> /dev/null | sed -n 's/^ *"description": "\(.*\)",$/\1/p'; }
 streams() {
   names=$(nats stream ls --names) || exit
   printf '%s\n' "$names" | sed '/^RESTORED$/d'
@@ -26,5 +27,4 @@ streams() {
 
 work="$FOLDER/.unfinished-streams-of-$NAME"
 rm -rf "$work"
-mkdir "$work"
 trap 'rm -rf "$work"' EXIT

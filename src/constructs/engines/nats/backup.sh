@@ -3,10 +3,26 @@
 # variable: KEEP. It does not use `nats account backup`, which leaves out streams that are offline, and succeeds.
 
 #include accounts.sh
+#include ../shared/backup-files.sh
+#include ../shared/backup-after-restore.sh
 #include ../shared/await-server.sh
 
 log_in 0
 await_server nats stream ls
+case $(restore_record) in *', not all') require_restored empty ;; ?*) origin=restored ;; esac
+# The marks are the times at which the streams were created.
+for number in $numbers; do
+  log_in "$number"
+  found=$(streams)
+  for stream in $found; do
+    information=$(nats stream info --json -- "$stream")
+    history="$history $(printf '%s\n' "$information" | sed -n 's/^  "created": "\([^."]*\).*/\1/p')"
+  done
+done
+
+begin_backup .tar
+trap 'abandon_backup; rm -rf "$work"' EXIT
+mkdir "$work"
 for number in $numbers; do
   log_in "$number"
   found=$(streams)
@@ -22,8 +38,5 @@ if [ -z "$(ls "$work")" ]; then
   echo "$NAME has no streams yet."
   exit 0
 fi
-#include ../shared/backup-files.sh
-
-begin_backup .tar
 tar -cf "$new" -C "$work" .
 finish_backup

@@ -5,14 +5,16 @@
 #include accounts.sh
 
 #include ../shared/require-backup.sh
+require_backup
+mkdir "$work"
 tar -xf "$FOLDER/$FILE" -C "$work"
 echo "Waiting for $NATS_URL."
 log_in 0
 until nats stream ls > /dev/null 2>&1; do sleep 2; done
 
-state=$(nats stream info RESTORED --json 2> /dev/null | sed -n 's/^ *"description": "\(.*\)",$/\1/p')
-if [ "$state" = "$FILE" ]; then
-  echo "$FILE is restored already."
+state=$(restore_record)
+if is_wanted "$state"; then
+  echo "$state is restored already."
   exit 0
 fi
 unknown=$(ls "$work")
@@ -21,7 +23,7 @@ for number in $numbers; do
   unknown=$(printf '%s\n' "$unknown" | grep -vxF -e "$account") || true
   found=$(streams)
   if [ -n "$found" ] && [ "$state" != "$FILE, not all" ]; then
-    echo "$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
+    refuse restore-target-has-data
     exit 1
   fi
 done

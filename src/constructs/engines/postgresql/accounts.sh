@@ -18,6 +18,8 @@ export PGOPTIONS="-c synchronous_commit=local -c log_statement=none -c log_min_d
   -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off -c search_path=pg_catalog
   -c client_min_messages=warning -c lock_timeout=2s -c statement_timeout=0" PGCLIENTENCODING=UTF8
 sql() { psql -X -A -t -q -w "$@"; }
+#include restore-state.sh
+#include slot-limit.sh
 
 # restore.sh creates the databases again, and marks its start and its end with a comment. The settings of databases
 # record their owners.
@@ -54,6 +56,9 @@ SELECT format('GRANT CONNECT ON DATABASE %I TO backup', datname) FROM pg_databas
 \endif
 SQL
   if [ ! -e /accounts/roles.sql ]; then return; fi
+  if [ -n "$(declared restore)" ]; then
+    case $(restore_state) in data | restored*) ;; *) echo 'The declared roles wait for the restore.'; return ;; esac
+  fi
   sql -f /accounts/roles.sql
   declared database | while IFS=$tab read -r name _; do PGDATABASE=$name sql -f /accounts/grants.sql; done
 }
@@ -69,4 +74,4 @@ apply() {
   if [ -n "$errors" ]; then printf 'Not all accounts are as declared. Trying again:\n%s\n' "$errors" >&2; return 1; fi
 }
 
-if [ "$1" = once ]; then apply || true; else watch_accounts state apply; fi
+if [ "$1" = once ]; then apply || true; else limit_slots & watch_accounts state apply; fi

@@ -1,5 +1,5 @@
 import { POSTGRESQL_NAMING } from './databases';
-import { CERTIFICATES, CONFIGURATION, PORT } from './paths';
+import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE } from './paths';
 import { Access } from '../../accounts/access';
 import { AccountSupport } from '../../accounts/account-support';
 import { StatefulWorkload } from '../../stateful-workload';
@@ -12,7 +12,10 @@ export const CREDENTIAL_KEYS = ['password', 'replication-password'];
 
 /** The script that applies the accounts in the pod of a server. */
 export const accountsScript = (): string =>
-  script('postgresql/accounts.sh', { files: `${CONFIGURATION}/*.conf ${CERTIFICATES}/tls.crt` });
+  script('postgresql/accounts.sh', {
+    files: `${CONFIGURATION}/*.conf ${CERTIFICATES}/tls.crt`,
+    slot_limit_file: SLOT_LIMIT_FILE,
+  });
 
 export function postgresqlAccounts(
   { name }: StatefulWorkload,

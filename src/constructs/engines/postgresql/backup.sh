@@ -12,33 +12,41 @@ umask 077
 PGPASSWORD=$(printf %s "$PGPASSWORD" | tr -d '\r')
 
 #include ../shared/backup-files.sh
+#include ../shared/backup-after-restore.sh
 #include ../shared/await-server.sh
+#include restore-state.sh
+#include backup-archive.sh
 
 await_server pg_isready
-begin_backup .sql.gz
-# sh has no pipefail, so a file records the failure of pg_dumpall.
-{ pg_dumpall -w || touch "$new.failed"; } | gzip > "$new"
-if [ -e "$new.failed" ]; then
-  echo "The backup broke off. Those that are there stay." >&2
-  exit 1
-fi
-finish_backup
+state=$(restore_state)
+require_restored "$state"
+identifier=$(query -d postgres -c 'SELECT system_identifier FROM pg_control_system()')
+# PostgreSQL prints it without a sign elsewhere.
+identifier=$(printf %u "$identifier")
+upgraded_from=$(query -d postgres \
+  -c "SELECT substring(current_setting('cdk8s_stateful.upgraded_from', true), '^[0-9]+')")
+history="$identifier $upgraded_from"
+# The upper half of an identifier is the time of initdb.
+began=$(query -d postgres -c "SELECT to_char(to_timestamp(div(${upgraded_from:-$identifier}, 4294967296))
+  AT TIME ZONE 'UTC', 'YYYYMMDDHH24MISS')")
 
-# With an archive, also take a base backup for point-in-time recovery.
-if [ -z "$ARCHIVE" ]; then exit 0; fi
-PGPASSWORD=$(printf %s "$REPLICATION_PASSWORD")
-identifier=$(psql -X -A -t -w -d "host=$PGHOST user=replicator replication=true" -c IDENTIFY_SYSTEM | cut -d '|' -f 1)
-folder="$ARCHIVE/$identifier"
-mkdir -p "$folder"
-find "$folder" -maxdepth 1 -name '.unfinished-*' -mmin +1440 -exec rm -r {} +
-new="$folder/.unfinished-$(date -u +%Y%m%dT%H%M%SZ)"
-pg_basebackup -d "host=$PGHOST user=replicator" -w -D "$new" --wal-method=stream --checkpoint=fast
-copy="base-$(date -u +%Y%m%dT%H%M%SZ)"
-mv "$new" "$folder/$copy"
-echo "Copied the files to $copy."
-ls -d "$folder"/base-* | sort -r | tail -n "+$((KEEP + 1))" | while read -r old; do
-  rm -r "$old"
-  echo "Deleted $(basename "$old")."
-done
-oldest=$(ls -d "$folder"/base-* | sort | head -n 1)
-pg_archivecleanup "$folder" "$(sed -n 's/^START WAL LOCATION: .* (file \(.*\))$/\1/p' "$oldest/backup_label")"
+write_dump() {
+  begin_backup .sql.gz
+  # sh has no pipefail, so a file records the success of pg_dumpall.
+  { pg_dumpall -w --lock-wait-timeout=5min && touch "$new.done"; } | gzip > "$new"
+  if ! rm "$new.done" 2> /dev/null; then
+    echo "The backup broke off. Those that are there stay." >&2
+    exit 1
+  fi
+  finish_backup
+}
+
+if [ -z "$ARCHIVE" ]; then write_dump; exit; fi
+# First, because the archive may be in the same claim as the dumps.
+rotate_archive
+# A Job repeats a base backup that fails. With a dump for each attempt, it would push out those of earlier days.
+dumped=$FOLDER/.awaits-base-backup-of-$NAME
+if [ -z "$(find "$dumped" -mmin -30 2> /dev/null)" ]; then write_dump; touch "$dumped"; fi
+add_base_backup
+rm -f "$dumped"
+rotate_archive

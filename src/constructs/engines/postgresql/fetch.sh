@@ -3,5 +3,6 @@
 
 . "$(dirname "$0")/library.sh"
 archived="$ARCHIVE/$(system_identifier)/$1"
+if [ -e "$archived.gz" ]; then exec gzip -dc "$archived.gz" > "$2"; fi
 test -e "$archived"
 cp "$archived" "$2"

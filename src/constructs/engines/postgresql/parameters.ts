@@ -3,6 +3,7 @@ import { hasPlaceholder } from '../../placeholders';
 import { StatefulWorkload } from '../../stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { plannedMemory } from '../shared/memory';
+import { scratchOptions } from '../shared/scratch-options';
 
 /**
  * Default of PostgreSQL: https://www.postgresql.org/docs/current/runtime-config-replication.html#GUC-MAX-WAL-SENDERS
@@ -68,6 +69,12 @@ export function withStandbyNames(workload: StatefulWorkload, parameters: Paramet
 /** Arguments of the server for these parameters. */
 export function settings(parameters: Parameters): string[] {
   return Object.entries(parameters).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
+}
+
+/** Arguments of a scratch server: the parameters of the user that a dump or a log may depend on. */
+export function scratchSettings(parameters?: Parameters): string[] {
+  const needed = /^(shared_preload_libraries|max_(connections|locks_per_transaction|prepared_transactions))$|\./;
+  return scratchOptions(parameters, needed);
 }
 
 /** The text of a configuration file with these parameters, except those that the user sets. */

@@ -7,6 +7,8 @@ export const CONFIGURATION = '/etc/postgresql-configuration';
 export const REPLICAS_FILE = `${CONFIGURATION}/replicas`;
 /** The settings that follow the size of the claim. Running servers load a change. */
 export const SIZES_FILE = `${CONFIGURATION}/sizes.conf`;
+/** The setting that follows the free space of the volume. See slot-limit.sh. */
+export const SLOT_LIMIT_FILE = '/dev/shm/slot-limit.conf';
 export const CERTIFICATES = '/etc/postgresql-certificates';
 export const ARCHIVE = '/archive';
 /** A volume in memory, for files with passwords. */

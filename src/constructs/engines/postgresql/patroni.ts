@@ -1,5 +1,5 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
-import { PEER_TIMEOUT, slotSize } from './parameters';
+import { logSizes, PEER_TIMEOUT, slotSize } from './parameters';
 import { CERTIFICATES, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE } from './paths';
 import { allowPatroni } from './patroni-rights';
 import { ContainerParts, Postgresql } from './postgresql';
@@ -127,7 +127,7 @@ export class Patroni extends Postgresql {
 
   protected sizes(request: DatabaseRequest): { [name: string]: string } {
     // With the default written out, a larger claim takes the smaller value back.
-    return { max_wal_size: '1GB', ...super.sizes(request), ...slotSize(request) };
+    return { max_wal_size: '1GB', ...logSizes(request), ...slotSize(request) };
   }
 
   /** These are arguments, because a quote in the value of a variable would break the JSON in SETTINGS. */

@@ -8,11 +8,22 @@ import {
   MAX_WAL_SENDERS,
   memorySizes,
   PEER_TIMEOUT,
+  scratchSettings,
   settings,
   settingsFile,
   withStandbyNames,
 } from './parameters';
-import { ARCHIVE, CERTIFICATES, CONFIGURATION, MEMORY, PASSFILE, PORT, REPLICAS_FILE, SOCKET } from './paths';
+import {
+  ARCHIVE,
+  CERTIFICATES,
+  CONFIGURATION,
+  MEMORY,
+  PASSFILE,
+  PORT,
+  REPLICAS_FILE,
+  SLOT_LIMIT_FILE,
+  SOCKET,
+} from './paths';
 import { PostgresqlUpgrade } from './upgrade-options';
 import { LOCAL_SUPERUSER_ANNOTATION, ROLLING_CERTIFICATES_ANNOTATION } from '../../../manifest/annotations';
 import { AccountSupport } from '../../accounts/account-support';
@@ -24,6 +35,7 @@ import { hasPlaceholder } from '../../placeholders';
 import { ReadinessModel } from '../../readiness-model';
 import { refuse, warn } from '../../refuse';
 import { StatefulWorkload } from '../../stateful-workload';
+import { ArchiveSupport } from '../archive-support';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { certificates, mountCertificates } from '../shared/certificates';
@@ -122,7 +134,7 @@ export interface PostgresqlOptions {
   /**
    * A claim for an archive of the write-ahead log, for point-in-time recovery to any time since the oldest backup.
    * Every server mounts the claim, so it has to be ReadWriteMany. Several databases
-   * can share it.
+   * can share it. The archive is compressed, and `backup.objectStore` gets a copy.
    *
    * While the archive does not accept files, the log fills the volume of the primary: monitor `pg_stat_archiver`.
    *
@@ -244,7 +256,7 @@ export class Postgresql extends SharedEngine {
       'pg_ident.conf': userNameMaps(logins),
     });
     const { archive } = this.options;
-    const log = archive && kplus.Volume.fromPersistentVolumeClaim(workload, 'Archive', archive, { name: 'archive' });
+    const log = archive && mountArchive(workload, archive).volume;
     const memory = { medium: kplus.EmptyDirMedium.MEMORY };
     const passwords = kplus.Volume.fromEmptyDir(workload, 'Passwords', 'replication', memory);
     // The default of container runtimes is 64 MiB, which is too little for parallel queries.
@@ -291,20 +303,28 @@ export class Postgresql extends SharedEngine {
         ...values({ ARCHIVE: archive ? `${ARCHIVE}/${workload.name}` : '' }),
         ...(archive ? { REPLICATION_PASSWORD: credentialsOf(workload, request).envValue('replication-password') } : {}),
       },
-      mounts: archive
-        ? [
-            ...mounts,
-            {
-              path: ARCHIVE,
-              volume: kplus.Volume.fromPersistentVolumeClaim(workload, 'ArchiveOfBackup', archive, { name: 'archive' }),
-            },
-          ]
-        : mounts,
+      mounts: archive ? [...mounts, mountArchive(workload, archive)] : mounts,
     };
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
     return { command: ['sh', '-c', script('postgresql/restore.sh')], ...task(workload, request, 'postgres') };
+  }
+
+  /** @internal */
+  public _verify(): DatabaseTask {
+    return { command: ['sh', '-c', script('postgresql/verify.sh'), 'sh', ...scratchSettings(this.options.parameters)] };
+  }
+
+  /** @internal */
+  public _archiveSupport(workload: StatefulWorkload, request: DatabaseRequest): ArchiveSupport {
+    const { archive, parameters } = this.options;
+    const command = ['sh', '-c', script('postgresql/restore-to-time.sh'), 'sh', ...scratchSettings(parameters)];
+    return {
+      mount: archive && mountArchive(workload, archive),
+      download: script('postgresql/download-archive.sh'),
+      restore: { command, ...task(workload, request, 'postgres') },
+    };
   }
 
   public clientSettings(_workload: StatefulWorkload, { tls }: DatabaseRequest, client: Client): ClientSettings {
@@ -412,7 +432,7 @@ export class Postgresql extends SharedEngine {
   /** The settings that follow the size of the claim. They are in a file, so that a larger claim restarts no server. */
   protected sizes(request: DatabaseRequest): { [name: string]: string } {
     // wal_keep_size instead of replication slots: the slot of a removed standby would fill the disk of the primary.
-    return logSizes(request);
+    return { ...logSizes(request), include_if_exists: `'${SLOT_LIMIT_FILE}'` };
   }
 
   /** @param replication the settings by which standbys follow the primary */
@@ -477,6 +497,12 @@ export function task(
     },
     mounts: certificates(workload, request, CERTIFICATES),
   };
+}
+
+function mountArchive(workload: StatefulWorkload, claim: kplus.IPersistentVolumeClaim): kplus.VolumeMount {
+  const present = workload.node.tryFindChild('Archive') as kplus.Volume | undefined;
+  const volume = present ?? kplus.Volume.fromPersistentVolumeClaim(workload, 'Archive', claim, { name: 'archive' });
+  return { path: ARCHIVE, volume };
 }
 
 /** Warns of variables and volumes that only the entry point of the image would read. */

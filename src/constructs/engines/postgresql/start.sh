@@ -58,10 +58,11 @@ if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ]; then
   done
 fi
 
+#include restore-command.sh
 # After take-over.sh, replay only the local WAL. After recover.sh, replay the archive up to the target time.
 if [ -e "$PGDATA/recovery.signal" ]; then
   if [ -e "$PGDATA.moment" ]; then
-    set -- "$@" -c "restore_command=cp '$(head -n 1 "$PGDATA.moment")/%f' '%p'"
+    set -- "$@" -c "$(restore_command "$(head -n 1 "$PGDATA.moment")" 255)"
     target_time=$(sed -n 2p "$PGDATA.moment")
     if [ -n "$target_time" ]; then set -- "$@" -c "recovery_target_time=$target_time" -c recovery_target_action=promote; fi
   else
@@ -71,8 +72,7 @@ fi
 
 # A standby that has missed more than the primary keeps finds the rest in the archive.
 if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
-  archived="$ARCHIVE/$(system_identifier)/%f"
-  set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
+  set -- "$@" -c "$(restore_command "$ARCHIVE/$(system_identifier)" 1)"
 fi
 
 sh "$here/accounts.sh" watch "sh $here/passfile.sh" &

@@ -88,9 +88,12 @@ run_pg_upgrade() {
   elif [ "$NEW_RELEASE" -ge 18 ]; then
     initial="$initial --no-data-checksums"
   fi
+  old_identifier=$(control_value 'Database system identifier')
   PATH=${server%/*}:$path_of_image
   initdb -D "$kept/building" -U postgres --auth-host=reject --auth-local=peer $initial > /dev/null
   cp "$OLD_PGDATA/postgresql.auto.conf" "$kept/building"
+  # backup.sh takes both identifiers for one history.
+  echo "cdk8s_stateful.upgraded_from = '$old_identifier'" >> "$kept/building/postgresql.conf"
   cd "$kept" || exit
   pg_upgrade --old-bindir="$old_programs/bin" --new-bindir="${server%/*}" --username=postgres --socketdir="$memory" \
     --old-datadir="$OLD_PGDATA" --new-datadir="$kept/building" --old-options="$options" --new-options="$options"

@@ -11,3 +11,6 @@ api() {
   printf 'Authorization: Basic %s' "$(printf %s "$login" | base64 | tr -d '\n')" |
     curl --silent --show-error --fail-with-body --connect-timeout 10 --header @- --header 'Content-Type: application/json' "$@" "$URL/api/$path"
 }
+
+# parameter NAME prints the value of a global parameter, if there is one.
+parameter() { api "global-parameters/$1" 2> /dev/null | sed -n 's/.*"value":"\([^"]*\)".*/\1/p'; }

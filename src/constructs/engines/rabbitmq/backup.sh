@@ -4,7 +4,12 @@
 #include api.sh
 
 #include ../shared/backup-files.sh
+#include ../shared/backup-after-restore.sh
 
+users=$(api users --retry 5 --retry-all-errors)
+case $users in *'"unfinished-restore"'*) require_restored empty ;; esac
+if [ -n "$(parameter restored)" ]; then origin=restored; fi
+history=$(parameter internal_cluster_id)
 begin_backup .json
-api definitions --retry 5 --retry-all-errors --output "$new" || { rm -f "$new"; exit 1; }
+api definitions --retry 5 --retry-all-errors --output "$new"
 finish_backup

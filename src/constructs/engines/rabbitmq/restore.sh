@@ -8,6 +8,7 @@
 #include api.sh
 
 #include ../shared/require-backup.sh
+require_backup
 count() { printf %s "$2" | grep -o "$1" | wc -l; }
 admin=$login
 secret=$(printf %s "$FILE $PASSWORD" | sha256sum | cut -d ' ' -f 1)
@@ -22,14 +23,15 @@ until login=$restorer; api whoami > /dev/null 2>&1; do
     sleep 5
     continue
   fi
-  if api global-parameters/restored 2> /dev/null | grep -qF "\"$FILE\""; then
-    echo "$FILE is restored already."
+  restored=$(parameter restored)
+  if is_wanted "$restored"; then
+    echo "$restored is restored already."
     exit 0
   fi
   definitions=$(api definitions)
   # Each queue and exchange has the field auto_delete. Names that begin with "amq." are the server's own.
   if [ "$(count '"auto_delete":' "$definitions")" -gt "$(count '"name":"amq\.' "$definitions")" ] || [ "$(count '"password_hash":' "$definitions")" -gt "$USERS" ]; then
-    echo "$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
+    refuse restore-target-has-data
     exit 1
   fi
   existing=$(api users)

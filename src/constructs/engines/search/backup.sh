@@ -3,6 +3,8 @@
 # each file is complete by itself. Another variable: KEEP.
 
 #include requests.sh
+#include ../shared/backup-files.sh
+#include ../shared/backup-after-restore.sh
 #include ../shared/await-server.sh
 
 await_server send ''
@@ -12,12 +14,18 @@ if [ -z "$before" ]; then
   exit 0
 fi
 
+restored=$(restored_file)
+repositories=$(http_request GET _snapshot)
+if [ -n "$restored" ]; then origin=restored; elif [[ $repositories = *'"restore":'* ]]; then require_restored empty; fi
+history=$(http_request GET '' | sed -n 's/.*"cluster_uuid" *: *"\([^"]*\)".*/\1/p')
+
 http_request DELETE _snapshot/scheduled-backup > /dev/null
 rm -rf "$snapshots"/backup-*
+begin_backup .tar
 snapshot="backup-$(date -u +%Y%m%d-%H%M%S)"
 work="$snapshots/$snapshot"
 mkdir -p "$work"
-trap 'http_request DELETE _snapshot/scheduled-backup > /dev/null && rm -rf "$work"' EXIT
+trap 'abandon_backup; http_request DELETE _snapshot/scheduled-backup > /dev/null && rm -rf "$work"' EXIT
 http_request PUT _snapshot/scheduled-backup <<< "{\"type\":\"fs\",\"settings\":{\"location\":\"$REPOSITORY/$snapshot/repository\"}}" > /dev/null || {
   echo 'If the servers cannot verify the repository, the claim with the backups is not one that all nodes share (ReadWriteMany).' >&2
   exit 1
@@ -49,9 +57,6 @@ if [ -n "$TEMPLATES" ]; then
     done <<< "$all"
   done > "$work/templates"
 fi
-#include ../shared/backup-files.sh
-
-begin_backup .tar
 # The list of indices comes last, so a file without it is incomplete.
 (umask 077; tar -cf "$new" -C "$work" repository snapshot ${TEMPLATES:+templates} indices)
 finish_backup

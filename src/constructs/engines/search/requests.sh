@@ -27,6 +27,11 @@ http_request() {
   printf '%s\n' "${answer% *}"
 }
 
+# Prints the file that the cluster was restored from, if any.
+restored_file() {
+  http_request GET '_cluster/settings?flat_settings' | sed -n 's/.*"cluster.metadata.restored":"\([^"]*\)".*/\1/p'
+}
+
 names() { { grep -o '"name":"[^"]*"' || true; } | cut -d '"' -f 4; }
 
 # The indices and data streams of applications. The others belong to the server and its plugins.

@@ -4,8 +4,9 @@
 #include requests.sh
 
 #include ../shared/require-backup.sh
+require_backup
 if ! indices=$(tar -xOf "$FOLDER/$FILE" indices) || [ -z "$indices" ]; then
-  echo "$FILE is damaged, or is not a backup of this engine. Restore another backup." >&2
+  refuse backup-damaged
   exit 1
 fi
 snapshot=$(tar -xOf "$FOLDER/$FILE" snapshot)
@@ -17,9 +18,9 @@ for ((round = 1; ; round++)); do
   if ((round % 30 == 0)); then echo "$output" >&2; fi
   sleep 2
 done
-settings=$(http_request GET '_cluster/settings?flat_settings')
-if [[ $settings = *"\"cluster.metadata.restored\":\"$FILE\""* ]]; then
-  echo "$FILE is restored already."
+restored=$(restored_file)
+if is_wanted "$restored"; then
+  echo "$restored is restored already."
   exit 0
 fi
 
@@ -45,7 +46,7 @@ else
   # The servers go on with a restore whose Job was interrupted.
   sources=$(http_request GET '_cat/recovery?h=snapshot')
   if [[ $sources != *"$snapshot"* ]]; then
-    echo "$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
+    refuse restore-target-has-data
     exit 1
   fi
 fi

@@ -5,6 +5,7 @@
 #   login      USER  ROLE  KEY      USER differs from ROLE from the second version of its password on
 #   grant      USER  DATABASE  owner|read-write|read-only
 #   revoked    USER                 a version of a password that must no longer work
+#   restore    yes                  the logins of an empty database wait for a restore
 #
 # The file is missing if nothing is declared. Read it with: declared login | while IFS=$tab read -r user role key
 

@@ -1,7 +1,24 @@
-# Exits unless FILE exists in FOLDER, and then lists the backups there.
+# require_backup exits unless FILE exists in FOLDER. An empty FILE becomes the newest backup.
 
-if [ ! -s "$FOLDER/$FILE" ]; then
-  echo "There is no backup $FILE. There are:" >&2
+#include newest-backup.sh
+named_file=${FILE:-}
+
+require_backup() {
+  FILE=$named_file
+  if [ -z "$FILE" ]; then
+    listing=$(list_backups "$FOLDER")
+    FILE=$(newest_backup "$FOLDER" << END
+$listing
+END
+    )
+  fi
+  export FILE
+  if [ -n "$FILE" ] && [ -s "$FOLDER/$FILE" ]; then return 0; fi
   ls "$FOLDER" >&2
+  wanted=${FILE:-of $NAME} place='the claim'
+  refuse backup-missing
   exit 1
-fi
+}
+
+# is_wanted FILE succeeds if a database that has this backup needs no other. Later backups of it are no reason.
+is_wanted() { [ -n "$1" ] && [ "$1" = "${named_file:-${1%, not all}}" ]; }

@@ -5,9 +5,25 @@
 #include connection.sh
 
 #include ../shared/backup-files.sh
+#include ../shared/backup-after-restore.sh
+#include ../shared/new-mark.sh
 #include ../shared/await-server.sh
 
-await_server send_command -h "$NAME-read-only" ping
+# A server has no identifier that survives a restart, so the first backup writes one. It is the name of a function,
+# which is replicated like a key, but neither counted, evicted nor flushed. Redis 6.2 has no functions.
+read_mark() { briefly -h "$1" function list libraryname cdk8s_stateful | grep '^history_'; }
+write_mark() {
+  primary=$(find_primary) || return
+  printf '%s\n' '#!lua name=cdk8s_stateful' "redis.register_function('$(new_mark)', function() end)" |
+    briefly -h "$primary" -x function load > /dev/null || true
+  read_mark "$primary"
+}
+
+host=$NAME-read-only
+await_server send_command -h "$host" ping
+state=$(restore_state)
+require_restored "$state"
+history=$(read_mark "$host" || write_mark) || true
 begin_backup .rdb
-send_command -h "$NAME-read-only" --rdb "$new"
+send_command -h "$host" --rdb "$new"
 finish_backup

@@ -3,6 +3,7 @@
 # Values: lines_file (the lines of the user, if there are any).
 
 #include modules.sh
+#include restore-gate.sh
 
 # Functions are global, so applications may not use them. Redis 6.2 has none, and refuses the rule.
 case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
@@ -15,6 +16,7 @@ rights_of() {
     $3 == "read-only" { printf " %%R~%s:* (resetchannels &%s:* +subscribe +psubscribe)", $2, $2; next }
     { printf " ~%s:* &%s:*", $2, $2; writes = 1 }
     END { if (!writes) printf " -@write" }'
+  if awaits_restore; then printf ' off'; fi
 }
 
 # A power cut can leave zeros at the end of the append-only file, and the server would never start again.
@@ -29,6 +31,7 @@ reload_certificates() { [ "$(send_command 127.0.0.1 6379 config set tls-cert-fil
 # run_server LINES ARGUMENT... starts the server, with more lines in its configuration file. It needs `apply_accounts`.
 run_server() {
   watch_certificates reload_certificates
+  if [ ! -e "$DATA/server.conf" ]; then touch "$gate"; fi
   {
     listen_settings 6379
     printf '%s\n' "dir $DATA" "$1"
@@ -36,6 +39,6 @@ run_server() {
     acl_rules | sed 's/^/user /'
   } > "$DATA/server.conf"
   shift
-  watch_accounts true apply_accounts &
+  watch_accounts update_gate apply_accounts &
   supervise "$server" "$DATA/server.conf" "$@"
 }

@@ -228,19 +228,31 @@ export class Valkey extends SharedEngine {
   }
 
   public backup(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    return task(workload, request, this.options, script('valkey/backup.sh'));
+    return this.task(workload, request, script('valkey/backup.sh'));
   }
 
   public restore(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const restore = task(workload, request, this.options, script('valkey/restore.sh'));
-    const modules = modulesOf(this.options);
-    const primaryName = this.options.primaryName || workload.name;
-    const ownNames = Object.keys({ ...restore.environment, ...workload.containers[0].env.variables });
-    const more = values({
-      ...(this.hasSentinel && { PRIMARY_NAME: keepReferences(primaryName, ownNames) }),
-      ...(modules.length > 0 && { MODULES: keepReferences(modules.join('\n'), ownNames) }),
-    });
-    return { ...restore, environment: { ...restore.environment, ...more } };
+    return this.task(workload, request, script('valkey/restore.sh'), scratchVariables(this.options));
+  }
+
+  /** @internal */
+  public _verify(): DatabaseTask {
+    const environment = userValues(scratchVariables(this.options), []);
+    return { command: ['sh', '-c', script('valkey/verify.sh')], environment };
+  }
+
+  private task(workload: StatefulWorkload, request: DatabaseRequest, text: string, more: Variables = {}): DatabaseTask {
+    const own = {
+      ...values({ NAME: workload.name, CERTIFICATES: request.tls ? CERTIFICATES : '' }),
+      PASSWORD: passwordOf(workload, request, this.options),
+    };
+    const ownNames = Object.keys({ ...own, ...workload.containers[0].env.variables });
+    const primary: Variables = this.hasSentinel ? { PRIMARY_NAME: this.options.primaryName || workload.name } : {};
+    return {
+      command: ['sh', '-c', text],
+      environment: { ...own, ...userValues({ ...primary, ...more }, ownNames) },
+      mounts: certificates(workload, request, CERTIFICATES),
+    };
   }
 
   private settings(request: DatabaseRequest): { [name: string]: string } {
@@ -292,20 +304,20 @@ function checkNames(workload: StatefulWorkload, { primaryName, domain }: ValkeyO
   }
 }
 
-function task(
-  workload: StatefulWorkload,
-  request: DatabaseRequest,
-  options: ValkeyOptions,
-  commands: string,
-): DatabaseTask {
-  return {
-    command: ['sh', '-c', commands],
-    environment: {
-      ...values({ NAME: workload.name, CERTIFICATES: request.tls ? CERTIFICATES : '' }),
-      PASSWORD: passwordOf(workload, request, options),
-    },
-    mounts: certificates(workload, request, CERTIFICATES),
-  };
+type Variables = { [name: string]: string };
+
+/** The settings without which a scratch server cannot load a backup. */
+function scratchVariables(options: ValkeyOptions): Variables {
+  const variables: Variables = {};
+  const modules = modulesOf(options);
+  if (modules.length > 0) variables.MODULES = modules.join('\n');
+  if (options.configuration?.databases) variables.DATABASES = String(options.configuration.databases);
+  return variables;
+}
+
+function userValues(variables: Variables, ownNames: readonly string[]): { [name: string]: kplus.EnvValue } {
+  const escaped = Object.entries(variables).map(([name, text]) => [name, keepReferences(text, ownNames)]);
+  return values(Object.fromEntries(escaped));
 }
 
 function passwordOf(workload: StatefulWorkload, request: DatabaseRequest, options: ValkeyOptions): kplus.EnvValue {

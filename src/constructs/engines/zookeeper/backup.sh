@@ -8,9 +8,11 @@
 set -eu
 umask 077
 #include ../shared/write-keystore.sh
-work="$FOLDER/.unfinished-observer-of-$NAME"
-rm -rf "$work"
-mkdir "$work"
+#include ../shared/backup-files.sh
+#include ../shared/new-mark.sh
+# Not in the claim, which may be full until the history is known. Releases before 1.3.0 had it there.
+work=$(mktemp -d)
+rm -rf "$FOLDER/.unfinished-observer-of-$NAME"
 # Of two servers, the one with the higher id opens the connection, and nobody could reach this pod.
 export ZOO_MY_ID=255 ZOO_DATA_DIR=$work ZOO_DATA_LOG_DIR=$work
 export ZOO_SERVERS="$ZOO_SERVERS server.$ZOO_MY_ID=127.0.0.1:$server_port:$election_port:observer;127.0.0.1:2181"
@@ -28,9 +30,13 @@ until printf srvr | nc -w 2 127.0.0.1 2181 | grep -q '^Mode: observer'; do
   fi
   sleep 1
 done
+# An ensemble has no identifier, so the first backup writes one.
+node=/zookeeper/cdk8s-stateful
+client() { timeout 120 zkCli.sh -server 127.0.0.1:2181 "$@" 2> /dev/null; }
+read_mark() { client get "$node" | grep '^history_'; }
+history=$(read_mark || { client create "$node" "$(new_mark)" > /dev/null; read_mark; }) || true
 kill "$observer"
 wait "$observer" || true
-#include ../shared/backup-files.sh
 
 begin_backup .tar.gz
 tar -czf "$new" -C "$work" version-2

@@ -7,8 +7,9 @@
 
 set -eu
 #include ../shared/require-backup.sh
+require_backup
 if ! names=$(tar -tzf "$FOLDER/$FILE") || ! grep -qx version-2/currentEpoch <<< "$names"; then
-  echo "$FILE is damaged, or no backup of ZooKeeper. Restore another one." >&2
+  refuse backup-damaged
   exit 1
 fi
 #include ../shared/is-open.sh
@@ -38,9 +39,9 @@ done
 
 if [ "$sent" = yes ]; then
   echo "Restored $FILE."
-elif grep -qsxF "$FILE" "$record"; then
-  echo "$FILE is restored already."
+elif restored=$(cat "$record" 2> /dev/null) && is_wanted "$restored"; then
+  echo "$restored is restored already."
 else
-  echo "$NAME has data. Restore $FILE to a new database: under another name, whose claims are empty." >&2
+  refuse restore-target-has-data
   exit 1
 fi

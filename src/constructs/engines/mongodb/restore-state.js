@@ -1,0 +1,18 @@
+// restoreState, as ../shared/restore-steps.sh describes it. The collection `restored.backup` is the record. It needs
+// `admin`.
+
+const restored = admin.getSiblingDB('restored');
+const databases = admin.getMongo().getDBNames().filter(name => !/^(admin|config|local|restored)$/.test(name));
+
+function restoreState() {
+  if (restored.backup.findOne({ _id: 'attempt' })) return 'unfinished';
+  const whole = restored.backup.findOne({ isWhole: true });
+  if (whole) return 'restored ' + whole._id;
+  return databases.length > 0 ? 'data' : 'empty';
+}
+
+// The users of the backup wait in this collection until the data are whole.
+function hasWaitingUsers() {
+  const names = restored.getCollectionNames();
+  return names.includes('waitingUsers');
+}

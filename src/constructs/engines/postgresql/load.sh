@@ -1,0 +1,35 @@
+# is_whole and load_backup, for a restore and a verification. They need `query` of tables.sh.
+
+is_whole() {
+  ending=$({ gzip -dc "$FOLDER/$FILE" || seq 5; } | tail -n 5)
+  case $ending in *'database cluster dump complete'*) ;; *) return 1 ;; esac
+}
+
+# Locks all roles but those of the servers, and notes that in a setting of each.
+lock_logins=$(cat <<'SQL'
+DO $do$ DECLARE name text; BEGIN
+  FOR name IN SELECT rolname FROM pg_roles
+  WHERE rolcanlogin AND rolname NOT IN ('postgres', 'replicator', 'exporter', 'backup') LOOP
+    EXECUTE format('ALTER ROLE %1$I NOLOGIN; ALTER ROLE %1$I SET cdk8s_stateful.locked = on', name);
+    PERFORM pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = name;
+  END LOOP;
+END $do$;
+SQL
+)
+
+# The dump has all roles before its first \connect, and data only after it. Those of the servers keep their passwords.
+# sh has no pipefail, so a last query shows that all of the file has arrived.
+load_backup() {
+  roles=$(query -d postgres -c "SELECT format('%I', rolname) FROM pg_roles")
+  ending=$({
+    printf '%s\n\n' "$roles"
+    gzip -dc "$FOLDER/$FILE" && echo "SELECT 'all is loaded';"
+  } | lock_logins=$lock_logins LC_ALL=C awk '
+    part == 0 { if ($0 == "") part = 1; else known["CREATE ROLE " $0 ";"]; next }
+    part == 1 && /^\\connect / { part = 2; print ENVIRON["lock_logins"] }
+    part == 1 && $0 in known { next }
+    part == 1 && /^ALTER ROLE (postgres|replicator|exporter|backup) WITH / && ("CREATE ROLE " $3 ";") in known { next }
+    { print }
+  ' | query -d postgres | tail -n 1)
+  [ "$ending" = 'all is loaded' ]
+}

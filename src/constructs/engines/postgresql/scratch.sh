@@ -1,0 +1,17 @@
+# start_scratch OPTION... serves $SCRATCH/data at a socket in this pod, and points libpq to it. It fails if the server
+# ends. The server has no workers: subscriptions and scheduled jobs of the backup would act on other systems.
+
+#include any-user.sh
+start_scratch() {
+  PGHOST=$(mktemp -d)
+  export PGHOST PGUSER=postgres
+  echo 'local all all trust' > "$SCRATCH/data/pg_hba.conf"
+  for each in postgresql.conf postgresql.auto.conf; do true > "$SCRATCH/data/$each"; done
+  postgres -D "$SCRATCH/data" "$@" -k "$PGHOST" -c listen_addresses= -c max_worker_processes=0 -c hot_standby=off \
+    -c autovacuum=off -c fsync=off -c lc_messages=C > "$SCRATCH/log" 2>&1 &
+  scratch_pid=$!
+  until pg_isready -q; do
+    if ! kill -0 "$scratch_pid" 2> /dev/null; then tail -n 20 "$SCRATCH/log" >&2; return 1; fi
+    sleep 1
+  done
+}

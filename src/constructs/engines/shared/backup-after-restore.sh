@@ -1,0 +1,11 @@
+# require_restored STATE exits while a restore is under way or yet to begin, and otherwise sets `origin`. See
+# restore-steps.sh for the states.
+#
+# Variables: HAS_RESTORE (if the program has `restore`).
+
+require_restored() {
+  case $1,${HAS_RESTORE:-} in
+    unfinished,* | empty,?*) refuse backup-before-restore; exit 1 ;;
+    restored*) origin=restored ;;
+  esac
+}

@@ -1,0 +1,33 @@
+# Tells the backups of one database from those of another with the same name, such as a server that lost its volume.
+#
+# Each backup FILE has a record, .FILE.history, with one line: SIZE ORIGIN MARK... A mark is a word that only this
+# database has, such as its system identifier. Two backups are of one history if they share a mark. ORIGIN is `restored`
+# if the database began with a restore, and otherwise `new`. Releases before 1.3.0 wrote no records.
+#
+# Variables: NAME.
+
+#include refuse.sh
+# All digits are needed: a looser pattern would also match the files of a database called $NAME-2.
+time_pattern='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z'
+
+# Keeps those lines FILE SIZE that are backups of this database, with the newest first.
+filter_backups() {
+  sed -nE "/^$NAME-$time_pattern\.(sql\.gz|archive\.gz|tar\.gz|tar|rdb|db|json) /p" | LC_ALL=C sort -r
+}
+
+# list_backups FOLDER. It opens no file, because one of another user may be unreadable.
+list_backups() {
+  (cd "$1" && ls -lnd -- "$NAME"-$time_pattern.* 2> /dev/null || true) |
+    while read -r _ _ _ _ bytes rest; do echo "${rest##* } $bytes"; done | filter_backups
+}
+
+# record_fields FOLDER FILE FIELDS prints nothing if there is no record.
+record_fields() { if [ -e "$1/.$2.history" ]; then cut -d ' ' -f "$3" "$1/.$2.history"; fi; }
+
+# share_mark MARKS MARKS
+share_mark() {
+  for mark in $1; do
+    case " $2 " in *" $mark "*) return 0 ;; esac
+  done
+  return 1
+}

@@ -1,0 +1,18 @@
+import { DatabaseTask } from './engines/database-task';
+import * as kplus from './kplus';
+import { Transfer } from './object-store';
+import { TaskProps, TaskSchedule } from './task';
+
+/** A task of the engine, and what the user's options add to it. */
+export interface TaskPlan extends Pick<TaskProps, 'role' | 'scheduling' | 'timeout' | 'isCheck'> {
+  /** Undefined if the pod only copies files. */
+  readonly task?: DatabaseTask;
+  /** For all containers. */
+  readonly variables?: { [name: string]: string };
+  /** For all containers. The claim with the backups comes first. */
+  readonly mounts?: kplus.VolumeMount[];
+  readonly download?: Transfer;
+  readonly upload?: Transfer;
+  readonly resources?: kplus.ContainerResources;
+  readonly schedule?: TaskSchedule;
+}

@@ -1,0 +1,48 @@
+import { DrillSubject, withInput } from './subject';
+import { postgresql } from '../engines/postgresql/descriptor';
+import { postgresqlImage } from '../engines/postgresql/images';
+
+const PSQL = 'psql -XAtqw -v ON_ERROR_STOP=1';
+export const asSuperuser = (sql: string): string => withInput(`${PSQL} -U postgres -d shop`, sql);
+
+const AGE = `
+SET ROLE shop;
+CREATE TABLE changes (id int);
+CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO changes VALUES (new.id); RETURN new; END';
+CREATE TRIGGER noted AFTER INSERT ON orders FOR EACH ROW EXECUTE FUNCTION note();
+CREATE INDEX ON orders USING gin (item gin_trgm_ops);
+INSERT INTO orders (item) SELECT 'ü€😀' || n FROM generate_series(1, 1000) n;
+CREATE TABLE slow (seconds int CHECK (pg_sleep(seconds) IS NOT NULL));
+INSERT INTO slow VALUES (3);
+SELECT lo_from_bytea(4711, 'large');
+RESET ROLE;
+CREATE ROLE clerk LOGIN CONNECTION LIMIT 5 PASSWORD 'secret';
+GRANT SELECT (id) ON orders TO clerk;
+ALTER TABLE changes ENABLE ROW LEVEL SECURITY;
+CREATE POLICY few ON changes TO clerk USING (id < 5);
+ALTER ROLE shop CREATEDB;
+ALTER ROLE clerk SET statement_timeout = '30s';
+\\connect postgres
+CREATE TABLE notes AS SELECT 'in postgres' AS note;
+\\connect template1
+CREATE FUNCTION one() RETURNS int RETURN 1;`;
+
+export const POSTGRESQL: DrillSubject = {
+  descriptor: postgresql,
+  imageOf: postgresqlImage,
+  replicas: 2,
+  extensions: ['pg_trgm'],
+  client: {
+    migrate: `${PSQL} -c 'CREATE TABLE IF NOT EXISTS orders (id serial PRIMARY KEY, item text)'`,
+    write: `${PSQL} -c 'INSERT INTO orders DEFAULT VALUES RETURNING id'`,
+    count: `${PSQL} -c 'SELECT count(*) FROM orders'`,
+  },
+  server: {
+    age: asSuperuser(AGE),
+    describe: "pg_dumpall -U postgres --no-role-passwords | grep -vE '^(.(un)?restrict |--|$)'",
+    awaitPart: `until ${PSQL} -U postgres -d shop -c 'SELECT FROM orders'; do sleep 0.3; done`,
+    logIn: `PGPASSWORD=secret ${PSQL} -h 127.0.0.1 -U auditor -d shop -c 'SELECT 1'`,
+  },
+  described: ['GRANT SELECT(id) ON TABLE public.orders TO clerk', 'CREATE TRIGGER noted', 'gin_trgm_ops', 'ü€😀1000'],
+  verified: '4 tables with 2002 rows',
+};
