@@ -98,6 +98,7 @@ export class StatefulDatabase extends Construct {
       metrics: props.metrics,
       restore: props.restore !== undefined,
       recorded: isRecorded(this, props),
+      mayStartEmpty: props.mayStartEmpty,
       backupClaim: props.backup?.claim,
       restoreClaim: props.restore?.claim,
     };

@@ -57,6 +57,17 @@ export const BACKUP_REFUSALS: readonly Refusal[] = [
     steps: [{ text: 'If $NAME has the data that you want, remove restore. Nothing was changed.' }],
   },
   {
+    id: 'archive-has-data',
+    problem: 'The volume is empty, but the archive has an earlier database $source_name. The server stays closed.',
+    steps: [
+      {
+        text: 'Replay the archive (not with failover):',
+        command: 'kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name',
+      },
+      { text: 'Or apply the program with restore. To give up the data, apply it with mayStartEmpty: true.' },
+    ],
+  },
+  {
     id: 'archive-no-base-backup',
     problem: 'There is no base backup of $source_name from before $wanted.',
     steps: [{ text: 'Name a later time, or restore a dump. Each run of backup adds a base backup.' }],

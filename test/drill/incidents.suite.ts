@@ -9,7 +9,7 @@ import { mariadbImage } from '../engines/mariadb/images';
 import { mysqlImage } from '../engines/mysql/images';
 import { postgresqlImage } from '../engines/postgresql/images';
 import { ask as askSql, execute } from '../engines/postgresql/sql';
-import { ask, backupsIn, deploy, runTask } from '../engines/shared/drill';
+import { ask, backupsIn, deploy, runTask, stop } from '../engines/shared/drill';
 import { backupClaim } from '../engines/shared/synthesized';
 import { Cluster, ClusterProps } from '../nodes/cluster';
 
@@ -117,6 +117,28 @@ describe('PostgreSQL', () => {
     expect(await runTask(cluster, updated, 'restore')).toMatch(/^1:.*could not access file/s);
     await askSql(cluster, 'db-0', 'ALTER DATABASE shop RESET ALL');
     expect(await sql('TABLE orders')).toBe('7');
+  });
+
+  test('an empty primary stays closed beside its archive, until it is replayed or given up', async () => {
+    const archiving = (props: Props = {}) => program({ replicas: 2, ...props }, { archive: backupClaim() });
+    const loseAll = async (): Promise<string> => {
+      await stop(cluster, archiving());
+      for (const claim of ['data-db-0', 'data-db-1']) cluster.loseClaim(claim);
+      cluster.apply(archiving());
+      const command = () => /kubectl .*recover\.sh.*/.exec(cluster.pods.get('db-0')?.log('postgresql') ?? '')?.[0];
+      await cluster.until('the primary refuses', () => command() !== undefined);
+      expect((await execute(cluster, 'db-0', 'SELECT 1')).status).not.toBe(0);
+      return command()!;
+    };
+    await deploy(cluster, archiving());
+    await backUp(archiving());
+    await sql('CREATE TABLE orders AS SELECT 7');
+    await cluster.type(await loseAll());
+    expect(await ask(cluster, 'db-1', "psql -At -d shop -c 'TABLE orders'")).toBe('7');
+
+    await loseAll();
+    cluster.apply(archiving({ mayStartEmpty: true }));
+    await ask(cluster, 'db-0', "psql -d shop -c 'CREATE TABLE orders ()'");
   });
 
   test('an archive that 1.2.0 began is continued, replayed, and heals after a lower keep', async () => {

@@ -78,6 +78,13 @@ export interface DatabaseRequest {
   readonly restore?: boolean;
 
   /**
+   * Whether the user allows an empty database in place of one that is lost.
+   *
+   * @default - the user has not said so
+   */
+  readonly mayStartEmpty?: boolean;
+
+  /**
    * Whether a record outside of the volumes shows that the database exists. Only engines of this library have one.
    *
    * @default false

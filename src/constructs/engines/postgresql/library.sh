@@ -17,6 +17,7 @@ umask 077
 #include any-user.sh
 #include ../shared/refuse.sh
 #include ../shared/may-found.sh
+#include archive-evidence.sh
 here=${0%/*}
 memory=${PASSFILE%/*}
 # On Debian, the clients that come first on the PATH are a Perl script, which takes five times the processor time.

@@ -141,7 +141,8 @@ def prepare_data():
             sys.exit(1)
         Path(f'{DATA}.unchecked').unlink(missing_ok=True)
     elif POD == FIRST and await_turn('0'):
-        if subprocess.run(['sh', '-c', '. "$0"; may_found', HERE / 'library.sh'], check=False).returncode:
+        checks = '. "$0"; may_found && may_ignore_archive'
+        if subprocess.run(['sh', '-c', checks, HERE / 'library.sh'], check=False).returncode:
             sys.exit(1)
         subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
         CLOSED.unlink()

@@ -248,20 +248,24 @@ export class Postgresql extends SharedEngine {
     const scripts = this.scripts();
     const logins = this.logins(workload, request);
     if (!logins.superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
+    const { archive } = this.options;
+    const ignoresArchive = archive !== undefined && (request.restore || request.mayStartEmpty);
     const files = configuration(workload, {
       ...scripts,
+      ...(ignoresArchive && { 'may-start-empty': 'true' }),
       ...(this.hasStandbys && { replicas: String(request.replicas) }),
       'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
       'pg_hba.conf': hostBasedAuthentication(logins),
       'pg_ident.conf': userNameMaps(logins),
     });
-    const { archive } = this.options;
     const log = archive && mountArchive(workload, archive).volume;
     const memory = { medium: kplus.EmptyDirMedium.MEMORY };
     const passwords = kplus.Volume.fromEmptyDir(workload, 'Passwords', 'replication', memory);
     // The default of container runtimes is 64 MiB, which is too little for parallel queries.
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
-    const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, ['pg_hba.conf', 'replicas', 'sizes.conf']);
+    const liveFiles = ['pg_hba.conf', 'replicas', 'sizes.conf'];
+    if (archive) liveFiles.push('may-start-empty');
+    const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, liveFiles);
     for (const container of containers) {
       container.mount(directories.mount, data);
       container.mount(CONFIGURATION, files, { readOnly: true });

@@ -26,12 +26,13 @@ rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
 
 #include standbys.sh
 #include ../shared/fixed-primary.sh
-if ! may_open; then
+may_serve() { may_open && { [ ! -e "$PGDATA.closed" ] || may_ignore_archive; }; }
+if ! may_serve; then
   echo 'The primary is closed until its standbys have shown that they have no newer data.'
   if is_new; then own_position=new; else own_position=$(cat "$closed"); fi
   "$@" -c port="$closed_port" -c archive_command= -c "cdk8s_stateful.closed_at=$own_position" & child=$!
   trap stop TERM INT
-  until [ -d "$PGDATA.copy" ] || may_open; do
+  until [ -d "$PGDATA.copy" ] || may_serve; do
     kill -0 "$child"
     sleep 1 & wait "$!"
   done
