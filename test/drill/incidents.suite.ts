@@ -141,6 +141,22 @@ describe('PostgreSQL', () => {
     await ask(cluster, 'db-0', "psql -d shop -c 'CREATE TABLE orders ()'");
   });
 
+  test('an upgrade continues the history, so the earlier dumps and their archive rotate out', async () => {
+    const archive = backupClaim();
+    const props = { backup: { ...backup, keep: 1 } };
+    const before = program(props, { archive, version: '17.10-trixie' });
+    const upgradeFrom = { version: '17', image: 'postgres:17.10-trixie' };
+    const after = program(props, { archive, version: '18', upgradeFrom });
+    const folders = () => readdirSync(join(cluster.claim('backups'), 'db'));
+    await deploy(cluster, before);
+    await backUp(before);
+    await deploy(cluster, after);
+    expect(await backUp(after)).toMatch(/^0:.*Deleted db-/s);
+    expect(folders()).toHaveLength(2);
+    await backUp(after);
+    expect(folders()).toHaveLength(1);
+  });
+
   test('an archive that 1.2.0 began is continued, replayed, and heals after a lower keep', async () => {
     const options = { archive: backupClaim() };
     const order = async () => {

@@ -11,6 +11,7 @@ import {
   ask,
   backupsIn,
   deploy,
+  expectKnownHistory,
   inNamespace,
   inOwnZones,
   runTask,
@@ -171,6 +172,7 @@ describe('two servers with certificates, in two zones', () => {
     await hasAll('orders-0');
     expect(await runTask(cluster, objects, 'backup')).toMatch(/^0: /);
     const [file] = backupsIn(cluster);
+    expectKnownHistory(cluster, file);
     expect(await ask(cluster, 'orders-1', 'find /var/lib/cassandra -name scheduled-backup')).toBe('');
 
     const restoring = (name: string, from = file) =>
@@ -187,7 +189,7 @@ describe('two servers with certificates, in two zones', () => {
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(/^1: cut.tar is damaged/);
+    expect(await runTask(cluster, restoring('orders', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is not whole/);
     cluster.loseClaim('backups');
     expect(await runTask(cluster, restoring('orders'), 'restore')).toMatch(/^1: .*orders has data/s);
     await stop(cluster, objects);

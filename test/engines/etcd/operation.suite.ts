@@ -5,7 +5,17 @@ import { Engine, EtcdOptions, StatefulDatabaseProps } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
 import { frozenObjects } from '../../released/frozen';
 import { withRenewal } from '../shared/authority';
-import { ask, backupsIn, deploy, inNamespace, runTask, startObjectStore, stop, withCluster } from '../shared/drill';
+import {
+  ask,
+  backupsIn,
+  deploy,
+  expectKnownHistory,
+  inNamespace,
+  runTask,
+  startObjectStore,
+  stop,
+  withCluster,
+} from '../shared/drill';
 import { renew } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
 
@@ -63,6 +73,7 @@ test.each([
       const saved = await content('locks-0');
       expect(await runTask(cluster, old, 'backup')).toMatch(/^0: /);
       const [file] = backupsIn(cluster);
+      expectKnownHistory(cluster, file);
       await etcdctl('locks-0', '--user=shop:1234 put shop/later 1');
 
       const restoring = (name: string, from = file) =>
@@ -78,7 +89,7 @@ test.each([
         join(cluster.claim('backups'), 'cut.db'),
         readFileSync(join(cluster.claim('backups'), file)).subarray(0, 2000000),
       );
-      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(/^1: cut.db is damaged/);
+      expect(await runTask(cluster, restoring('again', 'cut.db'), 'restore')).toMatch(/^1: .*cut.db is not whole/);
       if (objectStore) cluster.loseClaim('backups');
       await deploy(cluster, restoring('locks'));
       expect(await runTask(cluster, restoring('locks'), 'restore')).toMatch(/^1: .*locks has data/s);

@@ -5,6 +5,7 @@ import { natsImage } from './images';
 import { Engine, NatsOptions, StatefulDatabaseProps } from '../../../src';
 import { snippet } from '../../docs/manual';
 import { authority } from '../shared/authority';
+import { expectKnownHistory } from '../shared/drill';
 import { metrics } from '../shared/exporter';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
 import { Subject, testCommonFailures, Trial, withEmptyCluster, withNewTrial } from '../shared/trial';
@@ -296,6 +297,7 @@ test.each([
     writeFileSync(join(cluster.claim('backups'), 'bus-2-20260102T030000Z.tar'), 'of another database');
     expect(await cluster.run('bus-backup')).toMatchObject({ status: 0 });
     const [file] = readdirSync(cluster.claim('backups')).filter((name) => /^bus-\d{8}T/.test(name));
+    expectKnownHistory(cluster, file);
     expect((await cluster.exec('s3', 's3', ['ls', '-A', '/tmp/bucket/production'])).stdout).toBe(`${file}\n`);
 
     cluster.loseClaim('backups');

@@ -5,7 +5,16 @@ import { DatabaseEngine, ObjectStore, StatefulDatabaseProps, Zones } from '../..
 import { Cluster } from '../../nodes/cluster';
 import { Image } from '../../nodes/image';
 import { withRenewal } from '../shared/authority';
-import { ask, backupsIn, deploy, inOwnZones, runTask, startObjectStore, stop } from '../shared/drill';
+import {
+  ask,
+  backupsIn,
+  deploy,
+  expectKnownHistory,
+  inOwnZones,
+  runTask,
+  startObjectStore,
+  stop,
+} from '../shared/drill';
 import { metrics } from '../shared/exporter';
 import { renew } from '../shared/renewal';
 import { backedUp, backupClaim, synthesized } from '../shared/synthesized';
@@ -137,6 +146,7 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
     }
     expect(await runTask(cluster, objects, 'backup')).toMatch(/^0: /);
     const [file] = backupsIn(cluster);
+    expectKnownHistory(cluster, file);
 
     const restoring = (name: string, from = file) =>
       synthesize({
@@ -148,7 +158,7 @@ export function testSearchOperation({ engine, imageOf, login, hasDataStreams }: 
       join(cluster.claim('backups'), 'cut.tar'),
       readFileSync(join(cluster.claim('backups'), file)).subarray(0, 20480),
     );
-    expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is damaged/s);
+    expect(await runTask(cluster, restoring('search', 'cut.tar'), 'restore')).toMatch(/^1: .*cut.tar is not whole/s);
     expect(await runTask(cluster, restoring('search'), 'restore')).toMatch(/^1: .*search has data/s);
     await stop(cluster, objects);
     cluster.loseClaim('backups');

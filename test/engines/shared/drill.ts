@@ -1,4 +1,5 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { ObjectStore } from '../../../src';
 import { Cluster, ClusterProps } from '../../nodes/cluster';
 
@@ -55,6 +56,11 @@ export function startObjectStore(cluster: Cluster): ObjectStore {
 /** The names of the backups in the claim. */
 export const backupsIn = (cluster: Cluster): string[] =>
   readdirSync(cluster.claim('backups')).filter((name) => /^\w+-\d{8}T/.test(name));
+
+/** A script that cannot read the marks of its database still writes the backup, so only the record shows that. */
+export function expectKnownHistory(cluster: Cluster, file: string): void {
+  expect(readFileSync(join(cluster.claim('backups'), `.${file}.history`), 'utf8')).toMatch(/^\d+ new \S{16}/);
+}
 
 /** Runs the Job or CronJob of these manifests whose pod has this role. Returns its exit status and all of its output. */
 export async function runTask(cluster: Cluster, objects: any[], role: string): Promise<string> {

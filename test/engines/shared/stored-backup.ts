@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { startObjectStore } from './drill';
+import { expectKnownHistory, startObjectStore } from './drill';
 import { backedUp, backupClaim } from './synthesized';
 import { BackupOptions, RestoreOptions } from '../../../src';
 import { Cluster } from '../../nodes/cluster';
@@ -18,6 +18,7 @@ export async function storeBackup(cluster: Cluster, set: string): Promise<Restor
     (name) => !/^lost\+found$|\.history$/.test(name),
   );
   expect(others).toEqual([]);
+  expectKnownHistory(cluster, file);
   cluster.loseClaim('backups');
   return { claim: backupClaim(), file, objectStore };
 }

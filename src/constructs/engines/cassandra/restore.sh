@@ -6,4 +6,10 @@
 set -eu
 #include ../shared/require-backup.sh
 require_backup
-exec python3 "$scripts_folder/tasks.py" restore "$FOLDER/$FILE" "$named_file"
+status=0
+python3 "$scripts_folder/tasks.py" restore "$FOLDER/$FILE" "$named_file" || status=$?
+case $status in
+  3) refuse backup-damaged ;;
+  4) refuse restore-target-has-data ;;
+esac
+[ "$status" = 0 ]

@@ -5,6 +5,8 @@
 
 import hashlib, http.client, io, json, os, pathlib, re, socket, ssl, subprocess, sys, tarfile, time
 
+# Exit codes, for which restore.sh has the texts.
+DAMAGED, HAS_DATA = 3, 4
 HERE = pathlib.Path(__file__).parent
 NAME, CERTIFICATES = os.environ['DATABASE'], os.environ.get('CERTIFICATES')
 PODS = ['%s-%d' % (NAME, ordinal) for ordinal in range(int(pathlib.Path(REPLICAS_FILE).read_text()))]
@@ -142,7 +144,7 @@ def restore(path, named_file):
         archive.getmember('complete')
         schema = archive.extractfile('schema.cql').read().decode()
     except (tarfile.TarError, KeyError):
-        raise Failure('%s is damaged, or is not a backup of Cassandra. Restore another backup.' % file)
+        sys.exit(DAMAGED)
     for pod in PODS:
         print('Waiting for %s.' % pod, flush=True)
         while not has_joined(pod):
@@ -152,7 +154,7 @@ def restore(path, named_file):
         print('%s is restored already.' % state)
         return
     if state != file + ', not all' and read_schema():
-        raise Failure('%s has data. Restore %s to a new database: under another name, whose claims are empty.' % (NAME, file))
+        sys.exit(HAS_DATA)
 
     print('Restoring %s.' % file, flush=True)
     call_agent(PODS[0], 'POST', '/restored', (file + ', not all').encode())
