@@ -48,7 +48,9 @@ async function interruptRestore(site: Site, { server }: DrillSubject): Promise<v
   await cluster.untilSucceeds('a part is restored', () => site.run('db-0', server.awaitPart));
   const restore = site.findPod('db-restore')!;
   restore.setFrozen(true);
-  expect(await site.runJob('backup')).toMatch(/^failed.*backup-before-restore/s);
+  const refusal = await site.runJob('backup');
+  expect(refusal).toMatch(/^failed.*backup-before-restore/s);
+  expect(await cluster.type(/kubectl .*/.exec(refusal)![0])).not.toContain('No resources');
   expect((await site.run('db-0', server.logIn)).status).not.toBe(0);
   expect(cluster.kubectl(['get', 'secrets', '--output=name'])).not.toContain('login');
   await cluster.delete(restore.name, 0);

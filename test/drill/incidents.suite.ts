@@ -133,12 +133,19 @@ describe('PostgreSQL', () => {
     await deploy(cluster, archiving());
     await backUp(archiving());
     await sql('CREATE TABLE orders AS SELECT 7');
-    await cluster.type(await loseAll());
+    const recover = await loseAll();
+    await cluster.type(recover);
     expect(await ask(cluster, 'db-1', "psql -At -d shop -c 'TABLE orders'")).toBe('7');
 
     await loseAll();
     cluster.apply(archiving({ mayStartEmpty: true }));
-    await ask(cluster, 'db-0', "psql -d shop -c 'CREATE TABLE orders ()'");
+    await ask(cluster, 'db-0', "psql -d shop -c ''");
+
+    const verifying = archiving({ backup: { ...backup, verify: { schedule: Cron.weekly() } } });
+    const [backUpNow] = /kubectl .*/.exec(await runTask(cluster, verifying, 'verify'))!;
+    await cluster.type(`${backUpNow} && kubectl wait job/db-backup-now --for=condition=Complete --timeout=10m`);
+    await expect(cluster.type(recover)).rejects.toThrow('archive-histories-differ');
+    expect(await cluster.type(`${recover} now`)).toContain('recovers to the end of the archive');
   });
 
   test('an upgrade continues the history, so the earlier dumps and their archive rotate out', async () => {

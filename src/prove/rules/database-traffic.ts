@@ -67,7 +67,9 @@ const hasContainer = (pods: PodGroup, name: string): boolean =>
   placedContainers(pods).some(({ container }) => container.name === name);
 
 const usesServers = (pods: PodGroup): boolean =>
-  pods.role === 'accounts' ? hasContainer(pods, 'check') : ![SERVERS, 'record'].includes(pods.role);
+  pods.role === 'accounts'
+    ? hasContainer(pods, 'check')
+    : ![SERVERS, 'record', 'verify', 'archive'].includes(pods.role);
 
 const usesObjectStore = (pods: PodGroup): boolean =>
   pods.role !== SERVERS && (hasContainer(pods, 'upload') || hasContainer(pods, 'download'));

@@ -1,5 +1,7 @@
+import { Cron } from 'cdk8s';
 import { HELPERS, findingsBy, policy, reports, shop, workloadsIn, yamlOf } from './database';
-import { Engine } from '../../../src';
+import { Defaults, Engine } from '../../../src';
+import { backupClaim } from '../../engines/shared/synthesized';
 
 const check = (text: string) => findingsBy('hygiene/database-traffic', text);
 const SHOP = shop();
@@ -17,6 +19,18 @@ it('names the pods that need the API server', () => {
   expect(workloadsIn(check(SHOP + egress(DNS, NEIGHBOURS)))).toEqual(['db-accounts', 'db-orders-migrate', 'db-pooler']);
   const failover = shop({ props: { engine: Engine.postgresql({ version: '17', failover: { image: 'patroni:17' } }) } });
   expect(check(failover + egress(DNS, NEIGHBOURS))[0].message).toMatch(/^StatefulSet db cannot reach the API server/);
+});
+
+it('knows that a verification and the upload of an archive need no server', () => {
+  const schedule = Cron.daily();
+  const objectStore = { path: 'backups', secretName: 'store' };
+  const props = {
+    defaults: Defaults.V1_3,
+    defaultDeny: true,
+    engine: Engine.postgresql({ version: '17', archive: backupClaim() }),
+    backup: { schedule, claim: backupClaim(), objectStore, verify: { schedule } },
+  };
+  expect(check(shop({ props }))).toEqual([]);
 });
 
 it('reports missing DNS', () => {

@@ -6,7 +6,6 @@
 if [ -e "$PGDATA.closed" ]; then port=$closed_port; else port=5432; fi
 #include tables.sh
 #include base-backups.sh
-#include ../shared/refuse.sh
 export PGHOST="$socket" PGPORT="$port" PGUSER=postgres PGDATABASE=postgres
 # This runs in the container of the server, whose probes would go on reporting a refusal of this script.
 if [ -w /dev/termination-log ]; then

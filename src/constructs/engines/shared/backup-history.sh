@@ -7,8 +7,7 @@
 # Variables: NAME.
 
 #include refuse.sh
-# All digits are needed: a looser pattern would also match the files of a database called $NAME-2.
-time_pattern='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z'
+#include time-pattern.sh
 
 # Keeps those lines FILE SIZE that are backups of this database, with the newest first.
 filter_backups() {

@@ -4,9 +4,10 @@
 # Variables: NAME, FOLDER (with the backups), ARCHIVE (with the log of PostgreSQL), and those of store.sh.
 
 #include store.sh
+#include time-pattern.sh
 
 if [ -n "${FOLDER:-}" ]; then
-  backups="$NAME-{{[0-9]{8}T[0-9]{6}Z}}.*"
+  backups="$NAME-$time_pattern.*"
   # The records come first, so that no backup is ever there without one.
   copy "--include=/.$backups" "$FOLDER" "$store"
   copy "--include=/$backups" "$FOLDER" "$store"
