@@ -51,15 +51,23 @@ export function afterTotalLoss(form: Form, backups: Backups | undefined, loss: T
   }
   if (backups.archive === 'object store' || (backups.archive === 'claim' && !loss.takesClaims)) {
     const why = because('the archive lacks the last minutes');
-    return { writes: 'latest lost', why, better: loss.better, acts: 'you', recovery: 'recover from the archive' };
+    const recovery =
+      backups.archive === 'claim' ? 'recover from the archive' : "add restore with pointInTime: 'latest'";
+    return { writes: 'latest lost', why, better: loss.better, acts: 'you', recovery };
   }
   return {
     writes: 'lost since backup',
     why: because(`backups run at "${backups.schedule}"`),
-    better: loss.better ?? (form.canArchive ? 'add archive to the engine' : 'shorten backup.schedule'),
+    better: loss.better ?? adviseNewerCopy(form, backups),
     acts: 'you',
     recovery: backups.isVerified
       ? 'add restore, which backup.verify tries regularly'
       : 'add restore, which nothing has tried',
   };
+}
+
+/** Before the defaults of 1.3, the archive is uploaded only with each backup. */
+function adviseNewerCopy({ canArchive }: Form, { archive }: Backups): Sentence {
+  if (archive !== undefined) return 'write defaults: Defaults.V1_3';
+  return canArchive ? 'add archive to the engine, with Defaults.V1_3' : 'shorten backup.schedule';
 }
