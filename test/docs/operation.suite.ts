@@ -114,7 +114,7 @@ test.concurrent(
     await cluster.type(snippet('how-to/recover-a-database', 'kubectl delete pod'));
     await cluster.until(
       'the primary is closed',
-      () => cluster.pods.get('orders-0')?.log('postgresql').includes('take-over.sh') ?? false,
+      () => cluster.pods.get('orders-0')?.log('postgresql').includes('(primary-behind)') ?? false,
     );
     await cluster.type(snippet('how-to/recover-a-database', 'kubectl exec orders-0 -c postgresql -- sh'));
     await cluster.until('the primary has the row', has('orders-0'));

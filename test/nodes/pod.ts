@@ -201,12 +201,21 @@ export class Pod {
 
   /** Lets a name lead to this address in the running pod, as a cache of DNS does that is out of date. */
   public misdirect(host: string, address: string): void {
-    const [process] = this.processes(this.status.containerStatuses[0].containerID.split('//')[1]);
-    appendFileSync(`/proc/${process}/root/etc/hosts`, `${address} ${host}\n`);
+    appendFileSync(`${this.root()}/etc/hosts`, `${address} ${host}\n`);
+  }
+
+  /** Reads a file of the first container that runs, which needs no shell. */
+  public readFile(path: string): string {
+    return readIfThere(`${this.root()}${path}`);
   }
 
   public kill(): void {
     send(this.processes(), 'SIGKILL');
+  }
+
+  private root(): string {
+    const { containerID } = this.statuses.find(({ state }) => state.running);
+    return `/proc/${this.processes(containerID.split('//')[1])[0]}/root`;
   }
 
   private processes(container?: string): number[] {

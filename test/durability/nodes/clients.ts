@@ -1,18 +1,20 @@
 import { DatabaseEngine, Engine } from '../../../src';
+import { etcdImage } from '../../engines/etcd/images';
 import { mariadbImage } from '../../engines/mariadb/images';
 import { mysqlImage } from '../../engines/mysql/images';
 import { postgresqlImage } from '../../engines/postgresql/images';
 import { valkeyImage } from '../../engines/valkey/images';
+import { zookeeperImage } from '../../engines/zookeeper/images';
 import { Image } from '../../nodes/image';
 
-/** An engine, and shell commands that use the server of their pod at the port for clients. */
+/** An engine, and shell commands that use the server of their pod at the port for clients, with a password. */
 export interface Client {
   readonly engine: DatabaseEngine;
   readonly imageOf: (name: string) => Image;
   /** Fails unless the server acknowledges the word. */
-  readonly write: (word: string) => string;
+  readonly write?: (word: string) => string;
   /** Prints a line for each word. */
-  readonly read: string;
+  readonly read?: string;
 }
 
 const TABLE = 'CREATE TABLE IF NOT EXISTS words (word varchar(30) PRIMARY KEY)';
@@ -45,3 +47,6 @@ export function mysql(product: 'mysql' | 'mariadb', asynchronous: boolean): Clie
     read: `${sql} "SELECT word FROM shop.words"`,
   };
 }
+
+export const etcd = (): Client => ({ engine: Engine.etcd({ version: '3.7.1' }), imageOf: etcdImage });
+export const zookeeper = (): Client => ({ engine: Engine.zookeeper({ version: '3.9' }), imageOf: zookeeperImage });

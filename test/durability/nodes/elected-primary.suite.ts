@@ -3,7 +3,6 @@ import { mysql, postgresql, valkey } from './clients';
 import { Servers } from './servers';
 import { FAILOVER } from '../../engines/postgresql/failover';
 import { ask, endedAfter } from '../../engines/shared/drill';
-import { pause } from '../../nodes/processes';
 
 const ALL = [0, 1, 2];
 
@@ -43,7 +42,7 @@ test.concurrent('Sentinel: servers with writes that a single one lacked set them
   return endedAfter(new Servers(client), async (servers) => {
     await goOnAlone(servers, async () => {
       await servers.cluster.until('the new primary takes a write', async () => {
-        const results = await Promise.all([1, 2].map((ordinal) => servers.run(ordinal, client.write('last'))));
+        const results = await Promise.all([1, 2].map((ordinal) => servers.run(ordinal, client.write!('last'))));
         return results.some(({ status }) => status === 0);
       });
       await servers.expectWord('last', [1, 2]);
@@ -73,16 +72,23 @@ test.concurrent('Patroni: without its ConfigMaps, a standby that was behind wait
     await servers.expectWord('last', ALL);
   }));
 
-test.concurrent('Galera: a server with the old address of a missing one does not count twice', () =>
-  endedAfter(new Servers(mysql('mariadb', false)), async (servers) => {
+test.concurrent('Sentinel: after a stop of all, the last primary does not follow the one before it', () =>
+  endedAfter(new Servers(valkey(true)), async (servers) => {
     const { cluster } = servers;
     await servers.deploy(3);
     await servers.write('first', ALL);
-    await servers.stop(...ALL);
-    servers.start(0, 1);
-    await ask(cluster, 'db-1', 'grep db-1 /tmp/position');
-    await ask(cluster, 'db-0', 'grep db-0 /tmp/position');
-    cluster.pod('db-0').misdirect('db-2.db-headless', cluster.pod('db-1').address);
-    await pause(10);
-    await servers.staysClosed(0, 'members-silent');
+    await ask(cluster, 'db-1', '[ "$(grep -c known- /data/sentinel.conf)" = 4 ]', 2);
+    await servers.stop(0);
+    const line = await ask(cluster, 'db-1', "grep -o '^sentinel monitor db db-[12]' /data/sentinel.conf", 2);
+    const primary = Number(line.at(-1));
+    await ask(cluster, `db-${primary}`, `grep '${line}' /data/sentinel.conf`, 2);
+    await servers.write('last', [primary, 3 - primary]);
+    await servers.stop(1, 2);
+    servers.start(0);
+    await ask(cluster, 'db-0', 'timeout 2 valkey-cli -h db-0.db-headless -p 26379 ping', 2);
+    servers.start(primary);
+    await ask(cluster, `db-${primary}`, 'valkey-cli ping', 2);
+    expect((await servers.run(primary, 'cat /data/primary')).stdout).toBe(`db-${primary}.db-headless\n`);
+    servers.start(...ALL);
+    await servers.expectWord('last', ALL);
   }));

@@ -12,6 +12,7 @@ describe.each([
   { name: 'MySQL', client: mysql('mysql', true) },
 ])('$name', ({ name, client }) => {
   let servers: Servers;
+  let takeOvers = 0;
   beforeAll(async () => {
     servers = new Servers(client);
     await servers.deploy(3);
@@ -24,7 +25,7 @@ describe.each([
     const [command] = await servers.staysClosed(0, 'primary-behind');
     await servers.cluster.type(command);
     await servers.expectWord(word, [0]);
-    await servers.write(`after-${word}`, ALL);
+    await servers.write(`after-${++takeOvers}`, ALL);
     await servers.expectWord(word, ALL);
     await servers.cluster.settled('db');
   }
@@ -35,6 +36,21 @@ describe.each([
     servers.start(...ALL);
     await takeOver('first');
   });
+
+  if (name.startsWith('M')) {
+    test('the chosen replica loses its volume before its dump is loaded', async () => {
+      await servers.stop(0);
+      servers.cluster.loseClaim('data-db-0');
+      servers.start(0);
+      const [command] = await servers.staysClosed(0, 'primary-behind');
+      expect(await servers.cluster.type(command)).toContain('Copying db-2');
+      await servers.stop(2);
+      servers.cluster.loseClaim('data-db-2');
+      await servers.staysClosed(0, 'take-over-waits');
+      servers.start(2);
+      await takeOver('first');
+    });
+  }
 
   test('the primary returns from an older snapshot', async () => {
     await servers.stop(0);
@@ -59,8 +75,7 @@ describe.each([
     await pause(5);
     await servers.staysClosed(0, 'replicas-silent');
     servers.start(2);
-    await servers.staysClosed(0, 'primary-behind');
-    await takeOver('after-first');
+    await takeOver('newer');
   });
 
   test('the replica with the last write is away, and keeps it if the others go on without it', async () => {

@@ -17,7 +17,8 @@ export class Servers {
   }
 
   public apply(replicas: number): void {
-    this.cluster.apply(synthesized({ name: 'db', engine: this.client.engine, replicas, credentialsSecretName: 'db' }));
+    const credentialsSecretName = this.client.write && 'db';
+    this.cluster.apply(synthesized({ name: 'db', engine: this.client.engine, replicas, credentialsSecretName }));
   }
 
   public async deploy(replicas: number): Promise<void> {
@@ -27,7 +28,7 @@ export class Servers {
 
   /** Writes a word on the first of these servers, and waits until all of them have it. */
   public async write(word: string, ordinals: readonly number[]): Promise<void> {
-    await ask(this.cluster, podName(ordinals[0]), this.client.write(word), 2);
+    await ask(this.cluster, podName(ordinals[0]), this.client.write!(word), 2);
     await this.expectWord(word, ordinals);
   }
 
@@ -66,7 +67,7 @@ export class Servers {
   public async staysClosed(ordinal: number, id: string): Promise<readonly string[]> {
     await this.cluster.until(`${podName(ordinal)} refuses with ${id}`, async () => {
       await pause(2);
-      const { status, stderr } = await this.run(ordinal, this.client.read);
+      const { status, stderr } = await this.run(ordinal, this.client.read!);
       if (status === 0 || /(does not|doesn't) exist|Unknown database/.test(stderr)) {
         throw new Error(`${podName(ordinal)} is open.\n${this.cluster.describe()}`);
       }

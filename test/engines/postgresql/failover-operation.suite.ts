@@ -152,7 +152,7 @@ test('without its volume and the store, the first server copies the others inste
     await shop.powerOn('lost-0');
     await shop.until(
       'it waits',
-      () => cluster.pods.get('lost-0')?.log('prepare').includes('Refused (no-primary-to-copy)') ?? false,
+      () => cluster.pods.get('lost-0')?.log('prepare').includes('Refused (members-silent)') ?? false,
     );
     await pause(10);
     await shop.powerOn('lost-1', 'lost-2');

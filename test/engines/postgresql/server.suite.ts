@@ -123,7 +123,7 @@ describe.each(RELEASES)('PostgreSQL %s', (release) => {
       orders.cluster.loseClaim('data-orders-0');
       await orders.cluster.until(
         'the log names take-over.sh',
-        () => orders.cluster.pods.get('orders-0')?.log('postgresql').includes('take-over.sh') ?? false,
+        () => orders.cluster.pods.get('orders-0')?.log('postgresql').includes('(primary-behind)') ?? false,
       );
       await orders.cluster.until('it is not ready', () => !orders.cluster.pod('orders-0').ready);
       expect((await orders.client('SELECT 1')).stderr).toMatch(/Connection refused|could not translate/);
@@ -142,7 +142,7 @@ describe.each(RELEASES)('PostgreSQL %s', (release) => {
     orders.apply();
     await orders.cluster.until(
       'the log names take-over.sh',
-      () => orders.cluster.pods.get('orders-0')?.log('postgresql').includes('take-over.sh') ?? false,
+      () => orders.cluster.pods.get('orders-0')?.log('postgresql').includes('(primary-behind)') ?? false,
     );
     expect((await orders.client('SELECT 1')).stderr).toMatch(/Connection refused|could not translate/);
     expect(existsSync(join(orders.cluster.claim('data-orders-1'), 'lost+found'))).toBe(true);
