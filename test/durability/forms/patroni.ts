@@ -1,8 +1,9 @@
 /**
  * PostgreSQL with failover. Assumptions about Patroni: with its store, it promotes only a member that has each
- * acknowledged write. Without one, it promotes any member that has data. It rewinds or copies all others.
+ * acknowledged write. Without one, it promotes any member that has data, to a new timeline.
+ * It rewinds or copies all others.
  */
-import { PGDATA } from './postgresql';
+import { PGDATA, timelineOf } from './postgresql';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
 import { Form, Step } from '../form';
@@ -17,7 +18,7 @@ function podOf(peer: Server, asker: Server): object[] {
   // The pod of a lost node may still be listed, with its last status.
   const role = phase ? { primary: 'primary', runs: data ? 'replica' : 'uninitialized' }[phase] : 'primary';
   if (!phase && world.store) return [];
-  const position = link.replace(/5$/, String(5 + Math.sign(data.length - asker.data.length)));
+  const position = link.replace(/5$/, String(5 + Math.sign(timelineOf(peer) - timelineOf(asker) || data.length - asker.data.length)));
   const annotations = {
     'status': role && JSON.stringify({ role }),
     'cdk8s-stateful/wal-position': position || undefined,
@@ -57,7 +58,7 @@ function runPatroni(server: Server): void {
   }
   const hasAll = [...world.served].every((letter) => server.data.includes(letter));
   if (!server.data || (world.store && !hasAll)) return;
-  setData(server, server.data);
+  setData(server, world.store ? server.data : server.data + world.unused('TUVW'));
   server.phase = 'primary';
   world.store = 'initialized';
 }
