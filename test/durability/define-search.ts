@@ -7,14 +7,14 @@ const FAULTS = Number(process.env.FAULTS ?? 2);
 export function defineSearch(form: Form, refusals: readonly string[]): void {
   describe(form.name, () => {
     test(`no order of ${FAULTS} faults breaks a property`, () => {
-      const result = search(form, FAULTS);
+      const result = search(form, Array(FAULTS).fill(''));
       if (result.finding) throw new Error(result.finding);
       expect(result.refusals).toEqual(expect.arrayContaining(refusals));
     });
 
     if (FAULTS < 3) return;
-    test.each(Object.entries(form.mutants))('the search needs the guard: %s', (_, mutant) => {
-      expect(search(form, FAULTS, mutant).finding).toBeDefined();
+    test.each(Object.entries(form.mutants))('the search needs the guard: %s', (_, { faults, edit }) => {
+      expect(search(form, faults, edit).finding).toBeDefined();
     });
   });
 }

@@ -6,8 +6,12 @@ import type { DatabaseEngine } from '../../src';
 /** The faults that only some forms are searched with. All get lost pods and volumes, partitions and stale names. */
 export type OptionalFault = 'snapshot' | 'scale';
 
-/** The text in the synthesized scripts that a mutant replaces, and its replacement. */
-export type Edit = readonly [before: string, after: string];
+/** The scripts without one guard. */
+export interface Mutant {
+  readonly edit: readonly [before: string, after: string];
+  /** A part of the label of each fault that shows the need for the guard, in their order. Others are not tried. */
+  readonly faults: readonly string[];
+}
 
 /** One thing that a server can do next. It changes a copy of the state. */
 export interface Step {
@@ -33,8 +37,7 @@ export interface Form {
   /** Files outside of the volume that last as long as the pod. */
   readonly memory?: RegExp;
   readonly faults: readonly OptionalFault[];
-  /** For each guard, the edit that removes it. */
-  readonly mutants: { readonly [guard: string]: Edit };
+  readonly mutants: { readonly [guard: string]: Mutant };
 
   /** The output of the stubs in this pod. */
   answers(server: Server): Texts;

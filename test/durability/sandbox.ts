@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Files, TERMINATION_LOG, Texts } from './files';
-import { Edit, Form } from './form';
+import { Form, Mutant } from './form';
 import { joinLines } from '../engines/shared/scripts';
 import { synthesized } from '../engines/shared/synthesized';
 
@@ -38,7 +38,7 @@ export class Sandbox {
 
   constructor(
     private readonly form: Form,
-    private readonly edit?: Edit,
+    private readonly edit?: Mutant['edit'],
   ) {
     const { spec } = this.synthesize(3);
     this.isOrdered = spec.podManagementPolicy === 'OrderedReady';

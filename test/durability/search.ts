@@ -1,6 +1,6 @@
 import { printedSteps } from './administrator';
 import { Decisions } from './decisions';
-import { Edit, Form, Step } from './form';
+import { Form, Mutant, Step } from './form';
 import { clusterSteps, faults } from './moves';
 import { Sandbox } from './sandbox';
 import { Server } from './server';
@@ -24,12 +24,16 @@ interface Visit {
   canRecover?: boolean;
 }
 
-/** Searches all runs with at most this many faults, from a healthy database that has one write. */
-export function search(form: Form, maxFaults: number, mutant?: Edit): Result {
-  const decisions = new Decisions(new Sandbox(form, mutant));
+/**
+ * Searches all runs from a healthy database that has one write.
+ *
+ * @param allowed for each fault of a run, a part of its label. An empty one allows all
+ */
+export function search(form: Form, allowed: readonly string[], edit?: Mutant['edit']): Result {
+  const decisions = new Decisions(new Sandbox(form, edit));
   try {
     const visits = new Map<string, Visit>();
-    const finding = explore(firstStart(new World(form, decisions)), maxFaults, visits);
+    const finding = explore(firstStart(new World(form, decisions)), allowed, visits);
     const ids = [...visits.values()].flatMap(({ world }) => world.servers.flatMap(({ refusal }) => refusal?.id ?? []));
     return { finding, states: visits.size, scriptRuns: decisions.runs, refusals: [...new Set(ids)].sort() };
   } finally {
@@ -37,7 +41,7 @@ export function search(form: Form, maxFaults: number, mutant?: Edit): Result {
   }
 }
 
-function explore(start: World, maxFaults: number, visits: Map<string, Visit>): string | undefined {
+function explore(start: World, allowed: readonly string[], visits: Map<string, Visit>): string | undefined {
   let level: Visit[] = [];
   const reach = (world: World, label: string, parent?: Visit): Visit => {
     const { key } = world;
@@ -61,13 +65,13 @@ function explore(start: World, maxFaults: number, visits: Map<string, Visit>): s
     }
     const stuck = findStuck(level);
     if (stuck) return describeRun('STUCK: no step and no printed command makes the set healthy', stuck);
-    if (count === maxFaults) return undefined;
+    if (count === allowed.length) return undefined;
 
     const earlier = level;
     level = [];
     for (const visit of earlier) {
       if (start.form.isExposed?.(visit.world)) continue;
-      const stepsOf = (server: Server) => [...allSteps(server).filter(({ kind }) => kind), ...faults(server, start)];
+      const stepsOf = (server: Server) => [...allSteps(server), ...faults(server, start)].filter(({ kind, label }) => kind && `${server.name} ${label}`.includes(allowed[count]));
       for (const { world, label } of successors(visit.world, stepsOf)) reach(world, `FAULT ${label}`, visit);
     }
   }

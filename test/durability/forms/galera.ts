@@ -92,11 +92,17 @@ export const GALERA: Form = {
   writers: groups,
   settle: expelMinorities,
   mutants: {
-    'an answer names its sender': ['[ "${answer% *}" = "$peer" ]', '[ -n "$answer" ]'],
-    'a founder waits for each member': ['[ -z "$silent" ] && [ "$best"', '[ "$best"'],
-    'the most recent member founds': ['-gt "$highest_seqno"', '-gt "$highest_seqno" -a -z "$best"'],
-    'a server that was left alone begins a history': [' || lacks_members', ''],
-    'an override begins a history': ['elif [ -n "$silent" ] ||', 'elif'],
-    'a server with other writes does not join': ['&& has_diverged', '&& false'],
+    'an answer names its sender': {
+edit: ['[ "${answer% *}" = "$peer" ]', '[ -n "$answer" ]'], faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'] },
+    'a founder waits for each member': {
+edit: ['[ -z "$silent" ] && [ "$best"', '[ "$best"'], faults: ['all others lose'] },
+    'the most recent member founds': {
+edit: ['-gt "$highest_seqno"', '-gt "$highest_seqno" -a -z "$best"'], faults: ['db-0 loses its pod', 'all others lose'] },
+    'a server that was left alone begins a history': {
+edit: [' || lacks_members', ''], faults: ['db-0 loses its pod', 'left alone'] },
+    'an override begins a history': {
+edit: ['elif [ -n "$silent" ] ||', 'elif'], faults: ['db-0 loses its pod', 'all others lose', 'touch'] },
+    'a server with other writes does not join': {
+edit: ['&& has_diverged', '&& false'], faults: ['db-0 loses its pod', 'left alone'] },
   },
 };

@@ -75,12 +75,19 @@ export const MYSQL_GROUP: Form = {
   writers: groups,
   settle: expelMinorities,
   mutants: {
-    'an answer names its sender': ['[ "$sender" != "$((other + 1))" ]', '[ -z "$sender" ]'],
-    'a founder waits for each member': ['[ -z "$silent$ahead" ]', '[ -z "$ahead" ]'],
-    'the later history goes first': ['[ "$their_fork" != "$own_fork" ]', 'false'],
-    'a server that was left alone begins a history': [' || lacks_members', ''],
-    'an override begins a history': ['if [ -n "$silent$ahead" ] ||', 'if'],
-    'a new database begins a history': [' || [ -z "$transactions" ] ||', ' ||'],
-    'a server with other writes does not join': ['[ -n "$has_diverged" ]', 'false'],
+    'an answer names its sender': {
+edit: ['[ "$sender" != "$((other + 1))" ]', '[ -z "$sender" ]'], faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'] },
+    'a founder waits for each member': {
+edit: ['[ -z "$silent$ahead" ]', '[ -z "$ahead" ]'], faults: ['all others lose'] },
+    'the later history goes first': {
+edit: ['[ "$their_fork" != "$own_fork" ]', 'false'], faults: ['db-0 loses its pod', 'left alone', 'all others lose'] },
+    'a server that was left alone begins a history': {
+edit: [' || lacks_members', ''], faults: ['db-0 loses its pod', 'left alone'] },
+    'an override begins a history': {
+edit: ['if [ -n "$silent$ahead" ] ||', 'if'], faults: ['db-0 loses its pod', 'all others lose', 'touch'] },
+    'a new database begins a history': {
+edit: [' || [ -z "$transactions" ] ||', ' ||'], faults: ['left alone', 'db-0 loses its volume'] },
+    'a server with other writes does not join': {
+edit: ['[ -n "$has_diverged" ]', 'false'], faults: ['db-0 loses its pod', 'left alone'] },
   },
 };

@@ -1,6 +1,6 @@
 /**
  * PostgreSQL with failover. Assumptions about Patroni: with its store, it promotes only a member that has each
- * acknowledged write. Without one, it promotes any member that has data, to a new timeline.
+ * acknowledged write, and the last timeline. Without one, it promotes any member that has data, to a new timeline.
  * It rewinds or copies all others.
  */
 import { PGDATA, timelineOf } from './postgresql';
@@ -57,7 +57,8 @@ function runPatroni(server: Server): void {
     return;
   }
   const hasAll = [...world.served].every((letter) => server.data.includes(letter));
-  if (!server.data || (world.store && !hasAll)) return;
+  const isOnOldTimeline = server.others.some((other) => timelineOf(other) > timelineOf(server));
+  if (!server.data || (world.store && (!hasAll || isOnOldTimeline))) return;
   setData(server, world.store ? server.data : server.data + world.unused('TUVW'));
   server.phase = 'primary';
   world.store = 'initialized';
@@ -90,13 +91,20 @@ export const PATRONI: Form = {
   steps,
   isReady: ({ phase }) => phase === 'runs' || phase === 'primary',
   writers: ({ servers }) => servers.filter(({ phase }) => phase === 'primary').map((primary) => [primary]),
-  settle({ servers, cutOff }) {
+  settle(world) {
+    const { servers, cutOff } = world;
+    // member.py uses no names.
+    world.staleName = undefined;
     if (cutOff !== undefined && servers[cutOff].phase === 'primary') servers[cutOff].phase = 'runs';
   },
   mutants: {
-    'the status of a pod alone shows no primary': ['has_store() and any(', 'any('],
-    'without the store, members compare their WAL': ['if not has_store():', 'if False:'],
-    'the first member waits for each other one': ['(not silent_members() or OVERRIDE.exists())', 'True'],
-    'the most recent member goes first': ['(position, POD) < (own, name)', 'POD < name'],
+    'the status of a pod alone shows no primary': {
+edit: ['has_store() and any(', 'any('], faults: ['ConfigMaps'] },
+    'without the store, members compare their WAL': {
+edit: ['if not has_store():', 'if False:'], faults: ['ConfigMaps'] },
+    'the first member waits for each other one': {
+edit: ['(not silent_members() or OVERRIDE.exists())', 'True'], faults: ['ConfigMaps'] },
+    'the most recent member goes first': {
+edit: ['(position, POD) < (own, name)', 'POD < name'], faults: ['ConfigMaps'] },
   },
 };

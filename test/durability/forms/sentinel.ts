@@ -195,12 +195,19 @@ export const SENTINEL: Form = {
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
-    'a server counts the saved view of its own Sentinel': ['sentinel_views saved', 'sentinel_views'],
-    'an answer names its sender': ['| grep -qxF "$1"; }', '| grep -q .; }'],
-    'a founder waits until all are new': ['&& all_are_new', ''],
-    'a former primary waits for a majority': ["follows='127.0.0.1 1'", 'follows='],
-    'a server that was left alone begins a history': ['if is_only_server && [ "$primary" = "$me" ]', 'if false'],
-    'a server of an earlier history sets its data aside': ['set_aside "$((epoch / epochs_per_history))"', ':'],
-    'a restarted replica sets its data aside before an election': ['set_aside "$(date +%s)"', ':'],
+    'a server counts the saved view of its own Sentinel': {
+edit: ['sentinel_views saved', 'sentinel_views'], faults: ['db-0 loses its pod', 'all others lose'] },
+    'an answer names its sender': {
+edit: ['| grep -qxF "$1"; }', '| grep -q .; }'], faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 loses its pod', 'DNS has for db-2'] },
+    'a founder waits until all are new': {
+edit: ['&& all_are_new', ''], faults: ['db-0 loses its volume', 'all others lose'] },
+    'a former primary waits for a majority': {
+edit: ["follows='127.0.0.1 1'", 'follows='], faults: ['db-0 loses its pod', 'all others lose'] },
+    'a server that was left alone begins a history': {
+edit: ['if is_only_server && [ "$primary" = "$me" ]', 'if false'], faults: ['db-0 loses its pod', 'left alone'] },
+    'a server of an earlier history sets its data aside': {
+edit: ['set_aside "$((epoch / epochs_per_history))"', ':'], faults: ['db-0 loses its pod', 'left alone'] },
+    'a restarted replica sets its data aside before an election': {
+edit: ['set_aside "$(date +%s)"', ':'], faults: ['db-1 loses its pod', 'all others lose', 'db-0 loses its volume'] },
   },
 };
