@@ -45,6 +45,10 @@ function start(server: Server, more: Texts = {}): void {
       server.resolve(0)!.write({ [`${PGDATA}/pg_replslot/witness_${server.ordinal}/state`]: '' });
   }
   server.phase = server.run({ answers: more }).decision === 'serves' ? 'serves' : 'closed';
+  // The manual names the limit: a snapshot of a former database is not compared with the standbys of the present one.
+  if (server.ordinal === 0 && server.phase === 'serves' && server.data.includes('a')) {
+    server.world.serveOnly(server.world.servers.filter(({ data }) => data[0] === server.data[0]));
+  }
   if (server.read(`${PGDATA}/recovery.signal`) === undefined) return;
   server.write({ [`${PGDATA}/recovery.signal`]: undefined });
   server.data += server.world.unused('TUVW');

@@ -37,13 +37,14 @@ function ofPeer(peer: Server): Texts {
   if (peer.phase === 'waits') return { waits: `replica-announce-ip\n${peer.name}.db-headless` };
   if (!runs(peer)) return {};
   const { primary, epoch } = viewOf(peer);
-  const flags = primary && peer.reaches(primary) && runs(primary) ? 'master' : 's_down,master';
+  const flags = primary && peer.reaches(primary) && runs(primary) && primary.link !== 'late' ? 'master' : 's_down,master';
   return {
     ping: 'PONG',
+    name: `${peer.name}.db-headless`,
     replication:
       peer.phase === 'primary'
         ? 'role:master'
-        : `role:slave\nmaster_link_status:${peer.link.endsWith('up') ? 'up' : 'down'}`,
+        : `role:slave\nmaster_link_status:${peer.link.endsWith('up') ? 'up' : 'down'}\nslave_priority:${peer.link.includes(' ') ? 100 : 0}`,
     view:
       primary && ['ip', `${primary.name}.db-headless`, 'config-epoch', epoch, 'runid', 1, 'flags', flags].join('\n'),
   };
@@ -147,14 +148,18 @@ const GIVE_UP_WAITING: Step = {
   label: 'has waited five minutes for its primary',
   kind: 'last resort',
   act(replica) {
+    // A primary that is back with its data must not need this.
+    if (sourceOf(replica).phase === 'rejoins') return;
     if (replica.link === sourceOf(replica).name && allowElection(replica, 0)) replica.link += ' stale';
   },
 };
 
+const TURN_LATE: Step = { label: 'counts as down, after 25 seconds as a replica', act: (server) => (server.link = 'late') };
+
 function steps(server: Server): Step[] {
   if (!runs(server)) return [{ label: 'runs start.sh', act: start }];
   const hears: Step = { label: 'hears the other Sentinels', act: gossip };
-  if (server.phase === 'rejoins') return [{ label: 'asks whether it is still the primary', act: rejoin }, hears];
+  if (server.phase === 'rejoins') return [{ label: 'asks whether it is still the primary', act: rejoin }, hears, TURN_LATE];
   if (server.phase === 'primary') return [{ label: 'takes a write', act: write }, hears];
   return [{ label: 'calls its primary', act: replicate }, { label: 'is elected', act: elect }, hears, GIVE_UP_WAITING];
 }
@@ -182,7 +187,7 @@ export const SENTINEL: Form = {
     },
   },
   dataFile: '/data/model-data',
-  ignored: /server\.conf$/,
+  ignored: /\/(server\.conf|awaits-restore)$/,
   faults: ['scale'],
   answers,
   steps,
@@ -195,6 +200,8 @@ export const SENTINEL: Form = {
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
+    'a former primary resumes if nobody can replace it': {
+edit: ['&& has_no_successor', '&& false'], faults: ['all others lose'] },
     'a server counts the saved view of its own Sentinel': {
 edit: ['sentinel_views saved', 'sentinel_views'], faults: ['db-0 loses its pod', 'all others lose'] },
     'an answer names its sender': {

@@ -107,7 +107,7 @@ export const VALKEY: Form = {
     'note.sh': { script: 'start.sh', before: MAIN, call: 'read_history; note_time' },
   },
   dataFile: '/data/model-data',
-  ignored: /server\.conf$/,
+  ignored: /\/(server\.conf|awaits-restore)$/,
   memory: /^\/dev\/shm\/(cold-start|all-answered)$/,
   faults: ['snapshot', 'scale'],
   answers,

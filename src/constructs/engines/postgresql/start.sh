@@ -71,9 +71,18 @@ if [ -e "$PGDATA/recovery.signal" ]; then
   fi
 fi
 
+# With the history file of a later timeline, recovery would skip the own WAL after the fork, or refuse to start. So a
+# standby gets that file only from the primary, when it has replayed all that it has.
+if [ -e "$PGDATA/standby.signal" ]; then
+  printf '%s\n' "$PGDATA"/pg_wal/0* | LC_ALL=C sort -r | while read -r history; do
+    case $history in *.history) rm "$history" ;; *) break ;; esac
+  done
+fi
+
 # A standby that has missed more than the primary keeps finds the rest in the archive.
 if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
-  set -- "$@" -c "$(restore_command "$ARCHIVE/$(system_identifier)" 1)"
+  setting=$(restore_command "$ARCHIVE/$(system_identifier)" 1)
+  set -- "$@" -c "restore_command=case %f in *.history) exit 1 ;; esac; ${setting#*=}"
 fi
 
 sh "$here/accounts.sh" watch "sh $here/passfile.sh" &

@@ -9,7 +9,7 @@ ask_replica() {
     if [ -n "$is_cache" ]; then echo contained; fi
   elif has_no_keys "$1.$SERVICE"; then
     echo contained
-  elif is_new || { [ "$their_id" = "$own_id" ] && [ "$their_time" -gt "$own_time" ]; }; then
+  elif is_new || [ "$their_time" -gt "$own_time" ]; then
     printf '%s %012d\n' "$their_id" "$their_time"
   else
     echo contained

@@ -4,12 +4,11 @@
 set_aside() {
   aside=$DATA/set-aside/$1
   if [ -d "$aside" ]; then return 0; fi
-  rm -rf "$aside.new"
-  mkdir -p "$aside.new" || return
+  mkdir -p "$DATA/set-aside" && unfinished=$(mktemp -d "$aside.XXXXXX") || return
   for entry in "$DATA"/*; do
     case ${entry##*/} in set-aside | lost+found | *.conf) continue ;; esac
-    cp -al "$entry" "$aside.new" 2> /dev/null || cp -a "$entry" "$aside.new" || return
+    cp -al "$entry" "$unfinished" 2> /dev/null || cp -a "$entry" "$unfinished" || return
   done
-  mv "$aside.new" "$aside" && sync -f "$aside" || return
+  mv "$unfinished" "$aside" && sync -f "$aside" || return
   echo "This server may have writes that the primary lacks. Its files stay in $aside until you delete them."
 }

@@ -12,7 +12,7 @@ epochs_per_history=1000000
 
 # The last view of this pod's Sentinel. It can be newer than that of each Sentinel that runs.
 saved_view() {
-  if [ ! -e "$DATA/primary" ] || [ ! -e "$DATA/sentinel.conf" ]; then return; fi
+  if [ ! -e "$DATA/primary" ] || [ ! -e "$DATA/sentinel.conf" ]; then return 0; fi
   awk 'BEGIN { epoch = 0 } $2 == "monitor" { host = $4 } $2 == "config-epoch" { epoch = $4 }
     END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
 }
@@ -48,6 +48,15 @@ enter_history() {
   echo "$first_epoch" | save "$DATA/first-epoch"
 }
 
+# A server that could not reach the later history at its start learns of it from its Sentinel, which waits eight seconds
+# before it points the server there.
+watch_history() {
+  while sleep 2; do
+    known=$(saved_view)
+    enter_history || true
+  done
+}
+
 # An election takes some seconds, so only a longer wait is reported.
 await_election() { if has_waited 45; then refuse no-successor; fi; }
 
@@ -57,6 +66,14 @@ last=
 log_once() {
   if [ "$1" != "$last" ]; then echo "$1" >&2; fi
   last=$1
+}
+
+# Succeeds if all other servers are replicas that cannot be elected: see allow_election.
+has_no_successor() {
+  for each in $(other_hosts); do
+    send_command "$each" 6379 config get replica-announce-ip | grep -qxF "$each" || return 1
+    send_command "$each" 6379 info replication | grep -qx slave_priority:0 || return 1
+  done
 }
 
 # For a former primary: resumes as the primary, or follows its successor. A failover may be under way before other
@@ -71,6 +88,8 @@ rejoin() {
     primary=$(echo "$known" | newest_primary)
     if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
     healthy_rounds=$((healthy_rounds + 1))
+    # After 25 seconds as a replica, this server stays down for Sentinel: sentinelCheckSubjectivelyDown in sentinel.c.
+    if [ "$(echo "$known" | grep -c " $me ")" -ge "$replicas" ] && has_no_successor; then continue; fi
     if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
   done
   clear_refusal
@@ -173,6 +192,7 @@ case " $* " in
   *-priority' '*) priority= ;;
   *) priority='replica-priority 0'; allow_election & ;;
 esac
+watch_history &
 # A primary without replicas may have been replaced, so it refuses writes.
 required=0
 if [ "$replicas" -gt 1 ]; then required=1; fi
