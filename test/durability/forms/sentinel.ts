@@ -195,7 +195,7 @@ export const SENTINEL: Form = {
   writers: ({ servers }) => servers.filter(takesWrites).map((primary) => [primary]),
   settle,
   // "Delete the claims of removed servers before they return": two of them are a majority.
-  isExposed: ({ servers }) => servers.some((each) => each.data && historyOf(each) !== historyOf(servers[0])),
+  isExposed: ({ servers }) => servers.some((each) => isAlone(each) || (each.data && historyOf(each) !== historyOf(servers[0]))),
   // "No majority is left, and a server stays closed."
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
