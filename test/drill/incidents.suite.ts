@@ -152,7 +152,7 @@ describe('PostgreSQL', () => {
     const archive = backupClaim();
     const props = { backup: { ...backup, keep: 1 } };
     const before = program(props, { archive, version: '17.10-trixie' });
-    const upgradeFrom = { version: '17', image: 'postgres:17.10-trixie' };
+    const upgradeFrom = { version: '17' };
     const after = program(props, { archive, version: '18', upgradeFrom });
     const folders = () => readdirSync(join(cluster.claim('backups'), 'db'));
     await deploy(cluster, before);

@@ -298,7 +298,7 @@ test.each([
     expect(await cluster.run('bus-backup')).toMatchObject({ status: 0 });
     const [file] = readdirSync(cluster.claim('backups')).filter((name) => /^bus-\d{8}T/.test(name));
     expectKnownHistory(cluster, file);
-    expect((await cluster.exec('s3', 's3', ['ls', '-A', '/tmp/bucket/production'])).stdout).toBe(`${file}\n`);
+    expect((await cluster.exec('s3', 's3', ['ls', '/tmp/bucket/production'])).stdout).toBe(`${file}\n`);
 
     cluster.loseClaim('backups');
     const restore = async (options: Partial<NatsOptions> = {}, name = 'again') => {
