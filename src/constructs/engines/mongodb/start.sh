@@ -59,7 +59,8 @@ if [ "$REPLICAS" -gt 1 ] && ! has_data; then
   }
   others=$(seq -f "$DATABASE-%g.$DOMAIN" 0 $((REPLICAS - 1)) | grep -vxF "$HOST")
   announce_empty() {
-    mongosh --quiet --nodb --eval 'require("net").createServer(peer => peer.on("error", () => {}).end("empty\n"))
+    mongosh --quiet --nodb --eval 'const line = "empty " + process.env.POD_NAME + "\n";
+    require("net").createServer(peer => peer.on("error", () => {}).end(line))
     .listen('"$empty_port"');
     while (!require("fs").existsSync("/tmp/is-member")) sleep(500); quit()'
   }

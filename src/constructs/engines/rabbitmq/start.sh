@@ -69,8 +69,9 @@ if [ -n "$others" ] && [ -e "$joining" ]; then
   announce_empty() {
     JOINING=$joining erl +S 1 -noinput -eval '
       {ok, Port} = gen_tcp:listen('"$empty_port"', [{reuseaddr, true}]),
+      Line = ["empty ", os:getenv("POD_NAME"), "\n"],
       Answer = fun Again() ->
-        case gen_tcp:accept(Port, 1000) of {ok, Peer} -> gen_tcp:send(Peer, "empty\n"), gen_tcp:close(Peer); _ -> ok end,
+        case gen_tcp:accept(Port, 1000) of {ok, Peer} -> gen_tcp:send(Peer, Line), gen_tcp:close(Peer); _ -> ok end,
         case filelib:is_file(os:getenv("JOINING")) of true -> Again(); false -> halt() end
       end,
       Answer().'
