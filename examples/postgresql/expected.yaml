@@ -26,6 +26,7 @@ data:
   accounts.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/accounts.sh
     files='/etc/postgresql-configuration/*.conf /etc/postgresql-certificates/tls.crt'
+    slot_limit_file='/dev/shm/slot-limit.conf'
     set -u
     on_change=$\
     {2:-true}
@@ -53,6 +54,45 @@ data:
       -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off -c search_path=pg_catalog
       -c client_min_messages=warning -c lock_timeout=2s -c statement_timeout=0" PGCLIENTENCODING=UTF8
     sql() { psql -X -A -t -q -w "$@"; }
+    query() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
+    for_databases() {
+      names=$(query -d postgres -c "SELECT datname FROM pg_database
+        WHERE datallowconn AND datconnlimit <> -2 AND datname <> 'template1'") || return
+      printf '%s\n' "$names" | while IFS= read -r name; do (export PGDATABASE="$name"; "$@" < /dev/null) || exit; done
+    }
+    count_tables() {
+      counts=$(for_databases query -c "SELECT count(*) || ' +' FROM pg_class
+        WHERE oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm', 'S', 'f') AND relpersistence <> 't'
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE objid = pg_class.oid AND deptype = 'e')") || return
+      query -d postgres -c "SELECT $counts 0"
+    }
+    restore_state() {
+      tables=$(count_tables) || tables=
+      comment=$(query -d postgres -c "SELECT shobj_description(oid, 'pg_database') FROM pg_database
+        WHERE datname = 'postgres'") || return
+      case $comment,$tables in
+        'restored from '*) echo "restored $\
+    {comment#restored from }" ;;
+        'restoring in '*) echo unfinished ;;
+        *,0) echo empty ;;
+        *,) return 1 ;;
+        *) echo data ;;
+      esac
+    }
+    limit_slots() {
+      while true; do
+        limit=$({ du -sk "$PGDATA/pg_wal/"; df -Pk "$PGDATA/pg_wal/"; } 2> /dev/null |
+          awk 'NR == 1 { used = $1 } NR == 3 { print int((used + $4) * 0.75 / 1024) }')
+        if [ -n "$limit" ] && [ $(((limit - $\
+    {written:-0}) * 20 / (limit + 1))) != 0 ]; then
+          echo "max_slot_wal_keep_size = $\
+    {limit}MB" > "$slot_limit_file"
+          if sql -c 'SELECT pg_reload_conf() FROM pg_hba_file_rules HAVING count(error) = 0'; then written=$limit; fi
+        fi > /dev/null 2>&1
+        if [ -n "$\
+    {written:-}" ]; then sleep 15; else sleep 1; fi
+      done
+    }
 
     state() {
       cat $files
@@ -82,6 +122,9 @@ data:
     \endif
     SQL
       if [ ! -e /accounts/roles.sql ]; then return; fi
+      if [ -n "$(declared restore)" ]; then
+        case $(restore_state) in data | restored*) ;; *) echo 'The declared roles wait for the restore.'; return ;; esac
+      fi
       sql -f /accounts/roles.sql
       declared database | while IFS=$tab read -r name _; do PGDATABASE=$name sql -f /accounts/grants.sql; done
     }
@@ -96,14 +139,14 @@ data:
       if [ -n "$errors" ]; then printf 'Not all accounts are as declared. Trying again:\n%s\n' "$errors" >&2; return 1; fi
     }
 
-    if [ "$1" = once ]; then apply || true; else watch_accounts state apply; fi
+    if [ "$1" = once ]; then apply || true; else limit_slots & watch_accounts state apply; fi
   alive.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/alive.sh
     . "$(dirname "$0")/library.sh"
     if [ -e "$memory/behind" ]; then exit 0; fi
     answer=0
     port=5432
-    if [ -e "$PGDATA.closed" ]; then port=$closed_port; fi
+    if [ -e "$(closed_file)" ]; then port=$closed_port; fi
     is_accepting -t 0 -h 127.0.0.1 -p "$port" || answer=$?
     [ "$answer" -le 1 ]
   library.sh: |
@@ -122,6 +165,42 @@ data:
         break
       done
     fi
+    refuse() {
+      if [ "$1" = "$\
+    {last_refusal:-}" ]; then return 0; fi
+      last_refusal=$1
+      refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+      refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+      printf '%s\n' "$refusal" >&2
+      if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+    }
+    clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+    print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+    may_found() {
+      if [ -z "$\
+    {FOUNDED_AT:-}" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
+      if [ -s /etc/founding/restore ]; then return 0; fi
+      server_labels=$(cat /etc/founding/labels)
+      refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
+    - Bring the volume back, or apply the program with \`restore\` (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
+        kubectl delete pod -l $server_labels
+    - Or give up the data. An empty database starts within five minutes:
+        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"
+      return 1
+    }
+    may_ignore_archive() {
+      if [ -z "$\
+    {ARCHIVE:-}" ] || ! ls -d "$ARCHIVE"/*/base-* > /dev/null 2>&1; then return 0; fi
+      if [ -e "$\
+    {replicas_file%/*}/may-start-empty" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
+      source_name=$\
+    {ARCHIVE##*/}
+      refuse "Refused (archive-has-data): The volume is empty, but the archive has an earlier database $source_name. The server stays closed.
+    - Replay the archive (not with failover):
+        kubectl exec $POD_NAME -c postgresql -- sh /etc/postgresql-configuration/recover.sh $source_name
+    - Or apply the program with restore. To give up the data, apply it with mayStartEmpty: true."
+      return 1
+    }
     here=$\
     {0%/*}
     memory=$\
@@ -131,6 +210,7 @@ data:
     {server%/*}:$PATH
     socket=/var/run/postgresql
     closed_port=5433
+    closed_file() { if [ -e "$PGDATA.closed" ]; then echo "$PGDATA.closed"; else echo "$PGDATA.unchecked"; fi; }
 
     child=
     stop() {
@@ -146,16 +226,28 @@ data:
 
     system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 
-    identify_system() { sql -F ' ' -d "$PRIMARY_CONNECTION host=$1 port=$2 replication=true connect_timeout=2" -c IDENTIFY_SYSTEM 2> /dev/null; }
-
-    list_standbys() {
-      ordinal=1
-      while [ "$ordinal" -lt "$(cat "$replicas_file")" ]; do
-        pod="$(printf %s "$PRIMARY" | sed 's/0$//')$ordinal"
-        if answer=$(identify_system "$pod.$SERVICE" 5432); then echo "$(echo "$answer" | cut -d ' ' -f 1-3) $pod"; fi
-        ordinal=$((ordinal + 1))
-      done
+    identifier=''
+    timeline=''
+    lsn=''
+    position=''
+    copied_at=''
+    ask_server() {
+      fields=$(sql -F ' ' -d "$2 dbname=postgres replication=database connect_timeout=2" -c IDENTIFY_SYSTEM -c "SELECT
+        coalesce(substring(current_setting('primary_conninfo') FROM 'application_name=([^ ]+-[0-9]+)'), '$1'),
+        CASE WHEN pg_snapshot_xmax(pg_current_snapshot()) <= current_setting('cdk8s_stateful.copied_xid', true)::xid8
+          THEN current_setting('cdk8s_stateful.copied_at', true) END
+        WHERE pg_last_wal_receive_lsn() IS NOT NULL OR NOT pg_is_in_recovery()" 2> /dev/null) || return
+      set -- "$1" $fields
+      [ "$1" = "$\
+    {6:-}" ] || return
+      identifier=$2 timeline=$3 lsn=$4 copied_at=$\
+    {7:-}
+      position=$(printf '%08X%08X%08X' "$timeline" "0x$\
+    {lsn%/*}" "0x$\
+    {lsn#*/}")
     }
+
+    is_after() { [ "$(printf '%s\n' "$1" "$2" | LC_ALL=C sort | head -n 1)" != "$1" ]; }
 
     required_settings() {
       LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^\(max_[a-z_]*\) setting: */\1 /p' | sed 's/prepared_xacts/prepared_transactions/; s/per_xact/per_transaction/'
@@ -165,9 +257,16 @@ data:
 
     use_copy() {
       if [ ! -d "$PGDATA.copy" ]; then return; fi
-      rm -rf "$PGDATA"
+      if [ -e "$PGDATA.unchecked" ] && [ -d "$PGDATA" ]; then
+        aside=$\
+    {PGDATA%/*}/set-aside/$(date +%s)
+        mkdir -p "$\
+    {aside%/*}"
+        mv "$PGDATA" "$aside"
+        echo "The former data of this server stay in $aside until you delete them."
+      fi
+      rm -rf "$PGDATA" "$PGDATA".closed* "$PGDATA".unchecked*
       mv "$PGDATA.copy" "$PGDATA"
-      rm -f "$PGDATA.closed"
     }
   passfile.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/passfile.sh
@@ -201,9 +300,18 @@ data:
       exit 1
     fi
 
+    note_position() {
+      if [ -e "$(closed_file)" ] || [ -e "$PGDATA/standby.signal" ] || [ "$(cat "$replicas_file")" -le 1 ]; then return; fi
+      until ask_server "$POD_NAME" "host=$memory user=postgres"; do kill -0 "$child"; sleep 0.1; done
+      echo "$position" | save "$PGDATA.unchecked"
+    }
+
     apply_secrets() {
-      "$@" -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
+      first=$1
+      shift
+      "$@" -c archive_command= -c listen_addresses= -c unix_socket_directories="$memory" & child=$!
       until is_accepting -h "$memory"; do kill -0 "$child"; sleep 0.1; done
+      "$first"
       ACCOUNTS_SOCKET=$memory sh "$here/accounts.sh" once
       kill -TERM "$child"
       wait "$child"
@@ -223,23 +331,31 @@ data:
         settings=$(cat "$PGDATA/postgresql.conf"); printf '%s\n' "$settings" "$line" | save "$PGDATA/postgresql.conf"
       fi
       if [ "$POD_NAME" = "$PRIMARY" ]; then
-        if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets "$@"; fi
+        if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets note_position "$@"; fi
         exit 0
       fi
-      primary=$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1) || true
-      if [ -n "$primary" ] && [ "$primary" != "$(system_identifier)" ]; then
-        echo "It is not a copy of the database of $PRIMARY_HOST. If that one is right, delete the claim of this pod and the pod: it then copies it anew. If this one is right, copy its data before anything else." >&2
-        exit 1
-      fi
-      if [ -z "$primary" ] || [ ! -e "$PGDATA.outdated" ]; then exit 0; fi
+      if [ ! -e "$PGDATA.outdated" ] || ! ask_server "$PRIMARY" "$PRIMARY_CONNECTION"; then exit 0; fi
+      if [ "$identifier" != "$(system_identifier)" ]; then exit 0; fi
       echo "It cannot catch up with $PRIMARY_HOST."
       rm -rf "$PGDATA"
     fi
 
+    refuse() {
+      if [ "$1" = "$\
+    {last_refusal:-}" ]; then return 0; fi
+      last_refusal=$1
+      refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+      refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+      printf '%s\n' "$refusal" >&2
+      if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+    }
+    clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+    print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
     for other in "$VOLUME" "$VOLUME"/* "$VOLUME"/*/docker; do
       if [ -s "$other/PG_VERSION" ] && [ "$other" != "$PGDATA.new" ]; then
-        echo "There is a database of PostgreSQL $(cat "$other/PG_VERSION") in $other." \
-          'Write that release in upgradeFrom, or go back to it.' >&2
+        other_release=$(cat "$other/PG_VERSION")
+        refuse "Refused (postgresql-other-release): There is a database of PostgreSQL $other_release in $other.
+    - Write that release in upgradeFrom, or go back to it. Then delete this pod."
         exit 1
       fi
     done
@@ -252,8 +368,9 @@ data:
     if [ "$POD_NAME" = "$PRIMARY" ]; then
       echo "Making a new database."
       run_interruptible initdb -D "$new" -U postgres --auth-host=reject --auth-local=peer --data-checksums > /dev/null
-      (export PGDATA="$new"; apply_secrets "$@")
-      if [ "$(cat "$replicas_file")" -gt 1 ]; then touch "$PGDATA.closed"; fi
+      (export PGDATA="$new"; apply_secrets true "$@")
+      rm -f "$PGDATA.unchecked"
+      touch "$PGDATA.closed"
     else
       echo "Waiting for $PRIMARY_HOST."
       port=5432
@@ -261,8 +378,15 @@ data:
         if [ "$port" = 5432 ]; then port=$closed_port; else port=5432; run_interruptible sleep 2; fi
       done
       echo "Copying $PRIMARY_HOST."
-      if [ "$port" = 5432 ]; then witness=; else witness='--create-slot --slot=witness'; fi
-      run_interruptible pg_basebackup -d "$PRIMARY_CONNECTION port=$port" -w -D "$new" --wal-method=stream --checkpoint=fast $witness
+      run_interruptible pg_basebackup -d "$PRIMARY_CONNECTION port=$port" -w -D "$new" --wal-method=stream --checkpoint=fast
+      if [ "$port" = "$closed_port" ]; then
+        sql -d "$PRIMARY_CONNECTION port=$port dbname=postgres" >> "$new/postgresql.auto.conf" -c "SELECT format(
+          E'cdk8s_stateful.copied_at = %L\\ncdk8s_stateful.copied_xid = %L',
+          current_setting('cdk8s_stateful.closed_at', true), pg_snapshot_xmax(pg_current_snapshot()))"
+        sql -d "$PRIMARY_CONNECTION port=$port dbname=postgres" > /dev/null \
+          -c "SELECT pg_create_physical_replication_slot('witness_$\
+    {POD_NAME##*-}')" || true
+      fi
       touch "$new/standby.signal"
       rm -f "$PGDATA.outdated"
     fi
@@ -272,18 +396,15 @@ data:
   ready.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/ready.sh
     . "$(dirname "$0")/library.sh"
-    if [ -e "$PGDATA.closed" ]; then
-      if [ -e "$memory/refused" ]; then echo "The data of this server is lost, and others have it: see its log." >&2; exit 1; fi
-      is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
-      if [ ! -e "$memory/reported" ]; then touch "$memory/reported"; fi
-      if [ -n "$(find "$memory/reported" -mmin +1)" ]; then
-        touch "$memory/reported"
-        echo "This database is new, and stays closed until a second server has copied it. If $\
-    {PRIMARY%0}1 is Pending because each server needs a node of its own, add nodes, or apply antiAffinity: AntiAffinity.PREFERRED and then: kubectl delete pod $PRIMARY $\
-    {PRIMARY%0}1" >&2
-        exit 1
-      fi
+    probe_closed() {
+      if [ -e "$memory/all-answered" ] && print_refusal; then exit 1; fi
+      if [ -e "$memory/reported" ] && [ -z "$(find "$memory/reported" -mmin +1)" ]; then exit 0; fi
+      if print_refusal; then touch "$memory/reported"; exit 1; fi
       exit 0
+    }
+    if [ -e "$(closed_file)" ]; then
+      is_accepting -t 0 -h 127.0.0.1 -p "$closed_port"
+      probe_closed
     fi
     is_accepting -t 0 -h 127.0.0.1
     if [ "$POD_NAME" = "$PRIMARY" ]; then exit 0; fi
@@ -300,6 +421,7 @@ data:
     fi
     if [ "$(sql -d "$local" -c "SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'")" = 1 ]; then
       rm -f "$PGDATA.outdated"
+      clear_refusal
       exit 0
     fi
     responses=$(
@@ -315,6 +437,8 @@ data:
       wait
     )
     if ! echo "$responses" | grep -qx primary; then
+      if echo "$responses" | grep -qx closed; then clear_refusal; exit 0; fi
+      if print_refusal; then exit 1; fi
       if echo "$responses" | grep -qx t || { [ -z "$responses" ] && [ "$(cat "$replicas_file")" -gt 2 ]; }; then
         echo "$POD_NAME is cut off: it cannot reach $PRIMARY, and no other standby confirms that $PRIMARY is down." >&2
         exit 1
@@ -325,33 +449,62 @@ data:
       *sslmode=*) if ! is_accepting -t 2 -h "$PRIMARY_HOST" -d sslmode=require; then exit 0; fi ;;
     esac
 
-    position=$(sql -d "$local" -c 'SELECT greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())')
-    timeline=$(sql -d "$local" -c 'SELECT min_recovery_end_timeline FROM pg_control_recovery()')
-    removed=$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c "SELECT substr(min(name), 9) > substr(pg_walfile_name('$position'::pg_lsn + 1), 9) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || true
-    if [ "$removed" = t ] && [ -z "$\
-    {ARCHIVE:-}" ] &&
-       [ "$(identify_system "$PRIMARY_HOST" 5432 | cut -d ' ' -f 1-2)" = "$(system_identifier) $timeline" ] &&
-       [ "$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')" -gt "$(sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2" -c 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')" ]; then
+    not_streaming() { echo "$POD_NAME does not stream from $PRIMARY: see its log." >&2; exit 1; }
+    copy_primary() {
       touch "$PGDATA.outdated" "$memory/behind"
       echo "$POD_NAME is too far behind $PRIMARY, and starts again to copy it." >&2
       pg_ctl stop -D "$PGDATA" -m fast -W -s
-    elif [ "$removed" = t ] ||
-       sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c "START_REPLICATION $position TIMELINE $timeline" 2>&1 | grep -q "not in this server's history"; then
-      touch "$PGDATA.outdated"
-      echo "$POD_NAME cannot catch up with $PRIMARY. Delete the pod, and it copies the primary anew." >&2
-    else
-      echo "$POD_NAME does not stream from $PRIMARY: see its log." >&2
+      exit 1
+    }
+    keep_data() { rm -f "$PGDATA.outdated"; refuse "Refused (other-history): $POD_NAME cannot follow the other servers, and may have writes that they lack. Its data stay as they are.
+    - Save what you need of its data, with a dump or a snapshot of its volume.
+    - Then delete its data. It copies another server:
+        kubectl delete pvc data-$POD_NAME --wait=false && kubectl delete pod $POD_NAME"; exit 1; }
+    ask_primary() { sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2 $\
+    {2:-}" -c "$1"; }
+
+    ask_server "$POD_NAME" "$local" || not_streaming
+    own_position=$position own_timeline=$timeline own_lsn=$lsn own_copied_at=$copied_at
+    ask_server "$PRIMARY" "$PRIMARY_CONNECTION" || not_streaming
+    if [ "$identifier" != "$(system_identifier)" ]; then
+      if [ "$own_copied_at" = new ]; then copy_primary; fi
+      keep_data
     fi
+    if [ "$own_timeline" != "$timeline" ] &&
+       ask_primary "START_REPLICATION $own_lsn TIMELINE $own_timeline" replication=true 2>&1 | grep -q "server's history"; then
+      keep_data
+    fi
+
+    is_removed=$(ask_primary "SELECT substr(min(name), 9) > substr(pg_walfile_name('$own_lsn'::pg_lsn + 1), 9)
+      FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}$'") || not_streaming
+    replayed=$(sql -d "$local" -c 'SELECT pg_last_wal_replay_lsn()')
+    if [ "$is_removed" != t ]; then
+      if is_after "$own_position" "$position"; then echo "$replayed" > "$PGDATA.stalled"; keep_data; fi
+      if ! grep -qsxF "$replayed" "$PGDATA.stalled"; then echo "$replayed" > "$PGDATA.stalled"; fi
+      if [ -n "$(find "$PGDATA.stalled" -mmin +2)" ]; then keep_data; fi
+      not_streaming
+    fi
+    if grep -qsxF "$replayed" "$PGDATA.stalled"; then keep_data; fi
+
+    free=$(df -Pk "$PGDATA" | awk 'NR == 2 { print $4 }')
+    needed=$(ask_primary 'SELECT ceil(sum(pg_database_size(oid)) * 1.2 / 1024) FROM pg_database')
+    if [ -z "$\
+    {ARCHIVE:-}" ] && [ "$free" -gt "$needed" ]; then copy_primary; fi
+    touch "$PGDATA.outdated"
+    refuse "Refused (standby-too-far-behind): $POD_NAME needs WAL that the primary no longer has.
+    - Let it replace its data by a copy of the primary:
+        kubectl delete pod $POD_NAME"
     exit 1
   replicas: "3"
   sizes.conf: |
     wal_keep_size = 1024MB
+    include_if_exists = '/dev/shm/slot-limit.conf'
   start.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/start.sh
     . "$(dirname "$0")/library.sh"
     if [ -e "$memory/behind" ]; then
       trap stop TERM INT
-      echo "$PRIMARY no longer has the log that this standby needs. Copying $PRIMARY_HOST."
+      echo "This standby cannot catch up with $PRIMARY, and has nothing that it lacks. Copying $PRIMARY_HOST."
       rm -rf "$PGDATA.new"
       pg_basebackup -d "$PRIMARY_CONNECTION" -w -D "$PGDATA.new" --wal-method=stream --checkpoint=fast & child=$!
       if wait "$child"; then
@@ -372,34 +525,113 @@ data:
 
     rm -f "$PGDATA/postmaster.pid" "$socket"/.s.PGSQL.*.lock
 
-    if [ -e "$PGDATA.closed" ]; then
-      rm -f "$memory/refused"
-      "$@" -c port="$closed_port" & child=$!
+    closed=$(closed_file)
+    take_over="sh $here/take-over.sh"
+    is_new() { [ "$closed" = "$PGDATA.closed" ]; }
+
+    ask_replica() {
+      if ! ask_server "$1" "$PRIMARY_CONNECTION host=$1.$SERVICE"; then
+        if [ -d "$PGDATA/pg_replslot/witness_$\
+    {1##*-}" ]; then echo contained; fi
+      elif is_ahead; then
+        echo "$identifier $\
+    {copied_at:-$position}"
+      else
+        echo contained
+      fi
+    }
+
+    is_ahead() {
+      if [ "$copied_at" = new ]; then return 1; fi
+      if is_new; then [ "$identifier" != "$(system_identifier)" ]; return; fi
+      [ "$identifier" = "$(system_identifier)" ] && is_after "$\
+    {copied_at:-$position}" "$(cat "$closed")"
+    }
+    survey_replicas() {
+      ahead='' silent='' positions='' answers=0
+      for number in $(seq $(($(cat "$replicas_file") - 1))); do
+        peer=$\
+    {POD_NAME%-*}-$number
+        case " $* " in *" $peer "*) continue ;; esac
+        answer=$(ask_replica "$peer") || answer=
+        if [ -z "$answer" ]; then silent="$\
+    {silent:+$silent }$peer"; continue; fi
+        answers=$((answers + 1))
+        if [ "$answer" = contained ]; then continue; fi
+        ahead="$\
+    {ahead:+$ahead }$peer"
+        positions=$(printf '%s\n' "$answer $peer" "$positions")
+      done
+    }
+
+    can_choose_donor() {
+      if [ -n "$silent" ]; then refuse "Refused (take-over-waits): The primary stays closed: its volume is empty or older than the data of $ahead. Still newer writes may be on servers that do not answer: $silent.
+    - Bring those servers back. Their events say why they do not run:
+        kubectl describe pod $silent
+    - If they are lost, give up the writes that only they have:
+        kubectl exec $POD_NAME -- $take_over without $silent"; return 1; fi
+      if [ "$(echo "$positions" | cut -d ' ' -f 1 | sort -u | wc -l)" -gt 1 ]; then refuse "Refused (replicas-differ): The primary stays closed: $ahead have copies of different databases.
+    - Look at their data. Then take over, and name each replica with the wrong database:
+        kubectl exec $POD_NAME -- $take_over without POD"; return 1; fi
+    }
+    begin_wait() { wait_began=$(date +%s); }
+    has_waited() { [ "$(($(date +%s) - wait_began))" -ge "$1" ]; }
+    begin_wait
+
+    may_open() {
+      if [ ! -e "$closed" ]; then return 0; fi
+      if is_new && [ -z "$\
+    {FOUNDED_AT:-}" ]; then touch "$closed.unrecorded"; fi
+      survey_replicas
+      if [ -n "$silent" ]; then rm -f "$memory/all-answered"; else touch "$memory/all-answered"; fi
+      if [ -n "$ahead" ]; then
+        touch "$closed.behind"
+        if can_choose_donor; then refuse "Refused (primary-behind): The primary stays closed: its volume is empty or older than the data of $ahead.
+    - Copy the replica with the most data, and open:
+        kubectl exec $POD_NAME -- $take_over
+    - Or give up the writes that only the replicas have:
+        kubectl exec $POD_NAME -- rm $closed"; fi
+        return 1
+      fi
+      if [ -z "$silent" ]; then
+        ! is_new || [ -e "$closed.unrecorded" ] || may_found
+        return
+      fi
+      if is_new || [ -e "$closed.behind" ]; then
+        if has_waited 45; then refuse "Refused (replicas-silent): The primary stays closed: it may lack the data of servers that do not answer: $silent.
+    - Bring those servers back. Their events say why they do not run:
+        kubectl describe pod $silent
+    - If the database is new, or they are lost, open without them:
+        kubectl exec $POD_NAME -- rm $closed"; fi
+        return 1
+      fi
+      if [ "$answers" = 0 ]; then touch "$memory/cold-start"; fi
+      [ ! -e "$memory/cold-start" ] || has_waited 90
+    }
+
+    mark_open() {
+      rm -f "$closed" "$closed".* "$memory/cold-start" "$memory/all-answered"
+      sync "$\
+    {closed%/*}"
+      clear_refusal
+    }
+    may_serve() { may_open && { [ ! -e "$PGDATA.closed" ] || may_ignore_archive; }; }
+    if ! may_serve; then
+      echo 'The primary is closed until its standbys have shown that they have no newer data.'
+      if is_new; then own_position=new; else own_position=$(cat "$closed"); fi
+      "$@" -c port="$closed_port" -c archive_command= -c "cdk8s_stateful.closed_at=$own_position" & child=$!
       trap stop TERM INT
-      own=$(system_identifier)
-      last=
-      echo "This database is new, and closed until a standby has copied it. To open it without one: kubectl exec $POD_NAME -c postgresql -- rm $PGDATA.closed" >&2
-      while [ -e "$PGDATA.closed" ] && [ ! -d "$PGDATA.copy" ]; do
+      until [ -d "$PGDATA.copy" ] || may_serve; do
         kill -0 "$child"
-        found=$(list_standbys)
-        foreign_pods=$(echo "$found" | grep -v "^$own " | cut -d ' ' -f 4 | xargs)
-        if [ -n "$foreign_pods" ]; then
-          if [ "$(echo "$found" | wc -l)" -ge "$(($(cat "$replicas_file") - 1))" ]; then touch "$memory/refused"; fi
-          if [ "$foreign_pods" != "$last" ]; then
-            echo "The data of this server is lost, and $foreign_pods has it. To go on from there: kubectl exec $POD_NAME -c postgresql -- sh $here/take-over.sh" >&2
-          fi
-          last=$foreign_pods
-        elif [ "$(sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT count(*) > 0 AND NOT EXISTS (SELECT FROM pg_stat_replication) FROM pg_replication_slots WHERE slot_name = 'witness'")" = t ]; then
-          sql -h "$socket" -p "$closed_port" -U postgres -d postgres -c "SELECT pg_drop_replication_slot('witness')" > /dev/null
-          rm "$PGDATA.closed"
-        fi
         sleep 1 & wait "$!"
       done
       kill -INT "$child"
       wait "$child" || true
       trap - TERM INT
-      exec sh "$0" "$@"
+      if [ -d "$PGDATA.copy" ]; then exec sh "$0" "$@"; fi
     fi
+    rm -rf "$PGDATA"/pg_replslot/witness_[0-9]*
+    mark_open
 
     if [ -e "$PGDATA/standby.signal" ] || [ -e "$PGDATA/recovery.signal" ]; then
       for need in $(required_settings | tr ' ' =); do
@@ -414,9 +646,13 @@ data:
       done
     fi
 
+    restore_command() {
+      echo "restore_command=if test -e '$1/%f.gz'; then gzip -dc '$1/%f.gz' > '%p' || exit $2;" \
+        "else test -e '$1/%f' && cp '$1/%f' '%p'; fi"
+    }
     if [ -e "$PGDATA/recovery.signal" ]; then
       if [ -e "$PGDATA.moment" ]; then
-        set -- "$@" -c "restore_command=cp '$(head -n 1 "$PGDATA.moment")/%f' '%p'"
+        set -- "$@" -c "$(restore_command "$(head -n 1 "$PGDATA.moment")" 255)"
         target_time=$(sed -n 2p "$PGDATA.moment")
         if [ -n "$target_time" ]; then set -- "$@" -c "recovery_target_time=$target_time" -c recovery_target_action=promote; fi
       else
@@ -424,10 +660,17 @@ data:
       fi
     fi
 
+    if [ -e "$PGDATA/standby.signal" ]; then
+      printf '%s\n' "$PGDATA"/pg_wal/0* | LC_ALL=C sort -r | while read -r history; do
+        case $history in *.history) rm "$history" ;; *) break ;; esac
+      done
+    fi
+
     if [ -e "$PGDATA/standby.signal" ] && [ -n "$\
     {ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
-      archived="$ARCHIVE/$(system_identifier)/%f"
-      set -- "$@" -c "restore_command=test -e '$archived' && cp '$archived' '%p'"
+      setting=$(restore_command "$ARCHIVE/$(system_identifier)" 1)
+      set -- "$@" -c "restore_command=case %f in *.history) exit 1 ;; esac; $\
+    {setting#*=}"
     fi
 
     sh "$here/accounts.sh" watch "sh $here/passfile.sh" &
@@ -447,21 +690,74 @@ data:
   take-over.sh: |
     # From cdk8s-stateful, src/constructs/engines/postgresql/take-over.sh
     . "$(dirname "$0")/library.sh"
-    if [ ! -e "$PGDATA.closed" ]; then
-      echo "$POD_NAME has its data. Nothing was done." >&2
-      exit 1
-    fi
-    best=$(list_standbys | grep -v "^$(system_identifier) " | while IFS=' /' read -r _ timeline high low pod; do
-      printf '%8s%8s%8s %s\n' "$timeline" "$high" "$low" "$pod"
-    done | LC_ALL=C sort | tail -n 1 | sed 's/.* //')
-    if [ -z "$best" ]; then
-      echo "No standby answers. Start one, or restore a backup." >&2
-      exit 1
-    fi
-    echo "Copying $best, which has most."
+    closed=$(closed_file)
+    take_over="sh $here/take-over.sh"
+    is_new() { [ "$closed" = "$PGDATA.closed" ]; }
+
+    ask_replica() {
+      if ! ask_server "$1" "$PRIMARY_CONNECTION host=$1.$SERVICE"; then
+        if [ -d "$PGDATA/pg_replslot/witness_$\
+    {1##*-}" ]; then echo contained; fi
+      elif is_ahead; then
+        echo "$identifier $\
+    {copied_at:-$position}"
+      else
+        echo contained
+      fi
+    }
+
+    is_ahead() {
+      if [ "$copied_at" = new ]; then return 1; fi
+      if is_new; then [ "$identifier" != "$(system_identifier)" ]; return; fi
+      [ "$identifier" = "$(system_identifier)" ] && is_after "$\
+    {copied_at:-$position}" "$(cat "$closed")"
+    }
+    survey_replicas() {
+      ahead='' silent='' positions='' answers=0
+      for number in $(seq $(($(cat "$replicas_file") - 1))); do
+        peer=$\
+    {POD_NAME%-*}-$number
+        case " $* " in *" $peer "*) continue ;; esac
+        answer=$(ask_replica "$peer") || answer=
+        if [ -z "$answer" ]; then silent="$\
+    {silent:+$silent }$peer"; continue; fi
+        answers=$((answers + 1))
+        if [ "$answer" = contained ]; then continue; fi
+        ahead="$\
+    {ahead:+$ahead }$peer"
+        positions=$(printf '%s\n' "$answer $peer" "$positions")
+      done
+    }
+
+    can_choose_donor() {
+      if [ -n "$silent" ]; then refuse "Refused (take-over-waits): The primary stays closed: its volume is empty or older than the data of $ahead. Still newer writes may be on servers that do not answer: $silent.
+    - Bring those servers back. Their events say why they do not run:
+        kubectl describe pod $silent
+    - If they are lost, give up the writes that only they have:
+        kubectl exec $POD_NAME -- $take_over without $silent"; return 1; fi
+      if [ "$(echo "$positions" | cut -d ' ' -f 1 | sort -u | wc -l)" -gt 1 ]; then refuse "Refused (replicas-differ): The primary stays closed: $ahead have copies of different databases.
+    - Look at their data. Then take over, and name each replica with the wrong database:
+        kubectl exec $POD_NAME -- $take_over without POD"; return 1; fi
+    }
+    choose_donor() {
+      if [ ! -e "$closed" ]; then echo "$POD_NAME is not a closed primary. Nothing was done." >&2; exit 1; fi
+      if [ "$\
+    {1:-without}" != without ]; then echo "Usage: $take_over [without POD...]" >&2; exit 2; fi
+      survey_replicas "$@"
+      if [ -z "$ahead" ]; then
+        echo "No replica that answers has more than $POD_NAME. Start one that has, or restore a backup." >&2
+        exit 1
+      fi
+      can_choose_donor || exit 1
+      donor=$(echo "$positions" | LC_ALL=C sort | tail -n 1 | sed 's/.* //')
+    }
+    choose_donor "$@"
+    echo "Copying $donor, which has most."
     rm -rf "$PGDATA.taken"
-    pg_basebackup -d "$PRIMARY_CONNECTION host=$best.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream --checkpoint=fast --progress
-    rm -f "$PGDATA.taken/standby.signal"
+    pg_basebackup -d "$PRIMARY_CONNECTION host=$donor.$SERVICE" -w -D "$PGDATA.taken" --wal-method=stream \
+      --checkpoint=fast --progress
+    if [ ! -e "$closed" ]; then echo "$POD_NAME has opened meanwhile, and keeps its data." >&2; exit 1; fi
+    rm -f "$PGDATA.taken/standby.signal" "$PGDATA.moment"
     touch "$PGDATA.taken/recovery.signal"
     finish_copy "$PGDATA.taken"
     echo "$POD_NAME starts with it now, as the primary."
@@ -479,7 +775,7 @@ metadata:
     cdk8s-stateful/local-superuser: postgres
     cdk8s-stateful/readiness: ordinal-0
     cdk8s-stateful/rolling-certificates: "true"
-    cdk8s-stateful/start: 5bddb8d6d9
+    cdk8s-stateful/start: 77c8d6759f
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
@@ -498,7 +794,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: c021624276009a2e3cd0afbc5e7b55867aa6b3f576b9783059523bbb4e73664a
+        cdk8s-stateful/scripts: 84c4e112ffd54ce96952b37dac94c0ed49b6cce9cb2a3ea4ab3a26f3c8d8c9a0
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: postgresql
@@ -549,6 +845,12 @@ spec:
               value: orders-headless
             - name: PASSFILE
               value: /run/replication/passfile
+            - name: FOUNDED_AT
+              valueFrom:
+                configMapKeyRef:
+                  key: founded
+                  name: orders-record
+                  optional: true
           image: postgres:17-trixie
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -637,6 +939,10 @@ spec:
               name: configuration
               readOnly: true
               subPath: ready.sh
+            - mountPath: /etc/founding
+              name: founding
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
       dnsPolicy: ClusterFirst
       enableServiceLinks: false
       hostNetwork: false
@@ -689,6 +995,12 @@ spec:
                 secretKeyRef:
                   key: replication-password
                   name: orders-passwords
+            - name: FOUNDED_AT
+              valueFrom:
+                configMapKeyRef:
+                  key: founded
+                  name: orders-record
+                  optional: true
           image: postgres:17-trixie
           imagePullPolicy: IfNotPresent
           name: prepare
@@ -750,6 +1062,10 @@ spec:
               name: configuration
               readOnly: true
               subPath: ready.sh
+            - mountPath: /etc/founding
+              name: founding
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
       restartPolicy: Always
       securityContext:
         fsGroup: 999
@@ -787,6 +1103,17 @@ spec:
         - emptyDir:
             medium: Memory
           name: shared-memory
+        - name: founding
+          projected:
+            sources:
+              - configMap:
+                  name: orders-record
+                  optional: true
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.annotations['cdk8s-stateful/start-empty']
+                      path: start-empty
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -981,3 +1308,201 @@ spec:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: postgresql
   type: ClusterIP
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: orders
+  name: orders-record
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: orders
+  name: orders-record
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-record
+    resources:
+      - configmaps
+    verbs:
+      - create
+      - patch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - orders-record
+    resources:
+      - serviceaccounts
+    verbs:
+      - get
+  - apiGroups:
+      - apps
+    resourceNames:
+      - orders
+    resources:
+      - statefulsets
+    verbs:
+      - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: orders
+  name: orders-record
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: orders-record
+subjects:
+  - kind: ServiceAccount
+    name: orders-record
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  labels:
+    app.kubernetes.io/instance: orders-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: orders
+  name: orders-record-1d75b264
+spec:
+  backoffLimit: 1000000
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: orders-record
+        app.kubernetes.io/name: record
+        app.kubernetes.io/part-of: orders
+      annotations:
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/record-founding.sh
+              token_folder='/token'
+              set -eu
+              trap 'exit 143' TERM INT
+              api() {
+                host=$KUBERNETES_SERVICE_HOST
+                case $host in *:*) host="[$host]" ;; esac
+                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
+                shift
+                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
+                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
+              }
+              refuse() {
+                if [ "$1" = "$\
+              {last_refusal:-}" ]; then return 0; fi
+                last_refusal=$1
+                refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+                refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+                printf '%s\n' "$refusal" >&2
+                if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+              }
+              clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+              print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+
+              request() { api "$@" --retry 5 --retry-all-errors; }
+              read_in_group() { request "../../../../apis/$1/v1/namespaces/$(cat "$token_folder/namespace")/$2?pretty=true"; }
+              fail() { refuse "Refused (record-not-written): Cannot write the ConfigMap $RECORD. Until then, servers that lose all volumes start empty.
+              - Apply the Role $RECORD and its binding, and let this pod reach the API server."; exit 1; }
+              patch() { request "configmaps/$RECORD$1" --request PATCH --header "Content-Type: $2" --data "$3" > /dev/null || fail; }
+              write() { patch '' application/merge-patch+json '{"data":{'"$1"'}}'; }
+              field() { printf '%s\n' "$object" | sed -n 's/^    "'"$1"'": "*\([^",]*\).*/\1/p' | head -n 1; }
+
+              object=$(request "serviceaccounts/$RECORD?pretty=true") || fail
+              owner='{"apiVersion":"v1","kind":"ServiceAccount","name":"'$RECORD'","uid":"'$(field uid)'"}'
+              patch '?fieldManager=cdk8s-stateful' application/apply-patch+yaml \
+                '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"'"$RECORD"'","ownerReferences":['"$owner"']}}'
+              write '"labels":"'"$LABELS"'","restore":"'"$RESTORE"'"'
+
+              while [ -n "$RESTORE" ] && object=$(read_in_group batch "jobs/$RESTORE"); do
+                case $object in *'"type": "Complete"'* | *'"type": "Failed"'*) break ;; esac
+                sleep 2 & wait "$!"
+              done
+              write '"restore":null'
+
+              while true; do
+                object=$(read_in_group apps "statefulsets/$SET") || fail
+                ready=$(field readyReplicas)
+                if [ "$((ready * 2))" -gt "$(field replicas)" ]; then break; fi
+                sleep 2 & wait "$!"
+              done
+              write '"founded":"'"$(field creationTimestamp)"'"'
+              echo "The ConfigMap $RECORD records that $SET exists."
+          env:
+            - name: RECORD
+              value: orders-record
+            - name: SET
+              value: orders
+            - name: LABELS
+              value: app.kubernetes.io/name=postgresql,app.kubernetes.io/instance=orders
+            - name: RESTORE
+              value: ""
+          image: curlimages/curl:8.16.0
+          name: record
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+            runAsNonRoot: true
+            runAsUser: 999
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /token
+              name: token
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
+      enableServiceLinks: false
+      restartPolicy: OnFailure
+      serviceAccountName: orders-record
+      volumes:
+        - name: token
+          projected:
+            sources:
+              - serviceAccountToken:
+                  expirationSeconds: 3600
+                  path: token
+              - configMap:
+                  items:
+                    - key: ca.crt
+                      path: ca.crt
+                  name: kube-root-ca.crt
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.namespace
+                      path: namespace
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999

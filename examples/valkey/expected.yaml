@@ -28,7 +28,9 @@ data:
   alive.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/alive.sh
     . "$(dirname "$0")/library.sh"
-    [ -n "$(send_command 127.0.0.1 6379 ping)" ]
+    if [ -e "$closed" ] || [ -n "$(send_command 127.0.0.1 6379 ping)" ]; then exit 0; fi
+    print_refusal || true
+    exit 1
   leave.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/leave.sh
     . "$(dirname "$0")/library.sh"
@@ -193,6 +195,17 @@ data:
       sent=$latest
       echo 'The new password is in force. The old one is valid until this container restarts.'
     }
+    refuse() {
+      if [ "$1" = "$\
+    {last_refusal:-}" ]; then return 0; fi
+      last_refusal=$1
+      refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+      refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+      printf '%s\n' "$refusal" >&2
+      if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+    }
+    clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+    print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
 
     here=$(dirname "$0")
     me="$POD_NAME.$SERVICE"
@@ -200,6 +213,10 @@ data:
     {PRIMARY_NAME:-$DATABASE}
     replicas=$(cat "$replicas_file")
     waiting_port=26380
+    is_waiting() { send_command "$1" "$waiting_port" config get replica-announce-ip | grep -qxF "$1"; }
+    is_serving() { send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; }
+    closed=$DATA/closed
+    memory=/dev/shm
 
     sentinel() { verb=$1; shift; send_command 127.0.0.1 26379 sentinel "$verb" "$primary_name" "$@"; }
 
@@ -216,7 +233,9 @@ data:
   ready.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/ready.sh
     . "$(dirname "$0")/library.sh"
-    send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'
+    if is_serving; then exit 0; fi
+    print_refusal || true
+    exit 1
   replicas: "3"
   sentinel.sh: |
     # From cdk8s-stateful, src/constructs/engines/valkey/sentinel.sh
@@ -252,10 +271,13 @@ data:
     file="$DATA/sentinel.conf"
     touch "$file"
     primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$file")
-    if [ "$replicas" = 1 ] && [ "$\
-    {primary:-$me}" != "$me" ]; then
+    is_new_history=
+    if [ "$replicas" = 1 ]; then
       until role=$(send_command 127.0.0.1 6379 info replication | grep '^role:'); do pause; done
-      if [ "$role" = role:master ]; then primary=$me; fi
+      first_epoch=$(cat "$DATA/first-epoch" 2> /dev/null || echo 0)
+      epoch=$(sed -n 's/^sentinel config-epoch [^ ]* //p' "$file")
+      if [ "$role" = role:master ] && [ "$\
+    {epoch:-0}" -lt "$first_epoch" ]; then is_new_history=yes primary=$me; fi
     fi
     primary=$\
     {primary:-$(cat "$DATA/primary")}
@@ -274,10 +296,14 @@ data:
       if grep -q '^sentinel known-replica ' "$file"; then
         for each in "$me" $(other_hosts); do [ "$each" = "$primary" ] || setting known-replica "$each 6379"; done
       fi
-      awk -v replicas="$replicas" '
-        /^sentinel (myid|current-epoch|config-epoch|leader-epoch) / { print }
+      awk -v replicas="$replicas" -v is_new_history="$is_new_history" '
+        /^sentinel myid / || (/^sentinel (current|config|leader)-epoch / && !is_new_history) { print }
         /^sentinel known-sentinel / { ordinal = $4; sub(/\..*/, "", ordinal); sub(/.*-/, "", ordinal); if (ordinal + 0 < replicas) print }
       ' "$file"
+      if [ -n "$is_new_history" ]; then
+        setting config-epoch "$first_epoch"
+        echo "sentinel current-epoch $first_epoch"
+      fi
     } | save "$file"
     watch_accounts true apply_accounts &
     adjust_quorum &
@@ -303,6 +329,20 @@ data:
         if [ -s "$module" ] && [ -x "$module" ]; then echo "loadmodule $module"; fi
       done
     }
+    gate=$DATA/awaits-restore
+    awaits_restore() { [ -s "$gate" ] || { [ -e "$gate" ] && [ -n "$(declared restore)" ]; }; }
+
+    update_gate() {
+      if [ -s "$gate" ] || [ -n "$(declared restore)" ]; then
+        case $(printf '%s\n' 'info keyspace' 'get restored-from' ping | send_command 127.0.0.1 6379) in
+          *'unfinished '*) echo unfinished > "$gate" ;;
+          *keys=*PONG) rm -f "$gate" ;;
+        esac
+      elif [ -e /accounts/declared ]; then
+        rm -f "$gate"
+      fi
+      if awaits_restore; then echo closed; fi
+    }
 
     case $("$server" --version) in *' v=6.'*) functions= ;; *) functions=-function ;; esac
 
@@ -313,6 +353,7 @@ data:
         $3 == "read-only" { printf " %%R~%s:* (resetchannels &%s:* +subscribe +psubscribe)", $2, $2; next }
         { printf " ~%s:* &%s:*", $2, $2; writes = 1 }
         END { if (!writes) printf " -@write" }'
+      if awaits_restore; then printf ' off'; fi
     }
 
     for file in "$DATA"/appendonlydir/*.incr.aof "$DATA/appendonly.aof"; do
@@ -325,6 +366,7 @@ data:
 
     run_server() {
       watch_certificates reload_certificates
+      if [ ! -e "$DATA/server.conf" ]; then touch "$gate"; fi
       {
         listen_settings 6379
         printf '%s\n' "dir $DATA" "$1"
@@ -332,8 +374,40 @@ data:
         acl_rules | sed 's/^/user /'
       } > "$DATA/server.conf"
       shift
-      watch_accounts true apply_accounts &
+      watch_accounts update_gate apply_accounts &
       supervise "$server" "$DATA/server.conf" "$@"
+    }
+    set_aside() {
+      aside=$DATA/set-aside/$1
+      if [ -d "$aside" ]; then return 0; fi
+      mkdir -p "$DATA/set-aside" && unfinished=$(mktemp -d "$aside.XXXXXX") || return
+      for entry in "$DATA"/*; do
+        case $\
+    {entry##*/} in set-aside | lost+found | *.conf) continue ;; esac
+        cp -al "$entry" "$unfinished" 2> /dev/null || cp -a "$entry" "$unfinished" || return
+      done
+      mv "$unfinished" "$aside" && sync -f "$aside" || return
+      echo "This server may have writes that the primary lacks. Its files stay in $aside until you delete them."
+    }
+    start_waiting_server() {
+      {
+        listen_settings "$waiting_port"
+        printf '%s\n' 'save ""' 'dir /tmp' 'loglevel warning' "replica-announce-ip $me"
+      } | "$server" - &
+      waiting=$!
+    }
+    stop_waiting_server() { kill "$waiting"; wait "$waiting" || true; }
+    may_found() {
+      if [ -z "$\
+    {FOUNDED_AT:-}" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
+      if [ -s /etc/founding/restore ]; then return 0; fi
+      server_labels=$(cat /etc/founding/labels)
+      refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
+    - Bring the volume back, or apply the program with \`restore\` (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
+        kubectl delete pod -l $server_labels
+    - Or give up the data. An empty database starts within five minutes:
+        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"
+      return 1
     }
 
     configure() { until [ "$(send_command 127.0.0.1 6379 config set "$@")" = OK ]; do sleep 1; done; }
@@ -360,9 +434,22 @@ data:
       watch_link &
       run_server "$lines" "$@"
     }
+    begin_wait() { wait_began=$(date +%s); }
+    has_waited() { [ "$(($(date +%s) - wait_began))" -ge "$1" ]; }
+    begin_wait
+
+    first_epoch=$(cat "$DATA/first-epoch" 2> /dev/null || echo 0)
+    epochs_per_history=1000000
+
+    saved_view() {
+      if [ ! -e "$DATA/primary" ] || [ ! -e "$DATA/sentinel.conf" ]; then return 0; fi
+      awk 'BEGIN { epoch = 0 } $2 == "monitor" { host = $4 } $2 == "config-epoch" { epoch = $4 }
+        END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
+    }
 
     sentinel_views() {
       for each in "$@" $(other_hosts); do
+        if [ "$each" = saved ]; then saved_view; continue; fi
         send_command "$each" 26379 sentinel master "$primary_name" | awk '
           NR % 2 { name = $0; next }
           { values[name] = $0 }
@@ -370,13 +457,36 @@ data:
             is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
             print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
           }'
-      done | grep " $DATABASE-[0-9]*\.$SERVICE " | sort -rn
+      done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -rn
     }
     newest_primary() { head -n 1 | cut -d ' ' -f 2; }
 
     all_are_new() {
-      for each in $(other_hosts); do [ "$(send_command "$each" "$waiting_port" ping)" = PONG ] || return 1; done
+      for each in $(other_hosts); do is_waiting "$each" || return 1; done
     }
+
+    enter_history() {
+      epoch=$\
+    {known%% *}
+      epoch=$(($\
+    {epoch:-0} / epochs_per_history * epochs_per_history))
+      if [ "$epoch" -le "$first_epoch" ]; then return 0; fi
+      if [ ! -e "$DATA/empty" ]; then set_aside "$((epoch / epochs_per_history))"; fi
+      first_epoch=$epoch
+      echo "$first_epoch" | save "$DATA/first-epoch"
+    }
+
+    watch_history() {
+      while sleep 2; do
+        known=$(saved_view)
+        enter_history || true
+      done
+    }
+
+    await_election() { if has_waited 45; then refuse "Refused (no-successor): $POD_NAME was the primary. It stays closed until a majority of the Sentinels confirms or replaces it.
+    - Bring the other servers back.
+    - If most of them are lost, promote one that has data. Writes that it lacks are lost:
+        kubectl exec POD -c sentinel -- sh $here/take-over.sh"; fi; }
 
     is_scaled_away() { pod=$\
     {1%%.*}; [ "$\
@@ -388,16 +498,27 @@ data:
       last=$1
     }
 
+    has_no_successor() {
+      for each in $(other_hosts); do
+        send_command "$each" 6379 config get replica-announce-ip | grep -qxF "$each" || return 1
+        send_command "$each" 6379 info replication | grep -qx slave_priority:0 || return 1
+      done
+    }
+
     rejoin() {
       healthy_rounds=0
       until [ "$healthy_rounds" = 3 ]; do
         pause
+        await_election
         known=$(sentinel_views 127.0.0.1)
         primary=$(echo "$known" | newest_primary)
         if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
         healthy_rounds=$((healthy_rounds + 1))
+        if [ "$(echo "$known" | grep -c " $me ")" -ge "$replicas" ] && has_no_successor; then continue; fi
         if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
       done
+      clear_refusal
+      enter_history
       if [ "$primary" = "$me" ]; then set -- no one; else set -- "$primary" 6379; fi
       until [ "$(send_command 127.0.0.1 6379 replicaof "$@")" = OK ]; do pause; done
     }
@@ -407,9 +528,12 @@ data:
     allow_election() {
       waited=0
       if is_scaled_away "$primary"; then waited=$((primary_timeout - 10)); fi
-      until send_command 127.0.0.1 6379 info replication | grep -qxE 'role:master|master_link_status:up'; do
+      until is_serving; do
         waited=$((waited + 1))
-        if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || [ "$(send_command "$primary" "$waiting_port" ping)" = PONG ]; }; then break; fi
+        if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || is_waiting "$primary"; }; then
+          set_aside "$(date +%s)" || true
+          break
+        fi
         pause
       done
       rm -f "$DATA/empty"
@@ -431,19 +555,20 @@ data:
     waiting=
     if [ ! -e "$DATA/primary" ]; then
       touch "$DATA/empty"
-      { listen_settings "$waiting_port"; printf '%s\n' 'save ""' 'dir /tmp' 'loglevel warning'; } | "$server" - &
-      waiting=$!
+      start_waiting_server
     fi
     while true; do
-      primary=$(sentinel_views | newest_primary)
+      known=$(sentinel_views saved)
+      primary=$(echo "$known" | newest_primary)
       if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
       if [ -e "$DATA/primary" ]; then
-        if [ -z "$primary" ]; then primary=$(sed -n 's/^sentinel monitor [^ ]* \([^ ]*\) .*/\1/p' "$DATA/sentinel.conf" 2> /dev/null || true); fi
         if [ -z "$primary" ]; then primary=$(cat "$DATA/primary"); fi
         break
       elif [ -n "$primary" ]; then
-        log_once "The data of this server is lost, and it was the primary. It waits until another has taken over. If that does not happen, ask one that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
+        log_once "The data of this server is lost, and it was the primary. It waits until another has taken over."
+        await_election
       elif [ "$POD_NAME" = "$DATABASE-0" ] && all_are_new; then
+        if ! may_found; then pause; continue; fi
         echo 'All servers are new: this is the first primary.'
         primary=$me
         break
@@ -452,28 +577,34 @@ data:
       fi
       pause
     done
-    if [ -n "$waiting" ]; then
-      kill "$waiting"
-      wait "$waiting" || true
-    fi
+    if [ -n "$waiting" ]; then stop_waiting_server; fi
+    clear_refusal
 
     is_only_server() { [ "$replicas" = 1 ] && [ "$POD_NAME" = "$DATABASE-0" ]; }
     if is_only_server && [ "$primary" != "$me" ] && [ -z "$(send_command "$primary" 6379 ping)" ]; then
       if [ -e "$DATA/empty" ]; then
-        echo "This is the only server, and it never got the data of $primary." \
-          "Scale up again. To start empty, delete the claim and the pod." >&2
+        refuse "Refused (last-server-empty): $POD_NAME is the only server, and it never got the data of $primary.
+    - Raise \`replicas\` to its former value.
+    - Or start with an empty database:
+        kubectl delete pvc data-$POD_NAME --wait=false && kubectl delete pod $POD_NAME"
         exit 1
       fi
       echo "The primary $primary was scaled away without handing over, so this server takes over." \
         "Its last writes may be only on its claim." >&2
       primary=$me
     fi
+    if is_only_server && [ "$primary" = "$me" ]; then
+      first_epoch=$(($(date +%s) * epochs_per_history))
+      echo "$first_epoch" | save "$DATA/first-epoch"
+    else
+      enter_history
+    fi
 
     follows=
     if [ "$primary" != "$me" ]; then
       follows="$primary 6379"
     elif [ -e "$DATA/primary" ] && [ "$replicas" -gt 1 ]; then
-      log_once "This server was the primary. It stays closed until a majority agrees that it still is. If that does not happen, ask another that has data: kubectl exec POD -c sentinel -- sh $here/take-over.sh"
+      log_once "This server was the primary. It stays closed until a majority agrees that it still is."
       follows='127.0.0.1 1'
       rejoin &
     fi
@@ -481,6 +612,7 @@ data:
       *-priority' '*) priority= ;;
       *) priority='replica-priority 0'; allow_election & ;;
     esac
+    watch_history &
     required=0
     if [ "$replicas" -gt 1 ]; then required=1; fi
     case " $* " in *' --min-replicas-to-write '*) ;; *) adjust_required_replicas & ;; esac
@@ -508,7 +640,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 6ddd4f55c4
+    cdk8s-stateful/start: 7f547767c6
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -527,7 +659,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 0f3b8de24218d18d619400f4c06748e0927706a8eccd9c0ada9f3ffcd793e5a0
+        cdk8s-stateful/scripts: 5d2a19e073242283eced8d29228f292153bc7869c44b654300fabe9e45f88947
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey
@@ -568,6 +700,12 @@ spec:
                 secretKeyRef:
                   key: password
                   name: sessions-password
+            - name: FOUNDED_AT
+              valueFrom:
+                configMapKeyRef:
+                  key: founded
+                  name: sessions-record
+                  optional: true
           image: valkey/valkey:9.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -655,6 +793,10 @@ spec:
               name: configuration
               readOnly: true
               subPath: ready.sh
+            - mountPath: /etc/founding
+              name: founding
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
         - command:
             - sh
             - /pinned-scripts/sentinel.sh
@@ -676,6 +818,12 @@ spec:
                 secretKeyRef:
                   key: password
                   name: sessions-password
+            - name: FOUNDED_AT
+              valueFrom:
+                configMapKeyRef:
+                  key: founded
+                  name: sessions-record
+                  optional: true
           image: valkey/valkey:9.1
           imagePullPolicy: IfNotPresent
           lifecycle:
@@ -744,6 +892,10 @@ spec:
               name: configuration
               readOnly: true
               subPath: ready.sh
+            - mountPath: /etc/founding
+              name: founding
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
       dnsPolicy: ClusterFirst
       enableServiceLinks: false
       hostNetwork: false
@@ -774,6 +926,17 @@ spec:
         - configMap:
             name: sessions-configuration
           name: configuration
+        - name: founding
+          projected:
+            sources:
+              - configMap:
+                  name: sessions-record
+                  optional: true
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.annotations['cdk8s-stateful/start-empty']
+                      path: start-empty
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -815,6 +978,7 @@ spec:
         app.kubernetes.io/name: backup
         app.kubernetes.io/part-of: sessions
     spec:
+      activeDeadlineSeconds: 82800
       template:
         metadata:
           labels:
@@ -843,25 +1007,155 @@ spec:
                     $\
                   {cli_timeout:+timeout $cli_timeout} "$cli" --raw -e "$@"
                   }
+                  briefly() { (cli_timeout=3 send_command "$@" 2> /dev/null); }
 
+                  find_primary() {
+                    found=$NAME-read-write
+                    if [ -n "$\
+                  {PRIMARY_NAME:-}" ]; then
+                      found=$(briefly -h "$NAME-sentinel" -p 26379 sentinel get-master-addr-by-name "$PRIMARY_NAME" | head -n 1)
+                    fi
+                    [ -n "$found" ] && briefly -h "$found" ping > /dev/null && echo "$found"
+                  }
+
+                  restore_state() {
+                    keyspace=$(send_command -h "$host" info keyspace) || return
+                    record=$(send_command -h "$host" mget restored-from) || return
+                    case $record in
+                      'unfinished '*) echo unfinished ;;
+                      '' | *', not all') case $keyspace in *keys=*) echo data ;; *Keyspace*) echo empty ;; *) return 1 ;; esac ;;
+                      *) echo "restored $record" ;;
+                    esac
+                  }
+
+                  refuse() {
+                    if [ "$1" = "$\
+                  {last_refusal:-}" ]; then return 0; fi
+                    last_refusal=$1
+                    refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+                    refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+                    printf '%s\n' "$refusal" >&2
+                    if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+                  }
+                  clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+                  print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
                   time_pattern='[0-9][0-9][0-9][0-9][0-9][0-9][0-9][0-9]T[0-9][0-9][0-9][0-9][0-9][0-9]Z'
 
+                  filter_backups() {
+                    sed -nE "/^$NAME-$time_pattern\.(sql\.gz|archive\.gz|tar\.gz|tar|rdb|db|json) /p" | LC_ALL=C sort -r
+                  }
+
+                  list_backups() {
+                    (cd "$1" && ls -lnd -- "$NAME"-$time_pattern.* 2> /dev/null || true) |
+                      while read -r _ _ _ _ bytes rest; do echo "$\
+                  {rest##* } $bytes"; done | filter_backups
+                  }
+
+                  record_fields() { if [ -e "$1/.$2.history" ]; then cut -d ' ' -f "$3" "$1/.$2.history"; fi; }
+
+                  share_mark() {
+                    for mark in $1; do
+                      case " $2 " in *" $mark "*) return 0 ;; esac
+                    done
+                    return 1
+                  }
+                  history='' origin=new began='' new=''
+
+                  free_kilobytes() { df -Pk "$1" | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4; }
+
+                  report_if_full() {
+                    full=$1
+                    if [ "$(free_kilobytes "$full")" -lt 2048 ]; then refuse "Refused (backup-claim-full): The claim at $full is full, so $NAME has no new backup. The earlier ones stay.
+                  - Grow that claim, or lower backup.keep: the next run first deletes the surplus, and then writes.
+                  - Backups of another history are never deleted. Remove those that you no longer need."; fi
+                  }
+
+                  is_intact() {
+                    recorded=$(record_fields "$FOLDER" "$1" 1)
+                    if [ "$2" = 0 ] || [ "$\
+                  {recorded:-$2}" != "$2" ]; then return 1; fi
+                    case $1 in *.gz) gzip -t "$FOLDER/$1" ;; esac
+                  }
+
+                  list_own_backups() {
+                    later_marks=
+                    list_backups "$FOLDER" | while read -r old size; do
+                      marks=$(record_fields "$FOLDER" "$old" 3-) || continue
+                      if [ -z "$marks" ] && [ -n "$began" ]; then
+                        marks=$history
+                        if [ "$(echo "$\
+                  {old##*-}" | tr -cd 0-9)" -lt "$began" ]; then marks=earlier; fi
+                        (echo "$size new $marks" > "$FOLDER/.$old.history") 2> /dev/null || true
+                      fi
+                      if [ -z "$marks" ]; then
+                        echo "$old $size unknown"
+                      elif share_mark "$marks" "$history $later_marks"; then
+                        later_marks=$marks
+                        echo "$old $size own"
+                      fi
+                    done
+                  }
+
+                  rotate_backups() {
+                    own=$(list_own_backups)
+                    if [ "$(echo "$own" | wc -l)" -le "$KEEP" ]; then return 0; fi
+                    unknown=$(echo "$own" | sed -n '/ unknown$/p')
+                    spared="$(echo "$unknown" | sed -n 1p) $(echo "$unknown" | sort -k 2,2n | tail -n 1)"
+                    count=0 has_intact=
+                    echo "$own" | while read -r old size _; do
+                      count=$((count + 1))
+                      if [ -z "$has_intact" ]; then
+                        if is_intact "$old" "$size"; then has_intact=yes; fi
+                      elif [ "$count" -gt "$KEEP" ] && ! share_mark "$old" "$spared"; then
+                        rm -f "$FOLDER/$old" "$FOLDER/.$old.history"
+                        echo "Deleted $old."
+                      fi
+                    done
+                  }
+
+                  delete_unfinished() {
+                    last_size=$(list_backups "$FOLDER" | sed -n '1s/.* //p')
+                    set -- -mmin +60
+                    if [ "$(free_kilobytes "$FOLDER")" -lt $(($\
+                  {last_size:-0} / 800 + 2048)) ]; then set --; fi
+                    find "$FOLDER" -maxdepth 1 -name ".unfinished-$NAME-$time_pattern.*" "$@" -exec rm -f {} +
+                  }
+
+                  abandon_backup() {
+                    if [ -z "$new" ]; then return 0; fi
+                    report_if_full "$FOLDER"
+                    rm -f "$new" "$new".*
+                  }
+
                   begin_backup() {
-                    suffix=$1
-                    find "$FOLDER" -maxdepth 1 -name ".unfinished-$NAME-$time_pattern$suffix*" -mmin +60 -exec rm {} +
-                    file="$NAME-$(date -u +%Y%m%dT%H%M%SZ)$suffix"
+                    rotate_backups
+                    delete_unfinished
+                    file="$NAME-$(date -u +%Y%m%dT%H%M%SZ)$1"
                     new="$FOLDER/.unfinished-$file"
+                    trap abandon_backup EXIT
                   }
 
                   finish_backup() {
-                    sync "$new"
+                    echo $(($(wc -c < "$new"))) "$origin" $history > "$new.history"
+                    sync "$new" "$new.history"
+                    mv "$new.history" "$FOLDER/.$file.history"
                     mv "$new" "$FOLDER/$file"
+                    new=
                     echo "Wrote $file."
-                    ls "$FOLDER/$NAME"-$time_pattern"$suffix" | sort -r | tail -n "+$((KEEP + 1))" | while read -r old; do
-                      rm "$old"
-                      echo "Deleted $(basename "$old")."
-                    done
+                    rotate_backups
+                    surplus=$(($(list_backups "$FOLDER" | wc -l) - KEEP))
+                    if [ "$surplus" -gt 0 ]; then echo "Kept $surplus more than $KEEP, which may be of another history."; fi
                   }
+                  require_restored() {
+                    case $1,$\
+                  {HAS_RESTORE:-} in
+                      unfinished,* | empty,?*) refuse "Refused (backup-before-restore): The restore of $NAME is not complete. A backup of it would count as the newest one.
+                  - Wait for the restore. Its log says how far it is:
+                      kubectl logs --all-containers --selector app.kubernetes.io/instance=$NAME-restore"; exit 1 ;;
+                      restored*) origin=restored ;;
+                    esac
+                  }
+                  new_mark() { echo "history_$(head -c 32 /dev/urandom | sha256sum | cut -c 1-16)"; }
                   await_server() {
                     for _ in $(seq 15); do
                       if "$@" > /dev/null 2>&1; then return 0; fi
@@ -869,9 +1163,21 @@ spec:
                     done
                   }
 
-                  await_server send_command -h "$NAME-read-only" ping
+                  read_mark() { briefly -h "$1" function list libraryname cdk8s_stateful | grep '^history_'; }
+                  write_mark() {
+                    primary=$(find_primary) || return
+                    printf '%s\n' '#!lua name=cdk8s_stateful' "redis.register_function('$(new_mark)', function() end)" |
+                      briefly -h "$primary" -x function load > /dev/null || true
+                    read_mark "$primary"
+                  }
+
+                  host=$NAME-read-only
+                  await_server send_command -h "$host" ping
+                  state=$(restore_state)
+                  require_restored "$state"
+                  history=$(read_mark "$host" || write_mark) || true
                   begin_backup .rdb
-                  send_command -h "$NAME-read-only" --rdb "$new"
+                  send_command -h "$host" --rdb "$new"
                   finish_backup
               env:
                 - name: KEEP
@@ -887,6 +1193,8 @@ spec:
                     secretKeyRef:
                       key: password
                       name: sessions-password
+                - name: PRIMARY_NAME
+                  value: sessions
               image: valkey/valkey:9.1
               imagePullPolicy: IfNotPresent
               name: backup
@@ -909,6 +1217,7 @@ spec:
               volumeMounts:
                 - mountPath: /backups
                   name: backups
+              terminationMessagePolicy: FallbackToLogsOnError
           dnsPolicy: ClusterFirst
           enableServiceLinks: false
           hostNetwork: false
@@ -960,6 +1269,204 @@ spec:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
   type: ClusterIP
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: sessions-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: sessions
+  name: sessions-record
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: sessions-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: sessions
+  name: sessions-record
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - sessions-record
+    resources:
+      - configmaps
+    verbs:
+      - create
+      - patch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - sessions-record
+    resources:
+      - serviceaccounts
+    verbs:
+      - get
+  - apiGroups:
+      - apps
+    resourceNames:
+      - sessions
+    resources:
+      - statefulsets
+    verbs:
+      - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: sessions-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: sessions
+  name: sessions-record
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: sessions-record
+subjects:
+  - kind: ServiceAccount
+    name: sessions-record
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  labels:
+    app.kubernetes.io/instance: sessions-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: sessions
+  name: sessions-record-0605e47a
+spec:
+  backoffLimit: 1000000
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: sessions-record
+        app.kubernetes.io/name: record
+        app.kubernetes.io/part-of: sessions
+      annotations:
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/record-founding.sh
+              token_folder='/token'
+              set -eu
+              trap 'exit 143' TERM INT
+              api() {
+                host=$KUBERNETES_SERVICE_HOST
+                case $host in *:*) host="[$host]" ;; esac
+                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
+                shift
+                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
+                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
+              }
+              refuse() {
+                if [ "$1" = "$\
+              {last_refusal:-}" ]; then return 0; fi
+                last_refusal=$1
+                refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+                refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+                printf '%s\n' "$refusal" >&2
+                if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+              }
+              clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+              print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+
+              request() { api "$@" --retry 5 --retry-all-errors; }
+              read_in_group() { request "../../../../apis/$1/v1/namespaces/$(cat "$token_folder/namespace")/$2?pretty=true"; }
+              fail() { refuse "Refused (record-not-written): Cannot write the ConfigMap $RECORD. Until then, servers that lose all volumes start empty.
+              - Apply the Role $RECORD and its binding, and let this pod reach the API server."; exit 1; }
+              patch() { request "configmaps/$RECORD$1" --request PATCH --header "Content-Type: $2" --data "$3" > /dev/null || fail; }
+              write() { patch '' application/merge-patch+json '{"data":{'"$1"'}}'; }
+              field() { printf '%s\n' "$object" | sed -n 's/^    "'"$1"'": "*\([^",]*\).*/\1/p' | head -n 1; }
+
+              object=$(request "serviceaccounts/$RECORD?pretty=true") || fail
+              owner='{"apiVersion":"v1","kind":"ServiceAccount","name":"'$RECORD'","uid":"'$(field uid)'"}'
+              patch '?fieldManager=cdk8s-stateful' application/apply-patch+yaml \
+                '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"'"$RECORD"'","ownerReferences":['"$owner"']}}'
+              write '"labels":"'"$LABELS"'","restore":"'"$RESTORE"'"'
+
+              while [ -n "$RESTORE" ] && object=$(read_in_group batch "jobs/$RESTORE"); do
+                case $object in *'"type": "Complete"'* | *'"type": "Failed"'*) break ;; esac
+                sleep 2 & wait "$!"
+              done
+              write '"restore":null'
+
+              while true; do
+                object=$(read_in_group apps "statefulsets/$SET") || fail
+                ready=$(field readyReplicas)
+                if [ "$((ready * 2))" -gt "$(field replicas)" ]; then break; fi
+                sleep 2 & wait "$!"
+              done
+              write '"founded":"'"$(field creationTimestamp)"'"'
+              echo "The ConfigMap $RECORD records that $SET exists."
+          env:
+            - name: RECORD
+              value: sessions-record
+            - name: SET
+              value: sessions
+            - name: LABELS
+              value: app.kubernetes.io/name=valkey,app.kubernetes.io/instance=sessions
+            - name: RESTORE
+              value: ""
+          image: curlimages/curl:8.16.0
+          name: record
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+            runAsNonRoot: true
+            runAsUser: 999
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /token
+              name: token
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
+      enableServiceLinks: false
+      restartPolicy: OnFailure
+      serviceAccountName: sessions-record
+      volumes:
+        - name: token
+          projected:
+            sources:
+              - serviceAccountToken:
+                  expirationSeconds: 3600
+                  path: token
+              - configMap:
+                  items:
+                    - key: ca.crt
+                      path: ca.crt
+                  name: kube-root-ca.crt
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.namespace
+                      path: namespace
+      securityContext:
+        fsGroup: 999
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 999
+        runAsNonRoot: true
+        runAsUser: 999
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -33,6 +33,14 @@ data:
     # From cdk8s-stateful, src/constructs/engines/zookeeper/ready.sh
     server_port=2888
     set -u
+    memory=/tmp
+    print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+    probe_closed() {
+      if [ -e "$memory/all-answered" ] && print_refusal; then exit 1; fi
+      if [ -e "$memory/reported" ] && [ -z "$(find "$memory/reported" -mmin +1)" ]; then exit 0; fi
+      if print_refusal; then touch "$memory/reported"; exit 1; fi
+      exit 0
+    }
     is_running() {
       [ -e /tmp/waiting ] || [ "$(printf ruok | nc -w 2 127.0.0.1 2181)" = imok ]
     }
@@ -59,6 +67,7 @@ data:
       echo "The others have a leader, and $POD_NAME has not joined them yet." >&2
       exit 1
     fi
+    if [ -e /tmp/waiting ]; then probe_closed; fi
   receive.sh: |
     # From cdk8s-stateful, src/constructs/engines/zookeeper/receive.sh
     restore_port=2183
@@ -93,28 +102,61 @@ data:
     restore_flag='/scripts/restore'
     set -eu
     umask 077
+    refuse() {
+      if [ "$1" = "$\
+    {last_refusal:-}" ]; then return 0; fi
+      last_refusal=$1
+      refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+      refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+      printf '%s\n' "$refusal" >&2
+      if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+    }
+    clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+    print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+    may_found() {
+      if [ -z "$\
+    {FOUNDED_AT:-}" ] || grep -qsx true /etc/founding/start-empty; then return 0; fi
+      if [ -s /etc/founding/restore ]; then return 0; fi
+      server_labels=$(cat /etc/founding/labels)
+      refuse "Refused (data-lost): This database has existed since $FOUNDED_AT, but the volume is empty. The server stays closed.
+    - Bring the volume back, or apply the program with \`restore\` (if it has that already, first delete its Jobs \`restore\` and \`record\`). Then:
+        kubectl delete pod -l $server_labels
+    - Or give up the data. An empty database starts within five minutes:
+        kubectl annotate pod -l $server_labels cdk8s-stateful/start-empty=true"
+      return 1
+    }
+    begin_wait() { wait_began=$(date +%s); }
+    has_waited() { [ "$(($(date +%s) - wait_began))" -ge "$1" ]; }
+    begin_wait
+
     await_other_voters() {
+      override=$1
       announce_empty &
       trap 'exit 143' TERM
-      is_founder='' round=0
+      is_founder=
       while [ -z "$is_founder" ]; do
-        unknown=
+        unknown='' silent=''
         for host in $others; do
           answer=$(timeout 3 bash -c 'exec head -n 1 < "/dev/tcp/$0/$1"' "$host" "$empty_port" 2> /dev/null) || true
-          if [ "$answer" != empty ]; then unknown="$unknown $host"; fi
+          peer=$\
+    {host%%.*}
+          if [ "$answer" != "empty $peer" ]; then unknown="$unknown $host" silent="$\
+    {silent:+$silent }$peer"; fi
         done
-        if [ -z "$unknown" ] || [ -e "$1" ]; then
+        if [ -e "$override" ] || { [ -z "$unknown" ] && may_found; }; then
           is_founder=yes
         elif have_leader $unknown; then
           is_founder=no
         else
-          if [ "$((round % 30))" = 10 ]; then
-            echo "This server has no data, and waits until the others have a leader or are all new. It waits for:$unknown. If more than half of the volumes are lost, start all servers that have data, and then let this one vote, which may lose their last writes: kubectl exec $POD_NAME -- touch $1"
-          fi
-          round=$((round + 1))
+          if has_waited 45 && [ -n "$unknown" ]; then refuse "Refused (empty-voter): $POD_NAME has no data, so its vote could elect a server that lacks writes. It waits until these have a leader, or say that they are new too: $silent.
+    - Bring those servers back. Their events say why they do not run:
+        kubectl describe pod $silent
+    - If more than half of the volumes are lost, start all servers that have data. Then let this one vote, which may lose their last writes:
+        kubectl exec $POD_NAME -- touch $override"; fi
           sleep 1
         fi
       done
+      clear_refusal
     }
     is_own_name() {
       address=$(getent ahosts "$1" | awk 'NR == 1 { print $1 }')
@@ -160,7 +202,11 @@ data:
     set -- $ZOO_SERVERS
     known="$ZOO_DATA_DIR/ensemble-size"
     if [ -s "$known" ] && [ "$(cat "$known")" -lt $# ]; then
-      echo "This server is one of $(cat "$known"), and was started as one of $#. An ensemble does not grow by starting more servers: go back to $(cat "$known") replicas, or make a new ensemble of $# and copy the data." >&2
+      known_size=$(cat "$known") size=$#
+      refuse "Refused (zookeeper-grown): This server is one of $known_size, and was started as one of $size. An ensemble does not grow.
+    - Go back to $known_size replicas. Then:
+        kubectl delete pod $POD_NAME
+    - Or make a new ensemble of $size, and copy the data."
       exit 1
     fi
     grep -qsx $# "$known" || echo $# | save "$known"
@@ -178,7 +224,9 @@ data:
       grep -qs '^[1-9]' "$data/version-2/currentEpoch" "$data/version-2/currentEpoch.tmp" || ls "$data"/version-2/snapshot.[1-9a-f]* > /dev/null 2>&1
     }
     if has_data && [ ! -d "$log/version-2" ] && [ ! -e "$log/initialize" ]; then
-      echo "This server has snapshots, but its transaction log is lost: it would vote without its last writes. Delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod. To start from the snapshots instead, create the file $log/initialize." >&2
+      refuse "Refused (zookeeper-log-lost): This server has snapshots, but its transaction log is lost: it would vote without its last writes.
+    - If the others have a leader, delete the claims data-$POD_NAME and datalog-$POD_NAME, and this pod.
+    - To start from the snapshots instead, create the file $log/initialize."
       exit 1
     fi
 
@@ -207,11 +255,12 @@ data:
     fi
     founder=$data/version-2/founder
     if [ -e "$founder" ] && ! has_data; then touch "$log/initialize"; fi
+    if [ -z "$others" ] && [ ! -d "$data/version-2" ]; then may_found || exit 1; fi
     is_founder=yes
     if [ -n "$others" ] && ! has_data; then
       touch /tmp/waiting
       announce_empty() {
-        until has_data; do echo empty | timeout 2 nc -l "$POD_NAME" "$empty_port" > /dev/null || sleep 0.1; done 2> /dev/null
+        until has_data; do echo "empty $POD_NAME" | timeout 2 nc -l "$POD_NAME" "$empty_port" > /dev/null || sleep 0.1; done 2> /dev/null
       }
       await_other_voters "$log/initialize"
     fi
@@ -253,7 +302,7 @@ metadata:
     cdk8s-stateful/engine: zookeeper
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: self
-    cdk8s-stateful/start: 595c6fcddf
+    cdk8s-stateful/start: 7d8b78484d
   labels:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/name: zookeeper
@@ -272,7 +321,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 629c6921f4de06f35c2fed35771ec642ca6bfb9fc7f15afcfb225ac312f46e69
+        cdk8s-stateful/scripts: 8ef1153084fda255c33fa1f6bc0d46c70dd1fa40fdc00c5eeb2f50069162eb57
       labels:
         app.kubernetes.io/instance: coordination
         app.kubernetes.io/name: zookeeper
@@ -305,6 +354,12 @@ spec:
               value: "24"
             - name: ZK_SERVER_HEAP
               value: "768"
+            - name: FOUNDED_AT
+              valueFrom:
+                configMapKeyRef:
+                  key: founded
+                  name: coordination-record
+                  optional: true
           image: zookeeper:3.9
           imagePullPolicy: IfNotPresent
           livenessProbe:
@@ -380,6 +435,10 @@ spec:
               name: configuration
               readOnly: true
               subPath: receive.sh
+            - mountPath: /etc/founding
+              name: founding
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
       dnsPolicy: ClusterFirst
       enableServiceLinks: false
       hostNetwork: false
@@ -396,6 +455,17 @@ spec:
         - configMap:
             name: coordination-configuration
           name: configuration
+        - name: founding
+          projected:
+            sources:
+              - configMap:
+                  name: coordination-record
+                  optional: true
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.annotations['cdk8s-stateful/start-empty']
+                      path: start-empty
   volumeClaimTemplates:
     - metadata:
         name: data
@@ -443,6 +513,204 @@ spec:
     app.kubernetes.io/instance: coordination
     app.kubernetes.io/name: zookeeper
   type: ClusterIP
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app.kubernetes.io/instance: coordination-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: coordination
+  name: coordination-record
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app.kubernetes.io/instance: coordination-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: coordination
+  name: coordination-record
+rules:
+  - apiGroups:
+      - ""
+    resourceNames:
+      - coordination-record
+    resources:
+      - configmaps
+    verbs:
+      - create
+      - patch
+  - apiGroups:
+      - ""
+    resourceNames:
+      - coordination-record
+    resources:
+      - serviceaccounts
+    verbs:
+      - get
+  - apiGroups:
+      - apps
+    resourceNames:
+      - coordination
+    resources:
+      - statefulsets
+    verbs:
+      - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app.kubernetes.io/instance: coordination-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: coordination
+  name: coordination-record
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: coordination-record
+subjects:
+  - kind: ServiceAccount
+    name: coordination-record
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  labels:
+    app.kubernetes.io/instance: coordination-record
+    app.kubernetes.io/name: record
+    app.kubernetes.io/part-of: coordination
+  name: coordination-record-aef79601
+spec:
+  backoffLimit: 1000000
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: coordination-record
+        app.kubernetes.io/name: record
+        app.kubernetes.io/part-of: coordination
+      annotations:
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
+        config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
+    spec:
+      automountServiceAccountToken: false
+      containers:
+        - command:
+            - sh
+            - -c
+            - |
+              # From cdk8s-stateful, src/constructs/engines/shared/record-founding.sh
+              token_folder='/token'
+              set -eu
+              trap 'exit 143' TERM INT
+              api() {
+                host=$KUBERNETES_SERVICE_HOST
+                case $host in *:*) host="[$host]" ;; esac
+                address="https://$host:$KUBERNETES_SERVICE_PORT/api/v1/namespaces/$(cat "$token_folder/namespace")/$1"
+                shift
+                printf 'Authorization: Bearer %s' "$(cat "$token_folder/token")" | curl --silent --show-error --fail --max-time 20 \
+                  --noproxy '*' --cacert "$token_folder/ca.crt" --header @- "$@" "$address"
+              }
+              refuse() {
+                if [ "$1" = "$\
+              {last_refusal:-}" ]; then return 0; fi
+                last_refusal=$1
+                refusal=$(sed -n 's/^search \([a-z0-9-]*\)\.svc\..*/-n \1 /p' /etc/resolv.conf 2> /dev/null) || true
+                refusal=$(printf '%s\n' "$1" | sed "/^    /s/kubectl /&$refusal/g")
+                printf '%s\n' "$refusal" >&2
+                if [ -w /dev/termination-log ]; then printf '%s\n' "$refusal" > /dev/termination-log || true; fi
+              }
+              clear_refusal() { last_refusal=; if [ -w /dev/termination-log ]; then true > /dev/termination-log; fi; }
+              print_refusal() { [ -s /dev/termination-log ] && cat /dev/termination-log >&2; }
+
+              request() { api "$@" --retry 5 --retry-all-errors; }
+              read_in_group() { request "../../../../apis/$1/v1/namespaces/$(cat "$token_folder/namespace")/$2?pretty=true"; }
+              fail() { refuse "Refused (record-not-written): Cannot write the ConfigMap $RECORD. Until then, servers that lose all volumes start empty.
+              - Apply the Role $RECORD and its binding, and let this pod reach the API server."; exit 1; }
+              patch() { request "configmaps/$RECORD$1" --request PATCH --header "Content-Type: $2" --data "$3" > /dev/null || fail; }
+              write() { patch '' application/merge-patch+json '{"data":{'"$1"'}}'; }
+              field() { printf '%s\n' "$object" | sed -n 's/^    "'"$1"'": "*\([^",]*\).*/\1/p' | head -n 1; }
+
+              object=$(request "serviceaccounts/$RECORD?pretty=true") || fail
+              owner='{"apiVersion":"v1","kind":"ServiceAccount","name":"'$RECORD'","uid":"'$(field uid)'"}'
+              patch '?fieldManager=cdk8s-stateful' application/apply-patch+yaml \
+                '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"'"$RECORD"'","ownerReferences":['"$owner"']}}'
+              write '"labels":"'"$LABELS"'","restore":"'"$RESTORE"'"'
+
+              while [ -n "$RESTORE" ] && object=$(read_in_group batch "jobs/$RESTORE"); do
+                case $object in *'"type": "Complete"'* | *'"type": "Failed"'*) break ;; esac
+                sleep 2 & wait "$!"
+              done
+              write '"restore":null'
+
+              while true; do
+                object=$(read_in_group apps "statefulsets/$SET") || fail
+                ready=$(field readyReplicas)
+                if [ "$((ready * 2))" -gt "$(field replicas)" ]; then break; fi
+                sleep 2 & wait "$!"
+              done
+              write '"founded":"'"$(field creationTimestamp)"'"'
+              echo "The ConfigMap $RECORD records that $SET exists."
+          env:
+            - name: RECORD
+              value: coordination-record
+            - name: SET
+              value: coordination
+            - name: LABELS
+              value: app.kubernetes.io/name=zookeeper,app.kubernetes.io/instance=coordination
+            - name: RESTORE
+              value: ""
+          image: curlimages/curl:8.16.0
+          name: record
+          resources:
+            limits:
+              memory: 128Mi
+            requests:
+              cpu: 10m
+              memory: 32Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+            readOnlyRootFilesystem: true
+            runAsNonRoot: true
+            runAsUser: 1000
+            seccompProfile:
+              type: RuntimeDefault
+          volumeMounts:
+            - mountPath: /token
+              name: token
+              readOnly: true
+          terminationMessagePolicy: FallbackToLogsOnError
+      enableServiceLinks: false
+      restartPolicy: OnFailure
+      serviceAccountName: coordination-record
+      volumes:
+        - name: token
+          projected:
+            sources:
+              - serviceAccountToken:
+                  expirationSeconds: 3600
+                  path: token
+              - configMap:
+                  items:
+                    - key: ca.crt
+                      path: ca.crt
+                  name: kube-root-ca.crt
+              - downwardAPI:
+                  items:
+                    - fieldRef:
+                        fieldPath: metadata.namespace
+                      path: namespace
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

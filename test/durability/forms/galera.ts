@@ -95,7 +95,7 @@ export const GALERA: Form = {
     'an answer names its sender': {
 edit: ['[ "${answer% *}" = "$peer" ]', '[ -n "$answer" ]'], faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'] },
     'a founder waits for each member': {
-edit: ['[ -z "$silent" ] && [ "$best"', '[ "$best"'], faults: ['all others lose'] },
+edit: ['[ -z "$silent" ] && [ "$best"', '[ "$best"'], faults: ['db-0 loses its pod', 'all others lose'] },
     'the most recent member founds': {
 edit: ['-gt "$highest_seqno"', '-gt "$highest_seqno" -a -z "$best"'], faults: ['db-0 loses its pod', 'all others lose'] },
     'a server that was left alone begins a history': {

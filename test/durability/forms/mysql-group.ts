@@ -78,7 +78,7 @@ export const MYSQL_GROUP: Form = {
     'an answer names its sender': {
 edit: ['[ "$sender" != "$((other + 1))" ]', '[ -z "$sender" ]'], faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'] },
     'a founder waits for each member': {
-edit: ['[ -z "$silent$ahead" ]', '[ -z "$ahead" ]'], faults: ['all others lose'] },
+edit: ['[ -z "$silent$ahead" ]', '[ -z "$ahead" ]'], faults: ['db-0 loses its pod', 'all others lose'] },
     'the later history goes first': {
 edit: ['[ "$their_fork" != "$own_fork" ]', 'false'], faults: ['db-0 loses its pod', 'left alone', 'all others lose'] },
     'a server that was left alone begins a history': {

@@ -17,7 +17,7 @@ function podOf(peer: Server, asker: Server): object[] {
   const { name, phase, link, data, world } = peer;
   // The pod of a lost node may still be listed, with its last status.
   const role = phase ? { primary: 'primary', runs: data ? 'replica' : 'uninitialized' }[phase] : 'primary';
-  if (!phase && world.store) return [];
+  if (!phase && (world.store || world.isFounding)) return [];
   const position = link.replace(/5$/, String(5 + Math.sign(timelineOf(peer) - timelineOf(asker) || data.length - asker.data.length)));
   const annotations = {
     'status': role && JSON.stringify({ role }),
@@ -105,6 +105,6 @@ edit: ['if not has_store():', 'if False:'], faults: ['ConfigMaps'] },
     'the first member waits for each other one': {
 edit: ['(not silent_members() or OVERRIDE.exists())', 'True'], faults: ['ConfigMaps'] },
     'the most recent member goes first': {
-edit: ['(position, POD) < (own, name)', 'POD < name'], faults: ['ConfigMaps'] },
+edit: ['(position, POD) < (own, name)', 'POD < name'], faults: ['db-0 loses its pod', 'ConfigMaps'] },
   },
 };

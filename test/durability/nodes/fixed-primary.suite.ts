@@ -1,6 +1,7 @@
 /** The runs that the search finds for sets whose primary is ordinal 0, if a guard is missing. Each test goes on from the last. */
 import { mysql, postgresql, valkey } from './clients';
 import { Servers } from './servers';
+import { snippet } from '../../docs/manual';
 import { pause } from '../../nodes/processes';
 
 const ALL = [0, 1, 2];
@@ -85,7 +86,8 @@ describe.each([
     servers.cluster.loseClaim('data-db-0');
     servers.start(0, 1);
     const override = (await servers.staysClosed(0, 'take-over-waits')).at(-1)!;
-    await expect(servers.cluster.type(override.replace(' without db-2', ''))).rejects.toThrow('take-over-waits');
+    const without = snippet('how-to/recover-a-database', 'without ').replace('orders', 'db');
+    await expect(servers.cluster.type(override.replace(without, ''))).rejects.toThrow('take-over-waits');
     await servers.cluster.type(override);
     await servers.write('without', [0, 1]);
 
