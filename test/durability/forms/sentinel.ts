@@ -149,7 +149,8 @@ const GIVE_UP_WAITING: Step = {
   kind: 'last resort',
   act(replica) {
     // A primary that is back with its data must not need this.
-    if (sourceOf(replica).phase === 'rejoins') return;
+    const { primary } = viewOf(replica);
+    if (primary.data && runs(primary) && replica.reaches(primary)) return;
     if (replica.link === sourceOf(replica).name && allowElection(replica, 0)) replica.link += ' stale';
   },
 };
@@ -171,6 +172,7 @@ function settle({ servers }: World): void {
   }
 }
 
+const STALE_PRIMARY = ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its volume'];
 const MAIN = '\nwaiting=\n';
 
 export const SENTINEL: Form = {
@@ -200,6 +202,7 @@ export const SENTINEL: Form = {
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
+    'an empty server joins only an open primary': { edit: ['if is_primary "$primary"', 'if true'], faults: STALE_PRIMARY },
     'a former primary resumes if nobody can replace it': {
 edit: ['&& has_no_successor', '&& false'], faults: ['all others lose'] },
     'a server counts the saved view of its own Sentinel': {
@@ -209,7 +212,7 @@ edit: ['| grep -qxF "$1"; }', '| grep -q .; }'], faults: ['db-0 loses its volume
     'a founder waits until all are new': {
 edit: ['&& all_are_new', ''], faults: ['db-0 loses its volume', 'all others lose'] },
     'a former primary waits for a majority': {
-edit: ["follows='127.0.0.1 1'", 'follows='], faults: ['db-0 loses its pod', 'all others lose'] },
+edit: ["follows='127.0.0.1 1'", 'follows='], faults: STALE_PRIMARY },
     'a server that was left alone begins a history': {
 edit: ['if is_only_server && [ "$primary" = "$me" ]', 'if false'], faults: ['db-0 loses its pod', 'left alone'] },
     'a server of an earlier history sets its data aside': {

@@ -72,7 +72,7 @@ test.concurrent('Patroni: without its ConfigMaps, a standby that was behind wait
     await servers.expectWord('last', ALL);
   }));
 
-test.concurrent('Sentinel: after a stop of all, the last primary does not follow the one before it', () =>
+test.concurrent('Sentinel: after a stop of all, neither an emptied server nor the last primary follows the one before', () =>
   endedAfter(new Servers(valkey(true)), async (servers) => {
     const { cluster } = servers;
     await servers.deploy(3);
@@ -84,7 +84,9 @@ test.concurrent('Sentinel: after a stop of all, the last primary does not follow
     await ask(cluster, `db-${primary}`, `grep '${line}' /data/sentinel.conf`, 2);
     await servers.write('last', [primary, 3 - primary]);
     await servers.stop(1, 2);
-    servers.start(0);
+    cluster.loseClaim(`data-db-${3 - primary}`);
+    servers.start(0, 3 - primary);
+    await servers.refusal(0, 'no-successor');
     await ask(cluster, 'db-0', 'timeout 2 valkey-cli -h db-0.db-headless -p 26379 ping', 2);
     servers.start(primary);
     await ask(cluster, `db-${primary}`, 'valkey-cli ping', 2);

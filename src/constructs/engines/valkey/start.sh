@@ -34,6 +34,8 @@ sentinel_views() {
 }
 newest_primary() { head -n 1 | cut -d ' ' -f 2; }
 
+is_primary() { send_command "$1" 6379 info replication | grep -qx role:master; }
+
 all_are_new() {
   for each in $(other_hosts); do is_waiting "$each" || return 1; done
 }
@@ -68,9 +70,11 @@ log_once() {
   last=$1
 }
 
-# Succeeds if all other servers are replicas that cannot be elected: see allow_election.
+# Succeeds if all other servers are empty, or replicas of this one that cannot be elected: see allow_election.
 has_no_successor() {
   for each in $(other_hosts); do
+    if is_waiting "$each"; then continue; fi
+    send_command "$each" 26379 sentinel master "$primary_name" | grep -qxF "$me" || return 1
     send_command "$each" 6379 config get replica-announce-ip | grep -qxF "$each" || return 1
     send_command "$each" 6379 info replication | grep -qx slave_priority:0 || return 1
   done
@@ -89,7 +93,7 @@ rejoin() {
     if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
     healthy_rounds=$((healthy_rounds + 1))
     # After 25 seconds as a replica, this server stays down for Sentinel: sentinelCheckSubjectivelyDown in sentinel.c.
-    if [ "$(echo "$known" | grep -c " $me ")" -ge "$replicas" ] && has_no_successor; then continue; fi
+    if [ "$primary" = "$me" ] && has_no_successor; then continue; fi
     if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
   done
   clear_refusal
@@ -140,10 +144,13 @@ fi
 while true; do
   known=$(sentinel_views saved)
   primary=$(echo "$known" | newest_primary)
-  if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
   if [ -e "$DATA/primary" ]; then
     if [ -z "$primary" ]; then primary=$(cat "$DATA/primary"); fi
     break
+  elif [ -n "$primary" ] && [ "$primary" != "$me" ]; then
+    # A new Sentinel has forgotten each election, and must not confirm a primary that one has replaced.
+    if is_primary "$primary"; then break; fi
+    log_once "This server has no data. It waits until $primary or another one is open as the primary."
   elif [ -n "$primary" ]; then
     log_once "The data of this server is lost, and it was the primary. It waits until another has taken over."
     await_election
