@@ -1,6 +1,5 @@
-import { Step } from './form';
+import { Server, Step } from './model';
 import { PrintedRefusal } from './printed';
-import { Server } from './server';
 
 /** The commands that a server prints. The first must lose nothing, and each later one only the writes that it names. */
 export function printedSteps(server: Server): Step[] {

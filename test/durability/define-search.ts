@@ -1,4 +1,4 @@
-import { Form } from './form';
+import { Form } from './model';
 import { search } from './search';
 
 const FAULTS = Number(process.env.FAULTS ?? 2);

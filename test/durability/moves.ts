@@ -1,6 +1,4 @@
-import { Step } from './form';
-import { Server } from './server';
-import { World } from './world';
+import { Server, Step, World } from './model';
 
 /** The steps of the StatefulSet controller, and the ends of faults. */
 export function clusterSteps(server: Server): Step[] {

@@ -2,12 +2,28 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Files, TERMINATION_LOG, Texts } from './files';
-import { Form, Mutant } from './form';
+import { DatabaseEngine } from '../../src';
 import { joinLines } from '../engines/shared/scripts';
 import { synthesized } from '../engines/shared/synthesized';
 
 /** Scripts that only apply accounts, or that begin when the decision is made. */
 const OMITTED = ['accounts.sh', 'databases.sh', 'passfile.sh', 'hand-over.sh'];
+
+export type Edit = readonly [before: string, after: string];
+
+/** The engine, its stubs, and the files that outlast a run. */
+export interface Setup {
+  readonly engine: DatabaseEngine;
+  readonly hasPasswords: boolean;
+  /** The file in `stubs` with the programs that the scripts call. */
+  readonly stubs: string;
+  /** Further scripts, each the part of a real one before some text, with a call of one of its background loops. */
+  readonly loops?: { readonly [name: string]: { script: string; before: string; call: string } };
+  /** Files on the volume that no decision depends on. */
+  readonly ignored?: RegExp;
+  /** Files outside of the volume that last as long as the pod. */
+  readonly memory?: RegExp;
+}
 
 export interface Question {
   /** By default the first container that is no init container. */
@@ -37,8 +53,8 @@ export class Sandbox {
   private readonly manifests = new Map<number, { spec: any; files: { [name: string]: string } }>();
 
   constructor(
-    private readonly form: Form,
-    private readonly edit?: Mutant['edit'],
+    private readonly form: Setup,
+    private readonly edit?: Edit,
   ) {
     const { spec } = this.synthesize(3);
     this.isOrdered = spec.podManagementPolicy === 'OrderedReady';

@@ -1,10 +1,8 @@
 import { printedSteps } from './administrator';
 import { Decisions } from './decisions';
-import { Form, Mutant, Step } from './form';
+import { Form, Mutant, Server, Step, World } from './model';
 import { clusterSteps, faults } from './moves';
 import { Sandbox } from './sandbox';
-import { Server } from './server';
-import { World } from './world';
 
 export interface Result {
   /** The broken property, and a run with the fewest faults that breaks it. */

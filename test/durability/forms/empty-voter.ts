@@ -1,8 +1,7 @@
 /** The two engines with shared/empty-voter.sh. */
 import { hasLeader, voting } from './voters';
 import { Engine } from '../../../src';
-import { Form } from '../form';
-import { Server } from '../server';
+import { Form, Server } from '../model';
 
 const answers = (server: Server) => ({
   rounds: server.data ? '1' : '0',

@@ -7,8 +7,7 @@ import { createHash } from 'node:crypto';
 import { hasLeader, voting } from './voters';
 import { Engine } from '../../../src';
 import { TERMINATION_LOG, Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
+import { Form, Server, Step } from '../model';
 
 const urlOf = ({ name }: Server): string => `http://${name}.db-headless:2380`;
 const idOf = (server: Server): string =>

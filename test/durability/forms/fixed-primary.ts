@@ -1,7 +1,5 @@
 import { Texts } from '../files';
-import { Mutant, Step } from '../form';
-import { Server } from '../server';
-import { World } from '../world';
+import { Mutant, Server, Step, World } from '../model';
 
 export const primaryOf = ({ world }: Server): Server => world.servers[0];
 export const openPrimary = ({ servers }: World): Server[][] => (servers[0].phase === 'serves' ? [[servers[0]]] : []);

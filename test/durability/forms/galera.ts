@@ -5,8 +5,7 @@
 import { donorsOf, excuseTwoDatabases, expelMinorities, foundGroup, groupOf, groups } from './group';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
+import { Form, Server, Step } from '../model';
 
 const DATA = '/var/lib/mysql/data/mysql';
 /** UUID:NUMBER, to which the length of the data is added. */

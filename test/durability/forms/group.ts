@@ -2,8 +2,7 @@
  * Assumptions that Galera and group replication share: all members have each write, a pod that stops leaves its group,
  * and a member without a majority starts again. `link` names the group of a member.
  */
-import { Server } from '../server';
-import { World } from '../world';
+import { Server, World } from '../model';
 
 export const groupOf = ({ world, link }: Server): Server[] =>
   world.servers.filter((each) => each.phase === 'member' && each.link === link);

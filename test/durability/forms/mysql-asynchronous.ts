@@ -5,8 +5,7 @@
 import { openingSteps, openPrimary, primaryOf, reachesPrimary, WRITE } from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
+import { Form, Server, Step } from '../model';
 
 const DATA = '/var/lib/mysql/data';
 /** The binary log that a replica reads. Its offset, and the size of a log, is the length of the data. */

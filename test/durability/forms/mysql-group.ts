@@ -2,8 +2,7 @@
 import { donorsOf, excuseTwoDatabases, expelMinorities, foundGroup, groupOf, groups } from './group';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
+import { Form, Server, Step } from '../model';
 
 /** The GTIDs that are not the group's own, with commas. Those of the group are 1 to the length of the data. */
 const FORKS = '/var/lib/mysql/model-forks';

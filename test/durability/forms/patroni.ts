@@ -6,9 +6,8 @@
 import { PGDATA, timelineOf } from './postgresql';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
-import { Form, Step } from '../form';
+import { Form, Server, Step } from '../model';
 import { loseAllPods } from '../moves';
-import { Server } from '../server';
 
 const SEGMENT = `${PGDATA}/pg_wal/${'0'.repeat(23)}1`;
 

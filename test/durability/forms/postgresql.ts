@@ -7,8 +7,7 @@
 import { hasTwoDatabases, openingSteps, openPrimary, primaryOf, reachesPrimary, WRITE } from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
+import { Form, Server, Step } from '../model';
 
 export const PGDATA = '/var/lib/postgresql/data/pgdata';
 /** The stub writes only the value of `copied_at` into this file. */

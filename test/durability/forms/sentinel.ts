@@ -8,9 +8,7 @@
 import { prefixed } from './valkey';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
-import { World } from '../world';
+import { Form, Server, Step, World } from '../model';
 
 const CONFIGURATION = '/data/sentinel.conf';
 const EPOCHS_PER_HISTORY = 1_000_000;
@@ -44,7 +42,7 @@ function ofPeer(peer: Server): Texts {
     replication:
       peer.phase === 'primary'
         ? 'role:master'
-        : `role:slave\nmaster_link_status:${peer.link.endsWith('up') ? 'up' : 'down'}\nslave_priority:${peer.link.includes(' ') ? 100 : 0}`,
+        : `role:slave\nmaster_link_status:${peer.link.endsWith('up') ? 'up' : 'down'}\nslave_priority:${peer.link.includes(' ') ? 100 : 0}\nmaster_host:${peer.link.slice(0, 4)}.db-headless`,
     view:
       primary && ['ip', `${primary.name}.db-headless`, 'config-epoch', epoch, 'runid', 1, 'flags', flags].join('\n'),
   };
@@ -181,7 +179,7 @@ export const SENTINEL: Form = {
   hasPasswords: true,
   stubs: 'valkey.sh',
   loops: {
-    'rejoin.sh': { script: 'start.sh', before: MAIN, call: 'rejoin' },
+    'rejoin.sh': { script: 'start.sh', before: MAIN, call: 'known=$(saved_view | grep " $me ") || true; rejoin' },
     'allow-election.sh': {
       script: 'start.sh',
       before: MAIN,
@@ -204,7 +202,7 @@ export const SENTINEL: Form = {
   mutants: {
     'an empty server joins only an open primary': { edit: ['if is_primary "$primary"', 'if true'], faults: STALE_PRIMARY },
     'a former primary resumes if nobody can replace it': {
-edit: ['&& has_no_successor', '&& false'], faults: ['all others lose'] },
+edit: ['if has_no_successor', 'if false'], faults: ['all others lose'] },
     'a server counts the saved view of its own Sentinel': {
 edit: ['sentinel_views saved', 'sentinel_views'], faults: ['db-0 loses its pod', 'all others lose'] },
     'an answer names its sender': {

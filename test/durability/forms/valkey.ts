@@ -7,8 +7,7 @@
 import { hasTwoDatabases, openingSteps, openPrimary, primaryOf, reachesPrimary, SHARED_MUTANTS } from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
+import { Form, Server, Step } from '../model';
 
 const historyOf = (server: Server): string[] => (server.read('/data/history') ?? '0 1 0-0').split(' ');
 

@@ -3,9 +3,7 @@
  * any of them, a write reaches all followers, and a follower drops what its leader lacks.
  */
 import { Texts } from '../files';
-import { Form, Step } from '../form';
-import { Server } from '../server';
-import { World } from '../world';
+import { Form, Server, Step, World } from '../model';
 
 const leaderOf = (server: Server): Server | undefined =>
   server.world.servers.find((each) => each.phase === 'leads' && server.reaches(each));

@@ -30,7 +30,7 @@ sentinel_views() {
         is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
         print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
       }'
-  done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -rn
+  done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -s -k 1,1rn
 }
 newest_primary() { head -n 1 | cut -d ' ' -f 2; }
 
@@ -74,26 +74,33 @@ log_once() {
 has_no_successor() {
   for each in $(other_hosts); do
     if is_waiting "$each"; then continue; fi
-    send_command "$each" 26379 sentinel master "$primary_name" | grep -qxF "$me" || return 1
     send_command "$each" 6379 config get replica-announce-ip | grep -qxF "$each" || return 1
-    send_command "$each" 6379 info replication | grep -qx slave_priority:0 || return 1
+    state=$(send_command "$each" 6379 info replication)
+    [ "$(echo "$state" | grep -cxF -e slave_priority:0 -e "master_host:$me")" = 2 ] || return 1
   done
+}
+
+# Prints another server that a view of the highest epoch names, if that epoch is later than this server's. Two views of
+# one epoch can differ: a Sentinel that cannot resolve the new primary takes only the epoch (sentinelProcessHelloMessage).
+successor() {
+  awk -v me="$me" -v own="$own_epoch" 'NR == 1 { last = $1 } $1 == last && $1 + 0 > own + 0 && $2 != me' | newest_primary
 }
 
 # For a former primary: resumes as the primary, or follows its successor. A failover may be under way before other
 # Sentinels see it, so a majority has to reach this server three times in a row. A Sentinel that still calls the address
 # of the last pod reports no fault for five seconds, and then replaces the primary.
 rejoin() {
-  healthy_rounds=0
+  healthy_rounds=0 own_epoch=${known%% *}
   until [ "$healthy_rounds" = 3 ]; do
     pause
     await_election
     known=$(sentinel_views 127.0.0.1)
-    primary=$(echo "$known" | newest_primary)
-    if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
+    primary=$(echo "$known" | successor)
+    if [ -n "$primary" ]; then break; fi
+    primary=$me
     healthy_rounds=$((healthy_rounds + 1))
     # After 25 seconds as a replica, this server stays down for Sentinel: sentinelCheckSubjectivelyDown in sentinel.c.
-    if [ "$primary" = "$me" ] && has_no_successor; then continue; fi
+    if has_no_successor; then continue; fi
     if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
   done
   clear_refusal
