@@ -457,9 +457,11 @@ data:
             is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
             print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
           }'
-      done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -rn
+      done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -s -k 1,1rn
     }
     newest_primary() { head -n 1 | cut -d ' ' -f 2; }
+
+    is_primary() { send_command "$1" 6379 info replication | grep -qx role:master; }
 
     all_are_new() {
       for each in $(other_hosts); do is_waiting "$each" || return 1; done
@@ -500,21 +502,29 @@ data:
 
     has_no_successor() {
       for each in $(other_hosts); do
+        if is_waiting "$each"; then continue; fi
         send_command "$each" 6379 config get replica-announce-ip | grep -qxF "$each" || return 1
-        send_command "$each" 6379 info replication | grep -qx slave_priority:0 || return 1
+        state=$(send_command "$each" 6379 info replication)
+        [ "$(echo "$state" | grep -cxF -e slave_priority:0 -e "master_host:$me")" = 2 ] || return 1
       done
     }
 
+    successor() {
+      awk -v me="$me" -v own="$own_epoch" 'NR == 1 { last = $1 } $1 == last && $1 + 0 > own + 0 && $2 != me' | newest_primary
+    }
+
     rejoin() {
-      healthy_rounds=0
+      healthy_rounds=0 own_epoch=$\
+    {known%% *}
       until [ "$healthy_rounds" = 3 ]; do
         pause
         await_election
         known=$(sentinel_views 127.0.0.1)
-        primary=$(echo "$known" | newest_primary)
-        if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
+        primary=$(echo "$known" | successor)
+        if [ -n "$primary" ]; then break; fi
+        primary=$me
         healthy_rounds=$((healthy_rounds + 1))
-        if [ "$(echo "$known" | grep -c " $me ")" -ge "$replicas" ] && has_no_successor; then continue; fi
+        if has_no_successor; then continue; fi
         if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
       done
       clear_refusal
@@ -560,10 +570,12 @@ data:
     while true; do
       known=$(sentinel_views saved)
       primary=$(echo "$known" | newest_primary)
-      if [ -n "$primary" ] && [ "$primary" != "$me" ]; then break; fi
       if [ -e "$DATA/primary" ]; then
         if [ -z "$primary" ]; then primary=$(cat "$DATA/primary"); fi
         break
+      elif [ -n "$primary" ] && [ "$primary" != "$me" ]; then
+        if is_primary "$primary"; then break; fi
+        log_once "This server has no data. It waits until $primary or another one is open as the primary."
       elif [ -n "$primary" ]; then
         log_once "The data of this server is lost, and it was the primary. It waits until another has taken over."
         await_election
@@ -640,7 +652,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 7f547767c6
+    cdk8s-stateful/start: 6f8f554974
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -659,7 +671,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 5d2a19e073242283eced8d29228f292153bc7869c44b654300fabe9e45f88947
+        cdk8s-stateful/scripts: 2aaf207ccad2481c94e5a8348f9c5ddb2d129d077cbb74a29cba41ceba055180
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

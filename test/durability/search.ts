@@ -69,7 +69,10 @@ function explore(start: World, allowed: readonly string[], visits: Map<string, V
     level = [];
     for (const visit of earlier) {
       if (start.form.isExposed?.(visit.world)) continue;
-      const stepsOf = (server: Server) => [...allSteps(server), ...faults(server, start)].filter(({ kind, label }) => kind && `${server.name} ${label}`.includes(allowed[count]));
+      const stepsOf = (server: Server) =>
+        [...allSteps(server), ...faults(server, start)].filter(
+          ({ kind, label }) => kind && `${server.name} ${label}`.includes(allowed[count]),
+        );
       for (const { world, label } of successors(visit.world, stepsOf)) reach(world, `FAULT ${label}`, visit);
     }
   }

@@ -33,9 +33,13 @@ export const ZOOKEEPER: Form = {
   isReady: ({ phase }) => phase !== 'starting',
   mutants: {
     'an answer names its sender': {
-edit: ['[ "$answer" != "empty $peer" ]', '[ -z "$answer" ]'], faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 loses its pod', 'DNS has for db-2'] },
+      edit: ['[ "$answer" != "empty $peer" ]', '[ -z "$answer" ]'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 loses its pod', 'DNS has for db-2'],
+    },
     'silence is not emptiness': {
-edit: ['{ [ -z "$unknown" ] && may_found; }', 'true'], faults: ['db-0 loses its volume', 'db-1 loses its volume'] },
+      edit: ['{ [ -z "$unknown" ] && may_found; }', 'true'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume'],
+    },
   },
 };
 
@@ -53,6 +57,10 @@ export const KAFKA: Form = {
   memory: /^\/tmp\/(announced|vote)$/,
   answers,
   isReady: hasLeader,
-  mutants: { 'an empty voter waits for a leader': {
-edit: ['is_open "$each" 9092 || return 1', ':'], faults: ['db-0 loses its volume', 'db-1 loses its volume'] } },
+  mutants: {
+    'an empty voter waits for a leader': {
+      edit: ['is_open "$each" 9092 || return 1', ':'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume'],
+    },
+  },
 };

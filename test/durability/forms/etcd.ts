@@ -77,10 +77,16 @@ export const ETCD: Form = {
     servers.filter(({ data }) => !data).length > 1 && servers.some(({ refusal }) => refusal),
   mutants: {
     'an answer names its sender': {
-edit: ['"$(id_metric "$url")"', '-e "$metrics"'], faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 loses its pod', 'DNS has for db-2'] },
+      edit: ['"$(id_metric "$url")"', '-e "$metrics"'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 loses its pod', 'DNS has for db-2'],
+    },
     'silence is not emptiness': {
-edit: ['metrics) || return 1', 'metrics) || continue'], faults: ['db-2 loses its pod', 'db-0 loses its volume', 'db-1 loses its volume'] },
+      edit: ['metrics) || return 1', 'metrics) || continue'],
+      faults: ['db-2 loses its pod', 'db-0 loses its volume', 'db-1 loses its volume'],
+    },
     'a server that has run does not vote under its old id': {
-edit: ['[ "$STATE" = new ] && are_all_new || return 1', ':'], faults: ['db-0 loses its volume', 'db-1 loses its volume'] },
+      edit: ['[ "$STATE" = new ] && are_all_new || return 1', ':'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume'],
+    },
   },
 };

@@ -40,20 +40,31 @@ export const hasTwoDatabases = ({ servers }: World): boolean => servers[0].refus
 /** The guards of shared/fixed-primary.sh and shared/replicas.sh. */
 export const SHARED_MUTANTS: { readonly [guard: string]: Mutant } = {
   'a replica with more data keeps the primary closed': {
-edit: ['if [ -n "$ahead" ]; then', 'if false; then'], faults: ['db-0 loses its volume'] },
+    edit: ['if [ -n "$ahead" ]; then', 'if false; then'],
+    faults: ['db-0 loses its volume'],
+  },
   'a new primary waits for each replica': {
-edit: ['if is_new || [ -e "$closed.behind" ]', 'if [ -e "$closed.behind" ]'], faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 is cut off'] },
+    edit: ['if is_new || [ -e "$closed.behind" ]', 'if [ -e "$closed.behind" ]'],
+    faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 is cut off'],
+  },
   'a primary remembers that it was behind': {
-edit: ['touch "$closed.behind"', ':'], faults: ['db-0 returns from a snapshot', 'db-2 loses its pod'] },
+    edit: ['touch "$closed.behind"', ':'],
+    faults: ['db-0 returns from a snapshot', 'db-2 loses its pod'],
+  },
   'a primary waits if no replica runs': {
-edit: ['touch "$memory/cold-start"', ':'], faults: ['db-0 returns from a snapshot', 'all others lose'] },
+    edit: ['touch "$memory/cold-start"', ':'],
+    faults: ['db-0 returns from a snapshot', 'all others lose'],
+  },
   'a take-over waits for each replica': {
-edit: ['can_choose_donor() {', 'can_choose_donor() { silent='], faults: ['db-2 is cut off', 'db-0 loses its volume'] },
+    edit: ['can_choose_donor() {', 'can_choose_donor() { silent='],
+    faults: ['db-2 is cut off', 'db-0 loses its volume'],
+  },
   'a take-over copies the most recent replica': {
-edit: ['sort | tail -n 1 | sed', 'sort | head -n 1 | sed'], faults: ['db-0 loses its volume'] },
+    edit: ['sort | tail -n 1 | sed', 'sort | head -n 1 | sed'],
+    faults: ['db-0 loses its volume'],
+  },
   'a closed primary lets the replicas start': {
-edit: [
-    'probe_closed() {',
-    'probe_closed() { [ ! -e "$closed.behind" ] || exit 1',
-  ], faults: ['db-0 loses its volume', 'all others lose'] },
+    edit: ['probe_closed() {', 'probe_closed() { [ ! -e "$closed.behind" ] || exit 1'],
+    faults: ['db-0 loses its volume', 'all others lose'],
+  },
 };

@@ -92,16 +92,28 @@ export const GALERA: Form = {
   settle: expelMinorities,
   mutants: {
     'an answer names its sender': {
-edit: ['[ "${answer% *}" = "$peer" ]', '[ -n "$answer" ]'], faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'] },
+      edit: ['[ "${answer% *}" = "$peer" ]', '[ -n "$answer" ]'],
+      faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'],
+    },
     'a founder waits for each member': {
-edit: ['[ -z "$silent" ] && [ "$best"', '[ "$best"'], faults: ['db-0 loses its pod', 'all others lose'] },
+      edit: ['[ -z "$silent" ] && [ "$best"', '[ "$best"'],
+      faults: ['db-0 loses its pod', 'all others lose'],
+    },
     'the most recent member founds': {
-edit: ['-gt "$highest_seqno"', '-gt "$highest_seqno" -a -z "$best"'], faults: ['db-0 loses its pod', 'all others lose'] },
+      edit: ['-gt "$highest_seqno"', '-gt "$highest_seqno" -a -z "$best"'],
+      faults: ['db-0 loses its pod', 'all others lose'],
+    },
     'a server that was left alone begins a history': {
-edit: [' || lacks_members', ''], faults: ['db-0 loses its pod', 'left alone'] },
+      edit: [' || lacks_members', ''],
+      faults: ['db-0 loses its pod', 'left alone'],
+    },
     'an override begins a history': {
-edit: ['elif [ -n "$silent" ] ||', 'elif'], faults: ['db-0 loses its pod', 'all others lose', 'touch'] },
+      edit: ['elif [ -n "$silent" ] ||', 'elif'],
+      faults: ['db-0 loses its pod', 'all others lose', 'touch'],
+    },
     'a server with other writes does not join': {
-edit: ['&& has_diverged', '&& false'], faults: ['db-0 loses its pod', 'left alone'] },
+      edit: ['&& has_diverged', '&& false'],
+      faults: ['db-0 loses its pod', 'left alone'],
+    },
   },
 };

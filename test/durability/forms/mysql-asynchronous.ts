@@ -95,17 +95,24 @@ export const MYSQL_ASYNCHRONOUS: Form = {
   },
   mutants: {
     'the donor is still the one that was chosen': {
-edit: ['= "log $chosen_position" ]', '!= none ]'], faults: ['db-0 loses its volume', 'db-2 returns from'] },
+      edit: ['= "log $chosen_position" ]', '!= none ]'],
+      faults: ['db-0 loses its volume', 'db-2 returns from'],
+    },
     'an answer names its sender': {
-edit: ['[ "$(status_field Sender)" = "$((1000 + ${1##*-}))" ]', ':'], faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'] },
+      edit: ['[ "$(status_field Sender)" = "$((1000 + ${1##*-}))" ]', ':'],
+      faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'],
+    },
     'a primary notes its position at its start': {
-edit: ['"$size" | save "$closed"', '"$size"'], faults: ['db-0 returns from a snapshot'] },
+      edit: ['"$size" | save "$closed"', '"$size"'],
+      faults: ['db-0 returns from a snapshot'],
+    },
     'a new history has new numbers': {
-edit: ['$(($(date +%s) - 1700000000))', '1'], faults: ['db-0 loses its volume', 'rm '] },
+      edit: ['$(($(date +%s) - 1700000000))', '1'],
+      faults: ['db-0 loses its volume', 'rm '],
+    },
     'only an equal replica goes on in the new log': {
-edit: [
-      '!= "$donor_position" ]; then continue',
-      '= none ]; then continue',
-    ], faults: ['db-0 loses its volume'] },
+      edit: ['!= "$donor_position" ]; then continue', '= none ]; then continue'],
+      faults: ['db-0 loses its volume'],
+    },
   },
 };

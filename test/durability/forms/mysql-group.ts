@@ -75,18 +75,32 @@ export const MYSQL_GROUP: Form = {
   settle: expelMinorities,
   mutants: {
     'an answer names its sender': {
-edit: ['[ "$sender" != "$((other + 1))" ]', '[ -z "$sender" ]'], faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'] },
+      edit: ['[ "$sender" != "$((other + 1))" ]', '[ -z "$sender" ]'],
+      faults: ['db-0 loses its pod', 'db-1 loses its pod', 'db-2 loses its pod', 'DNS has for db-2'],
+    },
     'a founder waits for each member': {
-edit: ['[ -z "$silent$ahead" ]', '[ -z "$ahead" ]'], faults: ['db-0 loses its pod', 'all others lose'] },
+      edit: ['[ -z "$silent$ahead" ]', '[ -z "$ahead" ]'],
+      faults: ['db-0 loses its pod', 'all others lose'],
+    },
     'the later history goes first': {
-edit: ['[ "$their_fork" != "$own_fork" ]', 'false'], faults: ['db-0 loses its pod', 'left alone', 'all others lose'] },
+      edit: ['[ "$their_fork" != "$own_fork" ]', 'false'],
+      faults: ['db-0 loses its pod', 'left alone', 'all others lose'],
+    },
     'a server that was left alone begins a history': {
-edit: [' || lacks_members', ''], faults: ['db-0 loses its pod', 'left alone'] },
+      edit: [' || lacks_members', ''],
+      faults: ['db-0 loses its pod', 'left alone'],
+    },
     'an override begins a history': {
-edit: ['if [ -n "$silent$ahead" ] ||', 'if'], faults: ['db-0 loses its pod', 'all others lose', 'touch'] },
+      edit: ['if [ -n "$silent$ahead" ] ||', 'if'],
+      faults: ['db-0 loses its pod', 'all others lose', 'touch'],
+    },
     'a new database begins a history': {
-edit: [' || [ -z "$transactions" ] ||', ' ||'], faults: ['left alone', 'db-0 loses its volume'] },
+      edit: [' || [ -z "$transactions" ] ||', ' ||'],
+      faults: ['left alone', 'db-0 loses its volume'],
+    },
     'a server with other writes does not join': {
-edit: ['[ -n "$has_diverged" ]', 'false'], faults: ['db-0 loses its pod', 'left alone'] },
+      edit: ['[ -n "$has_diverged" ]', 'false'],
+      faults: ['db-0 loses its pod', 'left alone'],
+    },
   },
 };

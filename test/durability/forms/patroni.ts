@@ -17,7 +17,10 @@ function podOf(peer: Server, asker: Server): object[] {
   // The pod of a lost node may still be listed, with its last status.
   const role = phase ? { primary: 'primary', runs: data ? 'replica' : 'uninitialized' }[phase] : 'primary';
   if (!phase && (world.store || world.isFounding)) return [];
-  const position = link.replace(/5$/, String(5 + Math.sign(timelineOf(peer) - timelineOf(asker) || data.length - asker.data.length)));
+  const position = link.replace(
+    /5$/,
+    String(5 + Math.sign(timelineOf(peer) - timelineOf(asker) || data.length - asker.data.length)),
+  );
   const annotations = {
     'status': role && JSON.stringify({ role }),
     'cdk8s-stateful/wal-position': position || undefined,
@@ -98,12 +101,20 @@ export const PATRONI: Form = {
   },
   mutants: {
     'the status of a pod alone shows no primary': {
-edit: ['has_store() and any(', 'any('], faults: ['ConfigMaps'] },
+      edit: ['has_store() and any(', 'any('],
+      faults: ['ConfigMaps'],
+    },
     'without the store, members compare their WAL': {
-edit: ['if not has_store():', 'if False:'], faults: ['ConfigMaps'] },
+      edit: ['if not has_store():', 'if False:'],
+      faults: ['ConfigMaps'],
+    },
     'the first member waits for each other one': {
-edit: ['(not silent_members() or OVERRIDE.exists())', 'True'], faults: ['ConfigMaps'] },
+      edit: ['(not silent_members() or OVERRIDE.exists())', 'True'],
+      faults: ['ConfigMaps'],
+    },
     'the most recent member goes first': {
-edit: ['(position, POD) < (own, name)', 'POD < name'], faults: ['db-0 loses its pod', 'ConfigMaps'] },
+      edit: ['(position, POD) < (own, name)', 'POD < name'],
+      faults: ['db-0 loses its pod', 'ConfigMaps'],
+    },
   },
 };

@@ -96,12 +96,20 @@ export const POSTGRESQL: Form = {
   needsJudgement: hasTwoDatabases,
   mutants: {
     'an answer names its sender': {
-edit: ['[ "$1" = "${6:-}" ] || return', ':'], faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'] },
+      edit: ['[ "$1" = "${6:-}" ] || return', ':'],
+      faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'],
+    },
     'a primary notes its position at its start': {
-edit: ['apply_secrets note_position', 'apply_secrets true'], faults: ['db-0 returns from a snapshot'] },
+      edit: ['apply_secrets note_position', 'apply_secrets true'],
+      faults: ['db-0 returns from a snapshot'],
+    },
     'a standby with other data keeps them': {
-edit: ['keep_data() {', 'keep_data() { copy_primary;'], faults: ['db-0 loses its volume', 'rm '] },
+      edit: ['keep_data() {', 'keep_data() { copy_primary;'],
+      faults: ['db-0 loses its volume', 'rm '],
+    },
     'a standby remembers that it could not follow': {
-edit: ['"$PGDATA.stalled"; then keep_data', '"$PGDATA.stalled"; then :'], faults: ['db-2 loses its pod', 'db-0 returns from a snapshot'] },
+      edit: ['"$PGDATA.stalled"; then keep_data', '"$PGDATA.stalled"; then :'],
+      faults: ['db-2 loses its pod', 'db-0 returns from a snapshot'],
+    },
   },
 };

@@ -35,7 +35,8 @@ function ofPeer(peer: Server): Texts {
   if (peer.phase === 'waits') return { waits: `replica-announce-ip\n${peer.name}.db-headless` };
   if (!runs(peer)) return {};
   const { primary, epoch } = viewOf(peer);
-  const flags = primary && peer.reaches(primary) && runs(primary) && primary.link !== 'late' ? 'master' : 's_down,master';
+  const flags =
+    primary && peer.reaches(primary) && runs(primary) && primary.link !== 'late' ? 'master' : 's_down,master';
   return {
     ping: 'PONG',
     name: `${peer.name}.db-headless`,
@@ -153,12 +154,16 @@ const GIVE_UP_WAITING: Step = {
   },
 };
 
-const TURN_LATE: Step = { label: 'counts as down, after 25 seconds as a replica', act: (server) => (server.link = 'late') };
+const TURN_LATE: Step = {
+  label: 'counts as down, after 25 seconds as a replica',
+  act: (server) => (server.link = 'late'),
+};
 
 function steps(server: Server): Step[] {
   if (!runs(server)) return [{ label: 'runs start.sh', act: start }];
   const hears: Step = { label: 'hears the other Sentinels', act: gossip };
-  if (server.phase === 'rejoins') return [{ label: 'asks whether it is still the primary', act: rejoin }, hears, TURN_LATE];
+  if (server.phase === 'rejoins')
+    return [{ label: 'asks whether it is still the primary', act: rejoin }, hears, TURN_LATE];
   if (server.phase === 'primary') return [{ label: 'takes a write', act: write }, hears];
   return [{ label: 'calls its primary', act: replicate }, { label: 'is elected', act: elect }, hears, GIVE_UP_WAITING];
 }
@@ -195,27 +200,47 @@ export const SENTINEL: Form = {
   writers: ({ servers }) => servers.filter(takesWrites).map((primary) => [primary]),
   settle,
   // "Delete the claims of removed servers before they return": two of them are a majority.
-  isExposed: ({ servers }) => servers.some((each) => isAlone(each) || (each.data && historyOf(each) !== historyOf(servers[0]))),
+  isExposed: ({ servers }) =>
+    servers.some((each) => isAlone(each) || (each.data && historyOf(each) !== historyOf(servers[0]))),
   // "No majority is left, and a server stays closed."
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
-    'an empty server joins only an open primary': { edit: ['if is_primary "$primary"', 'if true'], faults: STALE_PRIMARY },
+    'an empty server joins only an open primary': {
+      edit: ['if is_primary "$primary"', 'if true'],
+      faults: STALE_PRIMARY,
+    },
     'a former primary resumes if nobody can replace it': {
-edit: ['if has_no_successor', 'if false'], faults: ['all others lose'] },
+      edit: ['if has_no_successor', 'if false'],
+      faults: ['all others lose'],
+    },
     'a server counts the saved view of its own Sentinel': {
-edit: ['sentinel_views saved', 'sentinel_views'], faults: ['db-0 loses its pod', 'all others lose'] },
+      edit: ['sentinel_views saved', 'sentinel_views'],
+      faults: ['db-0 loses its pod', 'all others lose'],
+    },
     'an answer names its sender': {
-edit: ['| grep -qxF "$1"; }', '| grep -q .; }'], faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 loses its pod', 'DNS has for db-2'] },
+      edit: ['| grep -qxF "$1"; }', '| grep -q .; }'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 loses its pod', 'DNS has for db-2'],
+    },
     'a founder waits until all are new': {
-edit: ['&& all_are_new', ''], faults: ['db-0 loses its volume', 'all others lose'] },
+      edit: ['&& all_are_new', ''],
+      faults: ['db-0 loses its volume', 'all others lose'],
+    },
     'a former primary waits for a majority': {
-edit: ["follows='127.0.0.1 1'", 'follows='], faults: STALE_PRIMARY },
+      edit: ["follows='127.0.0.1 1'", 'follows='],
+      faults: STALE_PRIMARY,
+    },
     'a server that was left alone begins a history': {
-edit: ['if is_only_server && [ "$primary" = "$me" ]', 'if false'], faults: ['db-0 loses its pod', 'left alone'] },
+      edit: ['if is_only_server && [ "$primary" = "$me" ]', 'if false'],
+      faults: ['db-0 loses its pod', 'left alone'],
+    },
     'a server of an earlier history sets its data aside': {
-edit: ['set_aside "$((epoch / epochs_per_history))"', ':'], faults: ['db-0 loses its pod', 'left alone'] },
+      edit: ['set_aside "$((epoch / epochs_per_history))"', ':'],
+      faults: ['db-0 loses its pod', 'left alone'],
+    },
     'a restarted replica sets its data aside before an election': {
-edit: ['set_aside "$(date +%s)"', ':'], faults: ['db-1 loses its pod', 'all others lose', 'db-0 loses its volume'] },
+      edit: ['set_aside "$(date +%s)"', ':'],
+      faults: ['db-1 loses its pod', 'all others lose', 'db-0 loses its volume'],
+    },
   },
 };

@@ -125,12 +125,20 @@ export const VALKEY: Form = {
   mutants: {
     ...SHARED_MUTANTS,
     'an answer names its sender': {
-edit: ['[ "$1" = "$2" ]', ':'], faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'] },
+      edit: ['[ "$1" = "$2" ]', ':'],
+      faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'],
+    },
     'a replica follows no other database': {
-edit: ['elif [ "$their_id" != "$own_id" ]; then\n    return 1', ''], faults: ['db-0 loses its volume', 'rm '] },
+      edit: ['elif [ "$their_id" != "$own_id" ]; then\n    return 1', ''],
+      faults: ['db-0 loses its volume', 'rm '],
+    },
     'a replica sets aside what the primary lacks': {
-edit: ['elif is_in_gap; then', 'elif false; then'], faults: ['db-2 loses its pod', 'db-0 returns from a snapshot'] },
+      edit: ['elif is_in_gap; then', 'elif false; then'],
+      faults: ['db-2 loses its pod', 'db-0 returns from a snapshot'],
+    },
     'the primary notes the time': {
-edit: ['-le 1 ]; then continue', '-le 3 ]; then continue'], faults: ['db-0 returns from a snapshot'] },
+      edit: ['-le 1 ]; then continue', '-le 3 ]; then continue'],
+      faults: ['db-0 returns from a snapshot'],
+    },
   },
 };
