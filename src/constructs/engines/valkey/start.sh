@@ -156,7 +156,9 @@ while true; do
     break
   elif [ -n "$primary" ] && [ "$primary" != "$me" ]; then
     # A new Sentinel has forgotten each election, and must not confirm a primary that one has replaced.
-    if is_primary "$primary"; then break; fi
+    for primary in $(echo "$known" | grep "^${known%% *} " | cut -d ' ' -f 2); do
+      if is_primary "$primary"; then break 2; fi
+    done
     log_once "This server has no data. It waits until $primary or another one is open as the primary."
   elif [ -n "$primary" ]; then
     log_once "The data of this server is lost, and it was the primary. It waits until another has taken over."
