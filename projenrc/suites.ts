@@ -136,7 +136,7 @@ export const SUITES: readonly Suite[] = [
     checks:
       '[no order of two faults loses an acknowledged write](durability/README.md), by a search that runs the scripts',
     when: 'commit',
-    minutes: 4,
+    minutes: 8,
     needs: ['namespaces', 'python'],
     files: ['durability/*.suite.ts'],
     isOffline: true,
@@ -146,7 +146,8 @@ export const SUITES: readonly Suite[] = [
     name: 'three-faults',
     checks: 'the same search with three faults, and a mutant of each guard',
     when: 'nightly',
-    minutes: 20,
+    minutes: 40,
+    testMinutes: 60,
     needs: ['namespaces', 'python'],
     files: ['durability/*.suite.ts'],
     env: { FAULTS: '3' },

@@ -93,6 +93,8 @@ export const PATRONI: Form = {
   steps,
   isReady: ({ phase }) => phase === 'runs' || phase === 'primary',
   writers: ({ servers }) => servers.filter(({ phase }) => phase === 'primary').map((primary) => [primary]),
+  // "If it has none, delete that pod first": db-0 had passed member.py before the last volume was lost.
+  needsJudgement: ({ servers, store }) => store !== '' && servers.every(({ phase, data }) => phase === 'runs' && !data),
   settle(world) {
     const { servers, cutOff } = world;
     // member.py uses no names.

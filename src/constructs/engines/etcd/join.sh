@@ -98,8 +98,8 @@ may_start() {
 
 until may_start; do
   if has_waited 15 && [ -n "$why" ]; then refuse etcd-empty-member; fi
-  # An init container has no probe, so only its end brings the refusal to the pod's status. Founders have to stay, because
-  # they all need the answers of the others at the same time.
+  # An init container has no probe, so only its end brings the refusal to the pod's status. Founders have to stay,
+  # because they all need the answers of the others at the same time.
   if has_waited 300 && { [ "$STATE" != new ] || [ -n "$members" ]; }; then exit 1; fi
   # Without a reason, the record has refused, and nobody founds.
   if has_waited 15 && [ -z "$why" ]; then exit 1; fi

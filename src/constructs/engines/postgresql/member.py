@@ -69,7 +69,7 @@ def role_of(pod):
 def has_store():
     return stored('config', 'initialize') is not None
 
-# Checks both: the store may still name a primary whose volume is gone, and the pod of a lost node keeps its last status.
+# Checks both: the store may still name a primary whose volume is gone, and the pod of a lost node keeps its status.
 def has_primary():
     return has_store() and any(role_of(pod) == 'primary' for pod in other_pods())
 

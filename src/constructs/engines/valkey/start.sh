@@ -81,7 +81,8 @@ has_no_successor() {
 }
 
 # Prints another server that a view of the highest epoch names, if that epoch is later than this server's. Two views of
-# one epoch can differ: a Sentinel that cannot resolve the new primary takes only the epoch (sentinelProcessHelloMessage).
+# one epoch can differ: a Sentinel that cannot resolve the new primary takes only the epoch
+# (sentinelProcessHelloMessage in sentinel.c).
 successor() {
   awk -v me="$me" -v own="$own_epoch" 'NR == 1 { last = $1 } $1 == last && $1 + 0 > own + 0 && $2 != me' | newest_primary
 }
