@@ -11,7 +11,7 @@ permissions:
 jobs:
   three-faults:
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 135
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

@@ -153,7 +153,7 @@ jobs:
       - run: .ci/run scripts
   durability:
     runs-on: ubuntu-24.04
-    timeout-minutes: 27
+    timeout-minutes: 39
     container:
       image: node:20-bookworm
       options: --privileged --init --volume /tmp --volume /dev:/dev

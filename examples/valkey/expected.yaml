@@ -574,7 +574,10 @@ data:
         if [ -z "$primary" ]; then primary=$(cat "$DATA/primary"); fi
         break
       elif [ -n "$primary" ] && [ "$primary" != "$me" ]; then
-        if is_primary "$primary"; then break; fi
+        for primary in $(echo "$known" | grep "^$\
+    {known%% *} " | cut -d ' ' -f 2); do
+          if is_primary "$primary"; then break 2; fi
+        done
         log_once "This server has no data. It waits until $primary or another one is open as the primary."
       elif [ -n "$primary" ]; then
         log_once "The data of this server is lost, and it was the primary. It waits until another has taken over."
@@ -652,7 +655,7 @@ metadata:
     cdk8s-stateful/leaving: minority
     cdk8s-stateful/quorum: majority
     cdk8s-stateful/readiness: majority
-    cdk8s-stateful/start: 6f8f554974
+    cdk8s-stateful/start: 7468b7c786
   labels:
     app.kubernetes.io/instance: sessions
     app.kubernetes.io/name: valkey
@@ -671,7 +674,7 @@ spec:
         sidecar.istio.io/nativeSidecar: "true"
         config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
         config.beta.linkerd.io/proxy-enable-native-sidecar: "true"
-        cdk8s-stateful/scripts: 2aaf207ccad2481c94e5a8348f9c5ddb2d129d077cbb74a29cba41ceba055180
+        cdk8s-stateful/scripts: af7c6d80fa49e98061d706b9794566f21f423a1acd869da7a73473c4a08c5ede
       labels:
         app.kubernetes.io/instance: sessions
         app.kubernetes.io/name: valkey

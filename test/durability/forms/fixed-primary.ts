@@ -45,7 +45,7 @@ export const SHARED_MUTANTS: { readonly [guard: string]: Mutant } = {
   },
   'a new primary waits for each replica': {
     edit: ['if is_new || [ -e "$closed.behind" ]', 'if [ -e "$closed.behind" ]'],
-    faults: ['db-0 loses its volume', 'db-1 loses its volume', 'db-2 is cut off'],
+    faults: ['db-1 loses its volume', 'db-2 is cut off', 'db-0 loses its volume'],
   },
   'a primary remembers that it was behind': {
     edit: ['touch "$closed.behind"', ':'],

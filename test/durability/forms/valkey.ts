@@ -129,7 +129,7 @@ export const VALKEY: Form = {
       faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'],
     },
     'a replica follows no other database': {
-      edit: ['elif [ "$their_id" != "$own_id" ]; then\n    return 1', ''],
+      edit: ['elif [ "$their_id" != "$own_id" ]; then\n    return 1', 'elif [ "$their_id" != "$own_id" ]; then :'],
       faults: ['db-0 loses its volume', 'rm '],
     },
     'a replica sets aside what the primary lacks': {
