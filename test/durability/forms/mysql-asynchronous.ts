@@ -108,7 +108,7 @@ export const MYSQL_ASYNCHRONOUS: Form = {
     },
     'a new history has new numbers': {
       edit: ['$(($(date +%s) - 1700000000))', '1'],
-      faults: ['db-0 loses its volume', 'rm '],
+      faults: ['left alone', 'db-0 loses its volume'],
     },
     'only an equal replica goes on in the new log': {
       edit: ['!= "$donor_position" ]; then continue', '= none ]; then continue'],

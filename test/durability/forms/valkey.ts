@@ -130,7 +130,7 @@ export const VALKEY: Form = {
     },
     'a replica follows no other database': {
       edit: ['elif [ "$their_id" != "$own_id" ]; then\n    return 1', 'elif [ "$their_id" != "$own_id" ]; then :'],
-      faults: ['db-0 loses its volume', 'rm '],
+      faults: ['left alone', 'db-0 loses its volume'],
     },
     'a replica sets aside what the primary lacks': {
       edit: ['elif is_in_gap; then', 'elif false; then'],
