@@ -77,6 +77,10 @@ export const GENERATORS: readonly (Generator | Rewriter)[] = [
   { name: 'results', rewrite: rewriteResults },
   { name: 'project', files: projectFiles },
   {
+    name: 'types',
+    files: () => ({ 'src/manifest/api/types.ts': load<typeof import('./api-types')>('./api-types').apiTypesCode() }),
+  },
+  {
     name: 'kernel',
     files: () => ({
       'src/cluster/kernel-code.ts': load<typeof import('../kernel/compile')>('../kernel/compile').compileKernel(),

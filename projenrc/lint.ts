@@ -6,6 +6,7 @@ const IGNORED = [
   'src/cache/known-results.ts',
   'src/cluster/kernel-code.ts',
   'src/images/started.ts',
+  'src/manifest/api/types.ts',
   'src/report/html/page-code.ts',
   // AssemblyScript has its own syntax and types.
   'kernel/assembly/',

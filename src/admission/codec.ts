@@ -3,47 +3,18 @@
  * error messages, and an encoder that writes the zero values which Go does not omit.
  */
 import type { WrongField } from './field';
-import { PLAIN_STRUCTS, STRUCTS } from './structs';
+import { PLAIN_STRUCTS, STRUCTS } from '../manifest/api/admitted-structs';
+import { type Field, type Struct, StructTable } from '../manifest/api/structs';
 import type { Sentence } from '../manifest/diagnostic';
-import type { Json, JsonObject } from '../manifest/objects';
-import { isObject } from '../manifest/objects';
+import { isObject, type Json, type JsonObject } from '../manifest/objects';
+import { once } from '../manifest/once';
 import { parseQuantity, quantityText, roundedToMilli } from '../manifest/quantity';
 import { byCodePoint } from '../manifest/text';
 import type { Fields } from '../manifest/values';
 
-export interface Field {
-  readonly name: string;
-  readonly optional: boolean;
-  /** Has omitempty, but is a struct, for which Go ignores that. */
-  readonly always: boolean;
-  readonly type: string;
-  readonly since: number;
-}
+const structs = once(() => new StructTable(STRUCTS + PLAIN_STRUCTS));
 
-const FIELD = /^([^?!:]+)(\??)(!?):([^@]+)(?:@([0-9]+))?$/;
-
-const structs = new Map<string, ReadonlyMap<string, Field>>();
-
-export function structOf(name: string): ReadonlyMap<string, Field> | undefined {
-  if (structs.size === 0) {
-    for (const line of (STRUCTS + PLAIN_STRUCTS)
-      .trim()
-      .replace(/\n {4}/g, ' ')
-      .split('\n')) {
-      const [struct, ...fields] = line
-        .trim()
-        .split(' ')
-        .filter((word) => word !== '');
-      structs.set(struct, new Map(fields.map(parseField).map((field) => [field.name, field])));
-    }
-  }
-  return structs.get(name);
-}
-
-function parseField(word: string): Field {
-  const [, name, optional, always, type, since] = FIELD.exec(word) ?? [];
-  return { name, optional: optional !== '', always: always !== '', type, since: Number(since ?? 0) };
-}
+export const structOf = (name: string): Struct | undefined => structs().get(name);
 
 /** A value that does not have the type of its field. */
 export interface Misfit extends WrongField {

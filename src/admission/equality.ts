@@ -8,7 +8,7 @@ import { isObject } from '../manifest/objects';
 import { quantityOf } from '../manifest/quantity';
 import { same } from '../manifest/values';
 
-/** @param type the Go type of both values, such as `PodSpec`, as structs.ts writes it */
+/** @param type the Go type of both values, such as `PodSpec`, as admitted-structs.ts writes it */
 export function isEqual(a: Json | undefined, b: Json | undefined, type: string): boolean {
   if (same(a, b)) return true;
   if (type.startsWith('*')) return isEqual(a, b, type.slice(1));

@@ -1,26 +1,9 @@
+import type * as api from './api/types';
 import type { Diagnostic, Location } from './diagnostic';
+import type { JsonObject } from './json';
 
-/** A plain JSON value, as Kubernetes reads YAML. Maps are made by emptyObject. */
-export type Json = null | boolean | number | string | Json[] | JsonObject;
-export interface JsonObject {
-  readonly [key: string]: Json | undefined;
-}
-
-const NO_FIELDS = Object.freeze(Object.create(null) as object);
-
-/**
- * Inherits no fields, so `constructor` and `__proto__` are keys like any other. Its prototype is an object without one:
- * V8 stores objects that have no prototype themselves as hash tables, in four times the memory.
- */
-export const emptyObject = (): { [key: string]: Json | undefined } =>
-  Object.create(NO_FIELDS) as { [key: string]: Json | undefined };
-
-/** The same object as JSON, for functions that also read fields without a type here. */
-export const asJson = (object: object): JsonObject => object as JsonObject;
-
-export function isObject(value: Json | undefined): value is JsonObject {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
+export { asJson, emptyObject, isObject, type Json, type JsonObject } from './json';
+export type { Container, LabelSelector, ObjectMeta, PersistentVolumeClaimSpec, PodSpec, Probe } from './api/types';
 
 /** A piece of YAML. Two objects with the same are equal. */
 export interface Source {
@@ -67,150 +50,40 @@ export interface ManifestObject<T> extends WrittenObject {
   readonly warnings: readonly Diagnostic[];
 }
 
-export interface ObjectMeta {
-  readonly name?: string;
-  readonly namespace?: string;
-  readonly labels?: { readonly [key: string]: string };
-  readonly annotations?: { readonly [key: string]: string };
-}
+/** A struct in which admission has filled in these fields. */
+type With<T, Filled extends keyof T> = T & Required<Pick<T, Filled>>;
 
-export interface LabelSelector {
-  readonly matchLabels?: { readonly [key: string]: string };
-  readonly matchExpressions?: readonly {
-    readonly key: string;
-    readonly operator: string;
-    readonly values?: readonly string[];
-  }[];
-}
+/** An admitted object always has metadata and a spec. */
+type WithSpec<T, Spec> = Omit<T, 'metadata' | 'spec'> & { readonly metadata: api.ObjectMeta; readonly spec: Spec };
 
-export interface Probe {
-  readonly exec?: { readonly command?: readonly string[] };
-  readonly httpGet?: { readonly path?: string; readonly port: number | string };
-  readonly tcpSocket?: { readonly port: number | string };
-  readonly grpc?: { readonly port: number; readonly service?: string };
-  readonly initialDelaySeconds?: number;
-  readonly periodSeconds?: number;
-  readonly timeoutSeconds?: number;
-  readonly failureThreshold?: number;
-}
+type DefaultedSetSpec = With<
+  api.StatefulSetSpec,
+  'replicas' | 'selector' | 'podManagementPolicy' | 'revisionHistoryLimit'
+>;
 
-export interface Container {
-  readonly name: string;
-  readonly image?: string;
-  readonly command?: readonly string[];
-  readonly args?: readonly string[];
-  readonly workingDir?: string;
-  readonly env?: readonly { readonly name: string; readonly value?: string; readonly valueFrom?: JsonObject }[];
-  readonly ports?: readonly { readonly name?: string; readonly containerPort: number; readonly protocol?: string }[];
-  readonly readinessProbe?: Probe;
-  readonly livenessProbe?: Probe;
-  readonly startupProbe?: Probe;
-  readonly lifecycle?: { readonly preStop?: JsonObject; readonly postStart?: JsonObject };
-  readonly resources?: {
-    readonly requests?: { readonly [name: string]: string | number };
-    readonly limits?: { readonly [name: string]: string | number };
-  };
-  readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string; readonly subPath?: string }[];
-  readonly volumeDevices?: readonly { readonly name: string; readonly devicePath: string }[];
-  readonly restartPolicy?: string;
-  readonly securityContext?: SecurityContext;
-}
-
-interface SecurityContext {
-  readonly runAsNonRoot?: boolean;
-  readonly runAsUser?: number;
-  readonly runAsGroup?: number;
-}
-
-export interface PodSpec {
-  readonly securityContext?: SecurityContext & { readonly fsGroup?: number };
-  readonly containers: readonly Container[];
-  readonly initContainers?: readonly Container[];
-  readonly volumes?: readonly ({ readonly name: string } & JsonObject)[];
-  readonly terminationGracePeriodSeconds?: number;
-  readonly affinity?: JsonObject;
-  readonly topologySpreadConstraints?: readonly JsonObject[];
-  readonly restartPolicy?: string;
-}
-
-export interface PersistentVolumeClaimSpec {
-  readonly accessModes?: readonly string[];
-  readonly storageClassName?: string;
-  readonly volumeMode?: string;
-  readonly resources?: { readonly requests?: { readonly [name: string]: string | number } };
-}
-
-export interface StatefulSet {
-  readonly metadata: ObjectMeta;
-  readonly spec: {
-    readonly replicas: number;
-    readonly serviceName?: string;
-    readonly selector: LabelSelector;
-    readonly template: { readonly metadata?: ObjectMeta; readonly spec: PodSpec };
-    readonly volumeClaimTemplates?: readonly {
-      readonly metadata: ObjectMeta;
-      readonly spec: PersistentVolumeClaimSpec;
-    }[];
-    readonly podManagementPolicy: string;
-    readonly updateStrategy: {
-      readonly type: string;
-      readonly rollingUpdate?: { readonly partition?: number; readonly maxUnavailable?: number | string };
-    };
-    /** Left out where it is 0. */
-    readonly minReadySeconds?: number;
-    readonly revisionHistoryLimit: number;
-    readonly ordinals?: { readonly start?: number };
+export type StatefulSet = WithSpec<
+  api.StatefulSet,
+  Omit<DefaultedSetSpec, 'volumeClaimTemplates'> & {
+    readonly template: With<api.PodTemplateSpec, 'spec'>;
+    readonly volumeClaimTemplates?: PersistentVolumeClaim[];
+    readonly updateStrategy: With<api.StatefulSetUpdateStrategy, 'type'>;
     /** Absent where its feature gate is off. */
     readonly persistentVolumeClaimRetentionPolicy?: { readonly whenDeleted: string; readonly whenScaled: string };
-  };
-}
+  }
+>;
 
-export interface Service {
-  readonly metadata: ObjectMeta;
-  readonly spec: {
-    readonly type?: string;
-    readonly clusterIP?: string;
-    readonly selector?: { readonly [key: string]: string };
-    readonly publishNotReadyAddresses?: boolean;
-    readonly ports?: readonly {
-      readonly name?: string;
-      readonly port: number;
-      readonly targetPort?: number | string;
-      readonly protocol?: string;
-    }[];
-  };
-}
+export type Service = WithSpec<api.Service, api.ServiceSpec>;
 
-export interface PersistentVolumeClaim {
-  readonly metadata: ObjectMeta;
-  readonly spec: PersistentVolumeClaimSpec;
-}
+export type PersistentVolumeClaim = WithSpec<api.PersistentVolumeClaim, api.PersistentVolumeClaimSpec>;
 
-export interface StorageClass {
-  readonly metadata: ObjectMeta;
-  readonly provisioner: string;
-  readonly reclaimPolicy: string;
-  readonly volumeBindingMode: string;
-}
+export type StorageClass = With<api.StorageClass, 'metadata' | 'reclaimPolicy' | 'volumeBindingMode'>;
 
-export interface PodDisruptionBudget {
-  readonly metadata: ObjectMeta;
-  readonly spec: {
-    readonly minAvailable?: number | string;
-    readonly maxUnavailable?: number | string;
-    readonly selector?: LabelSelector;
-    readonly unhealthyPodEvictionPolicy?: string;
-  };
-}
+export type PodDisruptionBudget = WithSpec<api.PodDisruptionBudget, api.PodDisruptionBudgetSpec>;
 
-export interface HorizontalPodAutoscaler {
-  readonly metadata: ObjectMeta;
-  readonly spec: {
-    readonly scaleTargetRef: { readonly apiVersion?: string; readonly kind: string; readonly name: string };
-    readonly minReplicas: number;
-    readonly maxReplicas: number;
-  };
-}
+export type HorizontalPodAutoscaler = WithSpec<
+  api.HorizontalPodAutoscaler,
+  With<api.HorizontalPodAutoscalerSpec, 'minReplicas'>
+>;
 
 /** The objects in some files, in the order of the paths and of the documents in a file. */
 export interface Manifests {

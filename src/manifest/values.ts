@@ -1,6 +1,5 @@
 /** Reads fields as Go does: a missing field is the zero value of its type. */
-import type { Json, JsonObject } from './objects';
-import { isObject } from './objects';
+import { isObject, type Json, type JsonObject } from './objects';
 
 export type Fields = { [name: string]: Json };
 
@@ -58,7 +57,7 @@ export function list(of: JsonObject, name: string): readonly JsonObject[] {
 const written = (value: Json | undefined): string =>
   typeof value === 'object' ? JSON.stringify(value) : String(value);
 
-export function texts(of: JsonObject, name: string): readonly string[] {
+export function texts(of: JsonObject, name: string): string[] {
   const value = of[name];
   return Array.isArray(value) ? value.map(written) : [];
 }
@@ -70,26 +69,4 @@ export function pairs(of: JsonObject, name: string): readonly (readonly [string,
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/**
- * Deep equality, whatever the order of keys. An empty map or list equals a missing one, as in apimachinery's
- * equality.Semantic.
- */
-export function same(a: Json | undefined, b: Json | undefined): boolean {
-  if (isEmpty(a) && isEmpty(b)) return true;
-  if (Array.isArray(a) && Array.isArray(b)) {
-    return a.length === b.length && a.every((item, index) => same(item, (b as readonly Json[])[index]));
-  }
-  if (isObject(a) && isObject(b)) {
-    return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((key) => same(a[key], b[key]));
-  }
-  return a === b;
-}
-
-function isEmpty(value: Json | undefined): boolean {
-  return (
-    value === undefined ||
-    value === null ||
-    (Array.isArray(value) && value.length === 0) ||
-    (isObject(value) && Object.keys(value).length === 0)
-  );
-}
+export { same } from './compare';

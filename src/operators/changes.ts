@@ -1,8 +1,8 @@
 /** Finds the row for each changed field of a custom resource. */
-import { childrenOf, segmentsOf, valueAt } from './fields';
+import { keyOfItem, segmentsOf, valueAt } from './fields';
 import type { FieldChange, FieldRule, Rows } from './resource';
-import type { Json, JsonObject } from '../manifest/objects';
-import { isObject } from '../manifest/objects';
+import { compare, type Comparison, isIdentical, type Pair, pairByKey } from '../manifest/compare';
+import { isObject, type Json, type JsonObject } from '../manifest/objects';
 import { same } from '../manifest/values';
 
 export interface Match {
@@ -55,28 +55,25 @@ function withValue(object: JsonObject, [key, ...rest]: Path, value: Json): JsonO
 
 /** The fields that a manifest can set. Another version of the API is the same object. */
 const settable = ({ apiVersion: _version, status: _status, metadata, ...rest }: JsonObject): JsonObject => {
-  const { labels, annotations, finalizers, ownerReferences } = isObject(metadata) ? metadata : ({} as JsonObject);
+  const fields: JsonObject = isObject(metadata) ? metadata : {};
+  const { labels = null, annotations = null, finalizers = null, ownerReferences = null } = fields;
   return { ...rest, metadata: { labels, annotations, finalizers, ownerReferences } };
 };
 
-/** The innermost fields that differ between two objects, also below a field that only one of them has. */
-export const changedPaths = (old: JsonObject, now: JsonObject): Path[] =>
-  changedBelow(settable(old), settable(now), []);
+const BY_FIELD: Comparison<Pair> = {
+  isSame,
+  children: ({ path, before, after }) => pairByKey({ path, before: before ?? {}, after: after ?? {} }, keyOfItem),
+  // The order of a list differs, or an empty map is added or removed.
+  differsItself: ({ path, before, after }) => path[0] !== 'metadata' && !(isObject(before) && isObject(after)),
+};
 
-function changedBelow(before: Json | undefined, after: Json | undefined, path: Path): Path[] {
-  if (isSame(before, after, path)) return [];
-  const [left, right] = [before, after].map((value) => childrenOf(value ?? {}));
-  if (left === undefined || right === undefined) return [path];
-  const found = [...new Set([...left.keys(), ...right.keys()])].flatMap((key) =>
-    changedBelow(left.get(key), right.get(key), [...path, key]),
-  );
-  // Otherwise the order of a list differs, or an empty map is added or removed.
-  return found.length > 0 || path[0] === 'metadata' || (isObject(before) && isObject(after)) ? found : [path];
-}
+/** The innermost fields that differ between two objects, also below a field that only one of them has. */
+export const changedPaths = (before: JsonObject, after: JsonObject): Path[] =>
+  compare<Pair>({ path: [], before: settable(before), after: settable(after) }, BY_FIELD).map(({ path }) => path);
 
 /** An empty map is not a missing one in a spec: `emptyDir: {}` chooses a volume, and `selector: {}` selects all. */
-function isSame(before: Json | undefined, after: Json | undefined, path: Path): boolean {
-  if (path[0] === 'metadata') return same(before, after);
-  if (isObject(before) || isObject(after)) return JSON.stringify(before) === JSON.stringify(after);
-  return same(before, after);
+function isSame(pair: Pair): boolean {
+  const { path, before, after } = pair;
+  const isMapInSpec = path[0] !== 'metadata' && (isObject(before) || isObject(after));
+  return isMapInSpec ? isIdentical(pair) : same(before, after);
 }

@@ -1,7 +1,7 @@
 /** Reads fields of custom resources by their paths. Rows of `resources/` are written with these functions. */
 import type { FieldChange } from './resource';
-import type { Json, JsonObject } from '../manifest/objects';
-import { isObject } from '../manifest/objects';
+import { childrenByKey } from '../manifest/compare';
+import { isObject, type Json, type JsonObject } from '../manifest/objects';
 import { parseQuantity } from '../manifest/quantity';
 
 /** The keys of labels and annotations have dots of their own. */
@@ -11,16 +11,13 @@ export function segmentsOf(path: string): string[] {
 }
 
 /** The fields of a map, or the items of a list by their `name`, `id` or `metadata.name` if each has its own. */
-export function childrenOf(value: Json | undefined): ReadonlyMap<string, Json | undefined> | undefined {
-  if (isObject(value)) return new Map(Object.entries(value));
-  if (!Array.isArray(value)) return undefined;
-  const items = new Map(value.map((item: Json) => [keyOfItem(item), item]));
-  return items.has('') || items.size < value.length ? undefined : items;
-}
+export const childrenOf = (value: Json | undefined): ReadonlyMap<string, Json> | undefined =>
+  childrenByKey(value, keyOfItem);
 
-function keyOfItem(item: Json): string {
+export function keyOfItem(item: Json): string | undefined {
   const key = isObject(item) ? (item.name ?? item.id ?? valueAt(item, 'metadata.name')) : undefined;
-  return typeof key === 'string' || typeof key === 'number' ? String(key) : '';
+  const isKey = typeof key === 'number' || (typeof key === 'string' && key !== '');
+  return isKey ? String(key) : undefined;
 }
 
 /** Undefined also for null, which the API server drops. */

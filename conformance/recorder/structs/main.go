@@ -1,4 +1,4 @@
-// Prints the Go types of the admitted kinds, field by field, in the format of src/admission/structs.ts: `name:type`, `?` for omitempty, `?!` for an omitempty
+// Prints the Go types of the admitted kinds, field by field, in the format of src/manifest/api/admitted-structs.ts: `name:type`, `?` for omitempty, `?!` for an omitempty
 // that Go ignores, `string=PullPolicy` for a named type.
 package main
 

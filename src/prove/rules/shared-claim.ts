@@ -17,7 +17,7 @@ const id = 'hygiene/shared-claim';
 const MANY_NODES = ['ReadWriteMany', 'ReadOnlyMany'];
 
 /** Volumes that are the same for every pod that mounts them. A hostPath is shared only by the pods of one node. */
-const SHARED = ['persistentVolumeClaim', 'nfs', 'cephfs', 'glusterfs', 'azureFile'];
+const SHARED = ['persistentVolumeClaim', 'nfs', 'cephfs', 'glusterfs', 'azureFile'] as const;
 
 /**
  * All replicas share a claim that the pod template names, unlike one from a claim template. That is fine if all nodes

@@ -5,14 +5,14 @@ import { makerOfSecret } from './made-secrets';
 import { field, labelsIn, podOf, servicesSelecting } from './pods';
 import type { StaticRule } from './rule';
 import { commandLine } from '../../images/container';
+import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby, ofKind } from '../../manifest/nearby';
-import type { Container, JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
+import { asJson, type Container, type JsonObject, type Manifests, type WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelects } from '../../manifest/selector';
-import { HELM_HOOK, WAVE, installStepOf, isEarlier } from '../../manifest/sync-step';
-import { list, object, text, texts } from '../../manifest/values';
+import { HELM_HOOK, installStepOf, isEarlier, WAVE } from '../../manifest/sync-step';
+import { list, object, text } from '../../manifest/values';
 import type { Subject } from '../../subject';
 import { configNamed } from '../../subject/names/configs';
 
@@ -151,14 +151,4 @@ function waitingFor(subject: Subject, manifests: Manifests): WrittenObject[] {
 }
 
 /** Jobs are not admitted, so their fields may have any type. */
-const containerIn = (written: JsonObject): Container => ({
-  name: '',
-  command: texts(written, 'command'),
-  args: texts(written, 'args'),
-  env: list(written, 'env').map((each) => ({
-    name: text(each, 'name'),
-    value: text(each, 'value'),
-    valueFrom: object(each, 'valueFrom'),
-  })),
-  ...{ envFrom: list(written, 'envFrom') },
-});
+const containerIn = (written: JsonObject): Container => ({ ...typed(written, 'Container'), name: '' });

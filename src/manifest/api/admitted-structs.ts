@@ -327,7 +327,7 @@ export const STRUCTS = `
   WorkloadPodGroupSingleDisruptionMode
 `;
 
-/** The kinds of plain-kinds.ts, written by hand. `any` is not decoded, and `/v1` marks an older version of a struct. */
+/** The kinds of admission/plain-kinds.ts, not generated. `any` is not decoded, and `/v1` marks an older version. */
 export const PLAIN_STRUCTS = `
   AggregationRule clusterRoleSelectors?:[]LabelSelector
   ClusterRole kind?:string apiVersion?:string metadata?!:ObjectMeta rules:[]PolicyRule aggregationRule?:*AggregationRule

@@ -1,0 +1,135 @@
+/**
+ * The structs of objects that are read, but not admitted, in the format of admitted-structs.ts. They list only the
+ * fields that the code reads: add one here, and run `npm run generate -- types`.
+ *
+ * Two more types exist here: `object` is a map with any content, and `version` a string that may be written as a number.
+ */
+
+const HEAD = 'apiVersion?:string kind?:string metadata?:ObjectMeta';
+
+/** `KubernetesObject` fits every kind, and `Workload` every kind with a pod template. */
+const ANY_KIND = `
+  KubernetesObject ${HEAD} sops?:any
+  KubernetesList ${HEAD} items?:[]object
+  Workload ${HEAD} spec?:WorkloadSpec status?:WorkloadStatus
+  WorkloadSpec replicas?:int32 selector?:LabelSelector template?:PodTemplateSpec jobTemplate?:JobTemplateSpec
+    minReadySeconds?:int32
+  WorkloadStatus observedGeneration?:int64 replicas?:int32 readyReplicas?:int32 updatedReplicas?:int32
+    availableReplicas?:int32 conditions?:[]Condition
+`;
+
+const KUBERNETES = `
+  ControllerRevision ${HEAD} data?:object revision?:int64
+  CustomResourceDefinition ${HEAD} spec?:CustomResourceDefinitionSpec
+  CustomResourceDefinitionSpec group:string names:CustomResourceDefinitionNames
+    versions?:[]CustomResourceDefinitionVersion
+  CustomResourceDefinitionNames kind:string
+  CustomResourceDefinitionVersion name:string served?:bool storage?:bool schema?:CustomResourceValidation
+  CustomResourceValidation openAPIV3Schema?:object
+  Event ${HEAD} involvedObject?:ObjectReference regarding?:ObjectReference type?:string reason?:string message?:string
+    note?:string count?:int32 series?:EventSeries eventTime?:time lastTimestamp?:time deprecatedLastTimestamp?:time
+  EventSeries count?:int32 lastObservedTime?:time
+  LimitRange ${HEAD} spec?:LimitRangeSpec
+  LimitRangeSpec limits?:[]LimitRangeItem
+  LimitRangeItem type:string max?:map[]quantity min?:map[]quantity default?:map[]quantity defaultRequest?:map[]quantity
+    maxLimitRequestRatio?:map[]quantity
+  NetworkPolicy ${HEAD} spec?:NetworkPolicySpec
+  NetworkPolicySpec podSelector?:LabelSelector policyTypes?:[]string ingress?:[]NetworkPolicyRule
+    egress?:[]NetworkPolicyRule
+  NetworkPolicyRule ports?:[]NetworkPolicyPort from?:[]NetworkPolicyPeer to?:[]NetworkPolicyPeer
+  NetworkPolicyPort protocol?:string port?:intOrString endPort?:int32
+  NetworkPolicyPeer podSelector?:LabelSelector namespaceSelector?:LabelSelector ipBlock?:IPBlock
+  IPBlock cidr:string except?:[]string
+  Node ${HEAD} spec?:NodeSpec status?:NodeStatus
+  NodeSpec unschedulable?:bool taints?:[]Taint
+  NodeStatus capacity?:map[]quantity allocatable?:map[]quantity conditions?:[]Condition nodeInfo?:NodeSystemInfo
+    volumesAttached?:[]AttachedVolume
+  NodeSystemInfo kubeletVersion?:string containerRuntimeVersion?:string
+  AttachedVolume name:string
+  Taint key:string value?:string effect:string
+  ReplicationController ${HEAD} spec?:ReplicationControllerSpec
+  ReplicationControllerSpec selector?:map[]string
+  ResourceQuota ${HEAD} spec?:ResourceQuotaSpec status?:ResourceQuotaStatus
+  ResourceQuotaSpec hard?:map[]quantity scopes?:[]string scopeSelector?:ScopeSelector
+  ResourceQuotaStatus hard?:map[]quantity used?:map[]quantity
+  ScopeSelector matchExpressions?:[]object
+  VolumeAttachment ${HEAD} spec?:VolumeAttachmentSpec status?:VolumeAttachmentStatus
+  VolumeAttachmentSpec nodeName:string source:VolumeAttachmentSource
+  VolumeAttachmentSource persistentVolumeName?:string
+  VolumeAttachmentStatus attached?:bool detachError?:VolumeError
+  VolumeError message?:string
+`;
+
+/** Custom resources from which a controller makes a Secret. */
+const SECRET_MAKERS = `
+  Certificate ${HEAD} spec?:CertificateSpec
+  CertificateSpec secretName?:string
+  ExternalSecret ${HEAD} spec?:ExternalSecretSpec
+  ExternalSecretSpec target?:ExternalSecretTarget data?:[]ExternalSecretData dataFrom?:[]object
+  ExternalSecretData secretKey:string
+  ExternalSecretTarget name?:string creationPolicy?:string template?:ExternalSecretTemplate
+  ExternalSecretTemplate data?:object templateFrom?:[]object mergePolicy?:string
+  SealedSecret ${HEAD} spec?:SealedSecretSpec
+  SealedSecretSpec encryptedData?:object template?:Secret data?:any
+  VaultStaticSecret ${HEAD} spec?:VaultStaticSecretSpec
+  VaultStaticSecretSpec destination?:LocalObjectReference
+`;
+
+const FLUX = `
+  FluxReference kind?:string name?:string namespace?:string
+  FluxKustomization ${HEAD} spec?:FluxKustomizationSpec
+  FluxKustomizationSpec path?:string sourceRef?:FluxReference targetNamespace?:string postBuild?:FluxPostBuild
+    namePrefix?:any nameSuffix?:any patches?:any images?:any components?:any patchesStrategicMerge?:[]object
+    patchesJson6902?:[]FluxPatch suspend?:bool prune?:bool force?:bool deletionPolicy?:string
+  FluxPostBuild substitute?:map[]string substituteFrom?:[]FluxValuesReference
+  FluxValuesReference kind:string name:string optional?:bool valuesKey?:string targetPath?:string
+  FluxPatch patch?:any target?:any options?:any
+  FluxSource ${HEAD} spec?:FluxSourceSpec
+  FluxSourceSpec url?:string ref?:FluxRevision insecure?:bool
+  FluxRevision branch?:string tag?:version semver?:version name?:string commit?:string digest?:string
+  HelmChart ${HEAD} spec?:HelmChartSpec
+  HelmChartSpec chart?:string version?:version sourceRef?:FluxReference valuesFiles?:[]string
+    ignoreMissingValuesFiles?:bool
+  HelmRelease ${HEAD} spec?:HelmReleaseSpec
+  HelmReleaseSpec chart?:HelmChart chartRef?:FluxReference releaseName?:string targetNamespace?:string
+    storageNamespace?:string values?:object valuesFrom?:[]FluxValuesReference postRenderers?:[]HelmPostRenderer
+    commonMetadata?:HelmCommonMetadata install?:HelmAction upgrade?:HelmAction suspend?:bool
+  HelmCommonMetadata labels?:object
+  HelmPostRenderer kustomize?:HelmKustomize
+  HelmKustomize images?:any patches?:[]FluxPatch patchesStrategicMerge?:[]object patchesJson6902?:[]FluxPatch
+  HelmAction disableHooks?:bool disableSchemaValidation?:bool disableWait?:bool chartNameChangeStrategy?:string
+    crds?:string strategy?:HelmStrategy remediation?:HelmRemediation
+  HelmStrategy name?:string
+  HelmRemediation retries?:intOrString remediateLastFailure?:bool strategy?:string
+`;
+
+const ARGO_CD = `
+  Application ${HEAD} spec?:ApplicationSpec
+  ApplicationSpec source?:ArgoSource sources?:[]ArgoSource destination?:ArgoDestination syncPolicy?:ArgoSyncPolicy
+  ArgoDestination name?:string server?:string namespace?:string
+  ArgoSyncPolicy automated?:ArgoAutomatedSync syncOptions?:[]string
+  ArgoAutomatedSync enabled?:bool prune?:bool
+  ArgoSource repoURL?:string targetRevision?:version path?:string chart?:string ref?:string directory?:ArgoDirectory
+    kustomize?:ArgoKustomize helm?:ArgoHelm
+  ArgoDirectory recurse?:bool include?:string exclude?:string
+  ArgoKustomize namePrefix?:any nameSuffix?:any namespace?:any patches?:any components?:any commonAnnotations?:any
+    commonLabels?:object labelWithoutSelector?:bool labelIncludeTemplates?:bool images?:[]string
+    replicas?:[]ArgoReplicas
+  ArgoReplicas name:string count?:any
+  ArgoHelm releaseName?:string values?:string valuesObject?:object valueFiles?:[]string ignoreMissingValueFiles?:bool
+    parameters?:[]ArgoHelmParameter fileParameters?:[]ArgoFileParameter skipCrds?:bool skipSchemaValidation?:bool
+  ArgoHelmParameter name:string value?:any forceString?:bool
+  ArgoFileParameter path:string
+  ApplicationSet ${HEAD} spec?:ApplicationSetSpec
+  ApplicationSetSpec generators?:[]object goTemplate?:bool template?:object templatePatch?:string
+    syncPolicy?:ApplicationSetSyncPolicy ignoreApplicationDifferences?:[]object
+  ApplicationSetSyncPolicy applicationsSync?:string preserveResourcesOnDeletion?:bool
+  ArgoGenerator selector?:LabelSelector list?:ArgoListGenerator git?:ArgoGitGenerator matrix?:ArgoMatrixGenerator
+  ArgoListGenerator elements?:[]object elementsYaml?:string template?:object
+  ArgoGitGenerator repoURL?:string revision?:string files?:[]ArgoGitPath directories?:[]ArgoGitPath
+    pathParamPrefix?:string values?:object template?:object
+  ArgoGitPath path:string exclude?:bool
+  ArgoMatrixGenerator generators?:[]object template?:object
+`;
+
+export const READ_STRUCTS = ANY_KIND + KUBERNETES + SECRET_MAKERS + FLUX + ARGO_CD;

@@ -1,0 +1,28 @@
+/** A plain JSON value, as Kubernetes reads YAML. Maps are made by emptyObject. */
+export type Json = null | boolean | number | string | Json[] | JsonObject;
+export interface JsonObject {
+  readonly [key: string]: Json | undefined;
+  readonly [UNCHECKED]?: true;
+}
+
+/** Exists only for the compiler, which would otherwise accept any JsonObject for a type whose fields are optional. */
+declare const UNCHECKED: unique symbol;
+
+/** A part of each generated type. Such an object is a JsonObject, but a JsonObject becomes one only through `typed`. */
+export type Checked = { readonly [UNCHECKED]?: never };
+
+const NO_FIELDS = Object.freeze(Object.create(null) as object);
+
+/**
+ * Inherits no fields, so `constructor` and `__proto__` are keys like any other. Its prototype is an object without one:
+ * V8 stores objects that have no prototype themselves as hash tables, in four times the memory.
+ */
+export const emptyObject = (): { [key: string]: Json | undefined } =>
+  Object.create(NO_FIELDS) as { [key: string]: Json | undefined };
+
+/** The same object as JSON, for functions that also read fields without a type here. */
+export const asJson = (object: object): JsonObject => object as JsonObject;
+
+export function isObject(value: Json | undefined): value is JsonObject {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}

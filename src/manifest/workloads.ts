@@ -1,0 +1,62 @@
+/** The pods of workloads of every kind. A bare Pod is its own template. */
+import { typed } from './api/typed';
+import type { Container, PersistentVolumeClaim, PodSpec, PodTemplateSpec, StringMap } from './api/types';
+import { labelsOf } from './metadata';
+import { isObject, type Json, type JsonObject } from './json';
+import { isOwn, type Type } from './registered';
+
+export const WORKLOAD_KINDS: readonly string[] = [
+  'Deployment',
+  'StatefulSet',
+  'DaemonSet',
+  'ReplicaSet',
+  'ReplicationController',
+  'Job',
+  'CronJob',
+  'Pod',
+];
+
+/** Whether it is one of Kubernetes' own workloads, and no custom resource with the same kind. */
+export const isWorkload = (type: Type): boolean => WORKLOAD_KINDS.includes(type.kind) && isOwn(type);
+
+/** Custom resources, such as the Rollout of Argo, have their pod template where a Deployment has it. */
+export function podTemplatePath(kind: Json | undefined): readonly string[] {
+  if (kind === 'Pod') return [];
+  return kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec', 'template'] : ['spec', 'template'];
+}
+
+/** The template as it is written, for code that edits it or sends it to admission. */
+export function rawPodTemplate(workload: JsonObject | undefined): JsonObject | undefined {
+  let parent = workload;
+  for (const name of podTemplatePath(workload?.kind)) {
+    const child = parent?.[name];
+    parent = isObject(child) ? child : undefined;
+  }
+  return parent;
+}
+
+/** Empty for an object without pods. */
+export const podTemplate = (workload: JsonObject | undefined): PodTemplateSpec =>
+  typed(rawPodTemplate(workload), 'PodTemplateSpec');
+
+/** Has no containers for an object without pods. */
+export const podSpec = (workload: JsonObject | undefined): PodSpec => typed(rawPodTemplate(workload)?.spec, 'PodSpec');
+
+export const podLabels = (workload: JsonObject | undefined): StringMap => labelsOf(rawPodTemplate(workload));
+
+/** The containers, and then the init containers. */
+export const allContainers = ({ containers, initContainers = [] }: PodSpec): Container[] => [
+  ...containers,
+  ...initContainers,
+];
+
+/** The claims that the volumes of a pod name, without those of claim templates. */
+export const claimNames = ({ volumes = [] }: PodSpec): string[] =>
+  volumes.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName || []);
+
+/** Undefined if the manifest has no count. */
+export const declaredReplicas = (workload: JsonObject | undefined): number | undefined =>
+  typed(workload, 'Workload').spec?.replicas;
+
+export const claimTemplates = (set: JsonObject | undefined): readonly PersistentVolumeClaim[] =>
+  typed(set, 'StatefulSet').spec?.volumeClaimTemplates ?? [];
