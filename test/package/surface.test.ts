@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { resolve } from 'path';
 import { compareSurfaces, recordedSurface, surface } from './surface';
 
-const RETENTION = resolve(__dirname, '../../src/constructs/claim-retention.ts');
+const RETENTION = resolve(__dirname, '../../src/constructs/storage/claim-retention.ts');
 const ENGINE = resolve(__dirname, '../../src/constructs/engines/database-engine.ts');
 const now = surface();
 

@@ -1,6 +1,6 @@
 import { Access } from './access';
 import { Credentials } from './credentials';
-import { TaskScheduling } from '../backup';
+import { TaskScheduling } from '../backup/backup';
 
 /** The password of a role. */
 export interface PasswordOptions {

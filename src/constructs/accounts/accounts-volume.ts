@@ -3,8 +3,8 @@ import { APPLIED_LIVE_ANNOTATION } from '../../manifest/annotations';
 import { DatabaseRequest } from '../engines/database-request';
 import { configurationName } from '../engines/shared/configuration';
 import * as kplus from '../kplus';
-import { projectedVolume } from '../projected-volume';
-import type { StatefulWorkload } from '../stateful-workload';
+import { projectedVolume } from '../storage/projected-volume';
+import type { StatefulWorkload } from '../workload/stateful-workload';
 
 /** The mount path of `accountsVolume`. engines/shared/accounts.sh has it, too. */
 export const ACCOUNTS = '/accounts';

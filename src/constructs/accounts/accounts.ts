@@ -12,6 +12,7 @@ import { CREDENTIALS_ANNOTATION, DATABASES_ANNOTATION } from '../../manifest/ann
 import { AppIndex } from '../connections/app-index';
 import { DatabaseConnections } from '../connections/database-connections';
 import { differ } from '../connections/workloads';
+import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { DatabaseRequest } from '../engines/database-request';
 import {
   declaredDatabase,
@@ -20,10 +21,10 @@ import {
   userOf,
 } from '../engines/shared/application-databases';
 import * as kplus from '../kplus';
+import { overrideEnvValue } from '../overrides';
 import { DatabasePods } from '../pods/database-pods';
-import { refuse } from '../refuse';
-import { StatefulDatabaseProps } from '../stateful-database-props';
-import { StatefulWorkload } from '../stateful-workload';
+import { refuse } from '../validation/refuse';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
  * The passwords, databases and roles of a StatefulDatabase.
@@ -72,10 +73,10 @@ export class Accounts extends Construct implements Declarations {
     if (!this.credentials) return undefined;
     const { secretName, keys } = this.credentials;
     const secret = kplus.Secret.fromSecretName(this, 'Credentials', secretName);
-    secret.envValue = (key, options) => {
+    overrideEnvValue(secret, (key, options) => {
       if (!options?.optional) this.credentialKeys.add(key);
       return kplus.EnvValue.fromSecretValue({ secret, key: keys[key] ?? key }, options);
-    };
+    });
     return secret;
   }
 

@@ -1,8 +1,8 @@
 import { ApiObject, ApiObjectMetadata, Duration, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { dnsSubdomain } from '../../admission/names';
-import { explain } from '../refuse';
-import { checkSecretName, requireName, requireSeconds } from '../require';
+import { explain } from '../validation/refuse';
+import { checkSecretName, requireName, requireSeconds } from '../validation/require';
 
 /** Options of `Credentials.fromExternalSecret`. */
 export interface ExternalSecretOptions {

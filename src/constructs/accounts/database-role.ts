@@ -6,8 +6,8 @@ import { Login, SecretKey } from './login';
 import { slugOf } from './names';
 import { DatabaseConnections } from '../connections/database-connections';
 import { ConnectOptions } from '../connections/options';
-import { refuse } from '../refuse';
-import { requireWhole } from '../require';
+import { refuse } from '../validation/refuse';
+import { requireWhole } from '../validation/require';
 
 /** Each revoked version is a line in the ConfigMap. That is enough for a rotation each week, for 19 years. */
 const MAX_VERSION = 1000;

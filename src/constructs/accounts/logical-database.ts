@@ -7,7 +7,7 @@ import { DatabaseRole } from './database-role';
 import { DeclaredDatabase } from './declarations';
 import { slugOf } from './names';
 import { ConnectOptions, MigrationOptions } from '../connections/options';
-import { refuse } from '../refuse';
+import { refuse } from '../validation/refuse';
 
 /**
  * A database within the servers of a StatefulDatabase, with the role that owns it. `addDatabase` declares one.

@@ -1,9 +1,9 @@
 /** Finds objects in the whole app. All databases share one index, so that synthesis takes linear time. */
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { renderedWithoutEdits } from './rendered';
 import { mayHavePods } from './workloads';
 import * as kplus from '../kplus';
+import { renderedWithoutEdits } from '../overrides';
 
 /** A workload or custom resource as its author wrote it. */
 export interface RenderedWorkload {

@@ -4,7 +4,7 @@ import { AppIndex, RenderedWorkload } from './app-index';
 import { containersOf, differ, podOf, Variable } from './workloads';
 import { SCRIPTS_ANNOTATION } from '../../manifest/annotations';
 import * as kplus from '../kplus';
-import { warn } from '../refuse';
+import { warn } from '../validation/refuse';
 
 /** The variables that `clientEnvironment` has returned, and the database that they lead to. */
 export interface HandedOut {

@@ -2,7 +2,6 @@ import { ApiObject } from 'cdk8s';
 import { ClientSettings, Login } from './login';
 import { labelFrom, shortHash } from './names';
 import { ConnectOptions } from './options';
-import { editRendered } from './rendered';
 import { certificateFile, Servers } from './servers';
 import { addVariables, driverVariables, urlVariables } from './variables';
 import { Container, containersOf, differ, Pod, podSelectorOf, requirePod, Variable } from './workloads';
@@ -10,8 +9,9 @@ import { dnsSubdomain } from '../../admission/names';
 import { SecretKey } from '../accounts/login';
 import { LOGIN_KEYS } from '../accounts/names';
 import { SharedEngine } from '../engines/shared/shared-engine';
-import { refuse } from '../refuse';
-import { requireName } from '../require';
+import { editRendered } from '../overrides';
+import { refuse } from '../validation/refuse';
+import { requireName } from '../validation/require';
 
 /** For pods without labels, which a NetworkPolicy could not select. */
 const CLIENT_LABEL = 'cdk8s-stateful/client';

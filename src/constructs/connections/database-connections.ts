@@ -8,13 +8,13 @@ import { MIGRATE, Migrations } from './migrations';
 import { ConnectOptions, MigrationOptions, PoolerOptions } from './options';
 import { ingressRule, podsRule } from './peer';
 import { POOLER, Pooler } from './pooler';
-import { editRendered } from './rendered';
 import { Servers } from './servers';
 import { workloadObject } from './workloads';
 import { ACCOUNTS_ROLE, slugOf } from '../accounts/names';
 import * as kplus from '../kplus';
-import { refuse, warn } from '../refuse';
-import { taskLabels } from '../task';
+import { editRendered } from '../overrides';
+import { taskLabels } from '../tasks/task';
+import { refuse, warn } from '../validation/refuse';
 
 /** The workloads that use one StatefulDatabase. They may come in any order, so they are resolved when rendered. */
 export class DatabaseConnections {

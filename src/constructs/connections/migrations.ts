@@ -4,14 +4,14 @@ import { addRights, curlContainer, Metadata, RESTRICTED, TOKEN_FOLDER, TOKEN_MOU
 import { labelFrom, shortHash } from './names';
 import { MigrationOptions } from './options';
 import { renderContainer } from './render-container';
-import { editRendered } from './rendered';
 import { Servers } from './servers';
 import { containersOf, differ, requirePod } from './workloads';
 import { MIGRATED_VARIABLE, MIGRATION_ANNOTATION } from '../../manifest/annotations';
-import { Defaults, hasDefaults } from '../defaults';
+import { Defaults, hasDefaults } from '../database/defaults';
 import { script } from '../engines/shared/script';
-import { refuse } from '../refuse';
-import { taskLabels } from '../task';
+import { editRendered } from '../overrides';
+import { taskLabels } from '../tasks/task';
+import { refuse } from '../validation/refuse';
 
 /** The container with the user's image. */
 export const MIGRATE = 'migrate';

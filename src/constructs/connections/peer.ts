@@ -2,7 +2,8 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct, Node } from 'constructs';
 import { podSelectorOf, requirePod, workloadObject } from './workloads';
 import * as kplus from '../kplus';
-import { refuse } from '../refuse';
+import { overrideRendering } from '../overrides';
+import { refuse } from '../validation/refuse';
 
 /** Makes a client for `clients` from a construct that is not of cdk8s-plus-28. */
 export class Peer {
@@ -33,7 +34,7 @@ class WorkloadPeer implements kplus.INetworkPolicyPeer, kplus.IPodSelector {
   public toPodSelectorConfig(): kplus.PodSelectorConfig {
     const { podSelector, namespace } = podsOf(this.object);
     const labelSelector = kplus.LabelSelector.of();
-    labelSelector._toKube = () => podSelector;
+    overrideRendering(labelSelector, () => podSelector);
     return { labelSelector, namespaces: namespace === undefined ? undefined : { names: [namespace] } };
   }
 

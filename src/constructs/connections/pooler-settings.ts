@@ -2,7 +2,7 @@ import { IConstruct } from 'constructs';
 import { PoolerOptions, PoolMode } from './options';
 import { Servers } from './servers';
 import { PORT } from '../engines/postgresql/paths';
-import { refuse } from '../refuse';
+import { refuse } from '../validation/refuse';
 
 export const USERS_FILE = '/users/userlist.txt';
 export const CERTIFICATES = '/certificates';

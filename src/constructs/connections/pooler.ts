@@ -7,15 +7,15 @@ import { renderContainer } from './render-container';
 import { certificateFile, Servers } from './servers';
 import { CONFIGURATION_ANNOTATION } from '../../manifest/annotations';
 import { poolerSecretName } from '../accounts/names';
-import { checksumOfFiles } from '../configuration-files';
+import { requireFreeNames } from '../database/taken-names';
 import { PORT } from '../engines/postgresql/paths';
 import { SMALL } from '../engines/shared/exporter';
 import { script } from '../engines/shared/script';
 import * as kplus from '../kplus';
 import { leavesUserToCluster } from '../pods/user';
-import { requireWhole } from '../require';
-import { requireFreeNames } from '../taken-names';
-import { taskLabels } from '../task';
+import { taskLabels } from '../tasks/task';
+import { requireWhole } from '../validation/require';
+import { checksumOfFiles } from '../workload/configuration-files';
 
 /** Debian with PgBouncer, and the user 998: https://github.com/cloudnative-pg/pgbouncer-containers */
 export const POOLER_IMAGE = 'ghcr.io/cloudnative-pg/pgbouncer:1.25.2';

@@ -1,5 +1,5 @@
-import { withoutStatelessDefaults } from '../container-defaults';
 import * as kplus from '../kplus';
+import { withoutStatelessDefaults } from '../workload/container-defaults';
 
 type Written = Pick<kplus.ContainerProps, 'name' | 'image' | 'command' | 'args' | 'envVariables' | 'resources'>;
 

@@ -1,10 +1,10 @@
 import { Construct } from 'constructs';
 import { SecretKey } from '../accounts/login';
+import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import { DatabaseEngine } from '../engines/database-engine';
 import { DatabaseRequest } from '../engines/database-request';
 import type { DatabasePods } from '../pods/database-pods';
-import { StatefulDatabaseProps } from '../stateful-database-props';
-import { StatefulWorkload } from '../stateful-workload';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** The facts about a StatefulDatabase that its clients need. */
 export interface Servers {

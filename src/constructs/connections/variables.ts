@@ -4,7 +4,7 @@ import { Container, Variable } from './workloads';
 import { SecretKey } from '../accounts/login';
 import { literal } from '../engines/shared/values';
 import * as kplus from '../kplus';
-import { refuse } from '../refuse';
+import { refuse } from '../validation/refuse';
 
 export function variable(name: string, source: string | SecretKey): Variable {
   return typeof source === 'string'

@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { renderedWithoutEdits } from './rendered';
 import * as kplus from '../kplus';
-import { refuse } from '../refuse';
+import { renderedWithoutEdits } from '../overrides';
+import { refuse } from '../validation/refuse';
 
 const WORKLOAD_KINDS = new Set([
   'Deployment',

@@ -2,13 +2,13 @@ import { Duration } from 'cdk8s';
 import { DatabaseEngine } from './database-engine';
 import { DatabaseRequest } from './database-request';
 import { DatabaseTask } from './database-task';
-import { ClientService } from '../client-service';
-import * as kplus from '../kplus';
-import { ReadinessModel } from '../readiness-model';
-import { refuse } from '../refuse';
-import { StatefulWorkload } from '../stateful-workload';
 import { addServer, members } from './shared/server';
 import { values } from './shared/values';
+import * as kplus from '../kplus';
+import { refuse } from '../validation/refuse';
+import { ClientService } from '../workload/client-service';
+import { ReadinessModel } from '../workload/readiness-model';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
  * Options of `Engine.custom`, for a server that runs in one container with one claim.

@@ -4,12 +4,12 @@ import { DatabaseRequest } from './database-request';
 import { DatabaseTask, MaintenanceTask } from './database-task';
 import type { ApplicationDatabase } from './shared/application-databases';
 import { AccountSupport } from '../accounts/account-support';
-import { AntiAffinity } from '../anti-affinity';
-import { ClientService } from '../client-service';
 import * as kplus from '../kplus';
-import { ReadinessModel } from '../readiness-model';
-import { refuse } from '../refuse';
-import { StatefulWorkload } from '../stateful-workload';
+import { refuse } from '../validation/refuse';
+import { AntiAffinity } from '../workload/anti-affinity';
+import { ClientService } from '../workload/client-service';
+import { ReadinessModel } from '../workload/readiness-model';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 /**
  * The decisions that differ from one kind of database server to another.

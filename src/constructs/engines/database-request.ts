@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
-import { Defaults } from '../defaults';
+import { Defaults } from '../database/defaults';
+import { Zones } from '../database/zones';
 import * as kplus from '../kplus';
-import { Zones } from '../zones';
 
 /** The options of a database that its engine needs. */
 export interface DatabaseRequest {

@@ -4,11 +4,11 @@ import { Destination, EgressPolicies } from './egress-policies';
 import { askForNativeSidecars, joinMesh } from './meshes';
 import { pullSecretNames } from './pull-secrets';
 import { completeResources } from './resources';
-import { editRendered } from '../connections/rendered';
 import { containersOf, Pod, requirePod } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../defaults';
-import { StatefulDatabaseProps } from '../stateful-database-props';
-import { StatefulWorkload } from '../stateful-workload';
+import { Defaults, hasDefaults } from '../database/defaults';
+import { StatefulDatabaseProps } from '../database/stateful-database-props';
+import { editRendered } from '../overrides';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 /** A pod that a database brings beside its servers: accounts, migration, pooler, backup, restore or maintenance. */
 export interface SupportingPod {

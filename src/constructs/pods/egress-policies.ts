@@ -5,8 +5,8 @@ import { podsOf } from '../connections/peer';
 import { differ, Pod, requirePod } from '../connections/workloads';
 import * as kplus from '../kplus';
 import { plainObject } from '../plain-object';
-import { StatefulWorkload } from '../stateful-workload';
-import { taskLabels } from '../task';
+import { taskLabels } from '../tasks/task';
+import { StatefulWorkload } from '../workload/stateful-workload';
 
 type Labels = { [key: string]: string };
 

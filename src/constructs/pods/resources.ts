@@ -1,9 +1,9 @@
 import { Size } from 'cdk8s';
 import { quantityOf } from '../../manifest/quantity';
 import { Container, Pod } from '../connections/workloads';
-import { Defaults, hasDefaults } from '../defaults';
+import { Defaults, hasDefaults } from '../database/defaults';
+import { StatefulDatabaseProps } from '../database/stateful-database-props';
 import * as kplus from '../kplus';
-import { StatefulDatabaseProps } from '../stateful-database-props';
 
 /** The default request of a server in MiB, for engines that need more than 256. */
 const SERVER_MEMORY: { readonly [engine: string]: number } = {

@@ -1,5 +1,5 @@
-import { Defaults, hasDefaults } from '../defaults';
-import { StatefulDatabaseProps } from '../stateful-database-props';
+import { Defaults, hasDefaults } from '../database/defaults';
+import { StatefulDatabaseProps } from '../database/stateful-database-props';
 
 /** Whether the servers may not run as root and name no user, as on OpenShift. No other pod may name one then. */
 export function leavesUserToCluster(props: StatefulDatabaseProps): boolean {

@@ -1,11 +1,11 @@
 import { Cron, Duration } from 'cdk8s';
 import { CASSANDRA_NAMING, CQLSHRC } from './databases';
-import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../../readiness-model';
-import { refuse } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { refuse } from '../../validation/refuse';
+import { ClientService } from '../../workload/client-service';
+import { ReadinessModel } from '../../workload/readiness-model';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask, MaintenanceTask } from '../database-task';
 import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';

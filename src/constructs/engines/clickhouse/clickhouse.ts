@@ -12,11 +12,11 @@ import {
   usersFile,
 } from './configuration';
 import { clickhouseUsers, databasesFile } from './databases';
-import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../../readiness-model';
-import { StatefulWorkload } from '../../stateful-workload';
+import { ClientService } from '../../workload/client-service';
+import { ReadinessModel } from '../../workload/readiness-model';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { ApplicationDatabase } from '../shared/application-databases';
 import { requireCredentials } from '../shared/credentials';

@@ -1,6 +1,6 @@
-import { fillPlaceholders } from '../../placeholders';
-import { refuse, warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { fillPlaceholders } from '../../validation/placeholders';
+import { refuse, warn } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { plannedMemory } from '../shared/memory';
 import { CERTIFICATES, members } from '../shared/server';

@@ -1,6 +1,6 @@
 import { escaped, file } from './configuration';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { ApplicationDatabase, Naming, passwordOf, requireDatabases, userOf } from '../shared/application-databases';
 import { values } from '../shared/values';
 

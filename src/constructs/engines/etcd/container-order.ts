@@ -1,7 +1,8 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../kplus';
-import { warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { overridePatching } from '../../overrides';
+import { warn } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const CONTAINERS = '/spec/template/spec/containers';
 const CONTAINER_PATH = new RegExp(`^${CONTAINERS}/(?<index>\\d+)(?<field>/.*)?$`);
@@ -12,18 +13,17 @@ interface Operation {
   readonly path: string;
 }
 
+interface RenderedSet {
+  readonly spec: { readonly template: { readonly spec: { readonly containers: unknown[] } } };
+}
+
 /**
  * Puts a container behind those of the user, also behind those that JSON patches add, so that their indexes do not
  * depend on it. Release 1.2.0 had it at index 1. It stays there for patches that fit only that order.
  */
 export function keepBehindUserContainers(workload: StatefulWorkload, helper: kplus.Container): void {
   workload._lastContainer = helper;
-  const set = ApiObject.of(workload);
-  const render = set.toJson.bind(set);
-  const patches: JsonPatch[] = [];
-  set.addJsonPatch = (...added) => patches.push(...added);
-  set.toJson = () => {
-    const json = render();
+  overridePatching(ApiObject.of(workload), (json: RenderedSet, patches) => {
     const { containers } = json.spec.template.spec;
     const rendered = containers.pop();
     const patched = applyIfFitting(structuredClone(json), patches);
@@ -34,7 +34,7 @@ export function keepBehindUserContainers(workload: StatefulWorkload, helper: kpl
     warnIfAmbiguous(workload, helper, patches);
     patched.spec.template.spec.containers.push(rendered);
     return patched;
-  };
+  });
 }
 
 function operationOf(patch: JsonPatch): Operation {
@@ -42,7 +42,7 @@ function operationOf(patch: JsonPatch): Operation {
 }
 
 /** Undefined if a patch fails, or names a container that is not there. */
-function applyIfFitting(json: any, patches: readonly JsonPatch[]): any {
+function applyIfFitting(json: RenderedSet, patches: readonly JsonPatch[]): RenderedSet | undefined {
   for (const patch of patches) {
     const { op, path } = operationOf(patch);
     // The user writes the whole list.

@@ -6,11 +6,11 @@ import {
   JOINING_ANNOTATION,
   LEAVING_ANNOTATION,
 } from '../../../manifest/annotations';
-import { ClientService } from '../../client-service';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../../readiness-model';
-import { refuse } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { refuse } from '../../validation/refuse';
+import { ClientService } from '../../workload/client-service';
+import { ReadinessModel } from '../../workload/readiness-model';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseEngine } from '../database-engine';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';

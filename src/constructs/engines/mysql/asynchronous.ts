@@ -15,12 +15,12 @@ import {
 import { verifyTask } from './verify-task';
 import { AccountSupport } from '../../accounts/account-support';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
-import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../../readiness-model';
-import { refuse } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { refuse } from '../../validation/refuse';
+import { ClientService } from '../../workload/client-service';
+import { ReadinessModel } from '../../workload/readiness-model';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import type { MariadbOptions } from '../mariadb/mariadb';

@@ -1,6 +1,6 @@
 import * as kplus from '../../kplus';
-import { refuse } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { refuse } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { ApplicationDatabase, databaseVariables, Naming, userOf } from '../shared/application-databases';
 import { values } from '../shared/values';
 

@@ -2,7 +2,7 @@ import { POSTGRESQL_NAMING } from './databases';
 import { CERTIFICATES, CONFIGURATION, PORT, SLOT_LIMIT_FILE } from './paths';
 import { Access } from '../../accounts/access';
 import { AccountSupport } from '../../accounts/account-support';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { ApplicationDatabase } from '../shared/application-databases';
 import { script } from '../shared/script';
 import { values } from '../shared/values';

@@ -1,6 +1,6 @@
 import { SizeRoundingBehavior } from 'cdk8s';
-import { hasPlaceholder } from '../../placeholders';
-import { StatefulWorkload } from '../../stateful-workload';
+import { hasPlaceholder } from '../../validation/placeholders';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { plannedMemory } from '../shared/memory';
 import { scratchOptions } from '../shared/scratch-options';

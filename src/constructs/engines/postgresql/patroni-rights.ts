@@ -1,6 +1,6 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** The ConfigMaps in which Patroni keeps its state, by their suffix: patroni/dcs/kubernetes.py. */
 const STORE = ['config', 'leader', 'sync', 'failover'];

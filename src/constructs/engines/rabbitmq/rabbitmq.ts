@@ -1,10 +1,10 @@
 import { Duration, SizeRoundingBehavior } from 'cdk8s';
 import { RABBITMQ_NAMING } from './databases';
-import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../../readiness-model';
-import { StatefulWorkload } from '../../stateful-workload';
+import { ClientService } from '../../workload/client-service';
+import { ReadinessModel } from '../../workload/readiness-model';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';

@@ -1,12 +1,12 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
 import { mountRepositories, repositorySetting, snapshotTask } from './backup';
 import { EXPORTER, searchNaming, SearchSecurity, searchStartFiles } from './databases';
-import { ClientService } from '../../client-service';
 import { Client, ClientSettings } from '../../connections/login';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../../readiness-model';
-import { refuse } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { refuse } from '../../validation/refuse';
+import { ClientService } from '../../workload/client-service';
+import { ReadinessModel } from '../../workload/readiness-model';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 import { ApplicationDatabase, databaseVariables } from '../shared/application-databases';

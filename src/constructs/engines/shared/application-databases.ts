@@ -2,9 +2,9 @@ import { Construct } from 'constructs';
 import { referencedNames } from './user-variables';
 import { literal, values } from './values';
 import * as kplus from '../../kplus';
-import { fillPlaceholders } from '../../placeholders';
-import { refuse, warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { fillPlaceholders } from '../../validation/placeholders';
+import { refuse, warn } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** A database for an application, and the role that the application logs in with. */
 export interface ApplicationDatabase {

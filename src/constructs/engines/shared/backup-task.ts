@@ -2,7 +2,7 @@ import { certificates } from './certificates';
 import { CERTIFICATES } from './server';
 import { values } from './values';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';
 

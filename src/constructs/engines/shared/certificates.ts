@@ -1,6 +1,6 @@
 import { CERTIFICATES_VOLUME } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 
 const VOLUME = 'Certificates';

@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
-import { requireFiles } from '../../configuration-files';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { requireFiles } from '../../workload/configuration-files';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 export const configurationName = ({ name }: StatefulWorkload): string => `${name}-configuration`;
 

@@ -1,6 +1,6 @@
 import * as kplus from '../../kplus';
-import { refuse } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { refuse } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 
 /** @throws if the user named no Secret with the passwords of the engine */

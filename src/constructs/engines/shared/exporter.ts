@@ -1,8 +1,8 @@
 import { Size } from 'cdk8s';
 import { UNPRIVILEGED } from './unprivileged';
-import { Defaults, hasDefaults } from '../../defaults';
+import { Defaults, hasDefaults } from '../../database/defaults';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 
 /** For helpers beside the server, such as exporters and proxies. */

@@ -1,5 +1,5 @@
 import { createHash } from 'crypto';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** An id of a database: 16 bytes, derived from its namespace and name, so that it never changes. */
 export function identityOf({ name, metadata }: StatefulWorkload): Buffer {

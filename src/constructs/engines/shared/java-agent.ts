@@ -2,7 +2,7 @@ import { SMALL } from './exporter';
 import { UNPRIVILEGED } from './unprivileged';
 import { values } from './values';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const FOLDER = '/agent';
 const PORT = 9464;

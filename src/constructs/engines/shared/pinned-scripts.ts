@@ -1,7 +1,7 @@
 import { SCRIPTS_ANNOTATION } from '../../../manifest/annotations';
-import { checksumOfFiles } from '../../configuration-files';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { checksumOfFiles } from '../../workload/configuration-files';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** The folder from which servers run their scripts. Its files stay as they were when the container started. */
 export const PINNED = '/pinned-scripts';

@@ -1,6 +1,6 @@
-import { fillPlaceholders, hasPlaceholder } from '../../placeholders';
-import { refuse, warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { fillPlaceholders, hasPlaceholder } from '../../validation/placeholders';
+import { refuse, warn } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /** The version that the user chose, and the versions that the engine supports. */
 interface Release {

@@ -5,7 +5,7 @@ import { UNPRIVILEGED } from './unprivileged';
 import { values } from './values';
 import { addZone } from './zone';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 
 /** The folder with `tls.crt`, `tls.key` and `ca.crt`. */

@@ -1,5 +1,5 @@
-import { warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { warn } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /**
  * For files with a setting on each line. Line ends at the end of a value do no harm, and neither do those after a

@@ -2,7 +2,7 @@ import { ApplicationDatabase, declaredDatabase, userOf } from './application-dat
 import { Client, ClientSettings } from '../../connections/login';
 import { environmentOf } from '../../connections/variables';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseEngine } from '../database-engine';
 import { DatabaseRequest } from '../database-request';
 

@@ -1,6 +1,6 @@
 import { script } from './script';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseTask } from '../database-task';
 
 /** The variant `musl` is linked statically, so it runs in any image: https://github.com/docker-library/busybox */

@@ -1,6 +1,6 @@
 import { officialImage } from './official-image';
-import { warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { warn } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 /**
  * For an engine whose scripts log in through the socket, where the server asks the system for the name of their user.

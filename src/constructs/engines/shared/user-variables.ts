@@ -5,10 +5,10 @@
  */
 import { ApiObject } from 'cdk8s';
 import { literal } from './values';
-import { editRendered } from '../../connections/rendered';
 import * as kplus from '../../kplus';
-import { warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { editRendered } from '../../overrides';
+import { warn } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const REFERENCE = /(?<!\$)\$\(([\w.-]+)\)/g;
 const ESCAPED_REFERENCE = /(?<!\$)\$\$\(([\w.-]+)\)/g;

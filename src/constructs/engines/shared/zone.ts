@@ -2,10 +2,10 @@ import { ApiObject, JsonPatch } from 'cdk8s';
 import { SMALL } from './exporter';
 import { script } from './script';
 import { UNPRIVILEGED } from './unprivileged';
+import { Zones } from '../../database/zones';
 import * as kplus from '../../kplus';
-import { refuse } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
-import { Zones } from '../../zones';
+import { refuse } from '../../validation/refuse';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 
 const LABEL = kplus.Topology.ZONE.key;
 const FOLDER = '/zone';

@@ -1,7 +1,7 @@
 import { PORT, SENTINEL_PORT } from './containers';
 import { Access } from '../../accounts/access';
 import { AccountSupport } from '../../accounts/account-support';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { ApplicationDatabase, Naming } from '../shared/application-databases';
 import { certificates } from '../shared/certificates';

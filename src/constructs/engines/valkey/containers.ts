@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import { AUTHENTICATION_ANNOTATION, FIXED_OPTIONS_ANNOTATION, LEAVING_ANNOTATION } from '../../../manifest/annotations';
 import { ACCOUNTS, accountsVolume } from '../../accounts/accounts-volume';
 import * as kplus from '../../kplus';
-import { StatefulWorkload } from '../../stateful-workload';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseRequest } from '../database-request';
 import { mountCertificates } from '../shared/certificates';
 import { configuration } from '../shared/configuration';

@@ -1,9 +1,9 @@
 import { Duration, Size } from 'cdk8s';
-import { ClientService } from '../../client-service';
 import * as kplus from '../../kplus';
-import { ReadinessModel } from '../../readiness-model';
-import { refuse, warn } from '../../refuse';
-import { StatefulWorkload } from '../../stateful-workload';
+import { refuse, warn } from '../../validation/refuse';
+import { ClientService } from '../../workload/client-service';
+import { ReadinessModel } from '../../workload/readiness-model';
+import { StatefulWorkload } from '../../workload/stateful-workload';
 import { DatabaseEngine } from '../database-engine';
 import { DatabaseRequest } from '../database-request';
 import { DatabaseTask } from '../database-task';

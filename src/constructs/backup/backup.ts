@@ -1,0 +1,170 @@
+import { Cron, Duration } from 'cdk8s';
+import * as kplus from '../kplus';
+
+/**
+ * The nodes on which a backup or a restore may run, such as those that can mount its claim.
+ */
+export interface TaskScheduling {
+  /**
+   * The labels that the node must have.
+   *
+   * @default - any node
+   */
+  readonly attract?: kplus.LabeledNode;
+
+  /**
+   * The taints that the node may have.
+   *
+   * @default - none
+   */
+  readonly tolerate?: kplus.TaintedNode;
+}
+
+/**
+ * A folder in S3, Google Cloud Storage, Azure Blob Storage or any other store that rclone supports.
+ *
+ * @see https://rclone.org/overview/
+ */
+export interface ObjectStore {
+  /** The bucket and the folder in it, such as `backups/production`. Databases with different names can share it. */
+  readonly path: string;
+
+  /**
+   * The name of an existing Secret with the settings of the store. Its keys are the options of rclone in capitals. For
+   * S3: `TYPE` with the value `s3`, `PROVIDER`, `REGION` or `ENDPOINT`, `ACCESS_KEY_ID` and `SECRET_ACCESS_KEY`. With
+   * `ENV_AUTH` set to `true`, rclone uses the identity of `serviceAccount` instead of a key. With
+   * `NO_CHECK_BUCKET` set to `true`, it does not create a bucket that is missing.
+   */
+  readonly secretName: string;
+
+  /**
+   * The image of rclone. It needs a shell.
+   *
+   * @default 'rclone/rclone:1.73.3'
+   */
+  readonly image?: string;
+}
+
+/**
+ * A regular test of the newest backup. A CronJob restores it into a scratch server in its own pod, checks it, and fails
+ * if it is damaged, has no data or does not load. With an object store, it tests the copy there.
+ */
+export interface VerifyOptions {
+  /** The schedule, such as `Cron.weekly()`. */
+  readonly schedule: Cron;
+
+  /**
+   * Requests and limits of the scratch server. Its data are on the disk of the node, so request `ephemeralStorage` for
+   * a large database.
+   *
+   * @default - those of a server
+   */
+  readonly resources?: kplus.ContainerResources;
+}
+
+/**
+ * The schedule and the destination of backups.
+ */
+export interface BackupOptions {
+  /** The schedule, such as `Cron.daily()`. */
+  readonly schedule: Cron;
+
+  /**
+   * The claim that backups are written to. Create it outside of the database, or it is deleted with the database. Its
+   * storage should not be on the nodes either.
+   */
+  readonly claim: kplus.IPersistentVolumeClaim;
+
+  /**
+   * A store that each backup is copied to from the claim. Nothing is ever deleted there, so give the bucket a rule that
+   * deletes old objects.
+   *
+   * @default - none: backups are lost with the claim
+   */
+  readonly objectStore?: ObjectStore;
+
+  /**
+   * The number of backups to keep in the claim. At least 1. The claim needs room for one more. Backups of another
+   * history, such as those from before a lost volume, are neither counted nor deleted.
+   *
+   * @default 7
+   */
+  readonly keep?: number;
+
+  /**
+   * The time after which a backup or a verification fails, with all of its attempts. Until then, no later one starts.
+   *
+   * @default Duration.hours(23)
+   */
+  readonly timeout?: Duration;
+
+  /**
+   * Restores the newest backup regularly, as a test. For PostgreSQL, MySQL, MariaDB, MongoDB, Valkey and Redis.
+   *
+   * @default - no backup is tested
+   */
+  readonly verify?: VerifyOptions;
+
+  /**
+   * Requests and limits of the pod that makes the backup.
+   *
+   * @default - requests of 100m CPU and 128 MiB, and no limits: dumping a large row may need many times its size
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * The nodes on which the backup may run.
+   *
+   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
+   */
+  readonly scheduling?: TaskScheduling;
+}
+
+/**
+ * The backup that a new database starts with.
+ *
+ * Only an empty database is filled; one with data is never touched. With PostgreSQL, MySQL, MariaDB, MongoDB and
+ * Valkey, logins and migrations wait until the restore is whole, so applications can be in the same apply.
+ */
+export interface RestoreOptions {
+  /** The claim with the backups. */
+  readonly claim: kplus.IPersistentVolumeClaim;
+
+  /**
+   * The name of the backup file, such as `orders-20260102T030000Z.sql.gz`.
+   *
+   * @default - the newest backup of a database with this name. The restore fails if that may be of a server that had
+   * started empty
+   */
+  readonly file?: string;
+
+  /**
+   * For PostgreSQL, in place of a file: replays the `archive` of a database with this name from `objectStore`, up to a
+   * time in UTC, such as `2026-01-02T03:04:05Z`, or with `latest` to its end. The claim needs room for the archive, the
+   * data and a dump.
+   *
+   * @default - a file is restored
+   */
+  readonly pointInTime?: string;
+
+  /**
+   * Requests and limits of the pod that restores.
+   *
+   * @default - requests of 100m CPU and 128 MiB
+   */
+  readonly resources?: kplus.ContainerResources;
+
+  /**
+   * A store from which the file is first copied to the claim, which may be empty.
+   *
+   * @default - none: the file is in the claim
+   */
+  readonly objectStore?: ObjectStore;
+
+  /**
+   * The nodes on which the restore may run.
+   *
+   * @default - from `Defaults.V1_3` on, those of the servers. Before, any node without taints
+   */
+  readonly scheduling?: TaskScheduling;
+}

@@ -1,0 +1,40 @@
+import { IConstruct } from 'constructs';
+import { refuse } from '../validation/refuse';
+
+/**
+ * A version of the defaults of a StatefulDatabase. A program keeps its version when the library is updated, and gets
+ * better defaults only when it names a later one. `plan` says what that changes.
+ *
+ * @see docs/reference/stateful-database.md
+ */
+export enum Defaults {
+  /** The defaults of all releases up to 1.2. */
+  V1_2 = '1.2',
+
+  /**
+   * Servers request CPU and memory. The other pods of the database follow the servers' nodes, pull secrets, user and
+   * kinds of limits. All pods ask Istio and Linkerd for native sidecars. A Job records that the database exists, so
+   * that it does not start empty after the loss of its volumes.
+   */
+  V1_3 = '1.3',
+}
+
+/**
+ * Whether a database has the defaults of this version or of a later one.
+ *
+ * @internal
+ */
+export function hasDefaults({ defaults = Defaults.V1_2 }: { readonly defaults?: Defaults }, since: Defaults): boolean {
+  const versions = Object.values(Defaults);
+  return versions.indexOf(defaults) >= versions.indexOf(since);
+}
+
+/**
+ * @throws if a program without types names a version that this release does not have
+ * @internal
+ */
+export function requireDefaults(where: IConstruct, defaults: Defaults | undefined): void {
+  if (defaults === undefined || Object.values(Defaults).includes(defaults)) return;
+  const names = Object.keys(Defaults).map((name) => `Defaults.${name}`);
+  refuse(where, `defaults is '${defaults}'`, 'this release has no such defaults', `Write ${names.join(' or ')}`);
+}

@@ -1,0 +1,79 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import type { DatabaseConnections } from '../connections/database-connections';
+import { Peer } from '../connections/peer';
+import { Servers } from '../connections/servers';
+import * as kplus from '../kplus';
+import { plainObject } from '../plain-object';
+import type { TaskAccess } from '../tasks/database-tasks';
+import { taskLabels } from '../tasks/task';
+import { ClientService } from '../workload/client-service';
+import type { StatefulWorkload } from '../workload/stateful-workload';
+
+/** The clients of the servers, and the ports that are open to them. */
+export interface DatabaseAccess {
+  /** The workloads that are clients without being listed. */
+  readonly connections: DatabaseConnections;
+  readonly services: readonly ClientService[];
+  /** The Jobs that connect as clients do, such as `backup`. */
+  readonly tasks: readonly TaskAccess[];
+  readonly metricsPort?: number;
+}
+
+/** Adds the NetworkPolicy of the servers, if the user restricts the clients or the engine has private ports. */
+export function addNetworkPolicy(servers: Servers, access: DatabaseAccess): void {
+  const { scope, workload, props, engine, request } = servers;
+  const privatePorts = engine.privatePorts(request);
+  if (props.clients ?? props.defaultDeny) clientsOnlyPolicy(servers, access);
+  else if (privatePorts.length > 0) privatePortsPolicy(scope, workload, privatePorts);
+}
+
+/**
+ * Servers may connect to each other on every port, clients and tasks to the ports for clients, and all pods of the
+ * cluster to the port for metrics. All other connections to the servers are refused.
+ */
+function clientsOnlyPolicy({ scope, workload, props }: Servers, access: DatabaseAccess): void {
+  const clients = props.clients ?? [];
+  const portNumbers = [...new Set(access.services.map((service) => service.port))];
+  const pods = (id: string, labels: { [key: string]: string }) => kplus.Pods.select(scope, id, { labels });
+  const servers = pods('Servers', workload.matchLabels);
+  const policy = new kplus.NetworkPolicy(scope, 'NetworkPolicy', {
+    metadata: { name: workload.name, namespace: workload.metadata.namespace, labels: workload.matchLabels },
+    selector: servers,
+    ingress: { default: kplus.NetworkPolicyTrafficDefault.DENY },
+  });
+  const clientPorts = portNumbers.map((port) => kplus.NetworkPolicyPort.tcp(port));
+  policy.addIngressRule(servers);
+  for (const client of clients) policy.addIngressRule(Peer.of(client), clientPorts);
+  for (const { role, ports } of access.tasks) {
+    const more = ports.map((port) => kplus.NetworkPolicyPort.tcp(port));
+    policy.addIngressRule(pods(`Task-${role}`, taskLabels(workload, role)), [...clientPorts, ...more]);
+  }
+  if (access.metricsPort !== undefined) {
+    // The namespace of the metrics collector is not known here, and metrics contain no data: open this port to all
+    // pods.
+    policy.addIngressRule(
+      kplus.Pods.all(scope, 'Collectors', { namespaces: kplus.Namespaces.all(scope, 'Namespaces') }),
+      [kplus.NetworkPolicyPort.tcp(access.metricsPort)],
+    );
+  }
+  access.connections.admitIn(ApiObject.of(policy), portNumbers, clients);
+}
+
+const LAST_PORT = 65535;
+
+/** Closes some TCP ports to everybody but the servers. All other ports stay open, also those of side-cars. */
+function privatePortsPolicy(scope: Construct, workload: StatefulWorkload, ports: readonly number[]): void {
+  const closed = [...ports].sort((a, b) => a - b);
+  const open = [0, ...closed]
+    .map((below, index) => ({ protocol: 'TCP', port: below + 1, endPort: (closed[index] ?? LAST_PORT + 1) - 1 }))
+    .filter(({ port, endPort }) => port <= endPort);
+  const { name, matchLabels } = workload;
+  const metadata = { name, namespace: workload.metadata.namespace, labels: matchLabels };
+  // The peers of cdk8s-plus cannot say "everybody", which is a rule without `from`.
+  plainObject(scope, 'NetworkPolicy', 'networking.k8s.io/v1', 'NetworkPolicy', metadata, () => ({
+    podSelector: { matchLabels },
+    policyTypes: ['Ingress'],
+    ingress: [{ from: [{ podSelector: { matchLabels } }] }, { ports: [...open, { protocol: 'UDP' }] }],
+  }));
+}

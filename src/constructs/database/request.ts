@@ -1,0 +1,74 @@
+import { Construct } from 'constructs';
+import { isRecorded } from './founding-record';
+import { StatefulDatabaseProps } from './stateful-database-props';
+import { Zones } from './zones';
+import { Accounts } from '../accounts/accounts';
+import { DatabaseRequest } from '../engines/database-request';
+import * as kplus from '../kplus';
+import { serverResources } from '../pods/resources';
+import { refuse } from '../validation/refuse';
+import { checkSecretName } from '../validation/require';
+
+/**
+ * The properties of a database in the form that its engine gets.
+ *
+ * @throws if the engine does not support certificates or zones, and they are asked for
+ */
+export function createRequest(scope: Construct, props: StatefulDatabaseProps, accounts: Accounts): DatabaseRequest {
+  return {
+    replicas: props.replicas,
+    storage: props.initialStorage ?? props.storage,
+    storageClassName: props.storageClassName,
+    image: props.image ?? props.engine.image,
+    defaults: props.defaults,
+    resources: serverResources(props),
+    credentials: accounts.secretForEngine(),
+    generatedCredentials: accounts.credentials?.isGenerated,
+    tls: certificateSecret(scope, props),
+    zones: checkedZones(scope, props),
+    metrics: props.metrics,
+    restore: props.restore !== undefined,
+    recorded: isRecorded(scope, props),
+    mayStartEmpty: props.mayStartEmpty,
+    backupClaim: props.backup?.claim,
+    restoreClaim: props.restore?.claim,
+  };
+}
+
+function certificateSecret(scope: Construct, props: StatefulDatabaseProps): kplus.ISecret | undefined {
+  const { engine, tlsSecretName } = props;
+  if (tlsSecretName === undefined) return undefined;
+  if (!engine.supportsTls) {
+    refuse(
+      scope,
+      `the engine ${engine.applicationName} does not support certificates`,
+      'connections would not be encrypted',
+      'Leave tlsSecretName out and mount the Secret as the engine needs it, or, in an engine of your own, ' +
+        'set supportsTls and use request.tls',
+    );
+  }
+  checkSecretName(scope, 'tlsSecretName', tlsSecretName);
+  return kplus.Secret.fromSecretName(scope, 'Certificate', tlsSecretName);
+}
+
+function checkedZones(scope: Construct, props: StatefulDatabaseProps): Zones | undefined {
+  const { engine, zones, kubernetes } = props;
+  if (zones === undefined) return undefined;
+  if (!engine.supportsZones) {
+    refuse(
+      scope,
+      `the engine ${engine.applicationName} does not place copies by zone`,
+      'zones would have no effect',
+      'Leave zones out, and spread the servers with topologySpreadConstraints: [{ topology: Topology.ZONE }]',
+    );
+  }
+  if (zones.image === undefined && kubernetes?._isBefore(35)) {
+    refuse(
+      scope,
+      `Kubernetes ${kubernetes.version} does not copy the zone of a node to its pods`,
+      'no server would start',
+      'Write zones: Zones.fromNode()',
+    );
+  }
+  return zones;
+}

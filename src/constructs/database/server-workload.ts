@@ -1,0 +1,95 @@
+import { Construct } from 'constructs';
+import { Defaults, hasDefaults } from './defaults';
+import { markStart } from './mark-start';
+import { setProbeTimeouts } from './probe-timeouts';
+import { StatefulDatabaseProps } from './stateful-database-props';
+import { DEFAULTS_ANNOTATION, ENGINE_ANNOTATION, QUORUM_ANNOTATION } from '../../manifest/annotations';
+import { Servers } from '../connections/servers';
+import { policyFor } from '../engines/database-engine';
+import { DatabaseRequest } from '../engines/database-request';
+import { RELOAD_ANNOTATION, renameCertificates } from '../engines/shared/certificates';
+import { expandUserVariables } from '../engines/shared/user-variables';
+import * as kplus from '../kplus';
+import { refuse } from '../validation/refuse';
+import { StatefulWorkload } from '../workload/stateful-workload';
+import { TopologySpreadConstraint, WhenUnsatisfiable } from '../workload/topology-spread';
+
+/** Only a preference: the volumes of existing servers may be in one zone, and their pods could then never start. */
+const OVER_ZONES: TopologySpreadConstraint[] = [
+  { topology: kplus.Topology.ZONE, whenUnsatisfiable: WhenUnsatisfiable.SCHEDULE_ANYWAY },
+];
+
+/** The StatefulSet of a database, still without containers. Its annotations tell `prove` and `plan` what it runs. */
+export function createServerWorkload(scope: Construct, name: string, props: StatefulDatabaseProps): StatefulWorkload {
+  const { engine } = props;
+  const workload = new StatefulWorkload(scope, 'Workload', {
+    name,
+    replicas: props.replicas,
+    service: props.service,
+    matchLabels: props.matchLabels ?? {
+      'app.kubernetes.io/name': engine.applicationName,
+      'app.kubernetes.io/instance': name,
+    },
+    podMetadata: { labels: props.labels },
+    podManagementPolicy: props.podManagementPolicy ?? policyFor(engine.readinessModel),
+    persistentVolumeClaimRetentionPolicy: props.persistentVolumeClaimRetentionPolicy,
+    updateStrategy: props.updateStrategy,
+    disruptionBudget: props.disruptionBudget,
+    antiAffinity: props.antiAffinity ?? engine.antiAffinity,
+    topologySpreadConstraints: props.topologySpreadConstraints ?? (props.zones && OVER_ZONES),
+    priorityClassName: props.priorityClassName,
+    imagePullSecretNames: props.imagePullSecretNames,
+    serviceAccount: props.serviceAccount,
+    terminationGracePeriod: props.terminationGracePeriod ?? engine.terminationGracePeriod,
+    securityContext: props.securityContext ?? engine.securityContext,
+    readinessModel: engine.readinessModel,
+    kubernetes: props.kubernetes,
+  });
+  workload._dataClaimName = props.claimName;
+  workload.metadata.addAnnotation(ENGINE_ANNOTATION, engine.applicationName);
+  if (hasDefaults(props, Defaults.V1_3)) workload.metadata.addAnnotation(DEFAULTS_ANNOTATION, props.defaults!);
+  if (engine._isBuiltIn && props.image === undefined) markStart(workload);
+  if (engine.needsMajority) workload.metadata.addAnnotation(QUORUM_ANNOTATION, 'majority');
+  return workload;
+}
+
+/** Lets the engine add its containers and claim templates, and applies the user's settings for them. */
+export function addEngine(
+  scope: Construct,
+  workload: StatefulWorkload,
+  props: StatefulDatabaseProps,
+  request: DatabaseRequest,
+): void {
+  const { engine } = props;
+  const voters = engine.voters(request) ?? props.replicas;
+  if (voters < props.replicas) workload.metadata.addAnnotation(QUORUM_ANNOTATION, `majority-of-first-${voters}`);
+  if (props.tlsSecretName && !engine.reloadsCertificates) {
+    workload.metadata.addAnnotation(RELOAD_ANNOTATION, props.tlsSecretName);
+  }
+  if (props.tlsSecretKeys) renameCertificates(workload, request, props.tlsSecretKeys);
+  engine.addTo(workload, request);
+  props.claim?._applyTo(scope, workload);
+  if (props.initialStorage) growDataClaims(scope, workload, props);
+}
+
+/** Applies the settings that concern every container, so call it after the last one is added. */
+export function finishServerPods({ engine, workload, props, pods }: Servers): void {
+  if (engine._isBuiltIn) expandUserVariables(workload);
+  setProbeTimeouts(workload, props);
+  pods.addServers();
+}
+
+/** The engine has made its claim templates in the initial size. */
+function growDataClaims(scope: Construct, workload: StatefulWorkload, props: StatefulDatabaseProps): void {
+  const { claimName = 'data', storage } = props;
+  const template =
+    workload._claimTemplates.find(({ name }) => name === claimName) ??
+    refuse(
+      scope,
+      `there is initialStorage, and no claim template '${claimName}'`,
+      'no claim would grow',
+      'Leave initialStorage out. To grow an existing claim, change that claim',
+    );
+  template._growTo(storage);
+  workload._addGrownClaims(template);
+}

@@ -1,0 +1,30 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+import { AppIndex } from '../connections/app-index';
+import { objectsIn } from '../connections/workloads';
+import { explain } from '../validation/refuse';
+
+/** Ends the synthesis if the chart has another object with the kind and the name of one in this scope. */
+export function requireFreeNames(scope: Construct): void {
+  scope.node.addValidation({ validate: () => objectsIn(scope).flatMap(collisions) });
+}
+
+function collisions(own: ApiObject): string[] {
+  return AppIndex.of(own)
+    .objectsNamed(own.name)
+    .filter((other) => other !== own && other.chart === own.chart && other.kind === own.kind)
+    .filter((other) => renderedId(other) === renderedId(own))
+    .map((other) =>
+      explain(
+        `${other.node.path} is a ${own.kind} named '${own.name}' as well`,
+        'the one that is applied last would replace the other',
+        'Give that one another name',
+      ),
+    );
+}
+
+/** A JSON patch may have renamed or moved the object. */
+function renderedId(object: ApiObject): string {
+  const { namespace, name } = object.toJson().metadata;
+  return `${namespace}/${name}`;
+}

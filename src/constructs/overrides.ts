@@ -1,0 +1,57 @@
+/**
+ * Every place that replaces a method of a cdk8s or cdk8s-plus object. These depend on how cdk8s renders, which is not
+ * its public API, so look here first if a new release of a peer changes a manifest.
+ */
+import { ApiObject, JsonPatch } from 'cdk8s';
+import * as kplus from './kplus';
+
+/** Renders a volume, probe or selector in a form that cdk8s-plus lacks. Their constructors are private. */
+export function overrideRendering<T>(target: { _toKube(container: kplus.Container): T }, render: () => T): void {
+  target._toKube = render;
+}
+
+/** Replaces the way in which a key of the Secret becomes an environment variable. */
+export function overrideEnvValue(secret: kplus.ISecret, envValue: kplus.ISecret['envValue']): void {
+  secret.envValue = envValue;
+}
+
+/** Collects the JSON patches that are added from now on, and lets `apply` apply them to the rendered object. */
+export function overridePatching<T>(object: ApiObject, apply: (json: T, patches: readonly JsonPatch[]) => T): void {
+  const render = object.toJson.bind(object);
+  const patches: JsonPatch[] = [];
+  object.addJsonPatch = (...added) => patches.push(...added);
+  object.toJson = () => apply(render(), patches);
+}
+
+/** Changes a rendered object in place. */
+type Edit = (json: any) => void;
+
+const EDITED = new WeakMap<ApiObject, { readonly render: () => any; readonly edits: Edit[] }>();
+
+/**
+ * Edits an object each time that it is rendered, after its JSON patches. A JSON patch cannot do this: it cannot look
+ * at the containers that are added later, and generated classes drop the patched fields that they do not know.
+ * The rendered form is also the only one that all releases of cdk8s-plus, ApiObjects and included files share.
+ */
+export function editRendered(object: ApiObject, edit: Edit): void {
+  const earlier = EDITED.get(object);
+  if (earlier) {
+    earlier.edits.push(edit);
+    return;
+  }
+  const render = object.toJson.bind(object);
+  const edits = [edit];
+  EDITED.set(object, { render, edits });
+  object.toJson = () => {
+    // A copy, because the result may share values with the object's patches.
+    const json = JSON.parse(JSON.stringify(render()));
+    for (const each of edits) each(json);
+    // Fields that an edit has set to undefined are left out.
+    return JSON.parse(JSON.stringify(json));
+  };
+}
+
+/** The object as its author wrote it. Edits may call this for any object, without a cycle. */
+export function renderedWithoutEdits(object: ApiObject): any {
+  return (EDITED.get(object)?.render ?? object.toJson.bind(object))();
+}

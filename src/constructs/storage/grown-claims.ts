@@ -1,0 +1,49 @@
+/** Claims that have outgrown their template, which cannot change: each is an object of the chart. */
+import type { ApiObject } from 'cdk8s';
+import type { VolumeClaimTemplate } from './volume-claim-template';
+import { ARGO_IGNORES, KEEP_MARKS } from '../../manifest/keep-marks';
+import type * as kplus from '../kplus';
+import { plainObject } from '../plain-object';
+import { refuse } from '../validation/refuse';
+
+/** Fewer replicas take claims out of the chart. These marks keep each tool from deleting them. */
+const KEPT = { ...ARGO_IGNORES, ...KEEP_MARKS.argo, ...KEEP_MARKS.helm, ...KEEP_MARKS.flux };
+
+/** @returns the claims, which have to be applied before the set: its controller would create them in the old size */
+export function grownClaims(
+  workload: kplus.Workload,
+  template: VolumeClaimTemplate,
+  replicas: number | undefined,
+  start = 0,
+): ApiObject[] {
+  const {
+    matchLabels,
+    metadata: { namespace },
+  } = workload;
+  const storage = template._grownStorage;
+  if (storage === undefined) return [];
+  if (replicas === undefined) {
+    refuse(
+      template,
+      `claim '${template.name}' has initialStorage, and the set has no replicas`,
+      'it is not known which claims exist',
+      'Write replicas, or leave initialStorage out and take the steps that `plan` prints',
+    );
+  }
+  const { metadata, spec } = template._toJson();
+  return Array.from({ length: replicas }, (_, index) => start + index).map((ordinal) =>
+    plainObject(
+      template,
+      String(ordinal),
+      'v1',
+      'PersistentVolumeClaim',
+      {
+        name: `${template.name}-${workload.name}-${ordinal}`,
+        namespace,
+        labels: { ...metadata.labels, ...matchLabels },
+        annotations: { ...metadata.annotations, ...KEPT },
+      },
+      () => ({ ...spec, resources: { requests: { storage: storage.asString() } } }),
+    ),
+  );
+}

@@ -1,0 +1,160 @@
+import { createHash } from 'crypto';
+import { ApiObject, ApiObjectMetadataDefinition, Cron, Duration } from 'cdk8s';
+import { TaskScheduling } from '../backup/backup';
+import * as kplus from '../kplus';
+import { editRendered } from '../overrides';
+import { plainObject } from '../plain-object';
+import { refuse } from '../validation/refuse';
+import { withoutStatelessDefaults } from '../workload/container-defaults';
+import { pullSecrets } from '../workload/pod-spec';
+import type { StatefulWorkload } from '../workload/stateful-workload';
+
+/** The name of a Job is a label of its pods: https://kubernetes.io/docs/concepts/workloads/controllers/job/ */
+const MAX_JOB_NAME = 63;
+
+/**
+ * The names of its Jobs have eleven characters more:
+ * https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/
+ */
+const MAX_CRON_JOB_NAME = 52;
+
+/** The pod of a task. */
+export interface TaskProps {
+  /** `backup`, `verify`, `archive`, `restore`, `initialize`, or the name of a maintenance task. */
+  readonly role: string;
+  /** They run one after the other. A container without a name has that of the role. */
+  readonly containers: readonly kplus.ContainerProps[];
+  readonly securityContext: kplus.PodSecurityContextProps;
+  readonly serviceAccount?: kplus.IServiceAccount;
+  readonly imagePullSecretNames?: readonly string[];
+  readonly scheduling?: TaskScheduling;
+  /** The time for a Job with all of its attempts. */
+  readonly timeout?: Duration;
+  /** Whether a failure is a result: the Job then tries only once more, and keeps its pods with their logs. */
+  readonly isCheck?: boolean;
+}
+
+/** The schedule of a CronJob. */
+export interface TaskSchedule {
+  readonly cron: Cron;
+  readonly suspend: boolean;
+  /** Whether the user did not ask for it. A name that is too long is then shortened instead of refused. */
+  readonly isImplied?: boolean;
+}
+
+/**
+ * A Job or CronJob for a database. Its pods have other labels than the servers, or the Services would send clients to
+ * them.
+ */
+export class Task extends kplus.AbstractPod {
+  public readonly resourceType = 'jobs';
+  public readonly podMetadata: ApiObjectMetadataDefinition;
+  protected readonly apiObject: ApiObject;
+
+  constructor(
+    workload: StatefulWorkload,
+    private readonly props: TaskProps,
+    schedule?: TaskSchedule,
+  ) {
+    super(workload, props.role, {
+      // With `Never`, a failed pod and its log are kept. But a new pod would repeat the steps that succeeded: each
+      // failed upload would write another backup, and push an older one out of the claim.
+      restartPolicy:
+        props.containers.length > 1 && !props.isCheck ? kplus.RestartPolicy.ON_FAILURE : kplus.RestartPolicy.NEVER,
+      serviceAccount: props.serviceAccount,
+      securityContext: { fsGroupChangePolicy: kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH, ...props.securityContext },
+    });
+    const containers = props.containers.map((container) =>
+      withoutStatelessDefaults({ name: props.role, ...container }, props.securityContext.ensureNonRoot ?? true),
+    );
+    for (const container of containers.slice(0, -1)) this.addInitContainer(container);
+    this.addContainer(containers[containers.length - 1]);
+    const labels = taskLabels(workload, props.role);
+    const metadata = { namespace: workload.metadata.namespace, labels };
+    this.apiObject = schedule
+      ? plainObject(
+          this,
+          'Resource',
+          'batch/v1',
+          'CronJob',
+          { ...metadata, name: this.cronJobName(workload.name, schedule) },
+          () =>
+            kplus.k8s.KubeCronJob.manifest({
+              spec: {
+                schedule: schedule.cron.expressionString,
+                suspend: schedule.suspend || undefined,
+                concurrencyPolicy: 'Forbid',
+                // Without a deadline, the controller gives up after 100 missed schedules.
+                startingDeadlineSeconds: 3600,
+                jobTemplate: { metadata: { labels }, spec: this.jobSpec() },
+              },
+            }).spec,
+        )
+      : plainObject(
+          this,
+          'Resource',
+          'batch/v1',
+          'Job',
+          { ...metadata, name: this.requireName(`${workload.name}-${props.role}-${this.checksum()}`, MAX_JOB_NAME) },
+          () => kplus.k8s.KubeJob.manifest({ spec: this.jobSpec() }).spec,
+        );
+    this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
+  }
+
+  /** For a Job whose pod is completed when it is rendered: the checksum in its name covers the result. */
+  public nameAfterRenderedPod(): void {
+    editRendered(this.apiObject, ({ metadata, spec }) => {
+      metadata.name = metadata.name.replace(/[0-9a-f]{8}$/, shortHash(JSON.stringify(spec.template)));
+    });
+  }
+
+  private jobSpec(): kplus.k8s.JobSpec {
+    return {
+      activeDeadlineSeconds: this.props.timeout?.toSeconds(),
+      backoffLimit: this.props.isCheck ? 1 : undefined,
+      template: { metadata: this.podMetadata.toJson(), spec: { ...this.podSpec(), enableServiceLinks: false } },
+    };
+  }
+
+  private podSpec(): kplus.k8s.PodSpec {
+    const { attract, tolerate } = this.props.scheduling ?? {};
+    const scheduling = new kplus.PodScheduling(this);
+    if (attract) scheduling.attract(attract);
+    if (tolerate) scheduling.tolerate(tolerate);
+    const pod = this._toPodSpec();
+    return { ...pod, ...scheduling._toKube(), imagePullSecrets: pullSecrets(pod, this.props.imagePullSecretNames) };
+  }
+
+  /** A Job is immutable, so a change of its pod has to change its name. */
+  private checksum(): string {
+    return shortHash(JSON.stringify(this.podSpec()));
+  }
+
+  private cronJobName(database: string, { isImplied }: TaskSchedule): string {
+    const name = `${database}-${this.props.role}`;
+    if (!isImplied || name.length <= MAX_CRON_JOB_NAME) return this.requireName(name, MAX_CRON_JOB_NAME);
+    const ending = `-${shortHash(database)}-${this.props.role}`;
+    return database.slice(0, MAX_CRON_JOB_NAME - ending.length) + ending;
+  }
+
+  private requireName(name: string, limit: number): string {
+    if (name.length <= limit) return name;
+    return refuse(
+      this,
+      `the ${this.props.role} would be called '${name}', which has ${name.length} characters`,
+      `the API server accepts at most ${limit}, because the name of the Job is also a label of its pods`,
+      `Give the database a name that is ${name.length - limit} characters shorter`,
+    );
+  }
+}
+
+const shortHash = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 8);
+
+/** The labels of the pods of a task. */
+export function taskLabels(workload: StatefulWorkload, role: string): { [key: string]: string } {
+  return {
+    'app.kubernetes.io/instance': `${workload.name}-${role}`,
+    'app.kubernetes.io/name': role,
+    'app.kubernetes.io/part-of': workload.name,
+  };
+}

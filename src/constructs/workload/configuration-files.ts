@@ -1,0 +1,45 @@
+import { createHash } from 'crypto';
+import { IConstruct } from 'constructs';
+import { configKey, dnsLabel } from '../../admission/names';
+import * as kplus from '../kplus';
+import { refuse } from '../validation/refuse';
+import { requireName } from '../validation/require';
+
+/** core/validation/validation.go:ValidateConfigMap with core/types.go:MaxSecretSize, 1.28 to 1.36. */
+const MAX_BYTES = 1024 * 1024;
+
+/**
+ * Hash of the names, keys and values of these ConfigMaps. As an annotation of the pod template it makes a new revision,
+ * so that a change of configuration is rolled out, and rolled back, like a change of the image.
+ */
+export function checksum(configMaps: readonly kplus.ConfigMap[]): string {
+  const contents = configMaps.map(({ name, data, binaryData }) => [name, sorted(data), sorted(binaryData)] as const);
+  contents.sort(([a], [b]) => (a < b ? -1 : 1));
+  return createHash('sha256').update(JSON.stringify(contents)).digest('hex');
+}
+
+export const checksumOfFiles = (files: Record<string, string>): string =>
+  createHash('sha256')
+    .update(JSON.stringify(sorted(files)))
+    .digest('hex');
+
+/** Sort the keys, so that their order does not change the hash. */
+function sorted(data: Record<string, string>): string[][] {
+  return Object.entries(data).sort(([a], [b]) => (a < b ? -1 : 1));
+}
+
+/**
+ * @throws if the API server refuses the name of the volume or of a file, or if the files are too large for a ConfigMap
+ */
+export function requireFiles(where: IConstruct, volume: string, files: { [name: string]: string }): void {
+  requireName(where, 'the name of the configuration', volume, dnsLabel);
+  for (const name of Object.keys(files)) requireName(where, `the name of a file of '${volume}'`, name, configKey);
+  const bytes = Object.values(files).reduce((sum, text) => sum + Buffer.byteLength(text), 0);
+  if (bytes <= MAX_BYTES) return;
+  refuse(
+    where,
+    `the files of '${volume}' have ${bytes} bytes`,
+    `a ConfigMap has room for ${MAX_BYTES}`,
+    'Put them into an image, or into several ConfigMaps',
+  );
+}

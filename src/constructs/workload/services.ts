@@ -1,0 +1,125 @@
+import { ApiObject, ApiObjectMetadata } from 'cdk8s';
+import { Construct } from 'constructs';
+import { ClientService, ClientServiceOptions, NamedServiceOptions } from './client-service';
+import * as kplus from '../kplus';
+import { plainObject } from '../plain-object';
+import { refuse } from '../validation/refuse';
+
+/**
+ * The metrics port of a workload that has a separate Service for it. The headless Service leaves it out, or a collector
+ * that selects Services by their labels would find every server twice.
+ */
+const metricsPorts = new WeakMap<kplus.Workload, number>();
+
+/**
+ * The Service that gives the pods their DNS names. Its ports are computed at synthesis, because containers may still be
+ * added.
+ */
+export function headlessService(
+  workload: kplus.Workload,
+  id: string,
+  metadata: ApiObjectMetadata,
+  publishNotReadyAddresses: boolean,
+): ApiObject {
+  return plainObject(workload, id, 'v1', 'Service', metadata, () => {
+    const ports = workload.containers
+      .flatMap((container) => container.ports)
+      .filter(({ number }) => number !== metricsPorts.get(workload));
+    return kplus.k8s.KubeService.manifest({
+      spec: { clusterIp: 'None', publishNotReadyAddresses, selector: workload.matchLabels, ports: servicePorts(ports) },
+    }).spec;
+  });
+}
+
+/** A Service for clients. Its endpoints are the pods that are ready. */
+export function clientService(
+  scope: Construct,
+  workload: kplus.Workload,
+  service: ClientService,
+  options: ClientServiceOptions = {},
+): ApiObject {
+  const ports = [{ name: service.portName ?? service.name, port: service.port }];
+  const name = `${workload.name}-${service.name}`;
+  return namedService(scope, `Service-${service.name}`, name, workload, service, { ...options, ports });
+}
+
+/** @param like the Service of the engine whose servers it selects. Without one, it selects all */
+export function namedService(
+  scope: Construct,
+  id: string,
+  name: string,
+  workload: kplus.Workload,
+  like: ClientService | undefined,
+  { type = kplus.ServiceType.CLUSTER_IP, annotations, loadBalancerSourceRanges, labels, ports }: NamedServiceOptions,
+): ApiObject {
+  if (type === kplus.ServiceType.EXTERNAL_NAME) {
+    refuse(
+      scope,
+      'the type of the Services is EXTERNAL_NAME',
+      'such a Service leads to a host name, not to the servers',
+      'Write CLUSTER_IP, NODE_PORT or LOAD_BALANCER',
+    );
+  }
+  if (loadBalancerSourceRanges && type !== kplus.ServiceType.LOAD_BALANCER) {
+    refuse(
+      scope,
+      `the Services have loadBalancerSourceRanges, and the type ${type}`,
+      'the API server accepts them only for a load balancer',
+      'Write type: ServiceType.LOAD_BALANCER, or restrict access with clients',
+    );
+  }
+  // The controller sets this label on every pod: https://kubernetes.io/docs/reference/labels-annotations-taints/
+  const ordinal0: { [key: string]: string } = like?.onlyOrdinal0
+    ? { 'statefulset.kubernetes.io/pod-name': `${workload.name}-0` }
+    : {};
+  return plainObject(
+    scope,
+    id,
+    'v1',
+    'Service',
+    { name, namespace: workload.metadata.namespace, labels: { ...workload.matchLabels, ...labels }, annotations },
+    () =>
+      kplus.k8s.KubeService.manifest({
+        spec: {
+          type,
+          loadBalancerSourceRanges,
+          selector: { ...workload.matchLabels, ...ordinal0, ...like?.roleLabels },
+          ports: ports.map(({ targetPort, ...port }) => ({
+            ...port,
+            targetPort: targetPort === undefined ? undefined : kplus.k8s.IntOrString.fromNumber(targetPort),
+          })),
+        },
+      }).spec,
+  );
+}
+
+/** A headless Service by which metrics collectors find every server, including servers that are not ready. */
+export function metricsService(scope: Construct, workload: kplus.Workload, port: number): ApiObject {
+  metricsPorts.set(workload, port);
+  return plainObject(
+    scope,
+    'Metrics',
+    'v1',
+    'Service',
+    { name: `${workload.name}-metrics`, namespace: workload.metadata.namespace, labels: workload.matchLabels },
+    () =>
+      kplus.k8s.KubeService.manifest({
+        spec: {
+          clusterIp: 'None',
+          publishNotReadyAddresses: true,
+          selector: workload.matchLabels,
+          ports: [{ name: 'metrics', port }],
+        },
+      }).spec,
+  );
+}
+
+function servicePorts(ports: kplus.ContainerPort[]): kplus.k8s.ServicePort[] | undefined {
+  if (ports.length === 0) return undefined;
+  return ports.map((port) => ({
+    // A Service with several ports has to name each of them.
+    name: port.name ?? (ports.length > 1 ? `port-${port.number}` : undefined),
+    port: port.number,
+    protocol: port.protocol,
+  }));
+}

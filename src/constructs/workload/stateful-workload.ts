@@ -1,0 +1,541 @@
+import { ApiObject, ApiObjectMetadata, ApiObjectMetadataDefinition, Size } from 'cdk8s';
+import { Construct } from 'constructs';
+import { AntiAffinity } from './anti-affinity';
+import { checkProps } from './checks/construction-checks';
+import { requireSince } from './checks/dropped-fields';
+import { register, synthesisErrors } from './checks/synthesis-checks';
+import { checksum, requireFiles } from './configuration-files';
+import { isSidecar, patientStartup, restrictedContext, withoutStatelessDefaults } from './container-defaults';
+import { DisruptionBudget } from './disruption-budget';
+import { GoverningService } from './governing-service';
+import { closedTo, isolated } from './network-policies';
+import { podSpec } from './pod-spec';
+import { headlessService } from './services';
+import { StatefulWorkloadProps } from './stateful-workload-props';
+import { selectorOf } from './workload-selector';
+import { ACCEPT_ANNOTATION, CONFIGURATION_ANNOTATION, READINESS_ANNOTATION } from '../../manifest/annotations';
+import * as kplus from '../kplus';
+import { plainObject } from '../plain-object';
+import { grownClaims } from '../storage/grown-claims';
+import { VolumeClaimTemplate, VolumeClaimTemplateOptions } from '../storage/volume-claim-template';
+import { refuse } from '../validation/refuse';
+
+/**
+ * A StatefulSet with its governing Service and its PodDisruptionBudget.
+ *
+ * Containers, volumes, connections, scheduling, Services and autoscalers of cdk8s-plus work with it. There are two
+ * differences:
+ *
+ * - Names and selectors do not depend on the place in the tree, because a construct that moves must keep its claims.
+ *   Only the names of NetworkPolicies that `connections` creates still do.
+ * - Containers that are added here get no resource requests or limits, no read-only root file system and no limit of 30
+ *   seconds for their start, unless you write them. With a port, they get a startup probe that allows an hour. A
+ *   container that is created elsewhere and attached keeps the defaults of cdk8s-plus.
+ *
+ * As in cdk8s-plus, pods may not run as root unless `securityContext` has `ensureNonRoot: false`, which also applies to
+ * their containers. Containers that may not run as root fulfil the restricted Pod Security Standard: no privileges, no
+ * capabilities, and the seccomp profile of the container runtime. Fields in the `securityContext` of a container take
+ * precedence. If that asks for privileges or capabilities, it is used as it is.
+ *
+ * An object of another release of cdk8s-plus than 28, such as a `Volume`, `Probe`, `EnvFrom` or `Node`, is passed as
+ * `AnyRelease.of(volume)`. So is this workload, to their `Service` or `connections`: `AnyRelease.of(workload)`.
+ *
+ * For everything else, `ApiObject.of(workload)` takes JSON patches, which are kept as written.
+ *
+ * @see https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/
+ */
+export class StatefulWorkload extends kplus.Workload implements kplus.IScalable {
+  public readonly resourceType = 'statefulsets';
+
+  /** The name of the governing Service. Empty if there is none. */
+  public readonly serviceName: string;
+
+  /** The number of pods. Undefined if the property is not set, for example because an autoscaler sets the number. */
+  public readonly replicas?: number;
+
+  /** Whether an autoscaler sets the number of pods. */
+  public hasAutoscaler = false;
+
+  /**
+   * The name that `addClaim` gives to the claim `data` of an engine.
+   *
+   * @internal
+   */
+  public _dataClaimName?: string;
+
+  /**
+   * A container of an engine that stays behind those that are added later.
+   *
+   * @internal
+   */
+  public _lastContainer?: kplus.Container;
+
+  /**
+   * The declarations and the passwords of the roles, for `accountsVolume`. They are known only at synthesis.
+   *
+   * @internal
+   */
+  public _accountSources: () => kplus.k8s.VolumeProjection[];
+
+  protected readonly apiObject: ApiObject;
+
+  private readonly props: StatefulWorkloadProps;
+  private readonly podLabels: ApiObjectMetadataDefinition;
+  private readonly budget: DisruptionBudget;
+  private readonly claimTemplates: VolumeClaimTemplate[] = [];
+  private readonly securityContexts = new Map<kplus.Container, kplus.ContainerSecurityContextProps>();
+  private readonly configMaps: kplus.ConfigMap[] = [];
+  private readonly acceptances = new Map<string, string>();
+
+  /** @throws if the API server refuses a property, if the given version drops it, or if it would damage the data */
+  constructor(scope: Construct, id: string, props: StatefulWorkloadProps = {}) {
+    super(scope, id, {
+      ...props,
+      // Added below, when the construct is complete.
+      containers: undefined,
+      initContainers: undefined,
+      // The selector of cdk8s-plus is a hash of the path.
+      select: false,
+      // With ClusterFirst, pods in the network of the host use the DNS of their node, which does not resolve Services.
+      dns: props.hostNetwork ? { policy: kplus.DnsPolicy.CLUSTER_FIRST_WITH_HOST_NET, ...props.dns } : props.dns,
+      // With the default policy, the owner of every file is changed at every start, which takes hours on a large
+      // volume.
+      securityContext: { fsGroupChangePolicy: kplus.FsGroupChangePolicy.ON_ROOT_MISMATCH, ...props.securityContext },
+    });
+    const name = props.name ?? props.metadata?.name ?? id.toLowerCase();
+    checkProps(this, name, props);
+
+    const matchLabels = props.matchLabels ?? { 'app.kubernetes.io/name': name, 'app.kubernetes.io/instance': name };
+    this.props = props;
+    this._accountSources = () => [];
+    this.replicas = props.replicas;
+    this.serviceName = props.service?.name ?? `${name}-headless`;
+    this.apiObject = plainObject(
+      this,
+      'Resource',
+      'apps/v1',
+      'StatefulSet',
+      { ...props.metadata, name, labels: { ...matchLabels, ...props.metadata?.labels } },
+      () => this._toKube(),
+    );
+    this.podLabels = new ApiObjectMetadataDefinition({
+      ...props.podMetadata,
+      labels: { ...matchLabels, ...props.podMetadata?.labels },
+      apiObject: this.apiObject,
+    });
+    this.select(kplus.LabelSelector.of({ labels: matchLabels }));
+    if (props.readinessModel) this.metadata.addAnnotation(READINESS_ANNOTATION, props.readinessModel);
+
+    this.createService(props.service ?? GoverningService.create());
+    this.budget = props.disruptionBudget ?? defaultBudget(props.replicas);
+    this.createDisruptionBudget();
+    (props.antiAffinity ?? AntiAffinity.PREFERRED)._applyTo(this.scheduling);
+    if (this.isolate) isolated(this);
+    if (props.clients) closedTo(this, props.clients);
+    for (const container of props.containers ?? []) this.addContainer(container);
+    for (const container of props.initContainers ?? []) this.addInitContainer(container);
+    register(this);
+    this.node.addValidation({ validate: () => this.synthesisErrors() });
+  }
+
+  /** Labels and annotations of the pods. */
+  public get podMetadata(): ApiObjectMetadataDefinition {
+    return this.podLabels;
+  }
+
+  /** The containers of each pod, without the init containers. */
+  public get containers(): kplus.Container[] {
+    const others = super.containers.filter((container) => container !== this._lastContainer);
+    return this._lastContainer ? [...others, this._lastContainer] : others;
+  }
+
+  /** Uses the selector of the set instead of a label that depends on the place in the tree. */
+  public toPodSelectorConfig(): kplus.PodSelectorConfig {
+    return {
+      labelSelector: selectorOf(this),
+      namespaces: this.metadata.namespace ? { names: [this.metadata.namespace] } : undefined,
+    };
+  }
+
+  /**
+   * Adds a container to every pod. Wrap probes, volumes and `envFrom` of other releases of cdk8s-plus in
+   * `AnyRelease.of`.
+   *
+   * @throws if a container of that name exists
+   */
+  public addContainer(container: kplus.ContainerProps): kplus.Container {
+    if (isSidecar(container)) {
+      refuse(
+        this,
+        `container '${container.name ?? 'main'}' has a restartPolicy`,
+        'Kubernetes accepts one only for init containers',
+        'Leave it out, or add it with addSidecar',
+      );
+    }
+    const props = this.restricted(container);
+    return this.recordSecurityContext(
+      super.addContainer({
+        ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot),
+        startup: patientStartup(container),
+      }),
+      props,
+    );
+  }
+
+  /**
+   * Adds a container that was created elsewhere to every pod. It keeps the defaults of cdk8s-plus.
+   *
+   * @throws if a container of that name exists
+   */
+  public attachContainer(container: kplus.Container): void {
+    this.requireFreeName(container.name);
+    super.attachContainer(container);
+  }
+
+  /**
+   * Adds a container that must finish before the next one starts. They run in the order in which they are added.
+   *
+   * @throws if a container of that name exists, or if it has probes or a port number, which are for containers that
+   * keep running
+   */
+  public addInitContainer(container: kplus.ContainerProps): kplus.Container {
+    const name = container.name ?? `init-${this.initContainers.length}`;
+    this.requireFreeName(name);
+    if (isSidecar(container)) return this.addSidecar(container);
+    // cdk8s-plus adds a startup probe to every container with a port number, which the API server refuses for init
+    // containers.
+    if (container.portNumber !== undefined || container.port !== undefined) {
+      refuse(
+        this,
+        `init container '${name}' has a port number`,
+        'it has finished before anything can connect to the pod',
+        'Leave it out, or add the container with addSidecar if it has to keep running',
+      );
+    }
+    const props = this.restricted(container);
+    return this.recordSecurityContext(
+      super.addInitContainer({ ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot), name }),
+      props,
+    );
+  }
+
+  /**
+   * Adds a container that starts before the others and stops after them, such as a proxy or a log shipper. The next
+   * container starts when this one has started and passed its startup probe, if it has one.
+   *
+   * @see https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
+   * @throws if a container of that name exists, or if the given version is before 1.29
+   */
+  public addSidecar(container: kplus.ContainerProps): kplus.Container {
+    const name = container.name ?? `sidecar-${this.initContainers.length}`;
+    this.requireFreeName(name);
+    requireSince(
+      this,
+      this.props.kubernetes,
+      29,
+      `the sidecar '${name}'`,
+      'there it would be an init container that never ends, and the pod would never start',
+    );
+    const props = this.restricted(container);
+    return this.recordSecurityContext(
+      super.addInitContainer({
+        ...withoutStatelessDefaults(props, this.securityContext.ensureNonRoot),
+        name,
+        startup: patientStartup(container),
+        restartPolicy: kplus.ContainerRestartPolicy.ALWAYS,
+      }),
+      props,
+    );
+  }
+
+  /**
+   * Gives every pod its own claim, which it keeps when it restarts or moves to another node.
+   *
+   * Claims are written in the order of their names: the API server refuses a change of their order.
+   *
+   * @param name the name of the template; the claims are called `<name>-<set>-<ordinal>`
+   * @param options the properties of each claim
+   * @returns a volume for containers: `container.mount('/var/lib/data', claim)`
+   * @throws if a claim of that name exists
+   */
+  public addClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
+    const template = this.createClaim(name === 'data' ? (this._dataClaimName ?? name) : name, options);
+    this._addGrownClaims(template);
+    return template;
+  }
+
+  /**
+   * Adds configuration files, in a ConfigMap called `<set>-<name>`. When a file changes, the pods are replaced
+   * according to the update strategy, as after any other change of their template. Do not put secrets here: use a
+   * Secret that exists in the cluster.
+   *
+   * @param name the name of the volume
+   * @param files the contents of the files, by file name
+   * @returns a volume for containers: `container.mount('/etc/server', files, { readOnly: true })`
+   * @throws if the API server refuses the name of the volume or of a file, or if the files are larger than 1 MiB
+   */
+  public addConfigurationFiles(name: string, files: { [name: string]: string }): kplus.Volume {
+    requireFiles(this, name, files);
+    const configMap = new kplus.ConfigMap(this, `configuration-${name}`, {
+      metadata: { name: `${this.name}-${name}`, namespace: this.metadata.namespace, labels: this.matchLabels },
+      data: files,
+    });
+    this.rollOnChangeOf(configMap);
+    return kplus.Volume.fromConfigMap(this, `configuration-volume-${name}`, configMap, { name });
+  }
+
+  /**
+   * Replaces the pods when the contents of a ConfigMap change, as after any other change of their template. Without
+   * this, running pods keep the values that they read when they started. Works only for a ConfigMap of this app, whose
+   * contents are known.
+   *
+   * @param configMap a ConfigMap that containers mount or take variables from. For one of another release of
+   * cdk8s-plus, write `AnyRelease.of(configMap)`
+   */
+  public rollOnChangeOf(configMap: kplus.ConfigMap): void {
+    this.configMaps.push(configMap);
+    this.apiObject.addDependency(configMap);
+  }
+
+  /**
+   * The host name of a replica for other pods of the namespace. It stays the same when the address changes.
+   *
+   * @param ordinal the ordinal of the replica
+   * @throws if the set has no governing Service, or if the ordinal is below the first one
+   */
+  public podHost(ordinal: number): string {
+    const first = this.props.ordinalsStart ?? 0;
+    if (!Number.isInteger(ordinal) || ordinal < first) {
+      refuse(
+        this,
+        `ordinal ${ordinal} has no host name`,
+        `the ordinals of the replicas begin with ${first}`,
+        `Write a whole number of at least ${first}`,
+      );
+    }
+    if (this.serviceName === '') {
+      refuse(
+        this,
+        `ordinal ${ordinal} has no host name`,
+        'only a governing Service gives the replicas names',
+        'Leave out service: GoverningService.none()',
+      );
+    }
+    return `${this.name}-${ordinal}.${this.serviceName}`;
+  }
+
+  /**
+   * Accepts a finding of `prove`, or an error that would end the synthesis. It stays in every report, with the
+   * reason, but does not fail the run.
+   *
+   * @param rule the id of the rule, such as `order/update`
+   * @param reason why the finding is acceptable here, at least 10 characters on one line
+   * @throws if the rule is not an id, or the reason is too short
+   */
+  public accept(rule: string, reason: string): void {
+    if (!/^[a-z]+\/[a-z-]+$/.test(rule)) {
+      refuse(
+        this,
+        `'${rule}' is not the id of a rule`,
+        'the finding would still fail the run',
+        "Write the id as the report prints it, such as 'order/update'",
+      );
+    }
+    if (reason.trim().length < 10 || reason.includes('\n')) {
+      refuse(
+        this,
+        `the reason for accepting ${rule} is '${reason}'`,
+        'readers of the report have to understand why it is acceptable',
+        'Write one line of at least 10 characters',
+      );
+    }
+    this.acceptances.set(rule, reason.trim());
+    this.metadata.addAnnotation(ACCEPT_ANNOTATION, [...this.acceptances].map((entry) => entry.join(': ')).join('\n'));
+  }
+
+  /**
+   * Called by an autoscaler that targets this workload.
+   *
+   * @throws if the number of replicas is fixed
+   */
+  public markHasAutoscaler(): void {
+    if (this.replicas !== undefined) {
+      refuse(
+        this,
+        `an autoscaler drives the set although replicas is ${this.replicas}`,
+        `each deployment would set it back to ${this.replicas} and remove the pods of higher ordinals`,
+        'Leave out replicas, and give the autoscaler minReplicas',
+      );
+    }
+    this.hasAutoscaler = true;
+  }
+
+  /** The properties that an autoscaler needs. */
+  public toScalingTarget(): kplus.ScalingTarget {
+    return {
+      kind: this.kind,
+      apiVersion: this.apiVersion,
+      name: this.name,
+      containers: this.containers,
+      replicas: this.replicas,
+    };
+  }
+
+  /** @internal */
+  public get _claimTemplates(): readonly VolumeClaimTemplate[] {
+    return this.claimTemplates;
+  }
+
+  /** @internal */
+  public _addGrownClaims(template: VolumeClaimTemplate): void {
+    this.apiObject.addDependency(...grownClaims(this, template, this.replicas, this.props.ordinalsStart));
+  }
+
+  /**
+   * Replaces the claim templates that have been added by volumes of the pod.
+   *
+   * @internal
+   */
+  public _replaceClaims(sourceFor: (storage: Size) => object): void {
+    for (const template of this.claimTemplates.splice(0)) template._replaceBy(sourceFor);
+  }
+
+  /** @internal */
+  public _toPodSpec(): kplus.k8s.PodSpec {
+    const { props, claimTemplates, containers, initContainers, securityContexts } = this;
+    return podSpec(super._toPodSpec(), {
+      props,
+      claims: claimTemplates,
+      containers,
+      initContainers,
+      securityContexts,
+      labelSelector: this._toLabelSelector(),
+    });
+  }
+
+  /** @internal */
+  private _toKube(): any {
+    const { props } = this;
+    const { spec } = kplus.k8s.KubeStatefulSet.manifest({
+      spec: {
+        replicas: this.replicas,
+        serviceName: this.serviceName,
+        podManagementPolicy: props.podManagementPolicy,
+        updateStrategy: props.updateStrategy?._toKube(),
+        minReadySeconds: props.minReady?.toSeconds(),
+        revisionHistoryLimit: props.revisionHistoryLimit,
+        ordinals: props.ordinalsStart === undefined ? undefined : { start: props.ordinalsStart },
+        persistentVolumeClaimRetentionPolicy: props.persistentVolumeClaimRetentionPolicy,
+        selector: this._toLabelSelector(),
+        template: { metadata: this.templateMetadata(), spec: this._toPodSpec() },
+      },
+    });
+    return {
+      ...spec,
+      volumeClaimTemplates: this.claimTemplates.length
+        ? this.claimTemplates.map((template) => template._toJson())
+        : undefined,
+    };
+  }
+
+  private createClaim(name: string, options: VolumeClaimTemplateOptions): VolumeClaimTemplate {
+    if (this.claimTemplates.some((template) => template.name === name)) {
+      refuse(
+        this,
+        `there are two claims named '${name}'`,
+        'a pod has only one volume of a name',
+        'Mount the claim that the first call returned, or give the second another name',
+      );
+    }
+    if (options.volumeAttributesClassName !== undefined) {
+      requireSince(
+        this,
+        this.props.kubernetes,
+        34,
+        `volumeAttributesClassName of claim '${name}'`,
+        'there the API server drops or refuses it',
+      );
+    }
+    const template = new VolumeClaimTemplate(this, `claim-${name}`, name, options);
+    this.claimTemplates.push(template);
+    this.claimTemplates.sort((a, b) => (a.name < b.name ? -1 : 1));
+    return template;
+  }
+
+  private templateMetadata(): any {
+    const metadata = this.podMetadata.toJson();
+    if (this.configMaps.length === 0) return metadata;
+    return {
+      ...metadata,
+      annotations: { ...metadata.annotations, [CONFIGURATION_ANNOTATION]: checksum(this.configMaps) },
+    };
+  }
+
+  private createService(service: GoverningService): void {
+    if (this.serviceName === '') {
+      this.accept('network/governing-service', 'GoverningService.none(): nobody reaches a replica by its name');
+    }
+    if (!service.created) return;
+    this.apiObject.addDependency(
+      headlessService(this, 'Service', this.relatedMetadata(this.serviceName), service.publishNotReadyAddresses),
+    );
+  }
+
+  private createDisruptionBudget(): void {
+    const limits = this.budget._toKube();
+    if (!limits) return;
+    plainObject(
+      this,
+      'DisruptionBudget',
+      'policy/v1',
+      'PodDisruptionBudget',
+      this.relatedMetadata(this.budget.name ?? `${this.name}-disruption-budget`),
+      () => kplus.k8s.KubePodDisruptionBudget.manifest({ spec: { ...limits, selector: this._toLabelSelector() } }).spec,
+    );
+  }
+
+  /** The metadata of another object that belongs to the set. */
+  private relatedMetadata(name: string): ApiObjectMetadata {
+    return { name, namespace: this.metadata.namespace, labels: this.matchLabels };
+  }
+
+  private restricted(container: kplus.ContainerProps): kplus.ContainerProps {
+    const hasProfile = this.props.seccompProfile !== undefined;
+    return {
+      ...container,
+      securityContext: restrictedContext(container.securityContext, this.securityContext.ensureNonRoot, hasProfile),
+    };
+  }
+
+  /** Records the security context as it was written, for pod-spec.ts. */
+  private recordSecurityContext(
+    container: kplus.Container,
+    { securityContext = {} }: kplus.ContainerProps,
+  ): kplus.Container {
+    this.securityContexts.set(container, securityContext);
+    return container;
+  }
+
+  private requireFreeName(name: string): void {
+    if (![...this.containers, ...this.initContainers].some((container) => container.name === name)) return;
+    refuse(
+      this,
+      `there are two containers named '${name}'`,
+      'the API server refuses a pod with two containers of one name',
+      "Give the second another name with the property 'name'",
+    );
+  }
+
+  /** Errors that show only when everything has been added. */
+  private synthesisErrors(): string[] {
+    const { props, replicas, hasAutoscaler, budget, claimTemplates: claims, acceptances } = this;
+    return synthesisErrors({ workload: this, props, replicas, hasAutoscaler, budget, claims }, [...acceptances.keys()]);
+  }
+}
+
+/** With a budget, a single pod could never be drained. */
+function defaultBudget(replicas: number | undefined): DisruptionBudget {
+  return replicas !== undefined && replicas <= 1
+    ? DisruptionBudget.none()
+    : DisruptionBudget.maxUnavailable(kplus.PercentOrAbsolute.absolute(1));
+}
