@@ -17,7 +17,7 @@ import { runMain } from './recordings';
 import type { Trace } from './trace-format';
 import type { Outcome } from './traces';
 import { compareTrace } from './traces';
-import { wholeNumber } from '../src/cli/whole-number';
+import { wholeNumber } from '../src/cli/flags/whole-number';
 
 /** Records scenarios with the controller of a version. */
 export interface Recorders {

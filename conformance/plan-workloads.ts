@@ -5,7 +5,7 @@
 import { refusalsIn } from './kubectl-errors';
 import type { Compare } from './plan-comparison';
 import type { Plan } from '../src/plan';
-import { planText } from '../src/report/plan-text';
+import { planText } from '../src/report/plan/text';
 
 export interface WorkloadTruth {
   readonly id: string;

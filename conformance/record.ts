@@ -12,7 +12,7 @@ import { gzipSync } from 'node:zlib';
 import { versionMeant } from './live-modules';
 import { PROFILES, build, recordRandom, recordScenarios, tracesOf } from './live-recorder';
 import { runMain } from './recordings';
-import { wholeNumber } from '../src/cli/whole-number';
+import { wholeNumber } from '../src/cli/flags/whole-number';
 import { UsageError } from '../src/input/usage-error';
 
 const OPTIONS = {

@@ -9,7 +9,7 @@ import { Uids } from './trace-uids';
 import { json } from '../src/admission/print';
 import type { Profile } from '../src/cluster/profile';
 import { profileOf } from '../src/cluster/profile';
-import { REVISION_LABEL, labelsOf, metadataOf, nameOf, seconds } from '../src/diagnose/live';
+import { REVISION_LABEL, labelsOf, metadataOf, nameOf, seconds } from '../src/diagnose/live/metadata';
 import type { JsonObject } from '../src/manifest/objects';
 import { list, object } from '../src/manifest/values';
 

@@ -7,7 +7,7 @@ import type { History } from './rollout-history';
 import type { SetObject } from './trace-format';
 import { claimsOfPod, podOf } from '../src/admission/derived-objects';
 import { revisionData, revisionHash } from '../src/admission/revision-name';
-import { labelsOf, metadataOf, nameOf, ordinalIn, REVISION_LABEL } from '../src/diagnose/live';
+import { labelsOf, metadataOf, nameOf, ordinalIn, REVISION_LABEL } from '../src/diagnose/live/metadata';
 import type { Json, JsonObject } from '../src/manifest/objects';
 import { list, object, same, text } from '../src/manifest/values';
 

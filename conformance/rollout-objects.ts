@@ -9,7 +9,7 @@ import {
   metadataOf,
   nameOf,
   ownersOf,
-} from '../src/diagnose/live';
+} from '../src/diagnose/live/metadata';
 import type { JsonObject } from '../src/manifest/objects';
 import { list, number, object, text } from '../src/manifest/values';
 

@@ -9,7 +9,7 @@
 import type { SetObject } from './trace-format';
 import { startOf } from './trace-state';
 import type { ClusterState } from './trace-state';
-import { isMemberName, ordinalIn } from '../src/diagnose/live';
+import { isMemberName, ordinalIn } from '../src/diagnose/live/metadata';
 
 /** The number of the batch that contains this index. */
 const batchOf = (index: number): number => 31 - Math.clz32(index + 1);

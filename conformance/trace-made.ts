@@ -2,7 +2,7 @@
 import type { SetObject, Write } from './trace-format';
 import { claimsOfPod, podOf } from '../src/admission/derived-objects';
 import type { Profile } from '../src/cluster/profile';
-import { ordinalIn } from '../src/diagnose/live';
+import { ordinalIn } from '../src/diagnose/live/metadata';
 import type { JsonObject } from '../src/manifest/objects';
 
 /** The governing Service of all recorded sets. */

@@ -11,7 +11,7 @@ import type { ClusterState } from './trace-state';
 import { claimTemplatesOf, startOf } from './trace-state';
 import { MAX_SLOTS } from '../src/cluster/fields';
 import { isMember, isRegular, listed, ordinalOf, placeOfPod } from '../src/cluster/module-state';
-import { ordinalIn, isMemberName } from '../src/diagnose/live';
+import { ordinalIn, isMemberName } from '../src/diagnose/live/metadata';
 
 /** The last result of `placesOf`. Most syncs have the same places as the one before. */
 const latest = { key: '', places: undefined as Places | undefined };

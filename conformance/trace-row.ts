@@ -14,7 +14,7 @@ import { AFTERWARDS, AT_ONCE, BY_HAND, creationOrder, problem, world } from '../
 import type { Profile } from '../src/cluster/profile';
 import { begin, clear, put, read, successorRows, use } from '../src/cluster/row';
 import { wideLayoutOf } from '../src/cluster/wide-layout';
-import { phaseOf } from '../src/diagnose/live';
+import { phaseOf } from '../src/diagnose/live/metadata';
 import { ORDINARY } from '../test/cluster/problems';
 
 /**

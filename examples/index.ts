@@ -1,6 +1,6 @@
 /** `npm start`: synthesizes and proves every example. */
 import { tour } from './tour';
-import { processStreams, terminalOn } from '../src/cli/terminal';
+import { processStreams, terminalOn } from '../src/cli/output/terminal';
 
 const { out, palette } = terminalOn(processStreams());
 const unexpected = tour((line) => out(`${line}\n`), palette);

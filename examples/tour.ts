@@ -6,10 +6,10 @@ import { File, proofOf, refutedRules, statesOf } from './proof';
 import { REFUTED, Refuted } from './refuted';
 import { thousands } from '../src/base/format';
 import type { Report, SetReport } from '../src/prove/report';
+import { counted } from '../src/report/format/layout';
+import type { Palette } from '../src/report/format/palette';
 import { html } from '../src/report/html';
 import { proveView } from '../src/report/html/prove-view';
-import { counted } from '../src/report/layout';
-import type { Palette } from '../src/report/palette';
 
 const ROOT = join(__dirname, '..');
 const CLI = 'npm run -s cli --';

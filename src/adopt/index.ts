@@ -2,25 +2,25 @@
  * Takes over running StatefulSets: writes them as constructs, accounts for each of their fields, and finds the steps
  * from the old objects to the new ones, and back.
  */
-import { type Entry, titleOf } from './account';
-import { CannotAdopt } from './adopter';
-import type { Program, Statement } from './code';
-import { judgeEnd } from './end-state';
-import { evaluate, type Library } from './evaluate';
-import { backObjects, keptObjects, podFiles, setsOf, triedBy, yaml } from './files';
-import { type Choice, releaseIn } from './find-release';
-import { handoverOf, OWNER_SCRIPT } from './handover';
-import { judge, judgeAlone, type Judgement } from './judgement';
-import { foreignLeftovers, type Leftover, leftoverOf, missingIn, partsOf } from './leftovers';
-import { FILES, type Migration, rollbackSteps, migrationSteps } from './migration';
-import { noteAutoscalers, noteBackupVolumes, noteLostMetadata, noteOtherServices } from './notes';
-import { type Owner, ownerTitle } from './owner';
-import { ownerScript } from './owner-script';
-import { referenceTo } from './references';
-import type { Release } from './release';
-import { translate } from './translation';
-import { typescript } from './typescript';
-import { nameOf } from './workload';
+import { judgeEnd } from './checks/end-state';
+import { judge, judgeAlone, type Judgement } from './checks/judgement';
+import { CannotAdopt } from './engines/adopter';
+import type { Program, Statement } from './program/code';
+import { evaluate, type Library } from './program/evaluate';
+import { typescript } from './program/typescript';
+import { type Choice, releaseIn } from './release/find-release';
+import { type Entry, titleOf } from './release/ledger';
+import { foreignLeftovers, type Leftover, leftoverOf, missingIn, partsOf } from './release/leftovers';
+import { type Owner, ownerTitle } from './release/owner';
+import { referenceTo } from './release/references';
+import type { Release } from './release/release';
+import { backObjects, keptObjects, podFiles, setsOf, triedBy, yaml } from './steps/files';
+import { handoverOf, OWNER_SCRIPT } from './steps/handover';
+import { FILES, type Migration, rollbackSteps, migrationSteps } from './steps/migration';
+import { ownerScript } from './steps/owner-script';
+import { translate } from './translate';
+import { noteAutoscalers, noteBackupVolumes, noteLostMetadata, noteOtherServices } from './translate/notes';
+import { nameOf } from './translate/workload';
 import { type Step, wordsOf } from '../advice/step';
 import { TOOL_VERSION } from '../base/version';
 import type { ClusterOptions } from '../environment/options';

@@ -3,8 +3,8 @@
  * threads/main-thread.ts start the threads.
  */
 import { isMainThread, workerData } from 'worker_threads';
+import { processStreams } from './output/terminal';
 import { runInMainThread } from './run-in-thread';
-import { processStreams } from './terminal';
 import type { HelperData, ProofThreadData } from './threads/data';
 import { helpToProve } from './threads/helper-thread';
 import { proveInThread } from './threads/proof-thread';

@@ -2,9 +2,10 @@
 import { readFileSync } from 'fs';
 import { extname, join } from 'path';
 import { isMainThread } from 'worker_threads';
-import { needsRestart, restartWithinLimit } from './address-space';
-import { collectLater, optimizeLater } from './engine-flags';
-import { processStreams } from './terminal';
+import { processStreams } from './output/terminal';
+import { PACKAGE_FOLDER } from './package-folder';
+import { needsRestart, restartWithinLimit } from './process/address-space';
+import { collectLater, optimizeLater } from './process/engine-flags';
 import { proveInWorker } from './threads/main-thread';
 import { loadCompiled } from '../cache/compiled-code';
 import { cacheFolder } from '../cache/folder';
@@ -14,7 +15,7 @@ const [command, ...rest] = process.argv.slice(2);
 const isCompiled = extname(__filename) === '.js';
 
 if (rest.length === 0 && (command === '--version' || command === '-V')) {
-  const { version } = JSON.parse(readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8')) as {
+  const { version } = JSON.parse(readFileSync(join(PACKAGE_FOLDER, 'package.json'), 'utf8')) as {
     version: string;
   };
   process.stdout.write(`${version}\n`);

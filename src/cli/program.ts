@@ -1,13 +1,13 @@
 import { Command, CommanderError } from 'commander';
 import { COMMANDS, configure, type Invocation } from './commands';
 import type { Core } from './core';
-import type { Terminal } from './terminal';
+import type { Terminal } from './output/terminal';
 import { MistakesError, RequestError } from '../base/request';
 import { CannotExplore } from '../cluster/webassembly';
 import { UsageError } from '../input/usage-error';
 import { EXIT } from '../manifest/exit-code';
-import { atWidth, WIDTH } from '../report/layout';
-import { join, visible } from '../report/safe';
+import { atWidth, WIDTH } from '../report/format/layout';
+import { join, visible } from '../report/format/safe';
 
 const ISSUES = 'https://github.com/cdk8s-stateful/cdk8s-stateful/issues';
 

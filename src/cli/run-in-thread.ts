@@ -1,8 +1,9 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
-import { availableMemory, type Machine, now } from './machine';
+import { type Streams, terminalOn } from './output/terminal';
+import { PACKAGE_FOLDER } from './package-folder';
+import { availableMemory, type Machine, now } from './process/machine';
 import { run } from './program';
-import { type Streams, terminalOn } from './terminal';
 import { cacheFolder } from '../cache/folder';
 import { openCache } from '../cache/outcomes';
 
@@ -11,7 +12,7 @@ export function runInThread(
   streams: Streams,
   threads: Pick<Machine, 'interrupted' | 'processors' | 'startHelpers'>,
 ): number {
-  const { version } = JSON.parse(readFileSync(join(__dirname, '..', '..', 'package.json'), 'utf8')) as {
+  const { version } = JSON.parse(readFileSync(join(PACKAGE_FOLDER, 'package.json'), 'utf8')) as {
     version: string;
   };
   const core = () => (module.require('./core') as typeof import('./core')).CORE;

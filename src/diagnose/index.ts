@@ -4,24 +4,24 @@
  * (obstacles.ts). The explorer follows the other steps, first without help (future.ts), then after each edit of the
  * user (repair.ts).
  */
-import type { Clock } from './clock';
-import { hasTemplate, withCompleteSets } from './complete';
-import { withDataLoss } from './deleted-claims';
-import type { LiveObjects } from './live-objects';
-import { liveObjectsOf } from './live-objects';
-import { liveSetOf } from './live-set';
+import type { Diagnosed } from './gaps/missing';
+import { missingFor, missingForText } from './gaps/missing';
+import { unexplained, unreadIn } from './gaps/unexplained';
+import type { Clock } from './live/clock';
+import { hasTemplate, withCompleteSets } from './live/complete';
+import type { LiveObjects } from './live/objects';
+import { liveObjectsOf } from './live/objects';
+import { liveSetOf } from './live/set';
+import { withSketches } from './live/sketches';
+import { otherWorkloads } from './live/workload';
 import type { PastedLine } from './messages';
 import { answersTo } from './messages';
-import type { Diagnosed } from './missing';
-import { missingFor, missingForText } from './missing';
+import { withRefusals } from './messages/script-refusals';
 import { type Diagnosis, type SetDiagnosis, type State, type WorkloadDiagnosis, repairSteps } from './report';
-import { withRefusals } from './script-refusals';
-import { setDiagnosis } from './set-diagnosis';
-import { withSketches } from './sketches';
-import { thenApplied } from './then';
-import { unexplained, unreadIn } from './unexplained';
-import { otherWorkloads } from './workload';
-import { workloadDiagnosis } from './workload-diagnosis';
+import { setDiagnosis } from './sets/diagnosis';
+import { thenApplied } from './sets/next-manifests';
+import { withDataLoss } from './workloads/deleted-claims';
+import { workloadDiagnosis } from './workloads/diagnosis';
 import { TOOL_VERSION } from '../base/version';
 import type { Kubernetes, KubernetesOptions } from '../environment/kubernetes';
 import { type ClusterOptions, whereOf } from '../environment/options';

@@ -10,8 +10,8 @@ import { type ManifestFile, type ReadResult, readManifests } from '../manifest/r
 import { withSuccessors } from '../manifest/successors';
 import { decodeUtf8 } from '../manifest/text';
 import type { ProveInput } from '../prove';
-import type { Source } from '../report/code-window';
-import { counted } from '../report/layout';
+import type { Source } from '../report/format/code-window';
+import { counted } from '../report/format/layout';
 
 export interface Input {
   readonly input: ProveInput;

@@ -6,10 +6,10 @@ import type { ClusterOptions } from '../environment/options';
 import { plan, type PlanOptions } from '../plan';
 import { prove, replayToken, type ProveOptions, type TokenOptions } from '../prove';
 import { alertsOf, alertsOfPlan } from '../report/ci/alerts';
-import { planText } from '../report/plan-text';
-import { replayedTokenText } from '../report/replayed-token';
-import { join, safe } from '../report/safe';
-import { text } from '../report/text';
+import { join, safe } from '../report/format/safe';
+import { planText } from '../report/plan/text';
+import { text } from '../report/prove/text';
+import { replayedTokenText } from '../report/timeline/replayed-token';
 
 /**
  * An inconclusive proof (bounded, vacuous, not modelled, unreadable) passes neither `toBeProved()` nor

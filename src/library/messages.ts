@@ -1,5 +1,5 @@
 import type { Alerts } from '../report/ci/alerts';
-import { inert } from '../report/safe';
+import { inert } from '../report/format/safe';
 
 /** The expectation below its first failure: test dashboards show only the first line of a message. */
 export function headline({ alerts, undecided }: Alerts, expectation: string): string {

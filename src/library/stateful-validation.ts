@@ -1,15 +1,15 @@
 import { readFileSync } from 'fs';
 import { relative } from 'path';
-import { KNOWING } from '../cache/known';
-import { inputFrom } from '../input';
 import { checkedProperties, type StatefulValidationProperties } from './properties';
 import type { ValidationContext } from './validation';
 import { violations } from './violations';
 import { thousands } from '../base/format';
+import { KNOWING } from '../cache/known';
 import { kubernetesText } from '../environment/kubernetes';
+import { inputFrom } from '../input';
 import { constructPaths } from '../input/construct-paths';
 import { prove } from '../prove';
-import { text } from '../report/text';
+import { text } from '../report/prove/text';
 
 /**
  * Proves every StatefulSet of the app in `cdk8s synth`, which fails if a guarantee is refuted. In cdk8s.yaml:

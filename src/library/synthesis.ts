@@ -5,7 +5,7 @@ import { inputFrom } from '../input';
 import { readFile } from '../input/files';
 import { UsageError } from '../input/usage-error';
 import { type ProveOptions, RequestError, prove } from '../prove';
-import { text } from '../report/text';
+import { text } from '../report/prove/text';
 
 /** The contents of the files that `app.synth()` writes, by file name. */
 export interface SynthesizedFiles {

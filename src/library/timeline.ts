@@ -2,7 +2,7 @@ import { readProvable, type Provable } from './charts';
 import { withInertErrors } from './messages';
 import type { ClusterOptions } from '../environment/options';
 import { replay } from '../prove';
-import { SNAPSHOT_START, timelineSnapshot } from '../report/timeline-snapshot';
+import { SNAPSHOT_START, timelineSnapshot } from '../report/timeline/snapshot';
 
 /**
  * The run of a scenario as text for `toMatchSnapshot()`.

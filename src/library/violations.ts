@@ -2,10 +2,10 @@ import type { Violation } from './validation';
 import type { ConstructMetadata } from '../input/construct-paths';
 import type { FailOn } from '../manifest/diagnostic';
 import type { Report, SetReport } from '../prove/report';
-import { place } from '../report/finding';
-import { fails, findingOf, findings, type Finding } from '../report/findings';
-import { byGuarantee } from '../report/matrix';
-import { harmless } from '../report/safe';
+import { harmless } from '../report/format/safe';
+import { place } from '../report/prove/finding';
+import { fails, findingOf, findings, type Finding } from '../report/prove/findings';
+import { byGuarantee } from '../report/prove/matrix';
 
 /**
  * The findings that make a report fail, as violations. Others are left out: cdk8s-cli would show them as failures.

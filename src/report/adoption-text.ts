@@ -1,9 +1,9 @@
 /** The result of `adopt` for a terminal: the construct, what is open, the steps, and what stays behind. */
-import { counted, wrap } from './layout';
-import type { Palette } from './palette';
-import { join, visible } from './safe';
+import { counted, wrap } from './format/layout';
+import type { Palette } from './format/palette';
+import { join, visible } from './format/safe';
 import { type Adopted, type Adoption, type AdoptionStep, KEPT, PROGRAM } from '../adopt';
-import type { Entry } from '../adopt/account';
+import type { Entry } from '../adopt/release/ledger';
 import { shellWord } from '../advice/kubectl';
 import { inProse } from '../base/format';
 import { groupedBy } from '../manifest/grouped';

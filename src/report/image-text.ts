@@ -1,5 +1,5 @@
 /** The page of an image for `explain`: every fact that `src/images` has about it, with its source. */
-import { wrap } from './layout';
+import { wrap } from './format/layout';
 import { inProse } from '../base/format';
 import { READY_SELF } from '../cluster/problem';
 import { type Engine, engineOf } from '../images';

@@ -1,5 +1,5 @@
-import { safeJson } from './safe';
-import { sharing } from './shared-cells';
+import { safeJson } from './format/safe';
+import { sharing } from './prove/shared-cells';
 import type { Report } from '../prove/report';
 
 /**

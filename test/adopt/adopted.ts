@@ -2,7 +2,7 @@ import * as cdk8s from 'cdk8s';
 import { loadAll } from 'js-yaml';
 import * as constructs from '../../src';
 import { adopt, Adopted, AdoptOptions } from '../../src/adopt';
-import { Fate } from '../../src/adopt/account';
+import { Fate } from '../../src/adopt/release/ledger';
 import * as kplus from '../../src/constructs/kplus';
 import type { WrittenObject } from '../../src/manifest/objects';
 import { readManifests } from '../../src/manifest/read';

@@ -4,7 +4,7 @@ import { adopted, find, manifestOf, podIn } from './adopted';
 import { rendering } from './releases';
 import { backups, ofArgoCd, ofFlux, ofHelm, otherChart, web } from './releases/surroundings';
 import type { Adopted } from '../../src/adopt';
-import * as handover from '../../src/adopt/handover';
+import * as handover from '../../src/adopt/steps/handover';
 
 const database = (): any[] => rendering('postgresql-default');
 const application = (): any => web('library/postgres:17', 'shop-postgresql', 'postgres-password');

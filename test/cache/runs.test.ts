@@ -18,6 +18,8 @@ function loadedBy(file: string, known = new Set<string>()): ReadonlySet<string> 
 }
 
 test('a change of any code that prove loads makes the cached output of a run invalid', () => {
-  const folders = [...loadedBy(join(SRC, 'cli/prove-command.ts'))].map((file) => relative(SRC, file).split(sep)[0]);
+  const folders = [...loadedBy(join(SRC, 'cli/commands/prove-command.ts'))].map(
+    (file) => relative(SRC, file).split(sep)[0],
+  );
   expect([...new Set(folders)].sort()).toEqual(CODE);
 });

@@ -4,9 +4,9 @@ import { STATEFUL_SET, runCli, temporaryFolder } from './fake';
 import { manyManifests } from './sets';
 import { cacheFolder } from '../../src/cache/folder';
 import { openCache } from '../../src/cache/outcomes';
-import { boundsIn, stopAt } from '../../src/cli/bounds';
 import { CORE } from '../../src/cli/core';
-import type { Machine } from '../../src/cli/machine';
+import { boundsIn, stopAt } from '../../src/cli/flags/bounds';
+import type { Machine } from '../../src/cli/process/machine';
 import { EVERY_COUNT, type Report } from '../../src/prove/report';
 
 /** Goal: a run that meets a bound says which answers it has and which are missing, and never passes for a proof. */

@@ -1,8 +1,8 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { runCli } from './fake';
+import { MESSAGES } from '../../src/cli/commands/explain-command';
 import { CORE } from '../../src/cli/core';
-import { MESSAGES } from '../../src/cli/explain-command';
 import { nearest } from '../../src/manifest/nearest';
 
 test('a rule is explained by its page', () => {

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
 import type { Core } from '../../src/cli/core';
+import type { Terminal } from '../../src/cli/output/terminal';
 import { run } from '../../src/cli/program';
-import type { Terminal } from '../../src/cli/terminal';
 import {
   type ProveInput,
   type ProveOptions,
@@ -11,7 +11,7 @@ import {
   RequestError,
   type TokenOptions,
 } from '../../src/prove';
-import { PLAIN } from '../../src/report/palette';
+import { PLAIN } from '../../src/report/format/palette';
 import { ORDINARY } from '../cluster/problems';
 import { badRoll, report } from '../report/fixture';
 

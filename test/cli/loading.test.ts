@@ -1,7 +1,7 @@
 import { readdirSync } from 'fs';
 import { join } from 'path';
 
-const COMMANDS = readdirSync(join(__dirname, '../../src/cli')).flatMap(
+const COMMANDS = readdirSync(join(__dirname, '../../src/cli/commands')).flatMap(
   (file) => /^(.+)-command\.ts$/.exec(file)?.[1] ?? [],
 );
 
@@ -10,7 +10,7 @@ function loadedBy(...args: string[]): string[] {
   const loaded: string[] = [];
   jest.isolateModules(() => {
     for (const name of COMMANDS) {
-      jest.doMock(`../../src/cli/${name}-command`, () => {
+      jest.doMock(`../../src/cli/commands/${name}-command`, () => {
         loaded.push(name);
         return { [`${name}Command`]: () => 0 };
       });

@@ -7,11 +7,11 @@ import { manyManifests } from './sets';
 import { openCache } from '../../src/cache/outcomes';
 import type { CachedRun } from '../../src/cache/runs';
 import { CORE } from '../../src/cli/core';
-import type { Machine } from '../../src/cli/machine';
-import { recorderOf } from '../../src/cli/run-record';
-import { sealedParts } from '../../src/cli/shard-report';
+import type { Machine } from '../../src/cli/process/machine';
+import { recorderOf } from '../../src/cli/proof/run-record';
+import { sealedParts } from '../../src/cli/proof/shard-report';
 import type { Report } from '../../src/prove/report';
-import { PLAIN, type Palette } from '../../src/report/palette';
+import { PLAIN, type Palette } from '../../src/report/format/palette';
 import { IS_THOROUGH } from '../breadth';
 import { report as reportWithoutShard } from '../report/fixture';
 

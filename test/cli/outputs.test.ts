@@ -1,8 +1,8 @@
 import fs from 'fs';
 import { join } from 'path';
 import { STATEFUL_SET, fakeCore, runCli, temporaryFolder } from './fake';
-import { type Streams, processStreams, terminalOn } from '../../src/cli/terminal';
-import { PLAIN } from '../../src/report/palette';
+import { type Streams, processStreams, terminalOn } from '../../src/cli/output/terminal';
+import { PLAIN } from '../../src/report/format/palette';
 import { HOSTILE, cell, refuted, report, set } from '../report/fixture';
 
 const folder = temporaryFolder();

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { fakeCore, runCli, STATEFUL_SET, temporaryFolder } from './fake';
 import { CORE } from '../../src/cli/core';
-import { replayCommandOf } from '../../src/cli/prove-flags';
+import { replayCommandOf } from '../../src/cli/flags/prove-flags';
 import { chosenIn } from '../../src/input/units/chosen';
 
 const here = process.cwd();

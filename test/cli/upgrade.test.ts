@@ -1,4 +1,4 @@
-import { upgradeOf, upgradeText, versionsIn } from '../../src/cli/upgrade';
+import { upgradeOf, upgradeText, versionsIn } from '../../src/cli/proof/upgrade';
 import { prove } from '../../src/prove';
 import { read, web } from '../prove/manifests';
 

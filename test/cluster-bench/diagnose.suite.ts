@@ -8,9 +8,9 @@ import { Scene, startBench } from './diagnose/scene';
 import { Situation } from './diagnose/situation';
 import { STORAGE } from './diagnose/storage';
 import { Diagnosis } from '../../src/diagnose';
-import { everything } from '../../src/diagnose/missing';
+import { everything } from '../../src/diagnose/gaps/missing';
 import { RepairStep } from '../../src/diagnose/report';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 import { diagnosisOf, diagnosisOfText } from '../diagnose/live';
 import { RECORDED, Recording } from '../diagnose/recordings';
 

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Bench } from './bench';
 import { Trial, detailsOf } from './trial';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 import { SET, changed, planOf } from '../plan/manifests';
 
 const GATES = { MaxUnavailableStatefulSet: true };

@@ -17,7 +17,7 @@ import {
 import * as kplus from '../../src/constructs/kplus';
 import { readManifests } from '../../src/manifest/read';
 import { type ProveOptions, prove } from '../../src/prove';
-import { text } from '../../src/report/text';
+import { text } from '../../src/report/prove/text';
 
 /** A set whose pods become ready only with a majority, under OrderedReady: it never starts. */
 function quorum(chart: Chart): StatefulWorkload {

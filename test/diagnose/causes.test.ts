@@ -1,7 +1,7 @@
 /** Goal: causes and precautions that the bench cannot produce, shown by changing the objects of a recorded situation. */
 import { diagnosisOf } from './live';
 import { recordingOf } from './recordings';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 
 /** Gets the first object of a kind, or the one with a name. It may add objects to `all`. */
 type Change = (find: (kind: string, name?: string) => any, all: any[]) => unknown;

@@ -1,7 +1,7 @@
 /** Goal: a set is called moving only if its input shows a sign of life, at the time at which that input was taken. */
 import { NEW, NOW, claim, cluster, diagnosisOf, node, pod, waiting } from './live';
-import type { Clock } from '../../src/diagnose/clock';
-import { secondsIn } from '../../src/diagnose/time';
+import type { Clock } from '../../src/diagnose/live/clock';
+import { secondsIn } from '../../src/diagnose/live/time';
 import type { JsonObject } from '../../src/manifest/objects';
 
 const starting = (nodes: readonly JsonObject[]): JsonObject[] =>

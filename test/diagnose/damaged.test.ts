@@ -3,7 +3,7 @@ import { diagnosisOf, diagnosisOfText } from './live';
 import { RECORDED, recordingOf } from './recordings';
 import type { Diagnosis } from '../../src/diagnose';
 import { UsageError } from '../../src/input/usage-error';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 import { casesIn } from '../answer';
 
 const ROUNDS = Number(process.env.ROUNDS ?? 3);

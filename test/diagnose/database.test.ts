@@ -1,6 +1,6 @@
 /** Three servers of a StatefulDatabase on one node. test/engines/postgresql/one-node.suite.ts types the advice. */
 import { claim, cluster, diagnosisOf, node, pod, waiting } from './live';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 
 function pendingServer(): any {
   const server: any = pod(1);

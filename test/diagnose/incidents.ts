@@ -1,7 +1,7 @@
 /** Incidents of our own databases. test/engines/incidents.suite.ts causes them on real nodes, and records them. */
 import { join } from 'path';
 import { diagnosisOf } from './live';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 
 /** The words that a right answer has. */
 export const INCIDENTS = {

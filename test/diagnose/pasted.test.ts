@@ -2,8 +2,8 @@
 import { diagnosisOf, diagnosisOfText, expectValid, listOf } from './live';
 import { recordingOf } from './recordings';
 import { SITUATIONS, liveTextOf } from './situations';
-import { everything } from '../../src/diagnose/missing';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { everything } from '../../src/diagnose/gaps/missing';
+import { diagnosisText } from '../../src/report/diagnose/text';
 
 function answerTo(text: string): string {
   const diagnosis = diagnosisOfText(text);

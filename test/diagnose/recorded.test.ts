@@ -7,7 +7,7 @@ import { join } from 'path';
 import { diagnosisOf, diagnosisOfText, expectValid } from './live';
 import { RECORDED, recordingOf } from './recordings';
 import { TESTDATA } from './situations';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 import { casesIn, expectAnswer } from '../answer';
 
 const firstLine = (text: string): string => text.split('\n')[0];

@@ -10,7 +10,7 @@ import { diagnose } from '../../src/diagnose';
 import { STATES } from '../../src/diagnose/report';
 import { readLive } from '../../src/input/live';
 import { readManifests } from '../../src/manifest/read';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 import { casesIn, expectAnswer } from '../answer';
 
 test.each(casesIn(TESTDATA))('%s', (name) => {

@@ -1,4 +1,4 @@
-import { secondsIn } from '../../src/diagnose/time';
+import { secondsIn } from '../../src/diagnose/live/time';
 
 test.each([
   '1970-01-01T00:00:00Z',

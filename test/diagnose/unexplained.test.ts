@@ -3,7 +3,7 @@ import { dump } from 'js-yaml';
 import { NOW, claim, cluster, diagnosisOf, diagnosisOfText, expectValid, listOf, node, pod } from './live';
 import { recordingOf } from './recordings';
 import type { Diagnosis } from '../../src/diagnose';
-import { diagnosisText } from '../../src/report/diagnosis-text';
+import { diagnosisText } from '../../src/report/diagnose/text';
 import { randomFrom } from '../cluster/problems';
 
 const HEALTHY = cluster(

@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { snippets } from './manual';
-import { LIVE_INPUT } from '../../src/adopt/leftovers';
+import { LIVE_INPUT } from '../../src/adopt/release/leftovers';
 import { renderedText } from '../adopt/releases';
 import { web } from '../adopt/releases/surroundings';
 import { runCli, temporaryFolder } from '../cli/fake';

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { snippets } from './manual';
 import { CORE } from '../../src/cli/core';
-import { LIVE_KINDS } from '../../src/diagnose/live-kinds';
+import { LIVE_KINDS } from '../../src/diagnose/live/kinds';
 import { runCli, temporaryFolder } from '../cli/fake';
 import { listOf } from '../diagnose/live';
 import { recordingOf } from '../diagnose/recordings';

@@ -5,7 +5,7 @@ import * as ts from 'typescript';
 import { blocksOf } from './page';
 import { readManifests } from '../../src/manifest/read';
 import { prove } from '../../src/prove';
-import { text } from '../../src/report/text';
+import { text } from '../../src/report/prove/text';
 import { refusals } from '../constructs/support';
 
 const page = readFileSync(join(__dirname, '..', '..', 'docs', 'how-to', 'write-a-workload.md'), 'utf8');

@@ -3,7 +3,7 @@ import { ApiObject, Chart, JsonPatch, Size, Testing, Yaml } from 'cdk8s';
 import { Credentials, Engine, StatefulDatabase, StatefulDatabaseProps } from '../../src';
 import * as kplus from '../../src/constructs/kplus';
 import { prove } from '../../src/prove';
-import { assurances } from '../../src/report/assurances';
+import { assurances } from '../../src/report/prove/assurances';
 import { planOf } from '../plan/manifests';
 import { read } from '../prove/manifests';
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { fileURLToPath } from 'url';
 import { REFUTED, Refuted } from '../../examples/refuted';
 import { tour } from '../../examples/tour';
-import { PLAIN } from '../../src/report/palette';
+import { PLAIN } from '../../src/report/format/palette';
 
 function runTour(): { unexpected: string[]; text: string } {
   const lines: string[] = [];

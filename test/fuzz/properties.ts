@@ -1,8 +1,8 @@
 import { OBJECTS, oddObjects } from './odd-objects';
 import { randomText } from './random-text';
 import { type Next, shuffled, written } from './yaml-writer';
-import { REPORT_FORMATS } from '../../src/cli/outputs';
-import { renderReport } from '../../src/cli/report-outputs';
+import { REPORT_FORMATS } from '../../src/cli/output/outputs';
+import { renderReport } from '../../src/cli/output/report-outputs';
 import { inputFrom } from '../../src/input';
 import type { JsonObject } from '../../src/manifest/objects';
 import { readManifests } from '../../src/manifest/read';
@@ -11,8 +11,8 @@ import { plan } from '../../src/plan';
 import { prove } from '../../src/prove';
 import type { Report } from '../../src/prove/report';
 import { STATIC_RULES } from '../../src/prove/rules';
-import { PLAIN } from '../../src/report/palette';
-import { planText } from '../../src/report/plan-text';
+import { PLAIN } from '../../src/report/format/palette';
+import { planText } from '../../src/report/plan/text';
 import { fakeCore, runCli } from '../cli/fake';
 import { randomFrom } from '../cluster/problems';
 

@@ -1,4 +1,4 @@
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 import { planOf } from '../plan/manifests';
 
 /** A custom resource as a YAML document. */

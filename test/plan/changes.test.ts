@@ -5,7 +5,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { planOf } from './manifests';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 import { casesIn, expectAnswer } from '../answer';
 
 const TESTDATA = join(__dirname, 'testdata');

@@ -2,7 +2,7 @@
 import { Size, Testing } from 'cdk8s';
 import { SET, changed, planOf, setPlanOf } from './manifests';
 import { Engine, StatefulDatabase } from '../../src';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 
 test('standbys of Engine.postgresql start with fewer connections than the primary has', () => {
   const [old, wanted] = [200, 50].map((connections) => {

@@ -1,7 +1,7 @@
 /** Changes that concern the other pods of a database, and its clients. */
 import { SET, changed, planOf } from './manifests';
 import { affectedBy } from '../../src/plan/report';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 import { policy, reports, shop, yamlOf } from '../prove/rules/database';
 
 const SHOP = shop();

@@ -1,7 +1,7 @@
 import { SET, changed, planOf } from './manifests';
 import { planView } from '../../src/report/html/plan-view';
-import { planMarkdown } from '../../src/report/plan-markdown';
-import { planText } from '../../src/report/plan-text';
+import { planMarkdown } from '../../src/report/plan/markdown';
+import { planText } from '../../src/report/plan/text';
 
 const HOSTILE = 'x](http://evil) <img src=x> | @team `rm` \u001b[31m ::error::';
 

@@ -1,6 +1,6 @@
 /** Where pods find no node, the fields of the JSON report tell the same run as the text. */
 import { SET, changed, planOf, setPlanOf } from './manifests';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 
 const node = (name: string): string =>
   `apiVersion: v1\nkind: Node\nmetadata: { name: ${name} }\nstatus: { allocatable: { cpu: "4", memory: 8Gi, pods: "110" } }\n---\n`;

@@ -1,6 +1,6 @@
 import { SET, changed, planOf, setPlanOf } from './manifests';
-import { PLAIN } from '../../src/report/palette';
-import { planSummary } from '../../src/report/plan-summary';
+import { PLAIN } from '../../src/report/format/palette';
+import { planSummary } from '../../src/report/plan/summary';
 import { randomFrom } from '../cluster/problems';
 
 type Edit = readonly [from: string, to: string];

@@ -5,7 +5,7 @@ import { ENGINES } from '../../src/images';
 import { imageFactsOf } from '../../src/images/data-folders';
 import { prove } from '../../src/prove';
 import { STATIC_RULES } from '../../src/prove/rules';
-import { text } from '../../src/report/text';
+import { text } from '../../src/report/prove/text';
 import { randomFrom } from '../cluster/problems';
 
 const BACK = 'Each pod gets its own volume back';

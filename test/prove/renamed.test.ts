@@ -2,7 +2,7 @@ import { APART, profile, read, web } from './manifests';
 import { ANYWHERE } from '../../src/cluster/placement';
 import { mostPodsApart } from '../../src/environment/placement/nodes-apart';
 import { prove } from '../../src/prove';
-import { assurances } from '../../src/report/assurances';
+import { assurances } from '../../src/report/prove/assurances';
 import { randomFrom } from '../cluster/problems';
 
 const [HOST, ZONE] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'];

@@ -15,7 +15,7 @@ import { refusedChange } from '../../src/prove/replay/refused-change';
 import type { Command } from '../../src/prove/replay/script';
 import { replaySegments } from '../../src/prove/replay/script';
 import type { Snapshot, TimelineStep, Trouble } from '../../src/prove/timeline';
-import { addressWords, dnsWords } from '../../src/report/dns';
+import { addressWords, dnsWords } from '../../src/report/timeline/dns';
 
 /** The fields of the Service nginx, which selects the pods. */
 const SERVICES: { readonly [service: string]: string } = {

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { read, web } from './manifests';
 import { REPLAYS, ReplayOptions, SCENARIOS, replay } from '../../src/prove';
-import { timelineText } from '../../src/report/timeline-text';
+import { timelineText } from '../../src/report/timeline/text';
 
 /**
  * Goal: replays show autoscaling, deletion and a lost node as in a real cluster. If a volume, a node or a name is missing, they name the problem and the commands to

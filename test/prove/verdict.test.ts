@@ -19,7 +19,7 @@ import { explorationsBy } from '../../src/prove/verdict/explorations';
 import { kindsOf } from '../../src/prove/verdict/kinds';
 import { exploreScenario, scenarioCells } from '../../src/prove/verdict/scenario-cells';
 import { SetExplorer } from '../../src/prove/verdict/set-explorer';
-import { outcomeOf as statusOf } from '../../src/report/set-text';
+import { outcomeOf as statusOf } from '../../src/report/prove/set-text';
 import type { Subject } from '../../src/subject';
 
 /** Goal: the decisions that follow from an outcome. Method: outcomes written by hand instead of explorations. */

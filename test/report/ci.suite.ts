@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import Ajv from 'ajv';
-import { renderPlan, renderReport } from '../../src/cli/report-outputs';
+import { renderPlan, renderReport } from '../../src/cli/output/report-outputs';
 import { readManifests } from '../../src/manifest/read';
 import { prove } from '../../src/prove';
 import { emptyFolder } from '../package/packed';

@@ -4,9 +4,9 @@ import { annotations } from '../../src/report/ci/github';
 import { codeQuality } from '../../src/report/ci/gitlab';
 import { junit, planJunit } from '../../src/report/ci/junit';
 import { sarif } from '../../src/report/ci/sarif';
-import { MOST_CHARACTERS } from '../../src/report/markdown';
-import { planMarkdown } from '../../src/report/plan-markdown';
-import { proveMarkdown } from '../../src/report/prove-markdown';
+import { MOST_CHARACTERS } from '../../src/report/format/markdown';
+import { planMarkdown } from '../../src/report/plan/markdown';
+import { proveMarkdown } from '../../src/report/prove/markdown';
 import { SET, changed, planOf } from '../plan/manifests';
 
 const titleOf = (rule: string) => `the title of ${rule}`;

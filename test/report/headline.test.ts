@@ -1,5 +1,5 @@
 import { prove } from '../../src/prove';
-import { assurances } from '../../src/report/assurances';
+import { assurances } from '../../src/report/prove/assurances';
 import { read } from '../prove/manifests';
 import { env, server } from '../prove/rules/server';
 

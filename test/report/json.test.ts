@@ -2,7 +2,7 @@ import { report, set } from './fixture';
 import type { Diagnostic } from '../../src/manifest/diagnostic';
 import type { Report, ShardReport } from '../../src/prove/report';
 import { json, stableJson } from '../../src/report/json';
-import { text } from '../../src/report/text';
+import { text } from '../../src/report/prove/text';
 
 const notProved = (name: string): Diagnostic => ({
   rule: 'manifest/not-rendered',

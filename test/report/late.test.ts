@@ -2,7 +2,7 @@ import { badRoll, error, HOSTILE, limit, report, set } from './fixture';
 import { lazyCounterexample, type Makers } from '../../src/prove/counterexample/lazy-counterexample';
 import type { Cell, RefutedByRun, Report } from '../../src/prove/report';
 import { json } from '../../src/report/json';
-import { verboseText } from '../../src/report/verbose';
+import { verboseText } from '../../src/report/prove/verbose';
 
 /** Goal: only the printed parts of a counterexample are computed, and the time of computing does not change the output. */
 

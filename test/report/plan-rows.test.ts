@@ -1,5 +1,5 @@
 import { planOfUnits } from '../../src/plan';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 import { SET, changed, read } from '../plan/manifests';
 
 const units = (names: readonly string[], of: (name: string) => readonly [old: string, written: string]): string =>

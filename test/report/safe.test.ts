@@ -1,4 +1,4 @@
-import { harmless, join, MAX_TEXT, safe, safeJson } from '../../src/report/safe';
+import { harmless, join, MAX_TEXT, safe, safeJson } from '../../src/report/format/safe';
 
 describe('safe', () => {
   test('shows the escape character, so that no name can move the cursor', () => {

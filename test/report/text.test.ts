@@ -2,8 +2,8 @@ import { cell, DB_SOURCE, HOSTILE, refuted, report, set, sound } from './fixture
 import type { NotWritten } from '../../src/input/render/run-program';
 import { notRendered } from '../../src/input/units/left-out';
 import type { Diagnostic } from '../../src/manifest/diagnostic';
-import { WIDTH } from '../../src/report/layout';
-import { text } from '../../src/report/text';
+import { WIDTH } from '../../src/report/format/layout';
+import { text } from '../../src/report/prove/text';
 
 const source = (file: string) => (file === 'dist/db.k8s.yaml' ? DB_SOURCE : undefined);
 

@@ -1,9 +1,9 @@
 import { badRoll, HOSTILE, pod, refuted, snapshot, sound } from './fixture';
 import type { Timeline } from '../../src/prove/timeline';
+import { WIDTH } from '../../src/report/format/layout';
 import { json, versionedJson } from '../../src/report/json';
-import { WIDTH } from '../../src/report/layout';
-import { SNAPSHOT_START, timelineSnapshot } from '../../src/report/timeline-snapshot';
-import { timelineText } from '../../src/report/timeline-text';
+import { SNAPSHOT_START, timelineSnapshot } from '../../src/report/timeline/snapshot';
+import { timelineText } from '../../src/report/timeline/text';
 
 /** A run with the parts that only some runs have: nodes, a drain, leftover processes, and problems at the end. */
 const drained: Timeline = {

@@ -1,7 +1,7 @@
 import { HOSTILE, badRoll, error, limit, report, set } from './fixture';
 import type { RefutedByRun } from '../../src/prove/report';
-import { replayedTokenText } from '../../src/report/replayed-token';
-import { verboseText } from '../../src/report/verbose';
+import { verboseText } from '../../src/report/prove/verbose';
+import { replayedTokenText } from '../../src/report/timeline/replayed-token';
 
 const withToken = (cell: RefutedByRun): RefutedByRun => ({
   ...cell,

@@ -1,9 +1,9 @@
 import { badRoll, cell, DB_SOURCE, error, HOSTILE, limit, refuted, report, set, sound, step } from './fixture';
 import type { Cell } from '../../src/prove/report';
-import { WIDTH } from '../../src/report/layout';
-import type { Palette } from '../../src/report/palette';
-import { MAX_STEPS } from '../../src/report/steps';
-import { verboseText } from '../../src/report/verbose';
+import { WIDTH } from '../../src/report/format/layout';
+import type { Palette } from '../../src/report/format/palette';
+import { verboseText } from '../../src/report/prove/verbose';
+import { MAX_STEPS } from '../../src/report/timeline/steps';
 
 const source = (file: string) => (file === 'dist/db.k8s.yaml' ? DB_SOURCE : undefined);
 

@@ -14,7 +14,7 @@ import {
 } from './trials';
 import { type Manifest, applierOf, inNamespace, merged, sideOf, yamlOf } from './versions';
 import { type Plan, planOfUnits } from '../../src/plan';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 import { detailsOf } from '../cluster-bench/trial';
 import { pause } from '../nodes/processes';
 

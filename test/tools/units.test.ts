@@ -4,7 +4,7 @@ import { type Manifest, applier, application, applierOf, inNamespace, kustomizat
 import type { Applier } from '../../src/manifest/applier';
 import { type PlanUnit, planOfUnits } from '../../src/plan';
 import { pauseSteps, resumeSteps } from '../../src/plan/tools/pause';
-import { planText } from '../../src/report/plan-text';
+import { planText } from '../../src/report/plan/text';
 
 const side = (objects: Manifest[], by?: Applier) => sideOf(inNamespace('shop', objects), by);
 const unit = (old: Manifest[], now: Manifest[], by?: Applier, after = by): PlanUnit => ({

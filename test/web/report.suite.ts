@@ -2,7 +2,7 @@ import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { pathToFileURL } from 'url';
 import { faultsOf, inBrowser, LOOKS } from './chromium';
-import { renderPlan, renderReport } from '../../src/cli/report-outputs';
+import { renderPlan, renderReport } from '../../src/cli/output/report-outputs';
 import { planOfUnits } from '../../src/plan';
 import { behavioursOf } from '../../src/plan/behaviours';
 import { prove } from '../../src/prove';

@@ -1,14 +1,14 @@
+import type { Adopter } from './adopter';
 import { elasticsearch } from './elasticsearch';
 import { etcd } from './etcd';
-import { galera } from './galera';
 import { kafka } from './kafka';
 import { mongodb } from './mongodb';
 import { mariadb, mysql } from './mysql';
+import { galera } from './mysql/galera';
 import { postgresql } from './postgresql';
 import { rabbitmq } from './rabbitmq';
 import { redis, valkey } from './redis';
 import { zookeeper } from './zookeeper';
-import type { Adopter } from '../adopter';
 
 export const ADOPTERS: readonly Adopter[] = [
   elasticsearch,

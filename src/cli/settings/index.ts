@@ -13,8 +13,8 @@ import { UsageError } from '../../input/usage-error';
 import type { Diagnostic, Severity } from '../../manifest/diagnostic';
 import { MistakesError } from '../../prove';
 import type { Acceptance } from '../../prove/verdict/accept';
-import type { ClusterFlags } from '../cluster';
-import type { Terminal } from '../terminal';
+import type { ClusterFlags } from '../flags/cluster';
+import type { Terminal } from '../output/terminal';
 
 /**
  * The settings that have no option. They are part of the key of a cached run, so add nothing that cannot change its

@@ -3,7 +3,7 @@ import type { Bounds } from './helpers';
 import type { QueueMemory } from './queue-state';
 import type { Reservations } from './reservations';
 import type { Shape } from '../../prove/question/shape';
-import type { Streams } from '../terminal';
+import type { Streams } from '../output/terminal';
 
 /** The main thread starts the proving thread with this. */
 export interface ProofThreadData extends Streams {

@@ -5,8 +5,8 @@ import { finish, take } from './reservations';
 import { exploreShape } from '../../prove/question/explorer';
 import { outcomeText } from '../../prove/search/outcome';
 import type { OpenQueue } from '../../prove/search/shared-steps';
-import { stopAt } from '../bounds';
-import { now } from '../machine';
+import { stopAt } from '../flags/bounds';
+import { now } from '../process/machine';
 
 /** Runs a helper thread: explores free shapes and sends their outcomes, then helps with large searches. */
 export function helpToProve({ thread, shapes, reservations, queue, bounds, port, interrupted }: HelperData): void {

@@ -5,9 +5,9 @@ import type { HelpRequest, HelperData, ProofThreadData, Unfinished } from './dat
 import { breakQueue } from './queue-state';
 import { abandon } from './reservations';
 import { EXIT } from '../../manifest/exit-code';
-import { optimizeLater } from '../engine-flags';
-import { now } from '../machine';
-import type { Streams } from '../terminal';
+import type { Streams } from '../output/terminal';
+import { optimizeLater } from '../process/engine-flags';
+import { now } from '../process/machine';
 
 /** The exit code of a shell for a process ended by Ctrl-C. */
 const ENDED_BY_INTERRUPT = 130;

@@ -3,7 +3,7 @@ import { MessageChannel, parentPort } from 'worker_threads';
 import type { HelpRequest, ProofThreadData } from './data';
 import { type HelpersTask, helpersAt } from './helpers';
 import { FIRST_HELPER } from './reservations';
-import { threadsInAddressSpace } from '../address-space';
+import { threadsInAddressSpace } from '../process/address-space';
 import { runInThread } from '../run-in-thread';
 
 function startHelpers({ helpers, ...task }: HelpersTask) {

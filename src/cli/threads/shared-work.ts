@@ -5,7 +5,7 @@ import { once } from '../../manifest/once';
 import { exploreShape, type OnProgress, type ShapeOutcome, type Stop } from '../../prove/question/explorer';
 import type { Shape } from '../../prove/question/shape';
 import type { OpenQueue } from '../../prove/search/shared-steps';
-import type { Machine } from '../machine';
+import type { Machine } from '../process/machine';
 
 /** Milliseconds before helpers are started: a thread takes about 200 ms to start, so shorter runs gain nothing. */
 const HELPERS_AFTER = 1000;

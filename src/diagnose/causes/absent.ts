@@ -1,14 +1,14 @@
 /** Secrets and ConfigMaps that the kubelet does not find, or that lack a key. */
+import { looking, provide } from './advice';
+import type { Cause, ExistingPod, Remedy } from './cause';
+import { generatedSecret, looksGenerated } from './database';
 import { kubectl, patched } from '../../advice/kubectl';
 import { MIGRATED_VARIABLE } from '../../manifest/annotations';
 import type { JsonObject } from '../../manifest/objects';
 import { list, object, text } from '../../manifest/values';
-import { looking, provide } from '../advice';
-import type { Cause, ExistingPod, Remedy } from '../cause';
-import { specOf } from '../live';
-import { allContainersIn } from '../pod';
+import { specOf } from '../live/metadata';
+import { allContainersIn } from '../live/pod';
 import type { Evidence } from '../report';
-import { generatedSecret, looksGenerated } from './database';
 
 export interface Reference {
   readonly kind: 'Secret' | 'ConfigMap';

@@ -1,4 +1,7 @@
 /** Claims without a volume, and claims that are stuck in Terminating. */
+import { looking, provide, rebinding, retention } from './advice';
+import type { Cause, CauseRule, Explained, PodContext, Remedy } from './cause';
+import { isLate, quoted } from './cause';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import { NO_PROVISIONER } from '../../environment/profile';
 import { classNameOf } from '../../manifest/claim-class';
@@ -7,15 +10,12 @@ import type { JsonObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { object, text, texts } from '../../manifest/values';
-import { looking, provide, rebinding, retention } from '../advice';
-import type { Cause, CauseRule, Explained, PodContext, Remedy } from '../cause';
-import { isLate, quoted } from '../cause';
-import { eventsAbout } from '../events';
-import { annotationsOf, createdAt, isTerminating, metadataOf, nameOf, specOf, statusOf, uidOf } from '../live';
-import type { LiveObjects } from '../live-objects';
-import { isApplied } from '../live-objects';
-import { nodeNameOf } from '../pod';
-import { claimsOfPod, volumeNameOf } from '../storage';
+import { eventsAbout } from '../live/events';
+import { annotationsOf, createdAt, isTerminating, metadataOf, nameOf, specOf, statusOf, uidOf } from '../live/metadata';
+import type { LiveObjects } from '../live/objects';
+import { isApplied } from '../live/objects';
+import { nodeNameOf } from '../live/pod';
+import { claimsOfPod, volumeNameOf } from '../live/storage';
 
 const phaseOf = (whole: JsonObject): string => text(statusOf(whole), 'phase');
 const claimRefOf = (volume: JsonObject): JsonObject => object(specOf(volume), 'claimRef');

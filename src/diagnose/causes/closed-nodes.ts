@@ -1,16 +1,16 @@
 /** Nodes that a pod could use if they were not cordoned, tainted or down. */
+import { provide, templateChange, templatePatch, thenDelete } from './advice';
+import type { ExistingPod, Explained, Remedy } from './cause';
 import { CLUSTER, kubectl } from '../../advice/kubectl';
 import { isSelected } from '../../environment/placement/node-selection';
 import { untolerated } from '../../environment/placement/tolerations';
 import type { Taint } from '../../environment/profile';
 import type { JsonObject } from '../../manifest/objects';
 import { list, same } from '../../manifest/values';
-import { provide, templateChange, templatePatch, thenDelete } from '../advice';
-import type { ExistingPod, Explained, Remedy } from '../cause';
-import { nameOf, specOf } from '../live';
-import { isApplied } from '../live-objects';
-import { nodeNameOf } from '../pod';
-import { asClusterNode, isCordoned, isNodeDown, nodesReaching, reachOf, volumesOfPod } from '../storage';
+import { nameOf, specOf } from '../live/metadata';
+import { isApplied } from '../live/objects';
+import { nodeNameOf } from '../live/pod';
+import { asClusterNode, isCordoned, isNodeDown, nodesReaching, reachOf, volumesOfPod } from '../live/storage';
 
 export const isPlacedAlike = (template: JsonObject, spec: JsonObject): boolean =>
   ['nodeSelector', 'affinity', 'topologySpreadConstraints'].every((field) => same(template[field], spec[field])) &&

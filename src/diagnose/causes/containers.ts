@@ -1,18 +1,21 @@
 /** Containers that cannot be created, that crash, or that do not end. */
+import { absence, absentIn } from './absent';
+import { containerPatch, logOf, looking, provide, templateChange, templatePatch } from './advice';
+import type { CauseRule, ExistingPod, Explained } from './cause';
+import { isLate } from './cause';
+import { architectureOf, architectureRemedy, fullDisk, workingArchitectures } from './node-faults';
+import { hasReadyTwin, killedByProbe } from './probes';
 import { kubectl } from '../../advice/kubectl';
 import { imageFactsOf } from '../../images/data-folders';
 import { upgradeProblem } from '../../images/upgrades';
 import type { JsonObject } from '../../manifest/objects';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { number, object, same, text } from '../../manifest/values';
-import { containerPatch, logOf, looking, provide, templateChange, templatePatch } from '../advice';
-import type { CauseRule, ExistingPod, Explained } from '../cause';
-import { isLate } from '../cause';
-import { PATIENCE } from '../clock';
-import { revisionsOf, templateBefore } from '../history';
-import { conditionOf, seconds, specOf, statusOf, uidOf } from '../live';
-import { databaseOfTask, isOwnWorkload, isServerSet } from '../own-pods';
-import type { LiveContainer } from '../pod';
+import { PATIENCE } from '../live/clock';
+import { revisionsOf, templateBefore } from '../live/history';
+import { conditionOf, seconds, specOf, statusOf, uidOf } from '../live/metadata';
+import { databaseOfTask, isOwnWorkload, isServerSet } from '../live/own-pods';
+import type { LiveContainer } from '../live/pod';
 import {
   containerIn,
   containerText,
@@ -22,14 +25,11 @@ import {
   podPhase,
   revisionOfPod,
   runsAlike,
-} from '../pod';
+} from '../live/pod';
+import { nodesReaching } from '../live/storage';
+import { durationText } from '../live/time';
+import { isTrouble } from '../messages/trouble';
 import type { Evidence } from '../report';
-import { nodesReaching } from '../storage';
-import { durationText } from '../time';
-import { isTrouble } from '../trouble';
-import { absence, absentIn } from './absent';
-import { architectureOf, architectureRemedy, fullDisk, workingArchitectures } from './node-faults';
-import { hasReadyTwin, killedByProbe } from './probes';
 
 const NOT_CREATED = ['CreateContainerConfigError', 'CreateContainerError', 'RunContainerError', 'PostStartHookError'];
 

@@ -1,15 +1,15 @@
 /** Pods that the controller cannot create, because the API server refuses them. */
+import { looking, provide, templateChange, withRetry } from './advice';
+import type { Cause, Explained, PodContext } from './cause';
+import { overQuota } from './quota';
 import { violationsOf } from '../../admission/pod-security';
 import { kubectl } from '../../advice/kubectl';
 import type { JsonObject } from '../../manifest/objects';
 import { same, text } from '../../manifest/values';
 import { LONGEST } from '../../prove/rules/name-length';
-import { looking, provide, templateChange, withRetry } from '../advice';
-import type { Cause, Explained, PodContext } from '../cause';
-import { labelsOf } from '../live';
-import { allContainersIn } from '../pod';
+import { labelsOf } from '../live/metadata';
+import { allContainersIn } from '../live/pod';
 import type { Evidence } from '../report';
-import { overQuota } from './quota';
 
 /** Returns `gone` if an object of the input shows that the refusal is out of date. */
 export type Refusal = (context: PodContext, error: string) => Explained | 'gone' | undefined;

@@ -1,15 +1,15 @@
 /** Causes whose remedy is in the program of a `StatefulDatabase`, or in another of its pods. */
+import { looking, provide } from './advice';
+import type { Cause, CauseRule, ExistingPod, Explained } from './cause';
+import { isPlacedAlike } from './closed-nodes';
 import { kubectl } from '../../advice/kubectl';
 import { ENGINE_ANNOTATION } from '../../manifest/annotations';
 import type { JsonObject } from '../../manifest/objects';
 import { number, object, pairs } from '../../manifest/values';
-import { looking, provide } from '../advice';
-import type { Cause, CauseRule, ExistingPod, Explained } from '../cause';
-import { annotationsOf, conditionOf, controllerIn, createdAt, nameOf, ownersOf, specOf } from '../live';
-import { databaseOfTask, isServerSet } from '../own-pods';
-import { isReady, podPhase } from '../pod';
+import { annotationsOf, conditionOf, controllerIn, createdAt, nameOf, ownersOf, specOf } from '../live/metadata';
+import { databaseOfTask, isServerSet } from '../live/own-pods';
+import { isReady, podPhase } from '../live/pod';
 import type { Evidence } from '../report';
-import { isPlacedAlike } from './closed-nodes';
 
 /** The required anti-affinity of the pods that run also keeps new ones from their node, so all have to be replaced. */
 export function tooFewNodes({ workload, pod }: ExistingPod, message: string): Explained | undefined {

@@ -1,17 +1,17 @@
 /** Pods that are Terminating, and pods on a node that does not answer. */
+import { looking, provide } from './advice';
+import type { Cause, CauseRule, ExistingPod, Remedy } from './cause';
+import { isLate, quoted } from './cause';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { UNREACHABLE } from '../../environment/placement/tolerations';
 import type { JsonObject } from '../../manifest/objects';
 import { list, number, numberIf, text, texts } from '../../manifest/values';
-import { looking, provide } from '../advice';
-import type { Cause, CauseRule, ExistingPod, Remedy } from '../cause';
-import { isLate, quoted } from '../cause';
-import { conditionOf, isTerminating, metadataOf, seconds, specOf, uidOf } from '../live';
-import { hasEnded, isReady, liveContainers, nodeNameOf, podPhase } from '../pod';
+import { conditionOf, isTerminating, metadataOf, seconds, specOf, uidOf } from '../live/metadata';
+import { hasEnded, isReady, liveContainers, nodeNameOf, podPhase } from '../live/pod';
+import { isNodeDown, isTiedTo, volumesOfPod } from '../live/storage';
+import { durationText } from '../live/time';
 import type { Evidence } from '../report';
-import { isNodeDown, isTiedTo, volumesOfPod } from '../storage';
-import { durationText } from '../time';
 
 /** The API server sets deletionTimestamp to the end of the grace period. */
 const deadlineOf = (pod: JsonObject): number => seconds(metadataOf(pod), 'deletionTimestamp');

@@ -1,11 +1,11 @@
 /** Pods that have ended, and containers in a state that no other rule knows. */
+import { looking, templateChange } from './advice';
+import type { CauseRule } from './cause';
 import { kubectl } from '../../advice/kubectl';
 import type { JsonObject } from '../../manifest/objects';
 import { text } from '../../manifest/values';
-import { looking, templateChange } from '../advice';
-import type { CauseRule } from '../cause';
-import { statusOf } from '../live';
-import { containerText, hasEnded, liveContainers, podPhase } from '../pod';
+import { statusOf } from '../live/metadata';
+import { containerText, hasEnded, liveContainers, podPhase } from '../live/pod';
 import type { Evidence } from '../report';
 
 const endOf = (name: string, pod: JsonObject): Evidence => ({

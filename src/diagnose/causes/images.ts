@@ -1,17 +1,17 @@
 /** Images that cannot be pulled, told apart by the error of the container runtime. */
+import { containerPatch, looking, provide, templateChange, templatePatch, thenDelete } from './advice';
+import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
+import { architectureRemedy, fullDisk } from './node-faults';
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { correctedReference, registryOf } from '../../images/reference';
 import { withdrawalOf } from '../../images/registries';
 import type { JsonObject } from '../../manifest/objects';
 import { list, text } from '../../manifest/values';
-import { containerPatch, looking, provide, templateChange, templatePatch, thenDelete } from '../advice';
-import type { CauseRule, ExistingPod, Explained, Remedy } from '../cause';
-import { specOf } from '../live';
-import { isApplied } from '../live-objects';
-import type { LiveContainer } from '../pod';
-import { containerIn, liveContainers, nodeNameOf } from '../pod';
-import { architectureRemedy, fullDisk } from './node-faults';
+import { specOf } from '../live/metadata';
+import { isApplied } from '../live/objects';
+import type { LiveContainer } from '../live/pod';
+import { containerIn, liveContainers, nodeNameOf } from '../live/pod';
 
 const HUB = 'docker.io';
 

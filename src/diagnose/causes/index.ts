@@ -1,12 +1,5 @@
 /** The rules that look for causes, in the order in which they are asked. */
-import type { JsonObject } from '../../manifest/objects';
-import type { Cause, CauseRule, PodContext } from '../cause';
-import { eventsAbout } from '../events';
-import { specOf } from '../live';
-import type { LiveObjects } from '../live-objects';
-import { claimNamesIn } from '../pod';
-import type { Evidence } from '../report';
-import type { Workload } from '../workload';
+import type { Cause, CauseRule, PodContext } from './cause';
 import { keptClaim, lostVolume, unbound } from './claims';
 import { crashes, initContainer, notCreated } from './containers';
 import { refused } from './creation';
@@ -17,6 +10,13 @@ import { images } from './images';
 import { readiness } from './probes';
 import { scheduling } from './scheduling';
 import { volumes } from './volumes';
+import type { JsonObject } from '../../manifest/objects';
+import { eventsAbout } from '../live/events';
+import { specOf } from '../live/metadata';
+import type { LiveObjects } from '../live/objects';
+import { claimNamesIn } from '../live/pod';
+import type { Workload } from '../live/workload';
+import type { Evidence } from '../report';
 
 /**
  * Only the first cause of a pod counts, so the rules are in the order in which they block it: a pod that is stuck in

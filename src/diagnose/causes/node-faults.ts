@@ -1,17 +1,17 @@
 /** Faults of the node that a pod is on. The same pod works elsewhere. */
+import { podDeletion, provide, templateChange, templatePatch } from './advice';
+import type { Cause, ExistingPod, Remedy } from './cause';
 import { CLUSTER, kubectl } from '../../advice/kubectl';
 import type { JsonObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { object, same } from '../../manifest/values';
-import { podDeletion, provide, templateChange, templatePatch } from '../advice';
-import type { Cause, ExistingPod, Remedy } from '../cause';
-import { labelsOf, nameOf, specOf } from '../live';
-import type { LiveObjects } from '../live-objects';
-import type { LiveContainer } from '../pod';
-import { containerIn, nodeNameOf, revisionOfPod } from '../pod';
-import { isCordoned, isNodeDown, nodesReaching, volumesOfPod } from '../storage';
-import type { Workload } from '../workload';
-import { readyByRevision } from '../workload';
+import { labelsOf, nameOf, specOf } from '../live/metadata';
+import type { LiveObjects } from '../live/objects';
+import type { LiveContainer } from '../live/pod';
+import { containerIn, nodeNameOf, revisionOfPod } from '../live/pod';
+import { isCordoned, isNodeDown, nodesReaching, volumesOfPod } from '../live/storage';
+import type { Workload } from '../live/workload';
+import { readyByRevision } from '../live/workload';
 
 /**
  * Moves a pod that has not started to another node, if the input shows that one can take it.

@@ -1,15 +1,15 @@
 /** Containers that run and are not ready, and containers that a probe kills. */
+import { containerPatch, lockOf, logOf, provide, templateChange, thenDelete } from './advice';
+import type { Cause, CauseRule, ExistingPod } from './cause';
+import { isLate, quoted } from './cause';
 import type { JsonObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { list, number, numberIf, object, objectIf, same, text } from '../../manifest/values';
-import { containerPatch, lockOf, logOf, provide, templateChange, thenDelete } from '../advice';
-import type { Cause, CauseRule, ExistingPod } from '../cause';
-import { isLate, quoted } from '../cause';
-import { PATIENCE } from '../clock';
-import type { LiveEvent } from '../events';
-import { eventsOfNamespace } from '../events';
-import { conditionOf, createdAt, nameOf, ordinalIn, seconds, specOf, uidOf } from '../live';
-import type { LiveContainer } from '../pod';
+import { PATIENCE } from '../live/clock';
+import type { LiveEvent } from '../live/events';
+import { eventsOfNamespace } from '../live/events';
+import { conditionOf, createdAt, nameOf, ordinalIn, seconds, specOf, uidOf } from '../live/metadata';
+import type { LiveContainer } from '../live/pod';
 import {
   containerIn,
   containerText,
@@ -18,10 +18,10 @@ import {
   liveContainers,
   podPhase,
   revisionOfPod,
-} from '../pod';
-import { durationText } from '../time';
-import type { Workload } from '../workload';
-import { readyByRevision } from '../workload';
+} from '../live/pod';
+import { durationText } from '../live/time';
+import type { Workload } from '../live/workload';
+import { readyByRevision } from '../live/workload';
 
 const PROBES = ['startupProbe', 'livenessProbe', 'readinessProbe'] as const;
 type ProbeName = (typeof PROBES)[number];

@@ -1,13 +1,13 @@
 /** Pods and claims for which a ResourceQuota has no room. */
+import { withRetry } from './advice';
+import type { Explained, PodContext } from './cause';
 import { patched } from '../../advice/kubectl';
 import type { JsonObject } from '../../manifest/objects';
 import type { Quantity } from '../../manifest/quantity';
 import { quantityOf, quantityText } from '../../manifest/quantity';
 import { list, number, numberIf, object } from '../../manifest/values';
-import { withRetry } from '../advice';
-import type { Explained, PodContext } from '../cause';
-import { specOf, statusOf } from '../live';
-import { hasEnded, requestIn } from '../pod';
+import { specOf, statusOf } from '../live/metadata';
+import { hasEnded, requestIn } from '../live/pod';
 
 /** quota/v1/resource_access.go and admission/plugin/resourcequota/controller.go:CheckRequest. */
 const EXCEEDED = /exceeded quota: ([^\s,]+), requested: (\S+), used: (\S+), limited: ([^\s;\]]+)/;

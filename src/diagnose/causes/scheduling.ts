@@ -1,20 +1,20 @@
 /** Pods that cannot be scheduled: the scheduler's reasons, and the steps that remove them. */
-import { kubectl, patched } from '../../advice/kubectl';
-import type { JsonObject } from '../../manifest/objects';
-import { quantityOf, quantityText } from '../../manifest/quantity';
-import { list, object, pairs, text, texts } from '../../manifest/values';
-import { looking, provide, templateChange, thenDelete } from '../advice';
-import type { CauseRule, ExistingPod, Explained, Remedy } from '../cause';
-import { isLate, quoted } from '../cause';
-import { eventsAbout } from '../events';
-import { conditionOf, controllerIn, nameOf, ownersOf, specOf, statusOf, uidOf } from '../live';
-import { allContainersIn, claimNamesIn, liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../pod';
-import type { Evidence } from '../report';
-import { claimsOfPod, nodesReaching, reachOf, volumesOfPod } from '../storage';
+import { looking, provide, templateChange, thenDelete } from './advice';
+import type { CauseRule, ExistingPod, Explained, Remedy } from './cause';
+import { isLate, quoted } from './cause';
 import { hasFreeVolume, pendingClaimsOf, unexplainedClaim, volumeText, withoutVolume } from './claims';
 import { candidatesOf, closedNodes, isOpenNow, isPlacedAlike } from './closed-nodes';
 import { tooFewNodes } from './database';
 import { otherUsers } from './volumes';
+import { kubectl, patched } from '../../advice/kubectl';
+import type { JsonObject } from '../../manifest/objects';
+import { quantityOf, quantityText } from '../../manifest/quantity';
+import { list, object, pairs, text, texts } from '../../manifest/values';
+import { eventsAbout } from '../live/events';
+import { conditionOf, controllerIn, nameOf, ownersOf, specOf, statusOf, uidOf } from '../live/metadata';
+import { allContainersIn, claimNamesIn, liveContainers, nodeNameOf, podPhase, requestIn, startOf } from '../live/pod';
+import { claimsOfPod, nodesReaching, reachOf, volumesOfPod } from '../live/storage';
+import type { Evidence } from '../report';
 
 /** Undefined if the reason does not apply. */
 type Answer = (context: ExistingPod, message: string) => Explained | undefined;

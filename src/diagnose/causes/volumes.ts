@@ -1,22 +1,22 @@
 /** Scheduled pods that do not start because a volume or the network is missing. */
+import { absence, absentIn, referencesIn } from './absent';
+import { inWords, looking, provide, templateChange } from './advice';
+import type { Cause, CauseRule, ExistingPod, Explained, Remedy } from './cause';
+import { isLate, quoted } from './cause';
+import { outOfService } from './deletion';
+import { fullDisk, offTheNode } from './node-faults';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { list, number, object, same, text } from '../../manifest/values';
-import { inWords, looking, provide, templateChange } from '../advice';
-import type { Cause, CauseRule, ExistingPod, Explained, Remedy } from '../cause';
-import { isLate, quoted } from '../cause';
-import { PATIENCE } from '../clock';
-import type { LiveEvent } from '../events';
-import { isTerminating, nameOf, specOf, statusOf } from '../live';
-import type { LiveObjects } from '../live-objects';
-import { claimNamesIn, hasEnded, liveContainers, nodeNameOf, podPhase, startOf } from '../pod';
-import { claimsOfPod, isNodeDown, volumeNameOf } from '../storage';
-import { durationText } from '../time';
-import { absence, absentIn, referencesIn } from './absent';
-import { outOfService } from './deletion';
-import { fullDisk, offTheNode } from './node-faults';
+import { PATIENCE } from '../live/clock';
+import type { LiveEvent } from '../live/events';
+import { isTerminating, nameOf, specOf, statusOf } from '../live/metadata';
+import type { LiveObjects } from '../live/objects';
+import { claimNamesIn, hasEnded, liveContainers, nodeNameOf, podPhase, startOf } from '../live/pod';
+import { claimsOfPod, isNodeDown, volumeNameOf } from '../live/storage';
+import { durationText } from '../live/time';
 
 const FAILURES = ['FailedMount', 'FailedAttachVolume', 'FailedMapVolume', 'FailedCreatePodSandBox', 'NetworkNotReady'];
 

@@ -5,8 +5,8 @@ import { fieldOf, fieldsIn, pairsIn, rowsIn, valueOf } from './fields';
 import type { Around } from './rows';
 import { objectsIn } from './rows';
 import { dateField, secondsOf, timeText } from './times';
-import { UNNAMED_POD } from '../../diagnose/events';
-import { isTrouble } from '../../diagnose/trouble';
+import { UNNAMED_POD } from '../../diagnose/live/events';
+import { isTrouble } from '../../diagnose/messages/trouble';
 import type { JsonObject } from '../../manifest/objects';
 
 type Fields = readonly Field[];

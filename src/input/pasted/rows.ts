@@ -1,6 +1,6 @@
 /** Objects from single lines: rows of kubectl's tables, with or without their headings, and messages of events. */
 import { AGE, secondsOf, timeText } from './times';
-import { UNNAMED_POD } from '../../diagnose/events';
+import { UNNAMED_POD } from '../../diagnose/live/events';
 import type { JsonObject } from '../../manifest/objects';
 
 /** The context of a line. */

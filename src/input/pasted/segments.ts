@@ -1,5 +1,5 @@
 /** Cuts the text of a terminal or a chat into objects in YAML or JSON, descriptions, and single lines. */
-import { isTrouble } from '../../diagnose/trouble';
+import { isTrouble } from '../../diagnose/messages/trouble';
 
 export interface Segment {
   readonly type: 'objects' | 'description' | 'line';

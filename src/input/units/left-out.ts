@@ -4,7 +4,7 @@ import type { ChartUnit, Rendered, Unit, UnknownUnit } from './unit';
 import { shellWord } from '../../advice/kubectl';
 import type { Diagnostic, Location, NotProved } from '../../manifest/diagnostic';
 import { LEFT_OUT, NOT_RENDERED } from '../../manifest/findings';
-import { counted } from '../../report/layout';
+import { counted } from '../../report/format/layout';
 import type { NotFetched } from '../fetch/source';
 import type { NotWritten } from '../render/run-program';
 

@@ -8,14 +8,14 @@ import { groupedBy } from '../../manifest/grouped';
 import type { Affected, Plan } from '../../plan/report';
 import { affectedBy } from '../../plan/report';
 import type { Counterexample, Report } from '../../prove/report';
-import { changes } from '../changes';
-import { fails, type Finding, findingOf } from '../findings';
-import { rowsOf } from '../plan-rows';
-import { detailsOf, headlineOf, titleOf } from '../plan-text';
-import { harmless } from '../safe';
-import { sameSets, wordsOf } from '../same-sets';
-import { nameOf, undecidedOf } from '../set-text';
-import type { TextOptions } from '../text-options';
+import { harmless } from '../format/safe';
+import type { TextOptions } from '../format/text-options';
+import { rowsOf } from '../plan/rows';
+import { detailsOf, headlineOf, titleOf } from '../plan/text';
+import { fails, type Finding, findingOf } from '../prove/findings';
+import { sameSets, wordsOf } from '../prove/same-sets';
+import { nameOf, undecidedOf } from '../prove/set-text';
+import { changes } from '../timeline/changes';
 
 export interface Alert {
   /** Such as `storage/kept`. */

@@ -5,8 +5,8 @@
 import type { Alerts } from './alerts';
 import { type Case, xml } from './junit';
 import type { Diagnosis } from '../../diagnose/report';
-import { type Entry, entriesOf, fullTitleOf, isBad, repairLines } from '../diagnosis-text';
-import { harmless } from '../safe';
+import { type Entry, entriesOf, fullTitleOf, isBad, repairLines } from '../diagnose/text';
+import { harmless } from '../format/safe';
 
 const fails = (set: Entry): boolean => isBad(set) || (set.then?.refused ?? []).length > 0;
 

@@ -5,15 +5,15 @@ import { groupedBy } from '../../manifest/grouped';
 import type { Detail, Plan } from '../../plan/report';
 import { affectedBy } from '../../plan/report';
 import type { Report } from '../../prove/report';
-import type { Source } from '../code-window';
-import { failure } from '../failure';
-import { fails, type Finding, findingOf } from '../findings';
-import { PLAIN } from '../palette';
-import { detailsOf, headlineOf, titleOf } from '../plan-text';
-import { harmless, inert } from '../safe';
-import { type SameSet, sameSets } from '../same-sets';
-import { nameOf, undecidedOf } from '../set-text';
-import type { TextOptions } from '../text-options';
+import type { Source } from '../format/code-window';
+import { PLAIN } from '../format/palette';
+import { harmless, inert } from '../format/safe';
+import type { TextOptions } from '../format/text-options';
+import { detailsOf, headlineOf, titleOf } from '../plan/text';
+import { failure } from '../prove/failure';
+import { fails, type Finding, findingOf } from '../prove/findings';
+import { type SameSet, sameSets } from '../prove/same-sets';
+import { nameOf, undecidedOf } from '../prove/set-text';
 
 export interface Case {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { pack } from './pack';
 import { PAGE } from './page-code';
 import type { View } from './view';
-import { safeJson } from '../safe';
+import { safeJson } from '../format/safe';
 
 /**
  * The page as one file. It loads nothing, and its security policy allows only its own script and style. Users' text

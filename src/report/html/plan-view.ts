@@ -5,13 +5,13 @@ import type { Behaviour } from '../../plan/behaviours';
 import { affectedBy, failsRun } from '../../plan/report';
 import type { Affected, Plan, SetPlan } from '../../plan/report';
 import { otherWaysOf } from '../../prove/counterexample/lazy-counterexample';
-import { inWords } from '../finding';
-import { SHOWN_IN_FULL } from '../first-few';
-import { PLAIN } from '../palette';
-import { keyOf, rowsOf } from '../plan-rows';
-import { planSummary } from '../plan-summary';
-import { changesText, detailsOf, titleOf } from '../plan-text';
-import { harmless } from '../safe';
+import { SHOWN_IN_FULL } from '../format/first-few';
+import { PLAIN } from '../format/palette';
+import { harmless } from '../format/safe';
+import { keyOf, rowsOf } from '../plan/rows';
+import { planSummary } from '../plan/summary';
+import { changesText, detailsOf, titleOf } from '../plan/text';
+import { inWords } from '../prove/finding';
 
 export interface PlanViewOptions {
   /** Events that a set handles differently after the change. @default - none are shown */

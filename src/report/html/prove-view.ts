@@ -5,17 +5,17 @@ import { EXIT } from '../../manifest/exit-code';
 import { otherWaysOf } from '../../prove/counterexample/lazy-counterexample';
 import { LOSSES, type LossTable } from '../../prove/losses/table';
 import type { Counterexample, Report, SetReport } from '../../prove/report';
-import { codeAt, type Source } from '../code-window';
-import { place } from '../finding';
-import { fails, type Finding, findingOf, findings } from '../findings';
-import { firstFew } from '../first-few';
-import { BASIS_LEGEND, LOSS_HEADING, lossCells } from '../losses';
-import { PLAIN } from '../palette';
-import { harmless } from '../safe';
-import { type SameSet, sameSets } from '../same-sets';
-import { actionOf, nameOf, undecidedOf } from '../set-text';
-import { summary, worstFirst } from '../text';
-import { replayOf, type TextOptions } from '../text-options';
+import { codeAt, type Source } from '../format/code-window';
+import { firstFew } from '../format/first-few';
+import { PLAIN } from '../format/palette';
+import { harmless } from '../format/safe';
+import { replayOf, type TextOptions } from '../format/text-options';
+import { place } from '../prove/finding';
+import { fails, type Finding, findingOf, findings } from '../prove/findings';
+import { BASIS_LEGEND, LOSS_HEADING, lossCells } from '../prove/losses';
+import { type SameSet, sameSets } from '../prove/same-sets';
+import { actionOf, nameOf, undecidedOf } from '../prove/set-text';
+import { summary, worstFirst } from '../prove/text';
 
 const TONES = { PASSED: 'good', FAILED: 'bad', UNDECIDED: 'doubtful' } as const;
 const RESULT: { readonly [exitCode: number]: string } = {

@@ -5,7 +5,7 @@ import { kubernetesText } from '../../environment/kubernetes';
 import { otherWaysOf } from '../../prove/counterexample/lazy-counterexample';
 import type { ReplayedToken } from '../../prove/replay/replay-token';
 import type { Timeline } from '../../prove/timeline';
-import { harmless } from '../safe';
+import { harmless } from '../format/safe';
 
 /** A scenario as a page. */
 export function timelineView(timeline: Timeline): View {

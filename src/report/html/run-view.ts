@@ -3,7 +3,7 @@ import { screensOf } from './screens';
 import type { Lane, Moment, RunView } from './view';
 import type { OtherWay } from '../../prove/counterexample/other-ways';
 import type { PodLine, Snapshot, Timeline } from '../../prove/timeline';
-import { changes } from '../changes';
+import { changes } from '../timeline/changes';
 
 /** How many alternative steps are listed. The rest are counted. */
 const NAMED = 8;

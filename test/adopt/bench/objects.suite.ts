@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Adoption, AdoptionStep } from '../../../src/adopt';
-import { LIVE_INPUT } from '../../../src/adopt/leftovers';
+import { LIVE_INPUT } from '../../../src/adopt/release/leftovers';
 import { shellWord } from '../../../src/advice/kubectl';
 import { Bench } from '../../cluster-bench/bench';
 import { installed } from '../../engines/shared/servers';

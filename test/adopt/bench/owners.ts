@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { OUT } from './command';
-import { LIVE_INPUT } from '../../../src/adopt/leftovers';
+import { LIVE_INPUT } from '../../../src/adopt/release/leftovers';
 import type { Cluster } from '../../nodes/cluster';
 import { ArgoApplication, define } from '../../tools/argo-application';
 import { definitionOf } from '../../tools/tools';

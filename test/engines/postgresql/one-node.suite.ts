@@ -3,7 +3,7 @@ import { Size, Testing } from 'cdk8s';
 import { Deployment, Node, NodeLabelQuery } from 'cdk8s-plus-28';
 import { postgresqlImage } from './images';
 import { AntiAffinity, Credentials, Defaults, Engine, StatefulDatabase } from '../../../src';
-import { diagnosisText } from '../../../src/report/diagnosis-text';
+import { diagnosisText } from '../../../src/report/diagnose/text';
 import { diagnosisOfText } from '../../diagnose/live';
 import { Cluster } from '../../nodes/cluster';
 

@@ -1,7 +1,7 @@
 /** Small GitOps repositories, and the plan of a change in them. */
 import { readFileSync, rmSync } from 'fs';
 import { CORE } from '../../../src/cli/core';
-import type { Terminal } from '../../../src/cli/terminal';
+import type { Terminal } from '../../../src/cli/output/terminal';
 import type { Plan } from '../../../src/plan';
 import { affectedBy } from '../../../src/plan/report';
 import { runCli } from '../../cli/fake';

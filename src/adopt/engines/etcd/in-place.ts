@@ -1,0 +1,149 @@
+/**
+ * Bitnami's chart etcd on the image of the project. etcd reads the variables of the chart itself, so names,
+ * addresses and folders stay as they are, and the members are replaced one at a time.
+ *
+ * Source: libetcd.sh in github.com/bitnami/containers.
+ */
+import { shellWord } from '../../../advice/kubectl';
+import type { Step } from '../../../advice/step';
+import { compared, parsed } from '../../../images/versions';
+import { list, text } from '../../../manifest/values';
+import type { ChartWorkload } from '../../release/chart-workload';
+import { storageIf } from '../../release/volumes';
+import { exec, execFile } from '../../steps/exec';
+import type { AsWorkload } from '../adopter';
+import { isYes } from '../shared/bitnami';
+import { anyOf } from '../shared/patterns';
+import {
+  fromSecret,
+  isKeptVariable,
+  isReplacedWhileRunning,
+  sameUser,
+  strategyObstacle,
+  withPod,
+} from '../shared/rewritten-pod';
+import { exactVersion, requireSameServer, userOf } from '../shared/same-server';
+
+const SCRIPT = 'etcd.sh';
+
+/** These have the prefix of etcd's flags, but are for the scripts of the image. */
+export const OF_SCRIPTS = anyOf(
+  /ETCD_(?:ON_K8S|START_FROM_SNAPSHOT|INIT_SNAPSHOTS?_\w+|DISASTER_RECOVERY|CLUSTER_DOMAIN|ROOT_PASSWORD\w*)/,
+  /ETCD_(?:DISABLE_\w+|CONFIG_FILE|ACTIVE_ENDPOINTS|SNAPSHOT_HISTORY_LIMIT|SNAPSHOTS_DIR)/,
+);
+
+export const dataPathOf = (server: ChartWorkload): string => server.peek('ETCD_DATA_DIR') ?? '/bitnami/etcd/data';
+
+const portOf = (server: ChartWorkload): string | undefined =>
+  /^http:\/\/0\.0\.0\.0:(\d+)$/.exec(server.peek('ETCD_LISTEN_CLIENT_URLS') ?? '')?.[1];
+
+/** The reason why the claims cannot be taken over, if there is one. */
+export function obstacleOf(server: ChartWorkload): string | undefined {
+  if (storageIf(server, dataPathOf(server)) === undefined) return 'its data are not on a claim';
+  if (server.container.lifecycle !== undefined) return 'a hook removes each member from the cluster when its pod stops';
+  if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) {
+    return 'the image replaces the data with a snapshot if a majority is away';
+  }
+  if (portOf(server) === undefined) return 'its clients use TLS';
+  const hasFile =
+    server.peek('ETCD_CONFIG_FILE') !== undefined ||
+    list(server.container, 'env').some((each) => text(each, 'name').startsWith('ETCD_CFG_'));
+  return hasFile ? 'it has a configuration file' : strategyObstacle(server);
+}
+
+export function inPlace(server: ChartWorkload): AsWorkload {
+  const { container, pod } = server;
+  const version = exactVersion(server);
+  const port = Number(portOf(server));
+  const password = server.secret('ETCD_ROOT_PASSWORD');
+  const dropped = new RegExp(`${OF_SCRIPTS.source}|ETCD_INITIAL_CLUSTER_STATE|ALLOW_NONE_AUTHENTICATION|MY_STS_NAME`);
+  const ofImage = /^\/opt\/bitnami\/etcd\/(?:conf|secrets)\/?$/;
+  const own = {
+    ...container,
+    image: `gcr.io/etcd-development/etcd:v${version}`,
+    securityContext: sameUser(server),
+    command: ['/usr/local/bin/etcd'],
+    args: undefined,
+    env: [
+      ...list(container, 'env').filter(
+        (each) => isKeptVariable(each, dropped) || text(each, 'name').startsWith('MY_POD_'),
+      ),
+      // Without data, a member then fails instead of founding a second cluster.
+      { name: 'ETCD_INITIAL_CLUSTER_STATE', value: 'existing' },
+      ...(password ? [{ name: 'ETCDCTL_USER', value: 'root' }, fromSecret('ETCDCTL_PASSWORD', password)] : []),
+    ],
+    volumeMounts: list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+    startupProbe: { tcpSocket: { port }, periodSeconds: 2, failureThreshold: 1800 },
+    livenessProbe: { tcpSocket: { port }, failureThreshold: 6 },
+    readinessProbe: { httpGet: { path: '/health', port }, timeoutSeconds: 5 },
+  };
+  server.variables(
+    /ETCD_ON_K8S/,
+    'open',
+    'a member that lost its volume no longer adds itself. Run `etcdctl member remove`, delete its claim and pod, ' +
+      'and run `etcdctl member add`',
+  );
+  server.variables(dropped, 'replaced', 'only the scripts of the image read it');
+  server.variables(/MY_POD_\w+/, 'taken');
+  server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
+  const unneeded = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  const set = withPod(server, {
+    initContainers: list(pod, 'initContainers').filter((each) => !unneeded.includes(each)),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    volumes: [],
+  });
+  // The new image has no shell.
+  const status = `etcdctl --endpoints=127.0.0.1:${port} endpoint status --write-out=fields`;
+  const before = (each: string): string => execFile(server, SCRIPT, { pod: each }, 'bash');
+  const after = (each: string): string => exec(server, status, { pod: each });
+  return {
+    sets: [{ server, set }],
+    isRolling: isReplacedWhileRunning(server),
+    dataPath: dataPathOf(server),
+    steps: {
+      forth: { checks: [record(server.pods.map(before))], proof: proof(server.pods.map(after)) },
+      back: { proof: proof(server.pods.map(before)) },
+      trial: ['/usr/local/bin/etcd', '--version'],
+      files: { [SCRIPT]: script(server, version, status) },
+    },
+    notTried: compared(parsed(version), [3, 6]) < 0 ? 'etcd before 3.6' : undefined,
+  };
+}
+
+const field = (name: string): string => `$(echo "$fields" | sed -n 's/^"${name}" : //p')`;
+
+/** @param statuses the command for each member */
+const record = (statuses: readonly string[]): Step => ({
+  words:
+    'Check that all members answer, and have the version, user and folder of the input. ' +
+    'Record the id of the cluster, and its revision.',
+  commands: [
+    ...statuses.map((each) => `fields=$(${each})`),
+    `echo "${field('ClusterID')}" > cluster.txt`,
+    `echo "${field('Revision')}" > position.txt`,
+  ],
+});
+
+const proof = (statuses: readonly string[]): Step => ({
+  words: 'Check that each member belongs to the same cluster, and has all revisions up to the recorded one.',
+  commands: statuses.flatMap((each) => [
+    `fields=$(${each})`,
+    `test "${field('ClusterID')}" = "$(cat cluster.txt)"`,
+    `test "${field('Revision')}" -ge "$(cat position.txt)"`,
+  ]),
+});
+
+const script = (server: ChartWorkload, version: string, status: string): string =>
+  `# Checks a pod with Bitnami's image, and prints its status.
+set -eo pipefail
+if [ -f "$ETCD_ROOT_PASSWORD_FILE" ]; then ETCD_ROOT_PASSWORD=$(cat "$ETCD_ROOT_PASSWORD_FILE"); fi
+if [ -n "$ETCD_ROOT_PASSWORD" ]; then export ETCDCTL_USER=root ETCDCTL_PASSWORD="$ETCD_ROOT_PASSWORD"; fi
+check() {
+${requireSameServer(version, "$(etcd --version | sed -n 's/^etcd Version: //p')", userOf(server))}
+  if [ ! -d ${shellWord(dataPathOf(server))}/member/wal ]; then
+    echo 'The data are not in the folder of the input.' >&2; exit 1
+  fi
+}
+check
+${status} < /dev/null
+`;

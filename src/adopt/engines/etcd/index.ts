@@ -1,0 +1,61 @@
+/** Bitnami's chart etcd: github.com/bitnami/charts, etcd/templates. */
+import { dataPathOf, inPlace, obstacleOf, OF_SCRIPTS } from './in-place';
+import { call, unlessEmpty } from '../../program/code';
+import type { ChartWorkload } from '../../release/chart-workload';
+import type { Adopter, AsWorkload, AsEmptyDatabase } from '../adopter';
+import { isYes } from '../shared/bitnami';
+import {
+  accountForScripts,
+  configurationOf,
+  hasMetrics,
+  newCertificate,
+  supportedVersion,
+  variablesOf,
+  voters,
+} from '../shared/carried-settings';
+import { anyOf } from '../shared/patterns';
+
+const OWN = anyOf(
+  /^(?:name|data-dir|initial-.*|(?:advertise|listen)-.*|auth-token)$/,
+  /^(?:peer-)?(?:cert-file|key-file|trusted-ca-file|client-cert-auth|auto-tls)$/,
+);
+
+export const etcd: Adopter = {
+  images: ['etcd'],
+  takeOver([server]): AsWorkload | AsEmptyDatabase {
+    const obstacle = obstacleOf(server);
+    return obstacle === undefined ? inPlace(server) : beside(server, obstacle);
+  },
+};
+
+function beside(server: ChartWorkload, obstacle: string): AsEmptyDatabase {
+  const settings = variablesOf(server, 'ETCD_', (rest) =>
+    OF_SCRIPTS.test(`ETCD_${rest}`) ? undefined : rest.toLowerCase().replaceAll('_', '-'),
+  );
+  server.variables(
+    /ETCD_ROOT_PASSWORD\w*/,
+    'open',
+    'the new cluster has no users, and asks for no password until you create them with etcdctl',
+  );
+  server.variables(/ETCD_CONFIG_FILE/, 'open', 'the file was not read. Add its settings to `configuration`');
+  if (isYes(server.peek('ETCD_DISASTER_RECOVERY'))) {
+    server.variables(/ETCD_DISASTER_RECOVERY/, 'open', 'for snapshots, write `backup`');
+  }
+  const configuration = configurationOf(settings, OWN);
+  accountForScripts(server, /ETCD(?:CTL)?_\w+|ALLOW_NONE_AUTHENTICATION/, /init-snapshot/);
+  const hasTls = server.peek('ETCD_LISTEN_CLIENT_URLS')?.startsWith('https:');
+  return {
+    primary: server,
+    dataPath: dataPathOf(server),
+    engine: call('Engine.etcd', {
+      version: supportedVersion(server, '3.6', '3.6.7'),
+      configuration: unlessEmpty(configuration),
+    }),
+    replicas: voters(server),
+    props: { ...(hasTls ? newCertificate(server) : {}), metrics: hasMetrics(server) },
+    ownMeans:
+      `Its claims cannot be taken over, because ${obstacle}. ` +
+      'Deploy the new cluster, run `etcdctl make-mirror` from the old one to it, and switch the clients when it has ' +
+      'caught up. That copies keys, but no leases, revisions or users.',
+  };
+}

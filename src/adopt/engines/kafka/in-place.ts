@@ -1,0 +1,210 @@
+/**
+ * Bitnami's chart kafka, from release 24 on, on the official image. The init container of the chart still writes
+ * server.properties, so listeners, passwords and certificates stay, and the servers are replaced one at a time.
+ *
+ * Sources: kafka/templates in github.com/bitnami/charts; setup.sh and run.sh in github.com/bitnami/containers.
+ */
+import { compared, parsed } from '../../../images/versions';
+import type { JsonObject } from '../../../manifest/objects';
+import { list, text, texts } from '../../../manifest/values';
+import type { ChartWorkload } from '../../release/chart-workload';
+import { storageIf } from '../../release/volumes';
+import type { AsWorkload } from '../adopter';
+import { versionOf } from '../shared/bitnami';
+import { linesOf } from '../shared/carried-settings';
+import { positionSteps } from '../shared/positions';
+import {
+  fromSecret,
+  isKeptVariable,
+  isReplacedWhileRunning,
+  sameUser,
+  startsTogether,
+  strategyObstacle,
+  withPod,
+} from '../shared/rewritten-pod';
+import { exactVersion, requireOneVersion, requireSameServer, userOf } from '../shared/same-server';
+
+export const DATA = '/bitnami/kafka/data';
+const PROPERTIES = '/opt/bitnami/kafka/config/server.properties';
+const SCRIPT = 'kafka.sh';
+const PREPARATION = /^(?:prepare-config|kafka-init)$/;
+
+/** The variables that the server does not read. With a mounted server.properties, the image ignores KAFKA_CFG_*. */
+const OF_THE_IMAGE =
+  /KAFKA_(?:CFG_\w+|INITIAL_CONTROLLERS\w*|KRAFT_\w+|CLUSTER_ID|(?:CLIENT|INTER_BROKER|CONTROLLER)_\w+)/;
+
+const LIBRARY = '. /opt/bitnami/scripts/libkafka.sh';
+
+/** The functions of that library which the chart calls. In a properties file, the last line with a key counts. */
+const FUNCTIONS = String.raw`error() { echo "$*" >&2; }
+warn() { error "$@"; }
+is_boolean_yes() { [[ $1 =~ ^(1|yes|true)$ ]]; }
+retry_while() { for _ in {1..12}; do if $1; then return; fi; sleep 5; done; return 1; }
+replace_in_file() { content=$(< "$1"); printf '%s\n' "${'$'}{content//"$2"/"$3"}" > "$1"; }
+kafka_server_conf_set() { printf '\n%s=%s\n' "$1" "$2" >> "$KAFKA_CONF_FILE"; }`;
+
+const preparationOf = ({ pod }: ChartWorkload): JsonObject | undefined =>
+  list(pod, 'initContainers').find((each) => PREPARATION.test(text(each, 'name')));
+
+const preparingValue = (server: ChartWorkload, variable: string): unknown =>
+  list(preparationOf(server)!, 'env').find(({ name }) => name === variable)?.value;
+
+function settingOf(server: ChartWorkload, wanted: string): string | undefined {
+  const file = server.fileOfVolume('kafka-configmaps', 'server.properties');
+  if (file?.text === undefined) return undefined;
+  return linesOf(server, file)
+    .filter(({ name }) => name === wanted)
+    .at(-1)?.value;
+}
+
+/** The reason why the claims cannot be taken over, if there is one. */
+export function obstacleOf(server: ChartWorkload): string | undefined {
+  if (storageIf(server, DATA) === undefined) return 'its data are not on a claim';
+  if (preparationOf(server) === undefined) return 'its chart is older than release 24';
+  if (settingOf(server, 'process.roles') === undefined || settingOf(server, 'zookeeper.connect') !== undefined) {
+    return 'it uses ZooKeeper, or its server.properties is not in the input';
+  }
+  if (compared(versionOf(server), [3, 7]) < 0) return 'the official image begins with 3.7';
+  const preparing = [...texts(preparationOf(server)!, 'args'), server.fileOfVolume('scripts', 'kafka-init.sh')?.text];
+  if (
+    preparingValue(server, 'EXTERNAL_ACCESS_HOST_USE_PUBLIC_IP') ||
+    preparing.some((each) => each?.includes('broker.rack'))
+  ) {
+    return 'it asks for its address or its rack with curl, which the official image lacks';
+  }
+  const isOwn =
+    server.commandLine.length > 0 ||
+    server.peek('KAFKA_EXTRA_FLAGS') ||
+    server.mountAt('/opt/bitnami/kafka/config/kafka_jaas.conf');
+  return isOwn ? 'it has a command, flags or a JAAS file of its own' : strategyObstacle(server);
+}
+
+export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
+  const version = requireOneVersion(servers.map(exactVersion), servers);
+  return {
+    sets: servers.map((server) => ({ server, set: rewritten(server, version) })),
+    isRolling: servers.every(isReplacedWhileRunning),
+    dataPath: DATA,
+    steps: {
+      ...positionSteps(servers, {
+        file: SCRIPT,
+        script: script(servers[0], version),
+        check:
+          'Check that all servers have the version, user and folder of the input. ' +
+          'A partition with one copy is away while its server restarts.',
+        contents: 'the ids, the settings and the high watermarks of each server',
+      }),
+      // The chart converts PEM files with it, and only recent images have it.
+      trial: servers.some((server) => preparingValue(server, 'KAFKA_TLS_TYPE') === 'PEM')
+        ? ['openssl', 'version']
+        : undefined,
+    },
+    notTried: compared(parsed(version), [4]) < 0 ? 'Kafka before 4.0' : undefined,
+  };
+}
+
+function rewritten(server: ChartWorkload, version: string): JsonObject {
+  const { container, pod } = server;
+  const image = `apache/kafka:${version}`;
+  const securityContext = sameUser(server);
+  const cluster = server.secret('KAFKA_KRAFT_CLUSTER_ID', 'KAFKA_CLUSTER_ID');
+  const ofImage = /^\/(?:shared|opt\/bitnami\/kafka\/config\/secrets)\/?$/;
+  // This port opens when the server has the metadata of the cluster, which takes a majority of the controllers.
+  const waitsForOthers = startsTogether(server) && list(container, 'ports').some(({ name }) => name === 'client');
+  const own = {
+    ...container,
+    image,
+    securityContext,
+    command: ['bash', '-ec', start(server, version, cluster !== undefined)],
+    env: [
+      ...list(container, 'env').filter((each) => isKeptVariable(each, OF_THE_IMAGE)),
+      { name: 'LOG_DIR', value: '/tmp' },
+      ...(cluster ? [fromSecret('CLUSTER_ID', cluster)] : []),
+    ],
+    volumeMounts: list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+    livenessProbe: undefined,
+    readinessProbe: waitsForOthers ? { tcpSocket: { port: 'client' } } : container.readinessProbe,
+  };
+  if (isDynamicController(server)) {
+    server.account.note(
+      server.set,
+      'a controller without data',
+      'open',
+      'it becomes ready without a vote. Move the vote to its new volume with remove-controller and add-controller of ' +
+        'kafka-metadata-quorum.sh',
+      server.path,
+    );
+  }
+  server.variables(/KAFKA_CFG_\w+/, 'replaced', 'it had no effect, because the chart mounts server.properties');
+  server.variables(OF_THE_IMAGE, 'replaced', 'it was read only for the first start. Ids and users are in the data');
+  server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'replaced', 'these scripts ran at the first start');
+  server.mounts(ofImage, 'replaced', 'only the scripts of the image used it');
+  const [preparation] = server.containers(
+    PREPARATION,
+    'replaced',
+    'it runs the same script in the image of the server',
+  );
+  const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  const args = texts(preparation, 'args').map((each) => each.replace(LIBRARY, () => FUNCTIONS));
+  const prepared = { ...preparation, image, securityContext, args };
+  return withPod(server, {
+    initContainers: list(pod, 'initContainers')
+      .filter((each) => !dropped.includes(each))
+      .map((each) => (each === preparation ? prepared : each)),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    volumes: [],
+  });
+}
+
+/** Whether the voters are in the metadata, and not in server.properties: KIP-853. */
+const isDynamicController = (server: ChartWorkload): boolean =>
+  settingOf(server, 'process.roles')!.includes('controller') &&
+  settingOf(server, 'controller.quorum.voters') === undefined;
+
+/** The usual settings of log4j write files into the container, which nobody deletes. */
+function start(server: ChartWorkload, version: string, canFormat: boolean): string {
+  const isLog4j2 = compared(parsed(version), [4]) >= 0;
+  const file = `/opt/bitnami/kafka/config/${isLog4j2 ? 'log4j2.yaml' : 'log4j.properties'}`;
+  const logging = isLog4j2
+    ? server.mountAt(file)
+      ? `-Dlog4j2.configurationFile=${file}`
+      : '-Dlog4j2.level=INFO'
+    : `-Dlog4j.configuration=file:${server.mountAt(file) ? file : '/opt/kafka/config/tools-log4j.properties'}`;
+  return [
+    ...(canFormat
+      ? [
+          `[ -e ${DATA}/meta.properties ] || /opt/kafka/bin/kafka-storage.sh format --cluster-id="$CLUSTER_ID" --config ` +
+            `${PROPERTIES}` +
+            (isDynamicController(server) ? ' --no-initial-controllers' : ''),
+        ]
+      : []),
+    `export KAFKA_LOG4J_OPTS=\${KAFKA_LOG4J_OPTS:-${logging}} EXTRA_ARGS='-name kafkaServer'`,
+    `exec /opt/kafka/bin/kafka-server-start.sh ${PROPERTIES}`,
+  ].join('\n');
+}
+
+/** It reads only files, so it needs no login. A server writes its high watermarks every five seconds. */
+const script = (server: ChartWorkload, version: string): string =>
+  String.raw`# Runs in a pod of the cluster: bash -s check | positions
+set -eo pipefail
+settings() { awk -F = '/^[a-z]/ { last[$1] = $0 } END { for (key in last) print last[key] }' ${PROPERTIES}; }
+
+check() {
+${requireSameServer(version, "$(ls /opt/bitnami/kafka/libs | sed -n 's/^kafka-clients-//p')", userOf(server))}
+  if [ "$(settings | sed -nE 's/^(metadata\.)?log\.dirs?=//p' | sort -u)" != ${DATA} ]; then
+    echo 'Not all data are in ${DATA}.' >&2; exit 1
+  fi
+}
+
+positions() {
+  cd ${DATA}
+  echo "settings/$(settings | LC_ALL=C sort | md5sum | cut -c 1-6) 0"
+  grep -E '^(cluster|node)\.id=' meta.properties | sed 's/$/ 0/'
+  if [ ! -e replication-offset-checkpoint ]; then return; fi
+  tail -n +3 replication-offset-checkpoint | while read -r topic partition offset; do
+    echo "$topic-$partition/$(sed -n 's/^topic_id: //p' "$topic-$partition/partition.metadata") $offset"
+  done
+}
+
+"$1"
+`;

@@ -1,0 +1,233 @@
+/**
+ * Bitnami's chart mongodb. Each set keeps its name and its folder, and runs mongod from the official image in the same
+ * version. So a replica set keeps its name, its members and its arbiter, and is replaced one server at a time.
+ *
+ * It does not become `Engine.mongodb`, whose replica set has another name, which clients have in their addresses.
+ */
+import { DATA, KEY_FILE, type Options, optionsOf, SETTINGS } from './options';
+import { script, SCRIPT } from './steps';
+import { shellWord } from '../../../advice/kubectl';
+import type { Step } from '../../../advice/step';
+import { compared, parsed } from '../../../images/versions';
+import type { JsonObject } from '../../../manifest/objects';
+import { list, number, numberIf, object, text, texts } from '../../../manifest/values';
+import { ChartWorkload } from '../../release/chart-workload';
+import { storageIf } from '../../release/volumes';
+import { type Adopter, CannotAdopt, type AsWorkload } from '../adopter';
+import { Inventory } from '../shared/inventory';
+import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from '../shared/rewritten-pod';
+import { exactVersion, requireOneVersion, userOf } from '../shared/same-server';
+
+const TRIED_SINCE = '7.0';
+const EXPORTER = 'percona/mongodb_exporter:0.47.2';
+
+export const mongodb: Adopter = { images: ['mongodb'], hasDeployments: true, takeOver };
+
+function takeOver(servers: readonly ChartWorkload[]): AsWorkload {
+  const members = servers.map((server) => ({
+    server,
+    options: optionsOf(server),
+    mode: server.peek('MONGODB_REPLICA_SET_MODE'),
+  }));
+  const main = members.find(
+    ({ server, mode }) => mode !== 'arbiter' && mode !== 'hidden' && !server.name.endsWith('-hidden'),
+  );
+  if (main === undefined) {
+    throw new CannotAdopt(
+      `${servers[0].name} has no server that can become the primary. ` + 'Give an input with the whole release',
+    );
+  }
+  const { server, options } = main;
+  const version = requireOneVersion(servers.map(exactVersion), servers);
+  const isReplicaSet = options.replicaSet !== undefined;
+  const root = options.hasAuthorization ? (server.take('MONGODB_ROOT_USER') ?? 'root') : undefined;
+  if (root !== undefined && server.secret('MONGODB_ROOT_PASSWORD') === undefined) {
+    throw new CannotAdopt(
+      `no Secret has the password of ${root} for ${server.name}, and the steps log in with it. ` +
+        'Name one in auth.existingSecret',
+    );
+  }
+  const inventory = new Inventory(server, SCRIPT, 'the collections with their UUIDs, the indexes and the users');
+  const following = (pod: string): Step | undefined =>
+    isReplicaSet ? { words: 'all members follow the primary', commands: [inventory.run('members', pod)] } : undefined;
+  const [before, after] = [server.target, `${server.name}-0`];
+  const check = {
+    words:
+      'Check that the server has the version, user, folder and settings of the input' +
+      (isReplicaSet ? ', and that all members follow the primary.' : '.'),
+    commands: [inventory.run('check'), ...(following(before)?.commands ?? [])],
+  };
+  return {
+    sets: [main, ...members.filter((each) => each !== main)].map((each) => ({
+      server: each.server,
+      set: rewritten(each.server, each.options, version, each.mode === 'arbiter'),
+    })),
+    added: members.flatMap((each) =>
+      each.options.file === undefined
+        ? []
+        : [
+            {
+              apiVersion: 'v1',
+              kind: 'ConfigMap',
+              metadata: { name: settingsName(each.server) },
+              data: { 'mongod.conf': each.options.file },
+            },
+          ],
+    ),
+    isRolling: servers.every(isReplacedWhileRunning),
+    dataPath: options.storage.dbPath,
+    steps: {
+      forth: { checks: [check, inventory.record()], proof: inventory.proof(after, following(after)) },
+      back: { proof: inventory.proof(before, following(before)) },
+      files: { [SCRIPT]: script({ ...options, version, user: userOf(server), root }) },
+    },
+    notTried: compared(parsed(version), parsed(TRIED_SINCE)) < 0 ? `MongoDB before ${TRIED_SINCE}` : undefined,
+  };
+}
+
+const settingsName = ({ name }: ChartWorkload): string => `${name}-mongod`;
+
+function rewritten(server: ChartWorkload, options: Options, version: string, isArbiter: boolean): JsonObject {
+  const { container, pod } = server;
+  const image = `mongo:${version}`;
+  const securityContext = sameUser(server);
+  const mount = server.mountAt(options.storage.dbPath);
+  if (!isArbiter && storageIf(server, options.storage.dbPath) === undefined) {
+    throw new CannotAdopt(
+      `the data of ${server.name} are not on a claim, so they end with its pods. ` +
+        'Deploy a StatefulDatabase under another name, and copy the data with mongodump and mongorestore',
+    );
+  }
+  // An arbiter has no data: it gets the configuration of the replica set from the others.
+  const data = isArbiter
+    ? { name: 'arbiter', mountPath: DATA }
+    : { name: mount!.name, mountPath: DATA, subPath: mount!.within || undefined };
+  const password = isArbiter ? undefined : server.secret('MONGODB_ROOT_PASSWORD');
+  const tcpSocket = { port: options.port };
+  const shell = [compared(parsed(version), [5]) < 0 ? 'mongo' : 'mongosh', '--quiet', ...options.clientFlags];
+  const hello = ['--eval', 'const { ismaster, secondary } = db.isMaster(); quit(ismaster || secondary ? 0 : 1)'];
+  // The shell takes seconds to start.
+  const timeoutSeconds = Math.max(10, number(object(container, 'readinessProbe'), 'timeoutSeconds'));
+  const mongod = {
+    ...container,
+    image,
+    securityContext,
+    command: options.key
+      ? ['bash', '-ec', `(umask 077; printenv KEY > ${KEY_FILE}); exec mongod "$@"`, 'mongod']
+      : ['mongod'],
+    args: [...options.flags],
+    env: [
+      ...list(container, 'env').filter((each) => isKeptVariable(each, /MONGODB_.*|K8S_SERVICE_NAME|SHARED_FILE/)),
+      { name: 'HOME', value: '/tmp' },
+      ...(password
+        ? [
+            { name: 'MONGODB_ROOT_USER', value: server.take('MONGODB_ROOT_USER') ?? 'root' },
+            fromSecret('MONGODB_ROOT_PASSWORD', password),
+          ]
+        : []),
+      ...(options.key ? [fromSecret('KEY', options.key)] : []),
+    ],
+    volumeMounts: [
+      data,
+      ...(options.file === undefined ? [] : [{ name: 'mongod', mountPath: SETTINGS }]),
+      ...list(container, 'volumeMounts').filter((each) => !OF_THE_IMAGE.test(text(each, 'mountPath'))),
+    ],
+    // The port opens after recovery.
+    startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
+    livenessProbe: { tcpSocket, failureThreshold: 6 },
+    readinessProbe: isArbiter ? { tcpSocket } : { exec: { command: [...shell, ...hello] }, timeoutSeconds },
+  };
+  accountFor(server, options);
+  // The script of the chart needs only bash and openssl.
+  const certificates = (each: JsonObject): JsonObject =>
+    CERTIFICATES.test(text(each, 'name')) ? { ...each, image, securityContext } : each;
+  return withPod(server, {
+    initContainers: list(pod, 'initContainers')
+      .filter((each) => !DROPPED.test(text(each, 'name')))
+      .map(certificates),
+    containers: list(pod, 'containers').map((each, index) =>
+      each === container ? mongod : each.name === 'metrics' ? exporter(server, index, options) : each,
+    ),
+    volumes: [
+      { name: 'arbiter', emptyDir: {} },
+      { name: 'mongod', configMap: { name: settingsName(server) } },
+    ],
+  });
+}
+
+const OF_THE_IMAGE = /^\/(?:opt\/bitnami|bitnami|scripts|shared|\.mongodb|docker-entrypoint-initdb\.d)(?:\/|$)/;
+const CERTIFICATES = /^generate-(?:tls-certs|client)$/;
+const DROPPED = /^(?:log-dir|volume-permissions|auto-discovery|dns-check)$/;
+
+function accountFor(server: ChartWorkload, { replicaSet }: Options): void {
+  const variables = (names: string, words: string): void =>
+    server.variables(new RegExp(`(?:${names})(?:_FILE)?`), 'replaced', words);
+  variables(
+    'MONGODB_(?:(?:EXTRA_)?(?:USERNAME|PASSWORD|DATABASE)S?|METRICS_(?:USERNAME|PASSWORD))' + '|ALLOW_EMPTY_PASSWORD',
+    'it was read only for the first start. Users and databases are in the data',
+  );
+  variables(
+    'MONGODB_(?:REPLICA_SET_MODE|(?:INITIAL_)?PRIMARY_\\w+|ADVERTISED?_\\w+|POD_NAME)' +
+      '|K8S_SERVICE_NAME|SHARED_FILE',
+    'the members and their addresses are in the configuration of the replica set',
+  );
+  variables('MONGODB_ENABLE_(?:JOURNAL|MAJORITY_READ)', 'it is on by default');
+  server.variables(
+    /MONGODB_.*/,
+    'open',
+    'only the image of Bitnami reads it. If you need it, add an argument of mongod',
+  );
+  server.mounts(
+    /^\/docker-entrypoint-initdb\.d$/,
+    'replaced',
+    'these scripts ran at the first start, and their results are in the data',
+  );
+  server.mounts(/^\/bitnami\/mongodb$/, 'replaced', `the folder with the data is mounted at ${DATA}`);
+  server.mounts(OF_THE_IMAGE, 'replaced', 'only the scripts of the image and the chart used it');
+  server.containers(DROPPED, 'replaced', 'only the scripts of the image and the chart needed it');
+  server.containers(CERTIFICATES, 'replaced', 'it runs the same script in the image of the server');
+  server.mark(
+    ['command'],
+    replicaSet === undefined ? 'replaced' : 'open',
+    'the container starts mongod itself' +
+      (replicaSet === undefined ? '' : '. If you add a server, also call rs.add() with its name on the primary'),
+  );
+}
+
+/** Bitnami's image has the same program, which its chart starts with a shell. */
+function exporter({ set, objects, account }: ChartWorkload, index: number, { port, clientFlags }: Options): JsonObject {
+  const old = new ChartWorkload(set, index, objects, account);
+  const { container } = old;
+  const password = old.secret('MONGODB_METRICS_PASSWORD', 'MONGODB_ROOT_PASSWORD');
+  const listening = numberIf(list(container, 'ports')[0] ?? {}, 'containerPort') ?? 9216;
+  const flags =
+    [...texts(container, 'command'), ...texts(container, 'args')]
+      .join(' ')
+      .match(/--(?:collect\S+|compatible-mode|discovering-mode|log\.\S+=\S+|mongodb\.(?!uri|user|password)\S+)/g) ?? [];
+  const files = clientFlags.flatMap((each) => /^--(tls\w+File=.*)/.exec(each)?.[1] ?? []);
+  const query = clientFlags.includes('--tls') ? `?${['tls=true', 'tlsInsecure=true', ...files].join('&')}` : '';
+  const uri = `mongodb://127.0.0.1:${port}/admin${query}`;
+  old.mark(
+    [],
+    'replaced',
+    `the same exporter, from ${EXPORTER}, ` +
+      `with the flags ${flags.map(shellWord).join(' ') || 'that it has by default'}`,
+  );
+  return {
+    ...container,
+    image: EXPORTER,
+    securityContext: sameUser(old),
+    command: undefined,
+    args: [...flags, `--web.listen-address=:${listening}`],
+    env: [
+      { name: 'MONGODB_URI', value: uri },
+      ...(password
+        ? [
+            { name: 'MONGODB_USER', value: old.take('MONGODB_METRICS_USERNAME', 'MONGODB_ROOT_USER') ?? 'root' },
+            fromSecret('MONGODB_PASSWORD', password),
+          ]
+        : []),
+    ],
+    volumeMounts: list(container, 'volumeMounts').filter((each) => !OF_THE_IMAGE.test(text(each, 'mountPath'))),
+  };
+}

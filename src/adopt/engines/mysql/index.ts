@@ -1,0 +1,217 @@
+/**
+ * Bitnami's charts mariadb and mysql. The folder stays as it is: the new primary has the same version and user, and the
+ * accounts are in the data. New replicas copy it. The old ones keep their claims, and catch up in a rollback.
+ *
+ * Sources: libmariadb.sh and libmysql.sh in github.com/bitnami/containers.
+ */
+import { configurationOf, type Product, type Setting, settingsOf } from './settings';
+import { checks, proof, script, SCRIPT } from './steps';
+import { compared, parsed } from '../../../images/versions';
+import { call, commented, unlessEmpty } from '../../program/code';
+import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
+import { storageOf } from '../../release/volumes';
+import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
+import { exactVersion, requireSince, userOf } from '../shared/same-server';
+
+const PRODUCTS = {
+  mariadb: { title: 'MariaDB', since: '10.5', triedSince: '10.11' },
+  mysql: { title: 'MySQL', since: '5.7', triedSince: '8.0.26' },
+};
+
+/** The mount path of the claim in the new pods. */
+const VOLUME = '/var/lib/mysql';
+
+export const mariadb: Adopter = { images: ['mariadb'], takeOver: (servers) => takeOver('mariadb', servers) };
+export const mysql: Adopter = { images: ['mysql'], takeOver: (servers) => takeOver('mysql', servers) };
+
+function takeOver(product: Product, servers: readonly ChartWorkload[]): AsDatabase {
+  const prefix = product.toUpperCase();
+  const secondaries = servers.filter((each) => each.take(`${prefix}_REPLICATION_MODE`) === 'slave');
+  const primary = primaryOf(
+    servers.filter((each) => !secondaries.includes(each)),
+    servers,
+  );
+  const version = exactVersion(primary);
+  const { title, since, triedSince } = PRODUCTS[product];
+  requireSince(primary, version, since);
+  const user = userOf(primary);
+  const dataPath = `/bitnami/${product}/data`;
+  const { within } = storageOf(primary, dataPath);
+  const settings = settingsOf(primary, product, version);
+  const certificate = certificateOf(
+    primary,
+    ['ssl_cert', 'ssl_key', 'ssl_ca'].map((name) => settings.filter((each) => each.name === name).at(-1)?.value),
+  );
+  const written = configurationOf(primary, settings);
+  const isReplicated = primary.peek(`${prefix}_REPLICATION_MODE`) === 'master';
+  const replicas = secondaries.reduce((sum, each) => sum + each.replicas, 1);
+  const configuration = {
+    ...(within === 'data' ? {} : { datadir: `${VOLUME}/${within}` }),
+    // For replication, the image names the log as the engine does, whatever my.cnf says.
+    ...(isReplicated ? {} : binaryLog(product, version, written)),
+    ...(product === 'mariadb' && (isReplicated || 'log_bin' in written) ? logDefaults(isReplicated, written) : {}),
+    ...(settings.some(({ name }) => name === 'skip_name_resolve') ? {} : { skip_name_resolve: 'OFF' }),
+    ...(certificate ? { require_secure_transport: 'OFF' } : {}),
+    ...written,
+    ...(isReplicated && 'log_bin' in written ? { log_bin: flaggedLog(primary, prefix) } : {}),
+  };
+  const credentials = {
+    password: rootPassword(primary, prefix),
+    ...(replicas > 1 ? { 'replication-password': replicationPassword(primary, prefix) } : {}),
+  };
+  for (const secondary of secondaries) accountForSecondary(secondary, product, version, settings);
+  const metrics = servers.map((server) => accountFor(server, prefix)).includes(true);
+  const copies = Array.from({ length: replicas - 1 }, (_, index) => `${primary.name}-${index + 1}`);
+  return {
+    primary,
+    dataPath,
+    engine: call(`Engine.${product}`, { version, asynchronous: true, configuration: unlessEmpty(configuration) }),
+    replicas,
+    credentials,
+    certificate,
+    props: { metrics: metrics || undefined, securityContext: commented('The user who owns the files.', { ...user }) },
+    roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
+    ports: { mysql: 3306, ...(metrics ? { metrics: 9104 } : {}) },
+    steps: {
+      forth: { checks: checks(primary), proof: proof(primary, product, copies) },
+      back: {
+        proof: proof(
+          primary,
+          primary.containerName,
+          secondaries.flatMap(({ pods }) => pods),
+        ),
+      },
+      files: { [SCRIPT]: script({ product, version, user, dataPath, configuration }) },
+    },
+    notTried: compared(parsed(version), parsed(triedSince)) < 0 ? `${title} before ${triedSince}` : undefined,
+  };
+}
+
+function primaryOf(writers: readonly ChartWorkload[], servers: readonly ChartWorkload[]): ChartWorkload {
+  const count = writers.reduce((sum, each) => sum + each.replicas, 0);
+  if (writers.length === 1 && count <= 1) return writers[0];
+  throw new CannotAdopt(
+    `${servers.map(({ name }) => name).join(' and ')}: ${count} servers accept writes, ` +
+      'and the construct has one primary. Give an input with one primary and its secondaries',
+  );
+}
+
+/** Without replication, MariaDB has no binary log, and MySQL from 8.0 on has one with its default name. */
+function binaryLog(product: Product, version: string, written: object): { [name: string]: string } {
+  if ('log_bin' in written || 'skip_log_bin' in written) return {};
+  return product === 'mysql' && !version.startsWith('5.') && !('disable_log_bin' in written)
+    ? { log_bin: 'binlog' }
+    : { skip_log_bin: 'ON' };
+}
+
+/** The defaults of MariaDB that the engine changes. For replication, the image sets the last two as the engine does. */
+const logDefaults = (isReplicated: boolean, written: object): { [name: string]: string } => ({
+  ...('binlog_expire_logs_seconds' in written ? {} : { expire_logs_days: '0' }),
+  ...(isReplicated ? {} : { binlog_format: 'MIXED', sync_binlog: '0' }),
+});
+
+/** Only extra flags come after the `--log-bin` of the image. */
+const flaggedLog = (primary: ChartWorkload, prefix: string): string =>
+  /--log[-_]bin=(\S+)/.exec(primary.peek(`${prefix}_EXTRA_FLAGS`) ?? '')?.[1] ?? 'mysql-bin';
+
+/** @throws CannotAdopt unless a Secret has the password of `root` */
+export function rootPassword(primary: ChartWorkload, prefix: string): SecretKey {
+  const password = primary.secret(`${prefix}_ROOT_PASSWORD`);
+  if (password !== undefined && (primary.take(`${prefix}_ROOT_USER`) ?? 'root') === 'root') return password;
+  throw new CannotAdopt(
+    `StatefulSet ${primary.name} has no password for the account root in a Secret, ` +
+      'and the construct logs in with it. Give root a password, put it into a Secret, ' +
+      'and name that in auth.existingSecret',
+  );
+}
+
+function replicationPassword(primary: ChartWorkload, prefix: string): SecretKey {
+  const password = primary.secret(`${prefix}_REPLICATION_PASSWORD`);
+  if (password !== undefined) return password;
+  throw new CannotAdopt(
+    `StatefulSet ${primary.name} has no password for replication in a Secret. ` +
+      'Put it into the Secret with that of root',
+  );
+}
+
+/**
+ * Without an authority, the certificate takes its place, which changes nothing for clients that log in with passwords.
+ *
+ * @param paths of the certificate, its key and the authority
+ */
+export function certificateOf(
+  primary: ChartWorkload,
+  paths: readonly (string | undefined)[],
+): AsDatabase['certificate'] {
+  const [certificate, key, authority] = paths.map((path) => {
+    const found = path ? primary.secretAt(path) : undefined;
+    if (found !== undefined || !path) return found;
+    throw new CannotAdopt(
+      `${path} of StatefulSet ${primary.name} does not come from a Secret. ` +
+        'Put the certificate into one, and mount that',
+    );
+  });
+  return certificate && key && { 'tls.crt': certificate, 'tls.key': key, 'ca.crt': authority ?? certificate };
+}
+
+/** All servers get the settings of the primary. */
+function accountForSecondary(
+  server: ChartWorkload,
+  product: Product,
+  version: string,
+  primary: readonly Setting[],
+): void {
+  const prefix = product.toUpperCase();
+  const settings = settingsOf(server, product, version);
+  const differing = settings.filter(
+    ({ name, value }) => !primary.some((each) => each.name === name && each.value === value),
+  );
+  for (const { note } of settings.filter((each) => !differing.includes(each))) {
+    note('replaced', 'the primary has the same');
+  }
+  for (const { name, note } of differing) {
+    if (/^(?:bind_address|server_id|read_only|port)$/.test(name)) note('replaced', 'the construct has its own');
+    else note('open', 'all servers get the settings of the primary. If it fits them all, add it to `configuration`');
+  }
+  const source = 'MASTER_(?:HOST|PORT_NUMBER|ROOT_USER|ROOT_PASSWORD(?:_FILE)?)|REPLICATION_SLAVE_DUMP';
+  server.variables(
+    new RegExp(`${prefix}_(?:${source})`),
+    'replaced',
+    'the new replicas copy the primary by themselves',
+  );
+  server.mounts(/^\/opt\/bitnami\/\w+\/certs$/, 'replaced', 'all servers get the certificate of the primary');
+}
+
+/** Marks what the charts of MariaDB, Galera and MySQL have in common. @returns whether the pods have an exporter */
+export function accountFor(server: ChartWorkload, prefix: string): boolean {
+  const variables = (names: string, words: string): void =>
+    server.variables(new RegExp(`${prefix}_(?:${names})(?:_FILE)?`), 'replaced', words);
+  variables(
+    'USER|PASSWORD|DATABASE|REPLICATION_USER|REPLICATION_PASSWORD',
+    'it was read only for the first start. Accounts and databases are in the data',
+  );
+  variables('PORT|PORT_NUMBER|DEFAULT_PORT_NUMBER', 'the new servers listen at 3306, and the Services lead there');
+  variables('ENABLE_SSL|STARTUP_WAIT_RETRIES|STARTUP_WAIT_SLEEP_TIME', 'only the scripts of the image read it');
+  server.variables(/MYSQL_CLIENT_CA_FILE/, 'replaced', 'only the scripts of the image read it');
+  server.mounts(/^\/opt\/bitnami\/\w+\/secrets$/, 'replaced', 'the new servers get the passwords as variables');
+  server.mounts(
+    /^\/docker-entrypoint-initdb\.d$/,
+    'replaced',
+    'these scripts ran at the first start, and their results are in the data',
+  );
+  server.mounts(
+    /^\/docker-entrypoint-startdb\.d$/,
+    'open',
+    'these scripts no longer run at each start. Run them in a Job',
+  );
+  server.containers(
+    /^preserve-logs-symlinks$/,
+    'replaced',
+    'the new servers write their log to the output of the container',
+  );
+  server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  const words =
+    'the exporter of the construct serves the same port. It does not log in as root, ' +
+    'and lacks the extra flags and collectors';
+  return server.containers(/^metrics$/, 'replaced', words).length > 0;
+}

@@ -1,0 +1,323 @@
+/**
+ * The chart `postgresql`, alone or with read replicas. The data folder stays if an official image has the same release
+ * of Debian, and so sorts text in the same way. Otherwise the data are dumped and restored.
+ *
+ * bitnami/charts, postgresql/templates; bitnami/containers, libpostgresql.sh
+ */
+import { describeScript, dumpScript, restoreScript, trialRestoreScript, unrestoreScript } from './dump';
+import { parametersOf, spellings } from './settings';
+import {
+  checkScript,
+  hurry,
+  moveBackScript,
+  moveScript,
+  NEW_CONNECTION,
+  oldConnection,
+  type OldServer,
+  proofScript,
+  type Target,
+  trialScript,
+} from './steps';
+import { kubectlIn, shellWord } from '../../../advice/kubectl';
+import type { Step } from '../../../advice/step';
+import { list, object, text } from '../../../manifest/values';
+import { call, commented } from '../../program/code';
+import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
+import { storageIf, storageOf } from '../../release/volumes';
+import { exec, execFile } from '../../steps/exec';
+import { type Adopter, CannotAdopt, type EngineSteps, type AsDatabase } from '../adopter';
+import { ifRunning, isYes, ownerOf, takeExporter, versionOf } from '../shared/bitnami';
+
+const DEBIAN: { readonly [release: string]: string } = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' };
+
+/** The oldest release of the engine, and the one that older data are restored to. */
+const [OLDEST, UPGRADED] = [14, 17];
+
+/** The construct derives both from the size of the claim. libpostgresql.sh sets these. */
+const OLD_LOG_SIZES = {
+  max_wal_size: commented('As before, because the size of the claim is not known.', '400MB'),
+  wal_keep_size: '128MB',
+};
+
+/** The user of the official image. */
+const USER = 999;
+
+export const postgresql: Adopter = {
+  images: ['postgresql'],
+  takeOver(servers): AsDatabase {
+    const primaries = servers.filter(
+      (each) => !/^(?:slave|replica)$/.test(each.take(...spellings('REPLICATION_MODE')) ?? ''),
+    );
+    const [primary] = primaries;
+    if (primaries.length !== 1 || primary.replicas > 1) {
+      throw new CannotAdopt(
+        `${servers[0].name} has ` +
+          `${primaries.length === 0 ? 'no primary in the input' : 'several primaries'}, and a StatefulDatabase has ` +
+          'one. Give the command the whole release of the primary',
+      );
+    }
+    const all = servers.map(read);
+    const { old, password, replication, certificate, parameters, hasMetrics } = all[servers.indexOf(primary)];
+    noteOtherParameters(
+      servers,
+      all.map((each) => each.parameters),
+      parameters,
+    );
+    const replicas = servers.reduce((sum, each) => sum + each.replicas, 0);
+    const [major, minor] = versionOf(primary);
+    const release = /-debian-(\d+)/.exec(primary.tag)?.[1] ?? '';
+    const debian =
+      major >= OLDEST && minor !== undefined && Object.hasOwn(DEBIAN, release) ? Number(release) : undefined;
+    const target = major >= OLDEST ? major : UPGRADED;
+    if (target !== major) {
+      primary.mark(
+        ['image'],
+        'open',
+        `PostgreSQL ${major} gets no fixes, so the data are restored to ${target}. ` +
+          'Test your applications and parameters with it',
+      );
+    }
+    const synchronous = Number(primary.take(...spellings('NUM_SYNCHRONOUS_REPLICAS')) ?? 0);
+    const isEncrypted = certificate !== undefined;
+    const steps = engineSteps(primary, old, { major: target, debian, isEncrypted, parameters });
+    const names = certificate && replicas > 1 ? [certificateCheck(primary, certificate['tls.crt'])] : [];
+    return {
+      primary,
+      dataPath: old.data,
+      engine: call('Engine.postgresql', {
+        version:
+          debian === undefined
+            ? `${target}-trixie`
+            : commented(
+                'Another release of Debian sorts text differently, and breaks the indexes.',
+                `${major}.${minor}-${DEBIAN[debian]}`,
+              ),
+        parameters: {
+          jit: commented('As before: the old image has no compiler for queries.', 'off'),
+          ...(storageOf(primary, old.data).spec === undefined && OLD_LOG_SIZES),
+          ...parameters,
+          synchronous_standby_names: synchronous > 0 ? `ANY ${synchronous} (*)` : undefined,
+        },
+      }),
+      replicas,
+      credentials: {
+        'password': password,
+        'replication-password': replication ?? { secret: password.secret, key: 'replication-password' },
+      },
+      generated: replication ? [] : ['replication-password'],
+      certificate: certificate && {
+        ...certificate,
+        ...(names.length > 0 && { 'ca.crt': { ...certificate['tls.crt'], key: 'ca.crt' } }),
+      },
+      props: { metrics: hasMetrics || undefined },
+      roles: Object.fromEntries(servers.map((each) => [each.name, each === primary ? 'read-write' : 'read-only'])),
+      ports: {
+        'tcp-postgresql': 5432,
+        'postgresql': 5432,
+        ...(hasMetrics && { 'http-metrics': 9187, 'metrics': 9187 }),
+      },
+      steps: { ...steps, forth: { ...steps.forth, checks: [...steps.forth.checks!, ...names] } },
+      notTried: [
+        target >= 18 && 'PostgreSQL 18 and later',
+        names.length > 0 && 'replicas with TLS',
+        replicas > 1 && debian === undefined && 'a dump of a release with replicas',
+      ].find((kind) => kind !== false),
+    };
+  },
+};
+
+interface Settings {
+  readonly old: OldServer;
+  readonly password: SecretKey;
+  readonly replication?: SecretKey;
+  readonly certificate?: { readonly [key: string]: SecretKey };
+  readonly parameters: { readonly [name: string]: string };
+  readonly hasMetrics: boolean;
+}
+
+function read(server: ChartWorkload): Settings {
+  const variables = (names: string): RegExp => new RegExp(`POSTGRES(?:QL)?_(?:${names})`);
+  if (isYes(server.take('POSTGRESQL_ENABLE_LDAP'))) {
+    throw new CannotAdopt(
+      `the clients of ${server.name} log in through LDAP, and the construct knows only passwords. ` +
+        'Give their roles passwords first',
+    );
+  }
+  const volume = server.take('POSTGRESQL_VOLUME_DIR') ?? '/bitnami/postgresql';
+  const data = server.take('POSTGRESQL_DATA_DIR', 'PGDATA') ?? `${volume}/data`;
+  const user = server.peek('POSTGRESQL_USERNAME', ...spellings('USER')) ?? 'postgres';
+  const passwords = spellings(user === 'postgres' ? 'PASSWORD' : 'POSTGRES_PASSWORD');
+  const password = server.secret(...passwords);
+  if (password === undefined && server.peek(...spellings('MASTER_HOST')) === undefined) {
+    throw new CannotAdopt(
+      `the superuser postgres of ${server.name} has no password in a Secret. The construct needs ` +
+        'one, and so does the check of the data: set one, and name it in auth.existingSecret or auth.postgresPassword',
+    );
+  }
+  const inData = 'the data have the role, its password and its database';
+  server.secret(...spellings('PASSWORD'));
+  server.variables(variables('USER(?:NAME)?|DATABASE|DB|PASSWORD(?:_FILE)?'), 'replaced', inData);
+  server.variables(variables('INITDB_ARGS|INITSCRIPTS_\\w+'), 'replaced', 'it is only for a new database');
+  server.mounts(/^\/docker-entrypoint-(?:pre)?initdb\.d/, 'replaced', 'it is only for a new database');
+  const ofReplication = 'REPLICATION_USER|CLUSTER_APP_NAME|POSTGRES_PASSWORD(?:_FILE)?|MASTER_(?:HOST|PORT_NUMBER)';
+  server.variables(variables(ofReplication), 'replaced', 'the construct sets up the replication');
+  server.variables(/POSTGRESQL_PGAUDIT_LOG_CATALOG/, 'replaced', 'the official image has no pgaudit');
+  server.variables(
+    /POSTGRESQL_PGAUDIT_\w+/,
+    'open',
+    'the official image has no pgaudit, so the audit log ends. ' +
+      'Give the construct an image that has it, and add its parameters',
+  );
+  return {
+    old: {
+      volume,
+      data,
+      passwords,
+      port: server.take(...spellings('PORT_NUMBER')) ?? '5432',
+      major: versionOf(server)[0],
+    },
+    password: password!,
+    replication: server.secret(...spellings('REPLICATION_PASSWORD')),
+    certificate: isYes(server.take('POSTGRESQL_ENABLE_TLS')) ? certificateOf(server) : undefined,
+    parameters: parametersOf(server, volume),
+    hasMetrics: takeExporter(server, /^DATA_SOURCE_/),
+  };
+}
+
+/** An init container of the chart copies the Secret to the folder that the variables name. */
+function certificateOf(server: ChartWorkload): Settings['certificate'] {
+  if (server.peek('POSTGRESQL_TLS_CA_FILE') !== undefined) {
+    throw new CannotAdopt(
+      `the clients of ${server.name} log in with certificates (tls.certCAFilename), ` +
+        'and the construct knows only passwords. Give their roles passwords, and remove that value first',
+    );
+  }
+  const source = list(server.pod, 'volumes').find(({ name }) => name === 'raw-certificates') ?? {};
+  const [certificate, key] = ['CERT', 'KEY'].map((name): SecretKey => {
+    const path = server.take(`POSTGRESQL_TLS_${name}_FILE`) ?? '';
+    const found = server.secretAt(path) ?? {
+      secret: text(object(source, 'secret'), 'secretName'),
+      key: path.replace(/.*\//, ''),
+    };
+    if (found.secret === '' || found.key === '') {
+      throw new CannotAdopt(`the certificate of ${server.name} is not in a Secret. Put it into one first`);
+    }
+    return found;
+  });
+  server.containers(/^copy-certs$/, 'replaced', 'the servers read the Secret');
+  if (isYes(server.peek('POSTGRESQL_TLS_PREFER_SERVER_CIPHERS'))) server.take('POSTGRESQL_TLS_PREFER_SERVER_CIPHERS');
+  return { 'tls.crt': certificate, 'tls.key': key };
+}
+
+function noteOtherParameters(
+  servers: readonly ChartWorkload[],
+  all: readonly Settings['parameters'][],
+  taken: Settings['parameters'],
+): void {
+  servers.forEach((server, index) => {
+    for (const [name, value] of Object.entries(all[index])) {
+      if (taken[name] !== value) {
+        server.account.note(server.set, `parameter ${name}`, 'open', 'all servers get the parameters of the primary');
+      }
+    }
+  });
+}
+
+/** Standbys verify the certificate of the primary, which those of the chart do not. */
+function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): Step {
+  const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}`;
+  const get = (field: string): string =>
+    kubectlIn(
+      primary,
+      `get secret ${shellWord(secret)} -o` + ` ${shellWord(`jsonpath={.data.${field.replaceAll('.', '\\.')}}`)}`,
+    );
+  return {
+    words:
+      `Check that the Secret ${secret} has ca.crt, and a certificate for ${host}: the new standbys verify that ` +
+      'name. Those that the chart generates lack it, so issue a new one.',
+    commands: [
+      `${get('ca.crt')} | grep -q .`,
+      `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${shellWord(host)} | grep 'does match'`,
+    ],
+  };
+}
+
+function engineSteps(primary: ChartWorkload, old: OldServer, target: Target): EngineSteps {
+  const { within } = storageOf(primary, old.data);
+  if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within) || storageIf(primary, old.volume)?.within !== '') {
+    throw new CannotAdopt(
+      `the data of ${primary.name} lie in /${within} of their mount, where the steps cannot move ` +
+        'them aside. Restore a dump to a new database',
+    );
+  }
+  // The places of the engine, which follow the official image.
+  const [mount, folder] =
+    target.major >= 18 ? ['/var/lib/postgresql', `${target.major}/docker`] : ['/var/lib/postgresql/data', 'pgdata'];
+  const check: Step = {
+    words:
+      'Check that the official image can take the data: version, password, extensions, locales, tablespaces' +
+      `${target.debian === undefined ? ', room for the dump. Then dump the schema, for the next step' : ''}.`,
+    commands: [
+      execFile(primary, 'check.sh'),
+      ...(target.debian === undefined ? [execFile(primary, 'describe.sh')] : []),
+    ],
+  };
+  const proof = (file: string, container?: string): Step => ({
+    words: 'Prove that this is the same database, and that it goes on from the last checkpoint of the stopped server.',
+    commands: [execFile(primary, file, { container })],
+  });
+  const forth = { checks: [check], proof: proof('prove.sh', 'postgresql') };
+  const files = { 'check.sh': checkScript(old, target), 'prove.sh': proofScript(NEW_CONNECTION, mount) };
+  const [owner, oldOwner] = [`${USER}:${USER}`, ownerOf(primary)];
+  if (target.debian !== undefined) {
+    return {
+      forth: {
+        ...forth,
+        whileStopping: [`{ ${exec(primary, hurry(old))} 2> /dev/null || true; }`],
+        move: {
+          words: 'Rename the data folder, and give it to the user of the official image.',
+          script: moveScript(folder, USER),
+          owner,
+          trial: { words: 'that the name of the new data folder is free', script: trialScript(folder) },
+        },
+      },
+      back: {
+        move: {
+          words: 'Rename the data folder, and give it to its old user.',
+          script: moveBackScript(folder, oldOwner),
+          owner: oldOwner,
+        },
+        proof: proof('prove-back.sh'),
+      },
+      files: { ...files, 'prove-back.sh': proofScript(oldConnection(old), old.volume) },
+    };
+  }
+  return {
+    forth: {
+      ...forth,
+      beforeStop: [ifRunning(primary, `${primary.name}-0`, execFile(primary, 'dump.sh'))],
+      move: {
+        words:
+          'No official image can use this data folder, so restore the dump of the last step into a new one. It ' +
+          'gets the settings of the old one, such as default_text_search_config and those of ALTER SYSTEM, and the ' +
+          'rights in the schema public. Compare the rows of each table, the settings and the rights. The time grows ' +
+          'with the data. dump.sql and the old folder, in before-adopt, stay on the claim until you delete them.',
+        script: restoreScript(folder, USER),
+        owner,
+        trial: {
+          words: 'that the new server can restore the schema, with the same settings and rights',
+          script: `${trialScript(folder)}\n${trialRestoreScript(USER)}`,
+        },
+      },
+    },
+    back: {
+      move: {
+        words: 'Put the old data folder back. The new one stays on the claim, in given-up-*.',
+        script: unrestoreScript(folder, oldOwner),
+        owner: oldOwner,
+      },
+    },
+    files: { ...files, 'describe.sh': describeScript(old), 'dump.sh': dumpScript(old) },
+    backLoses: 'what was written to the new servers',
+  };
+}

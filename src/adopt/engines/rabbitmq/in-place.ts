@@ -1,0 +1,205 @@
+/**
+ * Bitnami's chart rabbitmq on the official image. Node names, folders, cookie and rabbitmq.conf stay as they are.
+ *
+ * Sources: librabbitmq.sh and rabbitmq-env.sh in github.com/bitnami/containers.
+ */
+import { shellWord } from '../../../advice/kubectl';
+import { compared, parsed } from '../../../images/versions';
+import type { JsonObject } from '../../../manifest/objects';
+import { list, numberIf, text } from '../../../manifest/values';
+import type { ChartWorkload } from '../../release/chart-workload';
+import { storageIf } from '../../release/volumes';
+import type { AsWorkload } from '../adopter';
+import { isYes } from '../shared/bitnami';
+import { Inventory } from '../shared/inventory';
+import { anyOf } from '../shared/patterns';
+import {
+  fromSecret,
+  isKeptVariable,
+  isReplacedWhileRunning,
+  sameUser,
+  startsTogether,
+  strategyObstacle,
+  withPod,
+} from '../shared/rewritten-pod';
+import { exactVersion, requireSameServer, userOf } from '../shared/same-server';
+
+const SCRIPT = 'rabbitmq.sh';
+const CONFIGURATION = '/bitnami/rabbitmq/conf';
+
+/** The variables that the server does not read, or gets under another name. */
+const OF_THE_IMAGE = anyOf(
+  /RABBITMQ_(?:FORCE_BOOT|NODE_NAME|MNESIA_DIR|UPDATE_PASSWORD|LDAP_\w+|ULIMIT_NOFILES)/,
+  /RABBITMQ_(?:LOAD_DEFINITIONS|DEFINITIONS_FILE|SECURE_PASSWORD|USERNAME|PLUGINS)/,
+  /RABBITMQ_(?:CLUSTER_REBALANCE|(?:ERL_COOKIE|PASSWORD)(?:_FILE)?)/,
+);
+
+/**
+ * Waits while a queue would lose its majority without this node:
+ * https://www.rabbitmq.com/docs/upgrade#maintaining-quorum
+ */
+const AWAIT_QUORUM = 'timeout 100 rabbitmq-upgrade --timeout 90 await_online_quorum_plus_one || true';
+
+/** The folder with the data of all node names, which is the mount path of the claim. */
+export const dataPathOf = (server: ChartWorkload): string | undefined =>
+  ['/opt/bitnami/rabbitmq/.rabbitmq/mnesia', '/bitnami/rabbitmq/mnesia'].find(
+    (path) => storageIf(server, path) !== undefined,
+  );
+
+/** The reason why the claims cannot be taken over, if there is one. */
+export function obstacleOf(server: ChartWorkload): string | undefined {
+  const names = list(server.container, 'env').map((each) => text(each, 'name'));
+  if (dataPathOf(server) === undefined) return 'its data are not on a claim';
+  if (server.peek('RABBITMQ_COMMUNITY_PLUGINS')) return 'it downloads plugins that the official image lacks';
+  if (names.some((name) => /^RABBITMQ_(?:MANAGEMENT_)?SSL_/.test(name))) return 'the image writes its settings for TLS';
+  const isKnown =
+    server.mountAt(`${CONFIGURATION}/rabbitmq.conf`) &&
+    server.peek('RABBITMQ_NODE_NAME') &&
+    server.secret('RABBITMQ_ERL_COOKIE');
+  return isKnown
+    ? strategyObstacle(server)
+    : 'its rabbitmq.conf, its node name or the Secret with its cookie is not known';
+}
+
+export function inPlace(server: ChartWorkload): AsWorkload {
+  const version = exactVersion(server);
+  const dataPath = dataPathOf(server)!;
+  const inventory = new Inventory(server, SCRIPT, 'the nodes, plugins, feature flags, users and durable queues');
+  const onEach = (action: string): string[] => server.pods.map((pod) => inventory.run(action, pod));
+  const members = { words: 'each node has started', commands: onEach('member') };
+  const check = {
+    words:
+      'Check that each node has the version, user and folder of the input. As at any restart, ' +
+      'it will lose transient messages and queues.',
+    commands: onEach('check'),
+  };
+  const proof = inventory.proof(server.target, members);
+  return {
+    sets: [{ server, set: rewritten(server, version, dataPath) }],
+    isRolling: isReplacedWhileRunning(server),
+    dataPath,
+    steps: {
+      forth: { checks: [check, inventory.record()], proof },
+      back: { proof },
+      files: { [SCRIPT]: script(server, version, dataPath) },
+    },
+    notTried: compared(parsed(version), [4]) < 0 ? 'RabbitMQ before 4.0' : undefined,
+  };
+}
+
+/**
+ * After a stop of all nodes, each waits for the others, and OrderedReady starts these only when it is ready:
+ * https://www.rabbitmq.com/docs/clustering#restarting-readiness-probes
+ * So a node that has not booted counts as ready for as long as the last pod does not exist.
+ */
+function readiness(server: ChartWorkload, port: number): JsonObject {
+  if (server.replicas < 2 || startsTogether(server)) return { tcpSocket: { port } };
+  const last = server.pods.at(-1)!;
+  const host = shellWord(`${last}.${text(server.spec, 'serviceName')}`);
+  const isFirst = `[ "$HOSTNAME" != ${shellWord(last)} ] && ! getent hosts ${host}`;
+  return { exec: { command: ['bash', '-c', `: <> /dev/tcp/127.0.0.1/${port} || { ${isFirst}; }`] }, timeoutSeconds: 5 };
+}
+
+function rewritten(server: ChartWorkload, version: string, dataPath: string): JsonObject {
+  const { container, pod } = server;
+  const password = server.secret('RABBITMQ_PASSWORD');
+  const plugins = new Set([
+    'rabbitmq_management_agent',
+    'rabbitmq_prometheus',
+    ...(server.take('RABBITMQ_PLUGINS') ?? 'rabbitmq_management').split(/[\s,;]+/),
+  ]);
+  const node = server.take('RABBITMQ_NODE_NAME')!;
+  const values = {
+    HOME: '/tmp',
+    RABBITMQ_NODENAME: node,
+    RABBITMQ_MNESIA_BASE: dataPath,
+    ...(server.take('RABBITMQ_MNESIA_DIR') ? { RABBITMQ_MNESIA_DIR: `${dataPath}/${node}` } : {}),
+    RABBITMQ_LOG_BASE: '/tmp',
+    RABBITMQ_CONFIG_FILE: `${CONFIGURATION}/rabbitmq.conf`,
+    RABBITMQ_CONFIG_FILES: `${CONFIGURATION}/custom*.conf`,
+    RABBITMQ_ADVANCED_CONFIG_FILE: `${CONFIGURATION}/advanced.config`,
+    RABBITMQ_ENABLED_PLUGINS: [...plugins].filter((each) => each !== '').join(),
+    RABBITMQ_ENABLED_PLUGINS_FILE: '/tmp/enabled_plugins',
+  };
+  const isScratch = (mount: JsonObject): boolean =>
+    text(mount, 'mountPath').startsWith('/opt/bitnami/') &&
+    (/\/secrets\/?$/.test(text(mount, 'mountPath')) ||
+      list(pod, 'volumes').some(({ name, emptyDir }) => name === mount.name && emptyDir !== undefined));
+  const ports = list(container, 'ports');
+  const amqp = ports.find(({ name }) => name === 'amqp') ?? ports.find(({ name }) => String(name).startsWith('amqp'));
+  const own = {
+    ...container,
+    image: `rabbitmq:${version}-management`,
+    securityContext: sameUser(server),
+    // Erlang refuses a cookie that its group can read, as in the volume of a Secret.
+    command: ['bash', '-ec', '(umask 077; printenv COOKIE > ~/.erlang.cookie); exec rabbitmq-server'],
+    args: undefined,
+    env: [
+      ...list(container, 'env').filter(
+        (each) => isKeptVariable(each, OF_THE_IMAGE) || text(each, 'name').startsWith('MY_POD_'),
+      ),
+      ...Object.entries(values).map(([name, value]) => ({ name, value })),
+      fromSecret('COOKIE', server.secret('RABBITMQ_ERL_COOKIE')!),
+      // Otherwise a node that starts without data would have the password `guest`.
+      ...(password ? [fromSecret('RABBITMQ_DEFAULT_PASS', password)] : []),
+    ],
+    volumeMounts: list(container, 'volumeMounts').filter((each) => !isScratch(each)),
+    lifecycle: server.replicas > 1 ? { preStop: { exec: { command: ['sh', '-c', AWAIT_QUORUM] } } } : undefined,
+    startupProbe: undefined,
+    livenessProbe: undefined,
+    readinessProbe: readiness(server, numberIf(amqp ?? {}, 'containerPort') ?? 5672),
+  };
+  for (const name of ['RABBITMQ_FORCE_BOOT', 'RABBITMQ_UPDATE_PASSWORD', 'RABBITMQ_CLUSTER_REBALANCE'].filter((each) =>
+    isYes(server.peek(each)),
+  )) {
+    server.variables(
+      new RegExp(name),
+      'open',
+      'the new servers do not do this at each start. Use rabbitmqctl when you need it',
+    );
+  }
+  server.variables(OF_THE_IMAGE, 'replaced', 'only the scripts of the image read it');
+  server.variables(/MY_POD_\w+/, 'taken');
+  server.mark(['lifecycle'], 'replaced', 'the server stops cleanly on SIGTERM');
+  server.mounts(/^\/docker-entrypoint-initdb\.d$/, 'open', 'these scripts no longer run. Run them in a Job');
+  list(container, 'volumeMounts').forEach((each, index) => {
+    if (isScratch(each)) server.mark(['volumeMounts', index], 'replaced', 'only the image used it');
+  });
+  const dropped = server.containers(
+    /^(?:prepare-plugins-dir|volume-permissions)$/,
+    'replaced',
+    'only the image needed it',
+  );
+  return withPod(server, {
+    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    volumes: [],
+  });
+}
+
+const script = (server: ChartWorkload, version: string, dataPath: string): string =>
+  `# Runs in a pod of the cluster: bash -s check | inventory | member
+set -eo pipefail
+ask() { rabbitmqctl --silent "$@" < /dev/null; }
+
+check() {
+${requireSameServer(version, "$(ask eval 'rabbit_misc:version().' | tr -d '\"')", userOf(server))}
+  node=$(ask eval 'atom_to_list(node()).' | tr -d '"')
+  folder=$(ask eval 'mnesia:system_info(directory).' | tr -d '"')
+  if [ "$(realpath "$folder")" != "$(realpath ${shellWord(dataPath)})/$node" ] ||
+    [ ! -e ${shellWord(dataPath)}/"$node-feature_flags" ]; then
+    echo "The data of $node are in $folder, not in ${dataPath}, or its feature flags are not there." >&2; exit 1
+  fi
+}
+
+inventory() {
+  ask eval 'Queues = [amqqueue:get_name(Each) || Each <- rabbit_amqqueue:list(), amqqueue:is_durable(Each)],
+    Flags = maps:keys(rabbit_feature_flags:list(enabled)),
+    [lists:sort(Each) || Each <- [rabbit_nodes:all_running(),
+      rabbit_plugins:active(), Flags, rabbit_auth_backend_internal:list_users(), Queues]].'
+}
+
+member() { ask await_startup; }
+
+"$1"
+`;

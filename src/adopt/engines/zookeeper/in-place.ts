@@ -1,0 +1,217 @@
+/**
+ * Bitnami's chart zookeeper on the official image, with the zoo.cfg that `zookeeper_generate_conf` writes. Ids and
+ * folders stay as they are, so the servers are replaced one at a time.
+ *
+ * Source: libzookeeper.sh in github.com/bitnami/containers.
+ */
+import type { Step } from '../../../advice/step';
+import { compared, parsed } from '../../../images/versions';
+import { list, text } from '../../../manifest/values';
+import type { ChartWorkload } from '../../release/chart-workload';
+import { storageIf } from '../../release/volumes';
+import { execFile } from '../../steps/exec';
+import type { AsWorkload } from '../adopter';
+import { isYes } from '../shared/bitnami';
+import { variablesOf } from '../shared/carried-settings';
+import { isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from '../shared/rewritten-pod';
+import { exactVersion, requireSameServer, userOf } from '../shared/same-server';
+
+export const DATA = '/bitnami/zookeeper/data';
+const SCRIPT = 'zookeeper.sh';
+
+/** The settings of zoo.cfg by their variables. */
+const SETTINGS = new Map([
+  ['TICK_TIME', 'tickTime'],
+  ['INIT_LIMIT', 'initLimit'],
+  ['SYNC_LIMIT', 'syncLimit'],
+  ['PRE_ALLOC_SIZE', 'preAllocSize'],
+  ['SNAPCOUNT', 'snapCount'],
+  ['MAX_CNXNS', 'maxCnxns'],
+  ['MAX_CLIENT_CNXNS', 'maxClientCnxns'],
+  ['MAX_SESSION_TIMEOUT', 'maxSessionTimeout'],
+  ['AUTOPURGE_INTERVAL', 'autopurge.purgeInterval'],
+  ['AUTOPURGE_RETAIN_COUNT', 'autopurge.snapRetainCount'],
+  ['DATA_LOG_DIR', 'dataLogDir'],
+  ['4LW_COMMANDS_WHITELIST', '4lw.commands.whitelist'],
+  ['ADMIN_SERVER_PORT_NUMBER', 'admin.serverPort'],
+]);
+
+export const settingOf = (rest: string): string | undefined =>
+  SETTINGS.get(rest) ?? /^CFG_(.+)/.exec(rest)?.[1].replaceAll('_', '.');
+
+/** A server without data then waits for a leader, instead of electing one that is behind: FileTxnSnapLog.java */
+const NO_EMPTY_VOTE = '-Dzookeeper.db.autocreate=false';
+
+/**
+ * A server with a new volume finds its id in its line of zoo.cfg. One that has waited for a leader has the epoch -1,
+ * with which it would refuse to found an ensemble: QuorumPeer.java
+ */
+const START_MEMBER = String.raw`if [ ! -s ${DATA}/myid ]; then
+  mkdir -p ${DATA}
+  sed -nE "s/^server\.([0-9]+)=$HOSTNAME[.:].*/\1/p" /conf/zoo.cfg > ${DATA}/myid
+fi
+grep -lsx -e -1 ${DATA}/version-2/*Epoch | xargs rm -f
+exec zkServer.sh start-foreground`;
+
+/** The reason why the claims cannot be taken over, if there is one. */
+export function obstacleOf(server: ChartWorkload): string | undefined {
+  const isOn = (...names: string[]): boolean => names.some((name) => isYes(server.peek(`ZOO_${name}`)));
+  if (storageIf(server, DATA) === undefined) return 'its data are not on a claim';
+  if (isOn('ENABLE_AUTH', 'ENABLE_QUORUM_AUTH', 'TLS_CLIENT_ENABLE', 'TLS_QUORUM_ENABLE')) {
+    return 'the image writes its files for SASL or TLS';
+  }
+  const isOwn =
+    server.file('/opt/bitnami/zookeeper/conf/zoo.cfg') ||
+    isOn('RECONFIG_ENABLED') ||
+    server.peek('ZOO_PEER_TYPE') ||
+    server.container.envFrom ||
+    variablesOf(server, 'ZOO_', settingOf).some(({ value }) => value === undefined);
+  return isOwn ? 'not all of its settings are variables in the input' : strategyObstacle(server);
+}
+
+export function inPlace(server: ChartWorkload): AsWorkload {
+  const { container, pod } = server;
+  const version = exactVersion(server);
+  const port = Number(server.take('ZOO_PORT_NUMBER') ?? 2181);
+  const heap = server.take('ZOO_HEAP_SIZE') ?? '1024';
+  const flags = server.take('JVMFLAGS', 'ZOO_JVMFLAGS') ?? '';
+  const members = membersOf(server);
+  const isEnsemble = members.length > 1;
+  const ownFlags = ['-Dzookeeper.electionPortBindRetry=0', ...(isEnsemble ? [NO_EMPTY_VOTE] : [])].join(' ');
+  const configuration = {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: `${server.name}-settings` },
+    data: { 'zoo.cfg': fileOf(server, port, members) },
+  };
+  const ofImage = /^\/(?:opt\/bitnami|scripts)\//;
+  const tcpSocket = { port };
+  const own = {
+    ...container,
+    image: `zookeeper:${version}`,
+    securityContext: sameUser(server),
+    command: isEnsemble ? ['bash', '-ec', START_MEMBER] : ['zkServer.sh', 'start-foreground'],
+    args: undefined,
+    env: [
+      ...list(container, 'env').filter((each) =>
+        isKeptVariable(each, /ZOO_\w+|JVMFLAGS|POD_NAME|ALLOW_ANONYMOUS_LOGIN/),
+      ),
+      { name: 'JVMFLAGS', value: `-Xms${heap}m -Xmx${heap}m ${ownFlags} ${flags}`.trim() },
+      { name: 'ZOO_LOG_DIR', value: '/tmp' },
+    ],
+    volumeMounts: [
+      ...list(container, 'volumeMounts').filter((each) => !ofImage.test(text(each, 'mountPath'))),
+      { name: 'settings', mountPath: '/conf/zoo.cfg', subPath: 'zoo.cfg' },
+    ],
+    startupProbe: { tcpSocket, periodSeconds: 2, failureThreshold: 1800 },
+    livenessProbe: { tcpSocket, failureThreshold: 6 },
+    readinessProbe: {
+      exec: { command: ['bash', '-c', `exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; grep -q ^Mode <&3`] },
+      timeoutSeconds: 5,
+    },
+  };
+  server.mark(
+    ['command'],
+    isEnsemble ? 'open' : 'replaced',
+    `the container starts the server itself${
+      isEnsemble ? `. A new server needs its line in zoo.cfg. A new ensemble starts only without ${NO_EMPTY_VOTE}` : ''
+    }`,
+  );
+  server.variables(
+    /POD_NAME|ALLOW_ANONYMOUS_LOGIN|ZOO_(?:ENABLE_(?:QUORUM_)?AUTH|LOG_LEVEL)/,
+    'replaced',
+    'only the scripts of the image read it',
+  );
+  server.variables(/ZOO_\w+/, 'open', 'only the image of Bitnami reads it. If you need it, add its setting to zoo.cfg');
+  server.mounts(ofImage, 'replaced', 'only the scripts of the image and the chart used it');
+  const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
+  const set = withPod(server, {
+    initContainers: list(pod, 'initContainers').filter((each) => !dropped.includes(each)),
+    containers: list(pod, 'containers').map((each) => (each === container ? own : each)),
+    volumes: [{ name: 'settings', configMap: { name: configuration.metadata.name } }],
+  });
+  return {
+    sets: [{ server, set }],
+    added: [configuration],
+    isRolling: isReplacedWhileRunning(server),
+    dataPath: DATA,
+    steps: { ...steps(server), files: { [SCRIPT]: script(server, version, port) } },
+    notTried: compared(parsed(version), [3, 9]) < 0 ? 'ZooKeeper before 3.9' : undefined,
+  };
+}
+
+/** The address of each server, and its id if the chart has written one. */
+const membersOf = (server: ChartWorkload): string[][] =>
+  (server.take('ZOO_SERVERS') ?? '')
+    .split(/[\s,;]+/)
+    .filter((each) => each !== '')
+    .map((each) => each.split('::'));
+
+function fileOf(server: ChartWorkload, port: number, members: readonly string[][]): string {
+  const settings = variablesOf(server, 'ZOO_', settingOf);
+  for (const { note } of settings) note('taken');
+  const hasMetrics = isYes(server.take('ZOO_ENABLE_PROMETHEUS_METRICS'));
+  const lines = {
+    'dataDir': DATA,
+    'clientPort': port,
+    'tickTime': 2000,
+    'initLimit': 10,
+    'syncLimit': 5,
+    'quorumListenOnAllIPs': isYes(server.take('ZOO_LISTEN_ALLIPS_ENABLED')),
+    'admin.enableServer': isYes(server.take('ZOO_ENABLE_ADMIN_SERVER') ?? 'yes'),
+    ...(hasMetrics && {
+      'metricsProvider.className': 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider',
+      'metricsProvider.httpPort': server.take('ZOO_PROMETHEUS_METRICS_PORT_NUMBER') ?? 7000,
+    }),
+    ...Object.fromEntries(settings.filter(({ value }) => value).map(({ name, value }) => [name, value])),
+    ...(members.length > 1 &&
+      Object.fromEntries(members.map(([address, id], index) => [`server.${id ?? index + 1}`, `${address};${port}`]))),
+  };
+  return Object.entries(lines)
+    .map(([name, value]) => `${name}=${value}\n`)
+    .join('');
+}
+
+function steps(server: ChartWorkload): Pick<AsWorkload['steps'], 'forth' | 'back'> {
+  const run = (action: string, pod?: string): string => execFile(server, SCRIPT, { pod }, `bash -s ${action}`);
+  const check: Step = {
+    words:
+      'Check that all servers have a leader, and the version, user and folder of the input. ' +
+      'Record the id of the last transaction.',
+    commands: [
+      ...server.pods.map((pod) => run('check', pod)),
+      `position=$(${run('position')})`,
+      'echo "$position" > position.txt',
+    ],
+  };
+  const proof: Step = {
+    words: 'Check that each server has a leader, and all transactions up to the recorded one.',
+    commands: server.pods.map((pod) => `test "$(${run('position', pod)})" -ge "$(cat position.txt)"`),
+  };
+  return { forth: { checks: [check], proof }, back: { proof } };
+}
+
+const script = (server: ChartWorkload, version: string, port: number): string =>
+  String.raw`# Runs in a pod of the ensemble: bash -s check | position
+set -eo pipefail
+field() { exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; sed -n "s/^$1: //p" <&3 | grep .; }
+
+check() {
+  field Mode
+${requireSameServer(version, "$(field 'Zookeeper version')", userOf(server))}
+  if ! grep -qx 'dataDir=${DATA}' /opt/bitnami/zookeeper/conf/zoo.cfg; then
+    echo 'The data are not in ${DATA}.' >&2; exit 1
+  fi
+}
+
+position() {
+  for try in $(seq 60); do
+    if found=$(field Zxid); then echo $((found)); return; fi
+    sleep 1
+  done
+  echo "$HOSTNAME has no leader." >&2
+  exit 1
+}
+
+"$1"
+`;

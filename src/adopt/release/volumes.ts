@@ -1,0 +1,59 @@
+/** The claims that hold the data of a set. */
+import type { ChartWorkload } from './chart-workload';
+import type { JsonObject } from '../../manifest/objects';
+import { list, object, objectIf, text, texts } from '../../manifest/values';
+import { CannotAdopt } from '../engines/adopter';
+
+export interface Storage {
+  /** The name of the volume in the pod. */
+  readonly name: string;
+  /** Absent if the set mounts an existing claim. */
+  readonly template?: JsonObject;
+  /** By ordinal. */
+  readonly claims: readonly string[];
+  /** The folder of the volume that the server mounts. Other folders may have the data of other programs. */
+  readonly subPath?: string;
+  /** The place of the data within that folder. */
+  readonly within: string;
+  /** The spec of the claim or its template. Absent if the input lacks the claim. */
+  readonly spec?: JsonObject;
+  /** Whether no second pod can mount the claim, not even on the same node. */
+  readonly isForOnePod: boolean;
+}
+
+export function storageIf(server: ChartWorkload, dataPath: string): Storage | undefined {
+  const mount = server.mountAt(dataPath);
+  if (mount === undefined) return undefined;
+  const { name, volume, index } = mount;
+  const written = list(server.container, 'volumeMounts')[index];
+  if (written.subPathExpr) {
+    throw new CannotAdopt(
+      `${server.name} has its data in a subPathExpr, whose folder the steps cannot know. ` +
+        'Write that folder as subPath first',
+    );
+  }
+  const subPath =
+    text(written, 'subPath')
+      .split('/')
+      .filter((part) => part !== '')
+      .join('/') || undefined;
+  const within = mount.within.slice(subPath?.length).replace(/^\//, '');
+  const template = list(server.spec, 'volumeClaimTemplates').find((each) => object(each, 'metadata').name === name);
+  const claim = text(object(volume, 'persistentVolumeClaim'), 'claimName');
+  if (template === undefined && claim === '') return undefined;
+  const spec = objectIf(template ?? server.find('PersistentVolumeClaim', claim)?.raw ?? {}, 'spec');
+  const claims = template ? server.pods.map((pod) => `${name}-${pod}`) : [claim];
+  const isForOnePod = texts(spec ?? {}, 'accessModes').includes('ReadWriteOncePod');
+  return { name, template, claims, subPath, within, spec, isForOnePod };
+}
+
+/** @throws CannotAdopt if the data are not on a claim */
+export function storageOf(server: ChartWorkload, dataPath: string): Storage {
+  const storage = storageIf(server, dataPath);
+  if (storage !== undefined) return storage;
+  throw new CannotAdopt(
+    `${dataPath} of StatefulSet ${server.name} is not on a claim, so its data end with its pods, ` +
+      'and no step may stop them. Deploy a StatefulDatabase under another name, and copy the data with the tools of ' +
+      'the database',
+  );
+}

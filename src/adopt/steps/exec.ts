@@ -1,0 +1,24 @@
+/** Commands that run in a pod of the release. Every word that comes from a manifest is quoted. */
+import { kubectlIn, shellWord } from '../../advice/kubectl';
+import type { ChartWorkload } from '../release/chart-workload';
+
+interface Place {
+  /** @default - the first pod of the set */
+  readonly pod?: string;
+  /** @default - the container of the old server */
+  readonly container?: string;
+}
+
+/** Runs a command in a pod. */
+export const exec = (server: ChartWorkload, command: string, place: Place = {}): string =>
+  kubectlIn(server, `exec ${target(server, place)} -- ${command}`);
+
+/** Runs one of the `files` of the migration in a pod. */
+export const execFile = (server: ChartWorkload, file: string, place: Place = {}, shell = 'sh'): string =>
+  kubectlIn(server, `exec -i ${target(server, place)} -- ${shell} < ${file}`);
+
+/** `test` says nothing when it fails. */
+export const orSay = (command: string, message: string): string => `{ ${command} || ! echo ${shellWord(message)}; }`;
+
+const target = (server: ChartWorkload, { pod = `${server.name}-0`, container = server.containerName }: Place): string =>
+  `${shellWord(pod)} -c ${shellWord(container)}`;

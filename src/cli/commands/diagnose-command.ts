@@ -1,0 +1,43 @@
+import { DIAGNOSE_PIPE } from './help';
+import { diagnose } from '../../diagnose';
+import { readLive } from '../../input/live';
+import { UsageError } from '../../input/usage-error';
+import { EXIT } from '../../manifest/exit-code';
+import { readManifests } from '../../manifest/read';
+import { PLAIN } from '../../report/format/palette';
+import { type ClusterFlags, clusterOptions } from '../flags/cluster';
+import { filesAt, pathsOf } from '../input';
+import { checkOutputs, DIAGNOSE_FORMATS, parseOutputs, writeOutputs } from '../output/outputs';
+import { renderDiagnosis } from '../output/report-outputs';
+import type { Terminal } from '../output/terminal';
+
+/** The flags as commander parses them. */
+export interface DiagnoseFlags extends ClusterFlags {
+  readonly output?: readonly string[];
+  readonly then?: string;
+}
+
+/** Standard input, or `<(command)`. */
+const isPipe = (path: string): boolean => path === '-' || /^\/(?:dev|proc\/self)\/(?:fd\/\d+|stdin)$/.test(path);
+
+/** `diagnose`: returns the exit code of the diagnosis, which does not depend on the format. */
+export function diagnoseCommand(paths: readonly string[], flags: DiagnoseFlags, terminal: Terminal): number {
+  const outputs = parseOutputs(flags.output ?? [], DIAGNOSE_FORMATS);
+  const where = clusterOptions(flags);
+  if (paths.length === 0 && terminal.isTyped) {
+    throw new UsageError(`there is no input: pipe it in, as in ${DIAGNOSE_PIPE}`);
+  }
+  const files = filesAt(paths.length === 0 ? ['-'] : paths, terminal);
+  const then = flags.then === undefined ? undefined : filesAt([flags.then], terminal);
+  checkOutputs(outputs, [...pathsOf(files), ...(then === undefined ? [] : pathsOf(then))]);
+  const clock = { now: terminal.now(), isPiped: files.named.every(isPipe) };
+  const live = readLive(files, clock.isPiped ? clock.now : undefined);
+  const diagnosis = diagnose(live, { ...where, clock, ...(then && { then: readManifests(then.files) }) });
+  if (diagnosis.sets.length + diagnosis.workloads.length === 0 && diagnosis.exitCode !== EXIT.unreadable) {
+    throw new UsageError(`the input has no workload, pod or warning: pipe them in, as in ${DIAGNOSE_PIPE}`);
+  }
+  writeOutputs(outputs, terminal, ({ format, file }) =>
+    renderDiagnosis(diagnosis, format, { palette: file === undefined ? terminal.palette : PLAIN }),
+  );
+  return diagnosis.exitCode;
+}

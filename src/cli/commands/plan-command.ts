@@ -1,0 +1,62 @@
+import { UsageError } from '../../input/usage-error';
+import type { WrittenObject } from '../../manifest/objects';
+import { planOfUnits } from '../../plan';
+import type { Acceptance } from '../../plan/acceptance';
+import { behavioursOf } from '../../plan/behaviours';
+import type { Acceptance as AcceptedRule } from '../../prove/verdict/accept';
+import { PLAIN } from '../../report/format/palette';
+import { clusterOptions } from '../flags/cluster';
+import { withoutRepeated } from '../input';
+import { withMerge } from '../input/plan-sides';
+import { checkOutputs, parseOutputs, REPORT_FORMATS, writeOutputs } from '../output/outputs';
+import { renderPlan } from '../output/report-outputs';
+import type { Terminal } from '../output/terminal';
+import type { SettingsFlags } from '../settings';
+import { judgementFor } from '../settings/judgement';
+
+/** The flags as commander parses them. */
+export interface PlanFlags extends SettingsFlags {
+  readonly output?: readonly string[];
+  readonly accept?: readonly string[];
+}
+
+/** `plan`: returns the exit code of the plan, which does not depend on the format. */
+export function planCommand(first: string, second: string | undefined, flags: PlanFlags, terminal: Terminal): number {
+  const outputs = parseOutputs(flags.output ?? [], REPORT_FORMATS);
+  const accept = (flags.accept ?? []).map(parseAcceptance);
+  const where = clusterOptions(flags);
+  return withMerge(first, second, { flags, where, terminal }, ({ units, paths, ...merge }) => {
+    checkOutputs(outputs, [...paths, ...(flags.settings === undefined ? [] : [flags.settings.path])]);
+    const { accept: inSettings = [], expired } = judgementFor(flags.settings, {
+      command: 'plan',
+      paths: second === undefined ? [first, '.'] : [first, second],
+      objects: units.flatMap(({ old, new: written }) =>
+        [old, written].flatMap(({ manifests }) => Object.values<readonly WrittenObject[]>(manifests).flat()),
+      ),
+    });
+    const judged = planOfUnits(units, { ...where, ...merge, accept: [...accept, ...inSettings.map(withPlanId)] });
+    const plan = { ...judged, diagnostics: [...withoutRepeated(judged.diagnostics), ...expired] };
+    writeOutputs(outputs, terminal, ({ format, file }) =>
+      renderPlan(plan, format, {
+        palette: file === undefined ? terminal.palette : PLAIN,
+        behaviours: (set) => behavioursOf(units, where, set),
+      }),
+    );
+    return plan.exitCode;
+  });
+}
+
+/** An acceptance of the settings file, such as `plan/quorum` for `prod/etcd`, under its id in `--accept`. */
+const withPlanId = ({ rule, set, reason, where }: AcceptedRule): Acceptance => ({
+  id: [...(set === undefined ? [] : [set]), rule.slice('plan/'.length)].join('/'),
+  reason,
+  where,
+});
+
+function parseAcceptance(value: string): Acceptance {
+  const [, id, reason] = /^([^=]+)=(.*\S.*)$/s.exec(value) ?? [];
+  if (reason === undefined) {
+    throw new UsageError(`--accept ${value}: write the rule and why it is accepted, as in --accept etcd/quorum=REASON`);
+  }
+  return { id, reason: reason.trim() };
+}

@@ -1,0 +1,210 @@
+import { existsSync, statSync } from 'fs';
+import { isCi } from '../../cache/folder';
+import { type ClusterOptions, whereOf } from '../../environment/options';
+import { type Input, nothingToProve, sourceOf } from '../../input';
+import { appsIn, declares, hasManifests } from '../../input/cdk8s/apps';
+import { chosenAt } from '../../input/chosen-at';
+import { constructPaths, parseConstructMetadata, withConstructs } from '../../input/construct-paths';
+import { diskFrom } from '../../input/disk';
+import { type InputFile, type InputFiles, readFiles, type Unread } from '../../input/files';
+import { realPath } from '../../input/real-path';
+import {
+  foldersUpFrom,
+  isRepository,
+  mayBeRendered,
+  readRepository,
+  type RepositoryOptions,
+} from '../../input/repository';
+import type { Chosen } from '../../input/units/chosen';
+import { fetchedCharts } from '../../input/units/fetched-charts';
+import { notRead, notSynthesized } from '../../input/units/left-out';
+import { withSlashes } from '../../input/units/paths';
+import type { ReadUnits } from '../../input/units/read-units';
+import type { ReadUnit } from '../../input/units/unit';
+import { withUnrelatedAsWarnings } from '../../input/unrelated';
+import { UsageError } from '../../input/usage-error';
+import type { Diagnostic } from '../../manifest/diagnostic';
+import { groupedBy } from '../../manifest/grouped';
+import { emptyLists, mapLists, type WrittenManifests } from '../../manifest/objects';
+import { withSuccessors } from '../../manifest/successors';
+import type { ProveInput } from '../../prove';
+import { counted } from '../../report/format/layout';
+import { fetchOptions } from '../flags/fetch';
+import type { Terminal } from '../output/terminal';
+import type { ExplorerFlags } from '../proof/explorer';
+import { ignoredBy, type Settings, type SettingsFlags } from '../settings';
+
+/** The input of a command, with the paths of the files read. */
+export interface CommandInput extends Input {
+  readonly paths: readonly string[];
+  /** The folders that the user declared to be units. */
+  readonly chosen: readonly Chosen[];
+  /** The units that cannot be read again from their own folder alone. */
+  readonly dependent: readonly string[];
+}
+
+/** The files, before they are parsed. */
+export interface Files extends InputFiles {
+  /** The files and folders that the user named. */
+  readonly named: readonly string[];
+  readonly profile?: InputFile;
+}
+
+/** Reads the files and folders that the user named. A cluster profile that lies among the manifests is left out. */
+export function filesAt(
+  paths: readonly string[],
+  terminal: Terminal,
+  { where: { cluster: profile }, settings }: Reading = { where: {} },
+): Files {
+  const read = { ...readFiles(paths, terminal.stdin, { isIgnored: ignoredBy(settings) }), named: paths };
+  if (profile === undefined) return read;
+  return { ...read, files: read.files.filter(({ path }) => realPath(path) !== realPath(profile.path)), profile };
+}
+
+/** How files are turned into objects. */
+export interface Reading extends Pick<RepositoryOptions, 'fetch' | 'progress'> {
+  /** The cluster that charts are rendered for. */
+  readonly where: ClusterOptions;
+  /** False for --no-render. */
+  readonly render?: boolean;
+  /** The values of --unit: folders that are one unit, whatever they contain. */
+  readonly unit?: readonly string[];
+  readonly release?: RepositoryOptions['release'];
+  readonly settings?: Settings;
+  /** Whether the command itself says what it lacks in an input without a StatefulSet. */
+  readonly mayLackSets?: boolean;
+}
+
+/**
+ * In CI the setting `fetch` does not count: the file can be that of a pull request, which would choose all addresses.
+ */
+export function readingOf(
+  flags: SettingsFlags & Pick<ExplorerFlags, 'cache'>,
+  where: ClusterOptions,
+  terminal: Terminal,
+): Reading {
+  const { render, unit, settings, fetch = settings?.fetch && !isCi(terminal.environment ?? {}) } = flags;
+  return {
+    where,
+    render,
+    unit,
+    settings,
+    progress: terminal.progress,
+    ...(fetch && { fetch: fetchOptions(terminal, flags.cache) }),
+  };
+}
+
+/** The input of a command that is about a set. */
+export function readInput(paths: readonly string[], terminal: Terminal, reading: Reading): CommandInput {
+  const read = parseFiles(filesAt(paths, terminal, reading), reading);
+  refuseWithoutSet(read.input);
+  return read;
+}
+
+/** Parses the manifests, groups them into units, and adds the construct paths that cdk8s-cli wrote beside them. */
+export function parseFiles(
+  { files, metadata, profile, named, unread }: Files,
+  { where, render = true, unit = [], release, mayLackSets = false, fetch, progress }: Reading,
+): CommandInput {
+  const chosen = unit.map((each) => chosenAt(each, named, diskFrom()));
+  const {
+    kubernetes: { version },
+    profile: cluster,
+  } = whereOf(where);
+  const read = readRepository(named, files, { kubernetes: version, renders: render, chosen, release, fetch, progress });
+  const minor = /^v?1\.(\d+)/.exec(where.kubernetes ?? cluster?.kubernetes ?? '')?.[1];
+  const units: ReadUnit[] = read.units
+    .map((each) => withSuccessors(each, minor === undefined ? undefined : Number(minor)))
+    .map((each) => (named.some(isRepository) ? withUnrelatedAsWarnings(each) : each));
+  const leftOut = [...read.leftOut, ...madeElsewhere(files, fetch !== undefined && render)];
+  const input = combined({ ...read, units, leftOut }, files.length, unread, named);
+  // Most repositories have no set. In a file, a pipe or a folder of rendered manifests, one is expected.
+  const isRepositoryPart = named.some((path) => isFolder(path) && [...foldersUpFrom(path)].some(isRepository));
+  if (!mayLackSets && !isRepositoryPart && !mayBeRendered(files) && leftOut.length === 0) refuseWithoutSet(input);
+  const constructed = metadata.reduce((known, file) => withConstructsIn(file, known), input);
+  const paths = [...pathsOf({ files, profile }), ...chosen.flatMap(({ values }) => values)];
+  const dependent = units.flatMap(({ unit: name, needsOthers }) => (needsOthers && name !== undefined ? name : []));
+  return { input: constructed, source: sourceOf(allOf({ files, profile })), paths, chosen, dependent };
+}
+
+const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+
+function refuseWithoutSet(input: ProveInput): void {
+  const nothing = nothingToProve(input);
+  if (nothing === undefined) return;
+  throw new UsageError(
+    `${nothing} in ${counted(input.files, 'file')}.` +
+      ' Name the folder that `cdk8s synth`, `helm template` or `kustomize build` wrote',
+  );
+}
+
+/** Findings about manifests that are not among the files: of charts that Flux or Argo CD fetch, and of cdk8s apps. */
+function madeElsewhere(files: readonly InputFile[], isFetched: boolean): Diagnostic[] {
+  const texts = files.map(({ path, bytes }) => ({ path: withSlashes(path), text: new TextDecoder().decode(bytes) }));
+  const names = texts.map(({ path }) => path);
+  const declarations = new Map(texts.filter(({ path }) => declares(path)).map(({ path, text }) => [path, text]));
+  const apps = appsIn({ names, declarations }).filter((app) => !hasManifests(app, names) && !existsSync(app.output));
+  return [
+    ...apps.map(({ file, folder }) => notSynthesized(file, folder)),
+    ...(isFetched ? [] : [fetchedCharts(texts) ?? []].flat()),
+  ];
+}
+
+/** Combines the units. If the user named a single unit, a file of it that cannot be read is an error. */
+function combined(
+  { units, leftOut, passedOver }: ReadUnits,
+  files: number,
+  unread: readonly Unread[],
+  paths: readonly string[],
+): ProveInput {
+  const named = units.flatMap(({ unit, manifests, aside, hasChartDefaults }) =>
+    unit === undefined
+      ? []
+      : [{ unit, manifests, ...(aside && { aside }), ...(hasChartDefaults && { hasChartDefaults }) }],
+  );
+  const isOne = named.length < units.length && !paths.some(isRepository);
+  if (isOne && unread.length > 0) throw new UsageError(unread[0].message);
+  const all = [...leftOut, ...unread.map(notRead), ...units.flatMap(({ diagnostics }) => diagnostics)];
+  return {
+    manifests: together(units.map(({ manifests }) => manifests)),
+    diagnostics: withoutRepeated(all),
+    files,
+    objects: units.reduce((sum, { objects }) => sum + objects, 0),
+    passedOver,
+    mayBeEmpty: true,
+    ...(named.length === 0 ? {} : { units: named }),
+  };
+}
+
+/** Overlays repeat the findings of their base. */
+export const withoutRepeated = (all: readonly Diagnostic[]): Diagnostic[] =>
+  [...groupedBy(all, ({ message, where }) => JSON.stringify([message, where])).values()].map(([first]) => first);
+
+function withConstructsIn(file: InputFile, input: ProveInput): ProveInput {
+  const located = (manifests: WrittenManifests): WrittenManifests =>
+    withConstructs(manifests, constructPathsIn(file, manifests));
+  const units = input.units?.map((unit) => ({ ...unit, manifests: located(unit.manifests) }));
+  return units === undefined
+    ? { ...input, manifests: located(input.manifests) }
+    : { ...input, manifests: together(units.map(({ manifests }) => manifests)), units };
+}
+
+/** The objects of several units. */
+const together = (all: readonly WrittenManifests[]): WrittenManifests =>
+  mapLists(emptyLists(), (_none, list) => all.flatMap((each) => each[list]));
+
+const allOf = ({ files, profile }: Pick<Files, 'files' | 'profile'>): readonly InputFile[] =>
+  profile === undefined ? files : [...files, profile];
+
+/** All input files: no output may overwrite them. */
+export const pathsOf = (files: Pick<Files, 'files' | 'profile'>): string[] => allOf(files).map(({ path }) => path);
+
+function constructPathsIn(file: InputFile, manifests: WrittenManifests) {
+  try {
+    return constructPaths(parseConstructMetadata(new TextDecoder().decode(file.bytes)), manifests);
+  } catch {
+    throw new UsageError(
+      `${file.path} is not the construct metadata that cdk8s-cli writes: delete it or synthesize again`,
+    );
+  }
+}

@@ -1,0 +1,54 @@
+import { existsSync } from 'fs';
+import { type ClusterOptions, whereOf } from '../../environment/options';
+import type { Disk } from '../../input/disk';
+import { baseOf } from '../../input/git/git';
+import { type Merge, readMerge } from '../../input/merge';
+import { commitOf, twoFolders, type Versions, withCommit } from '../../input/merge/versions';
+import { meansFor } from '../../input/repository';
+import { UsageError } from '../../input/usage-error';
+import { fetchOptions } from '../flags/fetch';
+import type { Terminal } from '../output/terminal';
+import { fetchSettingsIn, ignoredBy, type SettingsFlags } from '../settings';
+
+interface Request {
+  readonly flags: SettingsFlags;
+  readonly where: ClusterOptions;
+  readonly terminal: Terminal;
+}
+
+/** Reads two files or folders; or a commit, and the part of the repository that is compared with it. */
+export function withMerge<T>(
+  first: string,
+  second: string | undefined,
+  { flags, where, terminal }: Request,
+  use: (merge: Merge) => T,
+): T {
+  const { render: renders = true, unit = [], settings } = flags;
+  const finding = { stdin: terminal.stdin, isIgnored: ignoredBy(settings) };
+  const fetchingIn = (old: Disk, folder: string) => {
+    const { fetch = false, fetchFrom } = fetchSettingsIn(old, folder);
+    return { fetches: flags.fetch ?? fetch, fetchFrom };
+  };
+  const read = (versions: Versions, { fetches, fetchFrom }: ReturnType<typeof fetchingIn>): T => {
+    const means = meansFor([versions.old.path, versions.new.path], {
+      kubernetes: whereOf(where).kubernetes.version,
+      renders,
+      progress: terminal.progress,
+      ...(fetches && { fetch: fetchOptions(terminal) }),
+    });
+    return use(readMerge(versions, { ...means, unit, fetchFrom, isIgnored: finding.isIgnored }));
+  };
+  if (existsSync(first)) {
+    if (second === undefined) {
+      throw new UsageError(
+        `${first} is a file or folder: name what it is compared with, as in plan OLD NEW, or a commit`,
+      );
+    }
+    const versions = twoFolders(first, second, finding);
+    return read(versions, fetchingIn(versions.old.disk, first));
+  }
+  const commit = commitOf(baseOf(first));
+  const fetching = fetchingIn(commit.before, '.');
+  const options = { mayRun: renders, needsOldApp: fetching.fetches, terminal };
+  return withCommit(commit, second ?? '.', finding, options, (versions) => read(versions, fetching));
+}

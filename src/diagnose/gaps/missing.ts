@@ -1,0 +1,122 @@
+/** Objects that the input lacks: what `diagnose` assumes about them, and the command that prints them. */
+import { kubectl } from '../../advice/kubectl';
+import { groupedBy } from '../../manifest/grouped';
+import { LIVE_KINDS } from '../live/kinds';
+import { isTerminating, specOf, uidOf } from '../live/metadata';
+import type { LiveObjects } from '../live/objects';
+import { claimNamesIn, isReady, nodeNameOf, podPhase, revisionOfPod } from '../live/pod';
+import type { Workload } from '../live/workload';
+import type { Findings, Missing, WorkloadDiagnosis } from '../report';
+
+export interface Diagnosed {
+  readonly workload: Workload;
+  readonly found: Findings;
+}
+
+interface Needed {
+  readonly kind: string;
+  readonly resource: string;
+  readonly assumed: string;
+  /** Whether these objects could change the diagnosis. */
+  readonly matters: (diagnosed: Diagnosed) => boolean;
+}
+
+const hasTwoTemplates = ({ workload: { pods }, found }: Diagnosed): boolean =>
+  found.state === 'STUCK' && pods.some(isReady) && new Set(pods.map(revisionOfPod)).size > 1;
+
+const NEEDED: readonly Needed[] = [
+  {
+    kind: 'StatefulSet',
+    resource: 'sts',
+    assumed: 'the set has the template of this pod',
+    matters: ({ workload }) => workload.kind === 'StatefulSet',
+  },
+  {
+    kind: 'Pod',
+    resource: 'pods',
+    assumed: 'the status counts the pods correctly',
+    matters: ({ found }) => found.state === 'UNDECIDED',
+  },
+  {
+    kind: 'PersistentVolumeClaim',
+    resource: 'pvc',
+    assumed: 'every claim has its volume',
+    matters: ({ workload }) =>
+      workload.pods.some(
+        (pod) => podPhase(pod) === 'Pending' && nodeNameOf(pod) === '' && claimNamesIn(specOf(pod)).length > 0,
+      ),
+  },
+  {
+    kind: 'PersistentVolume',
+    resource: 'pv',
+    assumed: 'volumes are deleted with their claims',
+    matters: ({ found }) => found.state === 'LOSES',
+  },
+  {
+    kind: 'ControllerRevision',
+    resource: 'controllerrevisions',
+    assumed: 'the ready pods have the template before the last one',
+    matters: (each) => each.workload.kind !== 'Deployment' && hasTwoTemplates(each),
+  },
+  {
+    kind: 'ReplicaSet',
+    resource: 'replicasets',
+    assumed: 'the ready pods have the template before the last one',
+    matters: (each) => each.workload.kind === 'Deployment' && hasTwoTemplates(each),
+  },
+  {
+    kind: 'Node',
+    resource: 'nodes',
+    assumed: 'the pods show the state of their nodes',
+    matters: ({ workload }) =>
+      workload.pods.some((pod) => isTerminating(pod) || (podPhase(pod) === 'Pending' && nodeNameOf(pod) === '')),
+  },
+  {
+    kind: 'VolumeAttachment',
+    resource: 'volumeattachments',
+    assumed: 'the status of each node lists its volumes',
+    matters: ({ found }) => (found.evidence ?? []).some(({ reason }) => reason === 'FailedAttachVolume'),
+  },
+  {
+    kind: 'Event',
+    resource: 'events',
+    assumed: 'no event reports a problem',
+    matters: ({ found: { state, evidence = [] } }) =>
+      state !== 'HELD' && (evidence.length === 0 || state === 'UNDECIDED'),
+  },
+];
+
+/** The command for all objects of a namespace. */
+export const everything = (namespace: string): string =>
+  kubectl({ namespace }, ['get', LIVE_KINDS.join(','), '-o', 'yaml']);
+
+/** One command for each namespace. Settled workloads need no more objects. */
+export function missingFor(live: LiveObjects, diagnosed: readonly Diagnosed[]): Missing[] {
+  const open = diagnosed.filter(({ found }) => found.state !== 'SETTLED');
+  return [...groupedBy(open, ({ workload }) => workload.namespace)].flatMap(([namespace, here]) => {
+    if (here.some(({ workload }) => workload.isSketch)) {
+      const assumed = 'nothing else is wrong; tables and messages show neither specs nor volumes';
+      return [{ kinds: NEEDED.map(({ kind }) => kind), assumed, command: everything(namespace) }];
+    }
+    // A command that lists classes also lists claims, so there are none.
+    const lacks = (kind: string): boolean =>
+      live.ofKind(kind).length === 0 && !(kind === 'PersistentVolumeClaim' && live.ofKind('StorageClass').length > 0);
+    const needed = NEEDED.filter(({ kind, matters }) => lacks(kind) && here.some(matters));
+    if (needed.length === 0) return [];
+    return [
+      {
+        kinds: needed.map(({ kind }) => kind),
+        assumed: [...new Set(needed.map(({ assumed }) => assumed))].join(', and '),
+        command: kubectl({ namespace }, ['get', needed.map(({ resource }) => resource).join(','), '-o', 'yaml']),
+      },
+    ];
+  });
+}
+
+/** For messages and warnings that are left undecided, unless the input has whole objects already. */
+export function missingForText(live: LiveObjects, answers: readonly WorkloadDiagnosis[]): Missing[] {
+  const open = answers.find(({ state }) => state === 'UNDECIDED');
+  const isWhole = ['Pod', 'Event'].every((kind) => live.ofKind(kind).some(({ raw }) => uidOf(raw) !== ''));
+  if (open === undefined || isWhole) return [];
+  return [{ kinds: ['Pod', 'Event'], assumed: 'the message is still true', command: everything(open.namespace) }];
+}

@@ -1,0 +1,65 @@
+/** All objects of the input, indexed. */
+import type { Clock, Present } from './clock';
+import { presentOf } from './clock';
+import { groupedBy } from '../../manifest/grouped';
+import type { JsonObject, Manifests, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { isOwn } from '../../manifest/registered';
+
+export interface LiveObjects extends Present {
+  /** The objects of Kubernetes' own kinds. */
+  readonly manifests: Manifests;
+  /** Objects of all other kinds, such as a ScaledObject of KEDA. */
+  readonly custom: readonly WrittenObject[];
+  /** @param namespace absent for all namespaces, and for kinds without one */
+  readonly ofKind: (kind: string, namespace?: string) => readonly WrittenObject[];
+  readonly find: (kind: string, name: string, namespace?: string) => JsonObject | undefined;
+  /** The objects that `--then` has created or changed. Events and statuses are older than they are. */
+  readonly applied: readonly AppliedObject[];
+}
+
+export interface AppliedObject extends Pick<WrittenObject, 'kind' | 'name' | 'namespace'> {
+  /** Absent if the object is new, or was not in the input. */
+  readonly before?: JsonObject;
+}
+
+export interface Circumstances {
+  readonly clock?: Clock;
+  readonly takenAt?: number;
+  readonly applied?: readonly AppliedObject[];
+}
+
+export function liveObjectsOf(
+  written: WrittenManifests,
+  { clock, takenAt, applied = [] }: Circumstances = {},
+): LiveObjects {
+  const manifests = asAdmitted({ ...written, others: written.others.filter(isOwn) });
+  const all: readonly WrittenObject[] = Object.values(manifests).flat();
+  const byKind = groupedBy(all, ({ kind }) => kind);
+  const byNamespace = groupedBy(all, ({ kind, namespace }) => `${kind} ${namespace}`);
+  const byName = groupedBy(all, ({ kind, name }) => `${kind} ${name}`);
+  return {
+    ...presentOf(
+      all.map(({ raw }) => raw),
+      clock,
+      takenAt,
+    ),
+    manifests,
+    custom: written.others.filter((each) => !isOwn(each)),
+    ofKind: (kind, namespace) =>
+      (namespace === undefined ? byKind.get(kind) : byNamespace.get(`${kind} ${namespace}`)) ?? [],
+    find: (kind, name, namespace) =>
+      byName.get(`${kind} ${name}`)?.find((each) => namespace === undefined || each.namespace === namespace)?.raw,
+    applied,
+  };
+}
+
+/** Live objects have the API server's defaults already, so they are not admitted again. */
+function asAdmitted(written: WrittenManifests): Manifests {
+  const kept = (each: WrittenObject) => ({ ...each, object: each.raw, warnings: [] });
+  const lists = Object.entries(written).map(([name, all]) => [name, name === 'others' ? all : all.map(kept)]);
+  return Object.fromEntries(lists);
+}
+
+/** Whether `--then` has created or changed this object. */
+export const isApplied = ({ applied }: LiveObjects, kind: string, name: string): boolean =>
+  applied.some((each) => each.kind === kind && each.name === name);

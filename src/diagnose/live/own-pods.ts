@@ -1,0 +1,40 @@
+/** Recognizes the pods that a `StatefulDatabase` has brought. */
+import { annotationsOf, createdAt, labelsOf, seconds } from './metadata';
+import type { LiveObjects } from './objects';
+import { hasEnded, liveContainers, podPhase } from './pod';
+import type { Workload } from './workload';
+import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
+import type { JsonObject } from '../../manifest/objects';
+
+/** The name of the database, if the object is one of its Deployments or Jobs with this role, or a pod of that. */
+export function databaseOfTask(raw: JsonObject, role = labelsOf(raw)['app.kubernetes.io/name']): string | undefined {
+  const labels = labelsOf(raw);
+  const set = labels['app.kubernetes.io/part-of'];
+  return labels['app.kubernetes.io/instance'] === `${set}-${role}` ? set : undefined;
+}
+
+export function isServerSet({ object: set = {}, pods }: Workload): boolean {
+  return ENGINE_ANNOTATION in annotationsOf(set) || SCRIPTS_ANNOTATION in annotationsOf(pods[0] ?? {});
+}
+
+export const isOwnWorkload = (workload: Workload): boolean =>
+  isServerSet(workload) || databaseOfTask(workload.pods[0] ?? {}) !== undefined;
+
+/** Seconds by which the same failure may come later in the next attempt. */
+const MARGIN = 30;
+
+/** Whether an attempt that began at this time has got past the point at which the one before has failed. */
+export function hasOutlasted({ now }: LiveObjects, since: number, failed: JsonObject): boolean {
+  return now - since > seconds(failed, 'finishedAt') - seconds(failed, 'startedAt') + MARGIN;
+}
+
+/** The last failed pod of a Job of a database, unless a later one has got further. */
+export function lastFailedAttempt(live: LiveObjects, workload: Workload): JsonObject | undefined {
+  const { kind, pods } = workload;
+  if (kind !== 'Job' || !isOwnWorkload(workload) || pods.some((pod) => podPhase(pod) === 'Succeeded')) return undefined;
+  const [failed] = pods.filter(hasEnded).sort((a, b) => createdAt(b) - createdAt(a));
+  const failure = failed && liveContainers(failed).find(({ ended }) => ended?.exitCode)?.ended;
+  if (failure === undefined) return undefined;
+  const hasProgress = pods.some((pod) => !hasEnded(pod) && hasOutlasted(live, createdAt(pod), failure));
+  return hasProgress ? undefined : failed;
+}

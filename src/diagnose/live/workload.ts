@@ -1,0 +1,132 @@
+/** Groups pods by the object that people edit to change them: a StatefulSet, Deployment, DaemonSet, Job or none. */
+import type { Named } from './events';
+import { eventOf } from './events';
+import type { Owner } from './metadata';
+import { controllerIn, labelsOf, ownersOf, specOf } from './metadata';
+import type { LiveObjects } from './objects';
+import { isReady, revisionOfPod } from './pod';
+import type { Location } from '../../manifest/diagnostic';
+import { groupedBy } from '../../manifest/grouped';
+import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { list, object, objectIf, same } from '../../manifest/values';
+
+export interface Workload extends Named {
+  readonly where: Location;
+  /** Absent if the input has only its pods. */
+  readonly object?: JsonObject;
+  /** The spec of its pod template, if the input has it. */
+  readonly template?: JsonObject;
+  /** Present if `--then` has changed the template: the one before, which events are about. */
+  readonly observedTemplate?: JsonObject;
+  readonly pods: readonly JsonObject[];
+  /** It reverts changes of the workload. */
+  readonly operator?: Operator;
+  /** Only tables or events show it. Its kind is then a guess from names, so no command may change it. */
+  readonly isSketch: boolean;
+}
+
+export interface Operator {
+  /** Such as `Prometheus shop`. */
+  readonly title: string;
+  /** The custom resource as kubectl names it, such as `prometheus.monitoring.coreos.com/shop`. */
+  readonly resource?: string;
+}
+
+/** Kinds whose pods are replaced when the template changes. */
+export const ROLLING_KINDS = ['StatefulSet', 'Deployment', 'DaemonSet'];
+const KINDS = [...ROLLING_KINDS, 'Job'];
+const OWN_KINDS = [...KINDS, 'CronJob', 'ReplicaSet', 'ReplicationController', 'Node', 'Pod', 'ConfigMap', 'Secret'];
+
+export const templateOf = (whole: JsonObject): JsonObject | undefined =>
+  objectIf(object(specOf(whole), 'template'), 'spec');
+
+export function workloadOf(live: LiveObjects, named: Named, where: Location, pods: readonly JsonObject[]): Workload {
+  const whole = named.kind === 'Pod' ? undefined : live.find(named.kind, named.name, named.namespace);
+  const template = whole && templateOf(whole);
+  const { before = {} } = live.applied.find((each) => keyOf(each) === keyOf(named)) ?? {};
+  const observedTemplate = same(specOf(before).template, specOf(whole ?? {}).template) ? undefined : templateOf(before);
+  const operator = operatorOf(whole ?? pods[0] ?? {});
+  const specs = [template ?? {}, ...pods.map(specOf)];
+  return {
+    kind: named.kind,
+    name: named.name,
+    namespace: named.namespace,
+    where,
+    pods,
+    ...(whole && { object: whole }),
+    ...(template && { template }),
+    ...(observedTemplate && { observedTemplate }),
+    ...(operator && { operator }),
+    isSketch: specs.every((spec) => list(spec, 'containers').length === 0),
+  };
+}
+
+/** Not every operator marks itself as the controller, and pods show only its label. */
+function operatorOf(whole: JsonObject): Operator | undefined {
+  const custom = ownersOf(whole).filter(({ kind }) => !OWN_KINDS.includes(kind));
+  const owner = controllerIn(custom) ?? custom[0];
+  if (owner !== undefined) return { title: `${owner.kind} ${owner.name}`, resource: resourceOf(owner) };
+  const manager = labelsOf(whole)['app.kubernetes.io/managed-by'] ?? '';
+  return manager.includes('operator') ? { title: `the custom resource of ${manager}` } : undefined;
+}
+
+function resourceOf({ apiVersion, kind, name }: Owner): string {
+  const group = apiVersion.includes('/') ? `.${apiVersion.split('/')[0]}` : '';
+  return `${kind.toLowerCase()}${group}/${name}`;
+}
+
+/** Computed once, because the cause of each pod asks for them. */
+export const readyByRevision = perObject(({ pods }: Workload) => groupedBy(pods.filter(isReady), revisionOfPod));
+
+const keyOf = ({ kind, namespace, name }: Named): string => `${namespace} ${kind} ${name}`;
+
+/**
+ * All workloads of the input, but for the sets that are modelled.
+ *
+ * @param modelled these sets and their pods
+ */
+export function otherWorkloads(live: LiveObjects, modelled: ReadonlySet<JsonObject>): Workload[] {
+  const pods = live.ofKind('Pod').filter(({ raw }) => !modelled.has(raw));
+  const owned = groupedBy(pods, (pod) => keyOf(workloadNameOf(live, pod)));
+  const written = KINDS.flatMap((kind) => live.ofKind(kind));
+  const raws = (of: readonly WrittenObject[] = []): JsonObject[] => of.map(({ raw }) => raw);
+  // An event is all that shows a workload whose kind is not in the input, and whose pods are refused.
+  const refused = live
+    .ofKind('Event')
+    .filter(({ raw }) => raw.reason === 'FailedCreate')
+    .map((event) => ({ named: workloadOfEvent(eventOf(event).about), source: event }))
+    .filter(({ named }) => KINDS.includes(named.kind) && live.ofKind(named.kind).length === 0);
+  const isAlone = written.length + live.ofKind('Pod').length === 0;
+  const sources = [
+    ...[...written, ...(isAlone ? live.ofKind('PersistentVolumeClaim') : [])].map((source) => ({
+      named: source,
+      source,
+    })),
+    ...[...owned.values()].map(([source]) => ({ named: workloadNameOf(live, source), source })),
+    ...refused,
+  ];
+  return [...groupedBy(sources, ({ named }) => keyOf(named))]
+    .filter(([, [{ source }]]) => !modelled.has(source.raw))
+    .map(([key, [{ named, source }]]) => workloadOf(live, named, source.at(), raws(owned.get(key))));
+}
+
+/** Events about the pods of a Deployment are about its ReplicaSets. */
+export const workloadOfEvent = (about: Named): Named =>
+  about.kind === 'ReplicaSet' ? { ...about, kind: 'Deployment', name: about.name.replace(/-[^-]+$/, '') } : about;
+
+/** The ReplicaSets of a Deployment are called after it and the hash of their template (deployment/sync.go). */
+function workloadNameOf(live: LiveObjects, { raw, name, namespace }: WrittenObject): Named {
+  const owner = controllerIn(ownersOf(raw));
+  if (owner === undefined || owner.kind === 'Node') return { kind: 'Pod', name, namespace };
+  if (owner.kind !== 'ReplicaSet') return { kind: owner.kind, name: owner.name, namespace };
+  const above = controllerIn(ownersOf(live.find('ReplicaSet', owner.name, namespace) ?? {}));
+  if (above !== undefined) return { kind: above.kind, name: above.name, namespace };
+  const suffix = `-${labelsOf(raw)['pod-template-hash']}`;
+  return owner.name.endsWith(suffix)
+    ? { kind: 'Deployment', name: owner.name.slice(0, -suffix.length), namespace }
+    : { kind: owner.kind, name: owner.name, namespace };
+}
+
+/** `statefulset/db` */
+export const targetOf = ({ kind, name }: Named): string => `${kind.toLowerCase()}/${name}`;

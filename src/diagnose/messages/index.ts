@@ -1,0 +1,200 @@
+/** Errors of helm and kubectl, and lines of logs, that people paste. They name no pod. */
+import { refusedClaim, refusedObject, refusedSet } from './refusals';
+import { refusalSteps } from './script-refusals';
+import type { Location } from '../../manifest/diagnostic';
+import { groupedBy } from '../../manifest/grouped';
+import { readRefusal, REFUSAL_START } from '../../refusals/read';
+import type { Findings, State, WorkloadDiagnosis } from '../report';
+import { TROUBLED, repairSteps } from '../report';
+
+/** A line of the input that is no part of an object. */
+export interface PastedLine {
+  readonly text: string;
+  readonly where: Location;
+  /** From a command above it, or `default`. */
+  readonly namespace: string;
+  /** The further lines of a refusal, with the difference that the API server found. */
+  readonly below?: string;
+}
+
+type Answer = Findings & Partial<Pick<WorkloadDiagnosis, 'kind' | 'name'>>;
+
+interface Message {
+  readonly pattern: RegExp;
+  /** @param whole the message with its further lines */
+  readonly answer: (found: RegExpExecArray, namespace: string, whole: string) => Answer;
+  /** Present if the message is only a symptom: the states of workloads that explain it. */
+  readonly explainedBy?: readonly State[];
+}
+
+const MESSAGES: readonly Message[] = [
+  {
+    // The event of a probe is a cause of its pod.
+    pattern: new RegExp(`^(?!.*probe failed).*${REFUSAL_START.source}`),
+    answer: (_, namespace, whole) => {
+      const refusal = readRefusal(whole)!;
+      return {
+        name: 'the log',
+        state: 'STUCK',
+        what: `is that of a pod which refuses to go on (${refusal.id})`,
+        steps: refusalSteps(refusal, refusal.namespace ?? namespace),
+      };
+    },
+  },
+  {
+    // The C library writes a capital. The kubelet and the runtimes, whose errors are about the node, do not.
+    pattern: /^(?!.*(?:shared memory|inotify|\bWarning )).*No space left on device/,
+    answer: () => ({
+      name: 'the log',
+      state: 'STUCK',
+      what: 'is that of a pod whose volume is full',
+      steps: [{ words: 'raise spec.resources.requests.storage of its claim; delete no files of a database by hand' }],
+    }),
+  },
+  {
+    pattern: /StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: .*updates to statefulset spec for fields other than/,
+    answer: ([, name], namespace) => ({ kind: 'StatefulSet', name, ...refusedSet(name, namespace) }),
+  },
+  {
+    pattern: /StatefulSet(?:\.apps)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): .*field is immutable/,
+    answer: ([, name, field], namespace) => ({ kind: 'StatefulSet', name, ...refusedSet(name, namespace, field) }),
+  },
+  {
+    pattern:
+      /(?:persistentvolumeclaims|PersistentVolumeClaim) \\?"([^"\\]+)\\?" is (?:forbidden|invalid): .*(?:can be resized|less than|is immutable)/,
+    answer: ([, name], _, whole) => ({ kind: 'PersistentVolumeClaim', name, ...refusedClaim(whole) }),
+  },
+  {
+    pattern: /update Pod (\S+) in StatefulSet (\S+) failed error: .*pod updates may not change fields/,
+    answer: ([, pod, name]) => ({
+      kind: 'StatefulSet',
+      name,
+      state: 'STUCK',
+      what: `waits for ${pod}, whose identity or volumes differ from the set's, and cannot be updated`,
+      why: ['the controller tries to correct the pod in place, which the API server refuses'],
+      steps: [{ words: `make sure that ${pod} has its data in claims; then delete it, and the set creates it anew` }],
+    }),
+  },
+  {
+    pattern:
+      /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]]+): .*(?:is immutable|may not change|updates to \w+ are forbidden)/,
+    answer: ([, kind, name, field], _, whole) => ({ kind, name, ...refusedObject(kind, field, whole) }),
+  },
+  {
+    pattern: /\b([A-Z]\w+)(?:\.[\w.]+)? \\?"([^"\\]+)\\?" is invalid: \[?([\w.[\]/-]+): [A-Z]/,
+    answer: ([, kind, name, field]) => ({
+      kind,
+      name,
+      state: 'STUCK',
+      what: `is refused by the API server because of ${field}`,
+      steps: [{ words: `correct ${field} as the message says, and apply it again` }],
+    }),
+  },
+  {
+    pattern: /another operation \(install\/upgrade\/rollback\) is in progress/,
+    answer: () => ({
+      state: 'STUCK',
+      what: 'waits for an earlier helm command, which still runs or was interrupted',
+      why: ['the last revision of the release is pending, and helm never ends that state by itself'],
+      steps: [
+        {
+          words:
+            'make sure that no helm runs; then roll the release back to its last deployed revision, and upgrade again',
+        },
+      ],
+    }),
+  },
+  {
+    pattern: /\b(\w+) \\?"([^"\\]+)\\?" in namespace \S+ exists and cannot be imported into the current release/,
+    answer: ([, kind, name]) => ({
+      kind,
+      name,
+      state: 'STUCK',
+      what: 'exists, and does not belong to this Helm release',
+      steps: [
+        {
+          words:
+            'if no other release owns it, give it the label and the annotations that the error names; do not delete it',
+        },
+      ],
+    }),
+  },
+  {
+    pattern: /has no deployed releases/,
+    answer: () => ({
+      state: 'STUCK',
+      what: 'has no revision that helm could upgrade: its first installation failed or was interrupted',
+      steps: [
+        {
+          words: 'uninstall the release and install it again;' + ' that deletes the claims that the chart itself has',
+        },
+      ],
+    }),
+  },
+  {
+    pattern: /^Error.*failed calling webhook \\?"([^"\\]+)/,
+    answer: ([, webhook]) => ({
+      state: 'STUCK',
+      what: `waits for the webhook ${webhook}, which does not answer`,
+      steps: [{ words: 'bring the webhook up, or delete its configuration if it was uninstalled; then try again' }],
+    }),
+  },
+  {
+    pattern: /\bjob (\S+) failed: (?:BackoffLimitExceeded|DeadlineExceeded)/,
+    explainedBy: TROUBLED,
+    answer: ([, name]) => ({
+      kind: 'Job',
+      name,
+      state: 'UNDECIDED',
+      what: 'is a hook of the chart, and has failed',
+      why: ['only the log of its pod knows why'],
+    }),
+  },
+  {
+    pattern: /evicting pods?\/\\?"([^"\\]+)\\?".*violate the pod's disruption budget/,
+    explainedBy: [...TROUBLED, 'HELD', 'MOVES'],
+    answer: ([, name]) => ({
+      kind: 'Pod',
+      name,
+      state: 'UNDECIDED',
+      what: 'is not evicted: its PodDisruptionBudget allows no disruption',
+      why: ['another pod of the budget is not ready, or the budget never allows one'],
+    }),
+  },
+  {
+    pattern:
+      /^Error: .*(?:timed out waiting for the condition|context deadline exceeded|not ready)|^Waiting for (?:\d+ pods to be ready|partitioned roll out|statefulset|deployment|daemon set)|exceeded its progress deadline/i,
+    explainedBy: [...TROUBLED, 'MOVES'],
+    answer: () => ({
+      state: 'UNDECIDED',
+      what: 'waits for pods or jobs that do not become ready',
+      why: ['this message does not say which or why; the pods do'],
+    }),
+  },
+  {
+    pattern: /^Error: [A-Z]+ FAILED: /,
+    answer: () => ({ state: 'UNDECIDED', what: 'has failed, for a reason that this message does not explain' }),
+  },
+];
+
+/** Whether `diagnose` has an answer to this line. */
+export const isKnownMessage = (text: string): boolean => MESSAGES.some(({ pattern }) => pattern.test(text));
+
+/** Tools repeat their messages, with small differences. */
+const MOST_QUOTATIONS = 3;
+
+/** @param states those of the workloads of the input, whose diagnosis may explain a symptom */
+export function answersTo(lines: readonly PastedLine[], states: ReadonlySet<State>): WorkloadDiagnosis[] {
+  const answered = lines.flatMap(({ text, where, namespace, below = '' }) => {
+    const message = MESSAGES.find(({ pattern }) => pattern.test(text));
+    if (message === undefined || message.explainedBy?.some((state) => states.has(state))) return [];
+    const { proof: _, steps, ...answer } = message.answer(message.pattern.exec(text)!, namespace, `${text}${below}`);
+    const evidence = [{ object: 'the input', reason: `line ${where.line}`, message: text }];
+    const unnamed = { kind: '', name: 'the rollout', namespace, where, why: [] };
+    return [{ ...unnamed, ...answer, steps: repairSteps(steps), evidence }];
+  });
+  return [...groupedBy(answered, ({ kind, name, what }) => `${kind} ${name} ${what}`).values()].map((same) => {
+    const distinct = new Map(same.map(({ evidence: [each] }) => [each.message, each]));
+    return { ...same.at(-1)!, evidence: [...distinct.values()].slice(-MOST_QUOTATIONS) };
+  });
+}

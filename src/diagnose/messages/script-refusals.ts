@@ -1,0 +1,127 @@
+/** Refusals of our own scripts, in the status or the events of a pod. The model lacks them: such a pod can be ready. */
+import { namespaceOption } from '../../advice/kubectl';
+import type { Step } from '../../advice/step';
+import type { JsonObject } from '../../manifest/objects';
+import { text } from '../../manifest/values';
+import { readRefusal } from '../../refusals/read';
+import type { Refusal } from '../../refusals/refusal';
+import { causeOf, contextOf } from '../causes';
+import { logOf } from '../causes/advice';
+import type { ExistingPod } from '../causes/cause';
+import { PATIENCE } from '../live/clock';
+import { conditionOf, isTerminating, nameOf, seconds } from '../live/metadata';
+import type { LiveObjects } from '../live/objects';
+import { hasOutlasted, lastFailedAttempt } from '../live/own-pods';
+import { hasEnded, isReady, type LiveContainer, liveContainers, podPhase } from '../live/pod';
+import { durationText } from '../live/time';
+import type { Workload } from '../live/workload';
+import type { Findings } from '../report';
+
+interface RefusingPod {
+  readonly context: ExistingPod;
+  readonly container: LiveContainer;
+  readonly refusal: Refusal;
+  /** Present if a probe has reported it: the seconds since then. */
+  readonly age?: number;
+}
+
+/** A pod that stays ready fails its probe every minute or two. */
+const REPORT_PERIOD = 150;
+
+/** Causes that a refusal explains, also in the pods that wait for the refusing one. */
+const SYMPTOMS = ['young', 'probe', 'locked', 'init'];
+
+export function refusalSteps({ steps }: Refusal, namespace: string): Step[] {
+  const kubectl = `kubectl${namespaceOption({ namespace })} `;
+  return steps.map(({ text: words, command }) =>
+    command === undefined ? { words } : { first: words, commands: [command.replaceAll('kubectl ', () => kubectl)] },
+  );
+}
+
+/** Puts a refusal in the place of its symptoms. The fault of another pod comes first: the script may wait for that. */
+export function withRefusals(live: LiveObjects, workload: Workload, found: Findings): Findings {
+  const isFinishedJob = workload.kind === 'Job' && found.state === 'SETTLED' && workload.pods.every(hasEnded);
+  if (isFinishedJob || workload.observedTemplate !== undefined) return found;
+  const failed = lastFailedAttempt(live, workload);
+  const pods = workload.pods.filter((pod) => pod === failed || !hasEnded(pod) || workload.kind === 'Pod');
+  const contexts = pods.map((pod) => ({ ...contextOf(live, workload, nameOf(pod), pod), pod }));
+  const refusing = contexts.flatMap((context) => findRefusal(context) ?? []);
+  if (refusing.length === 0) return found;
+
+  const [{ context, container, refusal, age }] = refusing;
+  const distinct = refusing.filter(
+    (each, at) => refusing.findIndex((one) => one.refusal.id === each.refusal.id) === at,
+  );
+  const notes = distinct.map((each) => `${each.context.name} refuses (${each.refusal.id}): ${each.refusal.problem}`);
+  const steps = refusal.steps.length > 0 ? refusalSteps(refusal, workload.namespace) : [logOf(context, container)];
+  const proof = found.proof && { states: found.proof.states, everyOrder: found.proof.everyOrder };
+  const others = contexts.filter((each) => refusing.every((one) => one.context !== each));
+  const noted = { ...found, why: [...(found.why ?? []), ...notes], ...(proof && { proof }) };
+  const fault = others.find(hasOwnFault);
+  if (fault !== undefined && isReady(context.pod)) {
+    return { ...noted, steps: [...(found.steps ?? []), ...steps] };
+  }
+  const isPeerStarting = others.some(({ pod }) => podPhase(pod) === 'Pending');
+  if (age !== undefined && found.state === 'MOVES' && isPeerStarting) return noted;
+
+  const why = [refusal.problem, ...notes.slice(1)];
+  if (fault !== undefined) {
+    const { which, remedy } = causeOf(fault)!;
+    why.push(`it also waits for ${fault.name}, ${which}`);
+    steps.unshift(...(remedy?.steps ?? []));
+  }
+  const mayBeOver = age !== undefined && container.isReady;
+  if (mayBeOver) why.push(`the pod counts as ready, and last said so ${durationText(age)} ago`);
+  return {
+    state: mayBeOver && age > REPORT_PERIOD ? 'UNDECIDED' : 'STUCK',
+    what: `waits for ${context.name}, which refuses to go on (${refusal.id})`,
+    why,
+    steps,
+    ...(proof && { proof }),
+  };
+}
+
+function hasOwnFault(context: ExistingPod): boolean {
+  const cause = causeOf(context);
+  return cause !== undefined && cause.movesUntil === undefined && !SYMPTOMS.includes(cause.id);
+}
+
+function findRefusal(context: ExistingPod): RefusingPod | undefined {
+  if (isTerminating(context.pod)) return undefined;
+  for (const container of liveContainers(context.pod)) {
+    const found = refusalOfProbe(context, container) ?? refusalAtExit(context, container);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+function refusalAtExit(context: ExistingPod, container: LiveContainer): RefusingPod | undefined {
+  const { ended, runsSince } = container;
+  if (ended === undefined || ended.exitCode === 0 || ended.reason === 'OOMKilled') return undefined;
+  // The container of a Job has no probe, and so is ready whenever it runs.
+  if (container.isReady && context.workload.kind !== 'Job') return undefined;
+  if (runsSince !== undefined && hasOutlasted(context.live, runsSince, ended)) return undefined;
+  // Further down, it is a line of the log that the kubelet has copied, and the script has gone on since.
+  const message = text(ended, 'message');
+  const refusal = message.startsWith('Refused') ? readRefusal(message) : undefined;
+  return refusal && { context, container, refusal };
+}
+
+const readySince = (pod: JsonObject): number => seconds(conditionOf(pod, 'Ready') ?? {}, 'lastTransitionTime');
+
+function refusalOfProbe(context: ExistingPod, container: LiveContainer): RefusingPod | undefined {
+  const { events, live, workload, pod } = context;
+  const failures = events.filter(
+    (each) => each.reason === 'Unhealthy' && ['', container.name].includes(each.container),
+  );
+  const event = failures.find(({ message }) => readRefusal(message) !== undefined);
+  if (event === undefined || container.runsSince === undefined || event.last < container.runsSince) return undefined;
+  const [probe] = event.message.split(' ');
+  if (failures.some(({ message, last }) => last > event.last && message.startsWith(probe))) return undefined;
+  // The kubelet soon sends only one event of a pod in five minutes.
+  const age = live.now - event.last;
+  if (container.isReady && age > PATIENCE + REPORT_PERIOD) return undefined;
+  const witnesses = workload.pods.every(isReady) ? workload.pods : [pod].filter(isReady);
+  if (witnesses.some((each) => readySince(each) >= event.last)) return undefined;
+  return { context, container, refusal: readRefusal(event.message)!, age };
+}

@@ -1,0 +1,162 @@
+/** Finds the one pod that a set waits for, and describes it: the first line of a diagnosis. */
+import { appliesTo } from './blocked-steps';
+import type { Situation } from './future';
+import type { Obstacle } from './obstacles';
+import * as f from '../../cluster/fields';
+import { fieldOf } from '../../cluster/row';
+import type { LiveSet } from '../live/set';
+
+export const fieldsOf =
+  ({ model }: Pick<Situation, 'model'>, row: Int32Array) =>
+  (field: number): number =>
+    fieldOf(model.layout, row, 0, field);
+type Fields = ReturnType<typeof fieldsOf>;
+
+const isHealthy = (value: Fields, i: number): boolean =>
+  value(f.phase(i)) === f.RUNNING &&
+  value(f.available(i)) === 1 &&
+  value(f.deleting(i)) === 0 &&
+  value(f.podOwner(i)) !== f.OF_AN_EARLIER_SET;
+
+export interface Awaited {
+  /** The index of the pod in `Model.pods`. */
+  readonly place: number;
+  readonly cause?: Obstacle;
+}
+
+/** The pod's own cause, or else that of another pod with the same template. */
+function causeAt({ model, causes }: Situation, row: Int32Array, place: number): Obstacle | undefined {
+  const exists = fieldOf(model.layout, row, 0, f.phase(place)) !== f.ABSENT;
+  const applying = causes.filter(
+    ({ blocked, movesUntil }) =>
+      movesUntil === undefined && appliesTo(blocked, model, row, place) && (exists || blocked.revisions === undefined),
+  );
+  return applying.find((cause) => cause.place === place) ?? applying[0];
+}
+
+/**
+ * The lowest wanted pod that is not healthy; else the highest pod that has to be deleted; else the highest one with an
+ * old template. Among the first two, a pod with a cause comes first: the others may only wait for it.
+ */
+export function awaitedPod(situation: Situation, row: Int32Array): Awaited | undefined {
+  const value = fieldsOf(situation, row);
+  const places = situation.model.pods.map((_, place) => place);
+  const replicas = value(f.REPLICAS);
+  const open = [
+    ...places.filter((i) => i < replicas && !isHealthy(value, i)),
+    ...places.filter((i) => i >= replicas && value(f.phase(i)) !== f.ABSENT).reverse(),
+  ].map((place) => ({ place, cause: isHealthy(value, place) ? undefined : causeAt(situation, row, place) }));
+  const lost = situation.causes.find(({ stage }) => stage === 'binding');
+  const outdated = places.filter((i) => i < replicas && value(f.revision(i)) !== value(f.TEMPLATE)).at(-1);
+  return (
+    open.find(({ cause }) => cause !== undefined && cause.id !== 'probe') ??
+    open.find(({ cause }) => cause !== undefined) ??
+    open[0] ??
+    (lost && { place: lost.place, cause: lost }) ??
+    (outdated === undefined ? undefined : { place: outdated })
+  );
+}
+
+/** Whether the pod has a cause that the present template does not have. */
+export const isLeftBehind = (value: Fields, { cause }: Awaited): boolean =>
+  cause?.blocked.revisions !== undefined && !cause.blocked.revisions.includes(value(f.TEMPLATE));
+
+/**
+ * A pod that fails with the template from before the rollout may fail for a reason that the new one does not remove.
+ */
+export const isInDoubt = (value: Fields, { place, cause }: Awaited): boolean =>
+  cause?.look !== undefined &&
+  cause.remedy?.changes !== 'template' &&
+  value(f.revision(place)) === value(f.CURRENT_REVISION);
+
+interface Description {
+  /** Follows the name of the set, such as `waits for db-2`. */
+  readonly what: string;
+  readonly why: readonly string[];
+  readonly cause?: Obstacle;
+}
+
+/** @param row the state in which the set is stuck */
+export function describeStuck(set: LiveSet, situation: Situation, row: Int32Array): Description {
+  const value = fieldsOf(situation, row);
+  const awaited = awaitedPod(situation, row);
+  if (awaited === undefined) return { what: 'cannot continue', why: [] };
+  const { place, cause } = awaited;
+  if (cause === undefined) return describeWithoutCause(set, value, place, situation.model.pods[place]);
+  const pod = situation.model.pods[cause.place];
+  if (!isLeftBehind(value, awaited)) {
+    return { what: `waits for ${pod}, ${cause.which}`, why: cause.why === undefined ? [] : [cause.why], cause };
+  }
+  if (isInDoubt(value, awaited)) {
+    const why =
+      'the template has changed since, and the set does not replace this pod; the log shows whether the change helps';
+    return { what: `waits for ${pod}, ${cause.which}`, why: [why], cause };
+  }
+  const kept =
+    value(f.ON_DELETE) === 1 || place < value(f.PARTITION)
+      ? 'the update strategy does not replace it'
+      : `${set.subject.parallel ? 'the controller does not replace it' : 'an ordered set never replaces it'}, even after the fix (kubernetes#67250)`;
+  return {
+    what: `waits for ${pod}, which still ${cause.stage === 'start' ? 'runs' : 'has'} the broken ${cause.id === 'image' ? 'image' : 'template'}`,
+    why: [kept],
+    cause,
+  };
+}
+
+function describeWithoutCause(
+  { subject: { readiness }, live }: LiveSet,
+  value: Fields,
+  place: number,
+  pod: string,
+): Description {
+  if (value(f.phase(place)) === f.ABSENT && value(f.QUEUED) === 0) {
+    return {
+      what: `waits for ${pod}, which is not created`,
+      why: [
+        ...(live.ofKind('Event').length === 0
+          ? ['if the API server refuses it, only the events of the set say why']
+          : []),
+        'if its old claim blocked it, the controller waits up to 24 hours: no deletion of a claim wakes it',
+      ],
+    };
+  }
+  if (value(f.phase(place)) === f.RUNNING && value(f.deleting(place)) === 0 && value(f.ready(place)) === 0) {
+    return {
+      what: `waits for ${pod}, which needs members that do not exist yet`,
+      why: [
+        `an ordered set makes the next pod when this one is ready, and its readiness needs others: ${readiness.text}`,
+      ],
+    };
+  }
+  return { what: `waits for ${pod}`, why: [] };
+}
+
+/** By the phase of the pod (cluster/fields.ts). */
+const PHASES: readonly string[] = ['be created', 'be scheduled', 'start', 'become ready', 'be replaced'];
+
+/** Describes the next step of a set that is not stuck. */
+export function describeNext(situation: Situation): Description {
+  const [row] = situation.rows;
+  const value = fieldsOf(situation, row);
+  const slow = situation.causes.find(({ movesUntil }) => movesUntil !== undefined);
+  if (slow !== undefined) {
+    const why = slow.why === undefined ? [] : [slow.why];
+    return { what: `waits for ${situation.model.pods[slow.place]}, ${slow.which}`, why, cause: slow };
+  }
+  const place = awaitedPod(situation, row)?.place;
+  if (place === undefined) return { what: 'is about to continue', why: [] };
+  const pod = situation.model.pods[place];
+  if (isHealthy(value, place) && place < value(f.REPLICAS)) {
+    return { what: `replaces ${pod} next, which has the old template`, why: [] };
+  }
+  const isGoing = value(f.deleting(place)) === 1 || place >= value(f.REPLICAS);
+  const isReplaced = situation.causes.some((cause) => cause.place === place && isLeftBehind(value, { place, cause }));
+  const next = isGoing ? 'stop' : isReplaced ? 'be replaced' : PHASES[value(f.phase(place))];
+  return { what: `waits for ${pod} to ${next}`, why: [] };
+}
+
+/** Pods with an old template. The spec of a settled set can ask for that, with a partition or OnDelete. */
+export function outdatedPods(situation: Situation, row: Int32Array): string[] {
+  const value = fieldsOf(situation, row);
+  return situation.model.pods.filter((_, i) => i < value(f.REPLICAS) && value(f.revision(i)) !== value(f.TEMPLATE));
+}

@@ -1,0 +1,194 @@
+/** Edits by which a user can repair a set. Each changes the state as the API server would, or removes a cause. */
+import { fieldsOf } from './awaited-pod';
+import type { Situation } from './future';
+import { NEW_TEMPLATE } from './model';
+import type { Obstacle } from './obstacles';
+import { templateIn } from './obstacles';
+import { kubectl, patched } from '../../advice/kubectl';
+import type { Step } from '../../advice/step';
+import { deletePod, forceDeletePod, wake } from '../../cluster/apiserver';
+import * as f from '../../cluster/fields';
+import { put } from '../../cluster/row';
+import { object } from '../../manifest/values';
+import { rowAfter } from '../../prove/search/walk';
+import { inWords, lockOf, podDeletion, restartsText, wakeUp } from '../causes/advice';
+import type { Remedy } from '../causes/cause';
+import { keyOfRemedy } from '../causes/cause';
+import { specOf } from '../live/metadata';
+import type { LiveSet } from '../live/set';
+import { undoStep } from '../workloads/undo';
+
+export interface Edit {
+  readonly steps: readonly Step[];
+  readonly apply: (situation: Situation) => Situation;
+  /** Present if the model has the whole effect of the steps. Only such edits can be proved. */
+  readonly isExact?: true;
+  /** Present if it deletes a pod: the next step waits until the new one is ready. */
+  readonly deletes?: true;
+  /** Present if it changes the spec of the set. */
+  readonly changes?: 'template' | 'strategy';
+}
+
+/** The same situation after a write to the API server. */
+const afterWrite = (situation: Situation, write: () => void): Situation => ({
+  ...situation,
+  rows: situation.rows.map((row) => rowAfter(situation.model, row, write)),
+});
+
+const withFields = (situation: Situation, ...fields: readonly (readonly [field: number, value: number])[]): Situation =>
+  afterWrite(situation, () => {
+    for (const [field, value] of fields) put(field, value);
+    wake();
+  });
+
+export const wakeController = ({ workload }: LiveSet): Edit => ({
+  steps: [wakeUp(workload)],
+  apply: (situation) => afterWrite(situation, wake),
+});
+
+/** One remedy repairs all pods that ask for it. */
+export function withRemedy(cause: Obstacle, remedy: Remedy): Edit {
+  const isRepaired = (each: Obstacle): boolean =>
+    each === cause || (each.remedy !== undefined && keyOfRemedy(each.remedy) === keyOfRemedy(remedy));
+  const steps = [...(cause.look === undefined ? [] : [cause.look]), ...remedy.steps];
+  if (remedy.changes !== 'template') {
+    const apply = (situation: Situation): Situation =>
+      afterWrite({ ...situation, causes: situation.causes.filter((each) => !isRepaired(each)) }, () => {
+        const removed = remedy.changes === 'pod' ? situation.causes.filter(isRepaired) : [];
+        for (const { place } of removed) forceDeletePod(place);
+        wake();
+      });
+    return { steps, apply };
+  }
+  return {
+    steps,
+    changes: 'template',
+    apply: (situation) => {
+      const corrected = situation.model.revisions.indexOf(NEW_TEMPLATE);
+      // Existing pods keep their template, and the cause with it.
+      const causes = situation.causes.flatMap((each) => {
+        const revisions = each.blocked.revisions?.filter((revision) => revision !== corrected);
+        if (!isRepaired(each)) return [each];
+        return revisions === undefined ? [] : [{ ...each, blocked: { ...each.blocked, revisions } }];
+      });
+      return withFields({ ...situation, causes }, [f.TEMPLATE, corrected]);
+    },
+  };
+}
+
+export function deletionOf({ workload }: LiveSet, situation: Situation, row: Int32Array, place: number): Edit {
+  const value = fieldsOf(situation, row);
+  const name = situation.model.pods[place];
+  const isWanted = place < value(f.REPLICAS);
+  const cost =
+    value(f.ready(place)) === 1
+      ? `${name} is down until it has restarted`
+      : `${name} is not ready anyway; ${isWanted ? 'it comes back with the present template' : 'the set no longer wants it'}`;
+  const lock = isWanted ? lockOf(workload) : undefined;
+  return {
+    steps: [podDeletion(workload, name, cost), ...(lock === undefined ? [] : [{ words: `${name}: ${lock.action}` }])],
+    apply: (before) => afterWrite(before, () => deletePod(place)),
+    deletes: true,
+    ...(lock === undefined && { isExact: true }),
+  };
+}
+
+/** If no pod of the present template is ready, goes back to the template that the set had before. */
+export function undoRollout(set: LiveSet, situation: Situation, row: Int32Array, cause: Obstacle): Edit | undefined {
+  const { model } = situation;
+  const value = fieldsOf(situation, row);
+  const ready = model.pods.flatMap((_, i) => (value(f.ready(i)) === 1 ? [value(f.revision(i))] : []));
+  const current = value(f.CURRENT_REVISION);
+  const target = ready.includes(current) ? current : (ready[0] ?? current);
+  const [from, to] = [value(f.TEMPLATE), target].map((index) => templateIn(set, model.revisions[index]));
+  const isOwnPod = set.pods.some(
+    ({ name, revision }) => name === model.pods[cause.place] && revision !== set.wantedRevision,
+  );
+  if (from === undefined || to === undefined || target === value(f.TEMPLATE) || isOwnPod) return undefined;
+  if (ready.includes(value(f.TEMPLATE)) || (cause.persistsIn?.(to) ?? true)) return undefined;
+  const revision = model.revisions[target];
+  const step = undoStep(set.workload, {
+    cause,
+    pod: model.pods[cause.place],
+    from,
+    revision,
+    to,
+    revisions: set.revisions,
+  });
+  const isKnown = set.revisions.some(({ name }) => name === revision);
+  return {
+    steps: [...(cause.look === undefined ? [] : [cause.look]), step],
+    changes: 'template',
+    ...(isKnown &&
+      cause.look === undefined &&
+      step.first === undefined &&
+      step.commands !== undefined && { isExact: true }),
+    apply: (before) => {
+      const causes = before.causes.filter(
+        ({ stage, persistsIn }) => stage !== 'creation' || persistsIn?.(to) !== false,
+      );
+      return withFields({ ...before, causes }, [f.TEMPLATE, target]);
+    },
+  };
+}
+
+function strategyChange(
+  { workload }: LiveSet,
+  words: string,
+  updateStrategy: object,
+  cost: string,
+): Pick<Edit, 'steps' | 'changes'> {
+  const command = patched(workload, 'statefulset', workload.name, { spec: { updateStrategy } });
+  return {
+    steps: [workload.operator ? { words: inWords(workload, words) } : { commands: [command], cost }],
+    changes: 'strategy',
+  };
+}
+
+/** A pod below the partition is created from the old template. So is an old pod of a set without `rollingUpdate`. */
+export const withPartition = (set: LiveSet, partition: number, cost: string): Edit => ({
+  ...strategyChange(set, `the partition ${partition}`, { rollingUpdate: { partition } }, cost),
+  ...(set.workload.operator === undefined && { isExact: true }),
+  apply: (situation) => withFields(situation, [f.PARTITION, partition], [f.NO_ROLLING_UPDATE_BLOCK, 0]),
+});
+
+/** Keeps the controller of a Parallel set from replacing a ready pod while another one is down. */
+export const pauseRollout = (set: LiveSet): Edit => ({
+  ...strategyChange(
+    set,
+    'the update strategy OnDelete, for now',
+    { type: 'OnDelete', rollingUpdate: null },
+    'or the next step would stop a ready pod while another one is down',
+  ),
+  apply: (situation) => withFields(situation, [f.ON_DELETE, 1]),
+});
+
+export const resumeRollout = (set: LiveSet): Edit => ({
+  ...strategyChange(
+    set,
+    'the update strategy RollingUpdate again',
+    object(specOf(set.object), 'updateStrategy'),
+    restartsText(set.workload),
+  ),
+  apply: (situation) => withFields(situation, [f.ON_DELETE, 0]),
+});
+
+/** For members that need each other to become ready, in a set that creates them one after the other. */
+export function allAtOnce({ workload }: LiveSet): Edit {
+  const { namespace, name, operator } = workload;
+  const orphan = {
+    commands: [kubectl({ namespace }, ['delete', 'statefulset', name, '--cascade=orphan'])],
+    cost: 'its pods and claims stay',
+  };
+  return {
+    steps:
+      operator === undefined
+        ? [orphan, { words: `apply ${name} again with podManagementPolicy: Parallel` }]
+        : [{ words: inWords(workload, 'podManagementPolicy: Parallel') }],
+    changes: 'strategy',
+    apply: (situation) => {
+      const problem = { ...situation.model.problem, parallel: true };
+      return afterWrite({ ...situation, model: { ...situation.model, problem } }, wake);
+    },
+  };
+}

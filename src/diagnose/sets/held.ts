@@ -1,0 +1,130 @@
+/** Sets that match their spec, although an update, a larger volume or a drain is still due. */
+import { outdatedPods } from './awaited-pod';
+import type { Future, Situation } from './future';
+import { proofOf } from './future';
+import { contextIn } from './obstacles';
+import type { Goal } from './repair';
+import { repairFrom, restartsOf } from './repair';
+import { number, object, text } from '../../manifest/values';
+import { namesText } from '../causes/advice';
+import { isLate } from '../causes/cause';
+import { conditionOf, nameOf, seconds, specOf, statusOf } from '../live/metadata';
+import { nodeNameOf } from '../live/pod';
+import type { LiveSet } from '../live/set';
+import { claimsOfPod, isCordoned, isTiedTo } from '../live/storage';
+import type { Findings } from '../report';
+import { dataProblem } from '../workloads/undo';
+
+/** @param situation the set at rest */
+type Hold = (set: LiveSet, situation: Situation, future: Future, isGoal: Goal) => Findings | undefined;
+
+/** The partition or the update strategy leaves pods at an old template. */
+const heldUpdate: Hold = (set, situation, future, isGoal) => {
+  const held = outdatedPods(situation, situation.rows[0]);
+  if (held.length === 0) return undefined;
+  const {
+    subject: { onDelete, partition, replicas },
+    workload: { operator, template = {} },
+  } = set;
+  const pods = `${namesText(held)} ${held.length === 1 ? 'has' : 'have'} the old template`;
+  const known = {
+    state: 'HELD',
+    what: onDelete ? `is updated by hand (OnDelete): ${pods}` : `is held at partition ${partition}: ${pods}`,
+    proof: proofOf(future),
+  } as const;
+  const why = onDelete
+    ? 'with updateStrategy OnDelete, a pod gets the new template when it is deleted'
+    : `pods below the partition keep their template${partition < replicas ? '' : ', and all pods of this set are below it'}`;
+  if (operator !== undefined) {
+    const steps = [
+      {
+        words:
+          `see the status of ${operator.title}, and the log of its operator,` +
+          ' which replaces the pods in its own order',
+      },
+    ];
+    return { ...known, why: [why], steps };
+  }
+  const problem =
+    set.subject.claims.length === 0 ? undefined : dataProblem(specOf(set.podObjects.get(held[0]) ?? {}), template);
+  if (problem !== undefined) {
+    return {
+      ...known,
+      why: [why, `do not go on: with the new image, ${problem.why}`],
+      steps: [{ words: problem.instead }],
+    };
+  }
+  const isUpdated = (row: Int32Array): boolean => isGoal(row) && outdatedPods(situation, row).length === 0;
+  const repair = repairFrom(set, situation, future, isUpdated);
+  return { ...known, ...repair, why: [why, ...repair.why] };
+};
+
+/** Some drivers grow a file system only when they mount it. */
+const heldResize: Hold = (set, situation, future, isGoal) => {
+  const pending = situation.model.pods.flatMap((pod) => {
+    const context = contextIn(set, pod);
+    return claimsOfPod(context).flatMap((claim) => {
+      const condition = conditionOf(claim, 'FileSystemResizePending');
+      const isDue = condition?.status === 'True' && isLate(context, seconds(condition, 'lastTransitionTime'));
+      return isDue && context.pod !== undefined ? [{ pod, claim, condition }] : [];
+    });
+  });
+  if (pending.length === 0) return undefined;
+  const pods = [...new Set(pending.map(({ pod }) => pod))];
+  const [{ claim, condition }] = pending;
+  const [has, wanted] = [
+    object(statusOf(claim), 'capacity'),
+    object(object(specOf(claim), 'resources'), 'requests'),
+  ].map((amounts) => text(amounts, 'storage'));
+  return {
+    state: 'HELD',
+    what: `waits for a restart of ${namesText(pods)} to grow the file system${
+      wanted === has || wanted === '' ? '' : ` from ${has} to ${wanted}`
+    }`,
+    evidence: [
+      {
+        object: `PersistentVolumeClaim ${nameOf(claim)}`,
+        reason: 'FileSystemResizePending',
+        message: text(condition, 'message'),
+      },
+    ],
+    ...restartsOf(set, situation, future, pods.reverse(), isGoal),
+  };
+};
+
+/** A budget protects the pods of a cordoned node: `kubectl drain` retries forever. */
+const heldDrain: Hold = (set, situation, future, isGoal) => {
+  const { live, subject, workload } = set;
+  const kept = workload.pods.filter((pod) => isCordoned(live.find('Node', nodeNameOf(pod)) ?? {}));
+  const budget = subject.budgets.find(
+    ({ raw }) => raw.status !== undefined && number(statusOf(raw), 'disruptionsAllowed') === 0,
+  );
+  if (kept.length === 0 || budget === undefined) return undefined;
+  const [healthy, desired] = ['currentHealthy', 'desiredHealthy'].map((field) => number(statusOf(budget.raw), field));
+  const tied = kept.find((pod) => isTiedTo(contextIn(set, nameOf(pod)), nodeNameOf(pod)));
+  const {
+    steps: [step, ...rest],
+    proof,
+  } = restartsOf(set, situation, future, kept.map(nameOf), isGoal);
+  const first = 'make sure that the service can do without one pod: the budget says that it cannot';
+  return {
+    state: 'HELD',
+    what: `keeps ${[...new Set(kept.map(nodeNameOf))].join(', ')} from being drained: its budget allows no eviction`,
+    why: [
+      tied === undefined
+        ? 'kubectl drain evicts pods, which the budget forbids; kubectl delete ignores the budget'
+        : `no other node reaches the volume of ${nameOf(tied)}: once it is deleted, it is down until its node is uncordoned`,
+    ],
+    evidence: [
+      {
+        object: `PodDisruptionBudget ${budget.name}`,
+        reason: 'status',
+        message: `disruptionsAllowed 0, currentHealthy ${healthy}, desiredHealthy ${desired}`,
+      },
+    ],
+    steps: tied !== undefined || step === undefined ? [] : [{ first, ...step }, ...rest],
+    proof,
+  };
+};
+
+export const held: Hold = (...asked) => heldUpdate(...asked) ?? heldResize(...asked) ?? heldDrain(...asked);

@@ -1,0 +1,117 @@
+/**
+ * The option `--then`: applies new manifests to the live objects, as `kubectl apply` does. The result is diagnosed like
+ * any other state.
+ */
+import type { Kubernetes } from '../../environment/kubernetes';
+import { groupedBy } from '../../manifest/grouped';
+import type { Json, JsonObject, WrittenManifests, WrittenObject } from '../../manifest/objects';
+import { isObject, mapLists } from '../../manifest/objects';
+import { number, same } from '../../manifest/values';
+import type { Applied } from '../../plan/apply';
+import { applied, isSet } from '../../plan/apply';
+import { changesInWords, differencesOf } from '../../plan/differences';
+import { errorText } from '../../plan/report';
+import type { Read } from '../../plan/served';
+import { served } from '../../plan/served';
+import type { Named } from '../live/events';
+import { metadataOf, specOf } from '../live/metadata';
+import type { AppliedObject } from '../live/objects';
+import type { SetChange } from '../report';
+
+export interface Then {
+  readonly manifests: WrittenManifests;
+  readonly applied: readonly AppliedObject[];
+  /** The changes that the new manifests make to a workload, or the reason why the API server refuses them. */
+  readonly changeOf: (workload: Named) => SetChange | undefined;
+}
+
+export function thenApplied(live: WrittenManifests, written: Read, kubernetes: Kubernetes): Then {
+  const { old, new: wanted, unserved } = served({ manifests: live, diagnostics: [] }, written);
+  const placed = inNamespaces(wanted, live);
+  const results = applied(old, placed, { ...kubernetes, unserved }, (_, kept) => kept).filter(
+    (result) => result.new !== undefined,
+  );
+  const wasThere = new Set(results.map((result) => result.old));
+  const after = new Map(
+    results
+      .filter(({ outcome }) => outcome === 'created' || outcome === 'configured')
+      .map((result) => [result.old ?? result.new!, objectAfter(result)] as const)
+      .filter(([before, now]) => !wasThere.has(before) || !same(before.raw, now.raw)),
+  );
+  const changes = new Map(results.map((result) => [keyOf(result.new!), changeOf(result)]));
+  return {
+    manifests: mapLists(old, (objects, name) => [
+      ...objects.map((each) => after.get(each) ?? each),
+      ...placed[name].flatMap((each) => after.get(each) ?? []),
+    ]),
+    applied: [...after].map(([before, { kind, name, namespace }]) => ({
+      kind,
+      name,
+      namespace,
+      ...(wasThere.has(before) && { before: before.raw }),
+    })),
+    changeOf: (workload) => changes.get(keyOf(workload)),
+  };
+}
+
+const keyOf = ({ kind, namespace, name }: Named): string => `${kind} ${namespace}/${name}`;
+
+/**
+ * Puts manifests without a namespace into that of the running workload, as `kubectl apply -n` does: of the one with
+ * their name, or else of the only namespace with pods.
+ */
+function inNamespaces(written: WrittenManifests, live: WrittenManifests): WrittenManifests {
+  const running = Object.values(live)
+    .flat()
+    .filter(({ raw, kind }) => metadataOf(raw).namespace !== undefined && kind !== 'Event');
+  const names = new Set(
+    Object.values(written)
+      .flat()
+      .map(({ kind, name }) => `${kind} ${name}`),
+  );
+  const namespace = [running.filter(({ kind, name }) => names.has(`${kind} ${name}`)), live.statefulSets, running]
+    .map((objects) => [...groupedBy(objects, (each) => each.namespace).keys()])
+    .find((namespaces) => namespaces.length === 1)?.[0];
+  const isMoved = ({ raw, kind }: WrittenObject): boolean =>
+    metadataOf(raw).namespace === undefined && !CLUSTER_KINDS.includes(kind);
+  return namespace === undefined
+    ? written
+    : mapLists(written, (all) => all.map((each) => (isMoved(each) ? { ...each, namespace } : each)));
+}
+
+/** The kinds without a namespace that causes look at. */
+const CLUSTER_KINDS = ['Node', 'Namespace', 'PersistentVolume', 'StorageClass', 'PriorityClass', 'RuntimeClass'];
+
+function changeOf({ outcome, old, new: written, before, after, asked, errors }: Applied): SetChange {
+  const refused = outcome === 'refused' ? errors.map(errorText) : [];
+  if (old === undefined) {
+    return { changes: [`the ${written!.kind === 'StatefulSet' ? 'set' : written!.kind} is created`], refused };
+  }
+  if (before !== undefined) return { changes: changesInWords(differencesOf(before, asked ?? after)), refused };
+  return { changes: outcome === 'unchanged' ? [] : ['its spec changes'], refused };
+}
+
+/** Keeps the status and other fields that no manifest sets. A new template waits for the controller. */
+function objectAfter(result: Applied): WrittenObject {
+  const { old, new: written, before, after } = result;
+  if (old === undefined) return { ...written!, raw: isSet(result) ? (after ?? written!.raw) : written!.raw };
+  if (!isSet(result) || after === undefined) return { ...old, raw: merged(old.raw, written!.raw) as JsonObject };
+  const metadata = metadataOf(old.raw);
+  const isSameTemplate = same(specOf(before ?? {}).template, specOf(after).template);
+  const raw: JsonObject = {
+    ...old.raw,
+    metadata: { ...metadata, generation: number(metadata, 'generation') + Number(!isSameTemplate) },
+    spec: { ...specOf(after), ...(isSameTemplate && { template: specOf(old.raw).template }) },
+  };
+  return same(specOf(before ?? {}), specOf(after)) ? old : { ...old, raw };
+}
+
+/** The fields of a manifest over those of a live object, whose status stays. `null` removes a field. */
+function merged(live: Json | undefined, written: Json | undefined): Json | undefined {
+  if (!isObject(live) || !isObject(written)) return written === undefined ? live : (written ?? undefined);
+  const fields = [...new Set([...Object.keys(live), ...Object.keys(written)])].map((name) => [
+    name,
+    name === 'status' ? live.status : merged(live[name], written[name]),
+  ]);
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
+}

@@ -1,0 +1,40 @@
+import { presentWidth } from './layout';
+import type { Palette } from './palette';
+import { visible } from './safe';
+import type { Location } from '../../manifest/diagnostic';
+
+/** The lines of a file, or undefined where they are not available. */
+export type Source = (file: string) => readonly string[] | undefined;
+
+/** The line of source that a finding is about, with a mark below it, as compilers show it. */
+export function codeWindow(where: Location, source: Source, palette: Palette): string[] {
+  const line = source(where.file)?.[where.line - 1];
+  if (line === undefined) return [];
+  const number = String(where.line);
+  const gutter = ' '.repeat(number.length);
+  const width = presentWidth() - number.length - 3;
+  const { text, mark, length } = clip(line, where.column - 1, width);
+  return [
+    palette.faint(`${gutter} |`),
+    `${palette.faint(`${number} |`)} ${text}`,
+    `${palette.faint(`${gutter} |`)} ${' '.repeat(mark)}${palette.bad('^'.repeat(length))}`,
+    palette.faint(`${gutter} |`),
+  ];
+}
+
+/** The source from a place to the end of its line. */
+export function codeAt({ file, line, column }: Location, source: Source): string | undefined {
+  const text = source(file)?.[line - 1];
+  return text && visible(text.slice(column - 1, column - 1 + presentWidth()).trimEnd());
+}
+
+/** Cuts out the part around the column, because a whole JSON manifest may be one line. */
+function clip(line: string, column: number, width: number): { text: string; mark: number; length: number } {
+  const start = column < width - 20 ? 0 : column - 20;
+  const before = visible(line.slice(start, column));
+  // Other kinds of space, such as U+00A0, are part of a YAML value, and stay.
+  const marked = visible(line.slice(column, start + width).replace(/[ \t\r]+$/, ''));
+  const text = `${before}${marked}`.slice(0, width);
+  const mark = Math.min(before.length, width - 1);
+  return { text, mark, length: Math.max(1, text.length - mark) };
+}

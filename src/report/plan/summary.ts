@@ -1,0 +1,152 @@
+/** The last lines of a plan: what was checked, what was not, and the exit code. */
+import { notCheckedLines } from './not-checked';
+import { momentsOf } from './rows';
+import { thousands } from '../../base/format';
+import { EXIT } from '../../manifest/exit-code';
+import type { Headline, ObjectPlan, Plan, SetPlan } from '../../plan/report';
+import { affectedBy, failsRun } from '../../plan/report';
+import { counted, presentWidth, wrap } from '../format/layout';
+import type { Palette } from '../format/palette';
+import { exitColour } from '../format/text-options';
+
+const MEANING: { readonly [exitCode: number]: string } = {
+  [EXIT.unreadable]: 'there is input that cannot be read',
+  [EXIT.inconclusive]: 'inconclusive: a unit cannot be fetched or rendered, or a set is too large',
+};
+
+/** The last line has the exit code. */
+export function planSummary(plan: Plan, palette: Palette): string[] {
+  const { exitCode } = plan;
+  const [counts, end] = [countsText(plan), `Exit ${exitCode}: ${meaningOf(plan)}.`];
+  const paint = exitColour(exitCode, palette);
+  const isLong = counts.length + end.length + 2 > presentWidth();
+  return [
+    ...[...checkedText(plan), ...notCheckedLines(plan), ...unknownDataText(plan)]
+      .flatMap((line) => wrap(line, ''))
+      .map(palette.faint),
+    ...(counts === '' || isLong
+      ? [...(counts === '' ? [] : wrap(counts, '')), paint(end)]
+      : [`${counts}  ${paint(end)}`]),
+  ];
+}
+
+const meaningOf = (plan: Plan): string =>
+  plan.exitCode === EXIT.passed ? passedText(plan) : (MEANING[plan.exitCode] ?? nextStep(plan));
+
+function passedText(plan: Plan): string {
+  const {
+    sets,
+    objects,
+    files = [],
+    notChecked = [],
+    coverage: { checked },
+  } = plan;
+  const isWhole = plan.coverage.unchecked + notChecked.length === 0;
+  const consequences = affectedBy(plan).flatMap((each) => each.consequences);
+  if (consequences.some(({ accepted }) => accepted !== undefined)) return 'every consequence that fails is accepted';
+  if (checked === 0 && isWhole) {
+    return files.length === 0
+      ? 'there is nothing to check'
+      : `no unit reads the ${counted(files.length, 'changed file')}`;
+  }
+  // The API server can store an equal set in other words, which lists no change.
+  const isChanged =
+    sets.some(({ changes, outcome }) => changes.length > 0 || outcome === 'created' || outcome === 'left') ||
+    objects.some(({ outcome, unchecked: isOther = false }) => !isOther && outcome !== 'unchanged');
+  if (!isChanged && !isWhole && consequences.length === 0) return 'the effects of what is not checked are not known';
+  if (!isChanged && consequences.length === 0) return `nothing changes (${counted(checked, 'object')} checked)`;
+  // The manifests do not show what is on another volume, what else is in a Namespace, or who prunes.
+  const isOpen =
+    consequences.some(({ rule }) => rule === 'new-volume' || rule === 'data-loss') || withUnknownData(plan).length > 0;
+  const mayStick = consequences.some(({ rule }) => rule === 'stuck' || rule === 'platform');
+  const effects = ['is refused', ...(mayStick ? [] : ['gets stuck']), ...(isOpen ? [] : ['loses data'])];
+  const result = `nothing ${[effects.slice(0, -1).join(', '), effects.at(-1)]
+    .filter((part) => part !== '')
+    .join(' or ')}`;
+  return !isWhole
+    ? `in the ${counted(checked, 'object')} checked, ${result}`
+    : `${result} (${counted(checked, 'object')} checked)`;
+}
+
+/** Each consequence that fails is accepted on its own. */
+function nextStep(plan: Plan): string {
+  const names = [
+    ...new Set(
+      affectedBy(plan).flatMap(({ name, consequences }) =>
+        consequences.filter(failsRun).map(({ rule }) => `${name}/${rule}`),
+      ),
+    ),
+  ];
+  if (names.length === 0) return 'change the manifests';
+  if (names.length === 1) return `change the manifests, or accept it: --accept ${names[0]}=REASON`;
+  const more = names.length > MOST_NAMES ? ', ...' : '';
+  return `change the manifests, or accept each with --accept NAME=REASON: ${names.slice(0, MOST_NAMES).join(', ')}${more}`;
+}
+
+const MOST_NAMES = 4;
+
+/** The counts, with the headlines that each includes. */
+const COUNTED: readonly (readonly [words: string, headlines: readonly Headline[]])[] = [
+  ['rejected', ['REJECTED']],
+  ['losing data', ['DATA LOSS']],
+  ['breaking', ['BREAKS', 'STUCK']],
+  ['risking quorum', ['QUORUM']],
+  ['rolling', ['ROLLS']],
+  ['scaling', ['SCALES']],
+  ['created', ['CREATED', 'RENAMED']],
+  ['removed', ['REMOVED']],
+  ['changing without a restart', ['WAITS', 'CHANGES']],
+];
+
+/** Empty if there is only one row, which shows as much. */
+function countsText(plan: Plan): string {
+  const headlines = momentsOf(affectedBy(plan)).map(({ consequences: [{ headline }] }) => headline);
+  if (headlines.length < 2) return '';
+  const counts = COUNTED.map(
+    ([words, meant]) => [words, headlines.filter((headline) => meant.includes(headline)).length] as const,
+  );
+  const claims = plan.sets.flatMap(({ claims: { deleted }, afterSteps }) => [
+    ...deleted,
+    ...(afterSteps?.claims.deleted ?? []),
+  ]).length;
+  return `Plan: ${[
+    ...counts.filter(([, count]) => count > 0).map(([word, count]) => `${thousands(count)} ${word}`),
+    ...(claims > 0 ? [`${counted(claims, 'claim')} deleted`] : []),
+  ].join(', ')}.`;
+}
+
+const KEPT = 'every pod keeps its name and volumes.';
+
+/** For a refused set, the proof is about the steps that replace the change. */
+function checkedText({ sets }: Plan): string[] {
+  const isProved = ({ verdicts, consequences }: SetPlan): boolean =>
+    verdicts.length > 0 &&
+    verdicts.every(({ verdict }) => verdict === 'PROVED') &&
+    // These pods get other volumes, or the set is deleted, which the proof is not about.
+    consequences.every(({ rule }) => !['new-volume', 'recreated', 'removed'].includes(rule));
+  const proved = sets.filter(isProved);
+  return [
+    ...(proved.some(({ outcome }) => outcome !== 'refused')
+      ? [`Checked, also during another rollout and when you revert: ${KEPT}`]
+      : []),
+    ...(proved.some(({ outcome }) => outcome === 'refused') ? [`Checked for the steps after "instead": ${KEPT}`] : []),
+  ];
+}
+
+const withUnknownData = ({ sets, objects }: Plan): (SetPlan | ObjectPlan)[] =>
+  [...sets, ...objects].filter(({ unknownForData }) => unknownForData !== undefined);
+
+/** Without workloads whose change fails anyway. */
+function unknownDataText(plan: Plan): string[] {
+  const all = [
+    ...new Set(
+      withUnknownData(plan)
+        .filter(({ consequences = [] }) => !consequences.some(failsRun))
+        .map(({ name, unknownForData }) => `${name} (changed: ${unknownForData!.join(', ')})`),
+    ),
+  ];
+  const more = all.length > MOST_NAMES ? ` and ${counted(all.length - MOST_NAMES, 'other')}` : '';
+  return all.length === 0
+    ? []
+    : [`Not known: the effect on the data of ${all.slice(0, MOST_NAMES).join(', ')}${more}.`];
+}

@@ -1,0 +1,58 @@
+/** The table of losses of a database in words. */
+import { type Fate, FATES, LOSSES, type LossTable, lossText } from '../../prove/losses/table';
+import { wrap } from '../format/layout';
+
+const LOST: { readonly [fate in Fate]: string } = {
+  'kept': 'nothing',
+  'latest lost': 'the latest writes',
+  'lost since backup': 'the writes since the last backup',
+  'all lost': 'all data',
+};
+
+const MAX_SENTENCES = 2;
+
+/** A sentence for each of the worst fates, with the property that improves its likeliest loss. */
+export function worstLosses(table: LossTable | undefined): string[] {
+  if (table === undefined) return [];
+  const sentences: string[] = [];
+  for (const fate of [...FATES].reverse()) {
+    const losses = LOSSES.filter((loss) => table[loss].writes === fate);
+    if (fate === 'kept' || losses.length === 0) continue;
+    const names = losses
+      .map(lossText)
+      .join(', ')
+      .replace(/, (?!.*,)/, ' or ');
+    const { better } = table[losses[0]];
+    sentences.push(`Losing ${names} can cost ${LOST[fate]}${better === undefined ? '' : `: ${better}`}.`);
+  }
+  return sentences.slice(0, MAX_SENTENCES);
+}
+
+export const LOSS_HEADING = ['lost', 'acknowledged writes', 'who acts', 'better'];
+
+/** The cells below `LOSS_HEADING`, each with its evidence in brackets. */
+export function lossCells(table: LossTable): string[][] {
+  return LOSSES.map((loss) => {
+    const { writes, why, acts, recovery, better = '', basis } = table[loss];
+    const reason = why === undefined ? '' : `${writes === 'kept' ? '' : ':'} ${why}`;
+    return [lossText(loss), `${writes}${reason} [${basis.writes}]`, `${acts}: ${recovery} [${basis.acts}]`, better];
+  });
+}
+
+export const BASIS_LEGEND =
+  'In the tests of cdk8s-stateful, [search] ran these scripts through all orders of faults, and [record] ran real' +
+  ' servers. [reasoning] rests on neither.';
+
+/** Four columns do not fit into a terminal, so each cell has a line. */
+export function lossLines(table: LossTable | undefined): string[] {
+  if (table === undefined) return [];
+  const rows = lossCells(table).flatMap(([loss, writes, acts, better]) => {
+    const indent = ' '.repeat(15);
+    return [
+      ...wrap(writes, `${`  ${loss}`.padEnd(indent.length)}writes  `),
+      ...wrap(acts, `${indent}acts    `),
+      ...(better === '' ? [] : wrap(better, `${indent}better  `)),
+    ];
+  });
+  return ['  Acknowledged writes, and who acts, after the loss of', ...rows, ...wrap(BASIS_LEGEND, '  '), ''];
+}

@@ -1,0 +1,77 @@
+import { inWords } from './finding';
+import type { Finding } from './findings';
+import { fails, findingOf } from './findings';
+import { worstLosses } from './losses';
+import { runbook } from './runbook';
+import { type SameSet, sameSets } from './same-sets';
+import { actionOf, nameOf, undecidedOf } from './set-text';
+import { summary } from './text';
+import { EXIT } from '../../manifest/exit-code';
+import type { Report } from '../../prove/report';
+import { comment, fenced, folded, plainText } from '../format/markdown';
+import { PLAIN } from '../format/palette';
+import { harmless } from '../format/safe';
+import type { TextOptions } from '../format/text-options';
+import { steps } from '../timeline/steps';
+
+/** The report of `prove` as a comment on a pull request: what fails is open, the rest is folded. */
+export function proveMarkdown(report: Report, options: Pick<TextOptions, 'failOn' | 'runbook'> = {}): string {
+  const { failOn = 'avoidable' } = options;
+  const shown = harmless(report);
+  const answers = sameSets(shown.sets, failOn);
+  const withoutSet = shown.diagnostics.map(findingOf).filter((finding) => fails(finding, failOn));
+  const advice = options.runbook ? runbook(shown.sets) : [];
+  const notes = shown.diagnostics
+    .filter((each) => !fails(findingOf(each), failOn))
+    .map((each) => `- ${plainText(inWords(each))}`);
+  return comment({
+    title: 'What these StatefulSets guarantee',
+    heading: ['', 'set', ''],
+    rows: answers.map(({ set, outcome }) => [
+      `**${outcome.status}**`,
+      plainText(nameOf(set)),
+      plainText(actionOf(outcome)),
+    ]),
+    sections: [
+      ...withoutSet.map((finding) => [...findingText(finding), ''].join('\n')),
+      ...answers.flatMap(section),
+      ...(notes.length === 0
+        ? []
+        : [folded('Not proved, and other findings', notes, shown.exitCode === EXIT.inconclusive)]),
+      ...(advice.length === 0
+        ? []
+        : [folded('For your runbook: what no manifest avoids', fenced(advice.slice(1, -1)), false)]),
+    ],
+    end: summary(shown, failOn, PLAIN).map(plainText).join(' '),
+  });
+}
+
+function section({ set, outcome, units }: SameSet): string[] {
+  const { status, failing, suggestions, accepted, open } = outcome;
+  const lines = [
+    ...(units.length === 0 ? [] : [`in ${plainText(units.join(', '))}`, '']),
+    ...failing.flatMap(([finding]) => findingText(finding)),
+    ...worstLosses(set.losses).map((sentence) => `- ${plainText(sentence)}`),
+    ...undecidedOf(open).map(({ names, why }) => `- **undecided** ${plainText(`${names.join(', ')}: ${why}`)}`),
+    ...suggestions.map(
+      ({ diagnostic: { message, advice } }) =>
+        `- ${plainText(advice === undefined ? message : `${message}: ${advice}`)}`,
+    ),
+    ...accepted.map(
+      (finding) => `- **accepted** ${plainText(`${finding.diagnostic.message}, because ${finding.accepted}`)}`,
+    ),
+  ];
+  return lines.length === 0 ? [] : [folded(nameOf(set), lines, status !== 'PASSED')];
+}
+
+function findingText({ diagnostic: { rule, message, advice, reason, where }, cell }: Finding): string[] {
+  const run = cell?.counterexample;
+  return [
+    `- **${plainText(message)}**`,
+    ...(advice === undefined ? [] : [`  - **instead** ${plainText(advice)}`]),
+    ...(where === undefined ? [] : [`  - **at** ${plainText(`${where.file}:${where.line}`)}`]),
+    ...(reason === undefined ? [] : [`  - **why** ${plainText(reason)}`]),
+    `  - **rule** ${plainText(rule)}`,
+    ...(run === undefined ? [] : ['', ...fenced(steps(run.timeline, PLAIN)).map((line) => `  ${line}`), '']),
+  ];
+}

@@ -1,0 +1,143 @@
+import { assurances } from './assurances';
+import { type Earlier, type EarlierOf, failure, type FailureOptions, repeated } from './failure';
+import { place } from './finding';
+import { fails, type Finding, findings, isAboutLostData, isFormal } from './findings';
+import { worstLosses } from './losses';
+import { isOnlyHygiene } from './matrix';
+import type { FailOn } from '../../manifest/diagnostic';
+import { groupedBy } from '../../manifest/grouped';
+import { type BoundedCell, isOpen, type OpenCell, type SetReport } from '../../prove/report';
+import { counted, presentWidth, wrap } from '../format/layout';
+
+/** The result for a set, with its findings sorted by what they ask of the user. */
+export interface SetOutcome {
+  readonly status: 'PASSED' | 'FAILED' | 'UNDECIDED';
+  /** The findings that fail the run, the worst first. Each group is fixed by one change. */
+  readonly failing: readonly (readonly Finding[])[];
+  /** The answers that are not decided. */
+  readonly open: readonly OpenCell[];
+  /** Warnings, questions, and limits that a change would avoid where these do not fail the run. Formal ones last. */
+  readonly suggestions: readonly Finding[];
+  readonly accepted: readonly Finding[];
+}
+
+export function outcomeOf(set: SetReport, failOn: FailOn): SetOutcome {
+  const all = findings(set);
+  const failing = all.filter((finding) => finding.cell?.everySet !== true && fails(finding, failOn));
+  const open = set.cells.filter(isOpen);
+  // A suggestion that proposes the same change as a failure adds nothing.
+  const changes = new Set(failing.flatMap((finding) => changeOf(finding) ?? []));
+  const isUndecided = open.length > 0 || (set.cells.length === 0 && !isOnlyHygiene(set));
+  return {
+    status: failing.length > 0 ? 'FAILED' : isUndecided ? 'UNDECIDED' : 'PASSED',
+    failing: byRemedy(failing).sort(([a], [b]) => dataFirst(a, b)),
+    open,
+    suggestions: all
+      .filter(
+        (finding) =>
+          !failing.includes(finding) &&
+          !changes.has(changeOf(finding) ?? '') &&
+          finding.label !== 'ACCEPTED' &&
+          (finding.label !== 'LIMIT' || finding.diagnostic.avoidable === true),
+      )
+      .sort((a, b) => dataFirst(a, b) || Number(isFormal(a)) - Number(isFormal(b))),
+    accepted: all.filter(({ label }) => label === 'ACCEPTED'),
+  };
+}
+
+const dataFirst = (a: Finding, b: Finding): number => Number(isAboutLostData(b)) - Number(isAboutLostData(a));
+
+/** The change that a finding proposes: the place and the advice. */
+const changeOf = ({ diagnostic: { advice, where } }: Finding): string | undefined =>
+  advice === undefined || where === undefined ? undefined : `${place(where)} ${advice}`;
+
+/**
+ * Groups the findings that one change fixes: those with the same reason and advice, and limits at the same line. Errors
+ * come before limits.
+ */
+function byRemedy(failing: readonly Finding[]): (readonly Finding[])[] {
+  const sorted = [...failing].sort(
+    (a, b) => Number(a.diagnostic.severity !== 'error') - Number(b.diagnostic.severity !== 'error'),
+  );
+  const remedyOf = ({ diagnostic: { reason, advice, message, avoidable, where } }: Finding): string =>
+    JSON.stringify(avoidable ? [where?.file, where?.line] : reason === undefined ? [message] : [reason, advice]);
+  return [...groupedBy(sorted, remedyOf).values()];
+}
+
+export const nameOf = ({ namespace, name }: Pick<SetReport, 'namespace' | 'name'>): string =>
+  namespace === 'default' ? name : `${namespace}/${name}`;
+
+export interface SetOptions extends FailureOptions {
+  readonly earlierOf: EarlierOf;
+}
+
+/** A few lines about a set that passes, and the failures of one that does not. */
+export function setText(set: SetReport, outcome: SetOutcome, options: SetOptions): string[] {
+  const { palette, earlierOf } = options;
+  const { status, failing, open, suggestions, accepted } = outcome;
+  const paint = { PASSED: palette.good, FAILED: palette.bad, UNDECIDED: palette.doubtful }[status];
+  const name = nameOf(set);
+  const head = `${name}: ${status}, ${actionOf(outcome)}`;
+  const at = `${place(set.where)}${set.where.construct === undefined ? '' : ` (construct ${set.where.construct})`}`;
+  const spaces = presentWidth() - head.length - at.length;
+  const gap = spaces < 2 ? '\n  ' : ' '.repeat(spaces);
+  const suggested = (finding: Finding): string[] =>
+    wrap(suggestionText(finding, earlierOf(finding), set), '  - ', '    ');
+  const assured = status === 'PASSED' ? assurances([set]) : '';
+  return [
+    `${palette.strong(`${name}: `)}${paint(status)}${head.slice(name.length + 2 + status.length)}${gap}${palette.faint(at)}`,
+    ...suggestions.filter(isAboutLostData).flatMap(suggested),
+    ...(assured === '' ? [] : wrap(assured, '  ')),
+    ...failing.flatMap(([first, ...same]) => {
+      const earlier = earlierOf(first);
+      return earlier === undefined ? failure(first, same, options) : repeated(first, earlier, options);
+    }),
+    ...worstLosses(set.losses).flatMap((sentence) => wrap(sentence, '  ')),
+    ...undecidedOf(open).flatMap(({ names, why }) => wrap(`undecided: ${names.join(', ')}: ${why}`, '  ? ', '    ')),
+    ...suggestions.filter((finding) => !isAboutLostData(finding)).flatMap(suggested),
+    ...accepted.flatMap((finding) =>
+      wrap(`accepted: ${finding.diagnostic.message}, because ${finding.accepted}`, '  - ', '    '),
+    ),
+    ...(set.remarks ?? []).flatMap((remark) => wrap(remark, '  - ', '    ')),
+  ];
+}
+
+function suggestionText({ diagnostic }: Finding, earlier: Earlier | undefined, set: SetReport): string {
+  const { message, advice, where } = diagnostic;
+  const ownAdvice = advice === undefined ? '' : `: ${advice}`;
+  const help = earlier === undefined ? ownAdvice : `, as ${earlier.set === undefined ? 'above' : `for ${earlier.set}`}`;
+  if (where === undefined) return `${message}${help}`;
+  return `${message}${help} (${where.file === set.where.file ? `line ${where.line}` : place(where)})`;
+}
+
+export function actionOf({ status, failing, suggestions }: SetOutcome): string {
+  if (failing.some(([{ label }]) => label === 'INVALID')) return 'the API server refuses it';
+  if (status === 'FAILED') return `${counted(failing.length, 'thing')} to change`;
+  if (status === 'UNDECIDED') return 'not everything could be decided';
+  return suggestions.length === 0 ? 'nothing to change' : counted(suggestions.length, 'suggestion');
+}
+
+/** The option that lets a bounded exploration go further. */
+function lift({ exploration, internal }: BoundedCell): string {
+  switch (internal?.outOfMemory ? 'out of memory' : exploration.stopped) {
+    case 'out of time':
+      return 'give it more time with --timeout';
+    case 'out of memory':
+      return 'give it more memory with --max-memory';
+    case 'interrupted':
+      return 'run it to its end';
+    default:
+      return 'let it explore more with --max-states 4000000';
+  }
+}
+
+/** Why something stayed open, and what is concerned: scenarios or guarantees. */
+export function undecidedOf(open: readonly OpenCell[]): { readonly names: readonly string[]; readonly why: string }[] {
+  const nameIn = ({ verdict, scenario, guarantee }: OpenCell): string => (verdict === 'BOUNDED' ? scenario : guarantee);
+  return [...groupedBy(open, whyOpen)].map(([why, cells]) => ({ names: [...new Set(cells.map(nameIn))], why }));
+}
+
+function whyOpen(cell: OpenCell): string {
+  if (cell.verdict === 'BOUNDED') return `too many cases: ${lift(cell)}`;
+  return cell.verdict === 'NOT MODELLED' ? cell.claim : 'this never occurred, so nothing is proved about it';
+}
