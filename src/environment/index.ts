@@ -1,6 +1,7 @@
 import {
   BINDING_MODES,
   ClusterProfile,
+  expandNames,
   HOSTNAME,
   Labels,
   NO_PROVISIONER,
@@ -9,20 +10,15 @@ import {
   RECLAIM_POLICIES,
   Taint,
   ZONE,
-  namesOf,
 } from './profile';
 import { provisionerOf } from './provisioners';
-import type {
-  JsonObject,
-  ManifestObject,
-  Manifests,
-  StorageClass as StorageClassObject,
-  WrittenObject,
-} from '../manifest/objects';
-import type { Quantity } from '../manifest/quantity';
-import { quantityOf } from '../manifest/quantity';
+import { typed } from '../manifest/api/typed';
+import type { NodeSelector, NodeSelectorTerm } from '../manifest/api/types';
+import { annotationOf, labelsOf, sortedEntries } from '../manifest/metadata';
+import type { ManifestObject, Manifests, StorageClass as StorageClassObject, WrittenObject } from '../manifest/objects';
+import { type Quantity, quantityOf } from '../manifest/quantity';
 import { templateOfClaim } from '../manifest/template-claims';
-import { fieldOf, flag, list, object, objectIf, pairs, same, text, texts } from '../manifest/values';
+import { same } from '../manifest/values';
 
 export interface ClusterNode {
   readonly name: string;
@@ -62,7 +58,7 @@ export interface Volume {
   /** The only node that can mount it. */
   readonly node?: string;
   /** The terms of its required node affinity, one of which a node must match. Undefined means every node. */
-  readonly nodeSelectorTerms?: readonly JsonObject[];
+  readonly nodeSelectorTerms?: readonly NodeSelectorTerm[];
 }
 
 /** The modelled cluster: from the profile and the manifests, with assumptions where neither describes it. */
@@ -91,31 +87,35 @@ export const UID_RANGE = 'openshift.io/sa.scc.uid-range';
 
 /** Combines the profile with the manifests; the profile wins where both have a name. */
 export function clusterOf(profile: ClusterProfile | undefined, manifests: Manifests): Cluster {
-  const given = (kind: string, apiVersion: string) =>
-    manifests.others.filter((each) => each.kind === kind && each.apiVersion === apiVersion);
-  const nodes = withOthers(nodesOf(profile), given('Node', 'v1').map(nodeIn));
+  const coreObjects = (kind: string) =>
+    manifests.others.filter((object) => object.kind === kind && object.apiVersion === 'v1');
+  const nodeObjects = coreObjects('Node');
+  const namespaces = coreObjects('Namespace');
+  const nodes = unionByName(profileNodes(profile), nodeObjects.map(readNode));
   const isOpenShift =
-    manifests.others.some(({ apiVersion }) => /\.openshift\.io\//.test(apiVersion)) ||
-    given('Namespace', 'v1').some(({ raw }) => text(object(object(raw, 'metadata'), 'annotations'), UID_RANGE) !== '');
-  const runtimes = given('Node', 'v1').map(({ raw }) =>
-    text(object(object(raw, 'status'), 'nodeInfo'), 'containerRuntimeVersion'),
-  );
+    manifests.others.some(({ apiVersion }) => apiVersion.includes('.openshift.io/')) ||
+    namespaces.some(({ raw }) => annotationOf(raw, UID_RANGE));
+  const ownClaims = manifests.claims.filter((claim) => !isLikeTemplate(claim, manifests));
   return {
     isOpenShift,
-    hasCriO: isOpenShift || (runtimes.length > 0 && runtimes.every((runtime) => runtime.startsWith('cri-o:'))),
-    ...(nodes.length === 0 ? {} : { nodes }),
-    storageClasses: withOthers(classesOf(profile), manifests.storageClasses.map(classIn)),
-    volumes: withOthers(volumesOf(profile), given('PersistentVolume', 'v1').map(volumeIn)),
+    hasCriO: isOpenShift || (nodeObjects.length > 0 && nodeObjects.every(runsCriO)),
+    nodes: nodes.length === 0 ? undefined : nodes,
+    storageClasses: unionByName(profileClasses(profile), manifests.storageClasses.map(readStorageClass)),
+    volumes: unionByName(profileVolumes(profile), coreObjects('PersistentVolume').map(readVolume)),
     assumesStorage: profile?.storageClasses === undefined && profile?.volumes === undefined,
-    namespaces: Object.fromEntries(given('Namespace', 'v1').map(({ name, raw }) => [name, labelsOf(raw)])),
-    claims: manifests.claims
-      .filter((claim) => !isLikeTemplate(claim, manifests))
-      .map(({ namespace, name }) => `${namespace}/${name}`),
+    namespaces: Object.fromEntries(namespaces.map(({ name, raw }) => [name, labelsOf(raw)])),
+    claims: ownClaims.map(({ namespace, name }) => `${namespace}/${name}`),
   };
 }
 
-function withOthers<T extends { readonly name: string }>(described: readonly T[], others: readonly T[]): T[] {
-  return [...described, ...others.filter(({ name }) => !described.some((each) => each.name === name))];
+function runsCriO({ raw }: WrittenObject): boolean {
+  const runtime = typed(raw, 'Node').status?.nodeInfo?.containerRuntimeVersion ?? '';
+  return runtime.startsWith('cri-o:');
+}
+
+function unionByName<T extends { readonly name: string }>(preferred: readonly T[], others: readonly T[]): T[] {
+  const taken = new Set(preferred.map(({ name }) => name));
+  return [...preferred, ...others.filter(({ name }) => !taken.has(name))];
 }
 
 /**
@@ -123,16 +123,13 @@ function withOthers<T extends { readonly name: string }>(described: readonly T[]
  * prototype, because a label may be called constructor.
  */
 export function nodeLabels(name: string, zone: string | undefined, labels: Labels): Labels {
-  return Object.assign(Object.create(null), {
-    [HOSTNAME]: name,
-    ...(zone === undefined ? {} : { [ZONE]: zone, [OLD_ZONE]: zone }),
-    ...labels,
-  }) as Labels;
+  const zoneLabels = zone === undefined ? {} : { [ZONE]: zone, [OLD_ZONE]: zone };
+  return Object.assign(Object.create(null), { [HOSTNAME]: name }, zoneLabels, labels);
 }
 
-const nodesOf = (profile: ClusterProfile | undefined): ClusterNode[] =>
+const profileNodes = (profile: ClusterProfile | undefined): ClusterNode[] =>
   (profile?.nodes ?? []).flatMap((node) =>
-    namesOf(node).map((name) => ({
+    expandNames(node).map((name) => ({
       name,
       labels: nodeLabels(name, node.zone, node.labels),
       taints: node.taints,
@@ -140,31 +137,23 @@ const nodesOf = (profile: ClusterProfile | undefined): ClusterNode[] =>
     })),
   );
 
-function nodeIn({ name, raw }: WrittenObject): ClusterNode {
-  const [spec, status] = [object(raw, 'spec'), object(raw, 'status')];
-  const taints = list(spec, 'taints').map((taint) => ({
-    key: text(taint, 'key'),
-    value: text(taint, 'value'),
-    effect: text(taint, 'effect'),
-  }));
+function readNode({ name, raw }: WrittenObject): ClusterNode {
+  const { spec, status } = typed(raw, 'Node');
+  const taints = (spec?.taints ?? []).map(({ key, value = '', effect }) => ({ key, value, effect }));
   // A cordoned node acts like one with this taint (scheduler, plugins/nodeunschedulable).
-  const cordon = flag(spec, 'unschedulable')
-    ? [{ key: 'node.kubernetes.io/unschedulable', value: '', effect: 'NoSchedule' }]
-    : [];
-  const stated = objectIf(status, 'allocatable') ?? object(status, 'capacity');
+  if (spec?.unschedulable) taints.push({ key: 'node.kubernetes.io/unschedulable', value: '', effect: 'NoSchedule' });
+  const resources = Object.entries(status?.allocatable ?? status?.capacity ?? {});
   return {
     name,
     labels: nodeLabels(name, undefined, labelsOf(raw)),
-    taints: [...taints, ...cordon],
-    allocatable: Object.fromEntries(Object.entries(stated).map(([resource, value]) => [resource, quantityOf(value)])),
+    taints,
+    allocatable: Object.fromEntries(resources.map(([resource, amount]) => [resource, quantityOf(amount)])),
   };
 }
 
-const labelsOf = (raw: JsonObject): Labels => Object.fromEntries(pairs(object(raw, 'metadata'), 'labels'));
-
-const classesOf = (profile: ClusterProfile | undefined): StorageClass[] =>
+const profileClasses = (profile: ClusterProfile | undefined): StorageClass[] =>
   (profile?.storageClasses ?? []).map(({ zones, topologyKeys, attachRequired, accessModes, ...rest }) => {
-    const known = reachOf(rest.provisioner);
+    const known = provisionerFacts(rest.provisioner);
     return {
       ...rest,
       ...known,
@@ -184,12 +173,15 @@ const DEFAULT_CLASS = [
 /** `fsType` of the drivers in the tree, and `csi.storage.k8s.io/fstype`. */
 const FILE_SYSTEM = /(?:^|\/)fstype$/i;
 
-type Reach = Pick<StorageClass, 'topologyKeys' | 'attachRequired' | 'accessModes' | 'sharesBlocks' | 'expands'>;
+type ProvisionerFacts = Pick<
+  StorageClass,
+  'topologyKeys' | 'attachRequired' | 'accessModes' | 'sharesBlocks' | 'expands'
+>;
 
 /**
  * Properties that the provisioner decides. An unknown one is taken for cloud disks, unless the profile says otherwise.
  */
-function reachOf(name: string | undefined): Reach {
+function provisionerFacts(name: string | undefined): ProvisionerFacts {
   const {
     topologyKeys = [ZONE],
     attachRequired = true,
@@ -197,67 +189,53 @@ function reachOf(name: string | undefined): Reach {
     sharesBlocks,
     expands,
   } = provisionerOf(name) ?? {};
-  return {
-    topologyKeys,
-    attachRequired,
-    ...(accessModes === undefined ? {} : { accessModes }),
-    ...(sharesBlocks === undefined ? {} : { sharesBlocks }),
-    ...(expands === undefined ? {} : { expands }),
-  };
+  return { topologyKeys, attachRequired, accessModes, sharesBlocks, expands };
 }
 
-function classIn({
-  name,
-  raw,
-  object: { provisioner, volumeBindingMode, reclaimPolicy },
-}: ManifestObject<StorageClassObject>): StorageClass {
-  const annotations = object(object(raw, 'metadata'), 'annotations');
-  const fileSystem = pairs(raw, 'parameters').find(([key]) => FILE_SYSTEM.test(key))?.[1];
+function readStorageClass({ name, raw, object }: ManifestObject<StorageClassObject>): StorageClass {
+  const { provisioner, volumeBindingMode, reclaimPolicy, metadata } = object;
+  const { parameters, allowVolumeExpansion, allowedTopologies = [] } = typed(raw, 'StorageClass');
+  const facts = provisionerFacts(provisioner);
   return {
     name,
-    default: DEFAULT_CLASS.some((annotation) => fieldOf(annotations, annotation) === 'true'),
+    default: DEFAULT_CLASS.some((key) => metadata.annotations?.[key] === 'true'),
     provisioner,
     volumeBindingMode: BINDING_MODES.find((mode) => mode === volumeBindingMode) ?? 'Immediate',
     reclaimPolicy: RECLAIM_POLICIES.find((policy) => policy === reclaimPolicy) ?? 'Delete',
-    ...reachOf(provisioner),
-    ...(fileSystem === undefined ? {} : { fileSystem }),
+    ...facts,
+    fileSystem: sortedEntries(parameters).find(([key]) => FILE_SYSTEM.test(key))?.[1],
     // storage/persistentvolume/resize: the admission plugin refuses a larger claim of any other class.
-    ...(flag(raw, 'allowVolumeExpansion') ? {} : { expands: false }),
-    allowedTopologies: list(raw, 'allowedTopologies').map((term) =>
-      Object.fromEntries(
-        list(term, 'matchLabelExpressions').map((expression) => [text(expression, 'key'), texts(expression, 'values')]),
-      ),
+    expands: allowVolumeExpansion ? facts.expands : false,
+    allowedTopologies: allowedTopologies.map(({ matchLabelExpressions = [] }) =>
+      Object.fromEntries(matchLabelExpressions.map(({ key, values }) => [key, values])),
     ),
   };
 }
 
-const volumesOf = (profile: ClusterProfile | undefined): Volume[] =>
-  (profile?.volumes ?? []).flatMap(({ zone, ...volume }) =>
-    namesOf(volume).map((name) => ({
-      ...volume,
-      name,
-      labels: {},
-      ...(zone === undefined
-        ? {}
-        : { nodeSelectorTerms: [{ matchExpressions: [{ key: ZONE, operator: 'In', values: [zone] }] }] }),
-    })),
-  );
+const zoneTerm = (zone: string): NodeSelectorTerm => ({
+  matchExpressions: [{ key: ZONE, operator: 'In', values: [zone] }],
+});
 
-function volumeIn({ name, raw }: WrittenObject): Volume {
-  const spec = object(raw, 'spec');
-  const claim = objectIf(spec, 'claimRef');
-  const affinity = objectIf(object(spec, 'nodeAffinity'), 'required');
-  const terms = affinity === undefined ? undefined : termsOf(affinity);
+function profileVolumes(profile: ClusterProfile | undefined): Volume[] {
+  return (profile?.volumes ?? []).flatMap(({ zone, ...volume }) => {
+    const nodeSelectorTerms = zone === undefined ? undefined : [zoneTerm(zone)];
+    return expandNames(volume).map((name) => ({ ...volume, name, labels: {}, nodeSelectorTerms }));
+  });
+}
+
+function readVolume({ name, raw }: WrittenObject): Volume {
+  const { spec = {} } = typed(raw, 'PersistentVolume');
+  const { claimRef, nodeAffinity } = spec;
   return {
     name,
     labels: labelsOf(raw),
-    storageClassName: text(spec, 'storageClassName'),
-    capacity: quantityOf(fieldOf(object(spec, 'capacity'), 'storage') ?? 0),
-    accessModes: texts(spec, 'accessModes'),
-    volumeMode: text(spec, 'volumeMode') || 'Filesystem',
-    persistentVolumeReclaimPolicy: text(spec, 'persistentVolumeReclaimPolicy') || 'Retain',
-    ...(claim === undefined ? {} : { claim: `${text(claim, 'namespace') || 'default'}/${text(claim, 'name')}` }),
-    ...(terms === undefined ? {} : { nodeSelectorTerms: terms }),
+    storageClassName: spec.storageClassName ?? '',
+    capacity: quantityOf(spec.capacity?.storage ?? 0),
+    accessModes: spec.accessModes ?? [],
+    volumeMode: spec.volumeMode || 'Filesystem',
+    persistentVolumeReclaimPolicy: spec.persistentVolumeReclaimPolicy || 'Retain',
+    claim: claimRef && `${claimRef.namespace || 'default'}/${claimRef.name ?? ''}`,
+    nodeSelectorTerms: nodeAffinity?.required && labelTerms(nodeAffinity.required),
   };
 }
 
@@ -265,14 +243,13 @@ function volumeIn({ name, raw }: WrittenObject): Volume {
  * Only labels are compared: field requirements are assumed to match (component-helpers,
  * storage/volume/helpers.go:CheckNodeAffinity, which passes on no name).
  */
-function termsOf(affinity: JsonObject): JsonObject[] | undefined {
-  const terms = list(affinity, 'nodeSelectorTerms').filter(
-    (term) => list(term, 'matchExpressions').length + list(term, 'matchFields').length > 0,
-  );
-  const expressions = terms.map((term) => list(term, 'matchExpressions'));
-  return expressions.some((each) => each.length === 0)
-    ? undefined
-    : expressions.map((matchExpressions) => ({ matchExpressions: [...matchExpressions] }));
+function labelTerms({ nodeSelectorTerms }: NodeSelector): NodeSelectorTerm[] | undefined {
+  const terms: NodeSelectorTerm[] = [];
+  for (const { matchExpressions = [], matchFields = [] } of nodeSelectorTerms) {
+    if (matchExpressions.length > 0) terms.push({ matchExpressions });
+    else if (matchFields.length > 0) return undefined;
+  }
+  return terms;
 }
 
 /** Whether the class provisions volumes. */
@@ -287,7 +264,8 @@ export const defaultClass = ({ storageClasses }: Cluster): StorageClass | undefi
 
 /** Whether a claim differs from the template of its set only in its size. */
 function isLikeTemplate(claim: WrittenObject, { statefulSets }: Manifests): boolean {
-  const { template } = templateOfClaim(claim, statefulSets) ?? {};
-  const [own, other] = [claim.raw, template ?? {}].map((each) => ({ ...object(each, 'spec'), resources: {} }));
-  return template !== undefined && same(own, other);
+  const template = templateOfClaim(claim, statefulSets)?.template;
+  if (template === undefined) return false;
+  const { spec } = typed(claim.raw, 'PersistentVolumeClaim');
+  return same({ ...spec, resources: {} }, { ...template.spec, resources: {} });
 }

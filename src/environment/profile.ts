@@ -3,22 +3,22 @@
  * docs/reference/cluster-profile.md
  */
 import { dnsSubdomain, labelValue, qualifiedName } from '../admission/names';
-import { MAX_PLACES, MAX_NODES } from '../cluster/placement';
+import { MAX_NODES, MAX_PLACES } from '../cluster/placement';
 import type { Gates } from '../kubernetes/gates';
 import { type At, readConfiguration } from '../manifest/configuration';
 import type { Diagnostic } from '../manifest/diagnostic';
 import {
-  Field,
-  Path,
-  Read,
-  Reading,
   absent,
+  Field,
   flagOf,
   listOf,
   mapOf,
   oneOf,
   optional,
+  Path,
   quantityIn,
+  FieldReader,
+  Reading,
   record,
   required,
   validText,
@@ -118,11 +118,11 @@ export interface ClusterProfile {
 
 export type ReadProfile = { readonly profile: ClusterProfile } | { readonly mistakes: readonly Diagnostic[] };
 
-const nameOf = (what: string): Read<string> => validText(`the name of ${what}`, dnsSubdomain);
+const nameField = (what: string): FieldReader<string> => validText(`the name of ${what}`, dnsSubdomain);
 /** The syntax of labels is the same in all versions; only the wording of errors differs. */
 const LABEL_VERSION = 34;
 const labelKey = (key: string): string[] => qualifiedName(key, LABEL_VERSION);
-const zoneOf = (what: string): Read<string> =>
+const zoneField = (what: string): FieldReader<string> =>
   validText(`the zone of ${what}`, (zone) => (zone === '' ? ['it is empty'] : labelValue(zone, LABEL_VERSION)));
 const labels = mapOf(
   'labels',
@@ -132,7 +132,7 @@ const labels = mapOf(
 const accessModes = listOf('access modes', ACCESS_MODES.length, oneOf('the access mode', ACCESS_MODES));
 const count: Field<number | undefined> = absent(wholeNumberOf('count', 1, MAX_VOLUMES));
 
-const taint: Read<Taint> = record('a taint', {
+const taint: FieldReader<Taint> = record('a taint', {
   key: required(validText('the key of a taint', labelKey)),
   value: optional(
     validText('the value of a taint', (value) => labelValue(value, LABEL_VERSION)),
@@ -141,17 +141,17 @@ const taint: Read<Taint> = record('a taint', {
   effect: required(oneOf('the effect of a taint', EFFECTS)),
 });
 
-const node: Read<ProfileNode> = record('a node', {
-  name: required(nameOf('a node')),
+const node: FieldReader<ProfileNode> = record('a node', {
+  name: required(nameField('a node')),
   count,
-  zone: absent(zoneOf('a node')),
+  zone: absent(zoneField('a node')),
   labels: optional(labels, {}),
   taints: optional(listOf('taints', MAX_TAINTS, taint), []),
   allocatable: optional(mapOf('resources', labelKey, quantityIn('the amount')), {}),
 });
 
-const storageClass: Read<ProfileStorageClass> = record('a storage class', {
-  name: required(nameOf('a storage class')),
+const storageClass: FieldReader<ProfileStorageClass> = record('a storage class', {
+  name: required(nameField('a storage class')),
   default: optional(flagOf('default'), false),
   provisioner: absent(validText('the provisioner')),
   // The defaults of the API server (storage/v1/defaults.go:SetDefaults_StorageClass).
@@ -159,12 +159,12 @@ const storageClass: Read<ProfileStorageClass> = record('a storage class', {
   reclaimPolicy: optional<(typeof RECLAIM_POLICIES)[number]>(oneOf('reclaimPolicy', RECLAIM_POLICIES), 'Delete'),
   accessModes: absent(accessModes),
   topologyKeys: absent(listOf('topology keys', MAX_TAINTS, validText('the topology key', labelKey))),
-  zones: absent(listOf('zones', MAX_NODES, zoneOf('a storage class'))),
+  zones: absent(listOf('zones', MAX_NODES, zoneField('a storage class'))),
   attachRequired: absent(flagOf('attachRequired')),
 });
 
-const volume: Read<ProfileVolume> = record('a volume', {
-  name: required(nameOf('a volume')),
+const volume: FieldReader<ProfileVolume> = record('a volume', {
+  name: required(nameField('a volume')),
   count,
   storageClassName: optional(
     validText('storageClassName', (name) => (name === '' ? [] : dnsSubdomain(name))),
@@ -176,10 +176,10 @@ const volume: Read<ProfileVolume> = record('a volume', {
   // The default of the API server (core/v1/defaults.go:SetDefaults_PersistentVolume).
   persistentVolumeReclaimPolicy: optional<string>(oneOf('persistentVolumeReclaimPolicy', RECLAIM_POLICIES), 'Retain'),
   node: absent(validText('the node of a volume')),
-  zone: absent(zoneOf('a volume')),
+  zone: absent(zoneField('a volume')),
 });
 
-const profile: Read<Omit<ClusterProfile, 'at'>> = record('a cluster profile', {
+const profile: FieldReader<Omit<ClusterProfile, 'at'>> = record('a cluster profile', {
   kubernetes: absent(validText('the version of Kubernetes')),
   featureGates: absent(mapOf('feature gates', () => [], flagOf('a feature gate'))),
   nodes: absent(listOf('nodes', MAX_NODES, node)),
@@ -194,21 +194,21 @@ export function readClusterProfile(file: ManifestFile): ReadProfile {
     rule: 'cluster/profile',
     reason: 'a proof is about the cluster in the profile',
     read: profile,
-    check: contradictions,
+    check: checkContradictions,
     empty: 'describe nodes, or leave the profile out',
   });
   return 'mistakes' in read ? read : { profile: { ...read.value, at: read.at } };
 }
 
 /** Reports conflicts between fields that are valid by themselves. */
-function contradictions(
+function checkContradictions(
   { nodes, storageClasses = [], volumes = [] }: Omit<ClusterProfile, 'at'>,
   reading: Reading,
 ): void {
-  unique('node', 'nodes', nodes ?? [], reading);
-  unique('storage class', 'storageClasses', storageClasses, reading);
-  unique('volume', 'volumes', volumes, reading);
-  const all = (nodes ?? []).reduce((sum, each) => sum + namesOf(each).length, 0);
+  checkUniqueNames('node', 'nodes', nodes ?? [], reading);
+  checkUniqueNames('storage class', 'storageClasses', storageClasses, reading);
+  checkUniqueNames('volume', 'volumes', volumes, reading);
+  const all = (nodes ?? []).reduce((sum, each) => sum + expandNames(each).length, 0);
   if (nodes?.length === 0) {
     reading.mistake(['nodes'], 'the cluster has no nodes', 'describe at least one, or leave nodes out');
   }
@@ -219,7 +219,7 @@ function contradictions(
       'describe those that the set can use',
     );
   }
-  if (volumes.reduce((sum, each) => sum + namesOf(each).length, 0) > MAX_VOLUMES) {
+  if (volumes.reduce((sum, each) => sum + expandNames(each).length, 0) > MAX_VOLUMES) {
     reading.mistake(['volumes'], `there are more than ${MAX_VOLUMES} volumes`, 'describe those that the set can use');
   }
   const defaults = storageClasses.flatMap((each, index) => (each.default ? [index] : []));
@@ -241,10 +241,10 @@ function contradictions(
       }
     }
   });
-  if (nodes !== undefined) knownPlaces(nodes, storageClasses, volumes, reading);
+  if (nodes !== undefined) checkZonesAndNodes(nodes, storageClasses, volumes, reading);
 }
 
-function unique(
+function checkUniqueNames(
   what: string,
   field: string,
   items: readonly { readonly name: string; readonly count?: number }[],
@@ -252,7 +252,7 @@ function unique(
 ): void {
   const seen = new Set<string>();
   items.forEach((item, index) => {
-    const twice = namesOf(item).find((name) => seen.has(name));
+    const twice = expandNames(item).find((name) => seen.has(name));
     if (twice !== undefined) {
       reading.mistake(
         [field, index, 'name'],
@@ -260,18 +260,18 @@ function unique(
         'give it another name, or leave it out',
       );
     }
-    namesOf(item).forEach((name) => seen.add(name));
+    expandNames(item).forEach((name) => seen.add(name));
   });
 }
 
 /** A misspelt zone or node would be one that no pod can reach. */
-function knownPlaces(
+function checkZonesAndNodes(
   nodes: readonly ProfileNode[],
   classes: readonly ProfileStorageClass[],
   volumes: readonly ProfileVolume[],
   reading: Reading,
 ): void {
-  const names = nodes.flatMap(namesOf);
+  const names = nodes.flatMap(expandNames);
   const zones = [...new Set(nodes.flatMap((each) => each.zone ?? each.labels[ZONE] ?? []))];
   const known = (path: Path, what: string, name: string | undefined, all: readonly string[]) => {
     if (name !== undefined && !all.includes(name)) {
@@ -292,6 +292,6 @@ function knownPlaces(
 }
 
 /** The names of an entry with a count: `{name: b, count: 3}` is b-0, b-1 and b-2. */
-export function namesOf({ name, count: many }: { readonly name: string; readonly count?: number }): string[] {
+export function expandNames({ name, count: many }: { readonly name: string; readonly count?: number }): string[] {
   return many === undefined ? [name] : Array.from({ length: many }, (_, index) => `${name}-${index}`);
 }

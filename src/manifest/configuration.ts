@@ -1,7 +1,7 @@
 /** Reads the files that belong to this tool, such as the cluster profile. */
 import type { Diagnostic, Location } from './diagnostic';
 import { readDocument } from './document';
-import type { Path, Read, Reading } from './fields';
+import type { Path, FieldReader, Reading } from './fields';
 import { documentsIn, open } from './file';
 import type { ManifestFile } from './file';
 import { badEncoding, tooMuch } from './findings';
@@ -20,7 +20,7 @@ export interface ConfigurationKind<T extends object> {
   /** The rule and the reason with which mistakes are reported. */
   readonly rule: string;
   readonly reason: string;
-  readonly read: Read<T>;
+  readonly read: FieldReader<T>;
   /** Reports conflicts between fields that are valid by themselves. */
   readonly check: (value: T, reading: Reading) => void;
   /** Advice for an empty file. @default - an empty file is valid */

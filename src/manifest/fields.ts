@@ -4,10 +4,8 @@
  */
 import type { Location } from './diagnostic';
 import { meant, nearest } from './nearest';
-import type { Json } from './objects';
-import { isObject } from './objects';
-import { parseQuantity, quantityText } from './quantity';
-import type { Quantity } from './quantity';
+import { isObject, type Json } from './objects';
+import { parseQuantity, type Quantity, quantityText } from './quantity';
 
 export type Path = readonly (string | number)[];
 
@@ -18,23 +16,23 @@ export interface Reading {
 }
 
 /** Undefined after a mistake, which has been reported. */
-export type Read<T> = (value: Json, path: Path, reading: Reading) => T | undefined;
+export type FieldReader<T> = (value: Json, path: Path, reading: Reading) => T | undefined;
 
 export interface Field<T> {
-  readonly read: Read<T>;
+  readonly read: FieldReader<T>;
   /** The default. A field without one is required. */
   readonly otherwise?: { readonly value: T };
 }
 
-export const required = <T>(read: Read<T>): Field<T> => ({ read });
-export const optional = <T>(read: Read<T>, value: T): Field<T> => ({ read, otherwise: { value } });
-export const absent = <T>(read: Read<T>): Field<T | undefined> => ({ read, otherwise: { value: undefined } });
+export const required = <T>(read: FieldReader<T>): Field<T> => ({ read });
+export const optional = <T>(read: FieldReader<T>, value: T): Field<T> => ({ read, otherwise: { value } });
+export const absent = <T>(read: FieldReader<T>): Field<T | undefined> => ({ read, otherwise: { value: undefined } });
 
 type Fields<T> = { readonly [Name in keyof T]-?: Field<T[Name]> };
 
 /** A mapping with these fields and no others. As in Kubernetes, null counts as missing. */
 export const record =
-  <T extends object>(what: string, fields: Fields<T>): Read<T> =>
+  <T extends object>(what: string, fields: Fields<T>): FieldReader<T> =>
   (value, path, reading) => {
     const names = Object.keys(fields);
     if (!isObject(value)) {
@@ -51,8 +49,8 @@ export const record =
     }
     const found: { [name: string]: unknown } = {};
     for (const [name, { read, otherwise }] of Object.entries<Field<unknown>>(fields)) {
-      const written = value[name] ?? undefined;
-      if (written !== undefined) found[name] = read(written, [...path, name], reading);
+      const given = value[name] ?? undefined;
+      if (given !== undefined) found[name] = read(given, [...path, name], reading);
       else if (otherwise !== undefined) found[name] = otherwise.value;
       else reading.mistake(path, `${what} has no ${name}`, `write ${name}`);
     }
@@ -61,7 +59,7 @@ export const record =
 
 /** A list with at most `most` items. */
 export const listOf =
-  <T>(what: string, most: number, read: Read<T>): Read<readonly T[]> =>
+  <T>(what: string, most: number, read: FieldReader<T>): FieldReader<readonly T[]> =>
   (value, path, reading) => {
     if (!Array.isArray(value)) {
       return reading.mistake(
@@ -83,7 +81,11 @@ export const listOf =
 
 /** A mapping from names to values. `wrong` returns what is wrong with a name. */
 export const mapOf =
-  <T>(what: string, wrong: (name: string) => readonly string[], read: Read<T>): Read<{ readonly [name: string]: T }> =>
+  <T>(
+    what: string,
+    wrong: (name: string) => readonly string[],
+    read: FieldReader<T>,
+  ): FieldReader<{ readonly [name: string]: T }> =>
   (value, path, reading) => {
     if (!isObject(value)) {
       return reading.mistake(path, `${what} are ${kindOf(value)}, and not a mapping`, 'write {name: value}');
@@ -112,7 +114,7 @@ const QUOTED: { readonly [type: string]: string } = {
 
 /** A text. `wrong` returns what is wrong with it. */
 export const validText =
-  (what: string, wrong: (text: string) => readonly string[] = () => []): Read<string> =>
+  (what: string, wrong: (text: string) => readonly string[] = () => []): FieldReader<string> =>
   (value, path, reading) => {
     if (typeof value !== 'string') {
       return reading.mistake(path, `${what} is ${kindOf(value)}, and not text`, QUOTED[typeof value] ?? 'write text');
@@ -127,7 +129,7 @@ export const validText =
 const NAMED = 10;
 
 export const oneOf =
-  <T extends string>(what: string, words: readonly T[]): Read<T> =>
+  <T extends string>(what: string, words: readonly T[]): FieldReader<T> =>
   (value, path, reading) => {
     const found = words.find((word) => word === value);
     if (found !== undefined) return found;
@@ -140,14 +142,14 @@ export const oneOf =
   };
 
 export const flagOf =
-  (what: string): Read<boolean> =>
+  (what: string): FieldReader<boolean> =>
   (value, path, reading) =>
     typeof value === 'boolean'
       ? value
       : reading.mistake(path, `${what} is ${kindOf(value)}, and neither true nor false`, 'write true or false');
 
 export const wholeNumberOf =
-  (what: string, least: number, most: number): Read<number> =>
+  (what: string, least: number, most: number): FieldReader<number> =>
   (value, path, reading) =>
     typeof value === 'number' && Number.isSafeInteger(value) && value >= least && value <= most
       ? value
@@ -158,7 +160,7 @@ export const wholeNumberOf =
         );
 
 export const quantityIn =
-  (what: string): Read<Quantity> =>
+  (what: string): FieldReader<Quantity> =>
   (value, path, reading) => {
     const parsed =
       typeof value === 'string' || typeof value === 'number' ? parseQuantity(String(value)) : `it is ${kindOf(value)}`;

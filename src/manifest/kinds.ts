@@ -1,7 +1,6 @@
 /** The kinds that are modelled, each with its list in `Manifests`. Objects of other kinds are parsed only on demand. */
 import type { Manifests } from './objects';
-import { mistakeIn } from './registered';
-import type { Type } from './registered';
+import { mistakeIn, type Type } from './registered';
 
 export type List = Exclude<keyof Manifests, 'others'>;
 
@@ -20,7 +19,7 @@ export function listOf(apiVersion: string, kind: string): List | undefined {
   return KINDS.get(`${apiVersion} ${kind}`);
 }
 
-interface Removal {
+export interface Removal {
   /** The first version of Kubernetes without it. */
   readonly since: string;
   readonly instead: string;

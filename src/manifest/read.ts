@@ -1,23 +1,27 @@
 /** Reads the Kubernetes objects in files, as they are written. Defaults and validation are in ../admission. */
+import { typed } from './api/typed';
+import type { LabelSelector } from './api/types';
 import type { Diagnostic } from './diagnostic';
 import { readDocument } from './document';
-import { cut, itemsOf, open } from './file';
-import type { DocumentPlace, ManifestFile, OpenFile } from './file';
+import { cut, type DocumentPlace, itemsOf, type ManifestFile, open, type OpenFile } from './file';
 import * as findings from './findings';
 import { firstDocument } from './first-document';
 import { jsonItems } from './json-list';
-import { listOf, removalOf, typeFilter } from './kinds';
-import { LIMITS } from './limits';
-import type { Limits } from './limits';
-import { locator, offsetOf } from './locate';
-import type { Locate } from './locate';
-import { toValue } from './node';
-import type { Node } from './node';
-import type { Json, JsonObject, WrittenManifests, WrittenObject } from './objects';
-import { emptyLists, emptyObject, isObject } from './objects';
+import { listOf, type Removal, removalOf, typeFilter } from './kinds';
+import { type Limits, LIMITS } from './limits';
+import { type Locate, locator, offsetOf } from './locate';
+import { type Node, toValue } from './node';
+import {
+  emptyLists,
+  emptyObject,
+  isObject,
+  type Json,
+  type JsonObject,
+  type WrittenManifests,
+  type WrittenObject,
+} from './objects';
 import { mistakeIn } from './registered';
-import { skimmer } from './skim';
-import type { Skim, Skimmed } from './skim';
+import { type Skim, type Skimmed, skimmer } from './skim';
 import { TEMPLATE_ACTION } from './template';
 import { byCodePoint, decodeUtf8, isUtf16 } from './text';
 import { unreadObject } from './unread-object';
@@ -150,14 +154,14 @@ function readDocuments(file: ManifestFile, state: State): Diagnostic[] {
 }
 
 /** A document to read, with its file. */
-interface Opened extends OpenFile {
+interface OpenDocument extends OpenFile {
   readonly bytes: Uint8Array;
   readonly document: DocumentPlace;
   /** Collects the mistakes in the text of the file. */
   readonly found: Diagnostic[];
 }
 
-function readPiece(opened: Opened, state: State): void {
+function readPiece(opened: OpenDocument, state: State): void {
   const { bytes, document, found } = opened;
   const skimmed = state.skim(bytes, document);
   if (skimmed !== undefined && passOver(skimmed, opened, state)) return;
@@ -183,13 +187,13 @@ function readPiece(opened: Opened, state: State): void {
 }
 
 /** An empty document is ignored, but an empty item of a list is a mistake. */
-function refuseEmptyItem({ document, found, locationOf }: Opened): void {
+function refuseEmptyItem({ document, found, locationOf }: OpenDocument): void {
   if (document.column > 0)
     found.push(findings.notAnObject(`this is ${typeName(null)}`, locationOf(document, document.start)));
 }
 
 /** Handles a document that need not be parsed. Returns false for others. */
-function passOver(skimmed: Skimmed, opened: Opened, state: State): boolean {
+function passOver(skimmed: Skimmed, opened: OpenDocument, state: State): boolean {
   const { document, found } = opened;
   const { content, start, apiVersion, kind } = skimmed;
   const isTyped = apiVersion !== '' && kind !== '';
@@ -240,7 +244,9 @@ function withInherited(value: JsonObject, inherited: JsonObject): JsonObject {
 }
 
 function missingType({ apiVersion, kind }: { readonly apiVersion?: Json; readonly kind?: Json }): string {
-  const missing = [...(apiVersion ? [] : ['apiVersion not set']), ...(kind ? [] : ['kind not set'])];
+  const missing: string[] = [];
+  if (!apiVersion) missing.push('apiVersion not set');
+  if (!kind) missing.push('kind not set');
   return missing.length > 0 ? missing.join(', ') : 'apiVersion and kind must be strings';
 }
 
@@ -250,7 +256,7 @@ function typeName(value: Json): string {
   return typeof value === 'string' ? 'text' : `a ${typeof value}`;
 }
 
-interface Found {
+interface ParsedObject {
   readonly apiVersion: string;
   readonly kind: string;
   readonly raw: JsonObject;
@@ -258,54 +264,59 @@ interface Found {
   readonly locate: Locate;
 }
 
-function readObject(found: Found, state: State): void {
+function readObject(parsed: ParsedObject, state: State): void {
   state.objects += 1;
-  const { apiVersion, kind, raw, node, locate } = found;
-  const at = (...path: (string | number)[]) => locate(offsetOf(node, path));
+  const { apiVersion, kind, raw } = parsed;
+  const object = toWrittenObject(parsed);
   const removal = removalOf(apiVersion, kind);
   if (removal !== undefined) {
-    const selector = missingSelector(kind, raw);
-    const more =
-      selector === undefined
-        ? ''
-        : `, and selector: ${JSON.stringify(selector)
-            .replace(/"([\w./-]+)":/g, '$1: ')
-            .replaceAll(',', ', ')}`;
-    const diagnostic = findings.removedApi(apiVersion, kind, removal.since, removal.instead, at('apiVersion'), more);
-    state.diagnostics.push(diagnostic);
-    const spec = selector === undefined ? {} : { spec: { ...(raw.spec as JsonObject), selector } };
-    const successor = { ...withInherited({ apiVersion: removal.instead }, raw), ...spec };
-    const served = { ...found, apiVersion: removal.instead, raw: successor };
-    state.removed.push({ object: objectOf(served), apiVersion, since: removal.since, diagnostic });
+    addRemoved(object, removal, state);
     return;
   }
-  const mistake = mistakeIn(found);
+  const mistake = mistakeIn(parsed);
   if (mistake !== undefined) {
-    state.diagnostics.push(
-      findings.unknownKind(found, mistake, at(mistake.meant?.kind === kind ? 'apiVersion' : 'kind')),
-    );
+    const wrongField = mistake.meant?.kind === kind ? 'apiVersion' : 'kind';
+    state.diagnostics.push(findings.unknownKind(parsed, mistake, object.at(wrongField)));
     return;
   }
   const list = listOf(apiVersion, kind);
-  const metadata = isObject(raw.metadata) ? raw.metadata : {};
-  const object = objectOf(found);
+  const metadata = raw.metadata ?? {};
   // If metadata is not a mapping, admission refuses the object.
-  if (list !== undefined && object.name === '' && (raw.metadata ?? metadata) === metadata)
-    state.diagnostics.push(withoutName(found, metadata, at));
-  else add(object, list ?? 'others', state);
+  if (list !== undefined && object.name === '' && isObject(metadata)) {
+    state.diagnostics.push(withoutName(parsed, metadata, object.at));
+    return;
+  }
+  add(object, list ?? 'others', state);
 }
 
-/** The first versions took the labels of the template where there was no selector (apps/v1beta1/defaults.go). */
-function missingSelector(kind: string, { spec = {} }: JsonObject): JsonObject | undefined {
-  if (kind !== 'StatefulSet' || !isObject(spec) || isObject(spec.selector)) return undefined;
-  const metadata = isObject(spec.template) && isObject(spec.template.metadata) ? spec.template.metadata : {};
-  return isObject(metadata.labels) ? { matchLabels: metadata.labels } : undefined;
+/** Reports an object of a removed API version, and keeps it in the version that replaced it. */
+function addRemoved(object: WrittenObject, { since, instead }: Removal, state: State): void {
+  const { apiVersion, kind, raw, at } = object;
+  let successor: JsonObject = { ...raw, apiVersion: instead };
+  let moreAdvice = '';
+  const selector = defaultSelector(kind, raw);
+  if (selector !== undefined && isObject(raw.spec)) {
+    successor = { ...successor, spec: { ...raw.spec, selector } };
+    const yaml = JSON.stringify(selector).replace(/"([\w./-]+)":/g, '$1: ');
+    moreAdvice = `, and selector: ${yaml.replaceAll(',', ', ')}`;
+  }
+  const diagnostic = findings.removedApi(apiVersion, kind, since, instead, at('apiVersion'), moreAdvice);
+  state.diagnostics.push(diagnostic);
+  state.removed.push({ object: { ...object, apiVersion: instead, raw: successor }, apiVersion, since, diagnostic });
 }
 
-function objectOf({ apiVersion, kind, raw, node, locate }: Found): WrittenObject {
+function toWrittenObject({ apiVersion, kind, raw, node, locate }: ParsedObject): WrittenObject {
   const { name, namespace } = isObject(raw.metadata) ? raw.metadata : {};
   const at = (...path: (string | number)[]) => locate(offsetOf(node, path));
   return { apiVersion, kind, name: nameText(name), namespace: nameText(namespace) || 'default', raw, at };
+}
+
+/** The first versions took the labels of the template where there was no selector (apps/v1beta1/defaults.go). */
+function defaultSelector(kind: string, raw: JsonObject): LabelSelector | undefined {
+  if (kind !== 'StatefulSet') return undefined;
+  const { spec } = typed(raw, 'StatefulSet');
+  const labels = spec?.template.metadata?.labels;
+  return labels === undefined || spec?.selector !== undefined ? undefined : { matchLabels: labels };
 }
 
 /** A name that is not a string is kept as JSON, for the API server to refuse. */
@@ -313,7 +324,7 @@ function nameText(name: Json | undefined): string {
   return typeof name === 'string' ? name : JSON.stringify(name ?? '').replace(/^""$/, '');
 }
 
-function withoutName({ apiVersion, kind }: Found, metadata: JsonObject, at: WrittenObject['at']): Diagnostic {
+function withoutName({ apiVersion, kind }: ParsedObject, metadata: JsonObject, at: WrittenObject['at']): Diagnostic {
   if (metadata.generateName) return findings.generatedName(kind, at('metadata', 'generateName'));
   return findings.invalid(
     qualified(apiVersion, kind),

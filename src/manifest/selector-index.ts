@@ -1,8 +1,9 @@
+import type { StringMap } from './api/types';
 import { groupedBy, groupedByAll } from './grouped';
 import type { LabelSelector } from './objects';
 import { selects } from './selector';
 
-type Labels = { readonly [key: string]: string } | undefined;
+type Labels = StringMap | undefined;
 
 /** One key for each label. The index only narrows down the candidates, which are compared in full. */
 const pairsOf = (labels: Labels): string[] => Object.entries(labels ?? {}).map((pair) => JSON.stringify(pair));
@@ -15,12 +16,12 @@ const ANY = '';
  * because many selectors may share the name of a product.
  */
 export function selectorIndex<T>(
-  things: readonly T[],
-  selectorOf: (thing: T) => LabelSelector | undefined,
+  items: readonly T[],
+  selectorOf: (item: T) => LabelSelector | undefined,
 ): (labels: Labels) => T[] {
-  const wanted = things.flatMap((thing, place) => {
-    const selector = selectorOf(thing);
-    return selector === undefined ? [] : [{ thing, place, selector, pairs: pairsOf(selector.matchLabels) }];
+  const wanted = items.flatMap((item, position) => {
+    const selector = selectorOf(item);
+    return selector === undefined ? [] : [{ item, position, selector, pairs: pairsOf(selector.matchLabels) }];
   });
   const byPair = groupedByAll(wanted, ({ pairs }) => pairs);
   const count = (pair: string) => byPair.get(pair)?.length ?? 0;
@@ -31,19 +32,19 @@ export function selectorIndex<T>(
     [ANY, ...pairsOf(labels)]
       .flatMap((pair) => byRarest.get(pair) ?? [])
       .filter(({ selector }) => selects(selector, labels))
-      .sort((a, b) => a.place - b.place)
-      .map(({ thing }) => thing);
+      .sort((a, b) => a.position - b.position)
+      .map(({ item }) => item);
 }
 
 /** Finds the items that a selector matches, in the order given: among those with its rarest label. */
 export function labelIndex<T>(
-  things: readonly T[],
-  labelsOf: (thing: T) => Labels,
+  items: readonly T[],
+  labelsOf: (item: T) => Labels,
 ): (selector: LabelSelector | undefined) => readonly T[] {
-  const byPair = groupedByAll(things, (thing) => pairsOf(labelsOf(thing)));
+  const byPair = groupedByAll(items, (item) => pairsOf(labelsOf(item)));
   return (selector) => {
     const groups = pairsOf(selector?.matchLabels).map((pair) => byPair.get(pair) ?? []);
-    const fewest = groups.reduce((least, group) => (group.length < least.length ? group : least), things);
-    return fewest.filter((thing) => selects(selector, labelsOf(thing)));
+    const fewest = groups.reduce((least, group) => (group.length < least.length ? group : least), items);
+    return fewest.filter((item) => selects(selector, labelsOf(item)));
   };
 }

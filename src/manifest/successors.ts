@@ -6,7 +6,7 @@ import { listOf } from './kinds';
 import { mapLists, type WrittenManifests } from './objects';
 import type { ReadResult, RemovedObject } from './read';
 
-type Read = Pick<ReadResult, 'manifests' | 'diagnostics' | 'removed'>;
+type WithRemoved = Pick<ReadResult, 'manifests' | 'diagnostics' | 'removed'>;
 
 export function withObjects(manifests: WrittenManifests, removed: readonly RemovedObject[]): WrittenManifests {
   if (removed.length === 0) return manifests;
@@ -20,7 +20,7 @@ export function withObjects(manifests: WrittenManifests, removed: readonly Remov
  *
  * @param minor the minor version of the cluster, if the user names it
  */
-export function withSuccessors<R extends Read>(read: R, minor = Infinity): R {
+export function withSuccessors<R extends WithRemoved>(read: R, minor = Infinity): R {
   const { removed = [] } = read;
   if (removed.length === 0) return read;
   const reported = new Set<string>();

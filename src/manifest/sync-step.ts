@@ -1,6 +1,6 @@
 /** The step in which a tool applies an object (Argo CD, "Sync Phases and Waves"; Helm, "Chart Hooks"). */
+import { annotationsOf } from './metadata';
 import type { WrittenObject } from './objects';
-import { object, text } from './values';
 
 export const WAVE = 'argocd.argoproj.io/sync-wave';
 export const ARGO_HOOK = 'argocd.argoproj.io/hook';
@@ -24,17 +24,20 @@ const helmPhases = (event: string): Phases => ({ [`pre-${event}`]: -1, [`post-${
 const INSTALL_PHASES: Phases = { PreSync: -1, Sync: 0, PostSync: 1, ...helmPhases('install') };
 
 /** Undefined for a hook of another event, such as a test. */
-function stepOf(of: WrittenObject, hooks: readonly string[], phases: Phases, waveKey?: string): SyncStep | undefined {
-  const annotations = object(object(of.raw, 'metadata'), 'annotations');
-  const annotation = hooks.find((name) => text(annotations, name) !== '');
-  const weight = annotation === HELM_HOOK ? text(annotations, WEIGHT) : '';
-  const wave = Number.parseInt((waveKey && text(annotations, waveKey)) || weight, 10) || 0;
-  if (annotation === undefined) return { phase: 0, wave };
-  const value = text(annotations, annotation)
-    .split(',')
-    .map((each) => each.trim())
-    .find((each) => Object.hasOwn(phases, each));
-  return value === undefined ? undefined : { phase: phases[value], wave, hook: [annotation, value] };
+function stepOf(
+  { raw }: WrittenObject,
+  hookKeys: readonly string[],
+  phases: Phases,
+  waveKey?: string,
+): SyncStep | undefined {
+  const annotations = annotationsOf(raw);
+  const hookKey = hookKeys.find((key) => annotations[key]);
+  const weight = hookKey === HELM_HOOK ? annotations[WEIGHT] : '';
+  const wave = Number.parseInt((waveKey && annotations[waveKey]) || weight, 10) || 0;
+  if (hookKey === undefined) return { phase: 0, wave };
+  const events = annotations[hookKey].split(',').map((name) => name.trim());
+  const event = events.find((name) => Object.hasOwn(phases, name));
+  return event === undefined ? undefined : { phase: phases[event], wave, hook: [hookKey, event] };
 }
 
 /** In the first installation, by Argo CD or by Helm. */

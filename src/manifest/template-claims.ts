@@ -1,36 +1,35 @@
 /** The claims that the controller creates from the templates of a set, which manifests may also have as objects. */
+import type { PersistentVolumeClaim } from './api/types';
+import { objectName } from './metadata';
 import type { JsonObject, WrittenObject } from './objects';
 import { perObject } from './per-object';
-import { list, object, text } from './values';
+import { claimTemplates } from './workloads';
 
 export interface TemplateClaim {
   readonly set: WrittenObject;
-  readonly template: JsonObject;
+  readonly template: PersistentVolumeClaim;
   readonly ordinal: number;
 }
 
 /** statefulset/stateful_set_utils.go:getPersistentVolumeClaimName, after the namespace and a slash. */
 const CLAIM_NAME = /^(.*)-(0|[1-9]\d*)$/;
 
-const prefixOf = ({ namespace, name }: WrittenObject, template: JsonObject): string =>
-  `${namespace}/${text(object(template, 'metadata'), 'name')}-${name}`;
+const claimPrefix = ({ namespace, name }: WrittenObject, template: JsonObject): string =>
+  `${namespace}/${objectName(template)}-${name}`;
 
 /** Whether the controller creates a claim, given as `NAMESPACE/NAME`, from a template. */
 export function claimsFrom(set: WrittenObject, template: JsonObject): (claim: string) => boolean {
-  const prefix = prefixOf(set, template);
+  const prefix = claimPrefix(set, template);
   return (claim) => claim.startsWith(prefix) && CLAIM_NAME.exec(claim)?.[1] === prefix;
 }
 
-const byPrefix = perObject(
-  (sets: readonly WrittenObject[]) =>
-    new Map(
-      sets.flatMap((set) =>
-        list(object(set.raw, 'spec'), 'volumeClaimTemplates').map(
-          (template): [string, Omit<TemplateClaim, 'ordinal'>] => [prefixOf(set, template), { set, template }],
-        ),
-      ),
-    ),
-);
+const byPrefix = perObject((sets: readonly WrittenObject[]) => {
+  const templates = new Map<string, Omit<TemplateClaim, 'ordinal'>>();
+  for (const set of sets) {
+    for (const template of claimTemplates(set.raw)) templates.set(claimPrefix(set, template), { set, template });
+  }
+  return templates;
+});
 
 export function templateOfClaim(claim: WrittenObject, sets: readonly WrittenObject[]): TemplateClaim | undefined {
   const [, prefix, ordinal] = CLAIM_NAME.exec(`${claim.namespace}/${claim.name}`) ?? [];

@@ -1,8 +1,8 @@
 /** The pods of workloads of every kind. A bare Pod is its own template. */
 import { typed } from './api/typed';
 import type { Container, PersistentVolumeClaim, PodSpec, PodTemplateSpec, StringMap } from './api/types';
-import { labelsOf } from './metadata';
 import { isObject, type Json, type JsonObject } from './json';
+import { labelsOf } from './metadata';
 import { isOwn, type Type } from './registered';
 
 export const WORKLOAD_KINDS: readonly string[] = [
@@ -60,3 +60,6 @@ export const declaredReplicas = (workload: JsonObject | undefined): number | und
 
 export const claimTemplates = (set: JsonObject | undefined): readonly PersistentVolumeClaim[] =>
   typed(set, 'StatefulSet').spec?.volumeClaimTemplates ?? [];
+
+/** Whether the manifest has the field at all, even as null. Otherwise it leaves the count to an autoscaler. */
+export const hasReplicasField = ({ spec }: JsonObject): boolean => isObject(spec) && spec.replicas !== undefined;

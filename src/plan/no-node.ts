@@ -1,6 +1,5 @@
 /** Finds out whether the pods of a changed set still find nodes, and whether these reach the volumes. */
-import type { Run } from './run';
-import { hasOrdinal } from './run';
+import { hasOrdinal, type Run } from './run';
 import { nodesWithRoom } from '../environment/placement';
 import { classOf } from '../environment/placement/refused-claim';
 import { namesAsked } from '../environment/placement/topology';
@@ -11,8 +10,7 @@ import { renderCell } from '../prove/verdict/decision';
 import type { Explorations } from '../prove/verdict/explorations';
 import { exploreScenario, scenarioCells } from '../prove/verdict/scenario-cells';
 import { SetExplorer } from '../prove/verdict/set-explorer';
-import { subjectWith } from '../subject';
-import type { Subject } from '../subject';
+import { type Subject, subjectWith } from '../subject';
 
 /** Why a pod stays Pending. */
 interface Reason {
@@ -97,7 +95,7 @@ function outOfReach(old: Subject, wanted: Subject): Reason | undefined {
   const label = labels.includes(HOSTNAME) ? HOSTNAME : labels.includes(ZONE) ? ZONE : undefined;
   if (label === undefined) return undefined;
   const asksFor = ({ manifest }: Subject): readonly string[] =>
-    namesAsked(asJson(manifest.object.spec.template.spec), label === ZONE ? [ZONE, OLD_ZONE] : [HOSTNAME]);
+    namesAsked(manifest.object.spec.template.spec, label === ZONE ? [ZONE, OLD_ZONE] : [HOSTNAME]);
   // The names of assumed nodes mean something only if the manifest has them.
   if (!wanted.hasKnownNodes && [old, wanted].some((set) => asksFor(set).length === 0)) return undefined;
   const [before, after] = [old, wanted].map(

@@ -1,19 +1,16 @@
-import { type Cluster, clusterOf } from '../environment';
-import { type Names, findsPeers, namesOf } from './names';
-import { Readiness, quorumOf, readinessOf, votersOf } from './readiness';
+import { findsPeers, type Names, namesOf } from './names';
+import { quorumOf, Readiness, readinessOf, votersOf } from './readiness';
 import { budgetIn, namesIn, ownServicesIn, surroundingsOf } from './surroundings';
 import type { Traits } from './traits';
 import { ANYWHERE } from '../cluster/placement';
-import { NAMES_NEVER, NAMES_PUBLISHED } from '../cluster/problem';
-import type { Problem } from '../cluster/problem';
-import type { Profile } from '../cluster/profile';
-import { profileOf, stepSwitchesOf } from '../cluster/profile';
+import { NAMES_NEVER, NAMES_PUBLISHED, type Problem } from '../cluster/problem';
+import { type Profile, profileOf, stepSwitchesOf } from '../cluster/profile';
 import { PLAIN } from '../cluster/reductions';
+import { type Cluster, clusterOf } from '../environment';
 import type { Kubernetes } from '../environment/kubernetes';
 import { type Placed, placementOf } from '../environment/placement';
 import { classNameOf } from '../manifest/claim-class';
 import { NO_OBJECTS } from '../manifest/nearby';
-import { asJson } from '../manifest/objects';
 import type {
   HorizontalPodAutoscaler,
   ManifestObject,
@@ -22,6 +19,7 @@ import type {
   Service,
   StatefulSet,
 } from '../manifest/objects';
+import { hasReplicasField } from '../manifest/workloads';
 
 /** A claim template with the columns of `kubectl get pvc`. */
 export interface ClaimTemplate {
@@ -71,10 +69,8 @@ function replicasOf(
   set: ManifestObject<StatefulSet>,
   autoscaler: ManifestObject<HorizontalPodAutoscaler> | undefined,
 ): number {
-  const written = (set.raw.spec as { readonly replicas?: unknown } | undefined)?.replicas;
-  return autoscaler !== undefined && written === undefined
-    ? autoscaler.object.spec.minReplicas
-    : set.object.spec.replicas;
+  if (autoscaler !== undefined && !hasReplicasField(set.raw)) return autoscaler.object.spec.minReplicas;
+  return set.object.spec.replicas;
 }
 
 export function subjectOf(
@@ -106,7 +102,7 @@ export function subjectOf(
     partition: problem.partition,
     readiness,
     names,
-    ...(quorum === undefined ? {} : { quorum }),
+    quorum,
     claims: claimTemplatesOf(spec),
     container: container?.name ?? '',
     image: container?.image ?? '',
@@ -114,7 +110,8 @@ export function subjectOf(
     services,
     budgets,
     sharesBudget,
-    ...(autoscaler === undefined ? {} : { autoscaler, autoscales: autoscaler.object.spec }),
+    autoscaler,
+    autoscales: autoscaler?.object.spec,
     cluster,
     ...placementOf(set, kubernetes, cluster, replicas),
     problem,
@@ -129,7 +126,7 @@ const claimTemplatesOf = ({ volumeClaimTemplates = [] }: StatefulSet['spec']): C
       .filter((mode) => spec.accessModes?.includes(mode))
       .map((mode) => ACCESS_MODES[mode])
       .join(','),
-    storageClass: classNameOf(asJson({ metadata, spec })) ?? '',
+    storageClass: classNameOf({ metadata, spec }) ?? '',
   }));
 
 /** The set without edits and faults, which each scenario adds. */
@@ -207,9 +204,9 @@ function maxUnavailableOf(
   { spec }: StatefulSet,
   { honorsMaxUnavailable }: Profile,
 ): Pick<Problem, 'maxUnavailable' | 'maxUnavailableIsPercent'> {
-  const written = spec.updateStrategy.rollingUpdate?.maxUnavailable ?? 1;
+  const amount = spec.updateStrategy.rollingUpdate?.maxUnavailable ?? 1;
   if (!honorsMaxUnavailable) return { maxUnavailable: 0, maxUnavailableIsPercent: false };
-  return { maxUnavailable: Number.parseInt(String(written), 10), maxUnavailableIsPercent: typeof written === 'string' };
+  return { maxUnavailable: Number.parseInt(String(amount), 10), maxUnavailableIsPercent: typeof amount === 'string' };
 }
 
 export const podName = (subject: Subject, slot: number): string => `${subject.name}-${subject.start + slot}`;

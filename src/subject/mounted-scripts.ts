@@ -30,8 +30,8 @@ export function settingsText(path: string, file: string, command: readonly strin
   let end: string | undefined;
   return file
     .split('\n')
-    .filter((written) => {
-      const line = written.trim();
+    .filter((indented) => {
+      const line = indented.trim();
       if (end === undefined) {
         end = line.startsWith('#') ? undefined : HERE_DOCUMENT.exec(line)?.[1];
         return ASSIGNMENT.test(line);

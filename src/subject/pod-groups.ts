@@ -3,12 +3,13 @@ import type { Subject } from '.';
 import { admit } from '../admission/admit';
 import type { Labels } from '../environment/profile';
 import { ENGINE_ANNOTATION } from '../manifest/annotations';
+import { typed } from '../manifest/api/typed';
 import { groupedBy } from '../manifest/grouped';
+import { annotationsOf, labelsOf, sortedEntries } from '../manifest/metadata';
 import { nearby } from '../manifest/nearby';
-import type { JsonObject, Manifests, PodSpec, WrittenObject } from '../manifest/objects';
+import type { Manifests, PodSpec, WrittenObject } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
-import { isOwn } from '../manifest/registered';
-import { numberIf, object, pairs } from '../manifest/values';
+import { declaredReplicas, isWorkload, podSpec, podTemplatePath, rawPodTemplate } from '../manifest/workloads';
 
 /** The pod template of a workload, as it is written. */
 export interface PodTemplate {
@@ -19,7 +20,8 @@ export interface PodTemplate {
   readonly path: readonly string[];
   readonly labels: Labels;
   readonly annotations: Labels;
-  readonly rawSpec: JsonObject;
+  /** Without defaults. */
+  readonly rawSpec: PodSpec;
 }
 
 /** The pods of one workload that the API server accepts. */
@@ -33,17 +35,6 @@ export interface PodGroup extends PodTemplate {
 
 export const SERVERS = 'servers';
 
-const TEMPLATE = ['spec', 'template'];
-const TEMPLATE_PATHS: { readonly [kind: string]: readonly string[] } = {
-  Pod: [],
-  StatefulSet: TEMPLATE,
-  Deployment: TEMPLATE,
-  ReplicaSet: TEMPLATE,
-  DaemonSet: TEMPLATE,
-  Job: TEMPLATE,
-  CronJob: ['spec', 'jobTemplate', ...TEMPLATE],
-};
-
 const NAME_LABEL = 'app.kubernetes.io/name';
 const INSTANCE_LABEL = 'app.kubernetes.io/instance';
 
@@ -54,23 +45,20 @@ export const isDatabase = ({ manifest }: Subject): boolean =>
 export const isJob = ({ written }: PodTemplate): boolean => written.kind === 'Job' || written.kind === 'CronJob';
 
 function readTemplate(written: WrittenObject): PodTemplate {
-  const path = TEMPLATE_PATHS[written.kind];
-  const template = path.reduce((parent, name) => object(parent, name), written.raw);
-  const metadata = object(template, 'metadata');
+  const template = rawPodTemplate(written.raw);
   return {
     title: `${written.kind} ${written.name}`,
     written,
-    path: [...path, 'spec'],
-    labels: Object.fromEntries(pairs(metadata, 'labels')),
-    annotations: Object.fromEntries(pairs(metadata, 'annotations')),
-    rawSpec: object(template, 'spec'),
+    path: [...podTemplatePath(written.kind), 'spec'],
+    labels: Object.fromEntries(sortedEntries(labelsOf(template))),
+    annotations: Object.fromEntries(sortedEntries(annotationsOf(template))),
+    rawSpec: podSpec(written.raw),
   };
 }
 
-export const podTemplates = perObject(({ statefulSets, others }: Manifests): PodTemplate[] => {
-  const workloads = others.filter((written) => Object.hasOwn(TEMPLATE_PATHS, written.kind) && isOwn(written));
-  return [...statefulSets, ...workloads].map(readTemplate);
-});
+export const podTemplates = perObject(({ statefulSets, others }: Manifests): PodTemplate[] =>
+  [...statefulSets, ...others.filter(isWorkload)].map(readTemplate),
+);
 
 export const serverPods = perObject(({ manifest, replicas }: Subject): PodGroup => ({
   ...readTemplate(manifest),
@@ -96,11 +84,11 @@ function findHelpers(subject: Subject, manifests: Manifests): PodGroup[] {
   const originalName = serverPods(subject).labels[INSTANCE_LABEL] || subject.name;
   const groups: PodGroup[] = [];
   for (const template of byDatabase.get(subject.name) ?? byDatabase.get(originalName) ?? []) {
-    const pod = { metadata: { name: 'pod' }, spec: template.rawSpec };
+    const pod = { metadata: { name: 'pod' }, spec: rawPodTemplate(template.written.raw)?.spec };
     const { defaulted } = admit(version, 'Pod', pod, undefined, { gates });
-    const replicas = numberIf(object(template.written.raw, 'spec'), 'replicas') ?? 1;
+    const replicas = declaredReplicas(template.written.raw) ?? 1;
     if (defaulted === undefined || !Number.isInteger(replicas) || replicas < 1) continue;
-    const spec = defaulted.spec as unknown as PodSpec;
+    const spec = typed(defaulted.spec, 'PodSpec');
     groups.push({ ...template, role: template.labels[NAME_LABEL], replicas, spec });
   }
   return groups;

@@ -1,15 +1,14 @@
 /** Reads the settings of a container from its command line, its variables and its mounted files. */
 import { settingsText } from './mounted-scripts';
 import { type ConfigKind, configNamed, valuesOf } from './names/configs';
-import { type Place, environmentOf } from './names/environment';
+import { environmentOf, type SetContext } from './names/environment';
 import { expand } from './names/expand';
 import { commandLine } from '../images/container';
 import type { Settings } from '../images/settings';
+import type { SecretProjection, Volume } from '../manifest/api/types';
 import { toValue } from '../manifest/node';
-import type { Container, Json, JsonObject, Manifests } from '../manifest/objects';
-import { asJson, isObject } from '../manifest/objects';
+import { type Container, isObject, type Json, type Manifests } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
-import { list, object, text } from '../manifest/values';
 import { readYaml } from '../manifest/yaml';
 
 type Entry = readonly [name: string, value: string];
@@ -20,31 +19,29 @@ const cacheOf = perObject((_: Manifests) => ({
   lines: new Map<string, readonly Entry[]>(),
 }));
 
-export function settingsOf(container: Container, place: Place): Settings {
-  const cache = cacheOf(place.manifests).settings;
-  const settings = cache.get(container) ?? readSettings(container, place);
+export function settingsOf(container: Container, context: SetContext): Settings {
+  const cache = cacheOf(context.manifests).settings;
+  const settings = cache.get(container) ?? readSettings(container, context);
   cache.set(container, settings);
   return settings;
 }
 
-function readSettings(container: Container, place: Place): Settings {
-  const files = filesOf(container, place);
-  const variables = variablesOf(container, place, files);
+function readSettings(container: Container, context: SetContext): Settings {
+  const files = mountedFiles(container, context);
+  const variables = variablesOf(container, context, files);
   const command = expand(commandLine(container), (name) => variables.get(name));
   // The images of Bitnami append these variables to the command line of the server.
   const extra = [...variables].filter(([name]) => /^(?:MONGODB|MYSQL|MARIADB)_EXTRA_FLAGS$/.test(name));
-  const options = new Map([...optionsOf(command), ...extra.flatMap(([, flags = '']) => optionsOf(flags))]);
-  const cache = cacheOf(place.manifests).lines;
+  const options = new Map([...parseOptions(command), ...extra.flatMap(([, flags = '']) => parseOptions(flags))]);
+  const cache = cacheOf(context.manifests).lines;
   const words = command.split(/[\s;]+/);
   const texts = [...files].map(([path, file]) => settingsText(path, file, words));
-  for (const each of texts) if (!cache.has(each)) cache.set(each, linesOf(each));
+  for (const each of texts) if (!cache.has(each)) cache.set(each, parseSettings(each));
   const lines = new Map(texts.flatMap((each) => cache.get(each)!));
   const values = new Map([...lines, ...variables, ...options]);
-  const isGiven = (kind: ConfigKind, field: string): boolean =>
-    list(asJson(container), 'envFrom')
-      .map((source) => text(object(source, field), 'name'))
-      .every((name) => name === '' || valuesIn(place, kind, name).size > 0);
-  const hasAllConfigMaps = isGiven('ConfigMap', 'configMapRef');
+  const { envFrom = [] } = container;
+  const isGiven = (kind: ConfigKind, name?: string): boolean => !name || valuesOfConfig(context, kind, name).size > 0;
+  const hasAllConfigMaps = envFrom.every(({ configMapRef }) => isGiven('ConfigMap', configMapRef?.name));
   return {
     options,
     variables,
@@ -53,7 +50,7 @@ function readSettings(container: Container, place: Place): Settings {
     files,
     command,
     hasAllConfigMaps,
-    isWhole: hasAllConfigMaps && isGiven('Secret', 'secretRef'),
+    isWhole: hasAllConfigMaps && envFrom.every(({ secretRef }) => isGiven('Secret', secretRef?.name)),
     text: [command, ...files.values()].join('\n'),
     everything: [
       `${container.image ?? ''} ${command.replaceAll('\n', ' ')}`,
@@ -63,10 +60,10 @@ function readSettings(container: Container, place: Place): Settings {
   };
 }
 
-function variablesOf(container: Container, place: Place, files: Settings['files']): Settings['variables'] {
+function variablesOf(container: Container, context: SetContext, files: Settings['files']): Settings['variables'] {
   const { env = [] } = container;
   const unknown = env.filter(({ valueFrom }) => valueFrom !== undefined).map(({ name }) => [name, undefined] as const);
-  const variables = [...unknown, ...environmentOf(container, place).values, ...secretVariables(container, place)];
+  const variables = [...unknown, ...environmentOf(container, context).values, ...secretVariables(container, context)];
   // The official images read `POSTGRES_PASSWORD_FILE` in the place of `POSTGRES_PASSWORD`.
   const inFiles = variables.flatMap(([name, value]): Entry[] =>
     name.endsWith('_FILE') && value !== undefined && files.has(value)
@@ -76,7 +73,7 @@ function variablesOf(container: Container, place: Place, files: Settings['files'
   return new Map([...variables, ...inFiles]);
 }
 
-function valuesIn({ set, manifests }: Place, kind: ConfigKind, name: string): ReadonlyMap<string, string> {
+function valuesOfConfig({ set, manifests }: SetContext, kind: ConfigKind, name: string): ReadonlyMap<string, string> {
   const config = configNamed(manifests, set.namespace, kind, name);
   return config === undefined ? new Map() : valuesOf(config);
 }
@@ -89,68 +86,65 @@ export interface SecretVariable {
   readonly key: string;
 }
 
-export function variablesFromSecrets(container: Container, place: Place): SecretVariable[] {
-  const { env = [] } = container;
-  const imported = list(asJson(container), 'envFrom').flatMap((source) => {
-    const secret = text(object(source, 'secretRef'), 'name');
-    return [...valuesIn(place, 'Secret', secret)].map(([key, value]) => ({
-      name: `${text(source, 'prefix')}${key}`,
-      value,
-      secret,
-      key,
-    }));
-  });
-  const single = env.flatMap(({ name, valueFrom = {} }) => {
-    const [secret, key] = ['name', 'key'].map((field) => text(object(valueFrom, 'secretKeyRef'), field));
-    const value = valuesIn(place, 'Secret', secret).get(key);
-    return value === undefined ? [] : [{ name, value, secret, key }];
-  });
-  const own = new Set(env.map(({ name }) => name));
-  return [...imported.filter(({ name }) => !own.has(name)), ...single];
+export function variablesFromSecrets({ env = [], envFrom = [] }: Container, context: SetContext): SecretVariable[] {
+  const variables: SecretVariable[] = [];
+  const overridden = new Set(env.map(({ name }) => name));
+  for (const { secretRef, prefix = '' } of envFrom) {
+    const secret = secretRef?.name ?? '';
+    for (const [key, value] of valuesOfConfig(context, 'Secret', secret)) {
+      if (!overridden.has(prefix + key)) variables.push({ name: prefix + key, value, secret, key });
+    }
+  }
+  for (const { name, valueFrom } of env) {
+    if (valueFrom?.secretKeyRef === undefined) continue;
+    const { name: secret = '', key } = valueFrom.secretKeyRef;
+    const value = valuesOfConfig(context, 'Secret', secret).get(key);
+    if (value !== undefined) variables.push({ name, value, secret, key });
+  }
+  return variables;
 }
 
-const secretVariables = (container: Container, place: Place): Entry[] =>
-  variablesFromSecrets(container, place).map(({ name, value }) => [name, value]);
+const secretVariables = (container: Container, context: SetContext): Entry[] =>
+  variablesFromSecrets(container, context).map(({ name, value }) => [name, value]);
 
 /** The texts of mounted ConfigMaps and Secrets by path. */
-function filesOf({ volumeMounts = [] }: Container, place: Place): ReadonlyMap<string, string> {
-  const { volumes = [] } = place.set.object.spec.template.spec;
-  return new Map(
-    volumeMounts.flatMap(({ name, mountPath, subPath = '' }) => {
-      const volume = volumes.find((each) => each.name === name);
-      const files = volume === undefined ? [] : filesIn(asJson(volume), place);
-      return files.flatMap(([path, value]): Entry[] => {
-        if (subPath === path) return [[mountPath, value]];
-        return subPath === '' ? [[`${mountPath.replace(/\/$/, '')}/${path}`, value]] : [];
-      });
-    }),
-  );
+function mountedFiles({ volumeMounts = [] }: Container, context: SetContext): ReadonlyMap<string, string> {
+  const { volumes = [] } = context.set.object.spec.template.spec;
+  const files = new Map<string, string>();
+  for (const { name, mountPath, subPath = '' } of volumeMounts) {
+    const volume = volumes.find((candidate) => candidate.name === name);
+    if (volume === undefined) continue;
+    for (const [path, content] of volumeFiles(volume, context)) {
+      if (subPath === path) files.set(mountPath, content);
+      else if (subPath === '') files.set(`${mountPath.replace(/\/$/, '')}/${path}`, content);
+    }
+  }
+  return files;
 }
 
-function filesIn(volume: JsonObject, place: Place): Entry[] {
-  const sources = [volume, ...list(object(volume, 'projected'), 'sources')];
-  return sources.flatMap((source) => {
-    const [config, secret] = [object(source, 'configMap'), object(source, 'secret')];
-    const name = text(secret, 'secretName') || text(secret, 'name');
-    const values = new Map([...valuesIn(place, 'ConfigMap', text(config, 'name')), ...valuesIn(place, 'Secret', name)]);
-    const items = [...list(config, 'items'), ...list(secret, 'items')];
-    return items.length === 0
-      ? [...values]
-      : items.flatMap((item): Entry[] => {
-          const value = values.get(text(item, 'key'));
-          return value === undefined ? [] : [[text(item, 'path'), value]];
-        });
-  });
+/** Without items, each key is a file. */
+function configFiles(context: SetContext, kind: ConfigKind, { name = '', items = [] }: SecretProjection = {}): Entry[] {
+  const values = valuesOfConfig(context, kind, name);
+  if (items.length === 0) return [...values];
+  return items.filter(({ key }) => values.has(key)).map(({ key, path }) => [path, values.get(key)!]);
+}
+
+function volumeFiles({ configMap, secret, projected }: Volume, context: SetContext): Entry[] {
+  const sources = projected?.sources ?? [{ configMap, secret: { name: secret?.secretName, items: secret?.items } }];
+  return sources.flatMap((source) => [
+    ...configFiles(context, 'ConfigMap', source.configMap),
+    ...configFiles(context, 'Secret', source.secret),
+  ]);
 }
 
 /** `net.tls.mode` for nested YAML; otherwise lines such as `max_connections = 100` and `dir /data`. */
-function linesOf(file: string): Entry[] {
+function parseSettings(file: string): Entry[] {
   const document = readYaml(file);
   const value = document.problem === undefined && document.node !== undefined ? toValue(document.node) : undefined;
   if (isObject(value)) return leavesOf(value, '');
   return file.split('\n').flatMap((line): Entry[] => {
-    const [, name, written] = /^([\w.-]+)(?:\s*[=:]|\s)(.*)$/s.exec(line.trim()) ?? [];
-    return name === undefined ? [] : [[name, unquoted(written.split(/\s#/)[0].trim())]];
+    const [, name, rest] = /^([\w.-]+)(?:\s*[=:]|\s)(.*)$/s.exec(line.trim()) ?? [];
+    return name === undefined ? [] : [[name, unquoted(rest.split(/\s#/)[0].trim())]];
   });
 }
 
@@ -160,7 +154,7 @@ const leavesOf = (value: Json | undefined, path: string): Entry[] =>
     : [[path, typeof value === 'object' ? JSON.stringify(value) : String(value)]];
 
 /** `--name=value`, `--name value` and `-c name=value`. An option without a value is `true`. */
-const optionsOf = (command: string): Entry[] =>
+const parseOptions = (command: string): Entry[] =>
   [
     ...command.matchAll(
       /(?:^|\s)(?:-c\s+(?=[\w.-]+=)|-[ED](?=\w+\.)|--?)([A-Za-z][\w.-]*)(?:=(\S*)|\s+(?![\s-])(\S+))?/g,

@@ -3,17 +3,17 @@ import {
   MAX_UNAVAILABLE_PERCENT,
   MIN_AVAILABLE,
   MIN_AVAILABLE_PERCENT,
+  type Names,
   NAMES_NEVER,
   NAMES_PUBLISHED,
   NAMES_WHEN_READY,
   NO_BUDGET,
+  type Problem,
   SEVERAL_BUDGETS,
 } from '../cluster/problem';
-import type { Names, Problem } from '../cluster/problem';
 import { nearby } from '../manifest/nearby';
 import type {
   HorizontalPodAutoscaler,
-  JsonObject,
   ManifestObject,
   Manifests,
   PodDisruptionBudget,
@@ -24,7 +24,7 @@ import { perObject } from '../manifest/per-object';
 import { scales } from '../manifest/scale-target';
 import { serviceSelector, serviceSelects } from '../manifest/selector';
 import { labelIndex, selectorIndex } from '../manifest/selector-index';
-import { object } from '../manifest/values';
+import { podLabels } from '../manifest/workloads';
 
 /** The objects around a set that affect its pods: Services, budgets and an autoscaler. */
 export interface Surroundings {
@@ -37,31 +37,22 @@ export interface Surroundings {
   readonly sharesBudget: boolean;
 }
 
-const labelsOf = (set: ManifestObject<StatefulSet>) => set.object.spec.template.metadata?.labels;
+const templateLabels = (set: ManifestObject<StatefulSet>) => set.object.spec.template.metadata?.labels;
 
 /** Whether a Service has no virtual address, so that its name resolves to those of the pods. */
 export const isHeadless = ({ object: { spec } }: ManifestObject<Service>): boolean =>
   spec.type === 'ClusterIP' && spec.clusterIP === 'None';
 
-/** The labels of the pods that a workload of any kind makes, or undefined for an object that makes none. */
-function templateLabels(raw: JsonObject): { readonly [key: string]: string } | undefined {
-  const labels = object(object(object(object(raw, 'spec'), 'template'), 'metadata'), 'labels');
-  return Object.keys(labels).length === 0 ? undefined : (labels as { readonly [key: string]: string });
-}
-
-const budgetsIn = perObject(({ disruptionBudgets }: Manifests) =>
+const budgetIndex = perObject(({ disruptionBudgets }: Manifests) =>
   selectorIndex(disruptionBudgets, ({ object: { spec } }) => spec.selector),
 );
 
-/** All workloads, by the labels of their pods. */
-const makersIn = perObject(({ statefulSets, others }: Manifests) => {
-  const makers = [...statefulSets, ...others]
-    .filter(({ hasTemplate }) => hasTemplate !== false)
-    .map((maker) => ({ maker, labels: templateLabels(maker.raw) }));
-  return labelIndex(
-    makers.filter(({ labels }) => labels !== undefined),
-    ({ labels }) => labels,
-  );
+/** The objects with `spec.template`, also custom resources, by the labels of their pods. */
+const workloadIndex = perObject(({ statefulSets, others }: Manifests) => {
+  const workloads = [...statefulSets, ...others]
+    .filter(({ kind, hasTemplate }) => hasTemplate !== false && kind !== 'Pod' && kind !== 'CronJob')
+    .filter(({ raw }) => Object.keys(podLabels(raw)).length > 0);
+  return labelIndex(workloads, ({ raw }) => podLabels(raw));
 });
 
 /** Whether a Service selects the pods of this set, and as far as the files show no others. */
@@ -70,8 +61,8 @@ export const selectsOnly = (
   manifests: Manifests,
   selector: Service['spec']['selector'],
 ): boolean =>
-  serviceSelects(selector, labelsOf(set)) &&
-  makersIn(nearby(manifests, set.namespace))(serviceSelector(selector)).every(({ maker }) => maker === set);
+  serviceSelects(selector, templateLabels(set)) &&
+  workloadIndex(nearby(manifests, set.namespace))(serviceSelector(selector)).every((workload) => workload === set);
 
 export const autoscalersOf = (
   set: ManifestObject<StatefulSet>,
@@ -83,14 +74,14 @@ export const autoscalersOf = (
 export function surroundingsOf(set: ManifestObject<StatefulSet>, manifests: Manifests): Surroundings {
   const near = nearby(manifests, set.namespace);
   const [autoscaler] = autoscalersOf(set, manifests);
-  const budgets = budgetsIn(near)(labelsOf(set));
+  const budgets = budgetIndex(near)(templateLabels(set));
   return {
     services: near.services,
     budgets,
     sharesBudget: budgets.some(({ object: { spec } }) =>
-      makersIn(near)(spec.selector).some(({ maker }) => maker !== set),
+      workloadIndex(near)(spec.selector).some((workload) => workload !== set),
     ),
-    ...(autoscaler === undefined ? {} : { autoscaler }),
+    autoscaler,
   };
 }
 
@@ -107,7 +98,7 @@ export function namesIn(set: ManifestObject<StatefulSet>, services: readonly Man
   const hasSelector = selector !== undefined && Object.keys(selector).length > 0;
   // Without a selector, the endpoints are managed externally.
   if (!hasSelector) return NAMES_PUBLISHED;
-  if (clusterIP !== 'None' || !serviceSelects(selector, labelsOf(set))) return NAMES_NEVER;
+  if (clusterIP !== 'None' || !serviceSelects(selector, templateLabels(set))) return NAMES_NEVER;
   return publishNotReadyAddresses === true ? NAMES_PUBLISHED : NAMES_WHEN_READY;
 }
 
@@ -138,19 +129,14 @@ export function budgetIn(
   if (budgets.length > 1) return { budget: SEVERAL_BUDGETS, budgetAmount: 0, evictsUnhealthy: false };
   if (budgets.length === 0) return { budget: NO_BUDGET, budgetAmount: 0, evictsUnhealthy: false };
   const { minAvailable, maxUnavailable, unhealthyPodEvictionPolicy } = budgets[0].object.spec;
-  const written = maxUnavailable ?? minAvailable ?? 0;
-  const percent = typeof written === 'string';
-  const budget =
-    maxUnavailable === undefined && minAvailable !== undefined
-      ? percent
-        ? MIN_AVAILABLE_PERCENT
-        : MIN_AVAILABLE
-      : percent
-        ? MAX_UNAVAILABLE_PERCENT
-        : MAX_UNAVAILABLE;
+  const amount = maxUnavailable ?? minAvailable ?? 0;
+  const isPercent = typeof amount === 'string';
+  const minimum = isPercent ? MIN_AVAILABLE_PERCENT : MIN_AVAILABLE;
+  const maximum = isPercent ? MAX_UNAVAILABLE_PERCENT : MAX_UNAVAILABLE;
+  const budget = maxUnavailable === undefined && minAvailable !== undefined ? minimum : maximum;
   return {
     budget,
-    budgetAmount: Number.parseInt(String(written), 10),
+    budgetAmount: Number.parseInt(String(amount), 10),
     evictsUnhealthy: unhealthyPodEvictionPolicy === 'AlwaysAllow',
   };
 }

@@ -3,13 +3,14 @@
  * addresses, counts as allowed. https://kubernetes.io/docs/concepts/services-networking/network-policies/
  */
 import type { PodTemplate } from './pod-groups';
-import { selectorOf } from '../environment/placement/own-pods';
+import { typed } from '../manifest/api/typed';
+import type { NetworkPolicyPeer, NetworkPolicyPort, NetworkPolicySpec } from '../manifest/api/types';
+import { labelsOf, metadataOf } from '../manifest/metadata';
 import { nearby, ofKind } from '../manifest/nearby';
-import type { JsonObject, Manifests, WrittenObject } from '../manifest/objects';
+import type { Manifests, WrittenObject } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
-import { selects } from '../manifest/selector';
+import { restrictSelector, selects } from '../manifest/selector';
 import { selectorIndex } from '../manifest/selector-index';
-import { list, object, objectIf, pairs, texts } from '../manifest/values';
 
 export type Port = number | string;
 type Direction = 'ingress' | 'egress';
@@ -21,8 +22,8 @@ export interface Block {
 }
 
 interface Rule {
-  readonly peers: readonly JsonObject[];
-  readonly ports: readonly JsonObject[];
+  readonly peers: readonly NetworkPolicyPeer[];
+  readonly ports: readonly NetworkPolicyPort[];
 }
 
 const DNS_PORTS = [53, 5353, 'dns', 'dns-tcp'];
@@ -39,18 +40,17 @@ export const canBlockTraffic = perObject((manifests: Manifests): boolean => {
   return all.length > 0 && all.length === networkPolicies(manifests).length;
 });
 
-const podSelector = (holder: JsonObject) => selectorOf(object(holder, 'podSelector'));
+const policySpec = ({ raw }: WrittenObject): NetworkPolicySpec => typed(raw.spec, 'NetworkPolicySpec');
 
 const policyIndex = perObject((near: Manifests) =>
-  selectorIndex(networkPolicies(near), ({ raw }) => podSelector(object(raw, 'spec'))),
+  selectorIndex(networkPolicies(near), (policy) => policySpec(policy).podSelector ?? {}),
 );
 
 /** Without policyTypes, a policy is about ingress, and egress if it has such rules (networking/v1/defaults.go). */
-function restricts({ raw }: WrittenObject, direction: Direction): boolean {
-  const spec = object(raw, 'spec');
-  const types = texts(spec, 'policyTypes');
-  if (types.length > 0) return types.some((type) => type.toLowerCase() === direction);
-  return direction === 'ingress' || list(spec, 'egress').length > 0;
+function restricts(policy: WrittenObject, direction: Direction): boolean {
+  const { policyTypes = [], egress = [] } = policySpec(policy);
+  if (policyTypes.length > 0) return policyTypes.some((type) => type.toLowerCase() === direction);
+  return direction === 'ingress' || egress.length > 0;
 }
 
 function findBlock(
@@ -62,15 +62,16 @@ function findBlock(
   const selecting = policyIndex(nearby(manifests, pod.written.namespace))(pod.labels);
   const policies = selecting.filter((policy) => restricts(policy, direction));
   if (policies.length === 0) return undefined;
-  const rules = policies.flatMap(({ raw }) => list(object(raw, 'spec'), direction));
-  const peersField = direction === 'ingress' ? 'from' : 'to';
-  const isAllowed = rules.some((rule) => allows({ peers: list(rule, peersField), ports: list(rule, 'ports') }));
+  const rules = policies.flatMap((policy) => policySpec(policy)[direction] ?? []);
+  const isAllowed = rules.some(({ from = [], to = [], ports = [] }) =>
+    allows({ peers: direction === 'ingress' ? from : to, ports }),
+  );
   return isAllowed ? undefined : { policies, direction };
 }
 
-function covers({ port = null, endPort }: JsonObject, wanted: Port): boolean {
-  if (port === null || port === wanted) return true;
-  if (typeof port !== 'number' || typeof endPort !== 'number' || typeof wanted !== 'number') return false;
+function covers({ port, endPort }: NetworkPolicyPort, wanted: Port): boolean {
+  if (port === undefined || port === wanted) return true;
+  if (typeof port !== 'number' || endPort === undefined || typeof wanted !== 'number') return false;
   return port <= wanted && wanted <= endPort;
 }
 
@@ -80,30 +81,27 @@ function opens({ ports }: Rule, wanted: readonly Port[]): boolean {
   return ports.some((entry) => wanted.some((port) => covers(entry, port)));
 }
 
-const hasPeer = ({ peers }: Rule, matches: (peer: JsonObject) => boolean): boolean =>
+const hasPeer = ({ peers }: Rule, matches: (peer: NetworkPolicyPeer) => boolean): boolean =>
   peers.length === 0 || peers.some(matches);
 
-const isAddressBlock = (peer: JsonObject): boolean => objectIf(peer, 'ipBlock') !== undefined;
+const isAddressBlock = (peer: NetworkPolicyPeer): boolean => peer.ipBlock !== undefined;
 
 /** An object without a namespace can be applied to any. */
-const namesNamespace = ({ raw }: WrittenObject): boolean => object(raw, 'metadata').namespace !== undefined;
+const namesNamespace = ({ raw }: WrittenObject): boolean => metadataOf(raw).namespace !== undefined;
 
 /** @param selected the pod that the policy selects */
-function maySelect(peer: JsonObject, other: PodTemplate, selected: PodTemplate, manifests: Manifests): boolean {
+function maySelect(peer: NetworkPolicyPeer, other: PodTemplate, selected: PodTemplate, manifests: Manifests): boolean {
   if (isAddressBlock(peer)) return true;
-  if (!selects(podSelector(peer), other.labels)) return false;
+  if (!selects(peer.podSelector ?? {}, other.labels)) return false;
   if (!namesNamespace(other.written)) return true;
   const { namespace } = other.written;
-  const selector = objectIf(peer, 'namespaceSelector');
+  const selector = peer.namespaceSelector;
   if (selector === undefined) return namespace === selected.written.namespace || !namesNamespace(selected.written);
   const given = namespaces(manifests).find(({ name }) => name === namespace);
-  const labels = Object.fromEntries(pairs(object(given?.raw ?? {}, 'metadata'), 'labels'));
-  labels[NAMESPACE_NAME] = namespace;
+  const labels = { ...labelsOf(given?.raw), [NAMESPACE_NAME]: namespace };
   // Other tools add labels to a Namespace.
-  return selects(
-    selectorOf(selector, (key) => Object.hasOwn(labels, key)),
-    labels,
-  );
+  const decidable = restrictSelector(selector, (key) => Object.hasOwn(labels, key));
+  return selects(decidable, labels);
 }
 
 /** Undefined if at least one of the ports is open. */
@@ -124,20 +122,22 @@ export function blockBetween(
 }
 
 export function blockToDns(pod: PodTemplate, manifests: Manifests): Block | undefined {
-  const isElsewhere = (peer: JsonObject) => isAddressBlock(peer) || objectIf(peer, 'namespaceSelector') !== undefined;
+  const isElsewhere = (peer: NetworkPolicyPeer) => isAddressBlock(peer) || peer.namespaceSelector !== undefined;
   return findBlock(pod, 'egress', manifests, (rule) => opens(rule, DNS_PORTS) && hasPeer(rule, isElsewhere));
 }
 
 /** The API server is outside of the pod network. Only some plugins let a selector name its pods. */
 export function blockToApiServer(pod: PodTemplate, manifests: Manifests): Block | undefined {
-  const mayBeApiServer = (peer: JsonObject) => isAddressBlock(peer) || JSON.stringify(peer).includes('apiserver');
+  const mayBeApiServer = (peer: NetworkPolicyPeer) =>
+    isAddressBlock(peer) || JSON.stringify(peer).includes('apiserver');
   return findBlock(pod, 'egress', manifests, (rule) => opens(rule, API_PORTS) && hasPeer(rule, mayBeApiServer));
 }
 
 /** For an address that is not known: a block if the pod reaches nothing but DNS and the servers. */
 export function blockToOthers(pod: PodTemplate, servers: PodTemplate, manifests: Manifests): Block | undefined {
   const isOnlyDns = ({ ports }: Rule) =>
-    ports.length > 0 && ports.every(({ port }) => DNS_PORTS.includes(port as Port));
-  const isOther = (peer: JsonObject) => selects(podSelector(peer), {}) || !selects(podSelector(peer), servers.labels);
+    ports.length > 0 && ports.every(({ port }) => port !== undefined && DNS_PORTS.includes(port));
+  const isOther = ({ podSelector = {} }: NetworkPolicyPeer) =>
+    selects(podSelector, {}) || !selects(podSelector, servers.labels);
   return findBlock(pod, 'egress', manifests, (rule) => !isOnlyDns(rule) && hasPeer(rule, isOther));
 }

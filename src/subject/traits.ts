@@ -34,11 +34,9 @@ export const traitsOf = (set: Traits): Traits => ({
   onDelete: set.onDelete,
   partition: set.partition,
   readiness: { model: set.readiness.model, peersByName: set.readiness.peersByName },
-  ...(set.quorum === undefined ? {} : { quorum: set.quorum }),
+  quorum: set.quorum,
   sharesBudget: set.sharesBudget,
-  ...(set.autoscales === undefined
-    ? {}
-    : { autoscales: { minReplicas: set.autoscales.minReplicas, maxReplicas: set.autoscales.maxReplicas } }),
+  autoscales: set.autoscales && { minReplicas: set.autoscales.minReplicas, maxReplicas: set.autoscales.maxReplicas },
   placement: set.placement,
   hasKnownNodes: set.hasKnownNodes,
   clusterText: set.clusterText,

@@ -4,7 +4,7 @@ import type { Gates } from '../../kubernetes/gates';
 import { readConfiguration } from '../../manifest/configuration';
 import { FAIL_ON, type FailOn, type Location, SEVERITIES, type Severity } from '../../manifest/diagnostic';
 import {
-  type Read,
+  type FieldReader,
   type Reading,
   absent,
   flagOf,
@@ -74,19 +74,19 @@ const address = (text: string): readonly string[] =>
     ? []
     : ['it is not a URL such as https://charts.example.com or oci://ghcr.io/org'];
 
-const unit: Read<UnitSetting> = record('a unit', {
+const unit: FieldReader<UnitSetting> = record('a unit', {
   path: required(validText('the path of a unit', pathOfUnit)),
   values: optional(listOf('values files', MOST, validText('the path of a values file', pathOfUnit)), []),
 });
 
-const day: Read<string> = validText('the day of until', (text) => {
+const day: FieldReader<string> = validText('the day of until', (text) => {
   const time = /^\d{4}-\d\d-\d\d$/.test(text) ? new Date(text) : undefined;
   return time !== undefined && !isNaN(time.getTime()) && time.toISOString().startsWith(text)
     ? []
     : ['it is not a day such as 2027-01-31'];
 });
 
-const acceptance: Read<AcceptanceSetting> = record('an acceptance', {
+const acceptance: FieldReader<AcceptanceSetting> = record('an acceptance', {
   rule: required(validText('the rule', unknownRule(ACCEPTABLE))),
   set: absent(
     validText('the set', (name) =>
@@ -97,7 +97,7 @@ const acceptance: Read<AcceptanceSetting> = record('an acceptance', {
   until: absent(day),
 });
 
-const settings: Read<Omit<SettingsFile, 'at'>> = record('the settings', {
+const settings: FieldReader<Omit<SettingsFile, 'at'>> = record('the settings', {
   kubernetes: absent(validText('the version of Kubernetes')),
   featureGates: absent(mapOf('feature gates', () => [], flagOf('a feature gate'))),
   cluster: absent(validText('the path of the cluster profile', notEmpty)),

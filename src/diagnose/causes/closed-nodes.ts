@@ -5,6 +5,7 @@ import { CLUSTER, kubectl } from '../../advice/kubectl';
 import { isSelected } from '../../environment/placement/node-selection';
 import { untolerated } from '../../environment/placement/tolerations';
 import type { Taint } from '../../environment/profile';
+import { typed } from '../../manifest/api/typed';
 import type { JsonObject } from '../../manifest/objects';
 import { list, same } from '../../manifest/values';
 import { nameOf, specOf } from '../live/metadata';
@@ -18,7 +19,7 @@ export const isPlacedAlike = (template: JsonObject, spec: JsonObject): boolean =
 
 /** The nodes that reach the pod's volumes, match its selector, and have no pod that it avoids. */
 export function candidatesOf(context: ExistingPod, message: string): JsonObject[] {
-  const spec = specOf(context.pod);
+  const spec = typed(context.pod.spec, 'PodSpec');
   const taken = /anti-affinity/.test(message) ? context.workload.pods.map(nodeNameOf) : [];
   return nodesReaching(context).filter(
     (node) => isSelected(spec, asClusterNode(node)) && !taken.includes(nameOf(node)),
@@ -29,7 +30,7 @@ const CORDON = 'node.kubernetes.io/unschedulable';
 
 const taintOn = (node: JsonObject, spec: JsonObject): Taint | undefined =>
   untolerated(
-    spec,
+    typed(spec, 'PodSpec'),
     asClusterNode(node).taints.filter(({ key }) => key !== CORDON),
   );
 

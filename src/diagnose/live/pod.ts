@@ -1,6 +1,7 @@
 /** Reads pods and their containers. A pod may be a mere row of a table, so every field can be missing. */
-import { REVISION_LABEL, conditionOf, createdAt, isTerminating, labelsOf, seconds, specOf, statusOf } from './metadata';
+import { conditionOf, createdAt, isTerminating, labelsOf, REVISION_LABEL, seconds, specOf, statusOf } from './metadata';
 import { requestsOf } from '../../environment/placement/room';
+import { typed } from '../../manifest/api/typed';
 import type { Container, JsonObject } from '../../manifest/objects';
 import { flag, list, number, object, objectIf, same, text } from '../../manifest/values';
 
@@ -108,5 +109,5 @@ export function requestIn(spec: JsonObject, resource: string): bigint {
     };
   };
   const [containers, initContainers] = ['containers', 'initContainers'].map((field) => list(spec, field).map(filled));
-  return requestsOf({ ...spec, containers, initContainers }).get(resource) ?? 0n;
+  return requestsOf(typed({ ...spec, containers, initContainers }, 'PodSpec')).get(resource) ?? 0n;
 }

@@ -2,8 +2,8 @@
 import { conditionOf, labelsOf, nameOf, specOf } from './metadata';
 import type { ClusterNode } from '../../environment';
 import { matchesTerms } from '../../environment/placement/node-selection';
-import type { JsonObject } from '../../manifest/objects';
-import { isObject } from '../../manifest/objects';
+import { typed } from '../../manifest/api/typed';
+import { isObject, type JsonObject } from '../../manifest/objects';
 import { list, object, text } from '../../manifest/values';
 import type { PodContext } from '../causes/cause';
 
@@ -41,7 +41,14 @@ export function nodesReaching(context: PodContext): JsonObject[] {
   return context.live
     .ofKind('Node')
     .map(({ raw }) => raw)
-    .filter((node) => reaches.every((terms) => matchesTerms(terms, asClusterNode(node))));
+    .filter((node) =>
+      reaches.every((terms) =>
+        matchesTerms(
+          terms.map((term) => typed(term, 'NodeSelectorTerm')),
+          asClusterNode(node),
+        ),
+      ),
+    );
 }
 
 /** Whether the pod's data are on this node, or no other node of the input reaches them. */

@@ -1,14 +1,13 @@
-import { Cluster, ClusterNode, nodeLabels } from '..';
 import type { OwnPods } from './own-pods';
-import { keepsApartBy, hardSpreads, namesAsked, namesInTerm } from './topology';
-import { textsIn } from './usable-nodes';
+import { hardSpreads, keepsApartBy, namesAsked, namesInTerm } from './topology';
+import { allStrings } from './usable-nodes';
+import { Cluster, ClusterNode, nodeLabels } from '..';
 import { MAX_NODES } from '../../cluster/placement';
-import type { JsonObject } from '../../manifest/objects';
-import { number, text } from '../../manifest/values';
+import type { NodeSelectorTerm, PodSpec } from '../../manifest/api/types';
 import { HOSTNAME, OLD_ZONE, ZONE } from '../profile';
 
 /** Nodes per assumed zone. */
-const NODES_OF_ZONE = 3;
+const NODES_PER_ZONE = 3;
 
 /**
  * The nodes of an undescribed cluster: one for each replica and one to spare. There is one zone for every three nodes,
@@ -17,26 +16,28 @@ const NODES_OF_ZONE = 3;
  */
 export function assumedNodes(own: OwnPods, cluster: Cluster, replicas: number): ClusterNode[] {
   const terms = cluster.volumes.flatMap(({ nodeSelectorTerms = [] }) => nodeSelectorTerms);
-  const names = namesOf([HOSTNAME, 'metadata.name'], own.pod, terms);
-  const ofClasses = cluster.storageClasses.flatMap(({ allowedTopologies }) =>
+  const names = requiredValues([HOSTNAME, 'metadata.name'], own.pod, terms);
+  const classZones = cluster.storageClasses.flatMap(({ allowedTopologies }) =>
     allowedTopologies.flatMap((term) => (Object.hasOwn(term, ZONE) ? term[ZONE] : [])),
   );
-  const zoneNames = [...new Set([...namesOf([ZONE, OLD_ZONE], own.pod, terms), ...ofClasses])];
+  const zoneNames = [...new Set([...requiredValues([ZONE, OLD_ZONE], own.pod, terms), ...classZones])];
   const zonesOfVolumes = new Set(terms.flatMap((term) => namesInTerm(term, [ZONE, OLD_ZONE]))).size;
   const nodes = Math.min(MAX_NODES, Math.max(replicas + 1, names.length, zonesOfVolumes));
   // Pods that need a node each must not lose nodes to a zone that they may not use.
   const usable = keepsApartBy(HOSTNAME, own, cluster) ? new Set(namesAsked(own.pod, [ZONE, OLD_ZONE])).size : 0;
-  const usual = Math.min(Math.floor(nodes / NODES_OF_ZONE), usable || Infinity);
-  const zones = Math.min(nodes, Math.max(1, usual, zonesOfVolumes, ...zonesNeeded(own, cluster, nodes)));
+  const usual = Math.min(Math.floor(nodes / NODES_PER_ZONE), usable || Infinity);
+  const zones = Math.min(nodes, Math.max(1, usual, zonesOfVolumes, zonesNeeded(own, cluster, nodes)));
   const { nodeName, nodeSelector, affinity } = own.pod;
-  const ofVolumes = cluster.volumes.map(({ node, labels }) => [node, labels]);
+  const volumeLocations = cluster.volumes.map(({ node, labels }) => [node, labels]);
   const taken = new Set(
-    textsIn([nodeName, nodeSelector, affinity, terms, ofClasses, ofVolumes]).flatMap((value) => value.split('__')),
+    allStrings([nodeName, nodeSelector, affinity, terms, classZones, volumeLocations]).flatMap((value) =>
+      value.split('__'),
+    ),
   );
-  const zoneOf = filledUp(zoneNames, zones, 'zone', taken);
-  return filledUp(names, nodes, 'node', taken).map((name, index) => ({
+  const allZones = padNames(zoneNames, zones, 'zone', taken);
+  return padNames(names, nodes, 'node', taken).map((name, index) => ({
     name,
-    labels: nodeLabels(name, zoneOf[index % zones], {}),
+    labels: nodeLabels(name, allZones[index % zones], {}),
     taints: [],
     allocatable: {},
     anyLabels: true,
@@ -44,7 +45,7 @@ export function assumedNodes(own: OwnPods, cluster: Cluster, replicas: number): 
 }
 
 /** The user's names, and then made-up ones such as `node-2`. These are none that the manifests ask for or exclude. */
-function filledUp(names: readonly string[], count: number, stem: string, taken: ReadonlySet<string>): string[] {
+function padNames(names: readonly string[], count: number, stem: string, taken: ReadonlySet<string>): string[] {
   const all = names.slice(0, count);
   for (let suffix = all.length; all.length < count; suffix++) {
     if (!taken.has(`${stem}-${suffix}`)) all.push(`${stem}-${suffix}`);
@@ -52,15 +53,14 @@ function filledUp(names: readonly string[], count: number, stem: string, taken: 
   return all;
 }
 
-const namesOf = (keys: readonly string[], pod: JsonObject, terms: readonly JsonObject[]): string[] => [
+const requiredValues = (keys: readonly string[], pod: PodSpec, terms: readonly NodeSelectorTerm[]): string[] => [
   ...new Set([...namesAsked(pod, keys), ...terms.flatMap((term) => namesInTerm(term, keys))]),
 ];
 
 /** Pods with anti-affinity by zone need one each, and a spread constraint may name a minimum. */
-function zonesNeeded(own: OwnPods, cluster: Cluster, nodes: number): number[] {
-  const spreads = hardSpreads(own.pod).filter((each) => [ZONE, OLD_ZONE].includes(text(each, 'topologyKey')));
-  return [
-    ...([ZONE, OLD_ZONE].some((key) => keepsApartBy(key, own, cluster)) ? [nodes] : []),
-    ...spreads.map((each) => number(each, 'minDomains')),
-  ];
+function zonesNeeded(own: OwnPods, cluster: Cluster, nodes: number): number {
+  const zoneKeys = [ZONE, OLD_ZONE];
+  if (zoneKeys.some((key) => keepsApartBy(key, own, cluster))) return nodes;
+  const spreads = hardSpreads(own.pod).filter(({ topologyKey }) => zoneKeys.includes(topologyKey));
+  return Math.max(0, ...spreads.map(({ minDomains = 0 }) => minDomains));
 }

@@ -1,59 +1,52 @@
 /** Which nodes a pod or a volume can use: component-helpers, scheduling/corev1/nodeaffinity/nodeaffinity.go. */
+import { toleratesNode } from './tolerations';
 import type { ClusterNode } from '..';
-import type { JsonObject } from '../../manifest/objects';
-import { fieldOf, list, object, objectIf, pairs, text, texts } from '../../manifest/values';
+import type { NodeSelectorRequirement, NodeSelectorTerm, PodSpec } from '../../manifest/api/types';
 import { HOSTNAME, OLD_ZONE, ZONE } from '../profile';
 
 /** The labels that distinguish nodes and zones. Assumed nodes have values of their own for these. */
 const TOPOLOGY = [HOSTNAME, ZONE, OLD_ZONE];
-const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+
+/** Whether the pod selects the node and tolerates its taints. */
+export const mayRunOn = (pod: PodSpec, node: ClusterNode): boolean =>
+  isSelected(pod, node) && toleratesNode(pod, node.taints);
 
 /** nodeSelector and required node affinity (GetRequiredNodeAffinity). */
-export function isSelected(pod: JsonObject, node: ClusterNode): boolean {
+export function isSelected(pod: PodSpec, node: ClusterNode): boolean {
+  for (const [key, value] of Object.entries(pod.nodeSelector ?? {})) {
+    if (!matchesLabel(node, { key, operator: 'In', values: [value] })) return false;
+  }
   const terms = nodeTermsOf(pod);
-  return (
-    pairs(pod, 'nodeSelector').every(([key, value]) => holds(node, { key, operator: 'In', values: [value] })) &&
-    (terms === undefined || matchesTerms(terms, node))
-  );
+  return terms === undefined || matchesTerms(terms, node);
 }
 
 /** The terms of the required node affinity, if there is one. */
-export function nodeTermsOf(pod: JsonObject): readonly JsonObject[] | undefined {
-  const required = objectIf(object(object(pod, 'affinity'), 'nodeAffinity'), REQUIRED);
-  return required && list(required, 'nodeSelectorTerms');
-}
+export const nodeTermsOf = ({ affinity }: PodSpec): readonly NodeSelectorTerm[] | undefined =>
+  affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
 
 /**
  * One term is enough, and one without requirements matches nothing (LazyErrorNodeSelector.Match,
  * isEmptyNodeSelectorTerm).
  */
-export const matchesTerms = (terms: readonly JsonObject[], node: ClusterNode): boolean =>
-  terms.some((term) => {
-    const [expressions, fields] = [list(term, 'matchExpressions'), list(term, 'matchFields')];
-    return (
-      expressions.length + fields.length > 0 &&
-      expressions.every((each) => holds(node, each)) &&
-      fields.every((each) => holdsOfField(node, each))
-    );
-  });
-
-function holds(node: ClusterNode, requirement: JsonObject): boolean {
-  const key = text(requirement, 'key');
-  if (node.anyLabels && !TOPOLOGY.includes(key)) return true;
-  return meets(
-    fieldOf(node.labels, key) as string | undefined,
-    text(requirement, 'operator'),
-    texts(requirement, 'values'),
+export const matchesTerms = (terms: readonly NodeSelectorTerm[], node: ClusterNode): boolean =>
+  terms.some(
+    ({ matchExpressions = [], matchFields = [] }) =>
+      matchExpressions.length + matchFields.length > 0 &&
+      matchExpressions.every((requirement) => matchesLabel(node, requirement)) &&
+      matchFields.every((requirement) => matchesField(node, requirement)),
   );
+
+function matchesLabel(node: ClusterNode, { key, operator, values = [] }: NodeSelectorRequirement): boolean {
+  if (node.anyLabels && !TOPOLOGY.includes(key)) return true;
+  return meets(node.labels[key], operator, values);
 }
 
 /**
  * Only metadata.name is a field of nodes (extractNodeFields), and what is not there is empty (apimachinery,
  * fields/fields.go:Set.Get).
  */
-function holdsOfField(node: ClusterNode, requirement: JsonObject): boolean {
-  const value = text(requirement, 'key') === 'metadata.name' ? node.name : '';
-  return meets(value, text(requirement, 'operator'), texts(requirement, 'values'));
+function matchesField(node: ClusterNode, { key, operator, values = [] }: NodeSelectorRequirement): boolean {
+  return meets(key === 'metadata.name' ? node.name : '', operator, values);
 }
 
 /** apimachinery, labels/selector.go:Requirement.Matches: an absent label is in no list and is not compared. */
@@ -68,19 +61,17 @@ function meets(value: string | undefined, operator: string, values: readonly str
     case 'DoesNotExist':
       return value === undefined;
     case 'Gt':
-      return value !== undefined && compares(value, values[0] ?? '', (a, b) => a > b);
+      return parseInt64(value) > parseInt64(values[0]);
     case 'Lt':
-      return value !== undefined && compares(value, values[0] ?? '', (a, b) => a < b);
+      return parseInt64(value) < parseInt64(values[0]);
     default:
       return false;
   }
 }
 
-/** Compares as strconv.ParseInt(…, 10, 64) parses; other values do not compare. */
-function compares(a: string, b: string, holdsOf: (a: bigint, b: bigint) => boolean): boolean {
-  const numbers = [a, b].map((word) => (/^[-+]?[0-9]{1,19}$/.test(word) ? BigInt(word.replace('+', '')) : undefined));
-  const [left, right] = numbers.map((number) =>
-    number !== undefined && BigInt.asIntN(64, number) === number ? number : undefined,
-  );
-  return left !== undefined && right !== undefined && holdsOf(left, right);
+/** As strconv.ParseInt with 64 bits. NaN for other text, so that each comparison with it is false. */
+function parseInt64(text = ''): bigint | number {
+  if (!/^[-+]?[0-9]{1,19}$/.test(text)) return NaN;
+  const value = BigInt(text.replace('+', ''));
+  return BigInt.asIntN(64, value) === value ? value : NaN;
 }

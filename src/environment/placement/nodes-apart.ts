@@ -1,3 +1,4 @@
+import { hasNode } from './node-mask';
 import type { Placement } from '../../cluster/placement';
 
 /**
@@ -5,8 +6,8 @@ import type { Placement } from '../../cluster/placement';
  * node leaves all further pods Pending.
  */
 export function mostPodsApart({ eligible, room, places, staticVolumes }: Placement): number {
-  const usable = room.flatMap((most, node) => (((eligible >>> node) & 1) === 1 && most > 0 ? [node] : []));
-  const nodesAt = (place: number): number[] => usable.filter((node) => ((place >>> node) & 1) === 1);
+  const usable = [...room.keys()].filter((node) => hasNode(eligible, node) && room[node] > 0);
+  const nodesAt = (place: number): number[] => usable.filter((node) => hasNode(place, node));
   if (!staticVolumes) return new Set(places.flatMap(nodesAt)).size;
   // Each pod needs an existing volume of its own: a maximum matching of volumes and nodes, by augmenting paths.
   const volumeOn = new Map<number, number>();

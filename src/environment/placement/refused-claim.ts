@@ -1,9 +1,9 @@
-import { type Cluster, type StorageClass, defaultClass, provisions } from '..';
+import { type Cluster, defaultClass, provisions, type StorageClass } from '..';
 import { BINDS_AT_ONCE, type Placement } from '../../cluster/placement';
+import { typed } from '../../manifest/api/typed';
+import type { PersistentVolumeClaimSpec } from '../../manifest/api/types';
 import { classNameOf } from '../../manifest/claim-class';
 import type { JsonObject, ManifestObject, StatefulSet } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import { object, objectIf, text, texts } from '../../manifest/values';
 import { provisionerOf } from '../provisioners';
 
 /** Why the provisioner of a class never makes the volume of a claim. */
@@ -27,8 +27,9 @@ export function classOf({ cluster }: InCluster, template: JsonObject): StorageCl
 
 /** Why the class of a claim template makes no volume. Undefined if it makes one, or if the class is not described. */
 export function refusalOf(subject: InCluster, template: JsonObject): RefusedClaim | undefined {
-  const class_ = classOf(subject, template);
-  return class_ === undefined || !provisions(class_) ? undefined : refusalBy(class_, object(template, 'spec'));
+  const storageClass = classOf(subject, template);
+  if (storageClass === undefined || !provisions(storageClass)) return undefined;
+  return refusalBy(storageClass, typed(template.spec, 'PersistentVolumeClaimSpec'));
 }
 
 /**
@@ -36,35 +37,38 @@ export function refusalOf(subject: InCluster, template: JsonObject): RefusedClai
  * controller.go:Provision ("claim Selector is not supported") and GetVolumeCapabilities; the drivers' own answers are
  * those of the table of provisioners.
  */
-export function refusalBy(class_: StorageClass, claim: JsonObject): RefusedClaim | undefined {
-  const { name, provisioner = 'its provisioner', accessModes, sharesBlocks, volumeBindingMode } = class_;
-  if (objectIf(claim, 'selector') !== undefined) {
+export function refusalBy(storageClass: StorageClass, claim: PersistentVolumeClaimSpec): RefusedClaim | undefined {
+  const { name, provisioner = 'its provisioner', accessModes, sharesBlocks, volumeBindingMode } = storageClass;
+  if (claim.selector !== undefined) {
     return {
       path: ['spec', 'selector'],
       why: `${provisioner} makes no volume for a claim with a selector: that is for volumes that are there already`,
       instead: 'leave selector out of the claim template',
     };
   }
-  const isShared = sharesBlocks === true && text(claim, 'volumeMode') === 'Block';
-  const refused = isShared ? [] : texts(claim, 'accessModes').filter((mode) => !(accessModes?.includes(mode) ?? true));
-  if (refused.length > 0) {
+  const takesAnyMode = accessModes === undefined || (sharesBlocks === true && claim.volumeMode === 'Block');
+  const refused = (claim.accessModes ?? []).filter((mode) => !accessModes?.includes(mode));
+  if (!takesAnyMode && refused.length > 0) {
     return {
       path: ['spec', 'accessModes'],
-      why: `${provisioner} of class ${name} makes no ${refused.join(' or ')} volumes, only ${accessModes!.join(', ')}`,
-      instead: `write accessModes: [${accessModes![0]}], as each replica has a claim of its own; pods that are to share files need a class for file shares`,
+      why: `${provisioner} of class ${name} makes no ${refused.join(' or ')} volumes, only ${accessModes.join(', ')}`,
+      instead:
+        `write accessModes: [${accessModes[0]}], as each replica has a claim of its own;` +
+        ' pods that are to share files need a class for file shares',
     };
   }
-  return volumeBindingMode === 'Immediate' && provisionerOf(class_.provisioner)?.needsNode === true
-    ? {
-        path: ['spec', 'storageClassName'],
-        why: `${provisioner} makes a volume on the node of its pod, and volumeBindingMode: Immediate does not wait for one: "no node was specified"`,
-        instead: waiting(name),
-      }
-    : undefined;
+  if (volumeBindingMode !== 'Immediate' || !provisionerOf(storageClass.provisioner)?.needsNode) return undefined;
+  return {
+    path: ['spec', 'storageClassName'],
+    why:
+      `${provisioner} makes a volume on the node of its pod,` +
+      ' and volumeBindingMode: Immediate does not wait for one: "no node was specified"',
+    instead: waitForConsumerAdvice(name),
+  };
 }
 
 /** The field cannot be changed (storage/validation.go:ValidateStorageClassUpdate). */
-export const waiting = (name: string): string =>
+export const waitForConsumerAdvice = (name: string): string =>
   `write volumeBindingMode: WaitForFirstConsumer in StorageClass ${name}, which has to be deleted and made again for it; its volumes stay`;
 
 /**
@@ -75,6 +79,6 @@ export function immediateClass(
 ): StorageClass | undefined {
   if (subject.placement.binding !== BINDS_AT_ONCE || subject.placement.staticVolumes) return undefined;
   return (subject.manifest.object.spec.volumeClaimTemplates ?? [])
-    .map((template) => classOf(subject, asJson(template)))
+    .map((template) => classOf(subject, template))
     .find((each) => each?.volumeBindingMode === 'Immediate' && each.topologyKeys.length > 0);
 }

@@ -2,17 +2,17 @@
  * The binding of claims: controller/volume/persistentvolume/pv_controller.go, and scheduler,
  * plugins/volumebinding/binder.go for a claim that waits for a pod.
  */
-import { Cluster, ClusterNode, StorageClass, Volume, defaultClass, provisions } from '..';
+import { nodeMask } from './node-mask';
 import { matchesTerms } from './node-selection';
-import { selectorOf } from './own-pods';
-import { refusalBy } from './refused-claim';
+import { classOf, refusalBy } from './refused-claim';
+import { Cluster, ClusterNode, provisions, StorageClass, Volume } from '..';
 import { plural } from '../../base/format';
 import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD } from '../../cluster/placement';
+import type { PersistentVolumeClaimSpec } from '../../manifest/api/types';
 import { classNameOf } from '../../manifest/claim-class';
-import type { JsonObject } from '../../manifest/objects';
+import type { PersistentVolumeClaim } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { selects } from '../../manifest/selector';
-import { fieldOf, object, objectIf, text, texts } from '../../manifest/values';
 import { HOSTNAME, NO_PROVISIONER, ZONE } from '../profile';
 
 /** Where the claims of one template can have their volumes: the fields of a Placement, and a description. */
@@ -26,73 +26,87 @@ export interface Storage {
   readonly description: string;
 }
 
-/** Access modes for several nodes (pkg/volume/util/util.go:IsMultiAttachAllowed). */
-const SHARED = ['ReadWriteMany', 'ReadOnlyMany'];
+/** pkg/volume/util/util.go:IsMultiAttachAllowed. */
+const allowsManyNodes = ({ accessModes = [] }: Volume | PersistentVolumeClaimSpec): boolean =>
+  accessModes.includes('ReadWriteMany') || accessModes.includes('ReadOnlyMany');
 
 /**
- * The storage of a claim template, for pods on any of these nodes. `ours` returns whether a claim, as `namespace/name`,
+ * The storage of a claim template, for pods on any of these nodes. `isOwnClaim` returns whether a claim, as `namespace/name`,
  * belongs to the template.
  */
 export function storageOf(
-  template: JsonObject,
+  template: PersistentVolumeClaim,
   nodes: readonly ClusterNode[],
   cluster: Cluster,
-  ours: (claim: string) => boolean,
+  isOwnClaim: (claim: string) => boolean,
   notes: string[],
 ): Storage {
-  const claim = object(template, 'spec');
-  const name = text(object(template, 'metadata'), 'name');
-  for (const field of ['volumeName', 'dataSource', 'dataSourceRef', 'volumeAttributesClassName']) {
-    if (fieldOf(claim, field) !== undefined) notes.push(`${field} of the claims ${name}`);
+  const claim = template.spec;
+  const name = template.metadata.name ?? '';
+  for (const field of ['volumeName', 'dataSource', 'dataSourceRef', 'volumeAttributesClassName'] as const) {
+    if (claim[field] !== undefined) notes.push(`${field} of the claims ${name}`);
   }
-  const named = classNameOf(template);
-  const known =
-    named === undefined ? defaultClass(cluster) : cluster.storageClasses.find((each) => each.name === named);
-  const className = named ?? known?.name ?? '';
-  const ofClass = cluster.volumes.filter(({ storageClassName }) => storageClassName === className);
-  const class_ =
-    (known !== undefined && provisions(known)) || !cluster.assumesStorage || ofClass.length > 0
-      ? known
-      : assumedClass(named, known, claim);
-  const volumes = ofClass.filter((volume) => fits(volume, claim, ours));
-  if (class_ === undefined || !provisions(class_)) return ofVolumes(volumes, class_, className, nodes, name, notes);
-  // An existing volume is preferred (volumebinding/binder.go:FindPodVolumes).
-  if (volumes.length > 0) {
-    notes.push(`the ${volumes.length} volumes of storage class ${className} that are there already`);
+  const namedClass = classNameOf(template);
+  const knownClass = classOf({ cluster }, template);
+  const className = namedClass ?? knownClass?.name ?? '';
+  const classVolumes = cluster.volumes.filter(({ storageClassName }) => storageClassName === className);
+  const volumes = classVolumes.filter((volume) => fits(volume, claim, isOwnClaim));
+
+  if (knownClass !== undefined && provisions(knownClass)) {
+    // An existing volume is preferred (volumebinding/binder.go:FindPodVolumes).
+    if (volumes.length > 0) {
+      notes.push(`the ${volumes.length} volumes of storage class ${className} that are there already`);
+    }
+    const storage = provisionedStorage(knownClass, claim, nodes);
+    return refusalBy(knownClass, claim) === undefined ? storage : { ...storage, binding: BINDS_NEVER, places: [] };
   }
-  return ofProvisioner(class_, claim, nodes, known === undefined || !provisions(known) ? ' (assumed)' : '');
+  if (cluster.assumesStorage && classVolumes.length === 0) {
+    const storage = provisionedStorage(assumedClass(namedClass, knownClass, claim), claim, nodes);
+    return { ...storage, description: `${storage.description} (assumed)` };
+  }
+  return staticStorage(volumes, knownClass, className, nodes, name, notes);
 }
 
 /** An undescribed class, or a class with undescribed volumes, is assumed to suit the claims. */
-function assumedClass(named: string | undefined, known: StorageClass | undefined, claim: JsonObject): StorageClass {
-  const shared = texts(claim, 'accessModes').some((mode) => SHARED.includes(mode));
-  const topologyKeys = known?.provisioner === NO_PROVISIONER ? [HOSTNAME] : shared || named === '' ? [] : [ZONE];
+function assumedClass(
+  name: string | undefined,
+  known: StorageClass | undefined,
+  claim: PersistentVolumeClaimSpec,
+): StorageClass {
+  const isLocal = known?.provisioner === NO_PROVISIONER;
+  const zoneKeys = allowsManyNodes(claim) || name === '' ? [] : [ZONE];
   return {
-    name: named ?? 'default',
+    name: name ?? 'default',
     default: false,
-    volumeBindingMode: known?.volumeBindingMode ?? (named === '' ? 'Immediate' : 'WaitForFirstConsumer'),
+    volumeBindingMode: known?.volumeBindingMode ?? (name === '' ? 'Immediate' : 'WaitForFirstConsumer'),
     reclaimPolicy: 'Delete',
-    topologyKeys,
-    attachRequired: known?.provisioner !== NO_PROVISIONER,
+    topologyKeys: isLocal ? [HOSTNAME] : zoneKeys,
+    attachRequired: !isLocal,
     allowedTopologies: [],
   };
 }
 
-function ofProvisioner(of: StorageClass, claim: JsonObject, nodes: readonly ClusterNode[], assumed: string): Storage {
-  const modes = texts(claim, 'accessModes');
-  const isMade = assumed !== '' || refusalBy(of, claim) === undefined;
-  const binding = of.volumeBindingMode === 'Immediate' ? BINDS_AT_ONCE : BINDS_WITH_POD;
-  const description = `${of.name === '' ? 'volumes without a storage class' : `storage class ${of.name}`}${assumed}`;
-  const singleNode = of.attachRequired && !modes.some((mode) => SHARED.includes(mode));
-  const common = { staticVolumes: false, reclaimDeletes: of.reclaimPolicy === 'Delete', singleNode, description };
-  return isMade ? { ...common, binding, places: placesOf(of, nodes) } : { ...common, binding: BINDS_NEVER, places: [] };
+function provisionedStorage(
+  storageClass: StorageClass,
+  claim: PersistentVolumeClaimSpec,
+  nodes: readonly ClusterNode[],
+): Storage {
+  const { name, reclaimPolicy, attachRequired, volumeBindingMode } = storageClass;
+  return {
+    staticVolumes: false,
+    reclaimDeletes: reclaimPolicy === 'Delete',
+    singleNode: attachRequired && !allowsManyNodes(claim),
+    description: name === '' ? 'volumes without a storage class' : `storage class ${name}`,
+    binding: volumeBindingMode === 'Immediate' ? BINDS_AT_ONCE : BINDS_WITH_POD,
+    places: provisioningPlaces(storageClass, nodes),
+  };
 }
 
 /**
  * One place for each set of nodes with the same values of the class's topology labels; a volume is provisioned for one
  * of them.
  */
-function placesOf(
+function provisioningPlaces(
   { topologyKeys, allowedTopologies, volumeBindingMode }: StorageClass,
   nodes: readonly ClusterNode[],
 ): number[] {
@@ -114,23 +128,22 @@ function placesOf(
   const isElsewhere =
     volumeBindingMode === 'Immediate' &&
     nodes.every((node) => !node.anyLabels) &&
-    zonesOf(allowedTopologies).some((zone) => nodes.every((node) => node.labels[ZONE] !== zone));
+    allowedZones(allowedTopologies).some((zone) => nodes.every((node) => node.labels[ZONE] !== zone));
   return [...places.values(), ...(isElsewhere ? [0] : [])];
 }
 
-const zonesOf = (topologies: StorageClass['allowedTopologies']): string[] =>
+const allowedZones = (topologies: StorageClass['allowedTopologies']): string[] =>
   topologies.flatMap((term) => (Object.hasOwn(term, ZONE) ? [...term[ZONE]] : []));
 
 /** component-helpers, storage/volume/pv_helpers.go:FindMatchingVolume, CheckAccessModes. */
-function fits(volume: Volume, claim: JsonObject, ours: (claim: string) => boolean): boolean {
-  const asked = quantityOf(fieldOf(object(object(claim, 'resources'), 'requests'), 'storage') ?? 0);
-  const selector = objectIf(claim, 'selector');
+function fits(volume: Volume, claim: PersistentVolumeClaimSpec, isOwnClaim: (claim: string) => boolean): boolean {
+  const { resources, volumeMode, accessModes = [], selector } = claim;
   return (
-    (volume.claim === undefined || ours(volume.claim)) &&
-    volume.capacity.nanos >= asked.nanos &&
-    volume.volumeMode === (text(claim, 'volumeMode') || 'Filesystem') &&
-    texts(claim, 'accessModes').every((mode) => volume.accessModes.includes(mode)) &&
-    (selector === undefined || selects(selectorOf(selector), volume.labels))
+    (volume.claim === undefined || isOwnClaim(volume.claim)) &&
+    volume.capacity.nanos >= quantityOf(resources?.requests?.storage ?? 0).nanos &&
+    volume.volumeMode === (volumeMode || 'Filesystem') &&
+    accessModes.every((mode) => volume.accessModes.includes(mode)) &&
+    (selector === undefined || selects(selector, volume.labels))
   );
 }
 
@@ -138,9 +151,9 @@ function fits(volume: Volume, claim: JsonObject, ours: (claim: string) => boolea
  * The storage of existing volumes. Without a class object, binding does not wait for a pod
  * (storage/volume/pv_helpers.go:IsDelayBindingMode).
  */
-function ofVolumes(
+function staticStorage(
   volumes: readonly Volume[],
-  class_: StorageClass | undefined,
+  storageClass: StorageClass | undefined,
   className: string,
   nodes: readonly ClusterNode[],
   name: string,
@@ -153,22 +166,14 @@ function ofVolumes(
   if (policies.size > 1 || policies.has('Recycle')) {
     notes.push(`what becomes of each volume of the claims ${name} when its claim goes`);
   }
+  const binding = storageClass?.volumeBindingMode === 'WaitForFirstConsumer' ? BINDS_WITH_POD : BINDS_AT_ONCE;
   const ofWhat = className === '' ? 'without a storage class' : `of storage class ${className}`;
   return {
-    binding:
-      volumes.length === 0
-        ? BINDS_NEVER
-        : class_?.volumeBindingMode === 'WaitForFirstConsumer'
-          ? BINDS_WITH_POD
-          : BINDS_AT_ONCE,
-    places: volumes.map((volume) =>
-      nodes.reduce((mask, node, index) => (reaches(volume, node) ? mask | (1 << index) : mask), 0),
-    ),
+    binding: volumes.length === 0 ? BINDS_NEVER : binding,
+    places: volumes.map((volume) => nodeMask(nodes, (node) => reaches(volume, node))),
     staticVolumes: true,
     reclaimDeletes: policies.size === 1 && policies.has('Delete'),
-    singleNode:
-      (class_?.attachRequired ?? true) &&
-      !volumes.some(({ accessModes }) => accessModes.some((mode) => SHARED.includes(mode))),
+    singleNode: (storageClass?.attachRequired ?? true) && !volumes.some(allowsManyNodes),
     description: `${volumes.length === 0 ? 'no volumes' : plural(volumes.length, 'volume')} ${ofWhat}`,
   };
 }
@@ -184,19 +189,12 @@ const ZONE_LABELS = [
   'failure-domain.beta.kubernetes.io/region',
 ];
 
-function reaches({ node: only, nodeSelectorTerms, labels }: Volume, node: ClusterNode): boolean {
-  if (
-    (only !== undefined && only !== node.name) ||
-    (nodeSelectorTerms !== undefined && !matchesTerms(nodeSelectorTerms, node))
-  ) {
-    return false;
-  }
-  const isInZone = ZONE_LABELS.some((key) => Object.hasOwn(node.labels, key));
-  return (
-    !isInZone ||
-    ZONE_LABELS.filter((key) => Object.hasOwn(labels, key)).every((key) => {
-      const value = node.labels[key] ?? node.labels[key.replace('failure-domain.beta', 'topology')];
-      return value === undefined ? node.anyLabels === true : labels[key].split('__').includes(value);
-    })
-  );
+function reaches({ node: onlyNode, nodeSelectorTerms, labels }: Volume, node: ClusterNode): boolean {
+  if (onlyNode !== undefined && onlyNode !== node.name) return false;
+  if (nodeSelectorTerms !== undefined && !matchesTerms(nodeSelectorTerms, node)) return false;
+  if (!ZONE_LABELS.some((key) => Object.hasOwn(node.labels, key))) return true;
+  return ZONE_LABELS.filter((key) => Object.hasOwn(labels, key)).every((key) => {
+    const value = node.labels[key] ?? node.labels[key.replace('failure-domain.beta', 'topology')];
+    return value === undefined ? node.anyLabels === true : labels[key].split('__').includes(value);
+  });
 }

@@ -2,17 +2,15 @@
  * Taints and tolerations: k8s.io/api/core/v1/toleration.go. The operators Lt and Gt need a gate that is off in every
  * supported version.
  */
-import type { JsonObject } from '../../manifest/objects';
-import { list, numberIf, text } from '../../manifest/values';
+import type { PodSpec, Toleration } from '../../manifest/api/types';
 import type { Taint } from '../profile';
 
 /** Toleration.ToleratesTaint: an empty effect or key matches any, and an empty operator means Equal. */
-function tolerates(toleration: JsonObject, taint: Taint): boolean {
-  const [key, effect, operator] = [text(toleration, 'key'), text(toleration, 'effect'), text(toleration, 'operator')];
-  if ((effect !== '' && effect !== taint.effect) || (key !== '' && key !== taint.key)) return false;
-  return (
-    operator === 'Exists' || ((operator === '' || operator === 'Equal') && text(toleration, 'value') === taint.value)
-  );
+function tolerates({ key, effect, operator, value = '' }: Toleration, taint: Taint): boolean {
+  if (effect && effect !== taint.effect) return false;
+  if (key && key !== taint.key) return false;
+  if (operator === 'Exists') return true;
+  return (!operator || operator === 'Equal') && value === taint.value;
 }
 
 /**
@@ -22,14 +20,14 @@ function tolerates(toleration: JsonObject, taint: Taint): boolean {
 const KEEPS_AWAY = ['NoSchedule', 'NoExecute'];
 
 /** scheduler, plugins/tainttoleration/taint_toleration.go:Filter. */
-export const toleratesNode = (pod: JsonObject, taints: readonly Taint[]): boolean =>
+export const toleratesNode = (pod: PodSpec, taints: readonly Taint[]): boolean =>
   untolerated(pod, taints) === undefined;
 
 /** The first taint that prevents scheduling. */
-export const untolerated = (pod: JsonObject, taints: readonly Taint[]): Taint | undefined =>
+export const untolerated = (pod: PodSpec, taints: readonly Taint[]): Taint | undefined =>
   taints.find(
     (taint) =>
-      KEEPS_AWAY.includes(taint.effect) && !list(pod, 'tolerations').some((toleration) => tolerates(toleration, taint)),
+      KEEPS_AWAY.includes(taint.effect) && !pod.tolerations?.some((toleration) => tolerates(toleration, taint)),
   );
 
 /**
@@ -37,9 +35,9 @@ export const untolerated = (pod: JsonObject, taints: readonly Taint[]): Taint | 
  * (pkg/apis/core/v1/helper/helpers.go:GetMatchingTolerations), and it has no limit without tolerationSeconds
  * (tainteviction/taint_eviction.go:getMinTolerationTime).
  */
-export function toleratesForEver(pod: JsonObject, taint: Taint): boolean {
-  const used = list(pod, 'tolerations').find((toleration) => tolerates(toleration, taint));
-  return used !== undefined && numberIf(used, 'tolerationSeconds') === undefined;
+export function toleratesForEver(pod: PodSpec, taint: Taint): boolean {
+  const used = pod.tolerations?.find((toleration) => tolerates(toleration, taint));
+  return used !== undefined && used.tolerationSeconds === undefined;
 }
 
 /** The taint of an unreachable node (nodelifecycle, node_lifecycle_controller.go:UnreachableTaintTemplate). */

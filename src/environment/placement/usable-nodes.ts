@@ -1,9 +1,8 @@
+import { mayRunOn } from './node-selection';
 import type { ClusterNode, Volume } from '..';
-import { isSelected } from './node-selection';
-import { toleratesNode } from './tolerations';
 import { MAX_NODES } from '../../cluster/placement';
+import type { PodSpec } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject } from '../../manifest/objects';
 import { HOSTNAME, ZONE } from '../profile';
 
 /**
@@ -11,15 +10,13 @@ import { HOSTNAME, ZONE } from '../profile';
  * turn, and first those that a volume is tied to.
  */
 export function usableNodes(
-  pod: JsonObject,
+  pod: PodSpec,
   nodes: readonly ClusterNode[],
   volumes: readonly Volume[],
 ): readonly ClusterNode[] {
   if (nodes.length <= MAX_NODES) return nodes;
-  const usable = nodes.filter((node) => isSelected(pod, node) && toleratesNode(pod, node.taints));
-  const tied = new Set(
-    volumes.flatMap(({ node, nodeSelectorTerms }) => [node ?? [], textsIn(nodeSelectorTerms ?? [])].flat()),
-  );
+  const usable = nodes.filter((node) => mayRunOn(pod, node));
+  const tied = new Set(volumes.flatMap(({ node, nodeSelectorTerms }) => allStrings([node, nodeSelectorTerms])));
   const zones = [...groupedBy(usable, ({ labels }) => labels[ZONE] ?? '').values()].map((zone) => {
     const isTied = (node: ClusterNode): boolean => tied.has(node.labels[HOSTNAME]);
     return [...zone.filter(isTied), ...zone.filter((node) => !isTied(node))];
@@ -30,9 +27,7 @@ export function usableNodes(
 }
 
 /** All strings in a value, at any depth. */
-export const textsIn = (value: unknown): string[] =>
-  typeof value === 'string'
-    ? [value]
-    : typeof value === 'object' && value !== null
-      ? Object.values(value).flatMap(textsIn)
-      : [];
+export function allStrings(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(allStrings) : [];
+}

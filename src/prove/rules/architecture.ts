@@ -3,9 +3,9 @@ import type { StaticRule } from './rule';
 import { nodesWithRoom } from '../../environment/placement';
 import { matchesTerms, nodeTermsOf } from '../../environment/placement/node-selection';
 import { amd64OnlyOf } from '../../images/processors';
-import type { JsonObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import { list, pairs, text } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import { asJson, type JsonObject } from '../../manifest/objects';
+import { pairs } from '../../manifest/values';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/architecture';
@@ -49,8 +49,8 @@ function armNodes(subject: Subject): 'all' | 'some' | undefined {
 function allows(pod: JsonObject, processor: string): boolean {
   const labels = Object.fromEntries(LABELS.map((label) => [label, processor]));
   const node = { name: '', labels, taints: [], allocatable: {} };
-  const terms = nodeTermsOf(pod)?.map((term) =>
-    list(term, 'matchExpressions').filter((each) => LABELS.includes(text(each, 'key'))),
+  const terms = nodeTermsOf(typed(pod, 'PodSpec'))?.map(({ matchExpressions = [] }) =>
+    matchExpressions.filter(({ key }) => LABELS.includes(key)),
   );
   return (
     pairs(pod, 'nodeSelector').every(([key, value]) => !LABELS.includes(key) || value === processor) &&

@@ -1,7 +1,7 @@
 /** Where a container connects to, as far as its command and its variables show. */
 import { activeCommands } from './script-commands';
 import type { Container, ManifestObject, Service } from '../../manifest/objects';
-import type { Place } from '../../subject/names/environment';
+import type { SetContext } from '../../subject/names/environment';
 import { settingsOf } from '../../subject/settings';
 
 /** A command line with an empty key, or the value of a variable. */
@@ -10,7 +10,7 @@ export interface Text {
   readonly text: string;
 }
 
-export function textsFor(container: Container, place: Place): Text[] {
+export function textsFor(container: Container, place: SetContext): Text[] {
   const { command, variables } = settingsOf(container, place);
   return [{ key: '', text: command }, ...[...variables].map(([key, text = '']) => ({ key, text }))];
 }

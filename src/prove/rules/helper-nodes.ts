@@ -1,18 +1,16 @@
 import { taintedNode, writeForAllPods } from './database-advice';
 import { foundInPods, podRule } from './pod-rule';
 import type { ClusterNode } from '../../environment';
-import { isSelected } from '../../environment/placement/node-selection';
-import { toleratesNode, untolerated } from '../../environment/placement/tolerations';
+import { isSelected, mayRunOn } from '../../environment/placement/node-selection';
+import { untolerated } from '../../environment/placement/tolerations';
 import type { Taint } from '../../environment/profile';
 import type { Sentence } from '../../manifest/diagnostic';
-import { asJson } from '../../manifest/objects';
 import type { Subject } from '../../subject';
-import { type PodGroup, SERVERS, serverPods } from '../../subject/pod-groups';
+import { type PodGroup, serverPods, SERVERS } from '../../subject/pod-groups';
 
 const id = 'hygiene/helper-nodes';
 
-const canRunOn = ({ spec }: PodGroup, node: ClusterNode): boolean =>
-  isSelected(asJson(spec), node) && toleratesNode(asJson(spec), node.taints);
+const canRunOn = ({ spec }: PodGroup, node: ClusterNode): boolean => mayRunOn(spec, node);
 
 /** The servers, and the case that they find no node either, are the subject of placement/schedulable. */
 export const helperNodes = podRule({
@@ -22,8 +20,8 @@ export const helperNodes = podRule({
     const { nodes = [] } = subject.cluster;
     if (pods.role === SERVERS || nodes.some((node) => canRunOn(pods, node))) return [];
     if (!nodes.some((node) => canRunOn(serverPods(subject), node))) return [];
-    const selected = nodes.find((node) => isSelected(asJson(pods.spec), node));
-    const taint = selected && untolerated(asJson(pods.spec), selected.taints);
+    const selected = nodes.find((node) => isSelected(pods.spec, node));
+    const taint = selected && untolerated(pods.spec, selected.taints);
     const why = taint ? `it does not tolerate the taint ${taint.key}` : 'none has the labels that it selects';
     return [
       foundInPods(id, pods, pods.path, {

@@ -5,9 +5,9 @@
 import { admit } from '../../admission/admit';
 import { claimsOfPod, podOf } from '../../admission/derived-objects';
 import { requestsOf } from '../../environment/placement/room';
+import { typed } from '../../manifest/api/typed';
 import { classNameOf } from '../../manifest/claim-class';
-import type { JsonObject } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
+import { asJson, type JsonObject } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { list, object } from '../../manifest/values';
 import type { Subject } from '../../subject';
@@ -27,8 +27,10 @@ export function needsOf(subject: Subject): Needs {
 
 /** @param pod a spec with the defaults of a Pod */
 export function podNeeds(pod: JsonObject): Needs {
-  const requests = [...requestsOf(pod)].filter(([resource]) => MEASURED.includes(resource));
-  const limits = [...requestsOf(askingForLimits(pod))].filter(([resource]) => MEASURED.includes(resource));
+  const requests = [...requestsOf(typed(pod, 'PodSpec'))].filter(([resource]) => MEASURED.includes(resource));
+  const limits = [...requestsOf(typed(askingForLimits(pod), 'PodSpec'))].filter(([resource]) =>
+    MEASURED.includes(resource),
+  );
   return new Map([
     ['pods', ONE],
     ['count/pods', ONE],

@@ -1,14 +1,18 @@
 import { foldersOf, mountOf } from './data-mounts';
-import { POD, field, found, mostReplicas, podOf, staysOnOneNode } from './pods';
-import type { Finding } from './pods';
+import { field, type Finding, found, mostReplicas, POD, podOf, staysOnOneNode } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import { BINDS_NEVER } from '../../cluster/placement';
 import { refusalOf } from '../../environment/placement/refused-claim';
 import { storageOf } from '../../environment/placement/storage';
 import { engineOf } from '../../images';
-import type { JsonObject, ManifestObject, Manifests, PersistentVolumeClaim } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
+import {
+  asJson,
+  type JsonObject,
+  type ManifestObject,
+  type Manifests,
+  type PersistentVolumeClaim,
+} from '../../manifest/objects';
 import type { Subject } from '../../subject';
 
 const id = 'hygiene/shared-claim';
@@ -79,7 +83,7 @@ function withoutVolume(subject: Subject, claim: ManifestObject<PersistentVolumeC
   const own = `${claim.namespace}/${claim.name}`;
   const written = claim.raw;
   if (field(written, 'spec', 'volumeName') !== undefined) return undefined;
-  if (storageOf(written, nodes, cluster, (name) => name === own, []).binding !== BINDS_NEVER) return undefined;
+  if (storageOf(claim.object, nodes, cluster, (name) => name === own, []).binding !== BINDS_NEVER) return undefined;
   const refusal = refusalOf(subject, written);
   return {
     severity: 'error',

@@ -3,7 +3,7 @@ import type { Finding } from './pods';
 import type { StaticRule } from './rule';
 import { ifRunning } from './running-set';
 import type { StorageClass } from '../../environment';
-import { classOf, waiting } from '../../environment/placement/refused-claim';
+import { classOf, waitForConsumerAdvice } from '../../environment/placement/refused-claim';
 import { HOSTNAME, ZONE } from '../../environment/profile';
 import { provisionerOf } from '../../environment/provisioners';
 import { asJson } from '../../manifest/objects';
@@ -70,7 +70,7 @@ function problemOf(subject: Subject, class_: StorageClass): Finding | undefined 
         message: `StorageClass ${name} makes the volumes of StatefulSet ${subject.name} before its pods have nodes, perhaps where they cannot go`,
         reason:
           'with volumeBindingMode: Immediate a volume may be in a zone that its pod may not use: the pod stays Pending',
-        advice: waiting(name),
+        advice: waitForConsumerAdvice(name),
       }
     : undefined;
 }

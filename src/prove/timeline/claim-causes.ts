@@ -6,7 +6,6 @@ import { refusalOf } from '../../environment/placement/refused-claim';
 import { storageOf } from '../../environment/placement/storage';
 import { NO_PROVISIONER } from '../../environment/profile';
 import { classNameOf } from '../../manifest/claim-class';
-import { asJson } from '../../manifest/objects';
 
 /**
  * Why a claim has no volume, and the event of the volume controller
@@ -25,7 +24,7 @@ const normal = (reason: string, message: string): ClaimCause['event'] => ({ type
 /** The cause for the claim of a pod from one template. */
 export function claimCause({ subject, names }: Scene, slot: number, template: number): ClaimCause {
   const { cluster, nodes, manifest } = subject;
-  const written = asJson(manifest.object.spec.volumeClaimTemplates![template]);
+  const written = manifest.object.spec.volumeClaimTemplates![template];
   const named = classNameOf(written);
   const known = named === undefined ? defaultClass(cluster) : cluster.storageClasses.find(({ name }) => name === named);
   const { binding } = storageOf(written, nodes, cluster, () => true, []);

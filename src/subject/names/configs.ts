@@ -1,10 +1,11 @@
 /** ConfigMaps and Secrets by name, with their keys and texts. */
 import { bytesOf } from '../../admission/config';
+import { typed } from '../../manifest/api/typed';
+import type { Secret } from '../../manifest/api/types';
 import { nearby } from '../../manifest/nearby';
-import { isObject } from '../../manifest/objects';
 import type { JsonObject, Manifests, WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { fieldOf, object, text } from '../../manifest/values';
+import { object, text } from '../../manifest/values';
 
 export type ConfigKind = 'ConfigMap' | 'Secret';
 
@@ -54,35 +55,29 @@ export const configNamed = (
   name: string,
 ): WrittenObject | undefined => byName(nearby(manifests, namespace)).get(`${kind}/${name}`);
 
-/** The fields with data. The API server adds `stringData` of a Secret to its `data`. */
-const DATA = ['data', 'binaryData', 'stringData'];
-
-export const keysOf = ({ raw }: WrittenObject): string[] => [
-  ...new Set(DATA.flatMap((name) => Object.keys(dataIn(raw, name)))),
-];
+/** The API server adds `stringData` of a Secret to its `data`. */
+export function keysOf({ raw }: WrittenObject): string[] {
+  const { data = {}, binaryData = {} } = typed(raw, 'ConfigMap');
+  const { stringData = {} } = typed(raw, 'Secret');
+  return [...new Set([data, binaryData, stringData].flatMap(Object.keys))];
+}
 
 /** The texts of a ConfigMap by key. Secrets are not read. */
 export const textsOf = ({ kind, raw }: WrittenObject): [key: string, text: string][] =>
-  kind === 'Secret' ? [] : Object.keys(dataIn(raw, 'data')).map((key) => [key, text(dataIn(raw, 'data'), key)]);
+  kind === 'Secret' ? [] : Object.entries(typed(raw, 'ConfigMap').data ?? {});
 
-function dataIn(raw: JsonObject, name: string): JsonObject {
-  const data = fieldOf(raw, name);
-  return isObject(data) ? data : {};
+function secretValues({ data = {}, stringData = {} }: Secret): ReadonlyMap<string, string> {
+  const values = new Map<string, string>();
+  for (const [key, base64] of Object.entries(data)) values.set(key, decoded(base64));
+  for (const [key, text] of Object.entries(stringData)) values.set(key, bytesOf(text));
+  return values;
 }
 
 /** The values by key. Those of Secrets are bytes, one in each character, so that `data` can equal `stringData`. */
 export const valuesOf = perObject(({ kind, raw }: WrittenObject): ReadonlyMap<string, string> => {
-  const [data, binaryData, stringData] = ['data', 'binaryData', 'stringData'].map((field) =>
-    Object.entries(object(raw, field)).map(
-      ([key, value]) => [key, typeof value === 'object' ? '' : String(value ?? '')] as const,
-    ),
-  );
-  return kind === 'Secret'
-    ? new Map([
-        ...data.map(([key, value]) => [key, decoded(value)] as const),
-        ...stringData.map(([key, value]) => [key, bytesOf(value)] as const),
-      ])
-    : new Map([...data, ...binaryData]);
+  if (kind === 'Secret') return secretValues(typed(raw, 'Secret'));
+  const { data = {}, binaryData = {} } = typed(raw, 'ConfigMap');
+  return new Map([...Object.entries(data), ...Object.entries(binaryData)]);
 });
 
 /** A placeholder that is filled in later is no base64, and is compared as it is. */

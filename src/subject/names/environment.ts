@@ -3,9 +3,8 @@
  */
 import { configNamed, keysOf, textsOf } from './configs';
 import { expand, referencesIn } from './expand';
-import type { Container, JsonObject, ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import { fieldOf, list, object, text } from '../../manifest/values';
+import type { EnvVarSource } from '../../manifest/api/types';
+import type { Container, ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
 
 /**
  * Placeholder for the ordinal of the pod that reads a text: a private-use character, which manifests do not contain.
@@ -28,25 +27,25 @@ export interface Environment {
 }
 
 /** The set of a container, and the manifests that it may read. */
-export interface Place {
+export interface SetContext {
   readonly set: ManifestObject<StatefulSet>;
   readonly manifests: Manifests;
 }
 
-export function environmentOf(container: Container, place: Place): Environment {
+export function environmentOf(container: Container, context: SetContext): Environment {
   const { env = [] } = container;
-  const { values, isWhole } = importedBy(container, place);
+  const { values, isWhole } = importedBy(container, context);
   const defined = new Set(values.keys());
   const unexpanded: Unexpanded[] = [];
   env.forEach(({ name, value = '', valueFrom }, index) => {
     for (const reference of referencesIn(value)) {
-      const definedAt = env.findIndex((each) => each.name === reference);
       if (defined.has(reference) || !isWhole || !isVariable(reference)) continue;
-      unexpanded.push({ index, name: reference, ...(definedAt < 0 ? {} : { definedAt }) });
+      const definedAt = env.findIndex((variable) => variable.name === reference);
+      unexpanded.push({ index, name: reference, definedAt: definedAt < 0 ? undefined : definedAt });
     }
     const known =
       value === '' && valueFrom !== undefined
-        ? valueFromSource(valueFrom, place)
+        ? valueFromSource(valueFrom, context)
         : expand(value, (each) => values.get(each));
     if (known === undefined) values.delete(name);
     else values.set(name, known);
@@ -60,31 +59,30 @@ const isVariable = (name: string): boolean =>
   /^[A-Z_][A-Z0-9_]*$/.test(name) && !/_SERVICE_HOST$|_SERVICE_PORT(?:_|$)|_PORT(?:_\d+_|$)/.test(name);
 
 /** The variables of envFrom, and whether all of its sources are among the files. */
-function importedBy(container: Container, { set, manifests }: Place) {
+function importedBy({ envFrom = [] }: Container, { set, manifests }: SetContext) {
   const values = new Map<string, string>();
   let isWhole = true;
-  for (const source of list(asJson(container), 'envFrom')) {
-    const kind = fieldOf(source, 'secretRef') === undefined ? 'ConfigMap' : 'Secret';
-    const name = text(object(source, kind === 'Secret' ? 'secretRef' : 'configMapRef'), 'name');
-    const config = configNamed(manifests, set.namespace, kind, name);
-    isWhole &&= config !== undefined;
-    for (const key of config === undefined ? [] : keysOf(config)) values.set(`${text(source, 'prefix')}${key}`, '');
-    for (const [key, value] of config === undefined ? [] : textsOf(config)) {
-      values.set(`${text(source, 'prefix')}${key}`, value);
+  for (const { secretRef, configMapRef, prefix = '' } of envFrom) {
+    const kind = secretRef === undefined ? 'ConfigMap' : 'Secret';
+    const config = configNamed(manifests, set.namespace, kind, (secretRef ?? configMapRef)?.name ?? '');
+    if (config === undefined) {
+      isWhole = false;
+      continue;
     }
+    for (const key of keysOf(config)) values.set(prefix + key, '');
+    for (const [key, value] of textsOf(config)) values.set(prefix + key, value);
   }
   return { values, isWhole };
 }
 
 /** The value of `valueFrom`, if the manifests contain it. */
-function valueFromSource(source: JsonObject, { set, manifests }: Place): string | undefined {
-  switch (text(object(source, 'fieldRef'), 'fieldPath')) {
-    case 'metadata.name':
-      return `${set.name}-${OWN}`;
-    case 'metadata.namespace':
-      return set.namespace;
-  }
-  const { name, key } = object(source, 'configMapKeyRef');
-  const config = configNamed(manifests, set.namespace, 'ConfigMap', String(name));
-  return config === undefined ? undefined : new Map(textsOf(config)).get(String(key));
+function valueFromSource(
+  { fieldRef, configMapKeyRef }: EnvVarSource,
+  { set, manifests }: SetContext,
+): string | undefined {
+  if (fieldRef?.fieldPath === 'metadata.name') return `${set.name}-${OWN}`;
+  if (fieldRef?.fieldPath === 'metadata.namespace') return set.namespace;
+  if (configMapKeyRef?.name === undefined) return undefined;
+  const config = configNamed(manifests, set.namespace, 'ConfigMap', configMapKeyRef.name);
+  return config && textsOf(config).find(([key]) => key === configMapKeyRef.key)?.[1];
 }

@@ -1,7 +1,7 @@
 const REFERENCE = /\$(?:\$|\(([^)]*)\))/g;
 
 /** Linux starts no program with a longer variable or argument (execve(2), MAX_ARG_STRLEN). */
-const LONGEST_VALUE = 128 * 1024;
+const MAX_VALUE_LENGTH = 128 * 1024;
 
 type ValueOf = (name: string) => string | undefined;
 
@@ -10,7 +10,7 @@ type ValueOf = (name: string) => string | undefined;
  * as unknown: variables that double each other would otherwise fill the memory.
  */
 export function bounded(valueOf: ValueOf): ValueOf {
-  let room = LONGEST_VALUE;
+  let room = MAX_VALUE_LENGTH;
   return (name) => {
     const value = valueOf(name);
     room -= value?.length ?? 0;
@@ -24,7 +24,7 @@ export function bounded(valueOf: ValueOf): ValueOf {
  */
 export function expand(text: string, valueOf: ValueOf): string {
   const known = bounded(valueOf);
-  return text.replace(REFERENCE, (written, name?: string) => (name === undefined ? '$' : (known(name) ?? written)));
+  return text.replace(REFERENCE, (reference, name?: string) => (name === undefined ? '$' : (known(name) ?? reference)));
 }
 
 /** The names that a text refers to. */

@@ -2,15 +2,14 @@
  * Compares the names that the pods of a set use with those that will resolve. A pod has a name only under the Service
  * of its serviceName (specification of DNS-based service discovery, 2.4; endpointslice, utils.go:podToEndpoint).
  */
-import type { Place } from './environment';
+import type { SetContext } from './environment';
 import { type PodName, podNamesIn } from './hosts';
 import { type PodText, textsOfPod } from './texts';
 import type { Location } from '../../manifest/diagnostic';
+import { metadataOf } from '../../manifest/metadata';
 import { nearby } from '../../manifest/nearby';
-import type { JsonObject, ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
+import type { ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { list, object, text, texts } from '../../manifest/values';
 import { autoscalersOf } from '../surroundings';
 
 /** A name that does not resolve for the pods that use it. */
@@ -37,21 +36,21 @@ export interface Names {
   readonly notAsked?: { readonly written: string; readonly where: () => Location };
 }
 
-export function namesOf(place: Place): Names {
-  const { set, manifests } = place;
+export function namesOf(context: SetContext): Names {
+  const { set, manifests } = context;
   const sets = setsByName(nearby(manifests, set.namespace));
-  const all = textsOfPod(place);
+  const all = textsOfPod(context);
   const names = all.flatMap(podNamesIn).filter((name) => sets.has(name.set));
-  const unresolved = names.flatMap((name) => unresolvedName(name, sets.get(name.set)!, place) ?? []);
+  const unresolved = names.flatMap((name) => unresolvedName(name, sets.get(name.set)!, context) ?? []);
   const asked = asksCluster(set)
     ? undefined
-    : (names.find(({ domain }) => domain.length > 0) ?? serviceNameIn(all, place));
+    : (names.find(({ domain }) => domain.length > 0) ?? serviceNameIn(all, context));
   const usesPeers = names.some((name) => name.set === set.name && !name.isOwn && name.domain.length > 0);
   const notAsked = asked && { written: asked.written, where: asked.in.where };
   const usesGoverning = names.some(
     (name) => name.set === set.name && name.domain[0] === (set.object.spec.serviceName ?? ''),
   );
-  return { usesPeers, usesGoverning, unresolved, ...(notAsked && { notAsked }) };
+  return { usesPeers, usesGoverning, unresolved, notAsked };
 }
 
 /** Whether the pods find each other by the names that the manifests contain. */
@@ -60,53 +59,55 @@ export const findsPeers = ({ unresolved, notAsked }: Names): boolean =>
 
 const setsByName = perObject(({ statefulSets }: Manifests) => new Map(statefulSets.map((set) => [set.name, set])));
 
-const podSpec = (set: ManifestObject<StatefulSet>): JsonObject => asJson(set.object.spec.template.spec);
-
 /**
  * Whether the pods ask the DNS of the cluster. On the network of the node, ClusterFirst means that of the node
  * (kubelet/network/dns/dns.go:getPodDNSType). With None, the servers are the author's.
  */
 function asksCluster(set: ManifestObject<StatefulSet>): boolean {
-  const { dnsPolicy, hostNetwork } = podSpec(set);
+  const { dnsPolicy, hostNetwork } = set.object.spec.template.spec;
   return dnsPolicy !== 'Default' && !(hostNetwork === true && dnsPolicy === 'ClusterFirst');
 }
 
-function unresolvedName(name: PodName, set: ManifestObject<StatefulSet>, place: Place): UnresolvedName | undefined {
+function unresolvedName(
+  name: PodName,
+  set: ManifestObject<StatefulSet>,
+  context: SetContext,
+): UnresolvedName | undefined {
   const { serviceName = '', replicas, ordinals } = set.object.spec;
   const [service, namespace, ...rest] = name.domain;
   const pod = name.written.split('.')[0];
   const first = ordinals?.start ?? 0;
-  const scaledTo = autoscalersOf(set, place.manifests).map(({ object: { spec } }) => spec.maxReplicas);
+  const scaledTo = autoscalersOf(set, context.manifests).map(({ object: { spec } }) => spec.maxReplicas);
   const most = Math.max(replicas, ...scaledTo);
-  const isFor = (why: UnresolvedName['why'], instead: string): UnresolvedName => ({
+  const unresolved = (why: UnresolvedName['why'], instead: string): UnresolvedName => ({
     why,
     written: name.written,
     instead,
     set: set.name,
-    isPeer: set === place.set,
+    isPeer: set === context.set,
     where: name.in.where,
   });
   // Without serviceName, network/governing-service reports it. Other names are not names of the cluster.
   if (serviceName === '' || (name.domain.length > 0 && !isInCluster(name, serviceName))) return undefined;
   if (service === undefined) {
-    return isUsedByOthers(name) && !isKnownOtherwise(pod, set, place)
-      ? isFor('no service', `${pod}.${serviceName}`)
+    return isUsedByOthers(name) && !isKnownOtherwise(pod, set, context)
+      ? unresolved('no service', `${pod}.${serviceName}`)
       : undefined;
   }
   if (service !== serviceName) {
-    if (isKnownOtherwise(service, set, place) || isServiceNameWrong(service, set, place)) return undefined;
-    return isFor('other service', [pod, serviceName, ...name.domain.slice(1)].join('.'));
+    if (isKnownOtherwise(service, set, context) || isServiceNameWrong(service, set, context)) return undefined;
+    return unresolved('other service', [pod, serviceName, ...name.domain.slice(1)].join('.'));
   }
   if (namespace !== undefined && namespace !== set.namespace && hasNamespace(set)) {
     const last = namespace === 'svc' ? name.domain.slice(1) : rest;
-    return isFor('other namespace', [pod, service, set.namespace, ...last].join('.'));
+    return unresolved('other namespace', [pod, service, set.namespace, ...last].join('.'));
   }
   const exists = name.ordinals === undefined || (name.ordinals[0] >= first && name.ordinals[1] < first + most);
   // A set without replicas is switched off. A script may shorten a list in a mounted file to the existing pods.
   if (exists || most === 0 || !name.isHost || name.in.isMounted) return undefined;
   return name.ordinals[0] < first
-    ? { ...isFor('no ordinal', `${set.name}-${first}.${serviceName}`), isBelow: true }
-    : isFor('no ordinal', `${set.name}-${first + most - 1}.${serviceName}`);
+    ? { ...unresolved('no ordinal', `${set.name}-${first}.${serviceName}`), isBelow: true }
+    : unresolved('no ordinal', `${set.name}-${first + most - 1}.${serviceName}`);
 }
 
 /** A pod's own name matters to others only if it is advertised: the pod itself has it in /etc/hosts. */
@@ -145,20 +146,18 @@ const LOCAL_DOMAINS = [
 function isKnownOtherwise(
   name: string,
   { namespace }: ManifestObject<StatefulSet>,
-  { set, manifests }: Place,
+  { set, manifests }: SetContext,
 ): boolean {
-  const pod = podSpec(set);
+  const { hostAliases = [], dnsConfig } = set.object.spec.template.spec;
   const service = nearby(manifests, namespace).services.find((each) => each.name === name);
   const hasOwnEndpoints = Object.keys(service?.object.spec.selector ?? {}).length === 0;
-  return (
-    (service !== undefined && (hasOwnEndpoints || /-\d+$/.test(name))) ||
-    list(pod, 'hostAliases').some((alias) => texts(alias, 'hostnames').includes(name)) ||
-    texts(object(pod, 'dnsConfig'), 'searches').length > 0
-  );
+  if (service !== undefined && (hasOwnEndpoints || /-\d+$/.test(name))) return true;
+  if (hostAliases.some(({ hostnames }) => hostnames?.includes(name))) return true;
+  return (dnsConfig?.searches ?? []).length > 0;
 }
 
 /** Whether this is the headless Service that serviceName should name: network/governing-service reports it. */
-function isServiceNameWrong(service: string, set: ManifestObject<StatefulSet>, { manifests }: Place): boolean {
+function isServiceNameWrong(service: string, set: ManifestObject<StatefulSet>, { manifests }: SetContext): boolean {
   const headless = nearby(manifests, set.namespace).services.filter(
     ({ object: { spec } }) => spec.clusterIP === 'None',
   );
@@ -166,8 +165,7 @@ function isServiceNameWrong(service: string, set: ManifestObject<StatefulSet>, {
   return names.includes(service) && !names.includes(set.object.spec.serviceName ?? '');
 }
 
-const hasNamespace = ({ raw }: ManifestObject<StatefulSet>): boolean =>
-  text(object(raw, 'metadata'), 'namespace') !== '';
+const hasNamespace = ({ raw }: ManifestObject<StatefulSet>): boolean => Boolean(metadataOf(raw).namespace);
 
 const SERVICE_HOST =
   /(?::\/\/|@)([a-z][a-z0-9-]*)(?=[.:/\s"']|$)|(?<![\w.-])([a-z][a-z0-9-]*)(?=(?:\.[a-z0-9-]+)?\.svc\b|:\d)/g;
@@ -175,7 +173,7 @@ const SERVICE_HOST =
 /** The name of a Service among the files, used as a host. */
 function serviceNameIn(
   all: readonly PodText[],
-  { set, manifests }: Place,
+  { set, manifests }: SetContext,
 ): Pick<PodName, 'written' | 'in'> | undefined {
   const services = new Set(nearby(manifests, set.namespace).services.map(({ name }) => name));
   for (const each of all) {

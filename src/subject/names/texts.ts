@@ -1,13 +1,11 @@
 /** The texts that the containers of a pod read: variables, commands, arguments and mounted ConfigMaps. */
 import { configNamed, textsOf } from './configs';
-import { type Environment, OWN, type Place, environmentOf } from './environment';
+import { type Environment, environmentOf, OWN, type SetContext } from './environment';
 import { bounded, expand } from './expand';
 import { engineOf } from '../../images';
 import { startOf } from '../../images/container';
 import type { Location } from '../../manifest/diagnostic';
-import type { Container, JsonObject, PodSpec } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
+import type { Container, PodSpec } from '../../manifest/objects';
 
 /** A text, with the values of variables filled in. */
 export interface PodText {
@@ -24,64 +22,54 @@ export interface PodText {
 const POD = ['spec', 'template', 'spec'];
 
 /** The arguments and variables of a container. */
-export function textsOfContainer(container: Container, path: readonly (string | number)[], place: Place): PodText[] {
-  const environment = environmentOf(container, place);
-  const { command = [], args = [], env = [] } = container;
+export function textsOfContainer(
+  container: Container,
+  path: readonly (string | number)[],
+  context: SetContext,
+): PodText[] {
+  const { values } = environmentOf(container, context);
   const engine = engineOf(container);
   const isScript = startOf(container, engine) === 'script';
-  const at =
-    (...more: (string | number)[]) =>
-    () =>
-      place.set.at(...path, ...more);
-  const filled = (each: string): string =>
-    inShell(
-      expand(each, (name) => environment.values.get(name)),
-      environment,
-      place,
-    );
-  return [
-    ...command.map((each, index) => ({ text: filled(each), key: '', where: at('command', index) })),
-    ...args.map((each, index) => ({ text: filled(each), key: '', where: at('args', index) })),
-    ...env.flatMap(({ name, value }, index) =>
-      value === undefined
-        ? []
-        : [
-            {
-              text: environment.values.get(name) ?? value,
-              key: name,
-              where: at('env', index, 'value'),
-              mayBeCompleted: isScript || engine?.nodeNames?.variables.includes(name),
-            },
-          ],
-    ),
-  ];
+  const texts: PodText[] = [];
+  for (const field of ['command', 'args'] as const) {
+    for (const [index, word] of (container[field] ?? []).entries()) {
+      const expanded = expand(word, (name) => values.get(name));
+      const where = () => context.set.at(...path, field, index);
+      texts.push({ text: expandInShell(expanded, values, context), key: '', where });
+    }
+  }
+  for (const [index, { name, value }] of (container.env ?? []).entries()) {
+    if (value === undefined) continue;
+    texts.push({
+      text: values.get(name) ?? value,
+      key: name,
+      where: () => context.set.at(...path, 'env', index, 'value'),
+      mayBeCompleted: isScript || engine?.nodeNames?.variables.includes(name),
+    });
+  }
+  return texts;
 }
 
 /** The texts that the pods of a set read, as far as they are among the files. */
-export function textsOfPod(place: Place): PodText[] {
-  const pod = place.set.object.spec.template.spec;
-  return [
-    ...(['initContainers', 'containers'] as const).flatMap((field) =>
-      (pod[field] ?? []).flatMap((container, index) => textsOfContainer(container, [...POD, field, index], place)),
-    ),
-    ...mountedConfigs(pod).flatMap((name) => {
-      const config = configNamed(place.manifests, place.set.namespace, 'ConfigMap', name);
-      return config === undefined
-        ? []
-        : textsOf(config).map(([key, each]) => ({
-            text: inShell(each, { values: new Map(), unexpanded: [] }, place),
-            key: '',
-            where: () => config.at('data', key),
-            isMounted: true as const,
-          }));
-    }),
-  ];
+export function textsOfPod(context: SetContext): PodText[] {
+  const pod = context.set.object.spec.template.spec;
+  const texts = (['initContainers', 'containers'] as const).flatMap((field) =>
+    (pod[field] ?? []).flatMap((container, index) => textsOfContainer(container, [...POD, field, index], context)),
+  );
+  for (const name of mountedConfigs(pod)) {
+    const config = configNamed(context.manifests, context.set.namespace, 'ConfigMap', name);
+    if (config === undefined) continue;
+    for (const [key, file] of textsOf(config)) {
+      const where = () => config.at('data', key);
+      texts.push({ text: expandInShell(file, new Map(), context), key: '', where, isMounted: true });
+    }
+  }
+  return texts;
 }
 
-function mountedConfigs({ volumes = [] }: PodSpec): string[] {
-  const sources = volumes.flatMap((volume: JsonObject) => [volume, ...list(object(volume, 'projected'), 'sources')]);
-  const names = sources.map((source) => text(object(source, 'configMap'), 'name'));
-  return [...new Set(names.filter((name) => name !== ''))];
+function mountedConfigs({ volumes = [] }: PodSpec): Set<string> {
+  const sources = volumes.flatMap((volume) => [volume, ...(volume.projected?.sources ?? [])]);
+  return new Set(sources.flatMap(({ configMap }) => configMap?.name || []));
 }
 
 const HOSTNAME = /\$\(hostname(?: -s)?\)|`hostname(?: -s)?`|\$\{?HOSTNAME\b(?:\}|(?!\{))/g;
@@ -89,12 +77,12 @@ const VARIABLE = /\$(?:\{(\w+)\}|(\w+))/g;
 const COMMENT = /^[ \t]*(?:#|\/\/).*$/gm;
 
 /** A script as the shell expands it, as far as the values are known before it runs. */
-function inShell(script: string, { values }: Environment, { set }: Place): string {
-  const { hostNetwork } = asJson(set.object.spec.template.spec);
+function expandInShell(script: string, values: Environment['values'], { set }: SetContext): string {
+  const { hostNetwork } = set.object.spec.template.spec;
   const ownName = hostNetwork === true ? undefined : `${set.name}-${OWN}`;
   const named = ownName === undefined ? script : script.replace(HOSTNAME, ownName);
   const valueOf = bounded((name) => values.get(name));
   return named
     .replace(COMMENT, '')
-    .replace(VARIABLE, (written, braced?: string, bare?: string) => valueOf(braced ?? bare ?? '') ?? written);
+    .replace(VARIABLE, (reference, braced?: string, bare?: string) => valueOf(braced ?? bare ?? '') ?? reference);
 }

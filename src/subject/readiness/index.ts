@@ -1,13 +1,13 @@
 import { looksAtAnswer, probeText } from './probe';
-import { type Wait, endlessWait } from './waits';
+import { endlessWait, type Wait } from './waits';
 import {
+  type ReadinessModel,
   READY_MAJORITY,
   READY_NEVER,
   READY_ORDINAL_0,
   READY_PEERS,
   READY_PREDECESSOR,
   READY_SELF,
-  type ReadinessModel,
 } from '../../cluster/problem';
 import { type Engine, engineOf } from '../../images';
 import { containerText } from '../../images/container';
@@ -47,7 +47,7 @@ interface Need {
 }
 
 /** Quotes what the probe does. */
-function quoted(text: string, { matches: asks }: ProbeRow): string {
+function describeProbe(text: string, { matches: asks }: ProbeRow): string {
   if (text.startsWith('tcp ')) return `connects to port ${text.slice('tcp '.length)}`;
   const [all, ...captured] = asks.exec(text)!;
   return `asks ${captured.find((each) => each !== undefined) ?? all}`;
@@ -56,8 +56,10 @@ function quoted(text: string, { matches: asks }: ProbeRow): string {
 /** The first row that matches a probe. */
 export const rowFor = (engine: Engine, { image = '' }: Container, text: string): ProbeRow | undefined =>
   engine.probes?.find(
-    ({ matches: asks, image: of, checksAnswer: judged }) =>
-      asks.test(text) && (of === undefined || of.test(image)) && (judged === undefined || looksAtAnswer(text)),
+    (row) =>
+      row.matches.test(text) &&
+      (row.image === undefined || row.image.test(image)) &&
+      (row.checksAnswer === undefined || looksAtAnswer(text)),
   );
 
 /** Why the replicas of a set do not vote with each other, if they do not. */
@@ -68,7 +70,7 @@ const whyWithoutPeers = ({ withoutPeers = [] }: Engine, { spec }: StatefulSet, c
   )?.why;
 
 /** The other members that one probe of a known engine needs. */
-function probed(engine: Engine, set: StatefulSet, container: Container, which: string, text: string): Need {
+function probeNeed(engine: Engine, set: StatefulSet, container: Container, which: string, text: string): Need {
   const probe = `the ${which} of ${engine.name}`;
   const row = rowFor(engine, container, text);
   if (row === undefined) {
@@ -80,34 +82,24 @@ function probed(engine: Engine, set: StatefulSet, container: Container, which: s
     };
   }
   const withoutPeers = row.model === READY_SELF ? undefined : whyWithoutPeers(engine, set, container);
-  return withoutPeers === undefined
-    ? {
-        model: row.model,
-        why: `${probe} ${quoted(text, row)}: ${row.why}`,
-        ...(engine.byAddress === undefined ? {} : { byAddress: engine.byAddress }),
-      }
-    : { model: READY_SELF, why: `${probe} ${quoted(text, row)}: ${withoutPeers}` };
+  const action = `${probe} ${describeProbe(text, row)}`;
+  if (withoutPeers !== undefined) return { model: READY_SELF, why: `${action}: ${withoutPeers}` };
+  return { model: row.model, why: `${action}: ${row.why}`, byAddress: engine.byAddress };
 }
 
 /**
  * The startup probe counts as well, because the readiness probe only runs after it has succeeded (kubelet,
  * prober/worker.go).
  */
-function needsOf(set: StatefulSet, container: Container): Need[] {
+function containerNeeds(set: StatefulSet, container: Container): Need[] {
   const engine = engineOf(container);
   if (engine?.probes === undefined) return [];
   const { readinessProbe, startupProbe } = container;
-  const needs = [
-    ...(readinessProbe === undefined
-      ? []
-      : [probed(engine, set, container, 'probe', probeText(readinessProbe, container))]),
-    ...(startupProbe === undefined
-      ? []
-      : [probed(engine, set, container, 'startup probe', probeText(startupProbe, container))]),
-  ];
-  return needs.length > 0
-    ? needs
-    : [{ model: READY_SELF, why: `${engine.name} is not probed: it is ready when it runs` }];
+  const needs: Need[] = [];
+  if (readinessProbe) needs.push(probeNeed(engine, set, container, 'probe', probeText(readinessProbe, container)));
+  if (startupProbe) needs.push(probeNeed(engine, set, container, 'startup probe', probeText(startupProbe, container)));
+  if (needs.length > 0) return needs;
+  return [{ model: READY_SELF, why: `${engine.name} is not probed: it is ready when it runs` }];
 }
 
 /**
@@ -115,7 +107,7 @@ function needsOf(set: StatefulSet, container: Container): Need[] {
  * `mysql-$(($ordinal-1)).mysql`), or by pg_basebackup from ordinal 0. A simplification: the model also waits where a
  * pod already has its data.
  */
-function copied({ metadata, spec }: StatefulSet): Need[] {
+function copyNeeds({ metadata, spec }: StatefulSet): Need[] {
   const below = new RegExp(`\\b${metadata.name}-\\$\\(\\(\\s*\\$?\\{?\\w+\\}?\\s*-\\s*1\\s*\\)\\)`);
   const first = new RegExp(`\\bpg_basebackup\\b[^]*\\b${metadata.name}-0\\b`);
   return (spec.template.spec.initContainers ?? []).flatMap(({ name, command = [], args = [] }): Need[] => {
@@ -145,15 +137,15 @@ export function readinessOf(set: ManifestObject<StatefulSet>, manifests: Manifes
     return { model: known[1], text: `${known[0]} (from the annotation)`, peersByName: known[1] !== READY_SELF };
   }
   const needs = [
-    ...set.object.spec.template.spec.containers.flatMap((container) => needsOf(set.object, container)),
-    ...copied(set.object),
+    ...set.object.spec.template.spec.containers.flatMap((container) => containerNeeds(set.object, container)),
+    ...copyNeeds(set.object),
   ];
   const need = needs.reduce((most, each) => (rankOf(each) > rankOf(most) ? each : most), needs[0] ?? NOTHING);
   return {
     model: need.model,
     text: `${MODELS[rankOf(need)][0]} (${need.why})`,
     peersByName: need.model !== READY_SELF && need.byAddress === undefined,
-    ...(annotated === undefined ? {} : { unknown: annotated }),
+    unknown: annotated,
   };
 }
 

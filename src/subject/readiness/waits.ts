@@ -2,7 +2,7 @@
 import { NAMES_PUBLISHED } from '../../cluster/problem';
 import { nearby } from '../../manifest/nearby';
 import type { Container, ManifestObject, StatefulSet } from '../../manifest/objects';
-import type { Place } from '../names/environment';
+import type { SetContext } from '../names/environment';
 import { type PodName, podNamesIn } from '../names/hosts';
 import { type PodText, textsOfContainer } from '../names/texts';
 import { isHeadless, namesIn, selectsOnly } from '../surroundings';
@@ -37,12 +37,12 @@ const CONNECTION = /(?:^|[\s(|])(?:nc|ncat|telnet|curl|wget|pg_isready|mysqladmi
  * The first wait that never ends. Only loops that every pod runs count, and only those without `break`, `exit` or
  * `return`.
  */
-export function endlessWait(place: Place): Wait | undefined {
-  for (const { container, path } of startingContainers(place.set.object)) {
-    for (const text of textsOfContainer(container, path, place)) {
+export function endlessWait(context: SetContext): Wait | undefined {
+  for (const { container, path } of startingContainers(context.set.object)) {
+    for (const text of textsOfContainer(container, path, context)) {
       for (const [, command, body] of loopsOf(text)) {
         if (WAY_OUT.test(body) || /&&|\|\|/.test(command)) continue;
-        const found = waitIn({ ...text, text: command }, place);
+        const found = waitIn({ ...text, text: command }, context);
         if (found !== undefined && found.why.length > 0) return { container: container.name, path, ...found };
       }
     }
@@ -80,7 +80,7 @@ const loopsOf = ({ text }: PodText): RegExpExecArray[] =>
     return !isConditional && !WAY_OUT.test(before) && !/(?<!&)&(?!&)/.test(before);
   });
 
-function waitIn(text: PodText, { set, manifests }: Place): Pick<Wait, 'name' | 'why'> | undefined {
+function waitIn(text: PodText, { set, manifests }: SetContext): Pick<Wait, 'name' | 'why'> | undefined {
   const forAnswer = CONNECTION.test(text.text);
   if (!forAnswer && !LOOKUP.test(text.text)) return undefined;
   const { services } = nearby(manifests, set.namespace);
@@ -92,8 +92,9 @@ function waitIn(text: PodText, { set, manifests }: Place): Pick<Wait, 'name' | '
     ({ name, object: { spec } }) => isNamed(text.text, name) && selectsOnly(set, manifests, spec.selector),
   );
   if (service === undefined) return undefined;
+  if (forAnswer) return { name: service.name, why: ['no answer'] };
   const isHidden = isHeadless(service) && service.object.spec.publishNotReadyAddresses !== true;
-  return { name: service.name, why: forAnswer ? ['no answer'] : isHidden ? ['no name'] : [] };
+  return { name: service.name, why: isHidden ? ['no name'] : [] };
 }
 
 function whyNever(
@@ -108,8 +109,10 @@ function whyNever(
   const last = ordinals?.[1] ?? first;
   if (last < first || last >= first + spec.replicas) return ['no such pod'];
   if (forAnswer) return ['no answer'];
-  const isLater = last > first && spec.podManagementPolicy !== 'Parallel';
-  return [...(isHidden ? ['no name' as const] : []), ...(isLater ? ['later pod' as const] : [])];
+  const reasons: Endless[] = [];
+  if (isHidden) reasons.push('no name');
+  if (last > first && spec.podManagementPolicy !== 'Parallel') reasons.push('later pod');
+  return reasons;
 }
 
 const isNamed = (command: string, service: string): boolean =>

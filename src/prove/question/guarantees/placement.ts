@@ -1,7 +1,7 @@
 import { CLAIMS, type Explanation, type Guarantee, NODE_GIVEN_UP } from './guarantee';
-import { immediateClass, waiting } from '../../../environment/placement/refused-claim';
+import { immediateClass, waitForConsumerAdvice } from '../../../environment/placement/refused-claim';
 import { untolerated } from '../../../environment/placement/tolerations';
-import { podOf } from '../../../manifest/values';
+import { podSpec } from '../../../manifest/workloads';
 import type { Subject } from '../../../subject';
 import { isDatabase } from '../../../subject/pod-groups';
 import { taintedNode, writeInDatabase } from '../../rules/database-advice';
@@ -55,7 +55,7 @@ function advise(subject: Subject, filter: Filter | undefined): string {
   if (!isDatabase(subject)) return LETS_THROUGH[filter];
   if (filter === 'apart') return `${FEWER} ${writeInDatabase('antiAffinity: AntiAffinity.PREFERRED')}`;
   const taint = untolerated(
-    podOf(subject.manifest.raw),
+    podSpec(subject.manifest.raw),
     subject.nodes.flatMap(({ taints }) => taints),
   );
   if (filter !== 'taint' || taint === undefined) return LETS_THROUGH[filter];
@@ -113,7 +113,7 @@ function madeTooEarly(subject: Subject): Partial<Explanation> {
     ? {}
     : {
         reason: `StorageClass ${class_.name} has volumeBindingMode: Immediate, so its volume is made before the pod has a node, perhaps in a zone that the pod may not use`,
-        advice: waiting(class_.name),
+        advice: waitForConsumerAdvice(class_.name),
         path: CLAIMS,
       };
 }
