@@ -105,6 +105,19 @@ export const PEER_REFUSALS: readonly Refusal[] = [
     ],
   },
   {
+    id: 'sentinels-silent',
+    problem:
+      '$POD_NAME has no data, and does not join yet. ' +
+      'A later primary may be known only to servers that do not answer: $silent.',
+    steps: [
+      START_SILENT,
+      {
+        text: 'If they are lost and cannot run, give up the writes that only they have:',
+        command: `${EXEC} touch $override`,
+      },
+    ],
+  },
+  {
     id: 'last-server-empty',
     problem: '$POD_NAME is the only server, and it never got the data of $primary.',
     steps: [

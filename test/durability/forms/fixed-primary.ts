@@ -6,6 +6,18 @@ export const openPrimary = ({ servers }: World): Server[][] => (servers[0].phase
 export const reachesPrimary = (server: Server): boolean =>
   primaryOf(server).phase === 'serves' && server.reaches(primaryOf(server));
 
+/** Only then does a new history change the order of the servers, so forms leave out the others. */
+export const leavesWritesBehind = ({ data, others }: Server): boolean =>
+  others.some((other) => other.data[0] === data[0] && !data.startsWith(other.data));
+
+export const ABANDONED_REPLICA = ['db-0 returns from a snapshot', 'rm ', 'db-0 loses its volume'];
+
+/** Each round starts the script anew, which closes the primary again. So an override is repeated while it waits. */
+export function repeatOverride(primary: Server, closedFile: string): Texts {
+  const isOverridden = primary.phase === 'closed' && primary.read(closedFile) === undefined;
+  return isOverridden ? { rounds: '1', deleted: closedFile } : {};
+}
+
 export const WRITE: Step = { label: 'takes a write', act: (primary) => primary.world.acknowledge([primary]) };
 
 /**

@@ -2,7 +2,7 @@
  * MariaDB and MySQL with `asynchronous`, whose scripts differ only in names. Assumptions: a server numbers its binary log
  * after the highest that it finds, and a replica stops with error 1236 if the primary lacks its position.
  */
-import { openingSteps, openPrimary, primaryOf, reachesPrimary, WRITE } from './fixed-primary';
+import { ABANDONED_REPLICA, leavesWritesBehind, openingSteps, openPrimary, primaryOf, reachesPrimary, repeatOverride, WRITE } from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
 import { Form, Server, Step } from '../model';
@@ -13,6 +13,8 @@ const SOURCE = `${DATA}/model-source`;
 
 const logOf = (server: Server): string =>
   (server.ordinal === 0 ? server.read(`${DATA}/mysql-bin.index`)?.slice(2) : server.read(SOURCE)) ?? 'mysql-bin.0';
+
+const numberOf = (log: string): number => Number(/mysql-bin\.(\d+)$/.exec(log)?.[1]);
 
 function describeStatus(replica: Server): string {
   const fields = {
@@ -28,9 +30,9 @@ function describeStatus(replica: Server): string {
 }
 
 function answers(server: Server): Texts {
-  const lastLog = Math.max(...server.world.servers.map((each) => Number(logOf(each).split('.')[1])));
+  const lastLog = Math.max(...server.world.servers.map((each) => numberOf(logOf(each))));
   return {
-    'now': String(1_700_000_000 + (server.ordinal === 0 ? lastLog + 1 : 0)),
+    'now': String(1_600_000_000 + (server.ordinal === 0 ? lastLog + 1 : 0)),
     'is-open': reachesPrimary(server) ? '' : undefined,
     'threads':
       server.link === 'stopped'
@@ -44,8 +46,17 @@ function answers(server: Server): Texts {
   };
 }
 
+/** A closed primary leaves its placeholder again in each round. */
+function numberNextLog(primary: Server): void {
+  const placeholder = Object.keys(primary.files.texts).find((path) => numberOf(path) > numberOf(logOf(primary)));
+  if (!placeholder) return;
+  primary.write({ [placeholder]: undefined });
+  if (primary.phase !== 'serves' || !leavesWritesBehind(primary)) return;
+  primary.write({ [`${DATA}/mysql-bin.index`]: `./mysql-bin.${numberOf(placeholder) + 1}\n` });
+}
+
 function start(server: Server, more: Texts = {}): void {
-  const { decision, effects } = server.run({ answers: more });
+  const { decision, effects } = server.run({ answers: { ...more, ...repeatOverride(server, `${DATA}/closed`) } });
   server.phase = decision !== 'serves' && server.ordinal === 0 ? 'closed' : decision;
   if (decision === 'serves') server.write({ '/tmp/local/donor': undefined });
   for (const [pod, log] of effects.map((effect) => effect.split(' '))) {
@@ -55,15 +66,20 @@ function start(server: Server, more: Texts = {}): void {
     replica.write({ [SOURCE]: log ?? logOf(primaryOf(server)) });
     replica.link = '';
   }
+  if (server.ordinal === 0) numberNextLog(server);
 }
 
 /** A start of the primary closes its log, so a replica that has read more of it finds no such offset. */
 function follow(replica: Server): void {
   const primary = primaryOf(replica);
-  const hasLog = logOf(replica) === logOf(primary);
+  const hasLog = primary.read(`${DATA}/${logOf(replica)}`) !== undefined;
   if (hasLog && primary.data[0] !== replica.data[0]) replica.world.isMixed = true;
-  if (hasLog && primary.data.startsWith(replica.data)) replica.data = primary.data;
-  else replica.link = 'stopped';
+  if (hasLog && primary.data.startsWith(replica.data)) {
+    replica.data = primary.data;
+    replica.write({ [SOURCE]: logOf(primary) });
+  } else {
+    replica.link = 'stopped';
+  }
   replica.run({ command: 'readiness' });
 }
 
@@ -94,6 +110,10 @@ export const MYSQL_ASYNCHRONOUS: Form = {
     }
   },
   mutants: {
+    'a primary that goes on without a replica begins a history': {
+      edit: ['begin_history "$DATA"', ':'],
+      faults: ABANDONED_REPLICA,
+    },
     'the donor is still the one that was chosen': {
       edit: ['= "log $chosen_position" ]', '!= none ]'],
       faults: ['db-0 loses its volume', 'db-2 returns from'],
@@ -107,7 +127,7 @@ export const MYSQL_ASYNCHRONOUS: Form = {
       faults: ['db-0 returns from a snapshot'],
     },
     'a new history has new numbers': {
-      edit: ['$(($(date +%s) - 1700000000))', '1'],
+      edit: ['$(($(date +%s) - 1600000000))', '1'],
       faults: ['left alone', 'db-0 loses its volume'],
     },
     'only an equal replica goes on in the new log': {

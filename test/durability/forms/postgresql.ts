@@ -4,7 +4,7 @@
  *
  * A synchronous commit is a write and then the catch-up of a standby, so these runs include those with `ANY 1 (*)`.
  */
-import { hasTwoDatabases, openingSteps, openPrimary, primaryOf, reachesPrimary, WRITE } from './fixed-primary';
+import { ABANDONED_REPLICA, hasTwoDatabases, leavesWritesBehind, openingSteps, openPrimary, primaryOf, reachesPrimary, WRITE } from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
 import { Form, Server, Step } from '../model';
@@ -18,8 +18,17 @@ const canFollow = (standby: Server): boolean => primaryOf(standby).data.startsWi
 const streams = (server: Server): boolean =>
   server.ordinal > 0 && server.phase === 'serves' && reachesPrimary(server) && canFollow(server);
 
+/** The notes of the primary's starts are these signs in the data. */
+const STARTS = '+*#%';
+const lastStartOf = ({ data }: Server): number => Math.max(0, ...[...data].map((sign) => STARTS.indexOf(sign) + 1));
+
+function noteStart(primary: Server): void {
+  if (leavesWritesBehind(primary)) primary.data += STARTS[Math.max(...primary.world.servers.map(lastStartOf))];
+}
+
 const describeSystem = (server: Server): string =>
-  `${server.data[0]} ${timelineOf(server)} 0/${server.data.length} postgres\n${server.name} ${server.read(COPIED_AT) ?? ''}`;
+  `${server.data[0]} ${timelineOf(server)} 0/${server.data.length} postgres\n` +
+  `${server.name} ${lastStartOf(server)} ${server.read(COPIED_AT) ?? ''}`;
 
 function answers(server: Server): Texts {
   return {
@@ -40,6 +49,7 @@ function start(server: Server, more: Texts = {}): void {
   if (server.phase === 'starting') {
     const { decision, effects } = server.run({ container: 'prepare' });
     if (decision !== 'exits 0') return;
+    if (effects.includes('notes-start')) noteStart(server);
     if (effects.includes('witness'))
       server.resolve(0)!.write({ [`${PGDATA}/pg_replslot/witness_${server.ordinal}/state`]: '' });
   }
@@ -100,8 +110,12 @@ export const POSTGRESQL: Form = {
       faults: ['db-0 loses its volume', 'all others lose', 'db-1 gets a pod with'],
     },
     'a primary notes its position at its start': {
-      edit: ['apply_secrets note_position', 'apply_secrets true'],
+      edit: ['  note_position\n', ''],
       faults: ['db-0 returns from a snapshot'],
+    },
+    'a primary notes the time of its start': {
+      edit: ['  note_start\n', ''],
+      faults: ABANDONED_REPLICA,
     },
     'a standby with other data keeps them': {
       edit: ['keep_data() {', 'keep_data() { copy_primary;'],

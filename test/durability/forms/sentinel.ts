@@ -193,6 +193,7 @@ export const SENTINEL: Form = {
   },
   dataFile: '/data/model-data',
   ignored: /\/(server\.conf|awaits-restore)$/,
+  memory: /^\/dev\/shm\/join$/,
   faults: ['scale'],
   answers,
   steps,
@@ -206,6 +207,10 @@ export const SENTINEL: Form = {
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
+    'an empty server hears a voter of each election': {
+      edit: ['if ! has_heard_enough', 'if false'],
+      faults: ['db-0 is cut off', 'db-1 loses its volume', 'db-2 loses its pod'],
+    },
     'an empty server joins only an open primary': {
       edit: ['if is_primary "$primary"', 'if true'],
       faults: STALE_PRIMARY,

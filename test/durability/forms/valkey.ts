@@ -4,7 +4,7 @@
  *
  * The manual names the limit that histories are exact to five seconds: here, each write is noted before the next fault.
  */
-import { hasTwoDatabases, openingSteps, openPrimary, primaryOf, reachesPrimary, SHARED_MUTANTS } from './fixed-primary';
+import { hasTwoDatabases, openingSteps, openPrimary, primaryOf, reachesPrimary, repeatOverride, SHARED_MUTANTS } from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
 import { Form, Server, Step } from '../model';
@@ -42,7 +42,7 @@ function answers(server: Server): Texts {
 }
 
 function start(server: Server, more: Texts = {}): void {
-  const { decision } = server.run({ answers: more });
+  const { decision } = server.run({ answers: { ...more, ...repeatOverride(server, '/data/closed') } });
   server.phase = decision === 'waits' ? 'closed' : 'serves';
   if (server.ordinal > 0) server.link = decision === 'follows 127' ? 'detached' : 'attached';
 }

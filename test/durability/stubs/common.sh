@@ -12,7 +12,7 @@ answer() {
   [ -e "/tmp/answers/$1" ] || return
   while IFS= read -r line; do printf '%s\n' "$line"; done < "/tmp/answers/$1"
 }
-run_until_stopped() { trap 'exit 0' TERM; : > /tmp/running; /bin/sleep 60 & wait; }
+run_until_stopped() { trap '/bin/rm /tmp/running; exit 0' TERM; : > /tmp/running; /bin/sleep 60 & wait; }
 
 stub_sync() { :; }
 stub_timeout() { shift; exec "$@"; }
@@ -32,4 +32,5 @@ stub_sleep() {
   if [ "$PPID" != "$MAIN" ]; then hang; fi
   echo >> /tmp/rounds
   if [ "$(wc -l < /tmp/rounds)" -gt "$(answer rounds || echo 0)" ]; then decide waits; fi
+  if file=$(answer deleted); then /bin/rm -f "$file"; fi
 }

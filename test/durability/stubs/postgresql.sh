@@ -35,6 +35,7 @@ stub_pg_isready() {
 stub_psql() {
   case $* in
     *IDENTIFY_SYSTEM*) answer "$(pod_in "$*").system" ;;
+    *pg_replication_origin_create*) effect notes-start ;;
     *closed_at*) answer db-0.closed-at ;;
     *pg_create_physical_replication_slot*) effect witness ;;
     *pg_get_wal_replay_pause_state*) echo 'not paused' ;;

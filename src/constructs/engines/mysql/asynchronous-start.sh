@@ -49,6 +49,14 @@ print_data() {
     DROP USER IF EXISTS root@localhost, root@'127.0.0.1', root@'::1', root@'$HOSTNAME';"
 }
 
+# begin_history FOLDER: a server numbers its next log after the highest that it finds. With the time as that number, no
+# replica of an earlier history finds its position in this one, or seems newer. It has nine digits until 2052.
+begin_history() {
+  highest_log=$1/$binary_log.$(($(date +%s) - 1600000000))
+  touch "$highest_log"
+}
+remove_placeholder() { if [ -n "$highest_log" ] && [ ! -s "$highest_log" ]; then rm -f "$highest_log"; fi; }
+
 # build_data PRINT OPTION... creates the folder `new` from the statements of the function PRINT.
 build_data() {
   print=$1
@@ -56,10 +64,7 @@ build_data() {
   rm -rf "$new"
   mkdir -p "$new"
   "$install" --no-defaults "--datadir=$new" $install_options "${layout[@]}" > /dev/null
-  # The server numbers its logs after the highest that it finds. With the time as that number, no replica of an earlier
-  # history finds its position in this one.
-  highest_log=$new/$binary_log.$(($(date +%s) - 1700000000))
-  touch "$highest_log"
+  begin_history "$new"
   "$server" "$@" "--datadir=$new" --skip-networking --socket=/tmp/setup.sock --max-allowed-packet=1G & setup_pid=$!
   setup() { "$client" --socket=/tmp/setup.sock --binary-mode --max-allowed-packet=1G "$@"; }
   until setup -e '' 2> /dev/null; do kill -0 "$setup_pid"; sleep 0.5; done
@@ -67,7 +72,7 @@ build_data() {
   ({ echo 'SET sql_log_bin = OFF;'; "$print"; } | setup) & wait "$!"
   kill "$setup_pid"
   wait "$setup_pid"
-  rm "$highest_log"
+  remove_placeholder
   sync -f "$new" 2> /dev/null || sync
 }
 
@@ -80,9 +85,10 @@ fi
 
 if [ "$ordinal" = 0 ] && [ -e "$here/primary.sh" ]; then
   . "$here/primary.sh"
-elif [ -e "$DATA/closed" ]; then
-  if grep -qx new "$DATA/closed"; then may_found; fi
-  rm "$DATA"/closed*
+else
+  if grep -qsx new "$DATA/closed"; then may_found; fi
+  if [ -e "$DATA/has-replicas" ]; then begin_history "$DATA"; fi
+  rm -f "$DATA"/closed* "$DATA/has-replicas"
 fi
 
 apply() {
@@ -94,6 +100,7 @@ apply() {
   export MYSQL_HOME=/tmp/local
   until "$client" -e '' 2> /dev/null; do sleep 1; done
   rm -f /tmp/local/waits
+  remove_placeholder
   # If the platform chooses the id, the exporter has the system user of the server.
   if [ "$METRICS" = same-user ]; then create_exporter=${create_exporter//nobody/\`$(id -un)\`}; fi
   if [ -n "$METRICS" ]; then "$client" -e "SET sql_log_bin = OFF; $create_exporter" || true; fi

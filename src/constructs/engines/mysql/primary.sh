@@ -60,6 +60,7 @@ fi
 
 if ! may_open; then
   echo 'The primary is closed until its replicas have shown that they have no newer data.'
+  if ! is_new; then begin_history "$DATA"; fi
   "$server" "$@" "--datadir=$DATA" --init-file=/tmp/local/init.sql "--port=$closed_port" --event-scheduler=OFF &
   closed_pid=$!
   until MYSQL_HOME=/tmp/local "$client" -e '' 2> /dev/null; do kill -0 "$closed_pid"; sleep 0.5; done
@@ -68,5 +69,8 @@ if ! may_open; then
   kill "$closed_pid"
   wait "$closed_pid"
   if [ -e "$memory/donor" ]; then copy_donor "$@"; fi
+elif [ -n "$silent" ]; then
+  begin_history "$DATA"
 fi
+touch "$DATA/has-replicas"
 mark_open

@@ -45,8 +45,16 @@ sql() { psql -X -A -t -q -w -v ON_ERROR_STOP=1 "$@"; }
 # The system identifier, equal in a primary and all its copies.
 system_identifier() { LC_ALL=C pg_controldata -D "$PGDATA" | sed -n 's/^Database system identifier: *//p'; }
 
-# ask_server POD CONNECTION sets identifier, timeline, lsn, and `position`, which has both and sorts as text. For a copy
-# of a closed primary that has replayed no later transaction, `copied_at` is the position of that primary, or `new`.
+# A primary from an older snapshot stays on its timeline, so a standby with abandoned writes can have the higher LSN.
+# Each pod of the primary therefore notes the time of its start, in the name of a replication origin: standbys get that,
+# and dumps do not. A new timeline would need a recovery, which empties unlogged tables.
+start_prefix=cdk8s_stateful_start_
+start_notes="pg_replication_origin WHERE roname ~ '^${start_prefix}[0-9]+\$'"
+last_start="(SELECT coalesce(max(substring(roname FROM '[0-9]+\$')::bigint), 0) FROM $start_notes)"
+
+# ask_server POD CONNECTION sets identifier, timeline, lsn, and `position`, which sorts as text: by timeline, last start
+# of the primary, and LSN. For a copy of a closed primary that has replayed no later transaction, `copied_at` is the
+# position of that primary, or `new`.
 # It fails if another pod answers, or a standby that has not yet replayed its own WAL.
 identifier=''
 timeline=''
@@ -55,15 +63,16 @@ position=''
 copied_at=''
 ask_server() {
   fields=$(sql -F ' ' -d "$2 dbname=postgres replication=database connect_timeout=2" -c IDENTIFY_SYSTEM -c "SELECT
-    coalesce(substring(current_setting('primary_conninfo') FROM 'application_name=([^ ]+-[0-9]+)'), '$1'),
+    coalesce(substring(current_setting('primary_conninfo') FROM 'application_name=([^ ]+-[0-9]+)'), '$1'), $last_start,
     CASE WHEN pg_snapshot_xmax(pg_current_snapshot()) <= current_setting('cdk8s_stateful.copied_xid', true)::xid8
       THEN current_setting('cdk8s_stateful.copied_at', true) END
     WHERE pg_last_wal_receive_lsn() IS NOT NULL OR NOT pg_is_in_recovery()" 2> /dev/null) || return
   set -- "$1" $fields
   [ "$1" = "${6:-}" ] || return
-  identifier=$2 timeline=$3 lsn=$4 copied_at=${7:-}
-  position=$(printf '%08X%08X%08X' "$timeline" "0x${lsn%/*}" "0x${lsn#*/}")
+  identifier=$2 timeline=$3 lsn=$4 copied_at=${8:-}
+  position=$(format_position "$timeline" "$7" "$lsn")
 }
+format_position() { printf '%08X%010X%08X%08X' "$1" "$2" "0x${3%/*}" "0x${3#*/}"; }
 
 is_after() { [ "$(printf '%s\n' "$1" "$2" | LC_ALL=C sort | head -n 1)" != "$1" ]; }
 

@@ -18,9 +18,22 @@ fi
 
 # start.sh compares this position with the standbys. Each later write would hide a part of their lead.
 note_position() {
-  if [ -e "$(closed_file)" ] || [ -e "$PGDATA/standby.signal" ] || [ "$(cat "$replicas_file")" -le 1 ]; then return; fi
+  if [ -e "$(closed_file)" ] || [ "$(cat "$replicas_file")" -le 1 ]; then return; fi
   until ask_server "$POD_NAME" "host=$memory user=postgres"; do kill -0 "$child"; sleep 0.1; done
   echo "$position" | save "$PGDATA.unchecked"
+}
+
+# See `start_notes` in library.sh. The time never goes back, whatever the clock of the node does.
+note_start() {
+  PGOPTIONS='-c synchronous_commit=local -c default_transaction_read_only=off' sql -h "$memory" -U postgres -c "
+    SELECT pg_replication_origin_create('$start_prefix' || greatest(extract(epoch FROM now())::bigint, $last_start + 1));
+    SELECT pg_replication_origin_drop(roname) FROM $start_notes AND roname <> '$start_prefix' || $last_start" > /dev/null
+}
+
+begin_history() {
+  if [ -e "$PGDATA/standby.signal" ]; then return; fi
+  note_position
+  note_start
 }
 
 # apply_secrets FIRST COMMAND... runs FIRST, and applies roles and databases, on a temporary server. Its WAL is archived
@@ -48,7 +61,7 @@ if [ -s "$PGDATA/PG_VERSION" ]; then
   if [ "$#" = 0 ]; then exit 0; fi
   #include include-sizes.sh
   if [ "$POD_NAME" = "$PRIMARY" ]; then
-    if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets note_position "$@"; fi
+    if [ ! -e "$PGDATA/recovery.signal" ]; then apply_secrets begin_history "$@"; fi
     exit 0
   fi
   if [ ! -e "$PGDATA.outdated" ] || ! ask_server "$PRIMARY" "$PRIMARY_CONNECTION"; then exit 0; fi

@@ -72,7 +72,7 @@ ask_primary() { sql -d "$PRIMARY_CONNECTION dbname=postgres connect_timeout=2 ${
 
 # The standby is asked first: if it begins to stream meanwhile, it must not seem to be ahead.
 ask_server "$POD_NAME" "$local" || not_streaming
-own_position=$position own_timeline=$timeline own_lsn=$lsn own_copied_at=$copied_at
+own_timeline=$timeline own_lsn=$lsn own_copied_at=$copied_at
 ask_server "$PRIMARY" "$PRIMARY_CONNECTION" || not_streaming
 if [ "$identifier" != "$(system_identifier)" ]; then
   if [ "$own_copied_at" = new ]; then copy_primary; fi
@@ -88,7 +88,10 @@ is_removed=$(ask_primary "SELECT substr(min(name), 9) > substr(pg_walfile_name('
 replayed=$(sql -d "$local" -c 'SELECT pg_last_wal_replay_lsn()')
 # A primary from an older snapshot writes other WAL at the same positions. Later, this standby would only seem behind.
 if [ "$is_removed" != t ]; then
-  if is_after "$own_position" "$position"; then echo "$replayed" > "$PGDATA.stalled"; keep_data; fi
+  if is_after "$(format_position "$own_timeline" 0 "$own_lsn")" "$(format_position "$timeline" 0 "$lsn")"; then
+    echo "$replayed" > "$PGDATA.stalled"
+    keep_data
+  fi
   if ! grep -qsxF "$replayed" "$PGDATA.stalled"; then echo "$replayed" > "$PGDATA.stalled"; fi
   if [ -n "$(find "$PGDATA.stalled" -mmin +2)" ]; then keep_data; fi
   not_streaming

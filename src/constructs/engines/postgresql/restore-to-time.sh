@@ -18,7 +18,7 @@ has_replayed_all() {
 
 recover_and_dump() (
   unpack_base "$SCRATCH/archive/base" "$SCRATCH/data"
-  set -- "$@" -c "$(restore_command "$SCRATCH/archive" 255)" -c recovery_target_action=promote
+  set -- "$@" -c "restore_command=$(restore_command "$SCRATCH/archive" 255)" -c recovery_target_action=promote
   if [ "$POINT_IN_TIME" != latest ]; then
     set -- "$@" -c "recovery_target_time=$(echo "${POINT_IN_TIME%Z}" | tr T ' ')+00"
   fi

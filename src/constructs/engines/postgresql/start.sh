@@ -63,7 +63,7 @@ fi
 # After take-over.sh, replay only the local WAL. After recover.sh, replay the archive up to the target time.
 if [ -e "$PGDATA/recovery.signal" ]; then
   if [ -e "$PGDATA.moment" ]; then
-    set -- "$@" -c "$(restore_command "$(head -n 1 "$PGDATA.moment")" 255)"
+    set -- "$@" -c "restore_command=$(restore_command "$(head -n 1 "$PGDATA.moment")" 255)"
     target_time=$(sed -n 2p "$PGDATA.moment")
     if [ -n "$target_time" ]; then set -- "$@" -c "recovery_target_time=$target_time" -c recovery_target_action=promote; fi
   else
@@ -81,8 +81,8 @@ fi
 
 # A standby that has missed more than the primary keeps finds the rest in the archive.
 if [ -e "$PGDATA/standby.signal" ] && [ -n "${ARCHIVE:-}" ] && [ -z "$("$@" -C restore_command)" ]; then
-  setting=$(restore_command "$ARCHIVE/$(system_identifier)" 1)
-  set -- "$@" -c "restore_command=case %f in *.history) exit 1 ;; esac; ${setting#*=}"
+  fetch=$(restore_command "$ARCHIVE/$(system_identifier)" 1)
+  set -- "$@" -c "restore_command=case %f in *.history) exit 1 ;; esac; $fetch"
 fi
 
 sh "$here/accounts.sh" watch "sh $here/passfile.sh" &

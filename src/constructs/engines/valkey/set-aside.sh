@@ -7,7 +7,10 @@ set_aside() {
   mkdir -p "$DATA/set-aside" && unfinished=$(mktemp -d "$aside.XXXXXX") || return
   for entry in "$DATA"/*; do
     case ${entry##*/} in set-aside | lost+found | *.conf) continue ;; esac
-    cp -al "$entry" "$unfinished" 2> /dev/null || cp -a "$entry" "$unfinished" || return
+    cp -al "$entry" "$unfinished" 2> /dev/null || cp -a "$entry" "$unfinished" || {
+      rm -rf "$unfinished"
+      return 1
+    }
   done
   mv "$unfinished" "$aside" && sync -f "$aside" || return
   echo "This server may have writes that the primary lacks. Its files stay in $aside until you delete them."

@@ -17,18 +17,18 @@ saved_view() {
     END { print epoch, host, "saved" }' "$DATA/sentinel.conf"
 }
 
-# Prints EPOCH PRIMARY FLAGS from the Sentinel of each other server and of each argument, highest epoch first. The flag
-# `silent` is added if the primary has not answered that Sentinel in the last two seconds. Sentinels of an earlier
+# Prints EPOCH PRIMARY FLAGS SENDER from the Sentinel of each other server and of each argument, highest epoch first. The
+# flag `silent` is added if the primary has not answered that Sentinel in the last two seconds. Sentinels of an earlier
 # history are left out.
 sentinel_views() {
   for each in "$@" $(other_hosts); do
     if [ "$each" = saved ]; then saved_view; continue; fi
-    send_command "$each" 26379 sentinel master "$primary_name" | awk '
+    send_command "$each" 26379 sentinel master "$primary_name" | awk -v sender="$each" '
       NR % 2 { name = $0; next }
       { values[name] = $0 }
       END {
         is_silent = values["runid"] == "" || values["last-ok-ping-reply"] + 0 > 2000
-        print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : "")
+        print values["config-epoch"], values["ip"], values["flags"] (is_silent ? ",silent" : ""), sender
       }'
   done | grep " $DATABASE-[0-9]*\.$SERVICE " | awk -v first="$first_epoch" '$1 + 0 >= first + 0' | sort -s -k 1,1rn
 }
@@ -36,8 +36,24 @@ newest_primary() { head -n 1 | cut -d ' ' -f 2; }
 
 is_primary() { send_command "$1" 6379 info replication | grep -qx role:master; }
 
+# DNS may lead to another pod.
+is_itself() { send_command "$1" 6379 config get replica-announce-ip | grep -qxF -e "$1"; }
+
 all_are_new() {
   for each in $(other_hosts); do is_waiting "$each" || return 1; done
+}
+
+# A lost volume may have been part of the majority of the last election. Succeeds if the silent servers are too few to
+# be the rest of it, and sets `silent`.
+override=$memory/join
+has_heard_enough() {
+  silent=
+  for each in $(other_hosts); do
+    if echo "$known" | grep -q " $each\$" && is_itself "$each"; then continue; fi
+    if is_waiting "$each"; then continue; fi
+    silent="${silent:+$silent }${each%%.*}"
+  done
+  [ -z "$silent" ] || [ "$(echo "$silent" | wc -w)" -lt "$((replicas / 2))" ] || [ -e "$override" ]
 }
 
 # Takes the history of the first view in `known`. That may lack writes of this server, if it is a later one.
@@ -45,17 +61,17 @@ enter_history() {
   epoch=${known%% *}
   epoch=$((${epoch:-0} / epochs_per_history * epochs_per_history))
   if [ "$epoch" -le "$first_epoch" ]; then return 0; fi
-  if [ ! -e "$DATA/empty" ]; then set_aside "$((epoch / epochs_per_history))"; fi
+  if [ ! -e "$DATA/empty" ]; then set_aside "$((epoch / epochs_per_history))" || return; fi
   first_epoch=$epoch
   echo "$first_epoch" | save "$DATA/first-epoch"
 }
 
 # A server that could not reach the later history at its start learns of it from its Sentinel, which waits eight seconds
-# before it points the server there.
+# before it points the server there. A server that cannot keep its files stops before that.
 watch_history() {
   while sleep 2; do
     known=$(saved_view)
-    enter_history || true
+    enter_history || kill "$$"
   done
 }
 
@@ -74,7 +90,7 @@ log_once() {
 has_no_successor() {
   for each in $(other_hosts); do
     if is_waiting "$each"; then continue; fi
-    send_command "$each" 6379 config get replica-announce-ip | grep -qxF "$each" || return 1
+    is_itself "$each" || return 1
     state=$(send_command "$each" 6379 info replication)
     [ "$(echo "$state" | grep -cxF -e slave_priority:0 -e "master_host:$me")" = 2 ] || return 1
   done
@@ -102,7 +118,7 @@ rejoin() {
     healthy_rounds=$((healthy_rounds + 1))
     # After 25 seconds as a replica, this server stays down for Sentinel: sentinelCheckSubjectivelyDown in sentinel.c.
     if has_no_successor; then continue; fi
-    if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master$")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
+    if echo "$known" | grep -qE 'o_down|failover_in_progress' || [ "$(echo "$known" | grep -c " $me master ")" -le "$((replicas / 2))" ]; then healthy_rounds=0; fi
   done
   clear_refusal
   enter_history
@@ -121,7 +137,8 @@ allow_election() {
   until is_serving; do
     waited=$((waited + 1))
     if [ ! -e "$DATA/empty" ] && { [ "$waited" -gt "$primary_timeout" ] || is_waiting "$primary"; }; then
-      # The replica that is elected may have less than this one.
+      # The replica that is elected may have less than this one. If the files cannot be kept, only an election of this
+      # one saves them.
       set_aside "$(date +%s)" || true
       break
     fi
@@ -157,6 +174,11 @@ while true; do
     break
   elif [ -n "$primary" ] && [ "$primary" != "$me" ]; then
     # A new Sentinel has forgotten each election, and must not confirm a primary that one has replaced.
+    if ! has_heard_enough; then
+      if has_waited 45; then refuse sentinels-silent; fi
+      pause
+      continue
+    fi
     for primary in $(echo "$known" | grep "^${known%% *} " | cut -d ' ' -f 2); do
       if is_primary "$primary"; then break 2; fi
     done
@@ -175,6 +197,7 @@ while true; do
   pause
 done
 if [ -n "$waiting" ]; then stop_waiting_server; fi
+rm -f "$override"
 clear_refusal
 
 is_only_server() { [ "$replicas" = 1 ] && [ "$POD_NAME" = "$DATABASE-0" ]; }
