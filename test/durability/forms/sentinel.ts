@@ -207,6 +207,10 @@ export const SENTINEL: Form = {
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
+    'a new Sentinel begins with the epoch of its primary': {
+      edit: ['| save "$DATA/joined-epoch"', ''],
+      faults: ['db-0 is cut off', 'db-2 loses its volume', 'db-1 loses its volume'],
+    },
     'an empty server hears a voter of each election': {
       edit: ['if ! has_heard_enough', 'if false'],
       faults: ['db-0 is cut off', 'db-1 loses its volume', 'db-2 loses its pod'],

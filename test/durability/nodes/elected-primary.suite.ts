@@ -94,3 +94,16 @@ test.concurrent('Sentinel: after a stop of all, neither an emptied server nor th
     servers.start(...ALL);
     await servers.expectWord('last', ALL);
   }));
+
+test.concurrent('Sentinel: an emptied server joins no primary while the third is silent, but by the override', () =>
+  endedAfter(new Servers(valkey(true)), async (servers) => {
+    await servers.deploy(3);
+    await servers.write('first', ALL);
+    // For db-0 and db-1, this is the same as an election that db-0 has missed.
+    await servers.stop(1, 2);
+    servers.cluster.loseClaim('data-db-1');
+    servers.start(1);
+    const commands = await servers.staysClosed(1, 'sentinels-silent');
+    await servers.cluster.type(commands.at(-1)!);
+    await servers.write('without', [0, 1]);
+  }));

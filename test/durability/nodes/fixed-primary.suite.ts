@@ -104,6 +104,39 @@ describe.each([
     await servers.expectWord('without', [2]);
   });
 
+  test('a take-over prefers the history of an opened snapshot to a longer one that was given up', async () => {
+    const { cluster } = servers;
+    await servers.stop(0);
+    cluster.copyClaim('data-db-0', 'second-snapshot');
+    servers.start(0);
+    await servers.write('abandoned', ALL);
+    if (name === 'PostgreSQL') {
+      const moreLog =
+        'DO \\$\\$BEGIN FOR i IN 1..4 LOOP PERFORM pg_switch_wal(), txid_current(); COMMIT; END LOOP; END\\$\\$';
+      expect(await servers.run(0, `psql -U postgres -c "${moreLog}"`)).toMatchObject({ status: 0 });
+    }
+    for (const word of ['abandoned-2', 'abandoned-3']) {
+      await cluster.delete('db-0');
+      await servers.write(word, ALL);
+    }
+    await pause(10);
+    await servers.stop(0);
+    cluster.loseClaim('data-db-0');
+    cluster.copyClaim('second-snapshot', 'data-db-0');
+    servers.start(0);
+    await cluster.type((await servers.staysClosed(0, 'primary-behind')).at(-1)!);
+    // Valkey's replicas set their data aside, and follow.
+    if (name !== 'Valkey') await servers.giveUp(1);
+    await servers.write('chosen', [0, 1]);
+    await servers.stop(0);
+    cluster.loseClaim('data-db-0');
+    servers.start(0);
+    await cluster.type((await servers.staysClosed(0, 'primary-behind'))[0]);
+    await servers.expectWord('chosen', [0]);
+    if (name !== 'Valkey') await servers.giveUp(2);
+    await servers.expectWord('chosen', ALL);
+  });
+
   test('all pods restart, and the primary opens by itself', async () => {
     await servers.stop(...ALL);
     servers.start(...ALL);

@@ -72,8 +72,11 @@ primary=${primary:-$(cat "$DATA/primary")}
   if [ -n "$is_new_history" ]; then
     setting config-epoch "$first_epoch"
     echo "sentinel current-epoch $first_epoch"
+  elif [ ! -s "$file" ] && [ -e "$DATA/joined-epoch" ]; then
+    setting config-epoch "$(cat "$DATA/joined-epoch")"
   fi
 } | save "$file"
+rm -f "$DATA/joined-epoch"
 watch_accounts true apply_accounts &
 adjust_quorum &
 if [ -z "$CERTIFICATES" ]; then supervise "$server" "$file" --sentinel; fi

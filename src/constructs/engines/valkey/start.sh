@@ -180,7 +180,11 @@ while true; do
       continue
     fi
     for primary in $(echo "$known" | grep "^${known%% *} " | cut -d ' ' -f 2); do
-      if is_primary "$primary"; then break 2; fi
+      if is_primary "$primary"; then
+        # Its Sentinel begins with this epoch. With 0, its view would count no more than that of a replaced primary.
+        echo "${known%% *}" | save "$DATA/joined-epoch"
+        break 2
+      fi
     done
     log_once "This server has no data. It waits until $primary or another one is open as the primary."
   elif [ -n "$primary" ]; then
