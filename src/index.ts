@@ -44,6 +44,7 @@ export * from './constructs/workload/kubernetes-version';
 export { Proof } from './constructs/proof/proof';
 export * from './constructs/proof/proof-options';
 export * from './constructs/workload/readiness-model';
+export * from './constructs/database/add-on-options';
 export * from './constructs/database/stateful-database';
 export * from './constructs/database/stateful-database-props';
 export * from './constructs/workload/stateful-workload';

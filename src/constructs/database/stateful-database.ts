@@ -1,5 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
+import { CertificateOptions, PrometheusOptions } from './add-on-options';
+import { createCertificate, createPrometheusRule, createServiceMonitor } from './add-ons';
 import { requireDefaults } from './defaults';
 import { FoundingRecord } from './founding-record';
 import { addNetworkPolicy } from './network-policy';
@@ -13,6 +15,7 @@ import { LogicalDatabaseOptions } from '../accounts/accounts-options';
 import { LogicalDatabase } from '../accounts/logical-database';
 import { DatabaseConnections } from '../connections/database-connections';
 import { PoolerOptions } from '../connections/options';
+import { Servers } from '../connections/servers';
 import { DatabaseRequest } from '../engines/database-request';
 import * as kplus from '../kplus';
 import { DatabasePods } from '../pods/database-pods';
@@ -51,6 +54,7 @@ export class StatefulDatabase extends Construct {
 
   private readonly props: StatefulDatabaseProps;
   private readonly request: DatabaseRequest;
+  private readonly servers: Servers;
   private readonly connections: DatabaseConnections;
 
   /** @throws if the engine does not support these properties */
@@ -80,6 +84,7 @@ export class StatefulDatabase extends Construct {
     this.certificateNames = certificateNames;
 
     const servers = { scope: this, props, accounts, pods, workload, engine, request, certificateNames };
+    this.servers = servers;
     this.connections = new DatabaseConnections(servers);
     accounts.connections = this.connections;
 
@@ -124,6 +129,40 @@ export class StatefulDatabase extends Construct {
    */
   public addPooler(options: PoolerOptions = {}): ApiObject {
     return this.connections.addPooler(options);
+  }
+
+  /**
+   * Adds a Certificate of cert-manager, which fills the Secret `tlsSecretName`. It has all `certificateNames`, also
+   * those of later calls.
+   *
+   * @param options its issuer
+   * @returns the Certificate, for JSON patches
+   * @throws if there is no `tlsSecretName`
+   */
+  public addCertificate(options: CertificateOptions): ApiObject {
+    return createCertificate(this.servers, options);
+  }
+
+  /**
+   * Adds a ServiceMonitor of the Prometheus operator, which collects the `metrics` of each server.
+   *
+   * @param options the labels that your Prometheus selects
+   * @returns the ServiceMonitor, for JSON patches
+   * @throws if the database has no `metrics`
+   */
+  public addMonitor(options: PrometheusOptions = {}): ApiObject {
+    return createServiceMonitor(this.servers, options);
+  }
+
+  /**
+   * Adds a PrometheusRule with alerts for the servers, volumes, logins, backups and certificate of this database. They
+   * need the metrics of kube-state-metrics and the kubelet.
+   *
+   * @param options the labels that your Prometheus selects
+   * @returns the PrometheusRule, for JSON patches
+   */
+  public addAlerts(options: PrometheusOptions = {}): ApiObject {
+    return createPrometheusRule(this.servers, options);
   }
 
   /**

@@ -101,6 +101,10 @@ export class Task extends kplus.AbstractPod {
     this.podMetadata = new ApiObjectMetadataDefinition({ labels, apiObject: this.apiObject });
   }
 
+  public get role(): string {
+    return this.props.role;
+  }
+
   /** For a Job whose pod is completed when it is rendered: the checksum in its name covers the result. */
   public nameAfterRenderedPod(): void {
     editRendered(this.apiObject, ({ metadata, spec }) => {

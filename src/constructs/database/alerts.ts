@@ -1,0 +1,125 @@
+/** The alerts of a database, from the metrics of kube-state-metrics, the kubelet, cert-manager and its exporter. */
+import { accountsName } from '../accounts/names';
+import { Servers } from '../connections/servers';
+import { objectsIn } from '../connections/workloads';
+import { Task } from '../tasks/task';
+
+interface Alert {
+  readonly alert: string;
+  readonly expr: string;
+  readonly for: string;
+  readonly summary: string;
+  readonly isCritical?: boolean;
+}
+
+/** By the role of a CronJob. `for` is the time that a run may take. */
+const TASK_ALERTS: { readonly [role: string]: Omit<Alert, 'expr'> | undefined } = {
+  backup: { alert: 'DatabaseBackupMissing', for: '2h', summary: 'the last backup has not succeeded' },
+  verify: { alert: 'DatabaseBackupNotVerified', for: '4h', summary: 'the last test of a backup has not succeeded' },
+  archive: { alert: 'DatabaseArchiveNotUploaded', for: '30m', summary: 'the archive does not reach the object store' },
+  repair: { alert: 'DatabaseRepairMissing', for: '24h', summary: 'the last repair has not succeeded' },
+};
+
+/** The rules of a group of Prometheus. */
+export function alertRules(servers: Servers): object[] {
+  const parts = [serverAlerts, accountAlerts, taskAlerts, certificateAlerts, exporterAlerts];
+  const alerts = parts.flatMap((alertsOf) => alertsOf(servers));
+  return alerts.map(({ summary, isCritical, ...rule }) => ({
+    ...rule,
+    labels: { severity: isCritical ? 'critical' : 'warning' },
+    annotations: { summary: `Database ${servers.workload.name}: ${summary}.` },
+  }));
+}
+
+function selector({ workload }: Servers, matchers: string): string {
+  const { namespace } = workload.metadata;
+  return namespace === undefined ? `{${matchers}}` : `{namespace="${namespace}", ${matchers}}`;
+}
+
+function serverAlerts(servers: Servers): Alert[] {
+  const { name } = servers.workload;
+  const set = selector(servers, `statefulset="${name}"`);
+  const lacksServers = `kube_statefulset_status_replicas_ready${set} < kube_statefulset_replicas${set}`;
+  const claims = `kube_pod_spec_volumes_persistentvolumeclaims_info${selector(servers, `pod=~"${name}-[0-9]+"`)}`;
+  const freeShare = 'kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes';
+  return [
+    { alert: 'DatabaseServerNotReady', expr: lacksServers, for: '15m', summary: 'a server is not ready' },
+    {
+      alert: 'DatabaseMajorityNotReady',
+      expr: `2 * ${lacksServers}`,
+      for: '2m',
+      summary: 'most servers are not ready',
+      isCritical: true,
+    },
+    {
+      alert: 'DatabaseVolumeFills',
+      expr: `${freeShare} < 0.25 and on (namespace, persistentvolumeclaim) ${claims}`,
+      for: '5m',
+      summary: 'less than a quarter of a volume is free',
+    },
+  ];
+}
+
+function accountAlerts(servers: Servers): Alert[] {
+  if (!servers.accounts.isDeployed) return [];
+  const deployment = selector(servers, `deployment="${accountsName(servers.workload.name)}"`);
+  const expr = `kube_deployment_status_replicas_unavailable${deployment} > 0`;
+  return [{ alert: 'DatabaseAccountsNotApplied', expr, for: '10m', summary: 'a declared login does not work' }];
+}
+
+function taskAlerts(servers: Servers): Alert[] {
+  // The CronJobs of a stopped database are suspended on purpose.
+  if (servers.props.replicas === 0) return [];
+  const cronJobs = objectsIn(servers.scope).filter(({ kind }) => kind === 'CronJob');
+  return cronJobs.flatMap(({ name, node }) => {
+    const alert = node.scope instanceof Task ? TASK_ALERTS[node.scope.role] : undefined;
+    if (!alert) return [];
+    const own = selector(servers, `cronjob="${name}"`);
+    // A CronJob that has never succeeded has no time of success.
+    const lastSuccess = `(kube_cronjob_status_last_successful_time${own} or kube_cronjob_created${own})`;
+    const causes = [
+      `kube_cronjob_status_last_schedule_time${own} > ${lastSuccess}`,
+      `kube_cronjob_next_schedule_time${own} < time()`,
+      `kube_cronjob_spec_suspend${own} == 1`,
+    ];
+    return { ...alert, expr: causes.join(' or ') };
+  });
+}
+
+function certificateAlerts(servers: Servers): Alert[] {
+  const { props, engine, workload } = servers;
+  // Kafka restarts itself for a certificate, but only when all copies are in sync.
+  const needsRestart = !engine.reloadsCertificates || engine.applicationName === 'kafka';
+  if (props.tlsSecretName === undefined || !needsRestart) return [];
+  const containers = selector(servers, `pod=~"${workload.name}-[0-9]+", container="${workload.containers[0].name}"`);
+  // The namespace of this series depends on `honorLabels`.
+  const issued = `certmanager_certificate_not_before_timestamp_seconds{name="${props.tlsSecretName}"}`;
+  const expr = `kube_pod_container_state_started${containers} < scalar(max(${issued}))`;
+  return [{ alert: 'DatabaseCertificateNotLoaded', expr, for: '1h', summary: 'a server has its old certificate' }];
+}
+
+/** Failures that leave all pods ready. */
+function exporterAlerts(servers: Servers): Alert[] {
+  if (!servers.props.metrics) return [];
+  const pods = selector(servers, `pod=~"${servers.workload.name}-[0-9]+"`);
+  const byEngine: { readonly [engine: string]: Omit<Alert, 'for'> | undefined } = {
+    postgresql: {
+      alert: 'DatabaseArchiveFails',
+      expr: `increase(pg_stat_archiver_failed_count${pods}[5m]) > 0`,
+      summary: 'the archive takes no files, so the WAL fills the volume',
+    },
+    kafka: {
+      alert: 'DatabaseCopiesBehind',
+      expr: `kafka_partition_underReplicated${pods} > 0`,
+      summary: 'copies of a partition have fallen behind',
+    },
+    rabbitmq: {
+      alert: 'DatabasePublishersBlocked',
+      expr: `rabbitmq_alarms_free_disk_space_watermark${pods} > 0`,
+      summary: 'publishers are blocked, because a volume is nearly full',
+      isCritical: true,
+    },
+  };
+  const alert = byEngine[servers.engine.applicationName];
+  return alert ? [{ ...alert, for: '10m' }] : [];
+}
