@@ -337,7 +337,8 @@ export const SUITES: readonly Suite[] = [
   },
   {
     name: 'kind',
-    checks: 'each engine starts, rolls and restarts in its official image, on kind. **It has never run**',
+    checks:
+      'each engine starts, rolls and restarts in its official image, and PostgreSQL fails over with the real image of Patroni, on kind. **It has never run**',
     when: 'nightly',
     minutes: 100,
     needs: ['docker', 'kind'],

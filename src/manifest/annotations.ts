@@ -42,7 +42,10 @@ export const DEFAULTS_ANNOTATION = 'cdk8s-stateful/defaults';
 /** The volume with the certificate of a `StatefulDatabase`, in every release. */
 export const CERTIFICATES_VOLUME = 'certificates';
 
-/** `true` if a rollout that adds or removes that volume ends by itself; `removal` if that holds only for removing. */
+/**
+ * `true` if a rollout that adds or removes that volume ends by itself; `removal` if that holds only for removing.
+ * `streaming` if no standby falls behind meanwhile, which the running pods have to support too.
+ */
 export const ROLLING_CERTIFICATES_ANNOTATION = 'cdk8s-stateful/rolling-certificates';
 
 /** The major release whose data the pods upgrade in place, before their servers start. */

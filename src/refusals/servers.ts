@@ -27,7 +27,10 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
   {
     id: 'postgresql-other-release',
     problem: 'There is a database of PostgreSQL $other_release in $other.',
-    steps: [{ text: 'Write that release in upgradeFrom, or go back to it. Then delete this pod.' }],
+    steps: [
+      { text: 'If the primary has been upgraded, start it. This standby then copies it by itself.' },
+      { text: 'Otherwise write that release in upgradeFrom, or go back to it. Then delete this pod.' },
+    ],
   },
   {
     id: 'postgresql-not-standalone',
@@ -38,6 +41,32 @@ export const SERVER_REFUSALS: readonly Refusal[] = [
     id: 'upgrade-failed',
     problem: 'The upgrade has failed, and the old release goes on.',
     steps: [{ text: 'Read the reason:', command: 'kubectl logs $NAME-0 -c upgrade' }],
+  },
+  {
+    id: 'failover-upgrade-failed',
+    problem: 'The upgrade has failed on $upgrader, and the old release goes on.',
+    steps: [
+      { text: 'Read the reason:', command: 'kubectl logs $upgrader -c postgresql' },
+      { text: 'Fix the cause. Then try again:', command: 'kubectl delete pod $upgrader' },
+    ],
+  },
+  {
+    id: 'failover-upgrade-taken-back',
+    problem: 'This database went back from an upgrade.',
+    steps: [
+      { text: 'To try again:', command: 'kubectl annotate configmap $NAME-config cdk8s-stateful/before-upgrade-' },
+    ],
+  },
+  {
+    id: 'patroni-not-copied',
+    problem: 'Patroni cannot be copied from its image: $why. This server does not start, and its data are untouched.',
+    steps: [
+      {
+        text:
+          'Write an image with Patroni 4.1 and glibc 2.33, or later ones, in `failover.patroniImage`. ' +
+          'Then delete this pod.',
+      },
+    ],
   },
   {
     id: 'upgrade-without-room',

@@ -8,7 +8,7 @@ let bucket: Cluster;
 let afterSecondOrder: string;
 
 function withSite(replicas: number, check: (site: Site) => Promise<void>): Promise<void> {
-  const site = new Site({ ...POSTGRESQL, replicas }, bucket);
+  const site = new Site({ ...POSTGRESQL, replicas, options: replicas > 1 ? { failover: {} } : {} }, bucket);
   return endedAfter(site.cluster, () => check(site));
 }
 
@@ -40,7 +40,7 @@ async function recover(site: Site, pointInTime: string): Promise<string> {
   return site.outcomeOf('db-restore');
 }
 
-test('a time outside of the archive is refused, and `latest` brings back the writes since the backup', () =>
+test('a time outside of the archive is refused, and `latest` brings back the writes since the backup, with failover', () =>
   withSite(2, async (site) => {
     expect(await recover(site, '2001-01-01T00:00:00Z')).toMatch(/^failed.*archive-no-base-backup/s);
     expect(await recover(site, '2101-01-01T00:00:00Z')).toMatch(/^failed.*archive-incomplete/s);

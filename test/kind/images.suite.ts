@@ -4,7 +4,8 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { objectsOf } from './objects';
 import { ENGINES } from '../engines';
-import { withCluster } from '../engines/shared/drill';
+import { postgresql } from '../engines/postgresql/descriptor';
+import { ask, withCluster } from '../engines/shared/drill';
 
 /**
  * Goal: the manifests work with the images that they name, for which all other suites have stand-ins. Method: a cluster
@@ -57,3 +58,22 @@ test.each(ENGINES)(
       expect(claims()).toEqual(first);
     }),
 );
+
+test('PostgreSQL fails over with the Patroni of the default image', () =>
+  withCluster({ imageOf }, async (cluster) => {
+    const member = (map: string, key: string) =>
+      cluster.kubectl([
+        'get',
+        'configmap',
+        map,
+        '--ignore-not-found',
+        `--output=jsonpath={.metadata.annotations.${key}}`,
+      ]);
+    cluster.apply(objectsOf(postgresql, cluster.namespace, { failover: {} }));
+    await cluster.settled('db');
+    await cluster.until('a standby is synchronous', () => member('db-sync', 'sync_standby') !== '');
+    const [primary, standby] = [member('db-leader', 'leader'), member('db-sync', 'sync_standby')];
+    await ask(cluster, primary, "psql -U postgres -c 'CREATE TABLE kept AS SELECT 42'");
+    await cluster.delete(primary);
+    expect(await ask(cluster, standby, "psql -U postgres -qAtc 'DELETE FROM kept RETURNING *'")).toBe('42');
+  }));

@@ -11,11 +11,11 @@ const PASSWORDS = Object.fromEntries(
 );
 
 /** The database `db` of three servers in the default image, and its Secrets. */
-export function objectsOf(descriptor: Descriptor, namespace: string): object[] {
+export function objectsOf(descriptor: Descriptor, namespace: string, options = {}): object[] {
   const chart = new Chart(Testing.app(), 'chart', { namespace });
   new StatefulDatabase(chart, 'db', {
     name: 'db',
-    engine: engineOf(descriptor),
+    engine: engineOf(descriptor, options),
     replicas: 3,
     storage: Size.gibibytes(10),
     ...secretsOf(descriptor),

@@ -21,7 +21,7 @@ import { pause } from '../nodes/processes';
 
 const [SERVER, PATRONI, CURL, POOLER, EXPORTER] = [
   'postgres:17',
-  'patroni:17',
+  'percona:17',
   'curl:8',
   'pgbouncer:1',
   'exporter:1',
@@ -44,7 +44,7 @@ function deploy(
     replicas: 1,
     storage: Size.gibibytes(1),
     credentials: Credentials.generated(),
-    image: options.failover?.image ?? SERVER,
+    image: SERVER,
     accounts: { image: CURL },
     securityContext: {},
     resources: { cpu: { limit: Cpu.units(1) }, memory: { limit: Size.mebibytes(512) } },
@@ -151,7 +151,7 @@ test('a backup is restored into a standalone server', async () => {
 });
 
 test('servers with failover replicate, and take a parameter from a variable', async () => {
-  const options = { failover: { image: PATRONI }, parameters: { 'app.key': '$(KEY)', 'app.text': '$(UNSET)' } };
+  const options = { failover: { patroniImage: PATRONI }, parameters: { 'app.key': '$(KEY)', 'app.text': '$(UNSET)' } };
   deploy('pair', options, { replicas: 2 }, (pair) => {
     pair.addDatabase('shop');
     pair.workload.containers[0].env.addVariable('KEY', EnvValue.fromValue('a "b" \\c'));

@@ -286,7 +286,8 @@ export interface StatefulDatabaseProps {
 
   /**
    * Tells each server its zone, so that the copies of the same data are placed in different zones. Only for engines
-   * that place copies on some of their servers, such as Kafka. A server that cannot learn its zone does not start.
+   * that place copies on some of their servers, such as Kafka, and for PostgreSQL with `failover`. Except for
+   * PostgreSQL with `fromPodLabel`, a server that cannot learn its zone does not start.
    *
    * @default - servers do not know their zones: with more servers than copies, one zone may have all copies
    */

@@ -12,7 +12,7 @@ import { Nats, NatsOptions } from './nats/nats';
 import { Patroni } from './postgresql/patroni';
 import { Postgresql, PostgresqlOptions } from './postgresql/postgresql';
 import { StandalonePostgresql } from './postgresql/standalone';
-import { UpgradingPostgresql } from './postgresql/upgrade';
+import { UpgradingPatroni, UpgradingPostgresql } from './postgresql/upgrade';
 import { Rabbitmq, RabbitmqOptions } from './rabbitmq/rabbitmq';
 import { ELASTICSEARCH } from './search/elasticsearch';
 import { OPENSEARCH } from './search/opensearch';
@@ -40,7 +40,7 @@ export class Engine {
    * @throws if the version is older than 14, or if there are more servers than the primary has connections for
    */
   public static postgresql(options: PostgresqlOptions): DatabaseEngine {
-    if (options.upgradeFrom) return new UpgradingPostgresql(options);
+    if (options.upgradeFrom) return options.failover ? new UpgradingPatroni(options) : new UpgradingPostgresql(options);
     if (options.standalone) return new StandalonePostgresql(options);
     return options.failover ? new Patroni(options) : new Postgresql(options);
   }

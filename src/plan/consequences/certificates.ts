@@ -16,13 +16,19 @@ const UNTIL_THE_PRIMARY: Consequence = {
   ],
 };
 
+const FOR_CLIENTS: Consequence = {
+  ...UNTIL_THE_PRIMARY,
+  details: [detail('clients', 'once the primary has its certificate, only those with encryption can connect')],
+};
+
 export const certificates = ruleFor(['updated'], (change) => {
   const { old, new: wanted } = change;
   if (!switchesCertificates(change)) return undefined;
   // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
   if (Math.min(old.replicas, wanted.replicas) < 2 || lastingSettings(change)?.fails) return undefined;
-  const [, [rolls]] = stated(change, ROLLING_CERTIFICATES_ANNOTATION);
+  const [[rolled], [rolls]] = stated(change, ROLLING_CERTIFICATES_ANNOTATION);
   if (rolls !== undefined && !hasCertificate(wanted)) return undefined;
+  if (rolled === 'streaming' && rolls === 'streaming') return FOR_CLIENTS;
   if (rolls === 'true') return UNTIL_THE_PRIMARY;
   return {
     rule: 'certificates',

@@ -28,7 +28,7 @@ export const engineUpgrade = ruleFor(['updated'], (change) => {
     ({ before, after }) =>
       upgradesDataOf(wanted, before.image ?? '') && upgradeProblem(before.image ?? '', after.image ?? '') !== undefined,
   );
-  if (inPlace !== undefined) return inPlaceUpgrade(name);
+  if (inPlace !== undefined) return inPlaceUpgrade(hasFailover(wanted) ? 'the primary' : `${name}-0`);
   const [problem] = upgraded.flatMap((pair) => problemOf(pair) ?? []);
   if (problem !== undefined) {
     const way = ownWay(change, upgraded) ?? detail('instead', problem.instead);
@@ -59,19 +59,19 @@ export const engineUpgrade = ruleFor(['updated'], (change) => {
       };
 });
 
-const inPlaceUpgrade = (name: string): Consequence => ({
+const inPlaceUpgrade = (primary: string): Consequence => ({
   rule: 'engine-version',
   headline: 'CHANGES',
   fails: false,
   details: [
-    detail('upgrade', `${name}-0 copies its data with pg_upgrade, and writes pause for that long`),
+    detail('upgrade', `${primary} copies its data with pg_upgrade, and writes pause for that long`),
     detail('needs', 'room for a second copy on each volume, or the old release goes on: the old data are kept'),
   ],
 });
 
 /** A StatefulDatabase upgrades PostgreSQL in place, and goes back to the data from before. */
 function ownWay({ old, new: wanted }: UpdatedSet, [{ before, after }]: readonly ContainerPair[]): Detail | undefined {
-  if (ownEngineOf(wanted) !== 'postgresql' || hasFailover(wanted)) return undefined;
+  if (ownEngineOf(wanted) !== 'postgresql') return undefined;
   const [from = 0, to = 0] = [before, after].map(({ image = '' }) => versionOf(image)?.[0]);
   if (from < to) return detail('instead', `add upgradeFrom: { version: '${from}' } to the options of the engine`);
   const back = `${kubectl(old, `exec ${old.name}-0 -c postgresql`)} -- sh /pinned-scripts/upgrade.sh back`;

@@ -36,7 +36,8 @@ function aboutDrains(sets: Sets): string {
   if (stopping.length === 0) return 'Every node can be drained.';
   const [{ name }] = stopping;
   const others = stopping.some((set) => set.name !== name) ? ', and likewise others' : '';
-  return `Every node can be drained, but ${name} takes no writes until a drained ${name}-0 runs again${others}.`;
+  const pause = `it takes no writes until a drained ${name}-0 runs again`;
+  return `Every node can be drained, but ${name} has no failover: ${pause}${others}.`;
 }
 
 const keepData = (sets: Sets): boolean =>

@@ -2,7 +2,16 @@
  * MariaDB and MySQL with `asynchronous`, whose scripts differ only in names. Assumptions: a server numbers its binary log
  * after the highest that it finds, and a replica stops with error 1236 if the primary lacks its position.
  */
-import { ABANDONED_REPLICA, leavesWritesBehind, openingSteps, openPrimary, primaryOf, reachesPrimary, repeatOverride, WRITE } from './fixed-primary';
+import {
+  ABANDONED_REPLICA,
+  leavesWritesBehind,
+  openingSteps,
+  openPrimary,
+  primaryOf,
+  reachesPrimary,
+  repeatOverride,
+  WRITE,
+} from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
 import { Form, Server, Step } from '../model';

@@ -82,7 +82,7 @@ function steps(server: Server): Step[] {
 
 export const PATRONI: Form = {
   name: 'PostgreSQL with failover',
-  engine: Engine.postgresql({ version: '17', failover: { image: 'example.com/patroni:17' } }),
+  engine: Engine.postgresql({ version: '17', failover: {} }),
   hasPasswords: true,
   stubs: 'postgresql.sh',
   dataFile: `${PGDATA}/model-data`,

@@ -4,7 +4,16 @@
  *
  * A synchronous commit is a write and then the catch-up of a standby, so these runs include those with `ANY 1 (*)`.
  */
-import { ABANDONED_REPLICA, hasTwoDatabases, leavesWritesBehind, openingSteps, openPrimary, primaryOf, reachesPrimary, WRITE } from './fixed-primary';
+import {
+  ABANDONED_REPLICA,
+  hasTwoDatabases,
+  leavesWritesBehind,
+  openingSteps,
+  openPrimary,
+  primaryOf,
+  reachesPrimary,
+  WRITE,
+} from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
 import { Form, Server, Step } from '../model';

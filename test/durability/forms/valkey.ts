@@ -4,7 +4,15 @@
  *
  * The manual names the limit that histories are exact to five seconds: here, each write is noted before the next fault.
  */
-import { hasTwoDatabases, openingSteps, openPrimary, primaryOf, reachesPrimary, repeatOverride, SHARED_MUTANTS } from './fixed-primary';
+import {
+  hasTwoDatabases,
+  openingSteps,
+  openPrimary,
+  primaryOf,
+  reachesPrimary,
+  repeatOverride,
+  SHARED_MUTANTS,
+} from './fixed-primary';
 import { Engine } from '../../../src';
 import { Texts } from '../files';
 import { Form, Server, Step } from '../model';

@@ -18,6 +18,7 @@ stub_pg_waldump() { answer last-record; }
 stub_postgres() {
   case $* in
     *'listen_addresses= '*) run_until_stopped ;;
+    -V) echo 'postgres (PostgreSQL) 17.10' ;;
     *port=5433*) hang ;;
     *) decide serves ;;
   esac

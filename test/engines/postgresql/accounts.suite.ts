@@ -140,8 +140,7 @@ describe('with standbys', () =>
 describe('with failover', () =>
   testAccounts({
     ...SUBJECT,
-    options: { failover: { image: 'example.com/patroni-pgvector:17' } },
-    props: {},
+    options: { failover: {} },
     more: (trial) => [testOwnFiles, testPromotion].forEach((each) => each(trial)),
   }));
 

@@ -6,6 +6,7 @@ import { ApiObject, Chart, JsonPatch, Size, Testing } from 'cdk8s';
 import { postgresqlImage } from './images';
 import { Credentials, Engine, LogicalDatabaseOptions, StatefulDatabase } from '../../../src';
 import { POOLER_IMAGE } from '../../../src/constructs/connections/pooler';
+import { PATRONI_IMAGE } from '../../../src/constructs/engines/postgresql/patroni-copy';
 import { CURL_IMAGE } from '../../../src/constructs/engines/shared/curl-image';
 import { Cluster } from '../../nodes/cluster';
 import { Pod } from '../../nodes/pod';
@@ -28,8 +29,8 @@ function apply(
 ): void {
   const chart = new Chart(Testing.app(), 'shop', { namespace: cluster.namespace });
   const orders = new StatefulDatabase(chart, 'orders', {
-    engine: Engine.postgresql({ version: '17' }),
-    replicas: 1,
+    engine: Engine.postgresql({ version: '17', failover: {} }),
+    replicas: 2,
     storage: Size.gibibytes(1),
     credentials: Credentials.generated(),
     tlsSecretName: 'certificate',
@@ -80,7 +81,7 @@ beforeAll(() => {
   const certificate = authority('DNS:*.orders-headless,DNS:orders-read-write,DNS:orders-pooler');
   cluster = new Cluster({ imageOf: postgresqlImage, secrets: { certificate, shop: { password: ODD } } });
   cluster.enforcesPolicies = true;
-  cluster.load(IMAGE, CURL_IMAGE, POOLER_IMAGE);
+  cluster.load(IMAGE, CURL_IMAGE, POOLER_IMAGE, PATRONI_IMAGE);
 });
 
 afterAll(() => cluster.end());
@@ -141,4 +142,10 @@ test('a pooler that stops lets a running transaction end', async () => {
   );
   await cluster.delete(pooler.name);
   expect(await answer).toBe('done\n');
+});
+
+test('the pooler and the next migration follow a new primary', async () => {
+  await cluster.type('kubectl delete pod --selector=cdk8s-stateful/role=primary');
+  apply('CREATE TABLE later ()', { passwordVersion: 2 });
+  expect(await query(await writes(), 'SELECT count(*) FROM later')).toBe('0\n');
 });

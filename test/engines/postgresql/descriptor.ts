@@ -11,9 +11,10 @@ export const postgresql: Descriptor = {
   sample: { name: 'orders', version: '15', credentialsSecretName: 'credentials' },
   modes: {
     'failover': { options: { version: '17', failover: FAILOVER }, since: '1.1.0' },
+    'failover-with-upgrade': { options: { version: '18', failover: {}, upgradeFrom: { version: '17' } } },
     'archive': { options: { archive: backupClaim() } },
     'upgrade': { options: { version: '18', upgradeFrom: { version: '17' } } },
     'standalone': { options: { standalone: true }, replicas: 1 },
-    'failover-with-archive': { options: { failover: FAILOVER, archive: backupClaim() } },
+    'failover-with-archive': { options: { failover: {}, archive: backupClaim() } },
   },
 };

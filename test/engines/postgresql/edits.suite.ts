@@ -7,7 +7,9 @@ import { planOf } from '../../plan/manifests';
 import { authority } from '../shared/authority';
 import { endedAfter } from '../shared/drill';
 
-const UPGRADE = { version: '18', upgradeFrom: { version: '17' } };
+/** Release 17 has neither this setting nor this library. */
+const parameters = { io_workers: '2', shared_preload_libraries: 'pg_stat_statements, pg_overexplain' };
+const UPGRADE = { version: '18', upgradeFrom: { version: '17' }, parameters };
 const TWO = { replicas: 2, storage: Size.gibibytes(1) };
 const RELEASE = "SELECT current_setting('server_version_num')::int / 10000";
 
@@ -44,6 +46,7 @@ test.concurrent(
       await haveRelease(orders, 18);
     });
     expect(await awaitUpgrade(orders)).toMatchObject({ status: 0 });
+    await orders.answers(1, 'SHOW io_workers', '2');
     await orders.answers(1, 'SELECT count(*) FROM before', '1000', 'shop');
     await orders.answers(
       0,
@@ -86,6 +89,18 @@ test.concurrent(
     await cluster.settled('orders');
     await haveRelease(orders, 18);
     expect(await orders.client('CREATE TABLE later ()')).toMatchObject({ status: 0 });
+  }),
+);
+
+test.concurrent(
+  'a standby that was scaled away during an upgrade copies the primary',
+  withDatabase(async (orders) => {
+    await orders.client('CREATE TABLE kept AS SELECT 42');
+    merge(orders, orders.objects(UPGRADE, { ...TWO, replicas: 1 }));
+    await orders.answers(0, RELEASE, '18');
+    merge(orders, orders.objects({ version: '18' }, TWO));
+    await haveRelease(orders, 18);
+    await orders.answers(1, 'SELECT * FROM kept', '42', 'shop');
   }),
 );
 

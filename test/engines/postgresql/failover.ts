@@ -3,6 +3,7 @@ import { postgresqlImage } from './images';
 import { ask, CREDENTIALS, execute } from './sql';
 import { POSTGRESQL } from './target';
 import { Engine, PostgresqlOptions, StatefulDatabase, StatefulDatabaseProps } from '../../../src';
+import { PATRONI_IMAGE } from '../../../src/constructs/engines/postgresql/patroni-copy';
 import { Client, CLIENT, clientImage, Recording } from '../../disasters/client';
 import {
   checkRegisters,
@@ -16,7 +17,8 @@ import { Pod } from '../../nodes/pod';
 import { pause, Result } from '../../nodes/processes';
 import { recorded } from '../../nodes/record';
 
-export const FAILOVER = { failover: { image: 'example.com/patroni:17' } };
+export const FAILOVER = { failover: {} };
+export const OWN_IMAGE = { failover: { image: 'example.com/patroni:17' } };
 
 const SECRETS = { credentials: CREDENTIALS, shop: { password: 'shop\'s "word"' } };
 
@@ -27,7 +29,7 @@ export function startCluster(): Cluster {
   });
   // One more for the clients, whose kubelet has to keep running.
   cluster.ensureNodes(4);
-  cluster.load('postgres:17-trixie', FAILOVER.failover.image);
+  cluster.load('postgres:17-trixie', PATRONI_IMAGE);
   return cluster;
 }
 
@@ -37,6 +39,8 @@ type Props = Partial<StatefulDatabaseProps>;
 /** A synthesized PostgreSQL with the database `shop`, applied as a user does it. */
 export class Database {
   public members: string[] = [];
+  /** An upgrade numbers the timelines anew, so they no longer give the order of the primaries. */
+  public hasUpgraded = false;
   private recording!: Recording;
 
   constructor(
@@ -161,7 +165,12 @@ export class Database {
         // Standbys answer reads with old data.
         const registers = checkRegisters(calls.filter(({ kind }) => kind !== 'read'));
         measured({ ...measurementOf({ calls: before.slice(first), registers, lost, foreign }), reads: undefined });
-        expect({ lost, foreign, ofTwoPrimaries: ofReplacedPrimaries(calls), swaps: registers.swaps }).toEqual({
+        expect({
+          lost,
+          foreign,
+          ofTwoPrimaries: this.hasUpgraded ? [] : ofReplacedPrimaries(calls),
+          swaps: registers.swaps,
+        }).toEqual({
           lost: [],
           foreign: [],
           ofTwoPrimaries: [],
@@ -190,6 +199,14 @@ export class Database {
     await this.until('the nodes are back', () =>
       pods.every(({ pod, restarts }) => pod.hasEnded || pod.restarts > restarts),
     );
+  }
+
+  /** Waits until each of these members gives this answer. */
+  public async answer(members: readonly string[], sql: string, expected: string): Promise<void> {
+    for (const member of members) {
+      const isRight = async () => (await this.execute(member, sql, 'shop')).stdout.trim() === expected;
+      await this.until(`${member} answers ${expected} to ${sql}`, isRight);
+    }
   }
 
   public execute(member: string, sql: string, database?: string): Promise<Result> {

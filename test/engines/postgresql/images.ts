@@ -56,6 +56,14 @@ function withPatroni(image: Image): Image {
   return { ...image, environment, build: `${image.build}\n${run}`, stopSignal: 'SIGTERM' };
 }
 
+/** https://github.com/percona/percona-docker, without its PostgreSQL. Red Hat compiles `lib64` into its Python. */
+const percona = (): Image => ({
+  system: installed('enterprise-linux-9'),
+  users: { postgres: 26 },
+  user: 26,
+  environment: { PATH: '/pgdata:/usr/pgsql-17/bin:/usr/local/sbin:/usr/bin', PYTHONPLATLIBDIR: 'lib64' },
+});
+
 /** https://github.com/cloudnative-pg/pgbouncer-containers, with the package of Debian in place of that of PGDG. */
 const PGBOUNCER: Image = {
   packages: ['pgbouncer'],
@@ -66,6 +74,7 @@ const PGBOUNCER: Image = {
 
 /** The stand-in for an image that the manifests name. */
 export function postgresqlImage(name: string): Image {
+  if (name.includes('percona')) return percona();
   if (name.includes('pgbouncer')) return PGBOUNCER;
   const other = toolImage(name) ?? (name.includes('exporter') ? exporter('postgres_exporter') : undefined);
   if (other) return other;

@@ -6,7 +6,8 @@ import { planOf } from '../../plan/manifests';
 import { read } from '../../prove/manifests';
 
 /** The manifests of `failover`. failover.suite.ts runs them. */
-const FAILOVER = { failover: { image: 'example.com/patroni:17' } };
+const FAILOVER = { failover: {} };
+const OWN_IMAGE = { failover: { image: 'example.com/patroni:17' } };
 
 function synth(options: Partial<PostgresqlOptions> = FAILOVER, props: Partial<StatefulDatabaseProps> = {}): any[] {
   const chart = Testing.chart();
@@ -76,6 +77,29 @@ test.each(['postgres:17', 'docker.io/library/postgres:17-trixie', ''])('the imag
   expect(() => synth({ failover: { image } })).toThrow('the official image has no Patroni'),
 );
 
+test.each([
+  [{}, ['percona/percona-distribution-postgresql:17.10-1', 'postgres:17-trixie', 'postgres:17-trixie']],
+  [{ patroniImage: 'mirror' }, ['mirror', 'postgres:17-trixie', 'postgres:17-trixie']],
+  [{ image: 'own' }, ['own', 'own']],
+])('failover %j has the images %j', (failover, images) => {
+  const { initContainers, containers } = find(synth({ failover }), 'StatefulSet').spec.template.spec;
+  expect([...initContainers, ...containers].map(({ image }) => image)).toEqual(images);
+});
+
+test('both images are refused', () =>
+  expect(() => synth({ failover: { image: 'own', patroniImage: 'mirror' } })).toThrow('Leave one of them out'));
+
+test.each([
+  [FAILOVER, true],
+  [{ ...FAILOVER, version: '16' }, false],
+  [OWN_IMAGE, false],
+  [{ ...OWN_IMAGE, parameters: { wal_level: 'logical', sync_replication_slots: 'on' } }, true],
+])('with logical replication and %j, members have slots: %s', (options, hasSlots) => {
+  const { spec } = find(synth({ parameters: { wal_level: 'logical' }, ...options }), 'StatefulSet').spec.template;
+  const { value } = spec.initContainers.at(-1).env.find(({ name }: any) => name === 'SETTINGS');
+  expect(JSON.parse(value).bootstrap.dcs.postgresql.use_slots).toBe(hasSlots);
+});
+
 test('a parameter that Patroni sets is refused', () =>
   expect(() => synth({ ...FAILOVER, parameters: { synchronous_standby_names: '*' } })).toThrow(
     'Leave synchronous_standby_names out',
@@ -107,6 +131,28 @@ describe('plan', () => {
     const found = consequences(synth(), synth({}));
     expect(found).toContainEqual(expect.objectContaining({ rule: 'failover', fails: true }));
     expect(commands(found)).toEqual([]);
+  });
+
+  test.each([
+    ['from an image of the user', OWN_IMAGE, FAILOVER, {}],
+    ['to a certificate', FAILOVER, FAILOVER, { tlsSecretName: 'certificate' }],
+    ['to the image of PostGIS', FAILOVER, FAILOVER, { image: 'postgis/postgis:17-3.6' }],
+    [
+      'to another source of Patroni',
+      FAILOVER,
+      { failover: { patroniImage: 'percona/percona-distribution-postgresql:18.4-1' } },
+      {},
+    ],
+    ['to an upgrade', FAILOVER, { ...FAILOVER, version: '18', upgradeFrom: { version: '17' } }, {}],
+  ])('rolls %s', (_, before, after, props) => {
+    const found = consequences(synth(before), synth(after, props));
+    expect(found).not.toEqual([]);
+    expect(found.filter(({ fails }) => fails)).toEqual([]);
+  });
+
+  test('stops a new version without upgradeFrom', () => {
+    const found = consequences(synth(), synth({ ...FAILOVER, version: '18' })).filter(({ fails }) => fails);
+    expect(JSON.stringify(found)).toContain("add upgradeFrom: { version: '17' }");
   });
 
   test('rolls a new image', () =>

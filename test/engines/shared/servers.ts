@@ -74,6 +74,26 @@ const debian = (release: string, ...packages: readonly string[]): string =>
 const conda = (mounted: string, ...packages: readonly string[]): string =>
   `micromamba create --quiet --override-channels --channel conda-forge --prefix "$PWD/programs" --relocate-prefix ${mounted} ${packages.join(' ')}`;
 
+/**
+ * A system with the C library of Enterprise Linux 9, and Patroni where the package percona-patroni has it: under a
+ * Python that is not `python3`, with compiled modules in lib64 and the others in lib.
+ */
+const enterpriseLinux = (): string => `
+  ${conda('/usr', 'sysroot_linux-64=2.34 bash coreutils sed python=3.12 psycopg2 psutil pyyaml')}
+  PYTHONHOME=$PWD/programs programs/bin/python -m pip install --quiet --no-deps --root-user-action=ignore --target pure \\
+    patroni==4.1.3 click prettytable python-dateutil six urllib3 wcwidth ydiff==1.4.2
+  mkdir -p dev etc proc tmp usr/lib/python3.12
+  mv programs/bin usr/bin
+  mv programs/lib usr/lib64
+  cp -a programs/*/sysroot/lib64/*.so* usr/lib64
+  sed '1c#! /usr/bin/python3.12 -sP' pure/bin/patroni > usr/bin/patroni
+  chmod 755 usr/bin/patroni
+  mv pure usr/lib/python3.12/site-packages
+  rm -r programs usr/bin/python usr/bin/python3
+  ln -s usr/bin usr/lib usr/lib64 .
+  ln -sf bash usr/bin/sh
+  touch etc/passwd etc/group`;
+
 const GO = 'export GOTOOLCHAIN=go1.27.3';
 const go = (program: string): string => `${GO}\nGOBIN="$PWD" go install ${program}`;
 /**
@@ -164,6 +184,7 @@ const STEPS = {
   'elasticsearch-8.19': () => elasticsearch('8.19.0'),
   'java': () => conda('/opt/java', 'openjdk=24.0.2'),
   'debian-12': () => debian('bookworm'),
+  'enterprise-linux-9': enterpriseLinux,
   'debian-13': () => debian('trixie'),
   'kube-router': () => go('github.com/cloudnativelabs/kube-router/v2/cmd/kube-router@v2.1.0'),
   'coredns': () => conda('/opt/coredns', 'coredns'),

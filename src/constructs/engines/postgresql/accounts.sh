@@ -5,6 +5,7 @@
 #
 # It logs in at the socket, where the system user is the superuser, so it needs no old password.
 #
+# Variables: FURTHER_STATE (optional SQL expressions, whose values also count as something that changes).
 # Values: files (patterns of further files, which the server loads again when they change).
 
 set -u
@@ -26,7 +27,7 @@ sql() { psql -X -A -t -q -w "$@"; }
 state() {
   cat $files
   sql -c "SELECT pg_is_in_recovery()::text, pg_postmaster_start_time(), ARRAY(SELECT oid FROM pg_database ORDER BY 1),
-    (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0),
+    (SELECT sum(hashtext(setconfig::text)) FROM pg_db_role_setting WHERE setrole = 0), ${FURTHER_STATE:-0},
     shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = 'postgres'"
 }
 

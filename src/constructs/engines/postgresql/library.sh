@@ -18,6 +18,7 @@ umask 077
 #include ../shared/refuse.sh
 #include ../shared/may-found.sh
 #include archive-evidence.sh
+#include other-releases.sh
 here=${0%/*}
 memory=${PASSFILE%/*}
 # On Debian, the clients that come first on the PATH are a Perl script, which takes five times the processor time.

@@ -1,57 +1,23 @@
 # `member.py prepare` decides whether Patroni may start on this volume, and writes its configuration.
-# `member.py update PID` gives the running Patroni the password in the variable replication_password, and the sizes.
-# `member.py unlabel` takes the label of the primary off the other pods.
+# `member.py update PID` gives the running Patroni the settings that follow the Secrets, the claim and the primary.
+# `member.py lead` takes the label of the primary off the other pods, and notes the major release.
 # `member.py leave` holds back the stop of a primary until it has a successor that does not stop too.
 #
-# Patroni itself never creates a database: which member does is a race, also if others have data. The annotations are
-# those of patroni/dcs/kubernetes.py.
+# Patroni itself never creates a database: which member does is a race, also if others have data.
 #
-# Variables: those of prepare.sh, and for `prepare` SETTINGS (Patroni's configuration as JSON).
+# Variables: those of prepare.sh and store.py, and for `update` replication_password.
 # Further arguments of `prepare` are parameters, as NAME=VALUE, that replace those in SETTINGS.
-# Values: REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT.
+# Values: SIZES_FILE, PEER_TIMEOUT, and those of the included files.
 
-import hashlib, json, os, re, shutil, signal, socket, ssl, string, subprocess, sys, time, urllib.request
-from pathlib import Path
+import hashlib, shutil, signal, socket
 
-#include ../shared/refuse.py
+#include store.py
+#include follow-primary.py
 
-ACCOUNT = Path('/var/run/secrets/kubernetes.io/serviceaccount')
-HERE = Path(__file__).parent
-POD, FIRST = os.environ['POD_NAME'], os.environ['PRIMARY']
-DATA = Path(os.environ['PGDATA'])
+FIRST = os.environ['PRIMARY']
 CLOSED = Path(f'{DATA}.closed')
-WRITTEN = Path(os.environ['PASSFILE']).with_name('patroni.json')
 OVERRIDE = WRITTEN.with_name('first')
 POSITION = 'cdk8s-stateful/wal-position'
-NAMESPACE = (ACCOUNT / 'namespace').read_text()
-
-settings = json.loads(os.environ.get('SETTINGS') or WRITTEN.read_text())
-SCOPE = settings['scope']
-
-def bracketed(address):
-    return f'[{address}]' if ':' in address else address
-
-def api(path, patch=None):
-    host = bracketed(os.environ['KUBERNETES_SERVICE_HOST'])
-    request = urllib.request.Request(
-        f"https://{host}:{os.environ['KUBERNETES_SERVICE_PORT']}/api/v1/namespaces/{NAMESPACE}/{path}",
-        data=patch and json.dumps(patch).encode(), method='PATCH' if patch else 'GET',
-        headers={'Authorization': 'Bearer ' + (ACCOUNT / 'token').read_text(), 'Content-Type': 'application/merge-patch+json'})
-    context = ssl.create_default_context(cafile=ACCOUNT / 'ca.crt')
-    with urllib.request.urlopen(request, timeout=10, context=context) as answer:
-        return json.load(answer)
-
-def listed(kind):
-    return api(f"{kind}?labelSelector={settings['kubernetes']['scope_label']}%3D{SCOPE}")['items']
-
-def other_pods():
-    return [pod for pod in listed('pods') if pod['metadata']['name'] != POD]
-
-def annotation(item, key):
-    return item['metadata'].get('annotations', {}).get(key)
-
-def stored(suffix, key):
-    return next((annotation(each, key) for each in listed('configmaps') if each['metadata']['name'] == f'{SCOPE}-{suffix}'), None)
 
 # An init container has no probe, so it exits after five minutes: only then does its refusal reach the pod's status.
 def wait_until(condition, explain):
@@ -64,7 +30,7 @@ def wait_until(condition, explain):
     sys.exit(1)
 
 def role_of(pod):
-    return json.loads(annotation(pod, 'status') or '{}').get('role')
+    return status_of(pod).get('role')
 
 def has_store():
     return stored('config', 'initialize') is not None
@@ -74,9 +40,7 @@ def has_primary():
     return has_store() and any(role_of(pod) == 'primary' for pod in other_pods())
 
 def other_members():
-    pods = {pod['metadata']['name']: pod for pod in other_pods()}
-    names = [f'{SCOPE}-{ordinal}' for ordinal in range(int(Path(REPLICAS_FILE).read_text()))]
-    return {name: pods.get(name, {'metadata': {}}) for name in names if name != POD}
+    return {name: pod for name, pod in members().items() if name != POD}
 
 # A member without data has the position 0, and one that has not said None.
 def position_of(pod):
@@ -85,13 +49,13 @@ def position_of(pod):
 def publish_position(position):
     api(f'pods/{POD}', {'metadata': {'annotations': {POSITION: position}}})
 
-# The timeline and the place of the last WAL record, as text that sorts. Recycled segments have no valid record.
+# Release, timeline and place of the last WAL record, as text that sorts. Recycled segments have no valid one.
 def read_position():
     for segment in sorted((DATA / 'pg_wal').glob('[0-9A-F]' * 24), reverse=True):
         dump = subprocess.run(['pg_waldump', segment], capture_output=True, text=True, errors='replace', check=False)
         records = re.findall(r'^rmgr: .*? lsn: ([0-9A-F]+)/([0-9A-F]+)', dump.stdout, re.M)
         if records:
-            return segment.name[:8] + ''.join(half.zfill(8) for half in records[-1])
+            return own_release() + segment.name[:8] + ''.join(half.zfill(8) for half in records[-1])
     return '00'
 
 def silent_members():
@@ -123,7 +87,14 @@ def await_turn(position):
     publish_position(None)
     return is_first
 
+def run_function(command):
+    if subprocess.run(['sh', '-c', f'. "$0"; {command}', HERE / 'library.sh'], check=False).returncode:
+        sys.exit(1)
+
 def prepare_data():
+    release = release_of(config_map('config'))
+    if release:
+        run_function(f'keep_other_releases {int(release)}')
     # A closed database has never had a client.
     if CLOSED.exists():
         shutil.rmtree(DATA, ignore_errors=True)
@@ -141,22 +112,22 @@ def prepare_data():
             sys.exit(1)
         Path(f'{DATA}.unchecked').unlink(missing_ok=True)
     elif POD == FIRST and await_turn('0'):
-        checks = '. "$0"; may_found && may_ignore_archive'
-        if subprocess.run(['sh', '-c', checks, HERE / 'library.sh'], check=False).returncode:
-            sys.exit(1)
+        run_function('may_found && may_ignore_archive')
         subprocess.run(['sh', HERE / 'prepare.sh', 'postgres'], check=True)
         CLOSED.unlink()
-
-def store_config(config):
-    api(f'configmaps/{SCOPE}-config', {'metadata': {'annotations': {'config': json.dumps(config)}}})
 
 # Patroni reads the shared settings from its configuration only while the store has none.
 def share_settings():
     wanted = settings['bootstrap']['dcs']
     wanted['postgresql']['parameters'].update(set_sizes())
-    present = json.loads(stored('config', 'config') or 'null')
-    if present is not None and present != {**present, **wanted}:
-        store_config({**present, **wanted})
+
+    def edit(annotations, shared):
+        shared.update(wanted)
+        # The last pod of this name has ended during an upgrade.
+        if annotations.get(UPGRADER) == POD:
+            end_pause(annotations, shared)
+
+    edit_config(edit)
 
 def write_settings():
     if not (DATA / 'PG_VERSION').exists():
@@ -169,7 +140,8 @@ def write_settings():
     rest['connect_address'] = rest['listen'].replace('*', bracketed(socket.getaddrinfo(POD, None)[0][4][0]))
     server['data_dir'] = str(DATA)
     set_password(os.environ['REPLICATION_PASSWORD'].rstrip('\n'))
-    save()
+    follow_primary()
+    save_settings()
     WRITTEN.with_name('pg_service.conf').write_text(f'[peers]\n{PEER_TIMEOUT}\n')
 
 def set_password(password):
@@ -187,21 +159,31 @@ def set_sizes():
     settings['postgresql']['parameters'].update(sizes)
     return shared
 
-def save():
-    new = WRITTEN.with_suffix('.new')
-    new.write_text(json.dumps(settings))
-    new.replace(WRITTEN)
+# Patroni handles the signal only once its API listens.
+def reload(patroni):
+    port = int(settings['restapi']['listen'].split(':')[-1])
+    while True:
+        try:
+            socket.create_connection(('localhost', port)).close()
+            return os.kill(patroni, signal.SIGHUP)
+        except ConnectionRefusedError:
+            time.sleep(1)
 
 def update(patroni):
     set_password(os.environ['replication_password'])
-    shared = set_sizes()
-    if settings != json.loads(WRITTEN.read_text()):
-        save()
-        os.kill(patroni, signal.SIGHUP)
-    config = json.loads(stored('config', 'config') or 'null')
-    if config and not shared.items() <= config['postgresql']['parameters'].items():
-        config['postgresql']['parameters'].update(shared)
-        store_config(config)
+    sizes = set_sizes()
+    follow_primary()
+    if syncs_slots():
+        maintain_slots()
+    is_changed = settings != json.loads(WRITTEN.read_text())
+    if is_changed:
+        save_settings()
+        reload(patroni)
+    edit_config(lambda _, shared: shared['postgresql']['parameters'].update(sizes))
+    if 'certfile' in settings['restapi']:
+        # Patroni looks for a renewed certificate only in a round without other changes: reload_config in __main__.py.
+        time.sleep(12 if is_changed else 0)
+        reload(patroni)
 
 # Removes the label from a former primary that is cut off or frozen, or the Service would route to both.
 def unlabel():
@@ -217,7 +199,8 @@ def await_successor():
         # The controller deletes the pods within a moment of each other.
         time.sleep(1)
         staying = {pod['metadata']['name'] for pod in other_pods() if 'deletionTimestamp' not in pod['metadata']}
-        if not staying or staying & set((stored('sync', 'sync_standby') or '').split(',')):
+        successors = staying & set((stored('sync', 'sync_standby') or '').split(','))
+        if not staying or any(has_all_slots(successor) for successor in successors):
             return
 
 def set_parameters(assignments):
@@ -227,9 +210,9 @@ def set_parameters(assignments):
         parameters = shared if name in shared else settings['postgresql']['parameters']
         parameters[name] = value
 
-os.umask(0o077)
-if sys.argv[1] == 'unlabel':
+if sys.argv[1] == 'lead':
     unlabel()
+    store('config', {RELEASE + query('SELECT system_identifier FROM pg_control_system()')[0]: own_release()})
 elif sys.argv[1] == 'leave':
     await_successor()
 elif sys.argv[1] == 'update':

@@ -17,6 +17,7 @@ for folder in "$programs" "$modules" "$(folder_of sharedir)" /usr/share/icu; do
   cp -RLf "$folder/." "$old_programs$folder"
 done
 ln -sfn "$old_programs$programs" "$old_programs/bin"
+ln -sfn "$old_programs$modules" "$old_programs/modules"
 icu_data=$(find "$old_programs/usr/share/icu" -name 'icudt*.dat' 2> /dev/null | head -n 1)
 
 libraries_of() { for each; do ldd "$each" 2> /dev/null || true; done | awk '$2 == "=>" && $3 ~ /^\// { print $3 }'; }

@@ -5,7 +5,7 @@
 . "$(dirname "$0")/library.sh"
 if [ "$2" != primary ]; then exit 0; fi
 for _ in 1 2 3 4 5; do
-  if python3 "$here/member.py" unlabel; then break; fi
+  if python3 "$here/member.py" lead; then break; fi
   sleep 1
 done
 

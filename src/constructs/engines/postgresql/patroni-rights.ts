@@ -1,6 +1,7 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import * as kplus from '../../kplus';
 import { StatefulWorkload } from '../../workload/stateful-workload';
+import { ensureServiceAccount } from '../shared/service-account';
 
 /** The ConfigMaps in which Patroni keeps its state, by their suffix: patroni/dcs/kubernetes.py. */
 const STORE = ['config', 'leader', 'sync', 'failover'];
@@ -13,7 +14,7 @@ const RBAC = 'rbac.authorization.k8s.io';
  */
 export function allowPatroni(workload: StatefulWorkload, replicas: number): void {
   const metadata = { name: workload.name, namespace: workload.metadata.namespace, labels: workload.matchLabels };
-  const account = workload.serviceAccount ?? new kplus.ServiceAccount(workload, 'ServiceAccount', { metadata });
+  const account = ensureServiceAccount(workload);
   // An empty list of names would allow all.
   const pods = Array.from({ length: Math.max(1, replicas) }, (_, ordinal) => `${workload.name}-${ordinal}`);
   const rules = [
@@ -33,13 +34,10 @@ export function allowPatroni(workload: StatefulWorkload, replicas: number): void
   const binding = new kplus.k8s.KubeRoleBinding(workload, 'RoleBinding', {
     metadata,
     roleRef: { apiGroup: RBAC, kind: 'Role', name: workload.name },
-    subjects: [{ kind: 'ServiceAccount', name: account.name }],
+    subjects: [{ kind: 'ServiceAccount', name: account }],
   });
   const set = ApiObject.of(workload);
-  set.addDependency(role, binding, ...(workload.serviceAccount ? [] : [account]));
-  // The workload exists before its engine is asked, and cdk8s-plus takes these only in the constructor.
-  set.addJsonPatch(
-    JsonPatch.add('/spec/template/spec/serviceAccountName', account.name),
-    JsonPatch.add('/spec/template/spec/automountServiceAccountToken', true),
-  );
+  set.addDependency(role, binding);
+  // The workload exists before its engine is asked, and cdk8s-plus takes this only in the constructor.
+  set.addJsonPatch(JsonPatch.add('/spec/template/spec/automountServiceAccountToken', true));
 }

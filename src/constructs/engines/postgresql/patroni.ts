@@ -1,9 +1,16 @@
 import { ApiObject, Duration, JsonPatch } from 'cdk8s';
+import { hostBasedAuthentication, Logins } from './authentication';
+import { PostgresqlFailover } from './failover';
 import { logSizes, PEER_TIMEOUT, slotSize } from './parameters';
-import { CERTIFICATES, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE } from './paths';
+import { CERTIFICATES, CONFIGURATION, MEMORY, PORT, REPLICAS_FILE, SIZES_FILE } from './paths';
+import { addPatroniCopy } from './patroni-copy';
 import { allowPatroni } from './patroni-rights';
 import { ContainerParts, Postgresql } from './postgresql';
-import { LEAVING_ANNOTATION, ROLLING_CERTIFICATES_ANNOTATION } from '../../../manifest/annotations';
+import {
+  CERTIFICATES_VOLUME,
+  LEAVING_ANNOTATION,
+  ROLLING_CERTIFICATES_ANNOTATION,
+} from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { refuse } from '../../validation/refuse';
 import { ClientService } from '../../workload/client-service';
@@ -14,6 +21,7 @@ import { PINNED } from '../shared/pinned-scripts';
 import { script } from '../shared/script';
 import { referencedNames, userText } from '../shared/user-variables';
 import { literal, values } from '../shared/values';
+import { addZone, ZONE_VALUES } from '../shared/zone';
 
 const API_PORT = 8008;
 /** Not `app.kubernetes.io/instance`: Patroni copies the label to its ConfigMaps, and GitOps tools would prune them. */
@@ -47,9 +55,17 @@ const SHARED_SETTINGS = {
   failsafe_mode: true,
   // A primary that does not start again, such as one with a full volume, is replaced after this many seconds.
   primary_start_timeout: 30,
-  // Patroni drops every slot that it does not know, such as that of Debezium or a subscriber: postgresql/slots.py.
-  ignore_slots: [{ type: 'logical' }, { type: 'physical' }],
 };
+
+/** Patroni's shortest lock: with its default of 30 seconds, a lost node pauses writes for up to 40. */
+const SHORT_LOCK = { ttl: 20, loop_wait: 4, retry_timeout: 8 };
+
+/** https://www.postgresql.org/docs/17/logical-replication-failover.html */
+const SLOT_SYNC = { sync_replication_slots: 'on', hot_standby_feedback: 'on' };
+const SLOT_SYNC_SINCE = 17;
+
+/** Patroni reloads the rules whenever it likes, and those for certificates would lock all clients out of older pods. */
+const PLAIN_RULES = 'pg_hba-plain.conf';
 
 /** Commits wait until the primary gives up a standby whose node is lost. By default, that takes a minute. */
 const TIMEOUTS = { wal_sender_timeout: '15s', wal_receiver_timeout: '15s' };
@@ -62,7 +78,7 @@ const TIMEOUTS = { wal_sender_timeout: '15s', wal_receiver_timeout: '15s' };
 export class Patroni extends Postgresql {
   /** After all servers were lost, only the last primary or its synchronous standby can take over. */
   public readonly readinessModel: ReadinessModel = ReadinessModel.PEERS_OF_LAST_RUN;
-  public readonly reloadsCertificates: boolean = false;
+  public readonly supportsZones: boolean = true;
 
   public clientServices(request: DatabaseRequest): ClientService[] {
     return super
@@ -77,19 +93,21 @@ export class Patroni extends Postgresql {
     request: DatabaseRequest,
     { common, environment, preparation }: ContainerParts,
   ): kplus.Container[] {
-    requireImage(workload, request.image);
+    const failover = this.options.failover!;
+    if (failover.image !== undefined) requireOwnImage(workload, request.image, failover);
     requireParameters(workload, Object.keys(this.options.parameters ?? {}));
     allowPatroni(workload, request.replicas);
     workload.podMetadata.addLabel(SCOPE_LABEL, workload.name);
     workload.metadata.addAnnotation(LEAVING_ANNOTATION, 'any');
-    // A member without a certificate follows a primary that has one, but not the other way round.
-    workload.metadata.addAnnotation(ROLLING_CERTIFICATES_ANNOTATION, 'removal');
+    // See follow-primary.py.
+    workload.metadata.addAnnotation(ROLLING_CERTIFICATES_ANNOTATION, 'streaming');
     const settings = JSON.stringify(this.settings(workload, request));
+    const mounts = failover.image === undefined ? addPatroniCopy(workload, common, failover.patroniImage) : [];
     const containers = [
       workload.addInitContainer({
         ...common,
         name: 'prepare',
-        command: ['python3', `${PINNED}/member.py`, 'prepare'],
+        command: this.prepareCommand(),
         args: this.parametersWithVariables(workload),
         envVariables: { ...environment, ...preparation, ...values({ SETTINGS: literal(settings) }) },
       }),
@@ -97,7 +115,7 @@ export class Patroni extends Postgresql {
         ...common,
         name: 'postgresql',
         // As process 1, it gets the signal to stop, and hands over before it ends.
-        command: ['sh', `${PINNED}/patroni.sh`],
+        command: this.startCommand(workload, request),
         envVariables: { ...environment, ...values({ PATRONICTL_CONFIG_FILE: SETTINGS, ...CONNECTION_DEFAULTS }) },
         ports: [
           { number: PORT, name: 'postgresql' },
@@ -107,10 +125,27 @@ export class Patroni extends Postgresql {
         ...probes(request),
       }),
     ];
+    for (const container of containers) {
+      for (const { path, volume, ...options } of mounts) container.mount(path, volume, options);
+    }
+    // Members read the label of a pod from the API server.
+    if (request.zones?.image !== undefined) addZone(workload, containers[1], request.zones);
     // While Patroni hangs, its server goes on as the primary, so it is killed at once. cdk8s-plus lacks the field.
     const grace = JsonPatch.add('/spec/template/spec/containers/0/livenessProbe/terminationGracePeriodSeconds', 1);
     ApiObject.of(workload).addJsonPatch(grace);
     return containers;
+  }
+
+  protected prepareCommand(): string[] {
+    return ['python3', `${PINNED}/member.py`, 'prepare'];
+  }
+
+  protected startCommand(_workload: StatefulWorkload, _request: DatabaseRequest): string[] {
+    return ['sh', `${PINNED}/patroni.sh`];
+  }
+
+  protected loginRules(logins: Logins): { [name: string]: string } {
+    return { ...super.loginRules(logins), [PLAIN_RULES]: hostBasedAuthentication({ ...logins, encrypted: false }) };
   }
 
   protected scripts(): { [name: string]: string } {
@@ -118,7 +153,14 @@ export class Patroni extends Postgresql {
     const { 'take-over.sh': _takeOver, 'recover.sh': _recover, ...ofOldPods } = super.scripts();
     return {
       ...ofOldPods,
-      'member.py': script('postgresql/member.py', { REPLICAS_FILE, SIZES_FILE, PEER_TIMEOUT }),
+      'member.py': script('postgresql/member.py', {
+        REPLICAS_FILE,
+        SIZES_FILE,
+        PEER_TIMEOUT,
+        CERTIFICATES_VOLUME,
+        ZONE_FILE: ZONE_VALUES.zone_file,
+        ZONE_LABEL: ZONE_VALUES.zone_label,
+      }),
       'patroni.sh': script('postgresql/patroni.sh'),
       'on-role.sh': script('postgresql/on-role.sh'),
       ...(this.options.archive && { 'fetch.sh': script('postgresql/fetch.sh') }),
@@ -138,11 +180,34 @@ export class Patroni extends Postgresql {
     return parameters.length > 0 ? parameters.map((parameter) => userText(workload, parameter)) : undefined;
   }
 
+  private get syncsSlots(): boolean {
+    const { version, failover, parameters = {} } = this.options;
+    if (parameters.sync_replication_slots !== undefined) return parameters.sync_replication_slots === 'on';
+    return parameters.wal_level === 'logical' && parseInt(version) >= SLOT_SYNC_SINCE && failover!.image === undefined;
+  }
+
+  private sharedSettings(parameters: object): object {
+    // Patroni drops every slot that it does not know, such as that of Debezium or a subscriber: postgresql/slots.py.
+    // Members have slots only if they need them, and Patroni then has to drop that of a removed one.
+    const ignored = this.syncsSlots ? ['logical'] : ['logical', 'physical'];
+    return {
+      ...SHARED_SETTINGS,
+      ...(this.options.failover!.image === undefined && SHORT_LOCK),
+      ignore_slots: ignored.map((type) => ({ type })),
+      postgresql: { use_slots: this.syncsSlots, parameters },
+    };
+  }
+
   /** Patroni's configuration, without what member.py adds: the name of the pod, the passwords, and the sizes. */
   private settings(workload: StatefulWorkload, request: DatabaseRequest): object {
     const { archive } = this.options;
+    const defaults = {
+      ...TIMEOUTS,
+      ...(this.syncsSlots && SLOT_SYNC),
+      ...(!request.tls && { hba_file: `${CONFIGURATION}/${PLAIN_RULES}` }),
+    };
     // Standbys archive, too: a lost primary may not have archived its last segments.
-    const parameters = { ...this.parameters(request, TIMEOUTS), ...(archive ? { archive_mode: 'always' } : {}) };
+    const parameters = { ...this.parameters(request, defaults), ...(archive ? { archive_mode: 'always' } : {}) };
     // An expanded variable could break the JSON. These values come from `parametersWithVariables` instead.
     const all = Object.entries(parameters).map(([name, value]) => [
       name,
@@ -163,8 +228,7 @@ export class Patroni extends Postgresql {
       // Members reach each other's API by address, which the certificate does not have.
       ...(request.tls ? { ctl: { cacert, certfile, keyfile, insecure: true } } : {}),
       watchdog: { mode: 'off' },
-      // Without slots, as without failover: the slot of a lost standby would fill the volume of the primary.
-      bootstrap: { dcs: { ...SHARED_SETTINGS, postgresql: { use_slots: false, parameters: shared } } },
+      bootstrap: { dcs: this.sharedSettings(shared) },
       postgresql: {
         listen: `*:${PORT}`,
         use_unix_socket: true,
@@ -196,13 +260,21 @@ function probes({ tls }: DatabaseRequest): kplus.ContainerOpts {
   return { startup: ask('/liveness', 60), liveness: ask('/liveness', 3), readiness: ask('/readiness', 3) };
 }
 
-function requireImage(workload: StatefulWorkload, image: string): void {
+function requireOwnImage(workload: StatefulWorkload, image: string, { patroniImage }: PostgresqlFailover): void {
+  if (patroniImage !== undefined) {
+    refuse(
+      workload,
+      'failover has image and patroniImage',
+      'the servers would use only the Patroni of image',
+      'Leave one of them out',
+    );
+  }
   if (!/^$|^(docker\.io\/)?(library\/)?postgres([:@]|$)/.test(image)) return;
   refuse(
     workload,
     `PostgreSQL has failover, and the image is '${image}'`,
     'the official image has no Patroni, so no server would start',
-    'Build integrations/patroni/Dockerfile of cdk8s-stateful, push it to your registry, and write its name in failover.image',
+    'Write failover: {}, which copies Patroni into the pods',
   );
 }
 

@@ -102,9 +102,9 @@ export interface PostgresqlOptions {
   readonly superuserAccess?: boolean;
 
   /**
-   * Replaces a lost primary by a standby within about half a minute, without losing a committed write. Patroni does
-   * that, so the servers need an image that has it, and rights to use the API of Kubernetes. Each commit waits for one
-   * standby.
+   * Replaces a lost primary by a standby within half a minute, without losing a committed write. `{}` is enough.
+   * Patroni does that: an init container brings it, and the servers get rights to use the API of Kubernetes. Each
+   * commit waits for one standby.
    *
    * To add this option to a database that runs, stop all of its servers first. `plan` prints the commands.
    *
@@ -124,7 +124,7 @@ export interface PostgresqlOptions {
   /**
    * Upgrades the data in place to the major release of `version`, with pg_upgrade. Nobody can write while the primary
    * copies its data. If a check fails, the old release goes on, and the Job `<name>-initialize` fails. Each volume
-   * needs room for a second copy, because the old data stay. Not with `failover`.
+   * needs room for a second copy, because the old data stay.
    *
    * @default - a server refuses the data of another major release
    * @see docs/reference/engines/postgresql.md
@@ -250,12 +250,13 @@ export class Postgresql extends SharedEngine {
     if (!logins.superuser) workload.metadata.addAnnotation(LOCAL_SUPERUSER_ANNOTATION, 'postgres');
     const { archive } = this.options;
     const ignoresArchive = archive !== undefined && (request.restore || request.mayStartEmpty);
+    const rules = this.loginRules(logins);
     const files = configuration(workload, {
       ...scripts,
       ...(ignoresArchive && { 'may-start-empty': 'true' }),
       ...(this.hasStandbys && { replicas: String(request.replicas) }),
       'sizes.conf': settingsFile(this.sizes(request), this.options.parameters),
-      'pg_hba.conf': hostBasedAuthentication(logins),
+      ...rules,
       'pg_ident.conf': userNameMaps(logins),
     });
     const log = archive && mountArchive(workload, archive).volume;
@@ -263,7 +264,7 @@ export class Postgresql extends SharedEngine {
     const passwords = kplus.Volume.fromEmptyDir(workload, 'Passwords', 'replication', memory);
     // The default of container runtimes is 64 MiB, which is too little for parallel queries.
     const shared = kplus.Volume.fromEmptyDir(workload, 'SharedMemory', 'shared-memory', memory);
-    const liveFiles = ['pg_hba.conf', 'replicas', 'sizes.conf'];
+    const liveFiles = [...Object.keys(rules), 'replicas', 'sizes.conf'];
     if (archive) liveFiles.push('may-start-empty');
     const accounts = accountsVolume(workload, request, CREDENTIAL_KEYS, liveFiles);
     for (const container of containers) {
@@ -386,14 +387,14 @@ export class Postgresql extends SharedEngine {
         ...common,
         args,
         name: 'prepare',
-        command: ['sh', `${PINNED}/prepare.sh`],
+        command: this.prepareCommand(),
         envVariables: { ...environment, ...preparation },
       }),
       workload.addContainer({
         ...common,
         args,
         name: 'postgresql',
-        command: this.startCommand(),
+        command: this.startCommand(workload, request),
         envVariables: environment,
         ports: [{ number: PORT, name: 'postgresql' }],
         ...probes(),
@@ -401,7 +402,16 @@ export class Postgresql extends SharedEngine {
     ];
   }
 
-  protected startCommand(): string[] {
+  /** The files of the ConfigMap that say who may log in. */
+  protected loginRules(logins: Logins): { [name: string]: string } {
+    return { 'pg_hba.conf': hostBasedAuthentication(logins) };
+  }
+
+  protected prepareCommand(): string[] {
+    return ['sh', `${PINNED}/prepare.sh`];
+  }
+
+  protected startCommand(_workload: StatefulWorkload, _request: DatabaseRequest): string[] {
     return ['sh', `${PINNED}/start.sh`];
   }
 

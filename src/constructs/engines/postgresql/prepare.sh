@@ -53,6 +53,8 @@ apply_secrets() {
 
 use_copy
 
+if [ "$POD_NAME" != "$PRIMARY" ] && [ -n "$(other_releases)" ]; then keep_other_releases "$(release_of_primary)"; fi
+
 if [ -s "$PGDATA/PG_VERSION" ]; then
   echo "There is a database in $PGDATA."
   # fsGroup makes the folder group-writable, which PostgreSQL refuses.

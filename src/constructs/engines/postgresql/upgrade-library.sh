@@ -5,7 +5,6 @@
 
 #include library.sh
 
-release_in() { cat "$1/PG_VERSION" 2> /dev/null || true; }
 # A pod of the last template lacks the variables, and reads this file when its container restarts.
 if [ -n "${NEW_PGDATA:-}" ]; then
   export PGDATA="$NEW_PGDATA"

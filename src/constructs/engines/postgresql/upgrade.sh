@@ -3,42 +3,15 @@
 # programs. The primary then runs pg_upgrade on a copy of its data, and the standbys copy the result.
 #
 #   upgrade.sh prepare COMMAND...  in an init container, with the command of the server
+#   upgrade.sh set-up COMMAND...   runs prepare.sh, in the next one
 #   upgrade.sh start COMMAND...    starts the server
 #   upgrade.sh back                typed on the primary: returns to the data from before the upgrade
 #
-# The folder `kept` of the volume has the data of the other release, by its number, and pg_upgrade's notes. Nothing
-# deletes them. `upgraded` is a finished result that has not replaced the old data yet.
-#
-# Variables: VOLUME, NEW_RELEASE, and those of upgrade-library.sh. Values: old_programs.
+# Values: old_programs.
 
-path_of_image=$PATH
-. "$(dirname "$0")/library.sh"
-#include ../shared/refuse.sh
-kept=$VOLUME/kept
+#include pg-upgrade.sh
 action=$1
 shift
-
-# Prints the major release of the primary, or nothing if it does not answer.
-release_of_primary() {
-  number=$(sql -d "$PRIMARY_CONNECTION replication=true connect_timeout=2" -c 'SHOW server_version_num' 2> /dev/null) ||
-    return 0
-  echo $((number / 10000))
-}
-
-# set_aside FOLDER RELEASE moves the data to `kept`, if they are of that release.
-set_aside() {
-  if [ "$(release_in "$1")" != "$2" ]; then return; fi
-  mkdir -p "$kept"
-  rm -rf "${kept:?}/$2" "$1.outdated"
-  mv "$1" "$kept/$2"
-}
-
-move_to() { mkdir -p "${2%/*}" && mv "$1" "$2"; }
-
-return_to_old_data() {
-  set_aside "$NEW_PGDATA" "$NEW_RELEASE"
-  if [ -d "$kept/$OLD_RELEASE" ] && [ ! -e "$OLD_PGDATA" ]; then move_to "$kept/$OLD_RELEASE" "$OLD_PGDATA"; fi
-}
 
 # Moves the folders while no server runs. An interruption at any point is finished by the next call.
 arrange() {
@@ -50,9 +23,7 @@ arrange() {
   elif [ -e "$kept/back" ]; then
     return_to_old_data
   elif [ -d "$VOLUME/upgraded" ]; then
-    set_aside "$OLD_PGDATA" "$OLD_RELEASE"
-    touch "$kept/analyze"
-    move_to "$VOLUME/upgraded" "$NEW_PGDATA"
+    use_upgraded_data
   fi
   # A standby with an empty volume has copied a primary that is still old.
   if [ "$NEW_PGDATA" != "$OLD_PGDATA" ] && [ "$(release_in "$NEW_PGDATA")" = "$OLD_RELEASE" ]; then
@@ -60,53 +31,8 @@ arrange() {
   fi
 }
 
-control_value() { LC_ALL=C pg_controldata -D "$OLD_PGDATA" | sed -n "s/^$1: *//p"; }
-
-# Builds the new data in `kept/building`. pg_upgrade copies the files, so the old server can still start if it fails.
-run_pg_upgrade() {
-  free=$(df -Pk "$VOLUME" | awk 'NR == 2 { print $4 }')
-  needed=$(($(du -sk "$OLD_PGDATA" | cut -f 1) * 11 / 10 + 65536))
-  if [ "$free" -lt "$needed" ]; then
-    needed_mib=$((needed / 1024)) free_mib=$((free / 1024))
-    refuse upgrade-without-room
-    exit 1
-  fi
-  chmod 700 "$OLD_PGDATA"
-  options="-c unix_socket_directories=$memory -c listen_addresses= -c synchronous_standby_names="
-  for name in shared_preload_libraries wal_level max_connections max_locks_per_transaction max_prepared_transactions \
-    max_replication_slots max_wal_senders max_worker_processes; do
-    options="$options -c $name='$("$@" -C "$name")'"
-  done
-  # pg_upgrade refuses data that need a recovery.
-  rm -f "$OLD_PGDATA/postmaster.pid"
-  pg_ctl start -s -t 86400 -o "$options"
-  pg_ctl stop -s -t 86400
-  # Both clusters must agree in these. Release 18 changed the default of checksums.
-  initial="--wal-segsize=$(($(control_value 'Bytes per WAL segment') / 1048576))"
-  if [ "$(control_value 'Data page checksum version')" != 0 ]; then
-    initial="$initial --data-checksums"
-  elif [ "$NEW_RELEASE" -ge 18 ]; then
-    initial="$initial --no-data-checksums"
-  fi
-  old_identifier=$(control_value 'Database system identifier')
-  PATH=${server%/*}:$path_of_image
-  initdb -D "$kept/building" -U postgres --auth-host=reject --auth-local=peer $initial > /dev/null
-  cp "$OLD_PGDATA/postgresql.auto.conf" "$kept/building"
-  # backup.sh takes both identifiers for one history.
-  echo "cdk8s_stateful.upgraded_from = '$old_identifier'" >> "$kept/building/postgresql.conf"
-  cd "$kept" || exit
-  pg_upgrade --old-bindir="$old_programs/bin" --new-bindir="${server%/*}" --username=postgres --socketdir="$memory" \
-    --old-datadir="$OLD_PGDATA" --new-datadir="$kept/building" --old-options="$options" --new-options="$options"
-  # This script would delete the folder that the new data are about to take.
-  rm -f delete_old_cluster.sh
-  # The new release may lack a setting that the manifest has.
-  (PGDATA=$kept/building && "$@" -C port > /dev/null)
-}
-
 upgrade_primary() {
   if [ "$(release_in "$PGDATA")" != "$OLD_RELEASE" ]; then return; fi
-  rm -rf "$kept/building"
-  mkdir -p "$kept"
   if [ -e "$kept/back" ]; then
     refuse upgrade-taken-back
     return
@@ -115,19 +41,7 @@ upgrade_primary() {
     refuse upgrade-before-primary
     return
   fi
-  echo "Upgrading from $OLD_RELEASE to $NEW_RELEASE. The log is $kept/log."
-  # In the background, so that `set -e` acts within it, and SIGTERM is heard.
-  trap stop TERM INT
-  run_pg_upgrade "$@" > "$kept/log" 2>&1 & child=$!
-  if wait "$child"; then
-    mv "$kept/building" "$VOLUME/upgraded"
-  else
-    # pg_upgrade names files with the objects that it refuses, and with the errors of its programs.
-    find "$kept/building/pg_upgrade_output.d" -name '*.txt' -exec cat {} + \
-      -o -name '*.log' -exec grep -h -i -A 3 -e 'error:' -e 'fatal:' {} + >> "$kept/log" 2> /dev/null || true
-    rm -rf "$kept/building"
-  fi
-  cat "$kept/log"
+  build_upgrade "$@"
 }
 
 # Stops a standby whose primary has another release. Its container starts again, and `arrange` follows.
@@ -140,11 +54,15 @@ watch_primary() {
   done
 }
 
-# pg_upgrade carries no statistics over before 18, and from then on not all of them.
-analyze() {
-  until is_accepting -h "$socket"; do sleep 1; done
-  if [ "$NEW_RELEASE" -ge 18 ]; then how=--analyze-only; else how=--analyze-in-stages; fi
-  PGOPTIONS='-c synchronous_commit=local' vacuumdb -h "$socket" -U postgres --all "$how" && rm "$kept/analyze"
+# The script chooses its programs itself.
+replace_by() { PATH=$path_of_image; exec sh "$@"; }
+
+# run_script NAME COMMAND... replaces this script by that one.
+run_script() {
+  script=$here/$1
+  shift
+  if [ "$(release_in "$PGDATA")" = "$OLD_RELEASE" ]; then with_old_settings replace_by "$script" "$@"; fi
+  replace_by "$script" "$@"
 }
 
 case $action in
@@ -153,16 +71,15 @@ case $action in
     sh "$here/passfile.sh"
     arrange
     if [ "$POD_NAME" = "$PRIMARY" ]; then
-      PATH=$path_of_image
-      . "$here/library.sh"
+      follow_data
       upgrade_primary "$@"
       arrange
     fi
     ;;
+  set-up) run_script prepare.sh "$@" ;;
   start)
     arrange
-    PATH=$path_of_image
-    . "$here/library.sh"
+    follow_data
     if [ "$POD_NAME" != "$PRIMARY" ]; then
       if [ ! -e "$PGDATA/PG_VERSION" ]; then mkdir -p "${PGDATA%/*}" && touch "$memory/behind"; fi
       watch_primary &
@@ -172,8 +89,7 @@ case $action in
     elif [ -e "$kept/analyze" ]; then
       analyze &
     fi
-    PATH=$path_of_image
-    exec sh "$here/start.sh" "$@"
+    run_script start.sh "$@"
     ;;
   back)
     if [ "$POD_NAME" != "$PRIMARY" ] || [ ! -d "$kept/$OLD_RELEASE" ]; then

@@ -1,5 +1,6 @@
+import { Patroni } from './patroni';
 import { REPLICAS_FILE } from './paths';
-import { ContainerParts, dataDirectories, Postgresql, requireVersion, task } from './postgresql';
+import { ContainerParts, dataDirectories, Postgresql, PostgresqlOptions, requireVersion, task } from './postgresql';
 import { UPGRADE_ANNOTATION } from '../../../manifest/annotations';
 import * as kplus from '../../kplus';
 import { refuse } from '../../validation/refuse';
@@ -12,101 +13,154 @@ import { values } from '../shared/values';
 
 const OLD_PROGRAMS = '/old-programs';
 
+const UPGRADE = ['sh', `${PINNED}/upgrade.sh`];
+
 /** PostgreSQL that runs pg_upgrade on data of an earlier release. See `PostgresqlOptions.upgradeFrom`. */
 export class UpgradingPostgresql extends Postgresql {
-  /** A Job that ends with the upgrade, so that a failed one is seen although the old release goes on. */
   public initialize(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
-    const { environment, mounts } = task(workload, request, 'replicator', 'replication-password');
-    const release = values({ NEW_RELEASE: String(requireVersion(workload, this.options.version)) });
-    const command = ['sh', '-c', script('postgresql/await-upgrade.sh')];
-    return { command, environment: { ...environment, ...release }, mounts };
+    return awaitUpgrade(workload, request, this.options);
   }
 
   protected addContainers(
     workload: StatefulWorkload,
     request: DatabaseRequest,
-    { common, environment, preparation }: ContainerParts,
+    parts: ContainerParts,
   ): kplus.Container[] {
-    const [from, to] = this.releases(workload);
-    const [old, written] = [from, to].map(dataDirectories);
-    workload.metadata.addAnnotation(UPGRADE_ANNOTATION, String(from));
-    const releases = values({
-      OLD_RELEASE: String(from),
-      NEW_RELEASE: String(to),
-      OLD_PGDATA: written.mount + old.data.slice(old.mount.length),
-      NEW_PGDATA: written.data,
-      VOLUME: written.mount,
-    });
-    const parts = { common, environment: { ...environment, ...releases }, preparation };
-    const copying = workload.addInitContainer({
-      ...common,
-      name: 'old-programs',
-      image: this.oldImage(workload, request, from),
-      command: ['sh', '-c', script('postgresql/old-programs.sh', { old_programs: OLD_PROGRAMS })],
-    });
+    const { environment, programs } = addOldPrograms(workload, this.options, parts);
     const upgrading = workload.addInitContainer({
-      ...common,
+      ...parts.common,
       name: 'upgrade',
-      command: ['sh', `${PINNED}/upgrade.sh`, 'prepare'],
+      command: [...UPGRADE, 'prepare'],
       args: this.commandOfServer(workload, request, {}),
-      envVariables: { ...parts.environment, ...preparation },
+      envVariables: { ...environment, ...parts.preparation },
     });
-    const containers = [upgrading, ...super.addContainers(workload, request, parts)];
-    const programs = kplus.Volume.fromEmptyDir(workload, 'OldPrograms', 'old-programs');
-    for (const container of [copying, ...containers]) container.mount(OLD_PROGRAMS, programs);
+    const containers = [upgrading, ...super.addContainers(workload, request, { ...parts, environment })];
+    for (const container of containers) container.mount(OLD_PROGRAMS, programs);
     return containers;
   }
 
+  protected prepareCommand(): string[] {
+    return [...UPGRADE, 'set-up'];
+  }
+
   protected startCommand(): string[] {
-    return ['sh', `${PINNED}/upgrade.sh`, 'start'];
+    return [...UPGRADE, 'start'];
   }
 
   protected scripts(): { [name: string]: string } {
-    const paths = { old_programs: OLD_PROGRAMS, replicas_file: REPLICAS_FILE };
     return {
       ...super.scripts(),
-      'library.sh': script('postgresql/upgrade-library.sh', paths),
+      'library.sh': upgradeLibrary(),
       'upgrade.sh': script('postgresql/upgrade.sh', { old_programs: OLD_PROGRAMS }),
     };
   }
+}
 
-  private releases(workload: StatefulWorkload): [from: number, to: number] {
-    const { upgradeFrom, version, failover, standalone } = this.options;
-    const [from, to] = [upgradeFrom!.version, version].map((each) => requireVersion(workload, each));
-    if (failover || standalone) {
-      refuse(
-        workload,
-        `PostgreSQL has upgradeFrom and ${failover ? 'failover' : 'standalone'}`,
-        'such a server has no code for an upgrade',
-        failover
-          ? 'Stop the writers, and restore a backup into a new database of the new version'
-          : 'Leave standalone out until the upgrade is done. The server keeps its data',
-      );
-    }
-    if (from >= to) {
-      refuse(
-        workload,
-        `PostgreSQL ${to} has upgradeFrom ${from}`,
-        'pg_upgrade leads only to a later major release',
-        'Write the release that the data have in upgradeFrom, and the new one in version',
-      );
-    }
-    return [from, to];
+/** The same with failover. upgrade.py has the steps. */
+export class UpgradingPatroni extends Patroni {
+  public initialize(workload: StatefulWorkload, request: DatabaseRequest): DatabaseTask {
+    return awaitUpgrade(workload, request, this.options);
   }
 
-  /** The old programs run with the locales of the new image, so both are of the same system. */
-  private oldImage(workload: StatefulWorkload, { image }: DatabaseRequest, release: number): string {
-    const [, system] = /^postgres:[\d.]+(-[\w.]+)$/.exec(image) ?? [];
-    return (
-      this.options.upgradeFrom!.image ??
-      (system !== undefined
-        ? `postgres:${release}${system}`
-        : refuse(
-            workload,
-            `the servers have the image '${image}', and upgradeFrom has no image`,
-            'pg_upgrade needs the programs and extensions of the old release',
-            `Write the image of release ${release} in upgradeFrom.image, of the same Debian release as the new one`,
-          ))
+  protected addContainers(
+    workload: StatefulWorkload,
+    request: DatabaseRequest,
+    parts: ContainerParts,
+  ): kplus.Container[] {
+    const { environment, programs } = addOldPrograms(workload, this.options, parts);
+    // The command no longer names Patroni, so `prove` and `plan` recognize it by this variable.
+    const scope = values({ PATRONI_SCOPE: workload.name });
+    const containers = super.addContainers(workload, request, { ...parts, environment: { ...environment, ...scope } });
+    for (const container of containers) container.mount(OLD_PROGRAMS, programs);
+    return containers;
+  }
+
+  protected prepareCommand(): string[] {
+    return [...UPGRADE, 'set-up'];
+  }
+
+  protected startCommand(workload: StatefulWorkload, request: DatabaseRequest): string[] {
+    return [...UPGRADE, 'start', ...this.commandOfServer(workload, request, {})];
+  }
+
+  protected scripts(): { [name: string]: string } {
+    return {
+      ...super.scripts(),
+      'library.sh': upgradeLibrary(),
+      'upgrade.sh': script('postgresql/upgrade-patroni.sh', { old_programs: OLD_PROGRAMS }),
+      'upgrade.py': script('postgresql/upgrade.py', { REPLICAS_FILE }),
+    };
+  }
+}
+
+const upgradeLibrary = (): string =>
+  script('postgresql/upgrade-library.sh', { old_programs: OLD_PROGRAMS, replicas_file: REPLICAS_FILE });
+
+/** A Job that ends with the upgrade, so that a failed one is seen although the old release goes on. */
+function awaitUpgrade(workload: StatefulWorkload, request: DatabaseRequest, options: PostgresqlOptions): DatabaseTask {
+  const { environment, mounts } = task(workload, request, 'replicator', 'replication-password');
+  const release = values({ NEW_RELEASE: String(requireVersion(workload, options.version)) });
+  const command = ['sh', '-c', script('postgresql/await-upgrade.sh')];
+  return { command, environment: { ...environment, ...release }, mounts };
+}
+
+/** Adds the init container that copies the old programs. Returns their volume, and the variables of its users. */
+function addOldPrograms(
+  workload: StatefulWorkload,
+  options: PostgresqlOptions,
+  { common, environment }: ContainerParts,
+): { environment: ContainerParts['environment']; programs: kplus.Volume } {
+  const [from, to] = requireReleases(workload, options);
+  const [before, after] = [from, to].map(dataDirectories);
+  workload.metadata.addAnnotation(UPGRADE_ANNOTATION, String(from));
+  const programs = kplus.Volume.fromEmptyDir(workload, 'OldPrograms', 'old-programs');
+  workload.addInitContainer({
+    ...common,
+    name: 'old-programs',
+    image: options.upgradeFrom!.image ?? oldImage(workload, common.image, from),
+    command: ['sh', '-c', script('postgresql/old-programs.sh', { old_programs: OLD_PROGRAMS })],
+    volumeMounts: [{ path: OLD_PROGRAMS, volume: programs }],
+  });
+  const releases = values({
+    OLD_RELEASE: String(from),
+    NEW_RELEASE: String(to),
+    OLD_PGDATA: after.mount + before.data.slice(before.mount.length),
+    NEW_PGDATA: after.data,
+    VOLUME: after.mount,
+  });
+  return { environment: { ...environment, ...releases }, programs };
+}
+
+function requireReleases(workload: StatefulWorkload, options: PostgresqlOptions): [from: number, to: number] {
+  const from = requireVersion(workload, options.upgradeFrom!.version);
+  const to = requireVersion(workload, options.version);
+  if (options.standalone) {
+    refuse(
+      workload,
+      'PostgreSQL has upgradeFrom and standalone',
+      'such a server has no code for an upgrade',
+      'Leave standalone out until the upgrade is done. The server keeps its data',
     );
   }
+  if (from >= to) {
+    refuse(
+      workload,
+      `PostgreSQL ${to} has upgradeFrom ${from}`,
+      'pg_upgrade leads only to a later major release',
+      'Write the release that the data have in upgradeFrom, and the new one in version',
+    );
+  }
+  return [from, to];
+}
+
+/** The old programs run with the locales of the new image, so both are of the same system. */
+function oldImage(workload: StatefulWorkload, image: string, release: number): string {
+  const [, system] = /^postgres:[\d.]+(-[\w.]+)$/.exec(image) ?? [];
+  if (system !== undefined) return `postgres:${release}${system}`;
+  return refuse(
+    workload,
+    `the servers have the image '${image}', and upgradeFrom has no image`,
+    'pg_upgrade needs the programs and extensions of the old release',
+    `Write the image of release ${release} in upgradeFrom.image, of the same Debian release as the new one`,
+  );
 }

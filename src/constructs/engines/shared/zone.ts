@@ -1,6 +1,7 @@
 import { ApiObject, JsonPatch } from 'cdk8s';
 import { SMALL } from './exporter';
 import { script } from './script';
+import { ensureServiceAccount } from './service-account';
 import { UNPRIVILEGED } from './unprivileged';
 import { Zones } from '../../database/zones';
 import * as kplus from '../../kplus';
@@ -58,9 +59,7 @@ function allowReadingNodes(workload: StatefulWorkload): void {
       'Give the chart a namespace, or with Kubernetes 1.35 or later write zones: Zones.fromPodLabel()',
     );
   }
-  const account =
-    workload.serviceAccount ??
-    new kplus.ServiceAccount(workload, 'ServiceAccount', { metadata: { name, namespace, labels } });
+  const account = ensureServiceAccount(workload);
   const metadata = { name: `cdk8s-stateful:zones:${namespace}:${name}`, labels };
   const role = new kplus.k8s.KubeClusterRole(workload, 'ZoneRole', {
     metadata,
@@ -69,9 +68,7 @@ function allowReadingNodes(workload: StatefulWorkload): void {
   const binding = new kplus.k8s.KubeClusterRoleBinding(workload, 'ZoneRoleBinding', {
     metadata,
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: metadata.name },
-    subjects: [{ kind: 'ServiceAccount', name: account.name, namespace }],
+    subjects: [{ kind: 'ServiceAccount', name: account, namespace }],
   });
-  const set = ApiObject.of(workload);
-  set.addDependency(role, binding, ...(workload.serviceAccount ? [] : [account]));
-  set.addJsonPatch(JsonPatch.add('/spec/template/spec/serviceAccountName', account.name));
+  ApiObject.of(workload).addDependency(role, binding);
 }
