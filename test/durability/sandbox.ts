@@ -76,7 +76,7 @@ export class Sandbox {
     for (const { name, mountPath, subPath } of container.volumeMounts) {
       if (name !== 'configuration') continue;
       if (subPath) this.write(mountPath, OMITTED.includes(subPath) ? '' : files[subPath]);
-      else for (const key of ['replicas', 'sizes.conf']) this.write(`${mountPath}/${key}`, files[key]);
+      else for (const key of ['replicas', 'sizes.conf', 'members.conf']) this.write(`${mountPath}/${key}`, files[key]);
     }
     for (const [name, { script, before, call }] of Object.entries(this.form.loops ?? {})) {
       if (!files[script].includes(before)) throw new Error(`${script} lacks: ${before}`);
@@ -131,7 +131,8 @@ export class Sandbox {
     });
     if (this.edit && !isEdited && replicas === 3) throw new Error(`No script has: ${this.edit[0]}`);
     const { spec } = objects.find(({ kind }) => kind === 'StatefulSet');
-    const { data: files } = objects.find(({ metadata }) => metadata.name === 'db-configuration');
+    const dataOf = (name: string) => objects.find(({ metadata }) => metadata.name === name)?.data;
+    const files = { ...dataOf('db-settings'), ...dataOf('db-configuration') };
     this.manifests.set(replicas, { spec, files });
     return { spec, files };
   }
@@ -198,6 +199,7 @@ function environmentOf(container: any, ordinal: number, configuration: Texts): N
     PYTHONPATH: '/stubs',
     KUBERNETES_SERVICE_HOST: 'api',
     KUBERNETES_SERVICE_PORT: '443',
+    HOME: '/var/lib/rabbitmq',
     ZOO_DATA_DIR: '/data',
   };
   for (const { name, value, valueFrom } of container.env) {

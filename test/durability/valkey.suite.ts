@@ -3,4 +3,4 @@ import { SENTINEL } from './forms/sentinel';
 import { VALKEY } from './forms/valkey';
 
 defineSearch(VALKEY, ['primary-behind', 'take-over-waits', 'replicas-silent', 'other-history']);
-defineSearch(SENTINEL, ['no-successor', 'last-server-empty']);
+defineSearch(SENTINEL, ['no-successor', 'sentinels-silent', 'last-server-empty']);

@@ -1,4 +1,4 @@
-/** The two engines with shared/empty-voter.sh. */
+/** The engines with shared/empty-voter.sh. */
 import { hasLeader, voting } from './voters';
 import { Engine } from '../../../src';
 import { Form, Server } from '../model';
@@ -8,6 +8,9 @@ const answers = (server: Server) => ({
   ...server.askPeers((peer) => ({
     'announced': peer.read('/tmp/announced'),
     'port-2888': peer.phase === 'leads' ? '' : undefined,
+    'is-primary': peer.phase === 'leads' ? '' : undefined,
+    'port-27017': peer.phase === 'votes' || hasLeader(peer) ? '' : undefined,
+    'port-5672': hasLeader(peer) ? '' : undefined,
     'port-9092': hasLeader(peer) ? '' : undefined,
   })),
 });
@@ -60,6 +63,59 @@ export const KAFKA: Form = {
   mutants: {
     'an empty voter waits for a leader': {
       edit: ['is_open "$each" 9092 || return 1', ':'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume'],
+    },
+  },
+};
+
+/** Runs the start script up to the end of its guard. */
+function passGuard(server: Server): void {
+  const { decision } = server.run({ command: ['bash', '/pinned-scripts/guard.sh'], answers: { rounds: '1' } });
+  server.phase = decision === 'exits 0' ? 'votes' : 'waits';
+}
+
+/** Further assumption: join.js founds a replica set only if all servers are new, which the server itself checks. */
+export const MONGODB: Form = {
+  ...voting(passGuard, { '/data/db/WiredTiger': '' }),
+  name: 'MongoDB',
+  engine: Engine.mongodb({ version: '8.0' }),
+  hasPasswords: true,
+  loops: { 'guard.sh': { script: 'start.sh', before: 'role() {', call: 'true' } },
+  dataFile: '/data/db/model-data',
+  memory: /^\/tmp\/(announced|vote)$/,
+  answers,
+  isReady: hasLeader,
+  mutants: {
+    'an empty voter waits for a primary': {
+      edit: ['27017 || continue', '27017 && return'],
+      faults: ['db-0 loses its volume', 'db-1 loses its volume'],
+    },
+  },
+};
+
+const RABBITMQ_HOME = '/var/lib/rabbitmq';
+const RABBITMQ_DATA = Object.fromEntries(
+  [0, 1, 2].map((ordinal) => [`${RABBITMQ_HOME}/mnesia/rabbit@db-${ordinal}.db-headless/quorum`, '']),
+);
+
+/**
+ * One quorum queue. Further assumption: two servers whose ports for clients are open have a leader and its data by the
+ * time that a third has started. The script checks only the ports, and without this the search loses writes.
+ */
+export const RABBITMQ: Form = {
+  ...voting(passGuard, { ...RABBITMQ_DATA, [`${RABBITMQ_HOME}/joining`]: undefined }),
+  name: 'RabbitMQ',
+  engine: Engine.rabbitmq({ version: '4.2' }),
+  hasPasswords: true,
+  loops: { 'guard.sh': { script: 'start.sh', before: 'encrypted=$HOME', call: 'true' } },
+  dataFile: `${RABBITMQ_HOME}/model-data`,
+  ignored: /\.erlang\.cookie$/,
+  memory: /^\/tmp\/(announced|vote)$/,
+  answers,
+  isReady: hasLeader,
+  mutants: {
+    'an empty voter waits for the others': {
+      edit: ['"$tls_port" || return 1', '"$tls_port" || true'],
       faults: ['db-0 loses its volume', 'db-1 loses its volume'],
     },
   },

@@ -1,5 +1,5 @@
 /**
- * Assumptions that etcd, Kafka's controllers and ZooKeeper share: a majority of voters elects one that has no less than
+ * Assumptions that the engines with Raft or a like protocol share: a majority of voters elects one that has no less than
  * any of them, a write reaches all followers, and a follower drops what its leader lacks.
  */
 import { Texts } from '../files';

@@ -5,6 +5,17 @@ stub_fsync() { :; }
 stub_httpd() { hang; }
 stub_nc() { /bin/cat > /tmp/announced.new; mv /tmp/announced.new /tmp/announced; hang; }
 
+stub_erl() { echo "empty $POD_NAME" | stub_nc; }
+
+stub_mongosh() {
+  host=${2#*//}
+  case $* in
+    *createServer*) stub_erl ;;
+    *isWritablePrimary*) answer "${host%%.*}.is-primary" ;;
+    *) unknown "$*" ;;
+  esac
+}
+
 # The scripts open connections with `timeout SECONDS bash -c CODE HOST PORT`.
 stub_timeout() {
   case $* in
