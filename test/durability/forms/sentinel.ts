@@ -207,6 +207,10 @@ export const SENTINEL: Form = {
   needsJudgement: ({ servers }) =>
     servers.some(({ refusal }) => refusal) && servers.filter(({ data }) => !data).length > 1,
   mutants: {
+    'data of an earlier history win no election': {
+      edit: ['[ "$first_epoch" != "$former_epoch" ]', 'false'],
+      faults: ['db-0 loses its volume', 'left alone', 'db-0 loses its volume'],
+    },
     'a new Sentinel begins with the epoch of its primary': {
       edit: ['| save "$DATA/joined-epoch"', ''],
       faults: ['db-0 is cut off', 'db-2 loses its volume', 'db-1 loses its volume'],

@@ -218,7 +218,10 @@ if is_only_server && [ "$primary" = "$me" ]; then
   first_epoch=$(($(date +%s) * epochs_per_history))
   echo "$first_epoch" | save "$DATA/first-epoch"
 else
+  former_epoch=$first_epoch
   enter_history
+  # Data of an earlier history must not win an election.
+  if [ "$first_epoch" != "$former_epoch" ] && [ "$primary" != "$me" ]; then touch "$DATA/empty"; fi
 fi
 
 # A former primary may have been replaced. Until that is known it replicates from a closed port, so it accepts no writes
