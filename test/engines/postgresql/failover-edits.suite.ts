@@ -97,6 +97,8 @@ test('a certificate is added, and renewed without a restart', async () => {
   const primary = await orders.primary();
   const standbys = orders.members.filter((member) => member !== primary);
   await orders.answer(standbys, "SELECT conninfo ~ 'sslmode=verify-full' FROM pg_stat_wal_receiver", 't');
+  // The same edit has taken logical replication away.
+  await orders.answer(orders.members, 'SELECT count(*) FROM pg_replication_slots', '0');
 
   cluster.setSecret('certificate', renewed);
   const { serialNumber } = new X509Certificate(renewed['tls.crt']);

@@ -53,6 +53,11 @@ def maintain_slots():
         failover AND NOT synced AND EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming')
         OR slot_type = 'physical' AND wal_status = 'lost')""")
 
+# Patroni leaves these behind when the members no longer use slots. They would hold back vacuum.
+def drop_member_slots():
+    query(f"""SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots
+        WHERE NOT active AND slot_type = 'physical' AND slot_name ~ '^{SCOPE.replace('-', '_')}_[0-9]+$'""")
+
 # The copy of a slot is temporary until its subscriber has passed a later snapshot of the running transactions.
 def has_all_slots(standby):
     if not syncs_slots():

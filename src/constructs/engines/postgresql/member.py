@@ -175,6 +175,8 @@ def update(patroni):
     follow_primary()
     if syncs_slots():
         maintain_slots()
+    else:
+        drop_member_slots()
     is_changed = settings != json.loads(WRITTEN.read_text())
     if is_changed:
         save_settings()
