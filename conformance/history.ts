@@ -13,9 +13,9 @@ import { kubernetesOf } from '../src/environment/kubernetes';
 import type { JsonObject, WrittenManifests } from '../src/manifest/objects';
 import { readManifests } from '../src/manifest/read';
 import { object, same } from '../src/manifest/values';
-import type { Applied } from '../src/plan/apply';
-import { applied } from '../src/plan/apply';
-import { served } from '../src/plan/served';
+import { applyManifests } from '../src/plan/apply';
+import type { Applied } from '../src/plan/apply/applied';
+import { resolveApiVersions } from '../src/plan/units/api-versions';
 
 /** Not Services: their storage adds fields, and the recorder does not run it. */
 const KINDS = ['StatefulSet', 'PersistentVolumeClaim', 'PodDisruptionBudget'];
@@ -39,21 +39,26 @@ function updatesIn(repository: string, version: string): Compared[] {
   const kubernetes = kubernetesOf({ kubernetes: version });
   const seen = new Set<string>();
   return [...changesIn(repository)].flatMap(({ commit, path, old, new: written }) => {
-    const { unserved, ...sides } = served(read(old), read(written));
-    const results = applied(sides.old as WrittenManifests, sides.new, { ...kubernetes, unserved }, (_, kept) => kept);
+    const { unserved, ...sides } = resolveApiVersions(read(old), read(written));
+    const results = applyManifests(
+      sides.before as WrittenManifests,
+      sides.after,
+      { ...kubernetes, unserved },
+      (_, kept) => kept,
+    );
     return results.flatMap((ours): Compared[] => {
-      if (ours.old === undefined || ours.new === undefined || ours.before === undefined) return [];
-      const key = JSON.stringify([ours.old.raw, ours.new.raw]);
-      if (!KINDS.includes(ours.new.kind) || unserved.has(ours.new) || seen.has(key)) return [];
+      if (ours.before === undefined || ours.after === undefined || ours.storedBefore === undefined) return [];
+      const key = JSON.stringify([ours.before.raw, ours.after.raw]);
+      if (!KINDS.includes(ours.after.kind) || unserved.has(ours.after) || seen.has(key)) return [];
       seen.add(key);
-      return [{ what: `${repository} ${commit.slice(0, 12)} ${path} ${ours.new.kind} ${ours.new.name}`, ours }];
+      return [{ what: `${repository} ${commit.slice(0, 12)} ${path} ${ours.after.kind} ${ours.after.name}`, ours }];
     });
   });
 }
 
 /** A description of the difference, or undefined if both agree. */
 function differenceOf(
-  { outcome, errors, asked }: Applied,
+  { outcome, errors, requested: asked }: Applied,
   { http, message = '', causes, result }: Answer,
 ): string | undefined {
   const isTaken = http === 200;
@@ -77,7 +82,7 @@ function main(args: readonly string[]): number {
   const version = versionMeant(values.kubernetes);
   const updates = positionals.flatMap((repository) => updatesIn(repository, version));
   const asked = updates.map(({ what, ours }) =>
-    JSON.stringify({ what, old: ours.old!.raw, manifest: ours.new!.raw, applied: true }),
+    JSON.stringify({ what, old: ours.before!.raw, manifest: ours.after!.raw, applied: true }),
   );
   const answers = recordVerdicts(build(version, 'verdicts'), asked.join('\n')).toString('utf8').trimEnd().split('\n');
   const differences = updates.flatMap(({ what, ours }, index) => {

@@ -31,7 +31,7 @@ import { EXIT, type ReportExitCode } from '../manifest/exit-code';
 import type { ReadResult } from '../manifest/read';
 import { isKind } from '../manifest/registered';
 import { object, text } from '../manifest/values';
-import type { Read } from '../plan/served';
+import type { UnitVersion } from '../plan/units/unit';
 
 export type { Diagnosis, SetDiagnosis } from './report';
 
@@ -46,7 +46,7 @@ export interface DiagnoseInput extends Pick<ReadResult, 'manifests' | 'diagnosti
 
 export interface DiagnoseOptions extends ClusterOptions {
   /** Manifests that are applied before the diagnosis. @default - none */
-  readonly then?: Read;
+  readonly then?: UnitVersion;
   /** @default - the latest time in the input is the present */
   readonly clock?: Clock;
 }

@@ -10,7 +10,7 @@ import { REMOVED_API } from '../manifest/findings';
 import type { WrittenObject } from '../manifest/objects';
 import { readManifests } from '../manifest/read';
 import { object } from '../manifest/values';
-import { served } from '../plan/served';
+import { resolveApiVersions } from '../plan/units/api-versions';
 
 /** Not mistakes in live objects: people paste an object twice, and clusters serve old API versions. */
 const EXPECTED = ['manifest/duplicate-object', REMOVED_API];
@@ -27,7 +27,7 @@ export function readLive({ files, unread }: InputFiles, pipedAt?: number): Diagn
       `there is text in the input, but no object, table or message of Kubernetes: give the output of ${everything('default')}`,
     );
   }
-  const manifests = served(read, readManifests([])).old;
+  const manifests = resolveApiVersions(read, readManifests([])).before;
   const workloads = Object.values(manifests)
     .flat()
     .filter(({ kind }) => WORKLOADS.includes(kind));

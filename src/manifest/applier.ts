@@ -1,3 +1,5 @@
+import { typed } from './api/typed';
+import type { HelmfileRelease, HelmReleaseSpec } from './api/types';
 import type { Location } from './diagnostic';
 import type { JsonObject } from './objects';
 
@@ -31,3 +33,10 @@ export interface Release {
   /** The name in Chart.yaml. */
   readonly chart: string;
 }
+
+export const helmReleaseSpec = ({ object }: Applier): HelmReleaseSpec => typed(object.spec, 'HelmReleaseSpec');
+
+export const helmfileRelease = ({ object }: Applier): HelmfileRelease => typed(object, 'HelmfileRelease');
+
+/** Both a Kustomization and a HelmRelease of Flux can be suspended. */
+export const isSuspended = ({ object }: Applier): boolean => typed(object, 'FluxKustomization').spec?.suspend === true;

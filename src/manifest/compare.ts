@@ -82,3 +82,16 @@ function isEmpty(value: Json | undefined): boolean {
     (isObject(value) && Object.keys(value).length === 0)
   );
 }
+
+/** Deep equality as kubectl sees it: the order of keys is ignored, but an empty list is not a missing one. */
+export function isExactlyEqual(a: Json | undefined, b: Json | undefined): boolean {
+  if (Array.isArray(a) && Array.isArray(b)) {
+    return a.length === b.length && a.every((item, index) => isExactlyEqual(item, b[index]));
+  }
+  if (!isObject(a) || !isObject(b)) return a === b;
+  const keys = Object.keys(a);
+  return (
+    keys.length === Object.keys(b).length &&
+    keys.every((key) => Object.hasOwn(b, key) && isExactlyEqual(a[key], b[key]))
+  );
+}

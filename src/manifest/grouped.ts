@@ -18,3 +18,6 @@ export function groupedByAll<T, K = string>(
   }
   return groups;
 }
+
+/** The first of each item, in the order given. */
+export const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];

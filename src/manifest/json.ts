@@ -26,3 +26,13 @@ export const asJson = (object: object): JsonObject => object as JsonObject;
 export function isObject(value: Json | undefined): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
+
+/** Merges maps at any depth. Other values of the second object replace those of the first. */
+export function deepMerge(first: JsonObject, second: JsonObject): JsonObject {
+  const fields = new Map(Object.entries(first));
+  for (const [name, value] of Object.entries(second)) {
+    const existing = fields.get(name);
+    fields.set(name, isObject(existing) && isObject(value) ? deepMerge(existing, value) : value);
+  }
+  return Object.fromEntries(fields);
+}

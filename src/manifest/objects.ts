@@ -124,3 +124,8 @@ export const emptyLists = (): { [List in keyof Manifests]: never[] } => ({
   autoscalers: [],
   others: [],
 });
+
+export const allObjects = (manifests: WrittenManifests): WrittenObject[] => Object.values(manifests).flat();
+
+/** Such as `Deployment web`. */
+export const kindAndName = ({ kind, name }: Pick<WrittenObject, 'kind' | 'name'>): string => `${kind} ${name}`;

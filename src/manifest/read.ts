@@ -20,7 +20,7 @@ import {
   type WrittenManifests,
   type WrittenObject,
 } from './objects';
-import { mistakeIn } from './registered';
+import { apiGroup, mistakeIn } from './registered';
 import { type Skim, type Skimmed, skimmer } from './skim';
 import { TEMPLATE_ACTION } from './template';
 import { byCodePoint, decodeUtf8, isUtf16 } from './text';
@@ -341,8 +341,7 @@ function qualified(apiVersion: string, kind: string): string {
 }
 
 function add(object: WrittenObject, list: keyof WrittenManifests, state: State): void {
-  const group = object.apiVersion.includes('/') ? object.apiVersion.split('/')[0] : '';
-  const identity = JSON.stringify([group, object.kind, object.namespace, object.name]);
+  const identity = JSON.stringify([apiGroup(object), object.kind, object.namespace, object.name]);
   const first = state.byName.get(identity);
   if (first !== undefined && object.name !== '') {
     const name = `${object.kind} ${object.namespace}/${object.name}`;

@@ -133,3 +133,7 @@ function nearestType(apiVersion: string, kind: string): Type | undefined {
   }
   return nearest.type;
 }
+
+/** Empty for the core group. */
+export const apiGroup = ({ apiVersion = '' }: { readonly apiVersion?: string }): string =>
+  apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')));

@@ -1,6 +1,5 @@
 /** Consequences that the user accepts, with a reason. */
-import type { Affected, Consequence, Plan } from './report';
-import { affectedBy } from './report';
+import { type Affected, affectedBy, type Consequence, type Plan } from './report';
 import { RequestError } from '../base/request';
 import type { Diagnostic, Location } from '../manifest/diagnostic';
 import { unusedAcceptance } from '../prove/verdict/accept';
@@ -19,35 +18,36 @@ export interface Accepted extends Pick<Plan, 'sets' | 'objects'> {
 }
 
 /** Throws a RequestError if an acceptance from the command line matches nothing, because it is probably misspelt. */
-export function accepted(
+export function applyAcceptances(
   { sets, objects }: Pick<Plan, 'sets' | 'objects'>,
   acceptances: readonly Acceptance[],
 ): Accepted {
   const used = new Set<Acceptance>();
-  const judged = ({ name, namespace }: Pick<Affected, 'name' | 'namespace'>, verdict: Consequence): Consequence => {
-    const ids = [verdict.rule, `${name}/${verdict.rule}`, `${namespace}/${name}/${verdict.rule}`];
-    const found = verdict.fails ? acceptances.filter(({ id }) => ids.includes(id)) : [];
+  const markAccepted = (
+    { name, namespace }: Pick<Affected, 'name' | 'namespace'>,
+    consequence: Consequence,
+  ): Consequence => {
+    const ids = [consequence.rule, `${name}/${consequence.rule}`, `${namespace}/${name}/${consequence.rule}`];
+    const found = consequence.fails ? acceptances.filter(({ id }) => ids.includes(id)) : [];
     for (const each of found) used.add(each);
     const [first] = found;
-    return first === undefined
-      ? verdict
-      : { ...verdict, accepted: first.reason, ...(first.where === undefined ? {} : { acceptedAt: first.where }) };
+    if (first === undefined) return consequence;
+    return { ...consequence, accepted: first.reason, ...(first.where && { acceptedAt: first.where }) };
   };
   const all = {
-    sets: sets.map((set) => ({ ...set, consequences: set.consequences.map((each) => judged(set, each)) })),
-    objects: objects.map((object) =>
-      object.consequences === undefined
-        ? object
-        : { ...object, consequences: object.consequences.map((each) => judged(object, each)) },
-    ),
+    sets: sets.map((set) => ({ ...set, consequences: set.consequences.map((each) => markAccepted(set, each)) })),
+    objects: objects.map((object) => {
+      if (object.consequences === undefined) return object;
+      return { ...object, consequences: object.consequences.map((each) => markAccepted(object, each)) };
+    }),
   };
   const unused = acceptances.filter((each) => !used.has(each));
   const misspelt = unused.find(({ where }) => where === undefined);
   if (misspelt !== undefined) throw matchesNothing(misspelt, affectedBy(all));
-  return { ...all, unused: unused.map(warningOf) };
+  return { ...all, unused: unused.map(unusedWarning) };
 }
 
-function warningOf({ id, where }: Acceptance): Diagnostic {
+function unusedWarning({ id, where }: Acceptance): Diagnostic {
   const names = id.split('/');
   const set = names.slice(0, -1).join('/');
   return unusedAcceptance({ rule: `plan/${names.at(-1)}`, ...(set === '' ? {} : { set }), where: where! });

@@ -1,7 +1,7 @@
 /** Finds later effects of a change: replays the same events with both versions of a set, and returns what differs. */
-import type { PlanOptions, PlanUnit, SetPlan } from '.';
-import type { Read } from './served';
-import { RequestError, replay, REPLAYS, SCENARIOS } from '../prove';
+import type { PlanOptions, SetPlan } from '.';
+import type { PlanUnit, UnitVersion } from './units/unit';
+import { replay, REPLAYS, RequestError, SCENARIOS } from '../prove';
 import type { Snapshot, Timeline } from '../prove/timeline';
 
 /** The same events before and after the change. */
@@ -18,26 +18,28 @@ export interface Behaviour {
 const TRIED = ['roll-image', 'scale-down', 'scale-up', 'pod-deleted', 'bad-roll-then-fix', 'delete-set'];
 
 /** More runs would not be read. */
-const MOST = 2;
+const MAX_BEHAVIOURS = 2;
 
 export function behavioursOf(units: readonly PlanUnit[], options: PlanOptions, set: SetPlan): Behaviour[] {
   const unit = units.find(({ name }) => name === set.unit);
   if (unit === undefined) return [];
-  const found: Behaviour[] = [];
+  const behaviours: Behaviour[] = [];
   for (const scenario of TRIED) {
-    const [old, written] = [unit.old, unit.new].map((side) => replayed(side, set, scenario, options));
-    if (old === undefined || written === undefined) continue;
-    const same = sameSteps(old, written);
+    const before = replayVersion(unit.before, set, scenario, options);
+    const after = replayVersion(unit.after, set, scenario, options);
+    if (before === undefined || after === undefined) continue;
+    const same = sameSteps(before, after);
+    if (same >= Math.max(before.steps.length, after.steps.length)) continue;
     const { title } = [...SCENARIOS, ...REPLAYS].find(({ name }) => name === scenario)!;
-    if (same < Math.max(old.steps.length, written.steps.length)) found.push({ title, old, new: written, same });
-    if (found.length === MOST) break;
+    behaviours.push({ title, old: before, new: after, same });
+    if (behaviours.length === MAX_BEHAVIOURS) break;
   }
-  return found;
+  return behaviours;
 }
 
 /** Undefined if this side does not have the set, or if the scenario does not apply to it. */
-function replayed(
-  { manifests, diagnostics }: Read,
+function replayVersion(
+  { manifests, diagnostics }: UnitVersion,
   { name, namespace }: SetPlan,
   scenario: string,
   { accept: _, ...cluster }: PlanOptions,
@@ -53,12 +55,13 @@ function replayed(
   }
 }
 
-function sameSteps(old: Timeline, written: Timeline): number {
-  const [first, second] = [old, written].map(({ steps }) =>
-    steps.map(({ actor, action, after }) => JSON.stringify([actor, masked(action, after), visibleState(after)])),
-  );
-  const differs = first.findIndex((step, at) => step !== second[at]);
-  return differs < 0 ? first.length : differs;
+const stepKeys = ({ steps }: Timeline): string[] =>
+  steps.map(({ actor, action, after }) => JSON.stringify([actor, masked(action, after), visibleState(after)]));
+
+function sameSteps(before: Timeline, after: Timeline): number {
+  const newKeys = stepKeys(after);
+  const firstDifference = stepKeys(before).findIndex((key, index) => key !== newKeys[index]);
+  return firstDifference < 0 ? before.steps.length : firstDifference;
 }
 
 /** Masks revision names and images: they always differ and are not a change of behaviour. */

@@ -1,4 +1,5 @@
 import { findsPeers, type Names, namesOf } from './names';
+import type { ClaimTemplate } from './pods';
 import { quorumOf, Readiness, readinessOf, votersOf } from './readiness';
 import { budgetIn, namesIn, ownServicesIn, surroundingsOf } from './surroundings';
 import type { Traits } from './traits';
@@ -9,7 +10,7 @@ import { PLAIN } from '../cluster/reductions';
 import { type Cluster, clusterOf } from '../environment';
 import type { Kubernetes } from '../environment/kubernetes';
 import { type Placed, placementOf } from '../environment/placement';
-import { classNameOf } from '../manifest/claim-class';
+import { classNameOf } from '../manifest/claims';
 import { NO_OBJECTS } from '../manifest/nearby';
 import type {
   HorizontalPodAutoscaler,
@@ -20,14 +21,6 @@ import type {
   StatefulSet,
 } from '../manifest/objects';
 import { hasReplicasField } from '../manifest/workloads';
-
-/** A claim template with the columns of `kubectl get pvc`. */
-export interface ClaimTemplate {
-  readonly name: string;
-  readonly capacity: string;
-  readonly accessModes: string;
-  readonly storageClass: string;
-}
 
 /**
  * One StatefulSet as the subject of a proof: the fields that decide its behaviour, the possible places of its pods and

@@ -1,7 +1,7 @@
 /** Reads the settings of a container from its command line, its variables and its mounted files. */
 import { settingsText } from './mounted-scripts';
 import { type ConfigKind, configNamed, valuesOf } from './names/configs';
-import { environmentOf, type SetContext } from './names/environment';
+import { environmentOf, type PodContext } from './names/environment';
 import { expand } from './names/expand';
 import { commandLine } from '../images/container';
 import type { Settings } from '../images/settings';
@@ -19,14 +19,14 @@ const cacheOf = perObject((_: Manifests) => ({
   lines: new Map<string, readonly Entry[]>(),
 }));
 
-export function settingsOf(container: Container, context: SetContext): Settings {
+export function settingsOf(container: Container, context: PodContext): Settings {
   const cache = cacheOf(context.manifests).settings;
   const settings = cache.get(container) ?? readSettings(container, context);
   cache.set(container, settings);
   return settings;
 }
 
-function readSettings(container: Container, context: SetContext): Settings {
+function readSettings(container: Container, context: PodContext): Settings {
   const files = mountedFiles(container, context);
   const variables = variablesOf(container, context, files);
   const command = expand(commandLine(container), (name) => variables.get(name));
@@ -60,20 +60,19 @@ function readSettings(container: Container, context: SetContext): Settings {
   };
 }
 
-function variablesOf(container: Container, context: SetContext, files: Settings['files']): Settings['variables'] {
+function variablesOf(container: Container, context: PodContext, files: Settings['files']): Settings['variables'] {
   const { env = [] } = container;
   const unknown = env.filter(({ valueFrom }) => valueFrom !== undefined).map(({ name }) => [name, undefined] as const);
   const variables = [...unknown, ...environmentOf(container, context).values, ...secretVariables(container, context)];
   // The official images read `POSTGRES_PASSWORD_FILE` in the place of `POSTGRES_PASSWORD`.
-  const inFiles = variables.flatMap(([name, value]): Entry[] =>
-    name.endsWith('_FILE') && value !== undefined && files.has(value)
-      ? [[name.slice(0, -'_FILE'.length), files.get(value)!]]
-      : [],
-  );
+  const inFiles = variables.flatMap(([name, value]): Entry[] => {
+    if (!name.endsWith('_FILE') || value === undefined || !files.has(value)) return [];
+    return [[name.slice(0, -'_FILE'.length), files.get(value)!]];
+  });
   return new Map([...variables, ...inFiles]);
 }
 
-function valuesOfConfig({ set, manifests }: SetContext, kind: ConfigKind, name: string): ReadonlyMap<string, string> {
+function valuesOfConfig({ set, manifests }: PodContext, kind: ConfigKind, name: string): ReadonlyMap<string, string> {
   const config = configNamed(manifests, set.namespace, kind, name);
   return config === undefined ? new Map() : valuesOf(config);
 }
@@ -86,7 +85,7 @@ export interface SecretVariable {
   readonly key: string;
 }
 
-export function variablesFromSecrets({ env = [], envFrom = [] }: Container, context: SetContext): SecretVariable[] {
+export function variablesFromSecrets({ env = [], envFrom = [] }: Container, context: PodContext): SecretVariable[] {
   const variables: SecretVariable[] = [];
   const overridden = new Set(env.map(({ name }) => name));
   for (const { secretRef, prefix = '' } of envFrom) {
@@ -104,11 +103,11 @@ export function variablesFromSecrets({ env = [], envFrom = [] }: Container, cont
   return variables;
 }
 
-const secretVariables = (container: Container, context: SetContext): Entry[] =>
+const secretVariables = (container: Container, context: PodContext): Entry[] =>
   variablesFromSecrets(container, context).map(({ name, value }) => [name, value]);
 
 /** The texts of mounted ConfigMaps and Secrets by path. */
-function mountedFiles({ volumeMounts = [] }: Container, context: SetContext): ReadonlyMap<string, string> {
+function mountedFiles({ volumeMounts = [] }: Container, context: PodContext): ReadonlyMap<string, string> {
   const { volumes = [] } = context.set.object.spec.template.spec;
   const files = new Map<string, string>();
   for (const { name, mountPath, subPath = '' } of volumeMounts) {
@@ -123,13 +122,13 @@ function mountedFiles({ volumeMounts = [] }: Container, context: SetContext): Re
 }
 
 /** Without items, each key is a file. */
-function configFiles(context: SetContext, kind: ConfigKind, { name = '', items = [] }: SecretProjection = {}): Entry[] {
+function configFiles(context: PodContext, kind: ConfigKind, { name = '', items = [] }: SecretProjection = {}): Entry[] {
   const values = valuesOfConfig(context, kind, name);
   if (items.length === 0) return [...values];
   return items.filter(({ key }) => values.has(key)).map(({ key, path }) => [path, values.get(key)!]);
 }
 
-function volumeFiles({ configMap, secret, projected }: Volume, context: SetContext): Entry[] {
+function volumeFiles({ configMap, secret, projected }: Volume, context: PodContext): Entry[] {
   const sources = projected?.sources ?? [{ configMap, secret: { name: secret?.secretName, items: secret?.items } }];
   return sources.flatMap((source) => [
     ...configFiles(context, 'ConfigMap', source.configMap),
@@ -148,10 +147,12 @@ function parseSettings(file: string): Entry[] {
   });
 }
 
-const leavesOf = (value: Json | undefined, path: string): Entry[] =>
-  isObject(value)
-    ? Object.entries(value).flatMap(([name, inner]) => leavesOf(inner, path === '' ? name : `${path}.${name}`))
-    : [[path, typeof value === 'object' ? JSON.stringify(value) : String(value)]];
+function leavesOf(value: Json | undefined, path: string): Entry[] {
+  if (isObject(value)) {
+    return Object.entries(value).flatMap(([name, inner]) => leavesOf(inner, path === '' ? name : `${path}.${name}`));
+  }
+  return [[path, typeof value === 'object' ? JSON.stringify(value) : String(value)]];
+}
 
 /** `--name=value`, `--name value` and `-c name=value`. An option without a value is `true`. */
 const parseOptions = (command: string): Entry[] =>

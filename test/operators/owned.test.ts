@@ -1,5 +1,5 @@
 import { cluster, resource } from './resources';
-import { ownedBy } from '../../src/plan/operators/owned';
+import { ownedBy } from '../../src/plan/rules/operators/owned';
 import { planOf, read } from '../plan/manifests';
 
 const RETAINING = resource('storage.k8s.io/v1', 'StorageClass', { name: 'safe' }, {}).replace(

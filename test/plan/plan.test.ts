@@ -90,7 +90,7 @@ test('an object that is too large for the annotation of kubectl apply is refused
 
   // The generator of an ApplicationSet may name the unit, which then has no known tool.
   const beside = (option: string) =>
-    planOfUnits([{ old: read(config(10)), new: read(config(262_200)) }], {
+    planOfUnits([{ before: read(config(10)), after: read(config(262_200)) }], {
       untouched: (kind) =>
         read(`apiVersion: argoproj.io/v1alpha1\nkind: ApplicationSet\nmetadata: {name: all}
 spec: {template: {spec: {syncPolicy: {syncOptions: [${option}]}}}}`).manifests.others.filter(

@@ -62,7 +62,7 @@ test('if nothing has to change, the page says so first', () => {
 
 test('a plan shows side by side the runs that differ after the change', () => {
   const viewOf = (written: string): View => {
-    const units = [{ old: read(SET), new: read(written) }];
+    const units = [{ before: read(SET), after: read(written) }];
     return planView(planOfUnits(units), { behaviours: (each) => behavioursOf(units, {}, each) });
   };
   const deleting = changed(SET, 'spec:', 'spec:\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}');

@@ -7,7 +7,7 @@ const units = (names: readonly string[], of: (name: string) => readonly [old: st
     planOfUnits(
       names.map((name) => {
         const [old, written] = of(name).map((text) => read(text));
-        return { name, old, new: written };
+        return { name, before: old, after: written };
       }),
     ),
   );

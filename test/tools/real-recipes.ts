@@ -170,7 +170,7 @@ export async function followRecipe(tools: Tools, { setup, change }: (typeof RECI
   const name = `${setup}-${change}`;
   const objectsAt = (side: Side): Manifest[] => inNamespace(name, [CHANGES[change][side]]);
   const [[wanted], { applierAt, push, follow, paused }] = [objectsAt(1), SETUPS[setup](tools, name, objectsAt)];
-  const plan = planOfUnits([{ old: sideOf(objectsAt(0), applierAt(0)), new: sideOf(objectsAt(1), applierAt(1)) }]);
+  const plan = planOfUnits([{ before: sideOf(objectsAt(0), applierAt(0)), after: sideOf(objectsAt(1), applierAt(1)) }]);
   const [instead, then] = ['instead', 'then'].map((label) =>
     detailsOf(plan)
       .find((each) => each.label === label)!

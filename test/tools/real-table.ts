@@ -137,7 +137,7 @@ async function dropping(
   await tools.createNamespace(name);
   await tools.helmfile(name, applier, objects);
   return {
-    plan: planOfUnits([{ old: sideOf(objects, applier), new: sideOf([], applier) }], {
+    plan: planOfUnits([{ before: sideOf(objects, applier), after: sideOf([], applier) }], {
       untouched: (kind) => others.filter((each) => each.kind === kind),
     }),
     upgrade: () => tools.helmfile(name, applier, []),

@@ -329,8 +329,8 @@ export function planOf(trial: Trial): Plan {
   const isGone = now === undefined || (tool === 'Helm' && now.settings?.name !== undefined);
   return planOfUnits([
     {
-      old: sideOf(objectsOf(trial, 'old'), isGone ? { ...before, parent, isRemoved: true } : before),
-      new: now === undefined ? sideOf([]) : sideOf(objectsOf(trial, 'new'), applierOf(tool, namespaceOf(trial), now)),
+      before: sideOf(objectsOf(trial, 'old'), isGone ? { ...before, parent, isRemoved: true } : before),
+      after: now === undefined ? sideOf([]) : sideOf(objectsOf(trial, 'new'), applierOf(tool, namespaceOf(trial), now)),
     },
   ]);
 }

@@ -2,18 +2,19 @@
 import { KEEP, claim, definition } from './trials';
 import { type Manifest, applier, application, applierOf, inNamespace, kustomization, merged, sideOf } from './versions';
 import type { Applier } from '../../src/manifest/applier';
-import { type PlanUnit, planOfUnits } from '../../src/plan';
+import { planOfUnits } from '../../src/plan';
 import { pauseSteps, resumeSteps } from '../../src/plan/tools/pause';
+import type { PlanUnit } from '../../src/plan/units/unit';
 import { planText } from '../../src/report/plan/text';
 
 const side = (objects: Manifest[], by?: Applier) => sideOf(inNamespace('shop', objects), by);
 const unit = (old: Manifest[], now: Manifest[], by?: Applier, after = by): PlanUnit => ({
-  old: side(old, by),
-  new: side(now, after),
+  before: side(old, by),
+  after: side(now, after),
 });
 const removed = (objects: Manifest[], by: Applier): PlanUnit => ({
-  old: side(objects, { ...by, isRemoved: true }),
-  new: side([]),
+  before: side(objects, { ...by, isRemoved: true }),
+  after: side([]),
 });
 
 /** The text without its line wraps. */

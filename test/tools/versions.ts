@@ -1,7 +1,7 @@
 /** The manifests of trials, and the units that `plan` gets for them. */
 import type { Applier } from '../../src/manifest/applier';
-import type { PlanUnit } from '../../src/plan';
 import type { Controller } from '../../src/plan/tools/table';
+import type { PlanUnit } from '../../src/plan/units/unit';
 import { read } from '../plan/manifests';
 
 export type Manifest = Record<string, any>;
@@ -104,7 +104,7 @@ export function applierOf(tool: Controller, name: string, version: Version, repo
   }
 }
 
-export const sideOf = (objects: readonly Manifest[], by?: Applier): PlanUnit['old'] => ({
+export const sideOf = (objects: readonly Manifest[], by?: Applier): PlanUnit['before'] => ({
   ...read(yamlOf(objects)),
   ...(objects.length === 0 && { diagnostics: [] }),
   ...(by && { applier: by }),

@@ -30,8 +30,8 @@ const refuted = written(
 
 const units = [
   {
-    old: read(SET),
-    new: read(changed(SET, 'spec:', 'spec:\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')),
+    before: read(SET),
+    after: read(changed(SET, 'spec:', 'spec:\n  persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}')),
   },
 ];
 const planned = written(

@@ -7,7 +7,7 @@ import type { Release } from './release';
 import type { JsonObject, LabelSelector, WrittenObject } from '../../manifest/objects';
 import { selects } from '../../manifest/selector';
 import { list, object, objectIf, podOf } from '../../manifest/values';
-import { secretOf } from '../../plan/needs';
+import { secretOf } from '../../plan/rules/pods/needs';
 import { nameOf } from '../translate/workload';
 
 export interface Leftover {

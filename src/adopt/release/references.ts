@@ -1,8 +1,9 @@
 /** The objects that an object cannot work without, and their names in commands. */
 import { shellWord } from '../../advice/kubectl';
+import { typed } from '../../manifest/api/typed';
 import type { Json, JsonObject, WrittenObject } from '../../manifest/objects';
 import { list, object, text, textIf } from '../../manifest/values';
-import { configReferences } from '../../plan/configs';
+import { configReferences } from '../../plan/changes/configs';
 import { nameOf } from '../translate/workload';
 
 export interface Reference extends Pick<WrittenObject, 'apiVersion' | 'kind' | 'name' | 'namespace'> {
@@ -55,7 +56,7 @@ export function namedBy(raw: JsonObject, namespace: string): Reference[] {
   const account = textIf(pod, 'serviceAccountName');
   const role = object(raw, 'roleRef');
   return [
-    ...configReferences(pod).flatMap(({ kind, name, isOptional }) => core(kind, name, isOptional)),
+    ...configReferences(typed(pod, 'PodSpec')).flatMap(({ kind, name, isOptional }) => core(kind, name, isOptional)),
     ...list(pod, 'imagePullSecrets').flatMap(({ name }) => core('Secret', name, true)),
     ...list(pod, 'volumes').flatMap((each) => [
       ...core('PersistentVolumeClaim', object(each, 'persistentVolumeClaim').claimName),

@@ -30,7 +30,7 @@ export function planCommand(first: string, second: string | undefined, flags: Pl
     const { accept: inSettings = [], expired } = judgementFor(flags.settings, {
       command: 'plan',
       paths: second === undefined ? [first, '.'] : [first, second],
-      objects: units.flatMap(({ old, new: written }) =>
+      objects: units.flatMap(({ before: old, after: written }) =>
         [old, written].flatMap(({ manifests }) => Object.values<readonly WrittenObject[]>(manifests).flat()),
       ),
     });

@@ -4,7 +4,7 @@ import type { Cause, CauseRule, Explained, PodContext, Remedy } from './cause';
 import { isLate, quoted } from './cause';
 import { CLUSTER, kubectl, patched } from '../../advice/kubectl';
 import { NO_PROVISIONER } from '../../environment/profile';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';

@@ -5,7 +5,7 @@
 import type { Diagnosed } from './missing';
 import { isAccountedFor } from './warnings';
 import { plural } from '../../base/format';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 import type { Location } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';

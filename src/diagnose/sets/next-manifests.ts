@@ -7,12 +7,13 @@ import { groupedBy } from '../../manifest/grouped';
 import type { Json, JsonObject, WrittenManifests, WrittenObject } from '../../manifest/objects';
 import { isObject, mapLists } from '../../manifest/objects';
 import { number, same } from '../../manifest/values';
-import type { Applied } from '../../plan/apply';
-import { applied, isSet } from '../../plan/apply';
-import { changesInWords, differencesOf } from '../../plan/differences';
+import { applyManifests } from '../../plan/apply';
+import { type Applied, isSet } from '../../plan/apply/applied';
+import { changesInWords } from '../../plan/changes/difference-words';
+import { differencesOf } from '../../plan/changes/differences';
 import { errorText } from '../../plan/report';
-import type { Read } from '../../plan/served';
-import { served } from '../../plan/served';
+import { resolveApiVersions } from '../../plan/units/api-versions';
+import type { UnitVersion } from '../../plan/units/unit';
 import type { Named } from '../live/events';
 import { metadataOf, specOf } from '../live/metadata';
 import type { AppliedObject } from '../live/objects';
@@ -25,20 +26,20 @@ export interface Then {
   readonly changeOf: (workload: Named) => SetChange | undefined;
 }
 
-export function thenApplied(live: WrittenManifests, written: Read, kubernetes: Kubernetes): Then {
-  const { old, new: wanted, unserved } = served({ manifests: live, diagnostics: [] }, written);
+export function thenApplied(live: WrittenManifests, written: UnitVersion, kubernetes: Kubernetes): Then {
+  const { before: old, after: wanted, unserved } = resolveApiVersions({ manifests: live, diagnostics: [] }, written);
   const placed = inNamespaces(wanted, live);
-  const results = applied(old, placed, { ...kubernetes, unserved }, (_, kept) => kept).filter(
-    (result) => result.new !== undefined,
+  const results = applyManifests(old, placed, { ...kubernetes, unserved }, (_, kept) => kept).filter(
+    (result) => result.after !== undefined,
   );
-  const wasThere = new Set(results.map((result) => result.old));
+  const wasThere = new Set(results.map((result) => result.before));
   const after = new Map(
     results
       .filter(({ outcome }) => outcome === 'created' || outcome === 'configured')
-      .map((result) => [result.old ?? result.new!, objectAfter(result)] as const)
+      .map((result) => [result.before ?? result.after!, objectAfter(result)] as const)
       .filter(([before, now]) => !wasThere.has(before) || !same(before.raw, now.raw)),
   );
-  const changes = new Map(results.map((result) => [keyOf(result.new!), changeOf(result)]));
+  const changes = new Map(results.map((result) => [keyOf(result.after!), changeOf(result)]));
   return {
     manifests: mapLists(old, (objects, name) => [
       ...objects.map((each) => after.get(each) ?? each),
@@ -82,7 +83,15 @@ function inNamespaces(written: WrittenManifests, live: WrittenManifests): Writte
 /** The kinds without a namespace that causes look at. */
 const CLUSTER_KINDS = ['Node', 'Namespace', 'PersistentVolume', 'StorageClass', 'PriorityClass', 'RuntimeClass'];
 
-function changeOf({ outcome, old, new: written, before, after, asked, errors }: Applied): SetChange {
+function changeOf({
+  outcome,
+  before: old,
+  after: written,
+  storedBefore: before,
+  storedAfter: after,
+  requested: asked,
+  errors,
+}: Applied): SetChange {
   const refused = outcome === 'refused' ? errors.map(errorText) : [];
   if (old === undefined) {
     return { changes: [`the ${written!.kind === 'StatefulSet' ? 'set' : written!.kind} is created`], refused };
@@ -93,7 +102,7 @@ function changeOf({ outcome, old, new: written, before, after, asked, errors }: 
 
 /** Keeps the status and other fields that no manifest sets. A new template waits for the controller. */
 function objectAfter(result: Applied): WrittenObject {
-  const { old, new: written, before, after } = result;
+  const { before: old, after: written, storedBefore: before, storedAfter: after } = result;
   if (old === undefined) return { ...written!, raw: isSet(result) ? (after ?? written!.raw) : written!.raw };
   if (!isSet(result) || after === undefined) return { ...old, raw: merged(old.raw, written!.raw) as JsonObject };
   const metadata = metadataOf(old.raw);

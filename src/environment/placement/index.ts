@@ -24,6 +24,7 @@ import { profileOf } from '../../cluster/profile';
 import { isSince, versionIn } from '../../kubernetes/version';
 import { typed } from '../../manifest/api/typed';
 import type { PodSpec } from '../../manifest/api/types';
+import type { JsonObject } from '../../manifest/json';
 import { labelsOf } from '../../manifest/metadata';
 import type { ManifestObject, PersistentVolumeClaim, StatefulSet } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
@@ -47,8 +48,14 @@ export interface Placed {
   readonly notDecided: readonly string[];
 }
 
+/** The part of a placement that does not depend on volumes or on the other pods. */
+export interface NodeRoom {
+  readonly nodes: readonly ClusterNode[];
+  readonly placement: Pick<Placement, 'eligible' | 'room'>;
+}
+
 /** The nodes that take a pod of the set while they have no other. */
-export const nodesWithRoom = ({ nodes, placement: { eligible, room } }: Placed): ClusterNode[] =>
+export const nodesWithRoom = ({ nodes, placement: { eligible, room } }: NodeRoom): ClusterNode[] =>
   nodes.filter((_, index) => hasNode(eligible, index) && room[index] > 0);
 
 /** The possible places of the pods and volumes of a set with this number of replicas. */
@@ -61,12 +68,7 @@ export function placementOf(
   const notes: string[] = [];
   const own = ownPodsOf(set, kubernetes);
   const { pod } = own;
-  const nodes =
-    cluster.nodes === undefined
-      ? assumedNodes(own, cluster, replicas)
-      : usableNodes(pod, cluster.nodes, cluster.volumes);
-  const topology = topologyOf(own, nodes, cluster, notes);
-  const eligible = nodeMask(nodes, (node) => mayRunOn(pod, node) && topology.eligible(node));
+  const { nodes, topology, eligible, room } = findNodes(own, cluster, replicas, notes);
   const storages = distinctTemplates(set).map((template) =>
     storageOf(template, nodes, cluster, claimsFrom(set, template), notes),
   );
@@ -83,7 +85,7 @@ export function placementOf(
     placement: {
       zones: zoneIndexes(nodes),
       eligible,
-      room: nodes.map((node) => roomOn(node, pod, MAX_SLOTS)),
+      room,
       apart: topology.apart,
       spread: topology.spread.slice(0, MAX_SPREADS),
       ...storage,
@@ -106,13 +108,35 @@ const knownOwnPods = perObject((set: ManifestObject<StatefulSet>) =>
   perObject((kubernetes: Kubernetes) => makeOwnPods(set, kubernetes)),
 );
 
-function makeOwnPods({ object: set, namespace }: ManifestObject<StatefulSet>, { version, gates }: Kubernetes): OwnPods {
-  const { labelsPodIndex } = profileOf(version, gates);
-  const created = podOf(set, set.spec.ordinals?.start ?? 0, 'revision', labelsPodIndex);
-  const { defaulted } = admit(version, 'Pod', created, undefined, { gates });
-  const stored = defaulted ?? created;
+/** The modelled nodes, those that the pods may use, and the number of pods that fit on each. */
+export function findNodes(own: OwnPods, cluster: Cluster, replicas: number, notes: string[]) {
+  const { pod } = own;
+  const nodes =
+    cluster.nodes === undefined
+      ? assumedNodes(own, cluster, replicas)
+      : usableNodes(pod, cluster.nodes, cluster.volumes);
+  const topology = topologyOf(own, nodes, cluster, notes);
+  const eligible = nodeMask(nodes, (node) => mayRunOn(pod, node) && topology.eligible(node));
+  return { nodes, topology, eligible, room: nodes.map((node) => roomOn(node, pod, MAX_SLOTS)) };
+}
+
+function makeOwnPods({ object: set, namespace }: ManifestObject<StatefulSet>, kubernetes: Kubernetes): OwnPods {
+  const { labelsPodIndex } = profileOf(kubernetes.version, kubernetes.gates);
+  const pod = podOf(set, set.spec.ordinals?.start ?? 0, 'revision', labelsPodIndex);
   const differing = [REVISION, 'statefulset.kubernetes.io/pod-name'];
   if (labelsPodIndex) differing.push('apps.kubernetes.io/pod-index');
+  return admitPod(pod, namespace, differing, kubernetes);
+}
+
+/** @param differing the labels in which the other pods of the workload differ from this one */
+export function admitPod(
+  pod: JsonObject,
+  namespace: string,
+  differing: readonly string[],
+  { version, gates }: Kubernetes,
+): OwnPods {
+  const { defaulted } = admit(version, 'Pod', pod, undefined, { gates });
+  const stored = defaulted ?? pod;
   return {
     accepted: defaulted !== undefined,
     pod: typed(stored.spec, 'PodSpec'),

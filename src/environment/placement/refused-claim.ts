@@ -2,7 +2,7 @@ import { type Cluster, defaultClass, provisions, type StorageClass } from '..';
 import { BINDS_AT_ONCE, type Placement } from '../../cluster/placement';
 import { typed } from '../../manifest/api/typed';
 import type { PersistentVolumeClaimSpec } from '../../manifest/api/types';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 import type { JsonObject, ManifestObject, StatefulSet } from '../../manifest/objects';
 import { provisionerOf } from '../provisioners';
 

@@ -9,7 +9,7 @@ import { Cluster, ClusterNode, provisions, StorageClass, Volume } from '..';
 import { plural } from '../../base/format';
 import { BINDS_AT_ONCE, BINDS_NEVER, BINDS_WITH_POD } from '../../cluster/placement';
 import type { PersistentVolumeClaimSpec } from '../../manifest/api/types';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 import type { PersistentVolumeClaim } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { selects } from '../../manifest/selector';

@@ -7,7 +7,7 @@ import { below, type Versions } from './versions';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
 import { groupedBy } from '../../manifest/grouped';
-import type { Account } from '../../plan';
+import type { FileCoverage } from '../../plan';
 import type { NotChecked } from '../../plan/report';
 import { joined } from '../units/paths';
 
@@ -32,7 +32,7 @@ interface Open {
 export function accountOf(
   { versions, sides, pairs, compared, foreign }: Read,
   isIgnored: (path: string) => boolean,
-): { readonly account: Account; readonly diagnostics: Diagnostic[] } {
+): { readonly account: FileCoverage; readonly diagnostics: Diagnostic[] } {
   const judged = compared.filter(isJudged);
   const leftOut = withoutFailedGuesses(compared, judged).flatMap(({ pair, leftOut: all }) =>
     all.map((finding) => ({ finding, pair })),
@@ -49,7 +49,7 @@ export function accountOf(
       }),
   ];
   const unchecked = new Set(open.flatMap(({ files }) => files));
-  const statusOf = (path: string): Account['files'][number]['status'] => {
+  const statusOf = (path: string): FileCoverage['files'][number]['status'] => {
     if (unchecked.has(path)) return 'not checked';
     return read.has(path) ? 'judged' : 'no input';
   };

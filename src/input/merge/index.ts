@@ -12,7 +12,8 @@ import { untouchedIn } from './untouched';
 import type { Versions } from './versions';
 import type { Applier } from '../../manifest/applier';
 import { readManifests } from '../../manifest/read';
-import type { PlanUnit, RepositoryPlanOptions } from '../../plan';
+import type { RepositoryPlanOptions } from '../../plan';
+import type { PlanUnit } from '../../plan/units/unit';
 import { isBelow } from '../units/paths';
 import { cached } from '../units/reader';
 
@@ -54,10 +55,10 @@ export function readMerge(versions: Versions, options: MergeOptions): Merge {
   return {
     units:
       diagnostics.length > 0
-        ? [...units, { old: nothing, new: { ...nothing, diagnostics } }]
+        ? [...units, { before: nothing, after: { ...nothing, diagnostics } }]
         : // A single unit needs no name.
           isOne && units.length === 1
-          ? [{ old: units[0].old, new: units[0].new }]
+          ? [{ before: units[0].before, after: units[0].after }]
           : units,
     paths: [old, written].flatMap(({ files, units: { rendered } }) => [
       ...files.map(({ path }) => path),

@@ -4,8 +4,8 @@ import { declaredOf, entryIn, type Group, nameIn } from './groups';
 import { groupsIn, type Touched } from './touched';
 import { groupedBy } from '../../manifest/grouped';
 import { byCodePoint } from '../../manifest/text';
-import type { PlanUnit } from '../../plan';
-import { pairedUnits } from '../../plan/pairs';
+import { pairedUnits } from '../../plan/units/pairs';
+import type { PlanUnit } from '../../plan/units/unit';
 
 const groupOf = ({ pair }: Compared): Group => groupsIn(pair).at(-1)!;
 
@@ -46,7 +46,7 @@ export function planUnits(compared: readonly Compared[], clusterOf: Touched['clu
   });
   return [
     ...named.flatMap(({ name, cluster, old, new: written }) =>
-      old && written ? [{ name, cluster, old, new: written }] : [],
+      old && written ? [{ name, cluster, before: old, after: written }] : [],
     ),
     ...paired,
   ].sort((a, b) => byCodePoint(a.name!, b.name!));

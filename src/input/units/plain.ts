@@ -2,7 +2,7 @@ import { posix } from 'path';
 import type { Plain } from './unit';
 import { groupedBy } from '../../manifest/grouped';
 import { type ManifestFile, readManifests } from '../../manifest/read';
-import { isWorkload } from '../../plan/storage/workloads';
+import { isWorkload } from '../../manifest/workloads';
 
 /** The identities of the objects in each file, for the kinds that can affect a set. */
 type Defined = ReadonlyMap<string, readonly string[]>;

@@ -13,7 +13,7 @@ import type { Diagnostic } from '../../manifest/diagnostic';
 import { mapLists, type WrittenObject } from '../../manifest/objects';
 import type { ManifestFile } from '../../manifest/read';
 import { object } from '../../manifest/values';
-import { hasNamespace } from '../../plan/apply';
+import { hasNamespace } from '../../plan/apply/applied';
 import { readHelmfile } from '../helmfile/releases';
 
 export interface Reading {

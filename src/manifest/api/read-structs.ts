@@ -98,7 +98,7 @@ const FLUX = `
   HelmPostRenderer kustomize?:HelmKustomize
   HelmKustomize images?:any patches?:[]FluxPatch patchesStrategicMerge?:[]object patchesJson6902?:[]FluxPatch
   HelmAction disableHooks?:bool disableSchemaValidation?:bool disableWait?:bool chartNameChangeStrategy?:string
-    crds?:string strategy?:HelmStrategy remediation?:HelmRemediation
+    crds?:string skipCRDs?:bool disableTakeOwnership?:bool strategy?:HelmStrategy remediation?:HelmRemediation
   HelmStrategy name?:string
   HelmRemediation retries?:intOrString remediateLastFailure?:bool strategy?:string
 `;
@@ -132,4 +132,9 @@ const ARGO_CD = `
   ArgoMatrixGenerator generators?:[]object template?:object
 `;
 
-export const READ_STRUCTS = ANY_KIND + KUBERNETES + SECRET_MAKERS + FLUX + ARGO_CD;
+/** The files of the programs that render manifests. */
+const RENDERERS = `
+  HelmfileRelease name?:string installed?:bool force?:bool wait?:bool atomic?:bool takeOwnership?:bool
+`;
+
+export const READ_STRUCTS = ANY_KIND + KUBERNETES + SECRET_MAKERS + FLUX + ARGO_CD + RENDERERS;

@@ -2426,6 +2426,8 @@ export type HelmAction = Checked & {
   readonly disableWait?: boolean;
   readonly chartNameChangeStrategy?: string;
   readonly crds?: string;
+  readonly skipCRDs?: boolean;
+  readonly disableTakeOwnership?: boolean;
   readonly strategy?: HelmStrategy;
   readonly remediation?: HelmRemediation;
 };
@@ -2580,6 +2582,15 @@ export type ArgoGitPath = Checked & {
 export type ArgoMatrixGenerator = Checked & {
   readonly generators?: JsonObject[];
   readonly template?: JsonObject;
+};
+
+export type HelmfileRelease = Checked & {
+  readonly name?: string;
+  readonly installed?: boolean;
+  readonly force?: boolean;
+  readonly wait?: boolean;
+  readonly atomic?: boolean;
+  readonly takeOwnership?: boolean;
 };
 
 export interface Structs {
@@ -2933,4 +2944,5 @@ export interface Structs {
   ArgoGitGenerator: ArgoGitGenerator;
   ArgoGitPath: ArgoGitPath;
   ArgoMatrixGenerator: ArgoMatrixGenerator;
+  HelmfileRelease: HelmfileRelease;
 }

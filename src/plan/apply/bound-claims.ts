@@ -1,25 +1,23 @@
 /** Claims as they are in a running cluster: bound to a volume, so that they may grow and nothing else. */
-import { classNameOf } from '../../manifest/claim-class';
-import type { Json, JsonObject, WrittenObject } from '../../manifest/objects';
-import { quantityOf } from '../../manifest/quantity';
-import { isKind } from '../../manifest/registered';
-import { object, objectIf, text } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import { claimSpec, classNameOf, requestedSize, sizeChange, volumeSpec } from '../../manifest/claims';
+import { isObject } from '../../manifest/json';
+import { objectName } from '../../manifest/metadata';
+import type { JsonObject, WrittenObject } from '../../manifest/objects';
 import type { PlanError } from '../report';
+import { isReservedFor } from '../storage/volumes';
 
 /** Stands for the name that the provisioner gives to a volume. */
 const GENERATED = 'pvc-generated';
 
-const sizeOf = (claim: JsonObject): Json | undefined =>
-  object(object(object(claim, 'spec'), 'resources'), 'requests').storage;
-
 /** The claim of an old manifest, bound to a volume of the requested size. */
-export function bound(claim: JsonObject, volume = GENERATED): JsonObject {
-  const spec = object(claim, 'spec');
-  if (text(object(claim, 'status'), 'phase') === 'Bound') return claim;
+export function bindClaim(claim: JsonObject, volume = GENERATED): JsonObject {
+  const { spec = {}, status } = typed(claim, 'PersistentVolumeClaim');
+  if (status?.phase === 'Bound') return claim;
   return {
     ...claim,
-    spec: { ...spec, volumeName: text(spec, 'volumeName') || volume },
-    status: { phase: 'Bound', accessModes: spec.accessModes, capacity: { storage: sizeOf(claim) } },
+    spec: { ...spec, volumeName: spec.volumeName || volume },
+    status: { phase: 'Bound', accessModes: spec.accessModes, capacity: { storage: requestedSize(claim) } },
   };
 }
 
@@ -28,20 +26,20 @@ export function bound(claim: JsonObject, volume = GENERATED): JsonObject {
  * a null of the manifest with every apply, and once more when the line is left out. A claim that names or selects its
  * volume suggests a cluster without a default class.
  */
-export function resetsClass(old: JsonObject, written: JsonObject): boolean {
-  const specs = [old, written].map((claim) => object(claim, 'spec'));
-  return (
-    specs.some(({ storageClassName }) => storageClassName === null) &&
-    specs.every(
-      ({ storageClassName, volumeName, selector }) => (storageClassName ?? null) === null && !volumeName && !selector,
-    )
-  );
+export function resetsClass(before: JsonObject, after: JsonObject): boolean {
+  // The typed claim does not tell null from a missing field.
+  const hasNull = ({ spec }: JsonObject) => isObject(spec) && spec.storageClassName === null;
+  const getsDefault = (claim: JsonObject): boolean => {
+    const { storageClassName, volumeName, selector } = claimSpec(claim);
+    return storageClassName === undefined && !volumeName && !selector;
+  };
+  return (hasNull(before) || hasNull(after)) && getsDefault(before) && getsDefault(after);
 }
 
 /** The claim with the class that the API server has filled in. Only its presence matters. */
 export const withDefaultClass = (claim: JsonObject): JsonObject => ({
   ...claim,
-  spec: { storageClassName: 'default', ...object(claim, 'spec') },
+  spec: { storageClassName: 'default', ...claimSpec(claim) },
 });
 
 /** A `volumeName` that is added to a claim. The API server accepts it only if the claim is bound to this volume. */
@@ -56,31 +54,27 @@ const PROVISIONED = /^pvc-[\da-f]{8}-/;
 
 /** Undefined if no name is added, or if the claim cannot be bound to this volume. */
 export function pinOf(
-  before: JsonObject,
+  live: JsonObject,
   claim: WrittenObject,
-  olds: readonly WrittenObject[],
-  news: readonly WrittenObject[],
+  volumesBefore: readonly WrittenObject[],
+  volumesAfter: readonly WrittenObject[],
 ): Pin | undefined {
-  const [was, volume] = [before, claim.raw].map((each) => text(object(each, 'spec'), 'volumeName'));
-  if (was !== '' || volume === '') return undefined;
-  const [old, now] = [olds, news].map((all) => all.filter((each) => isKind(each, 'PersistentVolume')));
-  const holderOf = ({ raw }: WrittenObject): JsonObject | undefined => objectIf(object(raw, 'spec'), 'claimRef');
-  const reserved = old.filter(
-    (each) => holderOf(each)?.name === claim.name && holderOf(each)?.namespace === claim.namespace,
-  );
+  const volume = claimSpec(claim.raw).volumeName;
+  if (!volume || claimSpec(live).volumeName) return undefined;
+  const reserved = volumesBefore.filter((candidate) => isReservedFor(candidate, claim));
   if (reserved.length > 0) {
     return reserved.some(({ name }) => name === volume) ? { volume, isKnown: reserved.length === 1 } : undefined;
   }
-  const [named, added] = [old, now].map((all) => all.find(({ name }) => name === volume));
+  const existing = volumesBefore.find(({ name }) => name === volume);
+  if (existing !== undefined) return volumeSpec(existing.raw).claimRef ? undefined : { volume, isKnown: false };
   // A volume that is new in the manifests does not exist yet, unless it was copied there from the cluster.
-  const isNew = added !== undefined && !PROVISIONED.test(volume);
-  const isOther = named === undefined ? isNew : holderOf(named) !== undefined;
-  return isOther ? undefined : { volume, isKnown: false };
+  const isNew = volumesAfter.some(({ name }) => name === volume) && !PROVISIONED.test(volume);
+  return isNew ? undefined : { volume, isKnown: false };
 }
 
-/** The claim without what `bound` has added. */
+/** The claim without what `bindClaim` has added. */
 export function withoutBinding(claim: JsonObject, before: JsonObject): JsonObject {
-  const { volumeName, ...spec } = object(claim, 'spec');
+  const { volumeName, ...spec } = claimSpec(claim);
   return {
     ...claim,
     spec: volumeName === GENERATED || volumeName === undefined ? spec : { ...spec, volumeName },
@@ -97,11 +91,10 @@ export function resizeError(
   before: JsonObject,
   storageClasses: readonly WrittenObject[],
 ): PlanError | undefined {
-  const [size, old] = [claim, before].map((each) => quantityOf(sizeOf(each) ?? '0').nanos);
-  if (size <= old) return undefined;
+  if (sizeChange(before, claim) <= 0n) return undefined;
   const storageClass = storageClasses.find(({ name }) => name === classNameOf(claim));
-  if (storageClass === undefined || storageClass.raw.allowVolumeExpansion === true) return undefined;
-  const name = text(objectIf(claim, 'metadata') ?? {}, 'name');
+  if (storageClass === undefined || typed(storageClass.raw, 'StorageClass').allowVolumeExpansion) return undefined;
+  const name = objectName(claim);
   const why =
     'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
   return { field: '', reason: 'Forbidden', message: `persistentvolumeclaims "${name}" is forbidden: ${why}` };

@@ -2,12 +2,11 @@
 import { schemaErrors, unknownFields } from '../../admission/custom-resource';
 import { causeOf } from '../../admission/field';
 import { minorOf, profileOf } from '../../admission/profile';
+import { typed } from '../../manifest/api/typed';
+import type { CustomResourceDefinitionSpec } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { flag, list, object, text } from '../../manifest/values';
 import type { PlanError } from '../report';
-
-const groupOf = (apiVersion: string): string => apiVersion.split('/')[0];
 
 const isDefinition = ({ kind, apiVersion }: WrittenObject): boolean =>
   kind === 'CustomResourceDefinition' && apiVersion === 'apiextensions.k8s.io/v1';
@@ -34,23 +33,27 @@ export function definitionsIn(objects: readonly WrittenObject[], elsewhere: Defi
   };
 }
 
-export function schemasIn(ofGroup: Definitions): Schemas {
+export const definitionSpec = ({ raw }: WrittenObject): CustomResourceDefinitionSpec =>
+  typed(raw.spec, 'CustomResourceDefinitionSpec');
+
+export function schemasIn(definitions: Definitions): Schemas {
   return ({ apiVersion, kind }) => {
-    const all = ofGroup(groupOf(apiVersion));
-    const defines = ({ raw }: WrittenObject): boolean => text(object(object(raw, 'spec'), 'names'), 'kind') === kind;
+    const [group, versionName] = apiVersion.split('/');
+    const all = definitions(group);
+    const definesKind = (crd: WrittenObject): boolean => definitionSpec(crd).names.kind === kind;
     // Definitions are long, so those that are named after the kind are parsed first, and the others only if needed.
-    const likely = all.filter(({ name }) => name.startsWith(kind.toLowerCase().slice(0, -1))).filter(defines);
-    const version = (likely.length > 0 ? likely : all.filter(defines))
-      .flatMap(({ raw }) => list(object(raw, 'spec'), 'versions'))
-      .find((each) => text(each, 'name') === apiVersion.split('/')[1] && flag(each, 'served'));
-    return version && object(object(version, 'schema'), 'openAPIV3Schema');
+    const likely = all.filter(({ name }) => name.startsWith(kind.toLowerCase().slice(0, -1))).filter(definesKind);
+    const matching = likely.length > 0 ? likely : all.filter(definesKind);
+    const versions = matching.flatMap((crd) => definitionSpec(crd).versions ?? []);
+    const version = versions.find(({ name, served }) => name === versionName && served);
+    return version && (version.schema?.openAPIV3Schema ?? {});
   };
 }
 
 /** Errors that the old object has too are tolerated (KEP 4008, CRD validation ratcheting). */
 export function customErrors(
-  written: WrittenObject,
-  old: WrittenObject | undefined,
+  after: WrittenObject,
+  before: WrittenObject | undefined,
   schema: JsonObject,
   version: string,
 ): PlanError[] {
@@ -65,6 +68,8 @@ export function customErrors(
       return { field, reason, message };
     }),
   ];
-  const known = new Set(old === undefined ? [] : errorsOf(old).map(({ field, message }) => `${field}: ${message}`));
-  return errorsOf(written).filter(({ field, message }) => !known.has(`${field}: ${message}`));
+  const known = new Set(
+    before === undefined ? [] : errorsOf(before).map(({ field, message }) => `${field}: ${message}`),
+  );
+  return errorsOf(after).filter(({ field, message }) => !known.has(`${field}: ${message}`));
 }

@@ -1,4 +1,5 @@
 /** Finds the old version of each new object. */
+import { identityOf } from './applied';
 import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 
@@ -7,28 +8,22 @@ import type { WrittenObject } from '../../manifest/objects';
  * equal ones are paired first, and the others in their order.
  */
 export function partnersOf(
-  olds: readonly WrittenObject[],
-  news: readonly WrittenObject[],
-  identityOf: (written: WrittenObject) => string,
+  oldObjects: readonly WrittenObject[],
+  newObjects: readonly WrittenObject[],
 ): ReadonlyMap<WrittenObject, WrittenObject> {
   const partners = new Map<WrittenObject, WrittenObject>();
-  const contentsOf = (written: WrittenObject): string =>
-    `${identityOf(written)}${written.name === '' ? JSON.stringify(written.raw) : ''}`;
-  for (const keyOf of [contentsOf, identityOf]) {
+  for (const keyOf of [identityWithContent, identityOf]) {
     const taken = new Set(partners.values());
-    const free = groupedBy(
-      olds.filter((each) => !taken.has(each)),
-      keyOf,
-    );
-    for (const [key, alike] of groupedBy(
-      news.filter((each) => !partners.has(each)),
-      keyOf,
-    )) {
-      free
-        .get(key)
-        ?.slice(0, alike.length)
-        .forEach((old, index) => partners.set(alike[index], old));
+    const free = oldObjects.filter((object) => !taken.has(object));
+    const unpaired = newObjects.filter((object) => !partners.has(object));
+    const freeByKey = groupedBy(free, keyOf);
+    for (const [key, alike] of groupedBy(unpaired, keyOf)) {
+      const candidates = freeByKey.get(key) ?? [];
+      candidates.slice(0, alike.length).forEach((before, index) => partners.set(alike[index], before));
     }
   }
   return partners;
 }
+
+const identityWithContent = (object: WrittenObject): string =>
+  identityOf(object) + (object.name === '' ? JSON.stringify(object.raw) : '');

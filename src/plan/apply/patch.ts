@@ -4,8 +4,8 @@
  * util/strategicpatch/patch.go:CreateThreeWayMergePatch).
  */
 import { type Merging, mergingOf } from './merge-keys';
-import type { Json, JsonObject } from '../../manifest/objects';
-import { isObject } from '../../manifest/objects';
+import { isExactlyEqual } from '../../manifest/compare';
+import { isObject, type Json, type JsonObject } from '../../manifest/objects';
 
 export interface ObjectPatch {
   readonly fields: ReadonlyMap<string, FieldPatch>;
@@ -39,100 +39,88 @@ export class NoMergeKey extends Error {}
 export const isEmptyPatch = ({ fields, retained }: ObjectPatch): boolean => fields.size === 0 && retained === undefined;
 
 /** @param applied the manifest that was applied last */
-export function applyPatch(applied: JsonObject, written: JsonObject, live: JsonObject, struct: string): ObjectPatch {
-  return merged(removals(applied, written, struct, false), changes(live, written, struct, false));
-}
-
-/** Exact equality: to kubectl, an empty list differs from a missing one. */
-export function identical(a: Json | undefined, b: Json | undefined): boolean {
-  if (Array.isArray(a) && Array.isArray(b)) {
-    return a.length === b.length && a.every((item, index) => identical(item, b[index]));
-  }
-  if (!isObject(a) || !isObject(b)) return a === b;
-  const keys = Object.keys(a);
-  return (
-    keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && identical(a[key], b[key]))
-  );
+export function createPatch(applied: JsonObject, manifest: JsonObject, live: JsonObject, struct: string): ObjectPatch {
+  return mergePatches(removals(applied, manifest, struct, false), changes(live, manifest, struct, false));
 }
 
 function retainedBy(
-  written: JsonObject,
+  manifest: JsonObject,
   before: JsonObject,
   fields: ReadonlyMap<string, FieldPatch>,
 ): Pick<ObjectPatch, 'retained'> {
-  const isNeeded = fields.size > 0 || Object.keys(before).some((key) => !Object.hasOwn(written, key));
-  return isNeeded ? { retained: Object.keys(written).filter((key) => written[key] !== null) } : {};
+  const isNeeded = fields.size > 0 || Object.keys(before).some((key) => !Object.hasOwn(manifest, key));
+  return isNeeded ? { retained: Object.keys(manifest).filter((key) => manifest[key] !== null) } : {};
 }
 
 /** The fields that the live object lacks or that differ there. */
-function changes(live: JsonObject, written: JsonObject, struct: string, retainsKeys: boolean): ObjectPatch {
+function changes(live: JsonObject, manifest: JsonObject, struct: string, retainsKeys: boolean): ObjectPatch {
   const fields = new Map<string, FieldPatch>();
-  for (const [name, value] of Object.entries(written)) {
+  for (const [name, value] of Object.entries(manifest)) {
     const change = value === undefined ? undefined : changeOf(live[name], value, mergingOf(struct, name));
     if (change !== undefined) fields.set(name, change);
   }
-  return { fields, ...(retainsKeys ? retainedBy(written, live, fields) : {}) };
+  return { fields, ...(retainsKeys ? retainedBy(manifest, live, fields) : {}) };
 }
 
-function changeOf(live: Json | undefined, written: Json, merging: Merging): FieldPatch | undefined {
-  if (isObject(live) && isObject(written) && !merging.isReplaced) {
-    const patch = changes(live, written, merging.struct, merging.retainsKeys);
+function changeOf(live: Json | undefined, manifest: Json, merging: Merging): FieldPatch | undefined {
+  if (isObject(live) && isObject(manifest) && !merging.isReplaced) {
+    const patch = changes(live, manifest, merging.struct, merging.retainsKeys);
     return isEmptyPatch(patch) ? undefined : { kind: 'merge', patch };
   }
-  if (Array.isArray(live) && Array.isArray(written) && merging.mergeKey !== undefined) {
-    return listChange(live, written, merging.mergeKey, changedItems(live, written, merging.mergeKey, merging), true);
+  if (Array.isArray(live) && Array.isArray(manifest) && merging.mergeKey !== undefined) {
+    return listChange(live, manifest, merging.mergeKey, changedItems(live, manifest, merging.mergeKey, merging), true);
   }
-  if (written === null) return live === undefined ? undefined : { kind: 'remove' };
-  return identical(live, written) ? undefined : { kind: 'set', value: written };
+  if (manifest === null) return live === undefined ? undefined : { kind: 'remove' };
+  return isExactlyEqual(live, manifest) ? undefined : { kind: 'set', value: manifest };
 }
 
 /** The fields that only the last applied manifest has. */
-function removals(applied: JsonObject, written: JsonObject, struct: string, retainsKeys: boolean): ObjectPatch {
+function removals(applied: JsonObject, manifest: JsonObject, struct: string, retainsKeys: boolean): ObjectPatch {
   const fields = new Map<string, FieldPatch>();
   for (const [name, value] of Object.entries(applied)) {
     if (value === undefined) continue;
-    const removal = Object.hasOwn(written, name)
-      ? removalWithin(value, written[name], mergingOf(struct, name))
+    const removal = Object.hasOwn(manifest, name)
+      ? removalWithin(value, manifest[name], mergingOf(struct, name))
       : ({ kind: 'remove' } as const);
     if (removal !== undefined) fields.set(name, removal);
   }
-  return { fields, ...(retainsKeys ? retainedBy(written, applied, fields) : {}) };
+  return { fields, ...(retainsKeys ? retainedBy(manifest, applied, fields) : {}) };
 }
 
-function removalWithin(applied: Json, written: Json | undefined, merging: Merging): FieldPatch | undefined {
-  if (isObject(applied) && isObject(written) && !merging.isReplaced) {
-    const patch = removals(applied, written, merging.struct, merging.retainsKeys);
+function removalWithin(applied: Json, manifest: Json | undefined, merging: Merging): FieldPatch | undefined {
+  if (isObject(applied) && isObject(manifest) && !merging.isReplaced) {
+    const patch = removals(applied, manifest, merging.struct, merging.retainsKeys);
     return isEmptyPatch(patch) ? undefined : { kind: 'merge', patch };
   }
-  if (!Array.isArray(applied) || !Array.isArray(written) || merging.mergeKey === undefined) return undefined;
+  if (!Array.isArray(applied) || !Array.isArray(manifest) || merging.mergeKey === undefined) return undefined;
   return listChange(
     applied,
-    written,
+    manifest,
     merging.mergeKey,
-    removedItems(applied, written, merging.mergeKey, merging),
+    removedItems(applied, manifest, merging.mergeKey, merging),
     false,
   );
 }
 
 function listChange(
   before: readonly Json[],
-  written: readonly Json[],
+  manifest: readonly Json[],
   mergeKey: string,
   items: readonly ItemPatch[],
   ordered: boolean,
 ): FieldPatch | undefined {
-  const order = written.map((item) => keyOf(item, mergeKey));
+  const order = manifest.map((item) => mergeKeyValue(item, mergeKey));
   const isReordered =
     ordered &&
     before.length > 0 &&
-    !identical(
-      before.map((item) => keyOf(item, mergeKey)),
+    !isExactlyEqual(
+      before.map((item) => mergeKeyValue(item, mergeKey)),
       order,
     );
   return items.length > 0 || isReordered ? { kind: 'list', patch: { mergeKey, items, order } } : undefined;
 }
 
-export function keyOf(item: Json, mergeKey: string): Json {
+export function mergeKeyValue(item: Json, mergeKey: string): Json {
   if (mergeKey === '') return item;
   const key = isObject(item) ? item[mergeKey] : undefined;
   if (key === undefined) {
@@ -151,7 +139,7 @@ function asGoPrints(value: Json): string {
   return `map[${fields.join(' ')}]`;
 }
 
-interface Pair {
+interface ItemPair {
   readonly key: Json;
   readonly before?: Json;
   readonly after?: Json;
@@ -161,34 +149,42 @@ interface Pair {
  * Pairs items of both lists by their keys. If a key occurs twice, upstream pairs from the end. So an environment
  * variable that occurred twice and now occurs once is removed completely.
  */
-function pairsOf(before: readonly Json[], after: readonly Json[], mergeKey: string): Pair[] {
-  const left = sorted(before, mergeKey);
-  const right = sorted(after, mergeKey);
-  const pairs: Pair[] = [];
+function pairItems(before: readonly Json[], after: readonly Json[], mergeKey: string): ItemPair[] {
+  const left = sortByKey(before, mergeKey);
+  const right = sortByKey(after, mergeKey);
+  const pairs: ItemPair[] = [];
   for (let i = 0, j = 0; i < left.length || j < right.length;) {
     const isLeft = j >= right.length || (i < left.length && left[i].text <= right[j].text);
     const isRight = i >= left.length || (j < right.length && right[j].text <= left[i].text);
     const { key } = isLeft ? left[i] : right[j];
-    pairs.push({ key, ...(isLeft ? { before: left[i++].item } : {}), ...(isRight ? { after: right[j++].item } : {}) });
+    pairs.push({ key, before: isLeft ? left[i++].item : undefined, after: isRight ? right[j++].item : undefined });
   }
   return pairs;
 }
 
-function sorted(
+function sortByKey(
   list: readonly Json[],
   mergeKey: string,
 ): { readonly key: Json; readonly text: string; readonly item: Json }[] {
-  const keyed = list.map((item) => ({ key: keyOf(item, mergeKey), text: asGoPrints(keyOf(item, mergeKey)), item }));
-  return keyed.reverse().sort((a, b) => (a.text === b.text ? 0 : a.text < b.text ? -1 : 1));
+  const keyed = list.map((item) => ({
+    key: mergeKeyValue(item, mergeKey),
+    text: asGoPrints(mergeKeyValue(item, mergeKey)),
+    item,
+  }));
+  return keyed.reverse().sort((a, b) => {
+    if (a.text === b.text) return 0;
+    if (a.text < b.text) return -1;
+    return 1;
+  });
 }
 
 function changedItems(
   live: readonly Json[],
-  written: readonly Json[],
+  manifest: readonly Json[],
   mergeKey: string,
   { struct, retainsKeys }: Merging,
 ): ItemPatch[] {
-  return pairsOf(live, written, mergeKey).flatMap(({ key, before, after }): ItemPatch[] => {
+  return pairItems(live, manifest, mergeKey).flatMap(({ key, before, after }): ItemPatch[] => {
     if (after === undefined) return [];
     if (before === undefined) return [{ key, kind: 'add', value: after }];
     if (!isObject(before) || !isObject(after)) return [];
@@ -199,11 +195,11 @@ function changedItems(
 
 function removedItems(
   applied: readonly Json[],
-  written: readonly Json[],
+  manifest: readonly Json[],
   mergeKey: string,
   { struct, retainsKeys }: Merging,
 ): ItemPatch[] {
-  return pairsOf(applied, written, mergeKey).flatMap(({ key, before, after }): ItemPatch[] => {
+  return pairItems(applied, manifest, mergeKey).flatMap(({ key, before, after }): ItemPatch[] => {
     if (before === undefined) return [];
     if (after === undefined) return [{ key, kind: 'delete' }];
     if (!isObject(before) || !isObject(after)) return [];
@@ -213,16 +209,16 @@ function removedItems(
 }
 
 /** Both patches as one. */
-function merged(removed: ObjectPatch, changed: ObjectPatch): ObjectPatch {
+function mergePatches(removed: ObjectPatch, changed: ObjectPatch): ObjectPatch {
   const fields = new Map(removed.fields);
   for (const [name, change] of changed.fields) fields.set(name, mergedField(fields.get(name), change));
   const retained = changed.retained ?? removed.retained;
-  return { fields, ...(retained === undefined ? {} : { retained }) };
+  return { fields, retained };
 }
 
 function mergedField(removed: FieldPatch | undefined, changed: FieldPatch): FieldPatch {
   if (removed?.kind === 'merge' && changed.kind === 'merge') {
-    return { kind: 'merge', patch: merged(removed.patch, changed.patch) };
+    return { kind: 'merge', patch: mergePatches(removed.patch, changed.patch) };
   }
   if (removed?.kind !== 'list' || changed.kind !== 'list') return changed;
   return { kind: 'list', patch: { ...changed.patch, items: mergedItems(removed.patch.items, changed.patch.items) } };
@@ -237,7 +233,7 @@ function mergedItems(removed: readonly ItemPatch[], changed: readonly ItemPatch[
     if (before === undefined) {
       items.push(item);
     } else if (before.kind === 'change' && item.kind === 'change') {
-      items[at] = { ...item, patch: merged(before.patch, item.patch) };
+      items[at] = { ...item, patch: mergePatches(before.patch, item.patch) };
     } else if (before.kind !== 'delete') {
       items.push(item);
     }

@@ -2,12 +2,11 @@
  * Applies a patch to a live object, as the API server does (apimachinery,
  * util/strategicpatch/patch.go:StrategicMergePatch).
  */
-import type { FieldPatch, ItemPatch, ListPatch, ObjectPatch } from './patch';
-import { keyOf } from './patch';
-import type { Json, JsonObject } from '../../manifest/objects';
-import { isObject } from '../../manifest/objects';
+import { type FieldPatch, type ItemPatch, type ListPatch, mergeKeyValue, type ObjectPatch } from './patch';
+import { deepMerge } from '../../manifest/json';
+import { isObject, type Json, type JsonObject } from '../../manifest/objects';
 
-export function patched(live: JsonObject, { fields, retained }: ObjectPatch): JsonObject {
+export function applyPatch(live: JsonObject, { fields, retained }: ObjectPatch): JsonObject {
   const kept = new Map(Object.entries(live).filter(([name]) => retained?.includes(name) ?? true));
   for (const [name, patch] of fields) {
     const value = patchedField(kept.get(name), patch);
@@ -25,53 +24,47 @@ function patchedField(live: Json | undefined, change: FieldPatch): Json | undefi
       return withoutNulls(change.value);
     // Removals from a missing field do not create it.
     case 'merge':
-      return isObject(live) ? patched(live, change.patch) : undefined;
+      return isObject(live) ? applyPatch(live, change.patch) : undefined;
     case 'list':
       return Array.isArray(live) ? patchedList(live, change.patch) : undefined;
   }
 }
 
+function withoutNullFields(object: JsonObject): JsonObject {
+  const fields = new Map<string, Json>();
+  for (const [name, value] of Object.entries(object)) {
+    if (value !== null && value !== undefined) fields.set(name, withoutNulls(value));
+  }
+  return Object.fromEntries(fields);
+}
+
 /** A null in a patch removes a field. A new value has nothing to remove, so the null itself is dropped. */
 function withoutNulls(value: Json): Json {
   if (Array.isArray(value)) return value.map(withoutNulls);
-  if (!isObject(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).flatMap(([name, item]) =>
-      item === null || item === undefined ? [] : [[name, withoutNulls(item)]],
-    ),
-  );
+  return isObject(value) ? withoutNullFields(value) : value;
 }
 
 function patchedList(live: readonly Json[], { mergeKey, items, order }: ListPatch): Json[] {
   const deleted = new Set(items.filter(({ kind }) => kind === 'delete').map(({ key }) => key));
-  const list = live.filter((item) => !deleted.has(keyOf(item, mergeKey)));
+  const list = live.filter((item) => !deleted.has(mergeKeyValue(item, mergeKey)));
   for (const item of items) if (item.kind !== 'delete') patchItem(list, item, mergeKey);
   return inOrder(list, live, order, mergeKey);
 }
 
 /** Only the first item of a key is changed. */
 function patchItem(list: Json[], item: Exclude<ItemPatch, { kind: 'delete' }>, mergeKey: string): void {
-  const at = list.findIndex((each) => keyOf(each, mergeKey) === item.key);
+  const at = list.findIndex((each) => mergeKeyValue(each, mergeKey) === item.key);
   const found = list[at];
   if (item.kind === 'change') {
     // If an item occurred twice, one patch can delete and change it. Then it is created again from the change.
-    if (found === undefined) list.push(patched({ [mergeKey]: item.key }, item.patch));
-    else if (isObject(found)) list[at] = patched(found, item.patch);
+    if (found === undefined) list.push(applyPatch({ [mergeKey]: item.key }, item.patch));
+    else if (isObject(found)) list[at] = applyPatch(found, item.patch);
   } else if (isObject(found) && isObject(item.value)) {
-    list[at] = merged(found, item.value);
+    // A second item with the same key is merged into the first.
+    list[at] = deepMerge(found, withoutNullFields(item.value));
   } else if (found === undefined) {
     list.push(withoutNulls(item.value));
   }
-}
-
-/** A second item with the same key replaces the first. */
-function merged(first: JsonObject, second: JsonObject): JsonObject {
-  const fields = new Map(Object.entries(first));
-  for (const [name, value] of Object.entries(withoutNulls(second) as JsonObject)) {
-    const before = fields.get(name);
-    fields.set(name, isObject(before) && isObject(value) ? merged(before, value) : value);
-  }
-  return Object.fromEntries(fields);
 }
 
 /**
@@ -79,7 +72,7 @@ function merged(first: JsonObject, second: JsonObject): JsonObject {
  * (normalizeElementOrder).
  */
 function inOrder(list: readonly Json[], live: readonly Json[], order: readonly Json[], mergeKey: string): Json[] {
-  const key = (item: Json): Json => keyOf(item, mergeKey);
+  const key = (item: Json): Json => mergeKeyValue(item, mergeKey);
   const places = new Map(live.map((item, index) => [key(item), index]).reverse() as [Json, number][]);
   const named = order
     .filter((each, index) => order.indexOf(each) === index)

@@ -1,8 +1,8 @@
 /** Claims that a running set has created from its templates, and that the new manifests have as objects. */
-import { classNameOf } from '../../manifest/claim-class';
+import { typed } from '../../manifest/api/typed';
+import { classNameOf } from '../../manifest/claims';
 import type { WrittenObject } from '../../manifest/objects';
 import { templateOfClaim } from '../../manifest/template-claims';
-import { object } from '../../manifest/values';
 
 export interface TakenClaim {
   readonly set: WrittenObject;
@@ -14,10 +14,9 @@ export function takenClaim(claim: WrittenObject, sets: readonly WrittenObject[])
   const made = templateOfClaim(claim, sets);
   if (made === undefined) return undefined;
   const { set, template, ordinal } = made;
-  const spec = object(set.raw, 'spec');
-  const index = ordinal - Number(object(spec, 'ordinals').start ?? 0);
-  if (index < 0 || index >= Number(spec.replicas ?? 1)) return undefined;
-  const { storageClassName: _, ...asked } = object(template, 'spec');
+  const { ordinals, replicas = 1 } = typed(set.raw.spec, 'StatefulSetSpec');
+  const index = ordinal - (ordinals?.start ?? 0);
+  if (index < 0 || index >= replicas) return undefined;
   // The default class of the cluster may be the one that the new manifest names.
   const storageClassName = classNameOf(template) ?? classNameOf(claim.raw);
   const { name, namespace } = claim;
@@ -25,7 +24,7 @@ export function takenClaim(claim: WrittenObject, sets: readonly WrittenObject[])
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: { name, namespace, uid: 'made-from-template' },
-    spec: { ...asked, ...(storageClassName !== undefined && { storageClassName }) },
+    spec: { ...template.spec, ...(storageClassName !== undefined && { storageClassName }) },
   };
   return { set, live: { ...claim, raw } };
 }

@@ -1,7 +1,8 @@
 /** Objects that are too large for the annotation in which client-side `kubectl apply` keeps them. */
+import { typed } from '../../manifest/api/typed';
 import type { Applier } from '../../manifest/applier';
+import { annotationsOf } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
-import { object, pairs } from '../../manifest/values';
 import type { PlanError } from '../report';
 import { controllerOf, decide } from '../tools/table';
 
@@ -13,7 +14,7 @@ const SURELY_SMALL = MOST_BYTES / 6;
 
 function isTooLarge({ source, raw }: WrittenObject): boolean {
   if (source !== undefined && source.bytes.length < SURELY_SMALL) return false;
-  const annotations = pairs(object(raw, 'metadata'), 'annotations').map(([name, value]) => name + value);
+  const annotations = Object.entries(annotationsOf(raw)).map(([name, value]) => name + value);
   // Go escapes these characters in JSON.
   const kept = JSON.stringify(raw).replace(/[<>&]/g, '\\u0000');
   return new TextEncoder().encode(annotations.join('') + kept).length > MOST_BYTES;
@@ -33,19 +34,25 @@ function keepsCopy({ applier, applicationSets = () => [] }: Sender, { raw }: Wri
     decide('large', by === undefined ? 'Argo CD' : controllerOf(by), { wanted: raw, applier: by }) === undefined;
   const applicationOf = (set: WrittenObject): Applier => ({
     tool: 'Argo CD',
-    object: object(object(set.raw, 'spec'), 'template'),
+    object: typed(set.raw, 'ApplicationSet').spec?.template ?? {},
     where: set.at(),
   });
   return isClientSide(applier) && (applier !== undefined || applicationSets().map(applicationOf).every(isClientSide));
 }
 
 /** The refusal of an object that has grown too large. If the old one was too large as well, it is applied otherwise. */
-export const sizeError = (written: WrittenObject, old: WrittenObject | undefined, by: Sender): PlanError | undefined =>
-  isTooLarge(written) && (old === undefined || !isTooLarge(old)) && keepsCopy(by, written)
-    ? { field: 'metadata.annotations', reason: TOO_LONG, message: `Too long: may not be more than ${MOST_BYTES} bytes` }
-    : undefined;
+export function sizeError(after: WrittenObject, before: WrittenObject | undefined, by: Sender): PlanError | undefined {
+  if (!isTooLarge(after) || (before !== undefined && isTooLarge(before)) || !keepsCopy(by, after)) {
+    return undefined;
+  }
+  return {
+    field: 'metadata.annotations',
+    reason: TOO_LONG,
+    message: `Too long: may not be more than ${MOST_BYTES} bytes`,
+  };
+}
 
 const TOO_LONG = 'FieldValueTooLong';
 
-export const isOfSize = ({ field, reason }: PlanError): boolean =>
+export const isSizeError = ({ field, reason }: PlanError): boolean =>
   field === 'metadata.annotations' && reason === TOO_LONG;

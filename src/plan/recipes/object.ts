@@ -1,72 +1,56 @@
 /** Steps for a change that the API server refuses, of objects other than StatefulSets. */
-import { type Stages, aroundMerge, command } from './steps';
+import { aroundMerge, command, type Stages } from './steps';
 import { admit, isAdmittedKind } from '../../admission/admit';
 import type { ApiServer } from '../../admission/admitted';
 import { kubectl, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
+import { typed } from '../../manifest/api/typed';
 import type { WrittenObject } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
-import { type Applied, hasNamespace } from '../apply';
+import { type Applied, hasNamespace } from '../apply/applied';
 import { resetsClass } from '../apply/bound-claims';
-import { isOfSize } from '../apply/too-large';
+import { isSizeError } from '../apply/too-large';
 import { webhookRefusals } from '../apply/webhooks';
-import { listed } from '../consequences/rule';
-import { lateMigration } from '../migrations';
+import type { Surroundings } from '../changes/surroundings';
+import { lateMigration } from '../rules/database/migrations';
 import type { PlanError } from '../report';
-import { ordinalsOf } from '../run';
-import type { SetChange, Surroundings } from '../set-change';
+import { listed } from '../rules/details';
+import { ordinalsOf } from '../controller/run';
+import type { SetChange } from '../changes/set-change';
 
 /** Empty if the new object itself is invalid, because the server's message explains that. */
 export function stepsForObject(refused: Applied, sets: readonly SetChange[], surroundings: Surroundings): Stages {
   const { kubernetes: server, sync } = surroundings;
-  const { old, new: written, outcome, errors } = refused;
-  if (outcome !== 'refused' || written === undefined) return [];
+  const { before, after, outcome, errors } = refused;
+  if (outcome !== 'refused' || after === undefined) return [];
   // To delete the Job would run the migration, but beside the new pods.
   if (lateMigration(refused, surroundings.results) !== undefined) return [];
-  const { kind, name } = written;
-  const forManifest = stepsForManifest(written, errors);
+  const { kind, name } = after;
+  const forManifest = stepsForManifest(after, errors);
   if (forManifest.length > 0) return [forManifest];
-  const remedies = new Set(webhookRefusals(written, old).flatMap(({ rule }) => rule.instead ?? []));
+  const remedies = new Set(webhookRefusals(after, before).flatMap(({ rule }) => rule.instead ?? []));
   if (remedies.size > 0) return [[{ words: [...remedies].join('; ') }]];
-  if (refused.madeBy !== undefined && isValid(refused, written, server)) {
+  if (refused.madeBy !== undefined && isValid(refused, after, server)) {
     const origin = `StatefulSet ${refused.madeBy.name} has created ${name} from its claim template`;
     return [[{ words: `${origin}: write the spec of that template, with the same size or one that its class allows` }]];
   }
-  if (old === undefined || refused.hasSchema || !isValid(refused, written, server)) return [];
-  if (kind === 'PersistentVolumeClaim' && resetsClass(old.raw, written.raw)) {
-    const look = kubectl(written, `get pvc ${shellWord(name)}`);
-    return [
-      [
-        {
-          words:
-            'the cluster has filled in its default class, and storageClassName: null takes it away again:' +
-            ` write the class that ${look} shows. Leaving the line out only helps a new claim`,
-        },
-      ],
-    ];
-  }
-  if (kind === 'PersistentVolumeClaim') {
-    return [[{ words: `write ${name} as it was; for another volume, add a claim with a new name and copy the data` }]];
-  }
-  if (kind === 'PersistentVolume') {
-    const elsewhere = 'for another place, add a volume and a claim with new names, and copy the data';
-    return [[{ words: `write ${name} as it was; ${elsewhere}` }]];
-  }
+  if (before === undefined || refused.hasSchema || !isValid(refused, after, server)) return [];
+  if (kind === 'PersistentVolumeClaim' || kind === 'PersistentVolume')
+    return [[{ words: storageAdvice(before, after) }]];
   // Other kinds have no immutable fields, and a Namespace would take everything with it.
   const isReplaceable = kind === 'Service' || Object.hasOwn(MEANWHILE, kind);
   if (!isReplaceable || errors.some(({ field }) => field.startsWith('metadata.'))) return [];
-  const pods = kind === 'Service' ? sets.flatMap((set) => hostNames(old, set)) : [];
-  const losesNames = pods.length > 0 && isHeadless(old) && !isHeadless(written);
-  const place = hasNamespace(kind) ? written : { namespace: 'default' };
+  const pods = kind === 'Service' ? sets.flatMap((set) => hostNames(before, set)) : [];
+  const losesNames = pods.length > 0 && isHeadless(before) && !isHeadless(after);
+  const scope = hasNamespace(kind) ? after : { namespace: 'default' };
   const resource = `${kind.toLowerCase()} ${shellWord(name)}`;
   const keep = `if anything uses the names ${listed(pods)}, stop here: keep clusterIP: None, and give clients that need one address a Service of their own`;
-  const actor = sync.appliers.old ? '. The next sync' : ', which';
+  const actor = sync.appliers.before ? '. The next sync' : ', which';
   return aroundMerge(sync.appliers, {
-    namespace: place.namespace,
+    namespace: scope.namespace,
     resource,
     before: losesNames ? [{ words: keep }] : [],
-    deletion: [command(kubectl(place, `delete ${resource}`))],
-    note: `${actor} creates it again: ${meanwhile(old, losesNames ? [] : pods)}`,
+    deletion: [command(kubectl(scope, `delete ${resource}`))],
+    note: `${actor} creates it again: ${meanwhile(before, losesNames ? [] : pods)}`,
     after: READ_ONCE.includes(kind) ? [{ words: 'restart the pods that read it' }] : [],
   });
 }
@@ -75,10 +59,10 @@ export function stepsForObject(refused: Applied, sets: readonly SetChange[], sur
 export function stepsForManifest({ apiVersion }: WrittenObject, errors: readonly PlanError[]): Step[] {
   // Objects of removed API versions have been read as objects of the next version already.
   if (errors.some(isUnserved)) return [{ words: `write apiVersion: ${apiVersion}` }];
-  return errors.some(isOfSize) ? [{ words: SERVER_SIDE }] : [];
+  return errors.some(isSizeError) ? [{ words: SERVER_SIDE }] : [];
 }
 
-const isHeadless = ({ raw }: WrittenObject): boolean => text(object(raw, 'spec'), 'clusterIP') === 'None';
+const isHeadless = ({ raw }: WrittenObject): boolean => typed(raw, 'Service').spec?.clusterIP === 'None';
 
 /** Server-side apply keeps no copy of the manifest in an annotation. */
 const SERVER_SIDE =
@@ -88,10 +72,10 @@ const SERVER_SIDE =
 const isUnserved = ({ field, reason }: PlanError): boolean => field === 'apiVersion' && reason === 'NotFound';
 
 /** Whether the API server would accept it as a new object. */
-const isValid = ({ changesImmutable }: Applied, { kind, raw }: WrittenObject, { version, gates }: ApiServer): boolean =>
-  isAdmittedKind(kind)
-    ? admit(version, kind, raw, undefined, { gates }).defaulted !== undefined
-    : changesImmutable === true;
+function isValid({ changesImmutable }: Applied, { kind, raw }: WrittenObject, { version, gates }: ApiServer): boolean {
+  if (isAdmittedKind(kind)) return admit(version, kind, raw, undefined, { gates }).defaulted !== undefined;
+  return changesImmutable === true;
+}
 
 /** Kubelets read these only once if they are immutable, so pods have to be restarted. */
 const READ_ONCE: readonly string[] = ['ConfigMap', 'Secret'];
@@ -111,16 +95,32 @@ const MEANWHILE: { readonly [kind: string]: string } = {
 };
 
 /** @param pods the host names that a Service gives */
-function meanwhile(old: WrittenObject, pods: readonly string[]): string {
-  if (old.kind !== 'Service') return MEANWHILE[old.kind];
-  const address = isHeadless(old) ? '' : ', and its address changes';
-  return `until then, ${listed([old.name, ...pods])} ${pods.length === 0 ? 'does' : 'do'} not resolve${address}`;
+function meanwhile(before: WrittenObject, pods: readonly string[]): string {
+  if (before.kind !== 'Service') return MEANWHILE[before.kind];
+  const address = isHeadless(before) ? '' : ', and its address changes';
+  return `until then, ${listed([before.name, ...pods])} ${pods.length === 0 ? 'does' : 'do'} not resolve${address}`;
 }
 
 /** The host names that the Service gives to the pods of the set. */
 function hostNames({ name, namespace }: WrittenObject, change: SetChange): string[] {
-  if (!('old' in change)) return [];
-  const { old: set } = change;
+  if (!('before' in change)) return [];
+  const { before: set } = change;
   if (set.namespace !== namespace || set.manifest.object.spec.serviceName !== name) return [];
   return ordinalsOf(set).map((ordinal) => `${set.name}-${ordinal}.${name}`);
+}
+
+/** A claim or a volume must not be deleted to change it, because the data can go with it. */
+function storageAdvice(before: WrittenObject, after: WrittenObject): string {
+  const { kind, name } = after;
+  if (kind === 'PersistentVolume') {
+    return `write ${name} as it was; for another place, add a volume and a claim with new names, and copy the data`;
+  }
+  if (!resetsClass(before.raw, after.raw)) {
+    return `write ${name} as it was; for another volume, add a claim with a new name and copy the data`;
+  }
+  const look = kubectl(after, `get pvc ${shellWord(name)}`);
+  return (
+    'the cluster has filled in its default class, and storageClassName: null takes it away again:' +
+    ` write the class that ${look} shows. Leaving the line out only helps a new claim`
+  );
 }

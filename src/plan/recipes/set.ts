@@ -3,34 +3,30 @@ import { aroundMerge, orphanPods, recipes, replaceInTurn, restart, stopAll } fro
 import { kubectl } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { classOf } from '../../environment/placement/refused-claim';
-import { classNameOf } from '../../manifest/claim-class';
-import { list, object, text } from '../../manifest/values';
+import { classNameOf, requestedSize } from '../../manifest/claims';
+import { unique } from '../../manifest/grouped';
+import { selectorKeys } from '../../manifest/selector';
+import { podLabels } from '../../manifest/workloads';
 import type { Subject } from '../../subject';
-import { type KeptTemplate, type TemplateChanges, sizeOf, templateChanges } from '../claim-templates';
-import { detail, detailIf, listed, stay } from '../consequences/rule';
-import { failoverChange } from '../failover';
-import { ownEngineOf } from '../own-database';
+import { type KeptTemplate, templateChanges, type TemplateChanges } from '../changes/claim-templates';
+import { failoverChange } from '../changes/failover';
+import { ownEngineOf } from '../changes/own-database';
 import type { Detail } from '../report';
-import { hasOrdinal, ordinalsOf } from '../run';
-import type { RefusedSet, UpdatedSet } from '../set-change';
+import { claimsStay, detail, detailIf, listed, podNames } from '../rules/details';
+import { hasOrdinal, ordinalsOf } from '../controller/run';
+import type { RefusedSet, UpdatedSet } from '../changes/set-change';
 
 /** @param later the change after the steps */
 export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Detail[] {
-  const {
-    name,
-    old,
-    new: wanted,
-    surroundings: {
-      sync: { appliers },
-    },
-  } = later;
-  const changes = templateChanges(old, wanted);
+  const { name, before, after } = later;
+  const { appliers } = later.surroundings.sync;
+  const changes = templateChanges(before, after);
   if (changes.smaller.length > 0) {
     const { added, removed, larger, other } = changes;
     const hasMore =
       [added, removed, larger, other].some((each) => each.length > 0) ||
       differences.some(({ path }) => ['selector', 'serviceName', 'podManagementPolicy'].includes(path[1]));
-    const sizes = changes.smaller.map((each) => sizeOf(each.old)).join(' and ');
+    const sizes = changes.smaller.map((each) => requestedSize(each.before)).join(' and ');
     return [
       detail(
         'instead',
@@ -38,26 +34,28 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
       ),
     ];
   }
-  const failover = failoverChange(old, wanted);
+  const failover = failoverChange(before, after);
   if (failover === 'removed') return [];
   const stops = failover === 'added';
-  const growing = changes.larger.filter((each) => classOf(old, each.old)?.expands !== false);
-  const [afterMerge, atOnce] = [true, false].map((waits) =>
-    growing.filter((each) => growsOnlyAfterMerge(later, each) === waits).flatMap((each) => grow(old, each)),
-  );
+  const growing = changes.larger.filter((each) => classOf(before, each.before)?.expands !== false);
+  const waiting = growing.filter((template) => growsOnlyAfterMerge(later, template));
+  const afterMerge = waiting.flatMap((template) => grow(before, template));
+  const atOnce = growing
+    .filter((template) => !waiting.includes(template))
+    .flatMap((template) => grow(before, template));
   const isOnlyGrowth = changes.added.length + changes.removed.length + changes.other.length === 0;
   return [
-    ...changes.larger.filter((each) => !growing.includes(each)).flatMap((each) => keepSize(old, each)),
-    ...changes.other.flatMap((each) => keepSpec(old, each)),
-    ...(isOnlyGrowth ? initialStorage(wanted, growing) : []),
+    ...changes.larger.filter((each) => !growing.includes(each)).flatMap((each) => keepSize(before, each)),
+    ...changes.other.flatMap((each) => keepSpec(before, each)),
+    ...(isOnlyGrowth ? initialStorage(after, growing) : []),
     ...recipes(
       'instead',
       aroundMerge(appliers, {
-        namespace: old.namespace,
+        namespace: before.namespace,
         resource: `statefulset ${name}`,
         before: atOnce,
-        deletion: [orphanPods(old), ...(stops ? stopAll(old) : relabel(old, wanted))],
-        note: appliers.old === undefined ? '. Never force the sync: that deletes the pods' : '',
+        deletion: [orphanPods(before), ...(stops ? stopAll(before) : relabel(before, after))],
+        note: appliers.before === undefined ? '. Never force the sync: that deletes the pods' : '',
         after: [...afterMerge, ...(stops ? [] : replacePods(later, changes))],
       }),
     ),
@@ -65,15 +63,15 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
 }
 
 /** A StatefulDatabase can leave the template of its data as it is. */
-const initialStorage = (wanted: Subject, growing: readonly KeptTemplate[]): Detail[] =>
-  ownEngineOf(wanted) === undefined || growing.length === 0
-    ? []
-    : [
-        detail(
-          'better',
-          `add initialStorage: ${sizeCode(sizeOf(growing[0].old))} to the database, and the claims grow with the merge`,
-        ),
-      ];
+function initialStorage(wanted: Subject, growing: readonly KeptTemplate[]): Detail[] {
+  if (ownEngineOf(wanted) === undefined || growing.length === 0) return [];
+  return [
+    detail(
+      'better',
+      `add initialStorage: ${sizeCode(requestedSize(growing[0].before))} to the database, and the claims grow with the merge`,
+    ),
+  ];
+}
 
 const UNITS: Readonly<Record<string, string>> = { Ki: 'kibi', Mi: 'mebi', Gi: 'gibi', Ti: 'tebi', Pi: 'pebi' };
 
@@ -85,81 +83,72 @@ const claimsOf = (set: Subject, { name }: KeptTemplate): string[] =>
   ordinalsOf(set).map((ordinal) => `${name}-${set.name}-${ordinal}`);
 
 /** Whether it is this change that sets `allowVolumeExpansion` in the class. */
-const growsOnlyAfterMerge = ({ old, surroundings: { before } }: UpdatedSet, template: KeptTemplate): boolean =>
-  before.storageClasses.some(
-    ({ name, raw }) => name === classOf(old, template.old)?.name && raw.allowVolumeExpansion !== true,
+function growsOnlyAfterMerge({ before, surroundings }: UpdatedSet, template: KeptTemplate): boolean {
+  const className = classOf(before, template.before)?.name;
+  return surroundings.before.storageClasses.some(
+    ({ name, object }) => name === className && !object.allowVolumeExpansion,
   );
+}
 
 function grow(set: Subject, template: KeptTemplate): Step[] {
   const claims = claimsOf(set, template);
-  const patch = JSON.stringify({ spec: { resources: { requests: { storage: sizeOf(template.new) } } } });
-  return claims.length === 0
-    ? []
-    : [
-        {
-          words: `grow ${claims.length === 1 ? 'claim' : 'claims'} ${listed(claims)} (kubectl patch pvc)`,
-          commands: claims.map((claim) => `${kubectl(set, `patch pvc ${claim}`)} --patch '${patch}'`),
-        },
-      ];
+  const patch = JSON.stringify({ spec: { resources: { requests: { storage: requestedSize(template.after) } } } });
+  if (claims.length === 0) return [];
+  return [
+    {
+      words: `grow ${claims.length === 1 ? 'claim' : 'claims'} ${listed(claims)} (kubectl patch pvc)`,
+      commands: claims.map((claim) => `${kubectl(set, `patch pvc ${claim}`)} --patch '${patch}'`),
+    },
+  ];
 }
 
 function keepSize(set: Subject, template: KeptTemplate): Detail[] {
   const claims = claimsOf(set, template);
-  const why = `storage class ${classOf(set, template.old)!.name} lets no claim grow (allowVolumeExpansion)`;
-  return detailIf(claims.length > 0, 'claims', `${stay(claims)} at ${sizeOf(template.old)}: ${why}`);
+  const why = `storage class ${classOf(set, template.before)!.name} lets no claim grow (allowVolumeExpansion)`;
+  return detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} at ${requestedSize(template.before)}: ${why}`);
 }
 
 function keepSpec(set: Subject, template: KeptTemplate): Detail[] {
   const claims = claimsOf(set, template);
-  const [from, to] = [template.old, template.new].map(classNameOf);
+  const from = classNameOf(template.before);
+  const to = classNameOf(template.after);
   const effect =
     from === to
       ? 'unchanged: only later claims follow the new template'
       : `in ${from ? `class ${from}` : 'the old class'}: only later claims get the new one. To move the data, copy them to new volumes`;
-  return detailIf(claims.length > 0, 'claims', `${stay(claims)} ${effect}`);
+  return detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} ${effect}`);
 }
 
 /** The new set adopts only pods that its selector matches. The labels of its own template do. */
-function relabel(old: Subject, wanted: Subject): Step[] {
-  const [before, after] = [old, wanted].map(({ manifest }) => manifest.object.spec.template.metadata?.labels ?? {});
-  const selector = object(object(wanted.manifest.raw, 'spec'), 'selector');
-  const keys = [
-    ...Object.keys(object(selector, 'matchLabels')),
-    ...list(selector, 'matchExpressions').map((each) => text(each, 'key')),
-  ];
-  const labels = [...new Set(keys)]
-    .filter((key) => before[key] !== after[key])
-    .map((key) => (after[key] === undefined ? `${key}-` : `${key}=${after[key]}`))
+function relabel(before: Subject, after: Subject): Step[] {
+  const oldLabels = podLabels(before.manifest.raw);
+  const newLabels = podLabels(after.manifest.raw);
+  const labels = unique(selectorKeys(after.manifest.object.spec.selector))
+    .filter((key) => oldLabels[key] !== newLabels[key])
+    .map((key) => (newLabels[key] === undefined ? `${key}-` : `${key}=${newLabels[key]}`))
     .join(' ');
-  const pods = ordinalsOf(old)
-    .map((ordinal) => `${old.name}-${ordinal}`)
-    .join(' ');
-  return labels === '' || pods === ''
-    ? []
-    : [
-        {
-          words: `give the pods the labels that the new selector asks for: ${labels} (kubectl label pod)`,
-          commands: [`${kubectl(old, `label pod ${pods}`)} ${labels} --overwrite`],
-        },
-      ];
+  const pods = podNames(before).join(' ');
+  if (labels === '' || pods === '') return [];
+  const words = `give the pods the labels that the new selector asks for: ${labels} (kubectl label pod)`;
+  return [{ words, commands: [`${kubectl(before, `label pod ${pods}`)} ${labels} --overwrite`] }];
 }
 
 /** Adopted pods keep their volumes and their host names until they are replaced. */
-function replacePods({ old, new: wanted, run }: UpdatedSet, { added, removed }: TemplateChanges): Step[] {
-  const adopted = ordinalsOf(wanted).filter((ordinal) => hasOrdinal(old, ordinal));
+function replacePods({ before, after, run }: UpdatedSet, { added, removed }: TemplateChanges): Step[] {
+  const adopted = ordinalsOf(after).filter((ordinal) => hasOrdinal(before, ordinal));
   if (adopted.length === 0) return [];
   // stateful_set_control.go:processReplica tries to add the volume to the lowest pod that lacks it. The API server
   // refuses that, and the sync ends there: no pod is replaced, and no higher pod is created.
   if (added.length > 0) {
     return [
       replaceInTurn(
-        wanted,
+        after,
         adopted,
         'the controller cannot add a volume to a running pod: it repeats FailedUpdate, and replaces none',
       ),
     ];
   }
-  const [from, to] = [old, wanted].map(({ manifest }) => manifest.object.spec.serviceName);
+  const changesService = before.manifest.object.spec.serviceName !== after.manifest.object.spec.serviceName;
   const isReplaced = adopted.every((ordinal) => run?.deleted.includes(ordinal));
-  return (removed.length > 0 || from !== to) && !isReplaced ? restart(wanted) : [];
+  return (removed.length > 0 || changesService) && !isReplaced ? restart(after) : [];
 }

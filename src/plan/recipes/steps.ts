@@ -2,13 +2,13 @@
 import { type InNamespace, kubectl } from '../../advice/kubectl';
 import { type Step, wordsOf } from '../../advice/step';
 import type { Subject } from '../../subject';
-import { listed } from '../consequences/rule';
 import type { Consequence, Detail } from '../report';
-import { ordinalsOf } from '../run';
+import { listed, podNames } from '../rules/details';
+import { ordinalsOf } from '../controller/run';
 import type { Appliers } from '../tools';
 import { pauseSteps, resumeSteps } from '../tools/pause';
 
-export const command = (typed: string): Step => ({ commands: [typed] });
+export const command = (line: string): Step => ({ commands: [line] });
 
 /** Manifests can put line breaks into words, and these would end the comment. */
 const comment = (words: string): string => `# ${words.replace(/\s+/g, ' ')}`;
@@ -41,16 +41,16 @@ export interface Deleted extends InNamespace {
 }
 
 /** If the tool is known, the steps pause and resume it. To resume before the merge would undo the deletion. */
-export function aroundMerge({ old, new: merged }: Appliers, deleted: Deleted): Stages {
+export function aroundMerge({ before: applier, after: merged }: Appliers, deleted: Deleted): Stages {
   const { resource, before = [], deletion, after = [], note = '' } = deleted;
-  const first = [...before, ...pauseSteps(old), ...deletion];
-  if (old === undefined) return [[...first, merge(`merge, and resume${note}`, deleted, resource), ...after]];
-  const fetched = old.tool.startsWith('Flux') ? ', and wait until Flux has fetched the commit' : '';
+  const first = [...before, ...pauseSteps(applier), ...deletion];
+  if (applier === undefined) return [[...first, merge(`merge, and resume${note}`, deleted, resource), ...after]];
+  const fetched = applier.tool.startsWith('Flux') ? ', and wait until Flux has fetched the commit' : '';
   const exists = until(kubectl(deleted, `get ${resource}`));
   const waits = { words: `wait until ${resource} exists again`, commands: [exists] };
   return [
     [...first, { words: `merge${fetched}${note}` }],
-    [...resumeSteps(old, merged), waits, ...after],
+    [...resumeSteps(applier, merged), waits, ...after],
   ];
 }
 
@@ -63,16 +63,16 @@ export const orphanPods = (set: Subject): Step =>
  *
  * @param resource such as `statefulset db`
  */
-export const merge = (words: string, place: InNamespace, resource: string): Step => ({
+export const merge = (words: string, scope: InNamespace, resource: string): Step => ({
   words,
-  commands: [comment(words), until(kubectl(place, `get ${resource}`))],
+  commands: [comment(words), until(kubectl(scope, `get ${resource}`))],
 });
 
-export const until = (typed: string): string => `until ${typed}; do sleep 2; done`;
+export const until = (line: string): string => `until ${line}; do sleep 2; done`;
 
 /** Deletes pods in this order. If a new pod does not become ready, the commands wait, and the others keep running. */
 export function replaceInTurn(set: Subject, ordinals: readonly number[], why: string): Step {
-  const pods = ordinals.map((ordinal) => `${set.name}-${ordinal}`);
+  const pods = podNames(set, ordinals);
   const others = pods.length > 1 ? `, then ${listed(pods.slice(1))}, each once the last is ready again` : '';
   return {
     words: `${kubectl(set, `delete pod ${pods[0]}`)}${others} (${why})`,
@@ -85,7 +85,7 @@ export function replaceInTurn(set: Subject, ordinals: readonly number[], why: st
 
 /** Deletes the pods of a deleted set. The first is the primary: it sends its last writes to the others. */
 export function stopAll(set: Subject): Step[] {
-  const pods = ordinalsOf(set).map((ordinal) => `${set.name}-${ordinal}`);
+  const pods = podNames(set);
   const others = pods.length > 1 ? `, then ${listed(pods.slice(1))}` : '';
   return [
     {
@@ -127,7 +127,9 @@ export function withPreparations(all: readonly Consequence[]): Consequence[] {
     commands: [...first.map(comment), ...steps.commands!],
   };
   return all.map((each) => {
-    const details = each.details.flatMap((detail) => (detail === steps ? [prepared] : isFirst(detail) ? [] : [detail]));
+    const details = each.details
+      .map((detail) => (detail === steps ? prepared : detail))
+      .filter((detail) => detail === prepared || !isFirst(detail));
     return details.length === 0 ? each : { ...each, details };
   });
 }

@@ -1,7 +1,7 @@
 /** Objects that are deleted: because the new manifests lack them (tools/), or with their Namespace. */
 import type { WrittenObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
-import type { Applied } from '../apply';
+import type { Applied } from '../apply/applied';
 import type { Sync } from '../tools';
 import type { Deletion } from '../tools/fate';
 
@@ -16,12 +16,12 @@ export interface Pruned {
 export function prunedIn({ results, fateOf }: Sync): Pruned {
   const namespaces = new Map(
     results
-      .filter((each) => each.outcome === 'left' && isKind(each.old!, 'Namespace') && fateOf(each)!.isDeleted)
-      .map((each) => [each.old!.name, each]),
+      .filter((each) => each.outcome === 'left' && isKind(each.before!, 'Namespace') && fateOf(each)!.isDeleted)
+      .map((each) => [each.before!.name, each]),
   );
   const namespaceOf = ({ namespace }: WrittenObject): Applied | undefined => namespaces.get(namespace);
   const deletionOf = (applied: Applied): Deletion | undefined => {
-    const fate = fateOf(namespaceOf((applied.old ?? applied.new)!) ?? applied);
+    const fate = fateOf(namespaceOf((applied.before ?? applied.after)!) ?? applied);
     return fate?.isDeleted ? fate : undefined;
   };
   return { namespaceOf, deletionOf, isPruned: (applied) => deletionOf(applied) !== undefined };

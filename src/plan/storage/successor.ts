@@ -1,39 +1,36 @@
 /** The workload that goes on in the place of a removed one: another kind, another name, or another namespace. */
 import { groupedBy } from '../../manifest/grouped';
-import type { JsonObject } from '../../manifest/objects';
+import type { WrittenObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { text } from '../../manifest/values';
-import type { Applied } from '../apply';
-import { containersOf, podSpecOf } from './workloads';
+import { allContainers, podSpec } from '../../manifest/workloads';
+import { type Applied, latestOf } from '../apply/applied';
 
 /** The names of the images without registry, folder and tag. */
-const imagesOf = (kind: string, workload: JsonObject): string =>
-  containersOf(podSpecOf(kind, workload))
-    .map((container) =>
-      text(container, 'image')
-        .replace(/@.*|:[^/:]*$/, '')
-        .replace(/.*\//, ''),
-    )
-    .sort()
-    .join();
+function imagesOf({ raw }: WrittenObject): string {
+  const names = allContainers(podSpec(raw)).map(({ image = '' }) =>
+    image.replace(/@.*|:[^/:]*$/, '').replace(/.*\//, ''),
+  );
+  return names.sort().join();
+}
 
 const createdIn = perObject((workloads: readonly Applied[]) => {
   const created = workloads.filter(({ outcome }) => outcome === 'created');
   return {
-    byName: groupedBy(created, (each) => each.new!.name),
-    byImages: groupedBy(created, (each) => imagesOf(each.new!.kind, each.new!.raw)),
+    byName: groupedBy(created, (each) => each.after!.name),
+    byImages: groupedBy(created, (each) => imagesOf(latestOf(each))),
   };
 });
 
 /** @param workloads all of the unit */
 export function successorOf(workload: Applied, workloads: readonly Applied[]): Applied | undefined {
-  const { old, outcome } = workload;
-  if (outcome !== 'left' || old === undefined) return workload;
+  const { before, outcome } = workload;
+  if (outcome !== 'left' || before === undefined) return workload;
   const { byName, byImages } = createdIn(workloads);
-  const sameName = byName.get(old.name) ?? [];
-  const here = sameName.find((each) => each.new!.namespace === old.namespace);
+  const sameName = byName.get(before.name) ?? [];
+  const here = sameName.find((each) => each.after!.namespace === before.namespace);
   if (here !== undefined) return here;
-  const alike = byImages.get(imagesOf(old.kind, old.raw)) ?? [];
-  const candidates = [sameName.filter((each) => alike.includes(each)), alike].find((each) => each.length > 0) ?? [];
+  const alike = byImages.get(imagesOf(before)) ?? [];
+  const namesakes = sameName.filter((candidate) => alike.includes(candidate));
+  const candidates = namesakes.length > 0 ? namesakes : alike;
   return candidates.length === 1 ? candidates[0] : undefined;
 }

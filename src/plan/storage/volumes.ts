@@ -1,9 +1,11 @@
-/** Which volume a claim has, as far as the manifests show it, and where the data of a volume are. */
-import { classNameOf } from '../../manifest/claim-class';
+/** The volume of a claim, as far as the manifests show it, and the data behind a volume. */
+import { typed } from '../../manifest/api/typed';
+import type { PersistentVolumeSpec, Volume } from '../../manifest/api/types';
+import { claimSpec, classNameOf, requestedSize, volumeSpec } from '../../manifest/claims';
+import { labelsOf } from '../../manifest/metadata';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { isObject } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
-import { object, objectIf, pairs, text, texts } from '../../manifest/values';
+import { selects } from '../../manifest/selector';
 
 /**
  * Identifies data. Two volumes with the same export, folder or handle have the same data, whatever their claims are
@@ -13,17 +15,24 @@ export type DataKey = string;
 
 const trimmed = (path: string): string => path.replace(/(?<=.)\/+$/, '');
 
+/** The objects of one version of a unit that decide where data are. */
+export interface StorageObjects {
+  readonly claims: readonly WrittenObject[];
+  readonly persistentVolumes: readonly WrittenObject[];
+  readonly storageClasses: readonly WrittenObject[];
+}
+
 /** The data behind a source in a pod or a PersistentVolume. Undefined if it does not keep data beyond the pod. */
-export function dataOfSource(source: JsonObject): DataKey | undefined {
-  const [nfs, hostPath, local, csi] = ['nfs', 'hostPath', 'local', 'csi'].map((name) => objectIf(source, name));
-  if (nfs !== undefined) return `nfs ${text(nfs, 'server')}:${trimmed(text(nfs, 'path'))}`;
-  const folder = hostPath ?? local;
-  if (folder !== undefined) return `folder ${trimmed(text(folder, 'path'))}`;
-  if (csi !== undefined) {
-    const handle = text(csi, 'volumeHandle');
-    return handle === '' ? undefined : `csi ${text(csi, 'driver')} ${handle}`;
-  }
-  const other = OTHER_SOURCES.find((name) => objectIf(source, name) !== undefined);
+export function dataOfSource(source: Volume | PersistentVolumeSpec): DataKey | undefined {
+  const { nfs, hostPath, csi } = source;
+  if (nfs !== undefined) return `nfs ${nfs.server}:${trimmed(nfs.path)}`;
+  // The volumes of pods have neither `local` nor a handle.
+  const persistent = typed(source, 'PersistentVolumeSpec');
+  const folder = hostPath ?? persistent.local;
+  if (folder !== undefined) return `folder ${trimmed(folder.path)}`;
+  const handle = persistent.csi?.volumeHandle;
+  if (csi !== undefined) return handle ? `csi ${csi.driver} ${handle}` : undefined;
+  const other = OTHER_SOURCES.find((name) => source[name] !== undefined);
   return other && `${other} ${JSON.stringify(source[other])}`;
 }
 
@@ -44,80 +53,75 @@ const OTHER_SOURCES = [
   'scaleIO',
   'storageos',
   'flexVolume',
-];
-
-/** Those of one side of a change. */
-export interface Volumes {
-  readonly persistentVolumes: readonly WrittenObject[];
-}
+] as const;
 
 /** The PersistentVolume of a claim. Undefined if the provisioner of its class makes one. */
-export function volumeOf(claim: WrittenObject, { persistentVolumes }: Volumes): WrittenObject | undefined {
-  const spec = object(claim.raw, 'spec');
-  const named = text(spec, 'volumeName');
-  if (named !== '') return persistentVolumes.find(({ name }) => name === named);
+export function volumeOf(claim: WrittenObject, { persistentVolumes }: StorageObjects): WrittenObject | undefined {
+  const { volumeName, selector } = claimSpec(claim.raw);
+  if (volumeName) return persistentVolumes.find(({ name }) => name === volumeName);
   const reserved = persistentVolumes.find((volume) => isReservedFor(volume, claim));
   if (reserved !== undefined) return reserved;
-  const storageClass = classNameOf(claim.raw);
   // Without a class, the default one makes a volume.
-  if (storageClass === undefined) return undefined;
-  const fitting = persistentVolumes.filter(({ raw }) => {
-    const volume = object(raw, 'spec');
-    return (
-      objectIf(volume, 'claimRef') === undefined &&
-      text(volume, 'storageClassName') === storageClass &&
-      texts(spec, 'accessModes').every((mode) => texts(volume, 'accessModes').includes(mode)) &&
-      sizeOf(volume) >= sizeOf(spec) &&
-      isSelected(raw, objectIf(spec, 'selector'))
-    );
-  });
+  if (classNameOf(claim.raw) === undefined) return undefined;
+  const fitting = persistentVolumes.filter(
+    (volume) =>
+      volumeSpec(volume.raw).claimRef === undefined &&
+      whyUnfit(volume, claim) === undefined &&
+      selects({ matchLabels: selector?.matchLabels }, labelsOf(volume.raw)),
+  );
   // persistentvolume/index.go:findBestMatchForClaim takes the smallest.
-  return [...fitting].sort((a, b) => Number(sizeOf(object(a.raw, 'spec')) - sizeOf(object(b.raw, 'spec'))))[0];
+  return fitting.sort((a, b) => Number(capacity(a) - capacity(b)))[0];
+}
+
+const capacity = ({ raw }: WrittenObject): bigint => quantityOf(volumeSpec(raw).capacity?.storage ?? 0).nanos;
+
+/** Undefined if the volume satisfies the claim (persistentvolume/pv_controller.go:checkVolumeSatisfyClaim). */
+export function whyUnfit(volume: WrittenObject, claim: WrittenObject): string | undefined {
+  const { storageClassName = '', accessModes = [] } = volumeSpec(volume.raw);
+  if (capacity(volume) < quantityOf(requestedSize(claim.raw)).nanos) {
+    return `volume ${volume.name} is smaller than it asks for`;
+  }
+  // A claim without a class gets the default one, which the manifests do not show.
+  const wantedClass = classNameOf(claim.raw);
+  if (wantedClass !== undefined && wantedClass !== storageClassName) {
+    return `volume ${volume.name} has storageClassName "${storageClassName}", not "${wantedClass}"`;
+  }
+  const missingModes = (claimSpec(claim.raw).accessModes ?? []).filter((mode) => !accessModes.includes(mode));
+  return missingModes.length === 0 ? undefined : `volume ${volume.name} is not ${missingModes.join(' or ')}`;
 }
 
 /** Whether the claim asks for a new, empty volume. */
-export const isBlank = (claim: JsonObject): boolean =>
-  ['dataSource', 'dataSourceRef', 'volumeName', 'selector'].every(
-    (field) => object(claim, 'spec')[field] === undefined,
-  );
-
-function isReservedFor({ raw }: WrittenObject, { name, namespace }: WrittenObject): boolean {
-  const reference = objectIf(object(raw, 'spec'), 'claimRef');
-  return reference !== undefined && text(reference, 'name') === name && text(reference, 'namespace') === namespace;
+export function isBlank(claim: JsonObject): boolean {
+  const { dataSource, dataSourceRef, volumeName, selector } = claimSpec(claim);
+  return (dataSource ?? dataSourceRef ?? volumeName ?? selector) === undefined;
 }
 
-/** The capacity of a volume, or the request of a claim. */
-export const sizeOf = (spec: JsonObject): bigint =>
-  quantityOf(object(spec, 'capacity').storage ?? object(object(spec, 'resources'), 'requests').storage ?? 0).nanos;
+export function isReservedFor(volume: WrittenObject, claim: WrittenObject): boolean {
+  const { claimRef } = volumeSpec(volume.raw);
+  return claimRef?.name === claim.name && claimRef.namespace === claim.namespace;
+}
 
-const isSelected = (volume: JsonObject, selector: JsonObject | undefined): boolean => {
-  const labels = new Map(pairs(object(volume, 'metadata'), 'labels'));
-  return pairs(selector ?? {}, 'matchLabels').every(([key, value]) => labels.get(key) === value);
-};
-
-export function dataOfClaim(claim: WrittenObject, volumes: Volumes): DataKey {
-  const volume = volumeOf(claim, volumes);
-  const known = volume && dataOfSource(object(volume.raw, 'spec'));
-  const named = text(object(claim.raw, 'spec'), 'volumeName');
-  return known ?? (named === '' ? `claim ${claim.namespace}/${claim.name}` : `volume ${named}`);
+export function dataOfClaim(claim: WrittenObject, storage: StorageObjects): DataKey {
+  const volume = volumeOf(claim, storage);
+  const data = volume && dataOfSource(volumeSpec(volume.raw));
+  if (data !== undefined) return data;
+  const { volumeName } = claimSpec(claim.raw);
+  return volumeName ? `volume ${volumeName}` : `claim ${claim.namespace}/${claim.name}`;
 }
 
 /** Nothing deletes the data of these sources, whatever the reclaim policy says. */
-const WITHOUT_DELETER = ['nfs', 'hostPath', 'local'];
+const WITHOUT_DELETER = ['nfs', 'hostPath', 'local'] as const;
 
 /** Whether the data are deleted with the claim (persistentvolume/pv_controller.go:reclaimVolume). */
-export function isDeletedWithClaim(
-  claim: WrittenObject,
-  volumes: Volumes,
-  storageClasses: readonly WrittenObject[],
-): boolean {
-  const volume = volumeOf(claim, volumes);
-  if (volume !== undefined) {
-    const spec = object(volume.raw, 'spec');
-    return (
-      text(spec, 'persistentVolumeReclaimPolicy') === 'Delete' && !WITHOUT_DELETER.some((name) => isObject(spec[name]))
-    );
-  }
-  const own = storageClasses.find(({ name }) => name === classNameOf(claim.raw));
-  return own === undefined || text(own.raw, 'reclaimPolicy') !== 'Retain';
+export function isDeletedWithClaim(claim: WrittenObject, storage: StorageObjects): boolean {
+  const volume = volumeOf(claim, storage);
+  if (volume === undefined) return !classRetains(classNameOf(claim.raw), storage.storageClasses);
+  const spec = volumeSpec(volume.raw);
+  return spec.persistentVolumeReclaimPolicy === 'Delete' && !WITHOUT_DELETER.some((source) => spec[source]);
+}
+
+/** Whether the volumes of a class outlive their claims. A class that the manifests lack is taken to delete them. */
+export function classRetains(className: string | undefined, storageClasses: readonly WrittenObject[]): boolean {
+  const storageClass = storageClasses.find(({ name }) => name === className);
+  return typed(storageClass?.raw, 'StorageClass').reclaimPolicy === 'Retain';
 }

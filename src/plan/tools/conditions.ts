@@ -1,9 +1,18 @@
 /** The marks on objects and the settings of tools that the rows of table.ts ask for. */
+import { typed } from '../../manifest/api/typed';
+import type {
+  ApplicationSetSyncPolicy,
+  ArgoAutomatedSync,
+  FluxKustomizationSpec,
+  HelmAction,
+  HelmfileRelease,
+  HelmRemediation,
+} from '../../manifest/api/types';
 import type { Applier, Release } from '../../manifest/applier';
 import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
-import type { Json, JsonObject } from '../../manifest/objects';
-import { isObject } from '../../manifest/objects';
-import { object, objectIf, text, texts } from '../../manifest/values';
+import { annotationOf, labelOf } from '../../manifest/metadata';
+import type { JsonObject } from '../../manifest/objects';
+import { valueAt } from '../../operators/fields';
 
 export interface Situation {
   /** The object in the old manifests, which stands for the one in the cluster. */
@@ -31,33 +40,32 @@ const WHERE: { readonly [sides: string]: string } = {
   'wanted,live': '(new or live)',
 };
 
-const metadataOf = (of: JsonObject | undefined, field: string): JsonObject =>
-  object(object(of ?? {}, 'metadata'), field);
+const annotation = (object: JsonObject | undefined, key: string): string => annotationOf(object, key) ?? '';
 
-const annotation = (of: JsonObject | undefined, name: string): string => text(metadataOf(of, 'annotations'), name);
-
-const valuesIn = (list: string): string[] =>
+const splitAtCommas = (list: string): string[] =>
   list
     .split(',')
     .map((each) => each.trim())
     .filter((each) => each !== '');
 
-const mark = (written: string, sides: readonly Side[], find: (of: JsonObject) => string | undefined): Condition => ({
-  description: `${written} ${WHERE[sides.join()]}`,
+const mark = (
+  spelling: string,
+  sides: readonly Side[],
+  find: (object: JsonObject) => string | undefined,
+): Condition => ({
+  description: `${spelling} ${WHERE[sides.join()]}`,
   find: (situation) => sides.map((side) => find(situation[side] ?? {})).find((found) => found !== undefined),
 });
 
 /** Flux reads labels and annotations, and ignores the case of the value (fluxcd/pkg, ssa/utils/meta.go). */
 export function fluxMark(name: string, value: string, ...sides: readonly Side[]): Condition {
   const key = `${FLUX_MARKS}/${name}`;
+  const describe = (field: string, actual: string | undefined) =>
+    actual?.toLowerCase() === value.toLowerCase() ? `${field} ${name}: ${actual}` : undefined;
   return mark(
     `\`${key}: ${value}\``,
     sides,
-    (of) =>
-      ['annotation', 'label']
-        .map((field) => ({ field, found: text(metadataOf(of, `${field}s`), key) }))
-        .filter(({ found }) => found.toLowerCase() === value.toLowerCase())
-        .map(({ field, found }) => `${field} ${name}: ${found}`)[0],
+    (object) => describe('annotation', annotationOf(object, key)) ?? describe('label', labelOf(object, key)),
   );
 }
 
@@ -66,20 +74,26 @@ export const helmKeep = (where: string): Condition => ({
   find: ({ live }) => (annotation(live, HELM_KEEP) === 'keep' ? 'annotation resource-policy: keep' : undefined),
 });
 
-const optionsOf = (of: JsonObject | undefined): string[] => valuesIn(annotation(of, ARGO_OPTIONS));
+const optionsOf = (object: JsonObject | undefined): string[] => splitAtCommas(annotation(object, ARGO_OPTIONS));
 
 /** Argo CD compares its options exactly. */
 export const argoMark = (option: string, ...sides: readonly Side[]): Condition =>
-  mark(`\`${ARGO_OPTIONS}: ${option}\``, sides, (of) =>
-    optionsOf(of).includes(option) ? `annotation sync-options: ${option}` : undefined,
+  mark(`\`${ARGO_OPTIONS}: ${option}\``, sides, (object) =>
+    optionsOf(object).includes(option) ? `annotation sync-options: ${option}` : undefined,
   );
 
-/** The value of a field of the applier, such as `spec.prune`. */
-export const settingOf = (applier: Applier | undefined, path: string): Json | undefined =>
-  path.split('.').reduce<Json | undefined>((of, name) => (isObject(of) ? of[name] : undefined), applier?.object);
+type FieldName<T> = keyof T & string;
+
+/** The path of a field of an applier. Rows name it as text, because the reference prints it. */
+type SettingPath =
+  | FieldName<HelmfileRelease>
+  | `spec.${FieldName<FluxKustomizationSpec>}`
+  | `spec.syncPolicy.${FieldName<ApplicationSetSyncPolicy>}`
+  | `spec.upgrade.${FieldName<HelmAction>}`
+  | `spec.upgrade.remediation.${FieldName<HelmRemediation>}`;
 
 export const syncOptionsOf = (applier: Applier | undefined): readonly string[] =>
-  texts(object(object(applier?.object ?? {}, 'spec'), 'syncPolicy'), 'syncOptions');
+  typed(applier?.object, 'Application').spec?.syncPolicy?.syncOptions ?? [];
 
 /** @param overridden the side on which another value of the same option wins */
 export function argoOption(option: string, overridden?: Side): Condition {
@@ -93,12 +107,12 @@ export function argoOption(option: string, overridden?: Side): Condition {
   };
 }
 
-export const setting = (path: string, ...values: readonly (string | boolean)[]): Condition => ({
+export const setting = (path: SettingPath, ...values: readonly (string | boolean)[]): Condition => ({
   description: values.map((value) => `\`${path}: ${value}\``).join(' or '),
-  find: ({ applier }) =>
-    values
-      .filter((value) => settingOf(applier, path) === value)
-      .map((value) => `${path.replace(/^spec\./, '')}: ${value}`)[0],
+  find({ applier }) {
+    const actual = valueAt(applier?.object, path);
+    return values.some((value) => value === actual) ? `${path.replace(/^spec\./, '')}: ${actual}` : undefined;
+  },
 });
 
 /** A condition on the applier that is more than one field. */
@@ -120,28 +134,29 @@ export const not = ({ find }: Condition, description: string): Condition => ({
 
 export const ofKind = (...kinds: readonly string[]): Condition => ({
   description: `a ${kinds.join(' or ')}`,
-  find: ({ live = {} }) => kinds.filter((kind) => kind === live.kind).map((kind) => `it is a ${kind}`)[0],
+  find: ({ live = {} }) => (kinds.some((kind) => kind === live.kind) ? `it is a ${live.kind}` : undefined),
 });
 
 export const releaseChange = (field: keyof Release, words: string): Condition => ({
   description: `${words} changes`,
   find: ({ former, applier }) => {
-    const [from, to] = [former?.release?.[field], applier?.release?.[field]];
+    const from = former?.release?.[field];
+    const to = applier?.release?.[field];
     return !from || !to || from === to ? undefined : `${words} changes from ${from} to ${to}`;
   },
 });
 
 /** Undefined if the Application is synced by hand. */
-export function automatedSyncOf({ object: application }: Applier): JsonObject | undefined {
-  const automated = objectIf(object(object(application, 'spec'), 'syncPolicy'), 'automated');
+export function automatedSyncOf({ object: application }: Applier): ArgoAutomatedSync | undefined {
+  const automated = typed(application, 'Application').spec?.syncPolicy?.automated;
   return automated?.enabled === false ? undefined : automated;
 }
 
 /** @param events a pattern for one of the events. @default - any hook */
 export function hook(key: string, side: Side, events = /./, description = `\`${key}\``): Condition {
-  return mark(description, [side], (of) => {
-    const found = annotation(of, key);
-    return valuesIn(found).some((each) => events.test(each)) ? `annotation hook: ${found}` : undefined;
+  return mark(description, [side], (object) => {
+    const found = annotation(object, key);
+    return splitAtCommas(found).some((each) => events.test(each)) ? `annotation hook: ${found}` : undefined;
   });
 }
 
@@ -151,7 +166,7 @@ const DELETES_HOOK = ['BeforeHookCreation', 'HookSucceeded', 'before-hook-creati
 export const deletedBetweenRuns = (...hookKeys: readonly string[]): Condition => ({
   description: 'no `hook-delete-policy` that keeps it',
   find: ({ wanted }) => {
-    const policies = hookKeys.flatMap((key) => valuesIn(annotation(wanted, `${key}-delete-policy`)));
+    const policies = hookKeys.flatMap((key) => splitAtCommas(annotation(wanted, `${key}-delete-policy`)));
     return policies.length === 0 || policies.some((each) => DELETES_HOOK.includes(each)) ? '' : undefined;
   },
 });

@@ -1,12 +1,11 @@
 /** The fate of an object that is dropped from the manifests, or whose unit is uninstalled. */
 import { ACTOR, ownerOf, withReason } from './names';
 import type { Removal } from './removal';
-import { type Controller, type Decision, controllerOf, decide } from './table';
+import { type Controller, controllerOf, decide, type Decision } from './table';
 import type { Applier } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
 import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
 import type { JsonObject } from '../../manifest/objects';
-import { object } from '../../manifest/values';
 
 export interface Deletion {
   readonly isDeleted: true;
@@ -45,8 +44,8 @@ const keepersOf = (event: 'dropped' | 'uninstalled', live: JsonObject): Deciding
   CANDIDATES.map((tool) => decide(event, tool, { live })!).filter(({ effect }) => effect === 'keeps');
 
 /** Names a mark that the user may rely on, and that has no effect here. */
-function ignoredMark(of: JsonObject): string {
-  const live = { metadata: object(of, 'metadata') };
+function ignoredMark({ metadata }: JsonObject): string {
+  const live = { metadata };
   const [other] = [...keepersOf('dropped', live), ...keepersOf('uninstalled', live)];
   return other === undefined ? '' : `. The ${other.reason} does not prevent that`;
 }
@@ -78,7 +77,7 @@ export function fateOf(live: JsonObject, applier: Applier | undefined, removal: 
   return {
     isDeleted: true,
     cause: `${cause}${ignoredMark(live)}`,
-    advice: [removal?.advice, decision.advice].flatMap((each) => each ?? []),
+    advice: [removal?.advice, decision.advice].filter((advice) => advice !== undefined),
     annotate: decision.annotate,
   };
 }

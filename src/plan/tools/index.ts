@@ -1,22 +1,22 @@
 /** The answers of table.ts for the objects of one unit. */
-import { settingOf, syncOptionsOf } from './conditions';
+import { syncOptionsOf } from './conditions';
 import { type Deletion, type Fate, fateOf } from './fate';
-import { lineOf, namedBy, ownerOf, titleOf, withReason } from './names';
+import { applierChain, namedBy, ownerOf, titleOf, withReason } from './names';
 import { type Latest, type Removal, removalOf, uninstall } from './removal';
-import { type Decision, controllerOf, decide } from './table';
-import { type ForcedRecreation, type Mark, failureOf, forcedRecreationOf, markFor } from './update';
-import type { Applier } from '../../manifest/applier';
+import { controllerOf, decide, type Decision } from './table';
+import { failureOf, type ForcedRecreation, forcedRecreationOf, type Mark, markFor } from './update';
+import { type Applier, isSuspended } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 import { perObject } from '../../manifest/per-object';
-import type { Applied } from '../apply';
+import type { Applied } from '../apply/applied';
 
 /** Absent on a side that lacks the unit, or if the tool is not known. */
 export interface Appliers {
-  readonly old?: Applier;
-  readonly new?: Applier;
+  readonly before?: Applier;
+  readonly after?: Applier;
 }
 
 /** The object is deleted and created again: because its unit is installed again, or because of a mark. */
@@ -51,20 +51,21 @@ const isChanged = ({ outcome }: Applied): boolean => outcome === 'configured' ||
 
 /** @param answers those to `kubectl apply` */
 export function syncOf(appliers: Appliers, answers: readonly Applied[], repository: Repository): Sync {
-  const { old, new: now } = appliers;
-  const applier = now ?? old;
-  const removal = old && removalIn(appliers, repository.latest);
+  const { before, after } = appliers;
+  const applier = after ?? before;
+  const removal = before && removalIn(appliers, repository.latest);
   // The tool that has applied an object deletes it, with the settings that it has by then.
-  const deleter = removal === undefined && old !== undefined && now?.tool === old.tool ? now : old;
-  const isInstall = old === undefined || removal?.kind === 'uninstall';
+  const deleter = removal === undefined && before !== undefined && after?.tool === before.tool ? after : before;
+  const isInstall = before === undefined || removal?.kind === 'uninstall';
   const results = answers.map((each) => {
-    if (applier && each.old && isChanged(each) && markFor('drops', each, applier)) return asLeft(each);
+    if (applier && each.before && isChanged(each) && markFor('drops', each, applier)) return asLeft(each);
     return each.changesImmutable && !isSent(each) ? asAccepted(each) : each;
   });
-  const failure = now && decide(isInstall && now.release ? 'install' : 'refused', controllerOf(now), { applier: now });
+  const failure =
+    after && decide(isInstall && after.release ? 'install' : 'refused', controllerOf(after), { applier: after });
   const remediation =
     failure?.effect === 'uninstalls' && results.some(fails)
-      ? uninstall(now!, withReason(`the ${isInstall ? 'install' : 'upgrade'} fails`, failure.reason), failure)
+      ? uninstall(after!, withReason(`the ${isInstall ? 'install' : 'upgrade'} fails`, failure.reason), failure)
       : undefined;
   // Hooks and replacements are part of every sync, also if only another object changes.
   const syncsAll = once(
@@ -73,12 +74,12 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
       results.some(({ outcome }) => outcome !== 'unchanged') &&
       !syncOptionsOf(applier).includes('ApplyOutOfSyncOnly=true'),
   );
-  const conflict = now && decide('reconfigured', controllerOf(now), { applier: now, former: old });
-  const shared = conflict?.effect === 'fails' ? results.find((each) => each.old && each.new) : undefined;
+  const conflict = after && decide('reconfigured', controllerOf(after), { applier: after, former: before });
+  const shared = conflict?.effect === 'fails' ? results.find((each) => each.before && each.after) : undefined;
 
   function isSent(applied: Applied): boolean {
     const isSkipped = markFor('skips', applied, applier) && !markFor('recreates', applied, applier);
-    return !isSkipped && reinstallOf(applied.old, deleter, removal) === undefined;
+    return !isSkipped && reinstallOf(applied.before, deleter, removal) === undefined;
   }
 
   function fails(applied: Applied): boolean {
@@ -90,17 +91,16 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
     results,
     fateOf: perObject((applied: Applied): Fate | undefined => {
       if (applied.outcome !== 'left') return undefined;
-      return remediation === undefined || isInstall
-        ? fateOfLeft(applied.old!, deleter, removal, repository)
-        : { isDeleted: false, because: `the failed upgrade of ${ownerOf(now!)} leaves it behind` };
+      if (remediation === undefined || isInstall) return fateOfLeft(applied.before!, deleter, removal, repository);
+      return { isDeleted: false, because: `the failed upgrade of ${ownerOf(after!)} leaves it behind` };
     }),
     recreationOf: perObject((applied: Applied) => {
-      if ((applied.old ?? applied.madeBy) === undefined || applied.new === undefined) return undefined;
+      if ((applied.before ?? applied.madeBy) === undefined || applied.after === undefined) return undefined;
       const forced = isChanged(applied) || syncsAll() ? forcedRecreationOf(applied, applier) : undefined;
       // A remediation uninstalls by the manifest of the attempt that has failed.
       return (
-        reinstallOf(applied.old, deleter, removal) ??
-        reinstallOf(applied.new, now, remediation) ??
+        reinstallOf(applied.before, deleter, removal) ??
+        reinstallOf(applied.after, after, remediation) ??
         (forced && { ...forced, kind: 'forced' as const })
       );
     }),
@@ -121,9 +121,10 @@ function reinstallOf(stored?: WrittenObject, applier?: Applier, removal?: Remova
   return fate?.isDeleted ? { ...fate, kind: 'reinstall', cause: fate.cause! } : undefined;
 }
 
-function removalIn({ old, new: now }: Appliers, latest: Latest): Removal | undefined {
-  const removal = removalOf(old!, now, latest);
-  const [from, to] = [old?.release, now?.release];
+function removalIn({ before, after }: Appliers, latest: Latest): Removal | undefined {
+  const removal = removalOf(before!, after, latest);
+  const from = before?.release;
+  const to = after?.release;
   // Another applier upgrades the same release.
   const isTakenOver = from !== undefined && from.name === to?.name && from.storageNamespace === to.storageNamespace;
   return removal?.kind === 'abandonment' && isTakenOver ? undefined : removal;
@@ -145,36 +146,36 @@ function fateOfLeft(
 
 /** For an update that the tool never sends: it skips the object, or creates it anew. */
 function asAccepted({ changesImmutable: _, ...refused }: Applied): Applied {
-  return { ...refused, outcome: 'configured', after: refused.asked, errors: [] };
+  return { ...refused, outcome: 'configured', storedAfter: refused.requested, errors: [] };
 }
 
 /** For an object that the tool no longer counts among the manifests. */
-const asLeft = ({ old, before }: Applied): Applied => ({
-  old,
+const asLeft = ({ before, storedBefore }: Applied): Applied => ({
   before,
-  after: before,
+  storedBefore,
+  storedAfter: storedBefore,
   outcome: 'left',
   errors: [],
   warnings: [],
 });
 
-const suspensionOf = (applier: Applier | undefined): Mark | undefined =>
-  applier !== undefined && settingOf(applier, 'spec.suspend') === true
-    ? { actor: 'Flux', reason: `${titleOf(applier)} is suspended; all this happens once it is resumed` }
-    : undefined;
+function suspensionOf(applier: Applier | undefined): Mark | undefined {
+  if (applier === undefined || !isSuspended(applier)) return undefined;
+  return { actor: 'Flux', reason: `${titleOf(applier)} is suspended; all this happens once it is resumed` };
+}
 
 /** Finds the new version of an applier among those of all units, and among their ancestors. */
 export function latestIn(units: readonly Appliers[]): Latest {
   const keyOf = ({ object }: Applier): string => JSON.stringify(namedBy(object));
   const byKey = once(() =>
     groupedBy(
-      units.flatMap((unit) => (unit.new ? lineOf(unit.new) : [])),
+      units.flatMap((unit) => (unit.after ? applierChain(unit.after) : [])),
       keyOf,
     ),
   );
   // Several clusters can have an applier of the same name. The path of an old file begins with its revision.
-  return (old) =>
+  return (before) =>
     byKey()
-      .get(keyOf(old))
-      ?.find(({ where }) => old.where.file.endsWith(where.file)) ?? old;
+      .get(keyOf(before))
+      ?.find(({ where }) => before.where.file.endsWith(where.file)) ?? before;
 }

@@ -1,8 +1,8 @@
 /** The names of tools and appliers in sentences. */
 import type { Controller } from './table';
+import { typed } from '../../manifest/api/typed';
 import type { Applier } from '../../manifest/applier';
 import type { JsonObject } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
 
 /** The program that acts on the objects. For a HelmRelease it is Helm, whose marks count. */
 export const ACTOR: { readonly [Each in Controller]: string } = {
@@ -22,8 +22,8 @@ export interface Named {
 }
 
 export function namedBy(manifest: JsonObject): Named {
-  const metadata = object(manifest, 'metadata');
-  return { kind: text(manifest, 'kind'), name: text(metadata, 'name'), namespace: text(metadata, 'namespace') };
+  const { kind = '', metadata } = typed(manifest, 'KubernetesObject');
+  return { kind, name: metadata?.name ?? '', namespace: metadata?.namespace ?? '' };
 }
 
 /** Such as `HelmRelease notes`. */
@@ -39,7 +39,10 @@ export function ownerOf({ release, object: manifest }: Applier): string {
 }
 
 /** The applier with its ancestors, the root first. */
-export const lineOf = (applier: Applier): Applier[] => [...(applier.parent ? lineOf(applier.parent) : []), applier];
+export const applierChain = (applier: Applier): Applier[] => [
+  ...(applier.parent ? applierChain(applier.parent) : []),
+  applier,
+];
 
 export const withReason = (sentence: string, reason: string): string =>
   reason === '' ? sentence : `${sentence} (${reason})`;

@@ -2,19 +2,20 @@
  * The commands that pause and resume an applier, which would otherwise create a deleted object again from the old
  * manifests. Parents come first in both: a parent resumes its child, and it brings the child's new version.
  */
-import { automatedSyncOf, settingOf } from './conditions';
-import { lineOf, namedBy, titleOf } from './names';
+import { automatedSyncOf } from './conditions';
+import { applierChain, namedBy, titleOf } from './names';
 import { controllerOf } from './table';
 import { kubectl, patched, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
-import type { Applier } from '../../manifest/applier';
+import { typed } from '../../manifest/api/typed';
+import { type Applier, isSuspended } from '../../manifest/applier';
 import type { Json } from '../../manifest/objects';
-import { list, object, same } from '../../manifest/values';
+import { same } from '../../manifest/values';
 
 const ANY_TOOL: Step = { words: 'pause Argo CD (automated sync off) or Flux (suspend), or they undo the next step' };
 
 function flux(verb: string, applier: Applier): string[] {
-  if (settingOf(applier, 'spec.suspend') === true) return [];
+  if (isSuspended(applier)) return [];
   const { kind, name, namespace } = namedBy(applier.object);
   return [`flux ${verb} ${kind.toLowerCase()} ${shellWord(name)}${namespace && ` -n ${shellWord(namespace)}`}`];
 }
@@ -32,7 +33,8 @@ const automate = (applier: Applier, automated: Json): string =>
 
 /** An ApplicationSet undoes edits of its Applications, except in the fields that it is told to ignore. */
 function ignoreDifferences(set: Applier, more: readonly Json[]): string {
-  const all = [...list(object(set.object, 'spec'), 'ignoreApplicationDifferences'), ...more];
+  const { ignoreApplicationDifferences = [] } = typed(set.object.spec, 'ApplicationSetSpec');
+  const all = [...ignoreApplicationDifferences, ...more];
   return patched(...resourceOf(set), { spec: { ignoreApplicationDifferences: all.length === 0 ? null : all } });
 }
 
@@ -59,23 +61,23 @@ const isAutomatic = (applier: Applier): boolean => pauseCommands(applier, undefi
 export function pauseSteps(applier: Applier | undefined): Step[] {
   if (applier === undefined) return [ANY_TOOL];
   if (!isAutomatic(applier)) return [];
-  const line = lineOf(applier);
-  return line.flatMap((each, at) => pauseCommands(each, line[at + 1])).map((typed) => ({ commands: [typed] }));
+  const chain = applierChain(applier);
+  return chain.flatMap((each, at) => pauseCommands(each, chain[at + 1])).map((command) => ({ commands: [command] }));
 }
 
 const REFRESH = 'argocd.argoproj.io/refresh';
 
 /** Without a refresh, Argo CD may sync the commit before the merge. */
 function refresh(application: Applier): string {
-  const [place, resource, name] = resourceOf(application);
-  return kubectl(place, ['annotate', resource, name, `${REFRESH}=normal`, '--overwrite']);
+  const [scope, resource, name] = resourceOf(application);
+  return kubectl(scope, ['annotate', resource, name, `${REFRESH}=normal`, '--overwrite']);
 }
 
 /** Waits until an Application has been refreshed, which removes the annotation, and has synced. */
 function untilSynced(application: Applier): string {
-  const [place, resource, name] = resourceOf(application);
+  const [scope, resource, name] = resourceOf(application);
   const path = `jsonpath={.metadata.annotations.${REFRESH.replaceAll('.', '\\.')}}{.status.sync.status}`;
-  return `until [ "$(${kubectl(place, ['get', resource, name, '-o', path])})" = Synced ]; do sleep 2; done`;
+  return `until [ "$(${kubectl(scope, ['get', resource, name, '-o', path])})" = Synced ]; do sleep 2; done`;
 }
 
 /**
@@ -93,12 +95,12 @@ function resumeCommands(applier: Applier, isChanged: boolean, child: Applier | u
       // The parent ends the pause when it applies the Application.
       if (isChanged || (parent && controllerOf(parent) === 'ApplicationSet')) return [];
       return [refresh(applier), automate(applier, automatedSyncOf(applier)!)];
-    case 'ApplicationSet':
-      return [
-        ...(isChanged && parent?.tool === 'Argo CD' ? [untilSynced(parent)] : []),
-        ...(child ? [refresh(child)] : []),
-        ignoreDifferences(applier, []),
-      ];
+    case 'ApplicationSet': {
+      const commands: string[] = [];
+      if (isChanged && parent?.tool === 'Argo CD') commands.push(untilSynced(parent));
+      if (child !== undefined) commands.push(refresh(child));
+      return [...commands, ignoreDifferences(applier, [])];
+    }
     default:
       return [];
   }
@@ -118,10 +120,11 @@ function syncByHand(applier: Applier): Step[] {
  */
 export function resumeSteps(paused: Applier, merged: Applier = paused): Step[] {
   if (!isAutomatic(paused)) return syncByHand(merged);
-  const [before, line] = [paused, merged].map(lineOf);
-  return line.flatMap((each, at): Step[] => {
+  const before = applierChain(paused);
+  const chain = applierChain(merged);
+  return chain.flatMap((each, at): Step[] => {
     if (!isAutomatic(each)) return syncByHand(each);
     const isChanged = each.parent !== undefined && !same(each.object.spec, before[at]?.object.spec);
-    return resumeCommands(each, isChanged, line[at + 1]).map((typed) => ({ commands: [typed] }));
+    return resumeCommands(each, isChanged, chain[at + 1]).map((command) => ({ commands: [command] }));
   });
 }

@@ -1,6 +1,6 @@
 /** Decides whether a tool uninstalls a unit as a whole. The removal of its applier depends on all of its ancestors. */
 import { ACTOR, ownerOf, titleOf, withReason } from './names';
-import { type Decision, controllerOf, decide } from './table';
+import { controllerOf, decide, type Decision } from './table';
 import type { Applier } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
 
@@ -24,12 +24,12 @@ export type Removal = Uninstall | Abandonment;
 export type Latest = (applier: Applier) => Applier;
 
 /** Undefined if the applier goes on with the same objects. */
-export function removalOf(old: Applier, now: Applier | undefined, latest: Latest): Removal | undefined {
-  const fate = fateOfApplier(old, latest);
-  if (fate?.kind === 'uninstall') return afterDeletion(old, fate.cause);
-  if (old.isRemoved) return fate;
-  const decision = now && decide('reconfigured', controllerOf(now), { applier: now, former: old });
-  return decision?.effect === 'uninstalls' ? uninstall(old, decision.reason, decision) : undefined;
+export function removalOf(before: Applier, after: Applier | undefined, latest: Latest): Removal | undefined {
+  const fate = fateOfApplier(before, latest);
+  if (fate?.kind === 'uninstall') return afterDeletion(before, fate.cause);
+  if (before.isRemoved) return fate;
+  const decision = after && decide('reconfigured', controllerOf(after), { applier: after, former: before });
+  return decision?.effect === 'uninstalls' ? uninstall(before, decision.reason, decision) : undefined;
 }
 
 export function uninstall(applier: Applier, why: string, { advice }: { readonly advice?: string }): Uninstall {

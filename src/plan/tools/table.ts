@@ -4,11 +4,10 @@
  * the real tool for each.
  */
 import {
-  type Condition,
-  type Situation,
   argoMark,
   argoOption,
   automatedSyncOf,
+  type Condition,
   deletedBetweenRuns,
   either,
   fluxMark,
@@ -18,13 +17,14 @@ import {
   ofKind,
   releaseChange,
   setting,
-  settingOf,
   settings,
+  type Situation,
 } from './conditions';
-import type { Applier, Tool } from '../../manifest/applier';
+import { typed } from '../../manifest/api/typed';
+import { type Applier, helmReleaseSpec, type Tool } from '../../manifest/applier';
 import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
+import { metadataOf } from '../../manifest/metadata';
 import { ARGO_HOOK, HELM_HOOK } from '../../manifest/sync-step';
-import { object, texts } from '../../manifest/values';
 
 /** The objects of an ApplicationSet are its Applications, and it has rules of its own for them. */
 export type Controller = Tool | 'ApplicationSet';
@@ -182,7 +182,7 @@ const DROPPED: readonly Row<'dropped'>[] = [
   { id: 'set-dropped', tools: ['ApplicationSet'], when: [], effect: 'deletes', source: ARGO_SET },
 ];
 
-const finalizersOf = (applier: Applier): readonly string[] => texts(object(applier.object, 'metadata'), 'finalizers');
+const finalizersOf = (applier: Applier): readonly string[] => metadataOf(applier.object).finalizers ?? [];
 
 /** The controller adds the finalizer only if the template has none (applicationset/utils/utils.go). */
 const getsFinalizersFromSet = (applier: Applier): boolean =>
@@ -243,7 +243,7 @@ const REMOVED: readonly Row<'removed'>[] = [
         'preserveResourcesOnDeletion: true',
         (applier) =>
           getsFinalizersFromSet(applier) &&
-          settingOf(applier.parent, 'spec.syncPolicy.preserveResourcesOnDeletion') === true,
+          typed(applier.parent?.object, 'ApplicationSet').spec?.syncPolicy?.preserveResourcesOnDeletion === true,
       ),
     ],
     effect: 'leaves',
@@ -483,10 +483,11 @@ const remediates = (action: 'install' | 'upgrade'): Condition =>
     `\`${action}.remediation\` has \`retries\` or \`remediateLastFailure: true\`, ` +
       `and \`${action}.strategy\` is not \`RetryOnFailure\``,
     '',
-    (applier) =>
-      settingOf(applier, `spec.${action}.strategy.name`) !== 'RetryOnFailure' &&
-      ((settingOf(applier, `spec.${action}.remediation.retries`) ?? 0) !== 0 ||
-        settingOf(applier, `spec.${action}.remediation.remediateLastFailure`) === true),
+    (applier) => {
+      const { strategy, remediation = {} } = helmReleaseSpec(applier)[action] ?? {};
+      const { retries = 0, remediateLastFailure = false } = remediation;
+      return strategy?.name !== 'RetryOnFailure' && (retries !== 0 || remediateLastFailure);
+    },
   );
 
 const INSTALL: readonly Row<'install'>[] = [

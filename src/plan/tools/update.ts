@@ -2,10 +2,10 @@
 import type { Situation } from './conditions';
 import { CANDIDATES } from './fate';
 import { ACTOR } from './names';
-import { type Decision, controllerOf, decide } from './table';
+import { controllerOf, decide, type Decision } from './table';
 import type { Applier } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
-import type { Applied } from '../apply';
+import type { Applied } from '../apply/applied';
 
 /** A mark or setting with the tool that reads it. */
 export interface Mark {
@@ -35,9 +35,9 @@ function decisionsOn(applied: Applied, situation: Situation): Deciding[] {
   });
 }
 
-const situationOf = ({ old, new: written }: Applied, applier: Applier | undefined): Situation => ({
-  live: old?.raw,
-  wanted: written?.raw,
+const situationOf = ({ before, after }: Applied, applier: Applier | undefined): Situation => ({
+  live: before?.raw,
+  wanted: after?.raw,
   applier,
 });
 
@@ -56,16 +56,12 @@ export function forcedRecreationOf(applied: Applied, applier: Applier | undefine
   const mark = markFor('recreates', applied, applier);
   if (mark === undefined) return undefined;
   const { live, wanted } = situationOf(applied, applier);
-  const [
-    {
-      when: [{ find }],
-    },
-  ] = decisionsOn(applied, { live, wanted, applier }).filter(({ effect }) => effect === 'recreates');
+  const decision = decisionsOn(applied, { live, wanted, applier }).find(({ effect }) => effect === 'recreates')!;
+  const { find } = decision.when[0];
   const found = find({ live, wanted, applier });
-  const places = [
-    ...(find({ wanted }) === undefined ? [] : ['the manifest']),
-    ...(find({ live }) === undefined ? [] : ['the object in the cluster']),
-    ...(find({ applier }) === undefined ? [] : ['the Kustomization']),
-  ];
+  const places: string[] = [];
+  if (find({ wanted }) !== undefined) places.push('the manifest');
+  if (find({ live }) !== undefined) places.push('the object in the cluster');
+  if (find({ applier }) !== undefined) places.push('the Kustomization');
   return { ...mark, advice: `remove ${found} from ${places.join(' and from ')}` };
 }

@@ -1,13 +1,13 @@
 /** Whether the data of a set outlive its pods. Rules, the closing sentences of `prove`, and `plan` all ask here. */
-import { type Mount, foldersOf, isClaim, isLasting, mountOf, volumeOf, whyLost } from './data-mounts';
-import { POD, type Path, type Placed, podOf, runningContainers, staysOnOneNode } from './pods';
-import { type Server, namesServer, serversOf } from './servers';
+import { foldersOf, isClaim, isLasting, type Mount, mountOf, volumeOf, whyLost } from './data-mounts';
+import { type Path, type Placed, POD, podOf, runningContainers, staysOnOneNode } from './pods';
+import { namesServer, type Server, serversOf } from './servers';
 import { containerText } from '../../images/container';
 import { type FoundFolder, isIn } from '../../images/data-folders';
 import { holds } from '../../images/fact';
-import { type Manifests, asJson } from '../../manifest/objects';
+import { asJson, type Manifests } from '../../manifest/objects';
 import { object, text } from '../../manifest/values';
-import type { Subject } from '../../subject';
+import type { Pods } from '../../subject/pods';
 import type { DataFate } from '../report';
 
 /** A known server with the place of its data. */
@@ -23,17 +23,17 @@ export interface Store extends Server {
 }
 
 /** The known databases of a set, and other known servers whose claim shows that they have data to keep. */
-export const storesOf = (subject: Subject, manifests: Manifests): Store[] =>
+export const storesOf = (subject: Pods, manifests: Manifests): Store[] =>
   serversOf(subject, manifests).flatMap((server) => {
     const folders = foldersOf(subject, manifests, server.container);
     const hasData = isDatabase(subject, server) || (mountsClaim(subject, server) && folders.length > 0);
     return hasData ? [{ ...server, folders, ...fateOf(subject, server, folders) }] : [];
   });
 
-export const mountsClaim = (subject: Subject, { container: { volumeMounts = [] } }: Placed): boolean =>
+export const mountsClaim = (subject: Pods, { container: { volumeMounts = [] } }: Placed): boolean =>
   volumeMounts.some(({ name }) => isClaim(subject, name));
 
-function isDatabase(subject: Subject, server: Server): boolean {
+function isDatabase(subject: Pods, server: Server): boolean {
   const {
     engine: { keepsData, keepsDataIf, withoutData },
     container,
@@ -50,11 +50,11 @@ function isDatabase(subject: Subject, server: Server): boolean {
 const OF_THE_SYSTEM = /^\/(?:etc|sys|proc|dev|run|var\/run|var\/log|usr\/share)(?:\/|$)/;
 
 /** The folder of the node behind a volume, if it is a hostPath volume. */
-export const nodeFolderOf = (subject: Subject, volume: string): string | undefined =>
+export const nodeFolderOf = (subject: Pods, volume: string): string | undefined =>
   isClaim(subject, volume) ? undefined : text(object(volumeOf(subject, volume) ?? {}, 'hostPath'), 'path') || undefined;
 
 function fateOf(
-  subject: Subject,
+  subject: Pods,
   server: Server,
   folders: readonly FoundFolder[],
 ): Pick<Store, 'fate' | 'holders' | 'isRenamed'> {
@@ -80,7 +80,7 @@ function fateOf(
 }
 
 /** Whether the name of the server, and so of its folder, has the pod's address, or the host name in a Deployment. */
-function changesItsName(subject: Subject, { container: { env = [] }, facts, settings, start }: Server): boolean {
+function changesItsName(subject: Pods, { container: { env = [] }, facts, settings, start }: Server): boolean {
   const fact = facts?.folderPerName;
   if (fact === undefined || start === 'script' || !holds(fact, settings.everything)) return false;
   const isDeployment = subject.manifest.kind === 'Deployment';
@@ -105,7 +105,7 @@ export interface ClaimVolume {
 }
 
 /** The claims of a set that none of these containers mounts. */
-export function claimsWithoutMount(subject: Subject, containers: readonly Placed[]): ClaimVolume[] {
+export function claimsWithoutMount(subject: Pods, containers: readonly Placed[]): ClaimVolume[] {
   const mounted = new Set(
     containers.flatMap(({ container: { volumeMounts = [], volumeDevices = [] } }) =>
       [...volumeMounts, ...volumeDevices].map(({ name }) => name),
@@ -125,7 +125,7 @@ export function claimsWithoutMount(subject: Subject, containers: readonly Placed
 }
 
 /** The claim that a database without one was evidently meant to mount. */
-export function forgottenClaim(subject: Subject, store: Store): ClaimVolume | undefined {
+export function forgottenClaim(subject: Pods, store: Store): ClaimVolume | undefined {
   const isMisplaced = store.fate === 'on a node' || (store.fate === 'lost' && !store.isRenamed);
   if (!isMisplaced || mountsClaim(subject, store)) return undefined;
   const unused = claimsWithoutMount(subject, runningContainers(subject));
@@ -133,7 +133,7 @@ export function forgottenClaim(subject: Subject, store: Store): ClaimVolume | un
 }
 
 /** Ends advice on a new mount: the volumes that are in its place have to go. */
-export const removalOf = (subject: Subject, { holders }: Store, claim: string): string =>
+export const removalOf = (subject: Pods, { holders }: Store, claim: string): string =>
   (podOf(subject).volumes ?? [])
     .map(({ name }) => {
       if (isClaim(subject, name)) return '';
@@ -143,7 +143,7 @@ export const removalOf = (subject: Subject, { holders }: Store, claim: string): 
     .join('');
 
 /** The worst that is established about the data of a set. It does not depend on which rules are run or accepted. */
-export function dataFateOf(subject: Subject, manifests: Manifests): DataFate {
+export function dataFateOf(subject: Pods, manifests: Manifests): DataFate {
   const fates = storesOf(subject, manifests).map(({ fate }) => fate);
   if (fates.includes('lost') || fates.includes('on a node')) return 'lost';
   if (claimsWithoutMount(subject, runningContainers(subject)).length > 0) return 'claim not mounted';

@@ -1,15 +1,21 @@
 /** The volumes behind the data folders of a container, and the mounts to write for a known image. */
 import { field, podOf } from './pods';
-import { type FoundFolder, dataFoldersOf, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
+import { dataFoldersOf, type FoundFolder, imageFactsOf, isIn, isSamePath } from '../../images/data-folders';
 import type { DataFolder } from '../../images/engine';
 import type { Settings } from '../../images/settings';
 import { ENGINE_ANNOTATION, SCRIPTS_ANNOTATION } from '../../manifest/annotations';
 import { nearby } from '../../manifest/nearby';
-import type { Container, JsonObject, ManifestObject, Manifests, PersistentVolumeClaim } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
+import {
+  asJson,
+  type Container,
+  type JsonObject,
+  type ManifestObject,
+  type Manifests,
+  type PersistentVolumeClaim,
+} from '../../manifest/objects';
 import { object, objectIf } from '../../manifest/values';
-import type { Subject } from '../../subject';
 import { OWN } from '../../subject/names/environment';
+import type { Pods } from '../../subject/pods';
 import { settingsOf } from '../../subject/settings';
 
 /** Volumes that end with the pod, or that a database cannot write to (core/v1 VolumeSource). */
@@ -21,15 +27,15 @@ export type Mount = NonNullable<Container['volumeMounts']>[number];
 export const mountOf = (mounts: readonly Mount[], path: string): Mount | undefined =>
   mounts.filter(({ mountPath }) => isIn(path, mountPath)).sort((a, b) => b.mountPath.length - a.mountPath.length)[0];
 
-export const volumeOf = (subject: Subject, volume: string) =>
+export const volumeOf = (subject: Pods, volume: string) =>
   (podOf(subject).volumes ?? []).find(({ name }) => name === volume);
 
 /** A claim template replaces a volume of the same name (stateful_set_utils.go:updateStorage). */
-export const isClaim = (subject: Subject, volume: string): boolean =>
+export const isClaim = (subject: Pods, volume: string): boolean =>
   subject.claims.some(({ name }) => name === volume) || volumeOf(subject, volume)?.persistentVolumeClaim !== undefined;
 
 /** Whether a volume outlives the pod: a claim, or a volume such as NFS. */
-export function isLasting(subject: Subject, volume: string): boolean {
+export function isLasting(subject: Pods, volume: string): boolean {
   const written = volumeOf(subject, volume);
   return isClaim(subject, volume) || (written !== undefined && isLastingSource(written));
 }
@@ -37,13 +43,13 @@ export function isLasting(subject: Subject, volume: string): boolean {
 export const isLastingSource = (volume: object): boolean => !Object.keys(volume).some((key) => TRANSIENT.includes(key));
 
 /** The source of a volume whose files come from ConfigMaps and Secrets. */
-export function configIn(subject: Subject, volume: string): JsonObject | undefined {
+export function configIn(subject: Pods, volume: string): JsonObject | undefined {
   const written = isClaim(subject, volume) ? undefined : volumeOf(subject, volume);
   return written && (objectIf(written, 'secret') ?? objectIf(written, 'configMap') ?? objectIf(written, 'projected'));
 }
 
 /** Whether an init container can write to the lasting volumes of a container, or to any of its volumes. */
-export function isPrepared(subject: Subject, { volumeMounts = [] }: Container, which: 'data' | 'any'): boolean {
+export function isPrepared(subject: Pods, { volumeMounts = [] }: Container, which: 'data' | 'any'): boolean {
   const shared = (podOf(subject).initContainers ?? [])
     .flatMap((each) => each.volumeMounts ?? [])
     .filter(({ name }) => volumeMounts.some((mount) => mount.name === name));
@@ -53,14 +59,14 @@ export function isPrepared(subject: Subject, { volumeMounts = [] }: Container, w
 }
 
 /** The claims among the files that the pod template names. */
-export const namedClaims = (subject: Subject, manifests: Manifests): ManifestObject<PersistentVolumeClaim>[] =>
+export const namedClaims = (subject: Pods, manifests: Manifests): ManifestObject<PersistentVolumeClaim>[] =>
   (podOf(subject).volumes ?? []).flatMap((volume) => {
     const claim = field(volume, 'persistentVolumeClaim', 'claimName');
     return claim === undefined ? [] : nearby(manifests, subject.namespace).claims.filter(({ name }) => name === claim);
   });
 
 /** The user that starts the container, from the manifest or else the image. Undefined for root. */
-export function nonRootUserOf(subject: Subject, container: Container): number | undefined {
+export function nonRootUserOf(subject: Pods, container: Container): number | undefined {
   const own = field(asJson(container), 'securityContext', 'runAsUser');
   const user = own ?? field(asJson(podOf(subject)), 'securityContext', 'runAsUser');
   if (typeof user === 'number') return user || undefined;
@@ -68,13 +74,13 @@ export function nonRootUserOf(subject: Subject, container: Container): number | 
   return facts?.startsAsRoot === true ? undefined : facts?.user;
 }
 
-export const fsGroupOf = (subject: Subject): unknown => field(asJson(podOf(subject)), 'securityContext', 'fsGroup');
+export const fsGroupOf = (subject: Pods): unknown => field(asJson(podOf(subject)), 'securityContext', 'fsGroup');
 
-export const settingsIn = ({ manifest: set }: Subject, manifests: Manifests, container: Container): Settings =>
+export const settingsIn = ({ manifest: set }: Pods, manifests: Manifests, container: Container): Settings =>
   settingsOf(container, { set, manifests });
 
 /** The data folders of a container, as far as the manifests show them. */
-export const foldersOf = (subject: Subject, manifests: Manifests, container: Container): FoundFolder[] =>
+export const foldersOf = (subject: Pods, manifests: Manifests, container: Container): FoundFolder[] =>
   imageFactsOf(container) === undefined
     ? ownFolders(subject, container)
     : dataFoldersOf(container, settingsIn(subject, manifests, container)).map((folder) => ({
@@ -83,7 +89,7 @@ export const foldersOf = (subject: Subject, manifests: Manifests, container: Con
       }));
 
 /** The scripts of this library keep the data of PostgreSQL in PGDATA, whatever the image. */
-function ownFolders({ manifest: { raw } }: Subject, { env = [] }: Container): FoundFolder[] {
+function ownFolders({ manifest: { raw } }: Pods, { env = [] }: Container): FoundFolder[] {
   const has = (of: JsonObject, name: string): boolean => name in object(object(of, 'metadata'), 'annotations');
   const isOwn = has(raw, ENGINE_ANNOTATION) && has(object(object(raw, 'spec'), 'template'), SCRIPTS_ANNOTATION);
   const path = env.find(({ name }) => name === 'PGDATA')?.value;
@@ -91,7 +97,7 @@ function ownFolders({ manifest: { raw } }: Subject, { env = [] }: Container): Fo
 }
 
 /** Why the data in a folder are lost with the pod. Undefined if a lasting volume holds them. */
-export function whyLost(subject: Subject, container: Container, { path, volume }: DataFolder): string | undefined {
+export function whyLost(subject: Pods, container: Container, { path, volume }: DataFolder): string | undefined {
   const mounts = container.volumeMounts ?? [];
   const { refuses: refused, folders = [] } = imageFactsOf(container) ?? {};
   // A variable or an option may have set another path.
@@ -117,7 +123,7 @@ export function whyLost(subject: Subject, container: Container, { path, volume }
 
 /** Advice on the mounts and settings with which a claim holds the data in these folders. */
 export function mountsFor(
-  subject: Subject,
+  subject: Pods,
   container: Container,
   folders: readonly DataFolder[],
   { name: claim, mountPath = '/data' }: { readonly name: string; readonly mountPath?: string },

@@ -6,7 +6,7 @@ import { type Server, serversOf } from './servers';
 import { defaultClass } from '../../environment';
 import { provisionerOf } from '../../environment/provisioners';
 import { userOf } from '../../images/data-folders';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 import { nearby, ofKind } from '../../manifest/nearby';
 import type { JsonObject, Manifests } from '../../manifest/objects';
 import { asJson } from '../../manifest/objects';

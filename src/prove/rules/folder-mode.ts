@@ -1,11 +1,11 @@
-import { fsGroupOf, foldersOf, isClaim, mountOf, namedClaims } from './data-mounts';
+import { foldersOf, fsGroupOf, isClaim, mountOf, namedClaims } from './data-mounts';
 import { podText } from './pod-text';
-import { POD, field, found, podOf } from './pods';
+import { field, found, POD, podOf } from './pods';
 import type { StaticRule } from './rule';
 import { type Server, serversOf } from './servers';
 import { isSamePath } from '../../images/data-folders';
-import { type Manifests, asJson } from '../../manifest/objects';
-import type { Subject } from '../../subject';
+import { asJson, type Manifests } from '../../manifest/objects';
+import type { Pods } from '../../subject/pods';
 
 const id = 'hygiene/folder-mode';
 
@@ -13,11 +13,11 @@ const id = 'hygiene/folder-mode';
  * With an fsGroup, the kubelet makes all files of a volume writable for the group before each start of a pod
  * (pkg/volume/volume_linux.go: SetVolumeOwnership). The first pod starts, because it creates the folder afterwards.
  */
-export const folderMode: StaticRule = {
+export const folderMode = {
   id,
   title: 'fsGroup leaves the data folder with a mode that the server accepts',
   aboutStart: true,
-  check: (subject, manifests) =>
+  check: (subject: Pods, manifests: Manifests) =>
     serversOf(subject, manifests).flatMap((server) => {
       const { container, engine, facts, start } = server;
       const refusal = facts?.privateFolder;
@@ -46,18 +46,18 @@ export const folderMode: StaticRule = {
         }),
       ];
     }),
-};
+} satisfies StaticRule;
 
 const skipsEntryPoint = ({ start, settings: { text } }: Server, startedBy: RegExp): boolean =>
   start === 'server' || (start === 'script' && startedBy.test(text) && !/entrypoint/.test(text));
 
 /** By default the kubelet leaves volumes for several nodes alone (storage/v1 ReadWriteOnceWithFSType). */
-const isShared = (subject: Subject, manifests: Manifests): boolean =>
+const isShared = (subject: Pods, manifests: Manifests): boolean =>
   subject.claims.some(({ accessModes }) => accessModes.includes('RWX')) ||
   namedClaims(subject, manifests).some(({ object }) => object.spec.accessModes?.includes('ReadWriteMany'));
 
 /** Init containers run after the kubelet has changed the mode. The script of one may be in its image. */
-const mayChangeMode = (subject: Subject, manifests: Manifests, volume: string): boolean =>
+const mayChangeMode = (subject: Pods, manifests: Manifests, volume: string): boolean =>
   /chmod\b/.test(podText(subject, manifests).text) ||
   (podOf(subject).initContainers ?? []).some(
     ({ volumeMounts = [], command = [] }) =>

@@ -1,8 +1,7 @@
 import { field, list, podOf } from './pods';
-import type { Json, JsonObject, Manifests } from '../../manifest/objects';
-import { asJson } from '../../manifest/objects';
-import type { Subject } from '../../subject';
+import { asJson, type Json, type JsonObject, type Manifests } from '../../manifest/objects';
 import { configNamed } from '../../subject/names/configs';
+import type { Pods } from '../../subject/pods';
 
 /** Everything that the manifests say about the pods of a set: the template, and the ConfigMaps that it reads. */
 export interface PodText {
@@ -11,7 +10,7 @@ export interface PodText {
   readonly isWhole: boolean;
 }
 
-export function podText(subject: Subject, manifests: Manifests): PodText {
+export function podText(subject: Pods, manifests: Manifests): PodText {
   const pod = asJson(podOf(subject));
   const names = [...new Set(configMapsIn(pod))];
   const given = names.flatMap((name) => configNamed(manifests, subject.namespace, 'ConfigMap', name) ?? []);

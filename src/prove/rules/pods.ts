@@ -3,22 +3,24 @@ import { HOSTNAME } from '../../environment/profile';
 import { ENGINES } from '../../images';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { nearby } from '../../manifest/nearby';
-import type {
-  Container,
-  Json,
-  JsonObject,
-  LabelSelector,
-  ManifestObject,
-  Manifests,
-  PodSpec,
-  Service,
+import {
+  asJson,
+  type Container,
+  isObject,
+  type Json,
+  type JsonObject,
+  type LabelSelector,
+  type ManifestObject,
+  type Manifests,
+  type PodSpec,
+  type Service,
 } from '../../manifest/objects';
-import { asJson, isObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
 import { serviceSelector } from '../../manifest/selector';
 import { selectorIndex } from '../../manifest/selector-index';
 import { text } from '../../manifest/values';
 import type { Subject } from '../../subject';
+import type { Pods } from '../../subject/pods';
 import { autoscalersOf } from '../../subject/surroundings';
 
 export type Path = readonly (string | number)[];
@@ -35,13 +37,13 @@ export type Finding = Omit<Diagnostic, 'rule' | 'where'>;
 
 export const POD: Path = ['spec', 'template', 'spec'];
 
-export const found = (rule: string, subject: Subject, path: Path, finding: Finding): Diagnostic => ({
+export const found = (rule: string, subject: Pods, path: Path, finding: Finding): Diagnostic => ({
   rule,
   ...finding,
   where: subject.manifest.at(...path),
 });
 
-export const podOf = (subject: Subject): PodSpec => subject.manifest.object.spec.template.spec;
+export const podOf = (subject: Pods): PodSpec => subject.manifest.object.spec.template.spec;
 
 export const podLabels = (subject: Subject): Labels => subject.manifest.object.spec.template.metadata?.labels ?? {};
 
@@ -76,7 +78,7 @@ export function exampleOf(
 }
 
 /** All containers of a pod with their paths. */
-export const containersOf = (subject: Subject): Placed[] => [
+export const containersOf = (subject: Pods): Placed[] => [
   ...podOf(subject).containers.map((container, index) => ({ container, path: [...POD, 'containers', index] })),
   ...(podOf(subject).initContainers ?? []).map((container, index) => ({
     container,
@@ -85,7 +87,7 @@ export const containersOf = (subject: Subject): Placed[] => [
 ];
 
 /** The containers that run as long as the pod: init containers with restartPolicy Always are sidecars (KEP-753). */
-export const runningContainers = (subject: Subject): Placed[] =>
+export const runningContainers = (subject: Pods): Placed[] =>
   containersOf(subject).filter(
     ({ container, path }) => path[POD.length] === 'containers' || container.restartPolicy === 'Always',
   );
@@ -111,7 +113,7 @@ export const mostReplicas = ({ manifest, replicas }: Subject, manifests: Manifes
   Math.max(replicas, ...autoscalersOf(manifest, manifests).map(({ object }) => object.spec.maxReplicas));
 
 /** Whether the pods may use one node only, or have to be on the same one. */
-export function staysOnOneNode(subject: Subject): boolean {
+export function staysOnOneNode(subject: Pods): boolean {
   const { nodeName, nodeSelector, affinity } = asJson(podOf(subject));
   const together = list(field(affinity, 'podAffinity', 'requiredDuringSchedulingIgnoredDuringExecution'));
   return (

@@ -6,7 +6,7 @@ import { admit } from '../../admission/admit';
 import { claimsOfPod, podOf } from '../../admission/derived-objects';
 import { requestsOf } from '../../environment/placement/room';
 import { typed } from '../../manifest/api/typed';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 import { asJson, type JsonObject } from '../../manifest/objects';
 import { quantityOf } from '../../manifest/quantity';
 import { list, object } from '../../manifest/values';

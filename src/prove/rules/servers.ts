@@ -5,9 +5,9 @@ import { type Engine, engineOf } from '../../images';
 import { type Start, startOf } from '../../images/container';
 import { imageFactsOf } from '../../images/data-folders';
 import type { ImageFacts, WrittenFolder } from '../../images/image';
-import { type Settings, settingOf } from '../../images/settings';
+import { settingOf, type Settings } from '../../images/settings';
 import type { Manifests } from '../../manifest/objects';
-import type { Subject } from '../../subject';
+import type { Pods } from '../../subject/pods';
 
 export interface Server extends Placed {
   readonly engine: Engine;
@@ -22,7 +22,7 @@ export const namesServer = ({ engine: { programs = [] }, settings: { command } }
   command.split(/[\s/;]/).some((word) => programs.includes(word));
 
 /** Without containers that use the image of a server for something else, such as a backup beside it. */
-export function serversOf(subject: Subject, manifests: Manifests): Server[] {
+export function serversOf(subject: Pods, manifests: Manifests): Server[] {
   const all = runningContainers(subject).flatMap(({ container, path }): Server[] => {
     const engine = engineOf(container);
     if (engine === undefined) return [];

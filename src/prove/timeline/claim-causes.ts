@@ -5,7 +5,7 @@ import { defaultClass, provisions } from '../../environment';
 import { refusalOf } from '../../environment/placement/refused-claim';
 import { storageOf } from '../../environment/placement/storage';
 import { NO_PROVISIONER } from '../../environment/profile';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 
 /**
  * Why a claim has no volume, and the event of the volume controller

@@ -2,7 +2,7 @@ import type { ClaimLine, Leftover, NodeLine, PodState } from '.';
 import { Fields, Scene, isBroken, nodesOf, slotsOf } from './scene';
 import * as f from '../../cluster/fields';
 import { defaultClass } from '../../environment';
-import { classNameOf } from '../../manifest/claim-class';
+import { classNameOf } from '../../manifest/claims';
 import { asJson } from '../../manifest/objects';
 
 /** Properties of a pod that are not part of the state, because no step depends on them. */

@@ -5,6 +5,7 @@ import { configNamed, keysOf, textsOf } from './configs';
 import { expand, referencesIn } from './expand';
 import type { EnvVarSource } from '../../manifest/api/types';
 import type { Container, ManifestObject, Manifests, StatefulSet } from '../../manifest/objects';
+import type { PodOwner } from '../pods';
 
 /**
  * Placeholder for the ordinal of the pod that reads a text: a private-use character, which manifests do not contain.
@@ -26,13 +27,17 @@ export interface Environment {
   readonly unexpanded: readonly Unexpanded[];
 }
 
-/** The set of a container, and the manifests that it may read. */
-export interface SetContext {
-  readonly set: ManifestObject<StatefulSet>;
+/** The workload of a container, and the manifests that it may read. */
+export interface PodContext {
+  readonly set: ManifestObject<PodOwner>;
   readonly manifests: Manifests;
 }
 
-export function environmentOf(container: Container, context: SetContext): Environment {
+export interface SetContext extends PodContext {
+  readonly set: ManifestObject<StatefulSet>;
+}
+
+export function environmentOf(container: Container, context: PodContext): Environment {
   const { env = [] } = container;
   const { values, isWhole } = importedBy(container, context);
   const defined = new Set(values.keys());
@@ -59,7 +64,7 @@ const isVariable = (name: string): boolean =>
   /^[A-Z_][A-Z0-9_]*$/.test(name) && !/_SERVICE_HOST$|_SERVICE_PORT(?:_|$)|_PORT(?:_\d+_|$)/.test(name);
 
 /** The variables of envFrom, and whether all of its sources are among the files. */
-function importedBy({ envFrom = [] }: Container, { set, manifests }: SetContext) {
+function importedBy({ envFrom = [] }: Container, { set, manifests }: PodContext) {
   const values = new Map<string, string>();
   let isWhole = true;
   for (const { secretRef, configMapRef, prefix = '' } of envFrom) {
@@ -78,7 +83,7 @@ function importedBy({ envFrom = [] }: Container, { set, manifests }: SetContext)
 /** The value of `valueFrom`, if the manifests contain it. */
 function valueFromSource(
   { fieldRef, configMapKeyRef }: EnvVarSource,
-  { set, manifests }: SetContext,
+  { set, manifests }: PodContext,
 ): string | undefined {
   if (fieldRef?.fieldPath === 'metadata.name') return `${set.name}-${OWN}`;
   if (fieldRef?.fieldPath === 'metadata.namespace') return set.namespace;

@@ -90,9 +90,8 @@ function unresolvedName(
   // Without serviceName, network/governing-service reports it. Other names are not names of the cluster.
   if (serviceName === '' || (name.domain.length > 0 && !isInCluster(name, serviceName))) return undefined;
   if (service === undefined) {
-    return isUsedByOthers(name) && !isKnownOtherwise(pod, set, context)
-      ? unresolved('no service', `${pod}.${serviceName}`)
-      : undefined;
+    if (!isUsedByOthers(name) || isKnownOtherwise(pod, set, context)) return undefined;
+    return unresolved('no service', `${pod}.${serviceName}`);
   }
   if (service !== serviceName) {
     if (isKnownOtherwise(service, set, context) || isServiceNameWrong(service, set, context)) return undefined;
@@ -105,9 +104,10 @@ function unresolvedName(
   const exists = name.ordinals === undefined || (name.ordinals[0] >= first && name.ordinals[1] < first + most);
   // A set without replicas is switched off. A script may shorten a list in a mounted file to the existing pods.
   if (exists || most === 0 || !name.isHost || name.in.isMounted) return undefined;
-  return name.ordinals[0] < first
-    ? { ...unresolved('no ordinal', `${set.name}-${first}.${serviceName}`), isBelow: true }
-    : unresolved('no ordinal', `${set.name}-${first + most - 1}.${serviceName}`);
+  if (name.ordinals[0] < first) {
+    return { ...unresolved('no ordinal', `${set.name}-${first}.${serviceName}`), isBelow: true };
+  }
+  return unresolved('no ordinal', `${set.name}-${first + most - 1}.${serviceName}`);
 }
 
 /** A pod's own name matters to others only if it is advertised: the pod itself has it in /etc/hosts. */

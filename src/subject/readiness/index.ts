@@ -115,9 +115,8 @@ function copyNeeds({ metadata, spec }: StatefulSet): Need[] {
     if (below.test(script)) {
       return [{ model: READY_PREDECESSOR, why: `its init container ${name} copies from the ordinal below` }];
     }
-    return first.test(script)
-      ? [{ model: READY_ORDINAL_0, why: `its init container ${name} copies from ordinal 0` }]
-      : [];
+    if (!first.test(script)) return [];
+    return [{ model: READY_ORDINAL_0, why: `its init container ${name} copies from ordinal 0` }];
   });
 }
 
@@ -174,7 +173,6 @@ export function quorumOf({ object }: ManifestObject<StatefulSet>, { model }: Rea
     );
   };
   const areMembers = annotatedQuorum(object) !== null || model === READY_MAJORITY;
-  return replicas > 1 && (areMembers || template.spec.containers.some(votes))
-    ? votersOf(object) || replicas
-    : undefined;
+  if (!(replicas > 1) || (!areMembers && !template.spec.containers.some(votes))) return undefined;
+  return votersOf(object) || replicas;
 }

@@ -1,0 +1,40 @@
+/** The containers of a workload before and after a change. */
+import type { ServerChange } from './server-change';
+import { engineOf } from '../../images';
+import type { Settings } from '../../images/settings';
+import type { Container } from '../../manifest/objects';
+import { isLasting, settingsIn } from '../../prove/rules/data-mounts';
+import { podOf } from '../../prove/rules/pods';
+import type { Pods } from '../../subject/pods';
+
+export interface ContainerPair {
+  readonly before: Container;
+  readonly after: Container;
+  readonly settingsBefore: () => Settings;
+  readonly settingsAfter: () => Settings;
+}
+
+/** Each container that stays. If it is renamed, it is recognized by its server. */
+export function pairedContainers(change: ServerChange): ContainerPair[] {
+  const { surroundings } = change;
+  const oldContainers = podOf(change.before).containers;
+  const pairs: ContainerPair[] = [];
+  for (const after of podOf(change.after).containers) {
+    const engine = engineOf(after);
+    const before =
+      oldContainers.find(({ name }) => name === after.name) ??
+      oldContainers.find((container) => engine !== undefined && engineOf(container) === engine);
+    if (before === undefined) continue;
+    pairs.push({
+      before,
+      after,
+      settingsBefore: () => settingsIn(change.before, surroundings.before, before),
+      settingsAfter: () => settingsIn(change.after, surroundings.after, after),
+    });
+  }
+  return pairs;
+}
+
+/** Whether a container has a volume that outlives its pod. */
+export const keepsData = (set: Pods, { volumeMounts = [] }: Container): boolean =>
+  volumeMounts.some(({ name }) => isLasting(set, name));

@@ -1,0 +1,162 @@
+import { type Difference, isInPodTemplate, isVersionLabel } from './differences';
+import { START_ANNOTATION } from '../../manifest/annotations';
+import { isObject, type Json } from '../../manifest/objects';
+
+/** Describes the differences of two objects in words, such as `replicas 3 -> 5`. */
+
+interface Words {
+  /** Matches the path, joined with dots. Its captures are passed to `words`. */
+  readonly path: RegExp;
+  readonly words: (parts: readonly string[], difference: Difference) => string;
+}
+
+const CONTAINER = 'spec\\.template\\.spec\\.(?:c|initC)ontainers\\.([^.]+)';
+
+const CLAIM = 'spec\\.volumeClaimTemplates\\.([^.]+)';
+
+/** The most important first. */
+const WORDS: readonly Words[] = [
+  { path: /^spec\.replicas$/, words: (_, difference) => `replicas ${fromTo(difference)}` },
+  { path: new RegExp(`^${CONTAINER}\\.image$`), words: (_, difference) => `image ${imageFromTo(difference)}` },
+  {
+    path: new RegExp(`^${CONTAINER}$`),
+    words: ([name], difference) => `container ${name} ${addedOrRemoved(difference)}`,
+  },
+  {
+    path: new RegExp(`^${CLAIM}\\.spec\\.resources\\.requests\\.storage$`),
+    words: ([name], difference) => `claim template ${name}: ${fromTo(difference)}`,
+  },
+  {
+    path: new RegExp(`^${CLAIM}$`),
+    words: ([name], difference) => `claim template ${name} ${addedOrRemoved(difference)}`,
+  },
+  {
+    path: new RegExp(`^${CLAIM}\\.spec\\.storageClassName$`),
+    words: ([name], difference) => `claim template ${name}: storage class ${fromTo(difference)}`,
+  },
+  {
+    path: /^spec\.template\.spec\.volumes\.([^.]+)\.persistentVolumeClaim\.claimName$/,
+    words: (_, difference) => `claim ${fromTo(difference)}`,
+  },
+  { path: /^spec\.resources\.requests\.storage$/, words: (_, difference) => fromTo(difference) },
+  { path: new RegExp(`^${CLAIM}\\.`), words: ([name]) => `claim template ${name}` },
+  { path: /^spec\.volumeClaimTemplates$/, words: () => 'claim templates' },
+  {
+    path: /^spec\.(serviceName|podManagementPolicy|minReadySeconds)$/,
+    words: ([name], difference) => `${name} ${fromTo(difference)}`,
+  },
+  {
+    path: /^spec\.ordinals/,
+    words: (_, difference) =>
+      `first ordinal ${fromTo({ ...difference, before: startIn(difference.before), after: startIn(difference.after) })}`,
+  },
+  { path: /^spec\.(schedule|suspend|volumeName)$/, words: ([name], difference) => `${name} ${fromTo(difference)}` },
+  { path: /^spec\.selector/, words: () => 'selector' },
+  {
+    path: /^spec\.updateStrategy\.rollingUpdate\.partition$/,
+    words: (_, difference) => `partition ${fromTo(difference)}`,
+  },
+  { path: /^spec\.updateStrategy/, words: () => 'update strategy' },
+  {
+    path: /^spec\.persistentVolumeClaimRetentionPolicy\.(.+)$/,
+    words: ([when], difference) => `${when} ${fromTo(difference)}`,
+  },
+  { path: new RegExp(`^${CONTAINER}\\.env\\.(.+?)(?:\\.value(?:From\\..*)?)?$`), words: ([, name]) => `env ${name}` },
+  { path: new RegExp(`^${CONTAINER}\\.env$`), words: () => 'env' },
+  {
+    path: new RegExp(`^${CONTAINER}\\.resources\\.(request|limit)s\\.([^.]+)$`),
+    words: ([, kind, resource], difference) => `${resource} ${kind} ${fromTo(difference)}`,
+  },
+  {
+    path: new RegExp(`^${CONTAINER}\\.(?:command|args)`),
+    words: ([name], difference) => scriptText(name, difference) ?? argumentText(difference) ?? 'command',
+  },
+  { path: new RegExp(`^${CONTAINER}\\.([^.]+)`), words: ([, field]) => field },
+  {
+    path: /^spec\.template\.metadata\.labels\.(.+)$/,
+    words: ([name], difference) => `pod label ${name} ${fromTo(difference)}`,
+  },
+  { path: /^spec\.template\.metadata\.annotations\.(.+)$/, words: ([name]) => `pod annotation ${name}` },
+  { path: /^spec\.template\.(?:spec|metadata)\.([^.]+)/, words: ([field]) => field },
+  { path: /^metadata\.(labels|annotations)/, words: ([kind]) => `its own ${kind}` },
+  { path: /^(?:spec\.)?([^.]+)/, words: ([field]) => field },
+];
+
+/** Fields that the API server writes. */
+const SERVER_FIELDS = /^(?:status|metadata\.(?:generation|uid|resourceVersion|creationTimestamp))/;
+
+/** Version labels are left out, except for one that is the only reason for a rollout. */
+function withoutVersionLabels(differences: readonly Difference[]): Difference[] {
+  const ofPods = differences.filter(isInPodTemplate);
+  const reason = ofPods.every(isVersionLabel) ? ofPods[0] : undefined;
+  return differences.filter(
+    (difference) =>
+      difference === reason ||
+      !isVersionLabel(difference) ||
+      !(isInPodTemplate(difference) || difference.path[0] === 'metadata'),
+  );
+}
+
+/** The changes in words, the most important first, without repetitions. */
+export function changesInWords(differences: readonly Difference[]): string[] {
+  const found = withoutVersionLabels(differences).flatMap((difference) => {
+    const path = difference.path.join('.');
+    const rank = SERVER_FIELDS.test(path) ? -1 : WORDS.findIndex((difference) => difference.path.test(path));
+    // That annotation only follows the pod template.
+    if (rank < 0 || difference.path.at(-1) === START_ANNOTATION) return [];
+    return [{ place: rank, words: WORDS[rank].words(WORDS[rank].path.exec(path)!.slice(1), difference) }];
+  });
+  return [...new Set(found.sort((a, b) => a.place - b.place).map(({ words }) => words))];
+}
+
+const startIn = (value: Json | undefined): Json => (isObject(value) ? (value.start ?? 0) : (value ?? 0));
+
+const valueText = (value: Json | undefined): string =>
+  typeof value === 'object' ? JSON.stringify(value) : String(value ?? '') || 'none';
+
+const fromTo = ({ before, after }: Difference): string => `${valueText(before)} -> ${valueText(after)}`;
+
+const addedOrRemoved = ({ before }: Difference): string => (before === undefined ? 'added' : 'removed');
+
+/** An argument with several lines, or with several words that are no `NAME=VALUE` or `name: value`. */
+const isScript = (item: Json): boolean =>
+  typeof item === 'string' && (item.trim().includes('\n') || /^[^\s=:-][^\s=:]*\s+\S/.test(item));
+
+/** Describes a change within a script that is an argument, as after `sh -c`. */
+function scriptText(container: string, { path, before, after }: Difference): string | undefined {
+  if (!Array.isArray(before) || !Array.isArray(after) || before.length !== after.length) return undefined;
+  const changed = after.filter((item, index) => item !== before[index]);
+  if (changed.length === 0 || !changed.every(isScript)) return undefined;
+  return `script of ${path.includes('initContainers') ? 'init container' : 'container'} ${container}`;
+}
+
+/** Describes a change of one `NAME=VALUE` argument. Only numbers are shown: other values can be secrets. */
+function argumentText({ before, after }: Difference): string | undefined {
+  if (!Array.isArray(before) || !Array.isArray(after) || before.length !== after.length) return undefined;
+  const [changed, ...others] = [...before.keys()].filter((index) => before[index] !== after[index]);
+  if (changed === undefined || others.length > 0) return undefined;
+  const [name, oldValue] = String(before[changed]).split(/=(.*)/s);
+  const [newName, newValue] = String(after[changed]).split(/=(.*)/s);
+  if (oldValue === undefined || name !== newName || /\s/.test(name)) return undefined;
+  const areNumbers = [oldValue, newValue].every((value) => /^\d+\w{0,2}$/.test(value));
+  return areNumbers ? `${name} ${oldValue} -> ${newValue}` : name;
+}
+
+/** Drops digests if the tags differ, and shortens them to 12 digits otherwise. */
+function withoutDigests(images: readonly string[]): readonly string[] {
+  const tagged = images.map((image) => image.replace(/@.*/, ''));
+  const tags = tagged.map((image) => /:([^/]*)$/.exec(image)?.[1]);
+  if (tags.every((tag) => tag !== undefined) && tags[0] !== tags[1]) return tagged;
+  return images.map((image) => image.replace(/(@sha256:.{12}).*/, '$1'));
+}
+
+/** For two images of one repository, only the tag of the second is shown. */
+export function imageFromTo(images: Difference): string {
+  const [before, after] = withoutDigests([valueText(images.before), valueText(images.after)]);
+  const short = before.slice(before.lastIndexOf('/') + 1);
+  const [repository] = before.split(/:(?=[^/]*$)|@/);
+  const isSame = after.startsWith(`${repository}:`);
+  const other = after.slice(after.lastIndexOf('/') + 1);
+  if (short === other) return `${before} -> ${after}`;
+  return `${short} -> ${isSame ? after.slice(repository.length + 1) : other}`;
+}

@@ -1,0 +1,132 @@
+/** Data that are deleted, or that a workload does not find any more. */
+import type { ObjectChange } from '../../changes/object-change';
+import { groupedBy, unique } from '../../../manifest/grouped';
+import type { WrittenObject } from '../../../manifest/objects';
+import { perObject } from '../../../manifest/per-object';
+import { type Applied, isSet } from '../../apply/applied';
+import { deletionCause, lossBy, waysToKeep, waysToKeepNamespace } from '../lifecycle/deletion';
+import { otherVolume } from './new-volume';
+import type { Consequence } from '../../report';
+import { claimsStay, detail, detailIf, listed } from '../details';
+import type { Storage } from '../../storage';
+import type { Claim, Replacement, WorkloadData } from '../../storage/workload-data';
+import type { Mount } from '../../storage/mounts';
+
+const manifestsOf = (claims: readonly Claim[]): WrittenObject[] => claims.map(({ manifest }) => manifest);
+
+const namesOf = (claims: readonly Claim[]): string[] => unique(claims.map(({ manifest }) => manifest.name));
+
+const deletedText = (claims: readonly Claim[]): string =>
+  `${listed(namesOf(claims))} ${claims.length > 1 ? 'are deleted with their data' : 'is deleted with its data'}`;
+
+/**
+ * The object on which a loss is reported: the removed Namespace; or the workload that goes on; or, for a StatefulSet,
+ * the claim.
+ */
+function reportedOn({ workload, successor }: WorkloadData): Applied | undefined {
+  return [successor, workload].find((each) => each !== undefined && !isSet(each));
+}
+
+const reportedBy = perObject(({ workloads }: Storage) => groupedBy(workloads, reportedOn));
+
+/** Another volume, or another folder, is mounted in the place of a claim. */
+export function emptied({ applied, storage }: ObjectChange): Consequence | undefined {
+  const own = (reportedBy(storage).get(applied) ?? []).filter((each) => !isOfSets(each));
+  const all = own.flatMap((each) => each.replaced);
+  const replaced = all.filter(({ mayBeCopy }) => !mayBeCopy);
+  if (replaced.length === 0) return all.length === 0 ? undefined : otherVolume(all.map(replacementText));
+  const [{ before, after }] = replaced;
+  const claims = [...new Set(replaced.flatMap(({ claim }) => claim ?? []))];
+  const lost = claims.filter(({ losesData }) => losesData);
+  const kept = claims.filter(({ losesData }) => !losesData);
+  const isMoved = before.data === after.data;
+  const deletion = lost.length > 0 ? storage.pruned.deletionOf(lost[0].applied) : undefined;
+
+  const details = [detail('data', ...unique(replaced.map(replacementText)))];
+  if (deletion) details.push(detail('deleted', lossBy(deletion, deletedText(lost))), ...deletionCause(deletion));
+  if (kept.length > 0 && !isMoved) details.push(detail('claims', `${claimsStay(namesOf(kept))} behind`));
+  const advice = isMoved ? 'move the data there, or keep the old subPath' : 'copy the data, or keep the old claim';
+  details.push(detail('first', advice));
+  if (deletion?.cause) details.push(...waysToKeep(deletion, manifestsOf(lost)));
+  if (lost.length > 0) return { rule: 'data-loss', headline: 'DATA LOSS', fails: true, details };
+  return { rule: 'new-volume', headline: 'BREAKS', fails: true, details };
+}
+
+/** Both are StatefulSets, for which `newVolume` reports the replacement. */
+const isOfSets = ({ workload, successor }: WorkloadData): boolean =>
+  isSet(workload) && (successor === undefined || isSet(successor));
+
+function replacementText({ before, after, mayBeCopy, isExisting }: Replacement): string {
+  const name = before.claim ?? `${before.prefix!}0`;
+  if (before.data === after.data) {
+    const part = ({ folder }: Mount) => (folder === '' ? 'the whole volume' : `folder ${folder}`);
+    return `${before.path} shows ${part(after)} of ${name}, not ${part(before)} any more`;
+  }
+  return `${before.path} shows ${sourceText(after, mayBeCopy || isExisting)}, not the data of ${name}`;
+}
+
+function sourceText({ claim, data, prefix }: Mount, exists: boolean): string {
+  if (claim !== undefined) return exists ? `claim ${claim}` : `the new claim ${claim}`;
+  if (prefix !== undefined) return 'a new volume for each replica';
+  return data ?? 'an empty folder that ends with each pod';
+}
+
+/** Claims that go, in the most useful place: on their Namespace, on their workload, or on themselves. */
+export function lostClaims({ applied, storage }: ObjectChange): Consequence | undefined {
+  const lost = lostBy(storage).get(applied) ?? [];
+  if (lost.length === 0) return undefined;
+  const deletion = storage.pruned.deletionOf(lost[0].applied)!;
+  const namespace = storage.pruned.namespaceOf(lost[0].manifest);
+  const missing = (reportedBy(storage).get(applied) ?? []).flatMap((each) => each.missing);
+  return {
+    rule: 'data-loss',
+    headline: 'DATA LOSS',
+    fails: true,
+    details: [
+      detail('data', lossBy(deletion, deletedText(lost))),
+      ...deletionCause(deletion),
+      ...detailIf(missing.length > 0, 'stuck', `the next pod that starts waits for ${listed(namesOf(missing))}`),
+      ...(namespace === undefined
+        ? waysToKeep(deletion, manifestsOf(lost))
+        : waysToKeepNamespace(deletion, namespace.before!)),
+    ],
+  };
+}
+
+/** A claim whose volume stays is pruned, and pods still ask for it. */
+export function missingClaims({ applied, storage }: ObjectChange): Consequence | undefined {
+  const claim = storage.claimOf(applied);
+  // For a StatefulSet, the claim has the row.
+  const ofSets =
+    claim && storage.usersOf(claim).some((each) => reportedOn(each) === undefined && each.missing.includes(claim));
+  const missing = (ofSets ? [claim] : (reportedBy(storage).get(applied) ?? []).flatMap((each) => each.missing)).filter(
+    ({ losesData }) => !losesData,
+  );
+  if (missing.length === 0) return undefined;
+  return {
+    rule: 'stuck',
+    headline: 'STUCK',
+    fails: true,
+    details: [
+      detail('stuck', `the next pod that starts waits for ${listed(namesOf(missing))}, once that is pruned`),
+      detail('instead', 'keep the claim, or remove it from the volumes of the pods'),
+    ],
+  };
+}
+
+const lostBy = perObject((storage: Storage) =>
+  groupedBy(
+    storage.claims.filter(({ losesData }) => losesData),
+    (claim) => ownerOf(claim, storage),
+  ),
+);
+
+function ownerOf(claim: Claim, { pruned, usersOf }: Storage): Applied | undefined {
+  const workloads = usersOf(claim);
+  // `emptied` reports this claim.
+  if (workloads.some((each) => each.replaced.some((replacement) => replacement.claim === claim))) return undefined;
+  const namespace = pruned.namespaceOf(claim.manifest);
+  if (namespace !== undefined) return namespace;
+  const users = workloads.filter(({ left }) => left.includes(claim));
+  return users.map(reportedOn).find((each) => each !== undefined) ?? claim.applied;
+}

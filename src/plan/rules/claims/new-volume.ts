@@ -1,0 +1,96 @@
+/** Pods that lose sight of their data, because an empty volume is mounted in the place of their claim. */
+import { ruleFor } from '../rule';
+import type { PersistentVolumeClaim } from '../../../manifest/api/types';
+import { unique } from '../../../manifest/grouped';
+import { claimTemplates } from '../../../manifest/workloads';
+import { volumeOf } from '../../../prove/rules/data-mounts';
+import type { Subject } from '../../../subject';
+import type { Pods } from '../../../subject/pods';
+import { latestOf } from '../../apply/applied';
+import { findResult } from '../../apply/neighbours';
+import type { Consequence } from '../../report';
+import { claimsStay, detail, listed, podNames } from '../details';
+import type { UpdatedSet } from '../../changes/set-change';
+import { isBlank } from '../../storage/volumes';
+
+interface Mount {
+  readonly path: string;
+  readonly volume: string;
+  readonly claims: readonly string[];
+}
+
+function mountsOf(set: Subject, pods: readonly string[]): Mount[] {
+  const mounts = set.manifest.object.spec.template.spec.containers.flatMap(({ volumeMounts = [] }) => volumeMounts);
+  return mounts.map(({ name, mountPath }) => ({
+    path: mountPath,
+    volume: name,
+    claims: claimsBehind(set, name, pods),
+  }));
+}
+
+const claimTemplate = ({ manifest }: Pods, volume: string): PersistentVolumeClaim | undefined =>
+  claimTemplates(manifest.raw).find(({ metadata }) => metadata?.name === volume);
+
+/** The claims behind a volume: one for each pod if it has a claim template. Other volumes keep no data. */
+export function claimsBehind(workload: Pods, volume: string, pods: readonly string[]): readonly string[] {
+  if (claimTemplate(workload, volume) !== undefined) return pods.map((pod) => `${volume}-${pod}`);
+  const claim = volumeOf(workload, volume)?.persistentVolumeClaim?.claimName;
+  return claim ? [claim] : [];
+}
+
+/** Whether the change creates the volume, so that it is empty. */
+function isNew({ volume, claims }: Mount, { after, namespace, surroundings }: UpdatedSet): boolean {
+  const given = claims.flatMap(
+    (name) => findResult(surroundings.results, 'PersistentVolumeClaim', namespace, name) ?? [],
+  );
+  const template = claimTemplate(after, volume);
+  if (template !== undefined) return isBlank(template) && given.length === 0;
+  const source = volumeOf(after, volume);
+  if (source?.emptyDir || source?.ephemeral) return true;
+  return given.some((claim) => claim.outcome === 'created' && isBlank(latestOf(claim).raw));
+}
+
+/** Another volume is mounted, and the manifests do not say what is on it. */
+export const otherVolume = (mounts: readonly string[]): Consequence => ({
+  rule: 'new-volume',
+  headline: 'CHANGES',
+  fails: false,
+  details: [...new Set(mounts)].map((words) =>
+    detail('data', `${words}; whether the data were copied was not checked`),
+  ),
+});
+
+export const newVolume = ruleFor(['updated'], (change) => {
+  const pods = podNames(change.before);
+  const newMounts = mountsOf(change.after, pods);
+  const mountsAt = (path: string) => newMounts.filter((mount) => mount.path === path);
+  const stillUsed = new Set(newMounts.flatMap(({ claims }) => claims));
+  const abandoned = mountsOf(change.before, pods).filter(
+    ({ claims }) => claims.length > 0 && !claims.some((claim) => stillUsed.has(claim)),
+  );
+  const emptied = abandoned.filter(({ path }) => mountsAt(path).some((mount) => isNew(mount, change)));
+  if (emptied.length > 0) return emptyVolume(emptied, newMounts, change.after);
+
+  const replaced = abandoned.filter(({ path }) => mountsAt(path).some(({ claims }) => claims.length > 0));
+  if (replaced.length === 0) return undefined;
+  return otherVolume(
+    replaced.map(({ path, claims }) => `${path} shows ${listed(mountsAt(path)[0].claims)}, not ${listed(claims)}`),
+  );
+});
+
+function emptyVolume(emptied: readonly Mount[], newMounts: readonly Mount[], after: Subject): Consequence {
+  const paths = unique(emptied.map(({ path }) => path));
+  const oldClaims = unique(emptied.flatMap(({ claims }) => claims));
+  // The controller uses a claim of the expected name if there is one.
+  const fromTemplates = newMounts.filter(({ path, volume }) => paths.includes(path) && claimTemplate(after, volume));
+  const newClaims = unique(fromTemplates.flatMap(({ claims }) => claims));
+  const advice =
+    newClaims.length === 0
+      ? 'copy the data to the new volumes, or keep the old ones'
+      : `copy the data to new claims ${listed(newClaims)}, which the set will use; or keep the old ones`;
+  const details = [
+    detail('data', `pods restart with nothing in ${listed(paths)}: ${claimsStay(oldClaims)} behind`),
+    detail('first', advice),
+  ];
+  return { rule: 'new-volume', headline: 'BREAKS', fails: true, details };
+}

@@ -1,0 +1,43 @@
+/** `tlsSecretName` of a StatefulDatabase is added or removed. Its servers then encrypt all connections, or none. */
+import { allAtOnce } from './own-members';
+import { databaseFacts, hasCertificate, switchesCertificates } from '../../changes/own-database';
+import type { Consequence } from '../../report';
+import { detail } from '../details';
+import { ruleFor } from '../rule';
+import { lastingSettings } from '../servers/lasting-settings';
+
+const UNTIL_THE_PRIMARY: Consequence = {
+  rule: 'certificates',
+  headline: 'CHANGES',
+  fails: false,
+  details: [
+    detail('members', 'the primary gets its certificate last: until then, standbys that have one fall behind'),
+    detail('clients', 'those that demand encryption connect from then on, and those without it no longer do'),
+  ],
+};
+
+const FOR_CLIENTS: Consequence = {
+  ...UNTIL_THE_PRIMARY,
+  details: [detail('clients', 'once the primary has its certificate, only those with encryption can connect')],
+};
+
+export const certificates = ruleFor(['updated'], (change) => {
+  const { before, after } = change;
+  if (!switchesCertificates(change)) return undefined;
+  // etcd keeps the scheme of its peers in its data, so a restart of all pods is not enough there.
+  if (Math.min(before.replicas, after.replicas) < 2 || lastingSettings(change)?.fails) return undefined;
+  const facts = databaseFacts(change);
+  const rolls = facts.after.rollingCertificates;
+  if (rolls !== undefined && !hasCertificate(after)) return undefined;
+  if (rolls === 'streaming' && facts.before.rollingCertificates === 'streaming') return FOR_CLIENTS;
+  if (rolls === 'true') return UNTIL_THE_PRIMARY;
+  return {
+    rule: 'certificates',
+    headline: 'BREAKS',
+    fails: true,
+    details: [
+      detail('members', 'servers with and without a certificate refuse each other: the rollout stops, or splits them'),
+      allAtOnce(change),
+    ],
+  };
+});

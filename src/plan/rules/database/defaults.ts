@@ -1,0 +1,40 @@
+/** A StatefulDatabase gets another version of its defaults. */
+import { ruleFor } from '../rule';
+import { databaseFacts } from '../../changes/own-database';
+import type { Consequence } from '../../report';
+import { detail } from '../details';
+
+/** The version of a set without the annotation. */
+const FIRST_VERSION = '1.2';
+
+/** The defaults that each version adds to the one before, the oldest first. */
+const ADDED: { readonly [version: string]: readonly string[] } = {
+  [FIRST_VERSION]: [],
+  1.3: [
+    'requests of CPU and memory for each container without them',
+    "the servers' kinds of limits, nodes, pull secrets and ids for the database's other pods",
+    "a CronJob that uploads PostgreSQL's archive, if there is one and an object store",
+    'native sidecars under Istio and Linkerd',
+    'a Job with a Role that records the database, so that it stays closed without its volumes (see mayStartEmpty)',
+  ],
+};
+
+/** Nothing if a version is of a later release than this one. */
+function addedBetween(from: string, to: string): string[] {
+  if (!Object.hasOwn(ADDED, from)) return [];
+  const versions = Object.keys(ADDED);
+  return versions.slice(versions.indexOf(from) + 1, versions.indexOf(to) + 1).flatMap((version) => ADDED[version]);
+}
+
+export const defaults = ruleFor(['updated'], (change): Consequence | undefined => {
+  const facts = databaseFacts(change);
+  const before = facts.before.defaults ?? FIRST_VERSION;
+  const after = facts.after.defaults ?? FIRST_VERSION;
+  if (before === after) return undefined;
+  const details = [
+    detail('defaults', `${before} -> ${after}`),
+    ...addedBetween(before, after).map((line) => detail('adds', line)),
+    ...addedBetween(after, before).map((line) => detail('removes', line)),
+  ];
+  return { rule: 'defaults', headline: 'CHANGES', fails: false, details };
+});

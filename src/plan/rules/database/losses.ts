@@ -1,0 +1,31 @@
+/** A row in the table of losses of a `StatefulDatabase` gets worse. */
+import { ruleFor } from '../rule';
+import { findLosses } from '../../../prove/losses';
+import { FATES, LOSSES, type LossRow, lossText } from '../../../prove/losses/table';
+import { helperPods, type PodGroup } from '../../../subject/pod-groups';
+import { findResult } from '../../apply/neighbours';
+import type { Consequence } from '../../report';
+import { detail } from '../details';
+
+function describeWorsening(before: LossRow, after: LossRow): string | undefined {
+  const difference = FATES.indexOf(after.writes) - FATES.indexOf(before.writes);
+  if (difference > 0) return `writes ${before.writes} -> ${after.writes}, because ${after.why}`;
+  const needsUser = difference === 0 && before.acts === 'nobody' && after.acts === 'you';
+  return needsUser ? `you now have to ${after.recovery}` : undefined;
+}
+
+export const losses = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {
+  const { surroundings, namespace } = change;
+  // A CronJob that has left the manifests runs only until somebody prunes it.
+  const isWritten = ({ written }: PodGroup): boolean =>
+    findResult(surroundings.results, written.kind, namespace, written.name)?.after !== undefined;
+  const helpers = helperPods(change.after, surroundings.after).filter(isWritten);
+  const before = findLosses(change.before, surroundings.before);
+  const after = findLosses(change.after, surroundings.after, helpers);
+  if (before === undefined || after === undefined) return undefined;
+  const details = LOSSES.flatMap((loss) => {
+    const worsening = describeWorsening(before[loss], after[loss]);
+    return worsening === undefined ? [] : [detail('worse', `if ${lossText(loss)} is lost: ${worsening}`)];
+  });
+  return details.length === 0 ? undefined : { rule: 'losses', headline: 'CHANGES', fails: false, details };
+});

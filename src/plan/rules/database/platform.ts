@@ -1,0 +1,116 @@
+/** Pods of a database that cannot work after the change, and clients that lose their way to a set. */
+import { ruleFor } from '../rule';
+import type { Diagnostic } from '../../../manifest/diagnostic';
+import { groupedBy } from '../../../manifest/grouped';
+import type { Manifests } from '../../../manifest/objects';
+import { perObject } from '../../../manifest/per-object';
+import { type Client, findClients } from '../../../prove/rules/clients';
+import { adviseClient, checkOwnTraffic } from '../../../prove/rules/database-traffic';
+import { helperNodes } from '../../../prove/rules/helper-nodes';
+import { imageMirror } from '../../../prove/rules/image-mirror';
+import { imageUser } from '../../../prove/rules/image-user';
+import { limitRange } from '../../../prove/rules/limit-range';
+import { meshInit } from '../../../prove/rules/mesh-init';
+import { networkPolicy } from '../../../prove/rules/network-policy';
+import { openshiftUser } from '../../../prove/rules/openshift-user';
+import { quota } from '../../../prove/rules/quota';
+import { substitution } from '../../../prove/rules/substitution';
+import type { Subject } from '../../../subject';
+import { SERVERS, helperPods, isDatabase, podGroups } from '../../../subject/pod-groups';
+import { canBlockTraffic } from '../../../subject/traffic';
+import type { Surroundings } from '../../changes/surroundings';
+import type { Consequence, Detail } from '../../report';
+import { detail } from '../details';
+
+/** Pod Security is judged with each workload (needs.ts). */
+const POD_RULES = [quota, limitRange, openshiftUser, imageUser, helperNodes, imageMirror, meshInit];
+
+const afterPruning = perObject(({ after, results, pruned }: Surroundings): Manifests => {
+  const gone = new Set(
+    results.filter((each) => each.outcome === 'left' && pruned.isPruned(each)).map(({ before }) => before),
+  );
+  return gone.size === 0 ? after : { ...after, others: after.others.filter((written) => !gone.has(written)) };
+});
+
+/** By role and rule, because the name of a Job changes with its pod. */
+function podFindings(set: Subject, manifests: Manifests): Map<string, readonly Diagnostic[]> {
+  const byKey = new Map<string, readonly Diagnostic[]>();
+  for (const pods of podGroups(set, manifests)) {
+    const findings = POD_RULES.flatMap(({ checkPods }) => checkPods(pods, set, manifests));
+    if (canBlockTraffic(manifests)) {
+      findings.push(...checkOwnTraffic(pods, set, manifests));
+      if (pods.role === SERVERS) findings.push(...networkPolicy.check(set, manifests));
+    }
+    for (const [key, alike] of groupedBy(findings, ({ rule }) => `${pods.role} ${rule}`)) byKey.set(key, alike);
+  }
+  return byKey;
+}
+
+function describe(label: string, findings: readonly Pick<Diagnostic, 'message' | 'advice'>[]): Detail[] {
+  const remedies = new Set(findings.flatMap(({ advice }) => advice ?? []));
+  return [
+    ...findings.map(({ message }) => detail(label, message)),
+    ...[...remedies].map((advice) => detail('instead', advice)),
+  ];
+}
+
+/** Sets of releases before 1.2.0 do not say that they are databases. */
+function asDatabase(before: Subject, after: Subject): Subject {
+  if (isDatabase(before)) return before;
+  const object = { ...before.manifest.object, metadata: after.manifest.object.metadata };
+  return { ...before, manifest: { ...before.manifest, object } };
+}
+
+/** If the old pods had the same finding, something outside of the files lets them work. */
+export const databasePods = ruleFor(['created', 'updated', 'unchanged'], (change): Consequence | undefined => {
+  if (!isDatabase(change.after)) return undefined;
+  const findings = podFindings(change.after, afterPruning(change.surroundings));
+  if (findings.size > 0 && change.kind !== 'created') {
+    const before = podFindings(asDatabase(change.before, change.after), change.surroundings.before);
+    for (const key of before.keys()) findings.delete(key);
+  }
+  if (findings.size === 0) return undefined;
+  const added = [...findings.values()].flat();
+  const errors = added.filter(({ severity }) => severity === 'error');
+  if (errors.length > 0)
+    return { rule: 'platform', headline: 'STUCK', fails: true, details: describe('stuck', errors) };
+  return { rule: 'platform', headline: 'CHANGES', fails: false, details: describe('may fail', added) };
+});
+
+export const damagedScripts = ruleFor(['created', 'updated', 'unchanged'], (change): Consequence | undefined => {
+  const findings = substitution.check(change.after, afterPruning(change.surroundings));
+  if (findings.length === 0) return undefined;
+  if (change.kind === 'unchanged' && substitution.check(change.before, change.surroundings.before).length > 0) {
+    return undefined;
+  }
+  return { rule: 'substitution', headline: 'BREAKS', fails: true, details: describe('script', findings) };
+});
+
+const clientKey = ({ pods }: Client): string => `${pods.written.namespace} ${pods.title}`;
+
+export const lostClients = ruleFor(['updated', 'unchanged'], (change): Consequence | undefined => {
+  const { before } = change.surroundings;
+  if (!canBlockTraffic(change.surroundings.after)) return undefined;
+  const after = afterPruning(change.surroundings);
+  const oldClients = podGroups(change.before, before).flatMap((target) => findClients(target, before));
+  const admitted = new Set(oldClients.filter(({ block }) => block === undefined).map(clientKey));
+  const wasBlocked = (client: Client): boolean =>
+    oldClients.some((old) => old.block && old.service === client.service && clientKey(old) === clientKey(client));
+  const helpers = new Set(helperPods(change.after, after).map(({ written }) => written));
+  const findings: Pick<Diagnostic, 'message' | 'advice'>[] = [];
+  for (const target of podGroups(change.after, after)) {
+    for (const client of findClients(target, after)) {
+      const { pods, service, block } = client;
+      if (block === undefined || helpers.has(pods.written)) continue;
+      if (!admitted.has(clientKey(client)) || wasBlocked(client)) continue;
+      findings.push({
+        message: `${pods.title} names Service ${service}, and NetworkPolicy ${block.policies[0].name} no longer lets it through`,
+        advice: isDatabase(change.after)
+          ? adviseClient(pods, block, target)
+          : `allow this ${block.direction} in a policy`,
+      });
+    }
+  }
+  if (findings.length === 0) return undefined;
+  return { rule: 'network-policy', headline: 'BREAKS', fails: true, details: describe('client', findings) };
+});

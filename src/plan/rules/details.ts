@@ -1,0 +1,41 @@
+import type { Subject } from '../../subject';
+import type { Consequence, Detail } from '../report';
+import { ordinalsOf } from '../controller/run';
+import type { CreatedSet } from '../changes/set-change';
+
+/** The labelled lines of a consequence, and the names of pods and claims in them. */
+
+export const detail = (label: string, ...lines: readonly string[]): Detail => ({ label, lines });
+
+export const detailIf = (isSo: boolean, label: string, ...lines: readonly string[]): Detail[] =>
+  isSo ? [detail(label, ...lines)] : [];
+
+/** Longer lists are shortened to their first and last name. */
+const MOST_LISTED = 5;
+
+export const listed = (names: readonly string[]): string =>
+  names.length <= MOST_LISTED ? names.join(', ') : `${names[0]} to ${names[names.length - 1]} (${names.length})`;
+
+export const listPods = (name: string, ordinals: readonly number[]): string =>
+  listed(ordinals.map((each) => `${name}-${each}`));
+
+/** The names of the pods of a set, by default of all. */
+export const podNames = (set: Subject, ordinals: readonly number[] = ordinalsOf(set)): string[] =>
+  ordinals.map((ordinal) => `${set.name}-${ordinal}`);
+
+/** `data-db-0, data-db-1 stay` */
+export const claimsStay = (claims: readonly string[]): string =>
+  `${listed(claims)} ${claims.length === 1 ? 'stays' : 'stay'}`;
+
+/** The names of all claims of these ordinals. */
+export const ordinalClaims = (
+  { name, after: { claims } }: Pick<CreatedSet, 'name' | 'after'>,
+  ordinals: readonly number[],
+): string[] => claims.flatMap((claim) => ordinals.map((ordinal) => `${claim.name}-${name}-${ordinal}`));
+
+export const rejected = (details: readonly Detail[]): Consequence => ({
+  rule: 'rejected',
+  headline: 'REJECTED',
+  fails: true,
+  details,
+});

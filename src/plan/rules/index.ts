@@ -1,0 +1,201 @@
+/** The one list of rules, for StatefulSets and all other objects, and the order of their consequences. */
+import { accountsDeployment } from './database/accounts-deployment';
+import { bitnamiImage } from './servers/bitnami-image';
+import { brokenGuarantees } from './pods/broken-guarantees';
+import { certificates } from './database/certificates';
+import { collation } from './servers/collation';
+import { claimPolicy, dataLoss } from './claims/retention-policy';
+import { dataPlace } from './servers/data-place';
+import { defaults } from './database/defaults';
+import { engineSettings } from './servers/engine-settings';
+import { engineUpgrade } from './servers/engine-upgrade';
+import { failover } from './database/failover';
+import { fileOwner } from './servers/file-owner';
+import { firstPods } from './servers/first-pods';
+import { lastingSettings } from './servers/lasting-settings';
+import { logins } from './database/logins';
+import { losses } from './database/losses';
+import { lostItems } from './pods/lost-items';
+import { members } from './servers/members';
+import { createdSet, removedSet, renamedSet, withoutNamespace } from './lifecycle/new-and-removed-sets';
+import { ownMembers } from './database/own-members';
+import { damagedScripts, databasePods, lostClients } from './database/platform';
+import { isForced, refusedCreation, refusedObject, refusedUpdate } from './lifecycle/refusal';
+import { pendingPods, setRollout, stuckSet } from './pods/set-rollout';
+import { type Change, objectRule, type Rule } from './rule';
+import { setScaling } from './pods/set-scaling';
+import { lostSelectors } from './pods/set-selectors';
+import { notApplied, recreatedSet } from './lifecycle/sync';
+import { lateMigration } from './database/migrations';
+import { removedApplier, removedWithContents } from './lifecycle/contents';
+import type { ObjectChange } from '../changes/object-change';
+import { emptied, lostClaims, missingClaims } from './claims/lost-claims';
+import { foreignClaim } from './claims/foreign-claim';
+import { grownClaim } from './claims/grown-claim';
+import { cronJob, newJob } from './pods/jobs';
+import { newWorkload } from './lifecycle/new-workload';
+import { pinnedVolume } from './claims/pinned-volume';
+import { recreatedObject, replacedClaim } from './lifecycle/recreated';
+import { releasedVolume } from './claims/released-volume';
+import { keptClaim, removedClaim, removedWorkload } from './lifecycle/removed';
+import { autoscaler, budget, workloadScaling } from './pods/replicas';
+import { inPlace, workloadRollout } from './pods/workload-rollout';
+import { lostBackends, lostPods } from './pods/routes';
+import { unbound } from './claims/unbound';
+import { changedResource } from './operators/changed';
+import { createdResource, keptResource, removedResource } from './operators/new-and-removed';
+import { withPreparations } from '../recipes/steps';
+import { type Consequence, HEADLINES } from '../report';
+import { contendedClaim } from './claims/contended-claim';
+import { configuration, podSecurity, syncOrder } from './pods/dependencies';
+import type { SetChange } from '../changes/set-change';
+
+/**
+ * These judge the request itself. If it is refused, the other rules describe the time after the steps that replace it.
+ */
+const REQUEST_RULES: readonly Rule[] = [
+  refusedCreation,
+  refusedUpdate,
+  objectRule(refusedObject),
+  objectRule(({ applied, surroundings }) => lateMigration(applied, surroundings.results)),
+  recreatedSet,
+  objectRule(recreatedObject),
+  notApplied,
+];
+
+/** Consequences with the same headline are reported in this order. */
+const RULES: readonly Rule[] = [
+  ...REQUEST_RULES,
+
+  // Claims and their data.
+  objectRule(replacedClaim),
+  objectRule(lostClaims),
+  objectRule(removedWithContents),
+  objectRule(emptied),
+  dataLoss,
+
+  // Servers.
+  dataPlace,
+  engineUpgrade,
+  engineSettings,
+  lastingSettings,
+  certificates,
+  collation,
+  logins,
+  ownMembers,
+  fileOwner,
+  failover,
+
+  // Pods that do not start, or that nobody reaches.
+  lostItems,
+  objectRule(lostPods),
+  objectRule(lostBackends),
+  objectRule(missingClaims),
+  objectRule(contendedClaim),
+  stuckSet,
+  pendingPods,
+  podSecurity,
+  databasePods,
+  damagedScripts,
+  lostClients,
+  syncOrder,
+  objectRule(releasedVolume),
+  objectRule(unbound),
+
+  // Removed members and objects.
+  members,
+  firstPods,
+  renamedSet,
+  removedSet,
+  withoutNamespace,
+  objectRule(removedWorkload),
+  objectRule(removedApplier),
+  objectRule(removedClaim),
+  objectRule(keptClaim),
+
+  // Rollouts and scaling.
+  setRollout,
+  objectRule(workloadRollout),
+  objectRule(inPlace),
+  setScaling,
+  objectRule(workloadScaling),
+  createdSet,
+
+  // Settings, and the objects around the pods.
+  claimPolicy,
+  losses,
+  defaults,
+  accountsDeployment,
+  configuration,
+  lostSelectors,
+  bitnamiImage,
+  brokenGuarantees,
+  objectRule(autoscaler),
+  objectRule(budget),
+
+  // Custom resources of operators.
+  objectRule(removedResource),
+  objectRule(keptResource),
+  objectRule(changedResource),
+  objectRule(createdResource),
+
+  // Jobs, and edits of claims.
+  objectRule(cronJob),
+  objectRule(newJob),
+  objectRule(pinnedVolume),
+  objectRule(foreignClaim),
+  objectRule(grownClaim),
+];
+
+const applyRules = (rules: readonly Rule[], change: Change): Consequence[] =>
+  rules.flatMap((rule) => rule(change) ?? []);
+
+const byHeadline = (a: Consequence, b: Consequence): number =>
+  HEADLINES.indexOf(a.headline) - HEADLINES.indexOf(b.headline);
+
+const markAfterSteps = (consequence: Consequence): Consequence => ({ ...consequence, afterSteps: true });
+
+/** The worst first. A refusal comes before those that follow the steps that replace it. */
+export function objectConsequences(change: ObjectChange): Consequence[] {
+  if (change.applied.outcome === 'refused' && !isForced(change)) {
+    const later = applyRules(RULES.slice(REQUEST_RULES.length), change).sort(byHeadline);
+    return withPreparations([...applyRules(REQUEST_RULES, change), ...later.map(markAfterSteps)]);
+  }
+  const found = applyRules(RULES, change).sort(byHeadline);
+  if (found.length > 0) return found;
+  // That a workload is new is said only if nothing else is.
+  const created = newWorkload(change);
+  return created === undefined ? [] : [created];
+}
+
+/** Consequences that make others needless. */
+const REPLACES: { readonly [Id in Consequence['rule']]?: readonly Consequence['rule'][] } = {
+  // It also names the pods and claims of a scale-down.
+  quorum: ['scaling'],
+  // All pods stop together, so none has to be restarted.
+  failover: ['rollout', 'configuration'],
+  certificates: ['rollout', 'configuration'],
+  recreated: ['configuration'],
+};
+
+/** The worst first; then those that a refused change has after the steps that replace it. */
+export function setConsequences(change: SetChange): Consequence[] {
+  const found = findSetConsequences(change);
+  if (change.kind !== 'refused' || change.afterSteps === undefined) return withoutReplaced(found);
+  const later = findSetConsequences(change.afterSteps).filter(({ rule }) => !found.some((each) => each.rule === rule));
+  const all = [...found, ...later.map(markAfterSteps)];
+  return withPreparations(withoutReplaced(all));
+}
+
+function findSetConsequences(change: SetChange): Consequence[] {
+  const found = applyRules(RULES, change).sort((a, b) => setRank(a) - setRank(b));
+  // Its pods are deleted with it, and not one at a time.
+  return found.some(({ rule }) => rule === 'recreated') ? found.filter(({ rule }) => rule !== 'rollout') : found;
+}
+
+const withoutReplaced = (all: readonly Consequence[]): Consequence[] =>
+  all.filter(({ rule }) => !all.some((other) => REPLACES[other.rule]?.includes(rule)));
+
+/** If a tool forces the change, the refusal stops nothing. */
+const setRank = ({ rule, headline, fails }: Consequence): number =>
+  rule === 'recreated' && fails ? -1 : HEADLINES.indexOf(headline);

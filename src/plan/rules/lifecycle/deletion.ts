@@ -1,0 +1,85 @@
+/** The details that say which tool deletes or keeps an object, and how to keep it. */
+import { CLUSTER, kubectl } from '../../../advice/kubectl';
+import type { Step } from '../../../advice/step';
+import type { WrittenObject } from '../../../manifest/objects';
+import { isOwn } from '../../../manifest/registered';
+import { type Applied, hasNamespace } from '../../apply/applied';
+import { recipe } from '../../recipes/steps';
+import type { Consequence, Detail } from '../../report';
+import { detail, detailIf } from '../details';
+import type { Recreation } from '../../tools';
+import type { Deletion, Stay } from '../../tools/fate';
+
+const ANY_TOOL = 'a tool that prunes (Argo CD, Flux, Helm)';
+
+/** Empty if the tool is not known. */
+export const deletionCause = ({ cause }: Deletion): Detail[] => detailIf(cause !== undefined, 'sync', cause!);
+
+/** @param rest such as ` with its pods` */
+export const deletesIt = ({ cause }: Deletion, rest: string): string =>
+  cause === undefined ? `${ANY_TOOL} deletes it${rest}` : `it is deleted${rest}`;
+
+/** For an object that runs. */
+export const stopsIt = (deletion: Deletion, rest: string): string =>
+  `${deletion.cause === undefined ? 'kubectl apply leaves it running; ' : ''}${deletesIt(deletion, rest)}`;
+
+/** @param loss such as `data is deleted with its data` */
+export const lossBy = ({ cause }: Deletion, loss: string): string =>
+  cause === undefined ? `${loss} by ${ANY_TOOL}` : loss;
+
+/**
+ * The row of an object that leaves the manifests, and not the cluster. If that is not certain, its data are at risk.
+ *
+ * @param effect such as `it runs on`
+ * @param hasData whether data would be deleted with it
+ */
+export const keptObject = ({ because, unless }: Stay, effect: string, hasData: boolean): Consequence => ({
+  rule: unless !== undefined && hasData ? 'data-loss' : 'removed',
+  headline: 'REMOVED',
+  fails: false,
+  details: [detail('effect', `${effect}: ${because}`), ...detailIf(unless !== undefined, 'but', unless!)],
+});
+
+function annotateCommand(written: WrittenObject, mark: string): string {
+  const { apiVersion, kind, name } = written;
+  const resource = isOwn(written) ? kind.toLowerCase() : `${kind.toLowerCase()}.${apiVersion.split('/')[0]}`;
+  const scope = hasNamespace(kind) && kind !== 'CustomResourceDefinition' ? written : CLUSTER;
+  return kubectl(scope, ['annotate', resource, name, mark, '--overwrite']);
+}
+
+/** The ways to keep these objects. Each is enough by itself. */
+export function waysToKeep({ advice, annotate }: Deletion, objects: readonly WrittenObject[]): Detail[] {
+  const ways: Step[][] = advice.map((words) => [{ words }]);
+  if (annotate !== undefined) {
+    ways.push([
+      ...objects.map((each) => ({ commands: [annotateCommand(each, annotate)] })),
+      { words: 'merge: Helm reads the annotation on the live object, so one that comes with this upgrade is too late' },
+    ]);
+  }
+  return ways.map((steps, at) => recipe(at === 0 ? 'to keep' : 'or', steps));
+}
+
+/** A mark of a claim does not keep it if its Namespace is deleted. */
+export function waysToKeepNamespace(deletion: Deletion, namespace: WrittenObject): Detail[] {
+  const details = [detail('instead', 'to keep them, leave the Namespace in the manifests')];
+  if (deletion.cause === undefined) return details;
+  for (const way of waysToKeep(deletion, [namespace])) {
+    const lines = way.commands ? way.lines : [`for the Namespace: ${way.lines[0]}`];
+    details.push({ ...way, label: 'or', lines });
+  }
+  return details;
+}
+
+/** A tool that forces an update deletes the object also if the new one is invalid in itself. */
+export const creationText = ({ outcome, changesImmutable }: Applied): string =>
+  outcome === 'refused' && !changesImmutable ? 'cannot create it again as it is written' : 'creates it again';
+
+/** @param effect such as `deletes it, and creates it again` */
+export function recreationText(recreation: Recreation, effect: string): string {
+  if (recreation.kind === 'forced') return `${recreation.actor} ${effect} (${recreation.reason})`;
+  return `${recreation.cause}. That ${effect}`;
+}
+
+/** The label `first` moves the advice to the start of the steps of a refusal (recipes/steps.ts). */
+export const againstRecreation = (recreation: Recreation, written: WrittenObject): Detail[] =>
+  recreation.kind === 'forced' ? [detail('first', recreation.advice)] : waysToKeep(recreation, [written]);

@@ -1,0 +1,58 @@
+/** Objects that the API server refuses. */
+import { ruleFor } from '../rule';
+import type { Difference } from '../../changes/differences';
+import type { ObjectChange } from '../../changes/object-change';
+import { stepsForManifest } from '../../recipes/object';
+import { stepsForSet } from '../../recipes/set';
+import { recipes } from '../../recipes/steps';
+import { type Consequence, type Detail, errorText, type PlanError } from '../../report';
+import { detail, detailIf, rejected } from '../details';
+import type { SetChange } from '../../changes/set-change';
+import type { Sync } from '../../tools';
+
+/** Immutable fields of the spec (apps/validation/validation.go:ValidateStatefulSetUpdate). */
+const IMMUTABLE = ['selector', 'volumeClaimTemplates', 'serviceName', 'podManagementPolicy'];
+
+const isImmutable = ({ path }: Difference): boolean => path[0] === 'spec' && IMMUTABLE.includes(path[1]);
+
+export const refusedUpdate = ruleFor(['refused'], (change) => {
+  const { afterSteps, differences } = change;
+  const { sync } = change.surroundings;
+  const hasOthers = differences.some((difference) => difference.path[0] === 'spec' && !isImmutable(difference));
+  const others = hasOthers ? ', so its other changes are not applied either' : '';
+  const details = [detail('effect', `the API server refuses the whole set${others}`)];
+  if (sync.recreationOf(change.applied) === undefined) details.push(...effectOnOtherObjects(sync));
+  const hasSteps = afterSteps !== undefined && differences.some(isImmutable);
+  return rejected(details.concat(hasSteps ? stepsForSet(change, afterSteps) : errorsOf(change)));
+});
+
+/** An old set that no API server can have accepted is absent too, but not refused. */
+export const refusedCreation = ruleFor(['absent'], (change) => {
+  if (change.applied.outcome !== 'refused') return undefined;
+  return rejected([detail('effect', 'the set is not created'), ...errorsOf(change)]);
+});
+
+export function refusedObject(change: ObjectChange): Consequence | undefined {
+  const { applied, surroundings, steps } = change;
+  if (applied.outcome !== 'refused' || isForced(change)) return undefined;
+  return rejected([
+    ...errorDetails(applied.errors),
+    ...effectOnOtherObjects(surroundings.sync),
+    ...recipes('instead', steps),
+  ]);
+}
+
+const effectOnOtherObjects = ({ afterRefusal }: Sync): Detail[] =>
+  detailIf(afterRefusal !== undefined, 'sync', afterRefusal!);
+
+export const errorDetails = (errors: readonly PlanError[]): Detail[] =>
+  [...new Set(errors.map(errorText))].map((error) => detail('error', error));
+
+function errorsOf({ manifest, applied: { errors } }: SetChange): Detail[] {
+  const instead = stepsForManifest(manifest, errors);
+  return [...errorDetails(errors), ...recipes('instead', instead.length > 0 ? [instead] : [])];
+}
+
+/** Whether the tool gets past the refusal by creating the object again, without a failure. */
+export const isForced = ({ applied, surroundings: { sync } }: ObjectChange): boolean =>
+  applied.changesImmutable === true && sync.recreationOf(applied)?.kind === 'forced';

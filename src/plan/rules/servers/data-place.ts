@@ -1,0 +1,151 @@
+/** The place where a server keeps its data: a change of mounts or settings can move it away from them. */
+import { claimsBehind, newVolume } from '../claims/new-volume';
+import { type Change, type Rule, serverRule } from '../rule';
+import { engineOf } from '../../../images';
+import type { DataFolder } from '../../../images/engine';
+import { upgradeProblem } from '../../../images/upgrades';
+import type { Container } from '../../../manifest/api/types';
+import type { Manifests } from '../../../manifest/objects';
+import { type Store, storesOf } from '../../../prove/rules/data-fate';
+import { foldersOf, isLasting, mountOf, whyLost } from '../../../prove/rules/data-mounts';
+import type { Pods } from '../../../subject/pods';
+import { deploymentServers, type ServerChange } from '../../changes/server-change';
+import { type ContainerPair, pairedContainers } from '../../changes/containers';
+import { differencesOf, isOnlyFormatting } from '../../changes/differences';
+import type { Consequence, Detail } from '../../report';
+import { claimsStay, detail, detailIf, listed, podNames } from '../details';
+
+/** A new volume at an old path explains a lost place best. */
+export const dataPlace: Rule = (change) => {
+  const volume = newVolume(change);
+  if (volume?.fails) return volume;
+  return movedData(change) ?? volume ?? lostWithPod(change);
+};
+
+/** It fails no run: any eviction loses these data too, and other members may have copies. `prove` reports the cause. */
+function lostWithPod(change: Change): Consequence | undefined {
+  const oldPods = replacedPods(change);
+  if (oldPods === undefined) return undefined;
+  const store = storesOf(oldPods, change.surroundings.before).find(
+    ({ fate }) => fate === 'lost' || fate === 'on a node',
+  );
+  if (store === undefined) return undefined;
+  const details = [
+    detail('data', `${store.engine.name} ${describeLoss(store)}`),
+    detail('first', 'dump the data, unless other members have them or nobody needs them'),
+  ];
+  return { rule: 'new-volume', headline: 'CHANGES', fails: false, details };
+}
+
+const changesTemplate = ({ before, after }: ServerChange): boolean =>
+  !differencesOf(before.manifest.object.spec.template, after.manifest.object.spec.template).every(isOnlyFormatting);
+
+/** The old pods, if the change replaces them, or removes some that have no claims. */
+function replacedPods(change: Change): Pods | undefined {
+  if (change.kind === 'other') {
+    const servers = deploymentServers(change);
+    return servers && changesTemplate(servers) ? servers.before : undefined;
+  }
+  if (change.kind !== 'updated' || change.before.replicas === 0) return undefined;
+  const { before, after } = change;
+  const removesPods = after.replicas < before.replicas && before.claims.length === 0;
+  return removesPods || changesTemplate(change) ? before : undefined;
+}
+
+function describeLoss({ fate, isRenamed, folders }: Store): string {
+  if (isRenamed) {
+    return 'names its folder after the address or the host name of its pod: each new pod starts with an empty one';
+  }
+  if (fate !== 'lost') return 'keeps its data in a folder of its node: a new pod on another node starts without them';
+  const where = folders.length === 1 ? `at ${folders[0].path}` : 'for all of its data';
+  return `has no volume that outlives its pod ${where}: the data of each pod are lost when it is replaced`;
+}
+
+const movedData = serverRule(['updated'], (change) => {
+  for (const pair of pairedContainers(change)) {
+    // `engineUpgrade` judges whether another version can use the data.
+    if (upgradeProblem(pair.before.image ?? '', pair.after.image ?? '') !== undefined) continue;
+    const details = describeMoves(change, pair);
+    if (details.length > 0) return { rule: 'new-volume', headline: 'BREAKS', fails: true, details };
+  }
+  return undefined;
+});
+
+/** The details on the first data folder of a container that moves. */
+function describeMoves(change: ServerChange, pair: ContainerPair): Detail[] {
+  const before = dataLocations(change.before, change.surroundings.before, pair.before);
+  const after = dataLocations(change.after, change.surroundings.after, pair.after);
+  if (before.length === 0 || before.length !== after.length) return unmounted(change, pair);
+  const moves = before.map((location, index) => describeMove(change, pair, location, after[index]));
+  return moves.find((details) => details.length > 0) ?? [];
+}
+
+interface DataLocation {
+  readonly path: string;
+  /** The volume and the folder in it. Absent if the data end with the pod. */
+  readonly kept?: { readonly volume: string; readonly folder: string };
+}
+
+const partsOf = (path: string): string[] => path.split('/').filter((part) => part !== '' && part !== '.');
+
+const dataLocations = (set: Pods, manifests: Manifests, container: Container): DataLocation[] =>
+  foldersOf(set, manifests, container).map((folder) => locateFolder(set, container, folder));
+
+function locateFolder(set: Pods, container: Container, folder: DataFolder): DataLocation {
+  const { path } = folder;
+  const mount = mountOf(container.volumeMounts ?? [], path);
+  if (whyLost(set, container, folder) !== undefined) return { path };
+  const below = [...partsOf(mount?.subPath ?? ''), ...partsOf(path).slice(partsOf(mount?.mountPath ?? '').length)];
+  return { path, kept: { volume: mount?.name ?? '', folder: `/${below.join('/')}` } };
+}
+
+function describeMove(change: ServerChange, { after }: ContainerPair, from: DataLocation, to: DataLocation): Detail[] {
+  const claims = oldClaims(change, from.kept?.volume);
+  if (from.kept === undefined) {
+    if (to.kept === undefined || engineOf(after)?.keepsData !== true) return [];
+    return [
+      detail(
+        'data',
+        `the data are in ${from.path} of the running containers, not in a volume, and end with this restart`,
+      ),
+      detail('first', 'dump them now, and restore the dump after the merge'),
+    ];
+  }
+  if (to.kept === undefined) {
+    return [
+      detail(
+        'data',
+        `the server starts without its data: it looks in ${to.path}, which is in no volume that outlives the pod`,
+      ),
+      ...detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} behind`),
+      detail('instead', `mount the volume so that it holds ${to.path}`),
+    ];
+  }
+  const isSame = from.kept.volume === to.kept.volume;
+  if (!isSame || from.kept.folder === to.kept.folder || from.kept.volume === '') return [];
+  return [
+    detail(
+      'data',
+      `the server looks in ${to.kept.folder} of volume ${to.kept.volume}; its data stay in ${from.kept.folder}`,
+    ),
+    detail('first', 'move the data there, or keep the old folder'),
+  ];
+}
+
+const oldClaims = ({ before, set }: ServerChange, volume = ''): readonly string[] =>
+  claimsBehind(before, volume, set === undefined ? [] : podNames(set.before));
+
+/** A server with unknown folders certainly lacks its data only if it has no lasting volume any more. */
+function unmounted(change: ServerChange, { before, after }: ContainerPair): Detail[] {
+  const lasting = (before.volumeMounts ?? []).filter(({ name }) => isLasting(change.before, name));
+  if (lasting.length === 0 || (after.volumeMounts ?? []).some(({ name }) => isLasting(change.after, name))) return [];
+  const claims = [...new Set(lasting.flatMap(({ name }) => oldClaims(change, name)))];
+  return [
+    detail(
+      'data',
+      `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}: it has no lasting volume any more`,
+    ),
+    ...detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} behind`),
+    detail('instead', 'keep the mount, or copy the data first'),
+  ];
+}

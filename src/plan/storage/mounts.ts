@@ -1,0 +1,64 @@
+/** The volumes that the containers of a workload mount, and the data behind them. */
+import { type DataKey, dataOfClaim, dataOfSource, type StorageObjects } from './volumes';
+import type { Volume } from '../../manifest/api/types';
+import { objectName } from '../../manifest/metadata';
+import type { WrittenObject } from '../../manifest/objects';
+import { perObject } from '../../manifest/per-object';
+import { allContainers, claimTemplates, podSpec } from '../../manifest/workloads';
+
+export interface Mount {
+  readonly container: string;
+  readonly path: string;
+  /** The folder of the volume that is mounted. Empty for the whole volume. */
+  readonly folder: string;
+  /** The name of the claim in the pod, if the volume has one. */
+  readonly claim?: string;
+  /** Absent if the volume is filled from other objects, or empty in each new pod. */
+  readonly data?: DataKey;
+  /** Filled from a ConfigMap, a Secret or the like. */
+  readonly isGenerated: boolean;
+  /** For a claim template of a StatefulSet: the names of its claims without the ordinal, such as `data-db-`. */
+  readonly prefix?: string;
+}
+
+const withoutSlashes = (path: string): string => path.replace(/^\/+|\/+$/g, '');
+
+const byName = perObject(
+  (claims: readonly WrittenObject[]) => new Map(claims.map((claim) => [`${claim.namespace}/${claim.name}`, claim])),
+);
+
+export const claimNamed = (claims: readonly WrittenObject[], namespace: string, name = ''): WrittenObject | undefined =>
+  byName(claims).get(`${namespace}/${name}`);
+
+type MountSource = Pick<Mount, 'claim' | 'data' | 'isGenerated' | 'prefix'>;
+
+const GENERATED = ['configMap', 'secret', 'projected', 'downwardAPI', 'image', 'gitRepo'] as const;
+
+function mountSource(volume: Volume, namespace: string, storage: StorageObjects): MountSource {
+  const isGenerated = GENERATED.some((source) => volume[source] !== undefined);
+  const claim = volume.persistentVolumeClaim?.claimName;
+  if (!claim) return { data: dataOfSource(volume), isGenerated };
+  const manifest = claimNamed(storage.claims, namespace, claim);
+  const data = manifest === undefined ? `claim ${namespace}/${claim}` : dataOfClaim(manifest, storage);
+  return { claim, data, isGenerated };
+}
+
+/** @param pod with the defaults, if these are known */
+export function mountsOf(workload: WrittenObject, storage: StorageObjects, pod = podSpec(workload.raw)): Mount[] {
+  const { kind, namespace, name, raw } = workload;
+  const sources = new Map(pod.volumes?.map((volume) => [volume.name, mountSource(volume, namespace, storage)]));
+  const templates = kind === 'StatefulSet' ? claimTemplates(raw).map(objectName) : [];
+  for (const template of templates) {
+    const data = `template ${namespace}/${name}/${template}`;
+    sources.set(template, { data, isGenerated: false, prefix: `${template}-${name}-` });
+  }
+  return allContainers(pod).flatMap(({ name: container, volumeMounts = [] }) =>
+    volumeMounts.map((mount) => ({
+      container,
+      path: `/${withoutSlashes(mount.mountPath)}`,
+      folder: withoutSlashes(mount.subPath || mount.subPathExpr || ''),
+      isGenerated: false,
+      ...sources.get(mount.name),
+    })),
+  );
+}

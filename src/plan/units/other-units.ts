@@ -1,0 +1,66 @@
+/** The rest of the repository, as one unit sees it. */
+import { identityOf } from '../apply/applied';
+import { latestIn, type Repository } from '../tools';
+import { namedBy } from '../tools/names';
+import type { PlanUnit } from './unit';
+import { groupedBy, groupedByAll } from '../../manifest/grouped';
+import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
+import { once } from '../../manifest/once';
+
+export interface OtherUnits extends Repository {
+  /** Their objects of one kind before the change, and after it. */
+  readonly before: (kind: string) => readonly WrittenObject[];
+  readonly after: (kind: string) => readonly WrittenObject[];
+  /** Whether the objects of this HelmRelease, Kustomization, Application or ApplicationSet are in the plan. */
+  readonly hasUnit: (applier: WrittenObject) => boolean;
+}
+
+const mayShareCluster = (one: PlanUnit, other: PlanUnit): boolean =>
+  one !== other && (one.cluster === undefined || other.cluster === undefined || one.cluster === other.cluster);
+
+/** The identities of the objects that only the new version of a unit has. */
+function addedObjects({ before, after }: PlanUnit): string[] {
+  const existing = new Set(allObjects(before.manifests).map(identityOf));
+  return allObjects(after.manifests)
+    .map(identityOf)
+    .filter((identity) => !existing.has(identity));
+}
+
+function indexByKind(units: readonly PlanUnit[], version: 'before' | 'after') {
+  const entries = units.flatMap((unit) => allObjects(unit[version].manifests).map((object) => ({ unit, object })));
+  return groupedBy(entries, ({ object }) => object.kind);
+}
+
+/** Such as `HelmRelease db`, for the appliers of the old units and their parents. */
+function applierTitles(units: readonly PlanUnit[]): ReadonlySet<string> {
+  const appliers = units.flatMap(({ before }) => [before.applier, before.applier?.parent]);
+  return new Set(appliers.filter((applier) => applier !== undefined).map(({ object }) => kindAndName(namedBy(object))));
+}
+
+/** @param untouched finds the objects of the units that the change does not touch */
+export function otherUnitsIn(
+  units: readonly PlanUnit[],
+  untouched: (kind: string) => readonly WrittenObject[] = () => [],
+): (unit: PlanUnit) => OtherUnits {
+  const latest = latestIn(units.map(({ before, after }) => ({ before: before.applier, after: after.applier })));
+  const unitsByAddedObject = once(() => groupedByAll(units, addedObjects));
+  const byKind = { before: once(() => indexByKind(units, 'before')), after: once(() => indexByKind(units, 'after')) };
+  const appliers = once(() => applierTitles(units));
+
+  function objectsBeside(unit: PlanUnit, version: 'before' | 'after', kind: string): WrittenObject[] {
+    const entries = byKind[version]().get(kind) ?? [];
+    const planned = entries.filter((entry) => mayShareCluster(entry.unit, unit)).map(({ object }) => object);
+    return [...planned, ...untouched(kind)];
+  }
+
+  return (unit) => ({
+    latest,
+    isElsewhere(object) {
+      const receivers = unitsByAddedObject().get(identityOf(object)) ?? [];
+      return receivers.some((receiver) => mayShareCluster(receiver, unit));
+    },
+    before: (kind) => objectsBeside(unit, 'before', kind),
+    after: (kind) => objectsBeside(unit, 'after', kind),
+    hasUnit: (applier) => appliers().has(kindAndName(applier)),
+  });
+}

@@ -1,0 +1,100 @@
+/** Plans the change of one unit: the objects that are applied together, such as a folder or a release. */
+import { resolveApiVersions, type Served } from './api-versions';
+import { nameClash } from './namesakes';
+import type { OtherUnits } from './other-units';
+import { type PlanUnit, withUnitName } from './unit';
+import { admitted } from '../../admission/admitted';
+import { clusterOf } from '../../environment';
+import type { Kubernetes } from '../../environment/kubernetes';
+import type { ClusterProfile } from '../../environment/profile';
+import type { Diagnostic } from '../../manifest/diagnostic';
+import { deepMerge } from '../../manifest/json';
+import { NO_OBJECTS } from '../../manifest/nearby';
+import type { WrittenManifests } from '../../manifest/objects';
+import { isKind } from '../../manifest/registered';
+import { scales } from '../../manifest/scale-target';
+import { declaredReplicas, hasReplicasField } from '../../manifest/workloads';
+import type { Explorations } from '../../prove/verdict/explorations';
+import { applyManifests, type Drift } from '../apply';
+import { isSet } from '../apply/applied';
+import type { Schemas } from '../apply/custom';
+import { manifestsAfter, manifestsBefore } from '../apply/state';
+import type { ObjectChange } from '../changes/object-change';
+import { type SetChange, setChangeOf } from '../changes/set-change';
+import { tooManyReplicas } from '../controller/too-many-replicas';
+import { stepsForObject } from '../recipes/object';
+import type { Plan } from '../report';
+import { planObject } from '../rows/object-plan';
+import { planSet } from '../rows/set-plan';
+import { storageOf } from '../storage';
+import { type Sync, syncOf } from '../tools';
+
+interface UnitContext {
+  readonly kubernetes: Kubernetes;
+  readonly schemas: Schemas;
+  readonly profile: ClusterProfile | undefined;
+  readonly explorations: Explorations;
+  readonly otherUnits: OtherUnits;
+}
+
+interface UnitPlan extends Pick<Plan, 'sets' | 'objects' | 'diagnostics'> {
+  /** False if a set has more ordinals than the model holds. */
+  readonly isWhole: boolean;
+}
+
+export function planUnit(unit: PlanUnit, context: UnitContext): UnitPlan {
+  const { kubernetes, profile, explorations, otherUnits } = context;
+  const served = resolveApiVersions(unit.before, unit.after);
+  const sync = syncUnit(unit, served, context);
+  const { results } = sync;
+  const before = manifestsBefore(results, kubernetes);
+  const after = manifestsAfter(results, kubernetes);
+  const cluster = clusterOf(profile, after);
+  const storage = storageOf(sync);
+  const surroundings = { kubernetes, cluster, before, after, results, pruned: storage.pruned, sync, otherUnits };
+
+  const oversized: Diagnostic[] = [];
+  const sets: SetChange[] = [];
+  for (const applied of results.filter(isSet)) {
+    const warning = tooManyReplicas(applied);
+    if (warning === undefined) sets.push(setChangeOf(applied, surroundings, explorations));
+    else oversized.push(warning);
+  }
+  const objects = results
+    .filter((applied) => !isSet(applied))
+    .map((applied): ObjectChange => {
+      const steps = stepsForObject(applied, sets, surroundings);
+      return { kind: 'other', applied, storage, surroundings, steps };
+    });
+  return {
+    sets: sets.map((change) => withUnitName(planSet(change, nameClash(change.applied, unit)), unit)),
+    objects: objects.map((change) => withUnitName(planObject(change, nameClash(change.applied, unit)), unit)),
+    diagnostics: [...served.diagnostics, ...oversized],
+    isWhole: oversized.length === 0 && sets.every((change) => change.kind === 'absent' || change.run !== undefined),
+  };
+}
+
+/** The answers of the API server, and the reactions of the tool that applies the unit. */
+function syncUnit(
+  unit: PlanUnit,
+  { before, after, unserved }: Served,
+  { kubernetes, schemas, otherUnits }: UnitContext,
+): Sync {
+  const appliers = { before: unit.before.applier, after: unit.after.applier };
+  const applicationSets = () => otherUnits.after('ApplicationSet');
+  const server = { ...kubernetes, unserved, schemas, applier: appliers.after, applicationSets };
+  const answers = applyManifests(before, after, server, autoscalerDrift(before, kubernetes));
+  return syncOf(appliers, answers, otherUnits);
+}
+
+/** If the manifest leaves `replicas` to an autoscaler, the set runs at least the autoscaler's minimum. */
+function autoscalerDrift(manifests: WrittenManifests, kubernetes: Kubernetes): Drift {
+  const { autoscalers } = admitted({ ...NO_OBJECTS, autoscalers: manifests.autoscalers }, kubernetes).manifests;
+  return (set, stored) => {
+    if (!isKind(set, 'StatefulSet') || hasReplicasField(set.raw)) return stored;
+    const autoscaler = autoscalers.find((candidate) => scales(candidate, set));
+    if (autoscaler === undefined) return stored;
+    const replicas = Math.max(declaredReplicas(stored) ?? 0, autoscaler.object.spec.minReplicas);
+    return deepMerge(stored, { spec: { replicas } });
+  };
+}

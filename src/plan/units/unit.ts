@@ -1,0 +1,32 @@
+import type { Applier } from '../../manifest/applier';
+import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
+import type { WrittenManifests, WrittenObject } from '../../manifest/objects';
+import type { RemovedObject, RepeatedObject } from '../../manifest/read';
+import type { ObjectPlan, SetPlan } from '../report';
+
+/** One version of the objects that are applied together, as they were read. */
+export interface UnitVersion {
+  readonly manifests: WrittenManifests;
+  readonly diagnostics: readonly Diagnostic[];
+  readonly removed?: readonly RemovedObject[];
+  readonly repeated?: readonly RepeatedObject[];
+  /** For a release of Helm: the definitions in the folder `crds` of its chart. */
+  readonly crds?: readonly WrittenObject[];
+  /** Absent if the tool is not known, and on the side that lacks the unit. */
+  readonly applier?: Applier;
+  /** Present if the chart of the new version refuses its values. The manifests are then those that stay. */
+  readonly refused?: { readonly applier: Applier; readonly error: Sentence };
+}
+
+/** Objects that are applied together, such as one folder, before and after the change. */
+export interface PlanUnit {
+  /** Such as the folder. Absent if there is only one unit. */
+  readonly name?: string;
+  /** Units with different ones do not share objects. Absent if it is not known. */
+  readonly cluster?: string;
+  readonly before: UnitVersion;
+  readonly after: UnitVersion;
+}
+
+export const withUnitName = <Row extends SetPlan | ObjectPlan>(row: Row, { name }: PlanUnit): Row =>
+  name === undefined ? row : { unit: name, ...row };

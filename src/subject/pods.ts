@@ -1,0 +1,46 @@
+/** The pods and volumes of a StatefulSet or a Deployment: all that the rules about a server and its data read. */
+import { defaulted } from '../admission/admit';
+import type { Cluster } from '../environment';
+import type { Kubernetes } from '../environment/kubernetes';
+import { admitPod, findNodes, type NodeRoom } from '../environment/placement';
+import type { ObjectMeta, PodSpec } from '../manifest/api/types';
+import { metadataOf } from '../manifest/metadata';
+import type { ManifestObject, WrittenObject } from '../manifest/objects';
+import { podSpec, podTemplate } from '../manifest/workloads';
+
+/** The part that both kinds have in common, with the API server's defaults. */
+export interface PodOwner {
+  readonly metadata: ObjectMeta;
+  readonly spec: { readonly template: { readonly metadata?: ObjectMeta; readonly spec: PodSpec } };
+}
+
+export interface Pods extends NodeRoom {
+  readonly manifest: ManifestObject<PodOwner>;
+  readonly name: string;
+  readonly namespace: string;
+  /** The first ordinal, or 0 for a Deployment. */
+  readonly start: number;
+  /** Empty for a Deployment. */
+  readonly claims: readonly ClaimTemplate[];
+  readonly cluster: Cluster;
+}
+
+export function deploymentPods(deployment: WrittenObject, kubernetes: Kubernetes, cluster: Cluster): Pods {
+  const { name, namespace } = deployment;
+  const { version, gates } = kubernetes;
+  const raw = defaulted(version, 'Deployment', deployment.raw, { gates });
+  const template = { ...podTemplate(raw), spec: podSpec(raw) };
+  const manifest = { ...deployment, raw, object: { metadata: metadataOf(raw), spec: { template } }, warnings: [] };
+  const pod = { ...template, metadata: { ...template.metadata, name } };
+  const own = admitPod(pod, namespace, [], kubernetes);
+  const { nodes, eligible, room } = findNodes(own, cluster, 1, []);
+  return { manifest, name, namespace, start: 0, claims: [], cluster, nodes, placement: { eligible, room } };
+}
+
+/** A claim template with the columns of `kubectl get pvc`. */
+export interface ClaimTemplate {
+  readonly name: string;
+  readonly capacity: string;
+  readonly accessModes: string;
+  readonly storageClass: string;
+}
