@@ -260,7 +260,7 @@ export const provisions = ({ provisioner }: StorageClass): boolean => provisione
  * not show the newest (storageclass.go:GetDefaultClass).
  */
 export const defaultClass = ({ storageClasses }: Cluster): StorageClass | undefined =>
-  storageClasses.filter((each) => each.default).sort((a, b) => (a.name < b.name ? -1 : 1))[0];
+  storageClasses.filter((storageClass) => storageClass.default).sort((a, b) => (a.name < b.name ? -1 : 1))[0];
 
 /** Whether a claim differs from the template of its set only in its size. */
 function isLikeTemplate(claim: WrittenObject, { statefulSets }: Manifests): boolean {

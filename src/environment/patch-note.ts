@@ -16,5 +16,8 @@ export function patchNote(version: string): string | undefined {
   const { minor, patch } = versionIn(version)!;
   const from = MODELLED_FROM.get(minor);
   if (from === undefined || patch >= from) return undefined;
-  return `the controller of Kubernetes ${version} replaces failed pods and sets the owners of claims slightly differently; the report is about 1.${minor}.${from}`;
+  return (
+    `the controller of Kubernetes ${version} replaces failed pods and sets the` +
+    ` owners of claims slightly differently; the report is about 1.${minor}.${from}`
+  );
 }

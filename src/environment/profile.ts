@@ -208,7 +208,7 @@ function checkContradictions(
   checkUniqueNames('node', 'nodes', nodes ?? [], reading);
   checkUniqueNames('storage class', 'storageClasses', storageClasses, reading);
   checkUniqueNames('volume', 'volumes', volumes, reading);
-  const all = (nodes ?? []).reduce((sum, each) => sum + expandNames(each).length, 0);
+  const all = (nodes ?? []).reduce((sum, entry) => sum + expandNames(entry).length, 0);
   if (nodes?.length === 0) {
     reading.mistake(['nodes'], 'the cluster has no nodes', 'describe at least one, or leave nodes out');
   }
@@ -219,10 +219,10 @@ function checkContradictions(
       'describe those that the set can use',
     );
   }
-  if (volumes.reduce((sum, each) => sum + expandNames(each).length, 0) > MAX_VOLUMES) {
+  if (volumes.reduce((sum, entry) => sum + expandNames(entry).length, 0) > MAX_VOLUMES) {
     reading.mistake(['volumes'], `there are more than ${MAX_VOLUMES} volumes`, 'describe those that the set can use');
   }
-  const defaults = storageClasses.flatMap((each, index) => (each.default ? [index] : []));
+  const defaults = storageClasses.flatMap((entry, index) => (entry.default ? [index] : []));
   if (defaults.length > 1) {
     reading.mistake(
       ['storageClasses', defaults[1], 'default'],
@@ -230,12 +230,12 @@ function checkContradictions(
       'make one the default',
     );
   }
-  nodes?.forEach((each, index) => {
+  nodes?.forEach((entry, index) => {
     for (const key of [ZONE, OLD_ZONE]) {
-      if (each.zone !== undefined && (each.labels[key] ?? each.zone) !== each.zone) {
+      if (entry.zone !== undefined && (entry.labels[key] ?? entry.zone) !== entry.zone) {
         reading.mistake(
           ['nodes', index, 'labels', key],
-          `the node ${each.name} is in zone ${each.zone}, and its label says another`,
+          `the node ${entry.name} is in zone ${entry.zone}, and its label says another`,
           'leave out one of them',
         );
       }
@@ -272,7 +272,7 @@ function checkZonesAndNodes(
   reading: Reading,
 ): void {
   const names = nodes.flatMap(expandNames);
-  const zones = [...new Set(nodes.flatMap((each) => each.zone ?? each.labels[ZONE] ?? []))];
+  const zones = [...new Set(nodes.flatMap((entry) => entry.zone ?? entry.labels[ZONE] ?? []))];
   const known = (path: Path, what: string, name: string | undefined, all: readonly string[]) => {
     if (name !== undefined && !all.includes(name)) {
       reading.mistake(
@@ -282,12 +282,12 @@ function checkZonesAndNodes(
       );
     }
   };
-  classes.forEach((each, index) =>
-    each.zones?.forEach((zone, item) => known(['storageClasses', index, 'zones', item], 'zone', zone, zones)),
+  classes.forEach((entry, index) =>
+    entry.zones?.forEach((zone, item) => known(['storageClasses', index, 'zones', item], 'zone', zone, zones)),
   );
-  volumes.forEach((each, index) => {
-    known(['volumes', index, 'node'], 'node', each.node, names);
-    known(['volumes', index, 'zone'], 'zone', each.zone, zones);
+  volumes.forEach((entry, index) => {
+    known(['volumes', index, 'node'], 'node', entry.node, names);
+    known(['volumes', index, 'zone'], 'zone', entry.zone, zones);
   });
 }
 

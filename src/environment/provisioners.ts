@@ -95,4 +95,4 @@ const PROVISIONERS: readonly Provisioner[] = [
 ];
 
 export const provisionerOf = (name: string | undefined): Provisioner | undefined =>
-  name === undefined ? undefined : PROVISIONERS.find((each) => each.name.test(name));
+  name === undefined ? undefined : PROVISIONERS.find((provisioner) => provisioner.name.test(name));

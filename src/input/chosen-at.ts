@@ -1,7 +1,7 @@
 import { posix, relative, resolve } from 'path';
 import type { Disk } from './disk';
 import { isInside } from './real-path';
-import { type Chosen, chosenIn, refused } from './units/chosen';
+import { type Chosen, chosenIn, unitError } from './units/chosen';
 import { joined, withSlashes } from './units/paths';
 
 /**
@@ -15,25 +15,26 @@ export function chosenAt(written: string, paths: readonly string[], { kindAt }: 
   const chosen = chosenIn(withSlashes(written));
   const { folder, values } = chosen;
   if (kindAt(folder) === undefined) {
-    throw refused(written, `there is no folder ${folder}`, 'write its path as seen from here');
+    throw unitError(written, `there is no folder ${folder}`, 'write its path as seen from here');
   }
-  if (isFile(folder)) throw refused(written, `${folder} is a file`, `name its folder: --unit ${posix.dirname(folder)}`);
+  if (isFile(folder))
+    throw unitError(written, `${folder} is a file`, `name its folder: --unit ${posix.dirname(folder)}`);
   const named = paths
     .filter((path) => kindAt(path) !== undefined)
     .find((path) => isInside(resolve(path), resolve(folder)));
   if (named === undefined) {
-    throw refused(
+    throw unitError(
       written,
       `${folder} is not among what is read`,
       `have it read too, or choose a folder in ${paths.join(' or ')}`,
     );
   }
-  for (const file of values.filter((each) => !isFile(each))) {
+  for (const file of values.filter((value) => !isFile(value))) {
     const beside = posix.join(folder, file);
     const instead = isFile(beside)
       ? `write its path as seen from here: ${beside}`
       : 'write the path of a values file as seen from here';
-    throw refused(written, `there is no file ${file}`, instead);
+    throw unitError(written, `there is no file ${file}`, instead);
   }
   return { ...chosen, folder: joined(withSlashes(named), withSlashes(relative(resolve(named), resolve(folder)))) };
 }

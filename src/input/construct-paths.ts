@@ -1,4 +1,4 @@
-import { withPlaces } from './units/origin';
+import { withLocators } from './units/origin';
 import type { WrittenManifests, WrittenObject } from '../manifest/objects';
 
 /** Finds the path of the construct that made an object, if it is known. */
@@ -32,7 +32,7 @@ export function constructPaths(metadata: ConstructMetadata, manifests: WrittenMa
 
 /** Adds the construct to every location. */
 export const withConstructs = (manifests: WrittenManifests, pathOf: ConstructPath): WrittenManifests =>
-  withPlaces(manifests, (object) => {
+  withLocators(manifests, (object) => {
     const construct = pathOf(object);
     return construct === undefined ? object.at : (...path) => ({ ...object.at(...path), construct });
   });

@@ -91,7 +91,8 @@ export function readFiles(
   const found = withoutRepeated(walked).map(({ path }) => path);
   if (found.length > limits.files)
     throw new UsageError(
-      `there are ${found.length} files, and at most ${limits.files} are read: name a smaller folder, or list folders under ignore in ${SETTINGS_FILE}`,
+      `there are ${found.length} files, and at most ${limits.files} are read:` +
+        ` name a smaller folder, or list folders under ignore in ${SETTINGS_FILE}`,
     );
   let total = 0;
   const files = found.flatMap((path): InputFile[] => {
@@ -160,7 +161,7 @@ const isSkipped = (
   beside: () => readonly string[],
   isIgnored: ReadOptions['isIgnored'],
 ): boolean =>
-  (name === 'vendor' && VENDORING.some((each) => beside().includes(each))) ||
+  (name === 'vendor' && VENDORING.some((candidate) => beside().includes(candidate))) ||
   name.startsWith('.') ||
   IGNORED.includes(name) ||
   isIgnored(join(folder, name));
@@ -206,7 +207,7 @@ function walk(folder: string, real: string, tree: Walk): Found[] {
   const entries = entriesIn(folder, real).sort((a, b) => (a.name < b.name ? -1 : 1));
   return entries.flatMap((entry) => {
     const { name } = entry;
-    if (isSkipped(folder, name, () => entries.map((each) => each.name), tree.isIgnored)) return [];
+    if (isSkipped(folder, name, () => entries.map((dirent) => dirent.name), tree.isIgnored)) return [];
     const found = { path: join(folder, name), real: join(real, name) };
     if (entry.isSymbolicLink()) return follow(found.path, tree);
     if (entry.isDirectory()) return walk(found.path, found.real, tree);

@@ -7,38 +7,38 @@ import type { DiagnoseInput } from '../diagnose';
 import { everything } from '../diagnose/gaps/missing';
 import { isTrouble } from '../diagnose/messages/trouble';
 import { REMOVED_API } from '../manifest/findings';
-import type { WrittenObject } from '../manifest/objects';
+import { metadataOf } from '../manifest/metadata';
+import { allObjects, type WrittenObject } from '../manifest/objects';
 import { readManifests } from '../manifest/read';
-import { object } from '../manifest/values';
-import { resolveApiVersions } from '../plan/units/api-versions';
+import { withObjects } from '../manifest/successors';
 
 /** Not mistakes in live objects: people paste an object twice, and clusters serve old API versions. */
 const EXPECTED = ['manifest/duplicate-object', REMOVED_API];
 
-const WORKLOADS = ['StatefulSet', 'Deployment', 'DaemonSet', 'Job'];
+const DIAGNOSED_KINDS = ['StatefulSet', 'Deployment', 'DaemonSet', 'Job'];
 
 /** @param pipedAt the time of the run in seconds since the epoch, if the input comes from a pipe */
 export function readLive({ files, unread }: InputFiles, pipedAt?: number): DiagnoseInput {
-  const { files: written, ...pasted } = readPasted(files, pipedAt);
-  const read = readManifests(written);
+  const { files: objectFiles, ...pasted } = readPasted(files, pipedAt);
+  const read = readManifests(objectFiles);
   const isText = read.diagnostics.some(({ rule }) => rule === 'manifest/not-an-object');
   if (read.objects + pasted.lines.length === 0 && isText && !pasted.unread.some(({ text }) => isTrouble(text))) {
     throw new UsageError(
-      `there is text in the input, but no object, table or message of Kubernetes: give the output of ${everything('default')}`,
+      'there is text in the input, but no object, table or message of Kubernetes:' +
+        ` give the output of ${everything('default')}`,
     );
   }
-  const manifests = resolveApiVersions(read, readManifests([])).before;
-  const workloads = Object.values(manifests)
-    .flat()
-    .filter(({ kind }) => WORKLOADS.includes(kind));
+  const manifests = withObjects(read.manifests, read.removed ?? []);
+  const workloads = allObjects(manifests).filter(({ kind }) => DIAGNOSED_KINDS.includes(kind));
   const manifest = workloads.find(isManifest);
   if (
     manifest !== undefined &&
     workloads.every(isManifest) &&
-    manifests.others.every((each) => each.kind !== 'Pod' || isManifest(each))
+    manifests.others.every((object) => object.kind !== 'Pod' || isManifest(object))
   ) {
     throw new UsageError(
-      `${manifest.kind} ${manifest.name} in ${manifest.at().file} is a manifest, which does not say how its pods are: ` +
+      `${manifest.kind} ${manifest.name} in ${manifest.at().file} is a manifest,` +
+        ' which does not say how its pods are: ' +
         `give the output of ${everything(manifest.namespace)} instead`,
     );
   }
@@ -50,5 +50,4 @@ export function readLive({ files, unread }: InputFiles, pipedAt?: number): Diagn
 }
 
 /** Whether the object never was in a cluster, where the API server gives it a UID and the controller a status. */
-const isManifest = ({ raw }: WrittenObject): boolean =>
-  raw.status === undefined && object(raw, 'metadata').uid === undefined;
+const isManifest = ({ raw }: WrittenObject): boolean => raw.status === undefined && metadataOf(raw).uid === undefined;

@@ -9,12 +9,12 @@ import type { Progress } from './progress';
 import { isInside, realPath } from './real-path';
 import { programsOutside } from './render/program';
 import { NO_RENDER, rendererOn } from './render/render';
-import { isChartFile } from './units/charts';
+import { isChartFile } from './charts/files';
 import type { Chosen } from './units/chosen';
-import { isKustomizationFile } from './units/kustomization';
+import { isKustomizationFile } from './kustomize/kustomization';
 import { withSlashes } from './units/paths';
 import { readUnits, type ReadUnits } from './units/read-units';
-import { type Surroundings, textOf } from './units/reader';
+import { type RepositoryAccess, textOf } from './units/reader';
 import { once } from '../manifest/once';
 
 /** The programs and the network, as far as the user allows them. */
@@ -27,7 +27,7 @@ export interface MeansOptions extends Pick<Progress, 'progress'> {
   readonly fetch?: FetchOptions;
 }
 
-export type Means = Pick<Surroundings, 'render' | 'fetch'>;
+export type Means = Pick<RepositoryAccess, 'render' | 'fetch'>;
 
 /** @param folders those that are read, from which no program may come */
 export function meansFor(folders: readonly string[], { kubernetes, renders, fetch, progress }: MeansOptions): Means {
@@ -38,7 +38,7 @@ export function meansFor(folders: readonly string[], { kubernetes, renders, fetc
   };
 }
 
-export interface RepositoryOptions extends MeansOptions, Pick<Surroundings, 'release'> {
+export interface RepositoryOptions extends MeansOptions, Pick<RepositoryAccess, 'release'> {
   /** The folders of `--unit`. */
   readonly chosen?: readonly Chosen[];
 }
@@ -62,14 +62,14 @@ export function surroundingsOf(
   paths: readonly string[],
   disk: Disk,
   chosen: readonly Chosen[],
-): Omit<Surroundings, keyof Means> {
+): Omit<RepositoryAccess, keyof Means> {
   const folders = paths.filter((path) => existsSync(path) || disk.kindAt(path) !== undefined);
   const repository = repositoryOf(folders[0] ?? '.');
   return {
     ...filesOn(
       disk,
       repository,
-      chosen.flatMap((each) => each.values),
+      chosen.flatMap((choice) => choice.values),
     ),
     named: paths.map((path) => posix.normalize(withSlashes(path)).replace(/(.)\/$/, '$1')),
     repository,

@@ -154,7 +154,8 @@ function scalar(syntax: ScalarSyntax): ScalarValue {
 function fill(entries: Map<string, DraftEntry>, mapping: MappingSyntax, state: State): void {
   nested(mapping, state, () => {
     for (let index = 0; index < mapping.items.length; index += 2) {
-      const [key, value] = [mapping.items[index], mapping.items[index + 1]];
+      const key = mapping.items[index];
+      const value = mapping.items[index + 1];
       if (isMergeKey(key)) merge(entries, value, state);
       else set(entries, keyOf(key, state), draft(value, state), state);
     }
@@ -299,5 +300,7 @@ function unsupportedKey(key: ScalarValue & Range): Error {
 }
 
 function infinityText(value: number): string {
-  return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
+  if (Number.isNaN(value)) return 'NaN';
+  if (value > 0) return '+Inf';
+  return '-Inf';
 }

@@ -39,9 +39,8 @@ export const FAIL_ON: readonly FailOn[] = ['avoidable', ...SEVERITIES];
 
 /** Whether a finding fails a run. */
 export function failsOn(failOn: FailOn, { severity, avoidable }: Pick<Diagnostic, 'severity' | 'avoidable'>): boolean {
-  return failOn === 'avoidable'
-    ? severity === 'error' || avoidable === true
-    : SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf(failOn);
+  if (failOn === 'avoidable') return severity === 'error' || avoidable === true;
+  return SEVERITIES.indexOf(severity) <= SEVERITIES.indexOf(failOn);
 }
 
 /** Advice for an event that no manifest avoids. */

@@ -30,9 +30,8 @@ export function readDocument(text: string, locate: Locate, limits: Limits): Loca
   if (unread !== null) {
     found.push(findings.textAfterEnd(locate(end + unread.index + unread[0].length)));
   }
-  return node === undefined || node.kind === 'null'
-    ? { locate: locateRead, found }
-    : { node, locate: locateRead, found };
+  if (node === undefined || node.kind === 'null') return { locate: locateRead, found };
+  return { node, locate: locateRead, found };
 }
 
 /** Advice on characters that are often copied along with a manifest. */

@@ -15,7 +15,6 @@ export function setFieldSteps(field: string, claimTemplates: readonly string[]):
   if (!field.startsWith('spec.template.spec.volumes[')) return steps;
   const claims = new Set(claimTemplates).size;
   const index = Number(steps[4]);
-  return index < claims
-    ? ['spec', 'volumeClaimTemplates', String(index)]
-    : [...steps.slice(0, 4), String(index - claims), ...steps.slice(5)];
+  if (index < claims) return ['spec', 'volumeClaimTemplates', String(index)];
+  return [...steps.slice(0, 4), String(index - claims), ...steps.slice(5)];
 }

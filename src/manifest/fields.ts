@@ -120,9 +120,8 @@ export const validText =
       return reading.mistake(path, `${what} is ${kindOf(value)}, and not text`, QUOTED[typeof value] ?? 'write text');
     }
     const [problem] = wrong(value);
-    return problem === undefined
-      ? value
-      : reading.mistake(path, `${what} ${JSON.stringify(value)} is not valid: ${problem}`, 'correct it');
+    if (problem === undefined) return value;
+    return reading.mistake(path, `${what} ${JSON.stringify(value)} is not valid: ${problem}`, 'correct it');
   };
 
 /** The most words that are listed as alternatives. Of more, the nearest ones are listed. */
@@ -143,21 +142,21 @@ export const oneOf =
 
 export const flagOf =
   (what: string): FieldReader<boolean> =>
-  (value, path, reading) =>
-    typeof value === 'boolean'
-      ? value
-      : reading.mistake(path, `${what} is ${kindOf(value)}, and neither true nor false`, 'write true or false');
+  (value, path, reading) => {
+    if (typeof value === 'boolean') return value;
+    return reading.mistake(path, `${what} is ${kindOf(value)}, and neither true nor false`, 'write true or false');
+  };
 
 export const wholeNumberOf =
   (what: string, least: number, most: number): FieldReader<number> =>
-  (value, path, reading) =>
-    typeof value === 'number' && Number.isSafeInteger(value) && value >= least && value <= most
-      ? value
-      : reading.mistake(
-          path,
-          `${what} ${JSON.stringify(value)} is not a whole number from ${least} to ${most}`,
-          `write a number from ${least} to ${most}`,
-        );
+  (value, path, reading) => {
+    if (typeof value === 'number' && Number.isSafeInteger(value) && value >= least && value <= most) return value;
+    return reading.mistake(
+      path,
+      `${what} ${JSON.stringify(value)} is not a whole number from ${least} to ${most}`,
+      `write a number from ${least} to ${most}`,
+    );
+  };
 
 export const quantityIn =
   (what: string): FieldReader<Quantity> =>
@@ -171,13 +170,14 @@ export const quantityIn =
         'write a quantity such as 2, 500m or 16Gi',
       );
     }
-    return parsed.nanos >= 0n
-      ? parsed
-      : reading.mistake(path, `${what} ${quantityText(parsed)} is negative`, 'write a quantity from 0 up');
+    if (parsed.nanos >= 0n) return parsed;
+    return reading.mistake(path, `${what} ${quantityText(parsed)} is negative`, 'write a quantity from 0 up');
   };
 
 function kindOf(value: Json): string {
   if (value === null) return 'empty';
   if (Array.isArray(value)) return 'a list';
-  return typeof value === 'object' ? 'a mapping' : typeof value === 'string' ? 'text' : `a ${typeof value}`;
+  if (typeof value === 'object') return 'a mapping';
+  if (typeof value === 'string') return 'text';
+  return `a ${typeof value}`;
 }

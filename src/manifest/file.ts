@@ -4,8 +4,7 @@
 import type { Location } from './diagnostic';
 import type { Locate } from './locate';
 import { once } from './once';
-import { byteLineStarts, decodeUtf8, lineStarts, positionAt } from './text';
-import type { Decoded } from './text';
+import { byteLineStarts, type Decoded, decodeUtf8, lineStarts, positionAt } from './text';
 
 export interface ManifestFile {
   /** As it is shown: relative to the folder in which the command runs. */
@@ -14,7 +13,7 @@ export interface ManifestFile {
 }
 
 /** The part of a file that is a document, in bytes. The end is exclusive. */
-export interface DocumentPlace {
+export interface DocumentRange {
   readonly kind: 'document';
   readonly start: number;
   /** The columns before it in its first line: an item of a list is read like a document, from behind its dash. */
@@ -34,7 +33,7 @@ export interface Items {
 }
 
 /** A line that starts with `---` and goes on with more than a comment. */
-export interface BadSeparator extends Omit<DocumentPlace, 'kind' | 'end'> {
+export interface BadSeparator extends Omit<DocumentRange, 'kind' | 'end'> {
   readonly kind: 'separator';
   readonly found: string;
 }
@@ -46,7 +45,7 @@ const DASH = 0x2d;
  * Cuts at lines that start with `---`. Only spaces and a comment may follow; anything else kubectl refuses
  * (apimachinery, pkg/util/yaml/decoder.go:YAMLReader).
  */
-export function* cut(bytes: Uint8Array): Generator<DocumentPlace | BadSeparator> {
+export function* cut(bytes: Uint8Array): Generator<DocumentRange | BadSeparator> {
   let document = { start: 0, column: 0, linesBefore: 0 };
   let linesBefore = 0;
   for (let line = 0; line < bytes.length; linesBefore += 1) {
@@ -64,12 +63,11 @@ export function* cut(bytes: Uint8Array): Generator<DocumentPlace | BadSeparator>
 }
 
 /** The documents with their texts, for files other than manifests. */
-export const documentsIn = (bytes: Uint8Array): { readonly place: DocumentPlace; readonly text: string }[] =>
-  [...cut(bytes)].flatMap((place) =>
-    place.kind === 'document'
-      ? [{ place, text: new TextDecoder().decode(bytes.subarray(place.start, place.end)) }]
-      : [],
-  );
+export const documentsIn = (bytes: Uint8Array): { readonly place: DocumentRange; readonly text: string }[] =>
+  [...cut(bytes)].flatMap((place) => {
+    if (place.kind !== 'document') return [];
+    return [{ place, text: new TextDecoder().decode(bytes.subarray(place.start, place.end)) }];
+  });
 
 /** A loop, because Buffer.indexOf takes three times as long for short lines. */
 function nextLine(bytes: Uint8Array, from: number): number {
@@ -80,15 +78,15 @@ function nextLine(bytes: Uint8Array, from: number): number {
 
 export interface OpenFile {
   /** The location of a byte in a document. Only ASCII may precede it in its line. */
-  readonly locationOf: (document: Omit<DocumentPlace, 'kind' | 'end'>, offset: number) => Location;
-  readonly decodeDocument: (document: DocumentPlace) => Decoded;
+  readonly locationOf: (document: Omit<DocumentRange, 'kind' | 'end'>, offset: number) => Location;
+  readonly decodeDocument: (document: DocumentRange) => Decoded;
   /** Locates offsets in the text of a document. */
-  readonly locatorOf: (document: DocumentPlace, text: string) => Locate;
+  readonly locatorOf: (document: DocumentRange, text: string) => Locate;
 }
 
 export function open({ path, bytes }: ManifestFile): OpenFile {
   const placeIn = (
-    { linesBefore, columnsBefore = 0 }: Omit<DocumentPlace, 'kind' | 'end'>,
+    { linesBefore, columnsBefore = 0 }: Omit<DocumentRange, 'kind' | 'end'>,
     { line, column }: { readonly line: number; readonly column: number },
   ): Location => ({ file: path, line: linesBefore + line, column: line === 1 ? column + columnsBefore : column });
   return {
@@ -108,8 +106,9 @@ export function open({ path, bytes }: ManifestFile): OpenFile {
 }
 
 /** The items of a list, each as a document of its own. */
-export function* itemsOf(bytes: Uint8Array, list: DocumentPlace, items: Items): Generator<DocumentPlace> {
-  let [line, linesBefore] = [list.start, list.linesBefore];
+export function* itemsOf(bytes: Uint8Array, list: DocumentRange, items: Items): Generator<DocumentRange> {
+  let line = list.start;
+  let linesBefore = list.linesBefore;
   for (const [index, dash] of items.dashes.entries()) {
     for (; line <= dash - items.column; linesBefore += 1) line = nextLine(bytes, line);
     const end = index + 1 < items.dashes.length ? items.dashes[index + 1] - items.column : items.end;

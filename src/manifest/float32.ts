@@ -36,7 +36,8 @@ function halfToEven(value: number, digits: number): string {
   const rounded = value.toExponential(digits - 1);
   const [mantissa, exponent] = value.toExponential(EXACT_DIGITS).split('e');
   const length = mantissa.indexOf('.') + (digits === 1 ? 0 : digits);
-  const [kept, dropped] = [mantissa.slice(0, length), mantissa.slice(length).replace('.', '')];
+  const kept = mantissa.slice(0, length);
+  const dropped = mantissa.slice(length).replace('.', '');
   return /^50*$/.test(dropped) && /[02468]$/.test(kept) ? `${kept}e${exponent}` : rounded;
 }
 

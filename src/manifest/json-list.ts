@@ -2,17 +2,23 @@
  * Cuts a list in JSON, as `kubectl get -o json` prints it, into its items. Each item is read as a document of its own,
  * so that a list may be larger than a document.
  */
-import type { DocumentPlace } from './file';
+import type { DocumentRange } from './file';
 import { isContinuation } from './text';
 
-const [LINE_FEED, QUOTE, COMMA, BACKSLASH] = [0x0a, 0x22, 0x2c, 0x5c];
-const [OPEN_LIST, CLOSE_LIST, OPEN_OBJECT, CLOSE_OBJECT] = [0x5b, 0x5d, 0x7b, 0x7d];
+const LINE_FEED = 0x0a;
+const QUOTE = 0x22;
+const COMMA = 0x2c;
+const BACKSLASH = 0x5c;
+const OPEN_LIST = 0x5b;
+const CLOSE_LIST = 0x5d;
+const OPEN_OBJECT = 0x7b;
+const CLOSE_OBJECT = 0x7d;
 /** The lowest first byte of a character that has four bytes in UTF-8, and two code units in UTF-16. */
 const FOUR_BYTES = 0xf0;
 const isBlank = (byte: number): boolean => byte === 0x20 || byte === 0x09 || byte === 0x0a || byte === 0x0d;
 
 /** The items of a `v1 List`. Undefined for other documents, and for text that is not JSON. */
-export function jsonItems(bytes: Uint8Array, document: DocumentPlace): readonly DocumentPlace[] | undefined {
+export function jsonItems(bytes: Uint8Array, document: DocumentRange): readonly DocumentRange[] | undefined {
   const open = startOfItems(bytes, document);
   if (open === undefined) return undefined;
   const found = objectsFrom(bytes, open + 1, document);
@@ -39,8 +45,9 @@ function afterString(bytes: Uint8Array, start: number, end: number): number {
 }
 
 /** The offset of the bracket after the key `items` of the outermost object. */
-function startOfItems(bytes: Uint8Array, { start, end }: DocumentPlace): number | undefined {
-  let [depth, key] = [0, ''];
+function startOfItems(bytes: Uint8Array, { start, end }: DocumentRange): number | undefined {
+  let depth = 0;
+  let key = '';
   for (let at = start; at < end; at += 1) {
     const byte = bytes[at];
     if (byte === QUOTE) {
@@ -61,8 +68,8 @@ function startOfItems(bytes: Uint8Array, { start, end }: DocumentPlace): number 
 }
 
 /** The objects up to the closing bracket. Undefined if the list has other items, or a comma is missing. */
-function objectsFrom(bytes: Uint8Array, from: number, document: DocumentPlace) {
-  const items: DocumentPlace[] = [];
+function objectsFrom(bytes: Uint8Array, from: number, document: DocumentRange) {
+  const items: DocumentRange[] = [];
   const place = { at: document.start, linesBefore: document.linesBefore, columnsBefore: document.column };
   /** Counts columns in UTF-16 code units, as editors do. */
   const goTo = (offset: number) => {
@@ -76,7 +83,9 @@ function objectsFrom(bytes: Uint8Array, from: number, document: DocumentPlace) {
       }
     }
   };
-  let [depth, isAwaited, start] = [0, true, from];
+  let depth = 0;
+  let isAwaited = true;
+  let start = from;
   for (let at = from; at < document.end; at += 1) {
     const byte = bytes[at];
     if (byte === QUOTE && depth > 0) {

@@ -36,3 +36,16 @@ export function deepMerge(first: JsonObject, second: JsonObject): JsonObject {
   }
   return Object.fromEntries(fields);
 }
+
+/** All strings in a value, at any depth. */
+export function allStrings(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(allStrings) : [];
+}
+
+/** Follows a path that is data, such as a template's `.Values.image.tag`. */
+export function fieldAt(root: Json | undefined, path: readonly string[]): Json | undefined {
+  let value = root;
+  for (const name of path) value = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+  return value;
+}

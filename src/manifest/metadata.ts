@@ -26,3 +26,15 @@ export const controllingOwner = (object: JsonObject | undefined): OwnerReference
 /** The entries of a map by their keys, so that an answer does not depend on their order in the manifest. */
 export const sortedEntries = <T>(map: { readonly [key: string]: T } = {}): [key: string, value: T][] =>
   Object.entries(map).sort(([a], [b]) => (a < b ? -1 : 1));
+
+export interface ObjectIdentity {
+  readonly kind: string;
+  readonly name: string;
+  /** Empty if the manifest names none. */
+  readonly namespace: string;
+}
+
+export function identify(manifest: JsonObject): ObjectIdentity {
+  const { kind = '', metadata } = typed(manifest, 'KubernetesObject');
+  return { kind, name: metadata?.name ?? '', namespace: metadata?.namespace ?? '' };
+}

@@ -37,9 +37,8 @@ function scaleOf(suffix: string): { factor: bigint; divisor: bigint; format: Qua
 }
 
 function power(exponent: number): { factor: bigint; divisor: bigint } {
-  return exponent >= 0
-    ? { factor: 10n ** BigInt(exponent), divisor: 1n }
-    : { factor: 1n, divisor: 10n ** BigInt(-exponent) };
+  if (exponent >= 0) return { factor: 10n ** BigInt(exponent), divisor: 1n };
+  return { factor: 1n, divisor: 10n ** BigInt(-exponent) };
 }
 
 /** The quantity that a field holds. Invalid ones were refused by admission, or the object was not admitted. */
@@ -64,7 +63,8 @@ export function quantityText({ nanos, format }: Quantity): string {
 }
 
 function divided(value: bigint, by: bigint, most: number): [bigint, number] {
-  let [rest, times] = [value, 0];
+  let rest = value;
+  let times = 0;
   while (times < most && rest % by === 0n) {
     rest /= by;
     times += 1;

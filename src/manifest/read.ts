@@ -3,7 +3,7 @@ import { typed } from './api/typed';
 import type { LabelSelector } from './api/types';
 import type { Diagnostic } from './diagnostic';
 import { readDocument } from './document';
-import { cut, type DocumentPlace, itemsOf, type ManifestFile, open, type OpenFile } from './file';
+import { cut, type DocumentRange, itemsOf, type ManifestFile, open, type OpenFile } from './file';
 import * as findings from './findings';
 import { firstDocument } from './first-document';
 import { jsonItems } from './json-list';
@@ -128,7 +128,7 @@ function readUtf8(file: ManifestFile, state: State): void {
   const found = readDocuments(file, state);
   const text = found.some(({ rule }) => rule !== 'manifest/limit') ? new TextDecoder().decode(file.bytes) : '';
   const action = text.search(TEMPLATE_ACTION);
-  if (action < 0) for (const each of found) state.diagnostics.push(each);
+  if (action < 0) for (const diagnostic of found) state.diagnostics.push(diagnostic);
   else state.diagnostics.push(findings.template(locator(file.path, text)(action)));
 }
 
@@ -156,7 +156,7 @@ function readDocuments(file: ManifestFile, state: State): Diagnostic[] {
 /** A document to read, with its file. */
 interface OpenDocument extends OpenFile {
   readonly bytes: Uint8Array;
-  readonly document: DocumentPlace;
+  readonly document: DocumentRange;
   /** Collects the mistakes in the text of the file. */
   readonly found: Diagnostic[];
 }
@@ -181,8 +181,9 @@ function readPiece(opened: OpenDocument, state: State): void {
     return;
   }
   const read = readDocument(decoded.text, opened.locatorOf(document, decoded.text), state.limits);
-  for (const each of read.found) found.push(each);
-  if (read.node !== undefined) for (const each of readNode(read.node, {}, read.locate, state)) found.push(each);
+  for (const diagnostic of read.found) found.push(diagnostic);
+  if (read.node !== undefined)
+    for (const diagnostic of readNode(read.node, {}, read.locate, state)) found.push(diagnostic);
   else if (read.found.length === 0) refuseEmptyItem(opened);
 }
 
@@ -222,7 +223,8 @@ function readNode(node: Node, inherited: JsonObject, locate: Locate, state: Stat
     const entry = node.entries.get(field);
     return entry === undefined ? inherited[field] : toValue(entry.value);
   };
-  const [apiVersion, kind] = [typeOf('apiVersion'), typeOf('kind')];
+  const apiVersion = typeOf('apiVersion');
+  const kind = typeOf('kind');
   if (typeof apiVersion !== 'string' || apiVersion === '' || typeof kind !== 'string' || kind === '') {
     return [findings.notAnObject(missingType({ apiVersion, kind }), locate(node.start))];
   }

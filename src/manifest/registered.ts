@@ -127,7 +127,7 @@ function nearestType(apiVersion: string, kind: string): Type | undefined {
   const most = Math.max(1, Math.floor(word.length / 5)) + 1;
   let nearest: { readonly type?: Type; readonly distance: number } = { distance: most };
   // Comparing takes long for long words, so kinds that are much longer or shorter are skipped.
-  for (const type of TYPES.filter((each) => Math.abs(each.kind.length - word.length) < most)) {
+  for (const type of TYPES.filter((candidate) => Math.abs(candidate.kind.length - word.length) < most)) {
     const distance = edits(word, type.kind.toLowerCase()) + (type.apiVersion === apiVersion ? 0 : 0.5);
     if (distance < nearest.distance) nearest = { type, distance };
   }

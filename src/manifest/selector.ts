@@ -33,7 +33,7 @@ function containsAll(labels: Labels, wanted: StringMap): boolean {
 
 function holds({ key, operator, values }: LabelSelectorRequirement, labels: Labels): boolean {
   const value = label(labels, key);
-  const isListed = values?.some((each) => each === value) === true;
+  const isListed = values?.some((candidate) => candidate === value) === true;
   switch (operator) {
     case 'In':
       return isListed;

@@ -26,7 +26,7 @@ export function withSuccessors<R extends WithRemoved>(read: R, minor = Infinity)
   const reported = new Set<string>();
   const diagnostics = read.diagnostics.flatMap((diagnostic): Diagnostic[] => {
     if (diagnostic.rule !== REMOVED_API) return [diagnostic];
-    const found = removed.find((each) => each.diagnostic.message === diagnostic.message);
+    const found = removed.find((entry) => entry.diagnostic.message === diagnostic.message);
     const key = `${diagnostic.where?.file} ${diagnostic.message}`;
     if (reported.has(key)) return [];
     reported.add(key);

@@ -41,15 +41,15 @@ function stepOf(
 }
 
 /** In the first installation, by Argo CD or by Helm. */
-export const installStepOf = (written: WrittenObject): SyncStep | undefined =>
-  stepOf(written, [ARGO_HOOK, HELM_HOOK], INSTALL_PHASES, WAVE);
+export const installStepOf = (object: WrittenObject): SyncStep | undefined =>
+  stepOf(object, [ARGO_HOOK, HELM_HOOK], INSTALL_PHASES, WAVE);
 
 /** Argo CD runs Helm's hooks of both installs and upgrades in every sync. */
-export const argoStepOf = (written: WrittenObject): SyncStep | undefined =>
-  stepOf(written, [ARGO_HOOK, HELM_HOOK], { ...INSTALL_PHASES, ...helmPhases('upgrade') }, WAVE);
+export const argoStepOf = (object: WrittenObject): SyncStep | undefined =>
+  stepOf(object, [ARGO_HOOK, HELM_HOOK], { ...INSTALL_PHASES, ...helmPhases('upgrade') }, WAVE);
 
-export const helmStepOf = (written: WrittenObject, event: 'install' | 'upgrade'): SyncStep | undefined =>
-  stepOf(written, [HELM_HOOK], helmPhases(event));
+export const helmStepOf = (object: WrittenObject, event: 'install' | 'upgrade'): SyncStep | undefined =>
+  stepOf(object, [HELM_HOOK], helmPhases(event));
 
 export const isEarlier = (first: SyncStep, second: SyncStep): boolean =>
   (first.phase - second.phase || first.wave - second.wave) < 0;

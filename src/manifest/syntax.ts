@@ -1,18 +1,26 @@
 /** Turns js-yaml's events into a syntax tree. Aliases, merges and types are left to decode.ts. */
-import { EVENT_ID, SCALAR_STYLE, getScalarValue } from 'js-yaml';
-import type { DocumentDirective, Event, MappingEvent, ScalarEvent, SequenceEvent } from 'js-yaml';
+import {
+  type DocumentDirective,
+  type Event,
+  EVENT_ID,
+  getScalarValue,
+  type MappingEvent,
+  SCALAR_STYLE,
+  type ScalarEvent,
+  type SequenceEvent,
+} from 'js-yaml';
 import type { Limits } from './limits';
 import { withSeparators } from './separators';
 import { afterPlain, refuseTabs } from './tabs';
 import { failure } from './yaml-problem';
 
-interface Place {
+interface SourceRange {
   /** Offsets into the text, the end exclusive. */
   readonly start: number;
   end: number;
 }
 
-export interface ScalarSyntax extends Place {
+export interface ScalarSyntax extends SourceRange {
   readonly kind: 'scalar';
   readonly text: string;
   /** The full tag, '' where it has none. */
@@ -20,15 +28,15 @@ export interface ScalarSyntax extends Place {
   /** Whether the text decides the type, as for `5` without quotes and tag. */
   readonly implicit: boolean;
 }
-export interface SequenceSyntax extends Place {
+export interface SequenceSyntax extends SourceRange {
   readonly kind: 'sequence';
   readonly items: Syntax[];
 }
-export interface MappingSyntax extends Place {
+export interface MappingSyntax extends SourceRange {
   readonly kind: 'mapping';
   readonly items: Syntax[];
 }
-export interface AliasSyntax extends Place {
+export interface AliasSyntax extends SourceRange {
   readonly kind: 'alias';
   readonly name: string;
   readonly target: Syntax;
@@ -36,7 +44,7 @@ export interface AliasSyntax extends Place {
 export type Syntax = ScalarSyntax | SequenceSyntax | MappingSyntax | AliasSyntax;
 
 /** The original text between two offsets. Present if separators were replaced by line feeds (separators.ts). */
-type Written = (start: number, end: number) => string;
+type SourceSlice = (start: number, end: number) => string;
 
 /**
  * The tree of the document, undefined if it is empty. It is built with an explicit stack, so that deep input cannot
@@ -46,7 +54,7 @@ export function buildTree(
   text: string,
   events: readonly Event[],
   limits: Limits,
-  written?: Written,
+  written?: SourceSlice,
 ): Syntax | undefined {
   const anchors = new Map<string, Syntax>();
   const open: (SequenceSyntax | MappingSyntax)[] = [];
@@ -136,12 +144,15 @@ const tooManyAliases = (offset: number, { aliasesPerDocument }: Limits): Error =
 function beforeEmptyKey(root: Syntax | undefined): Syntax | undefined {
   if (root?.kind !== 'mapping') return root;
   const key = root.items.at(0);
-  return key !== undefined &&
+  if (
+    key !== undefined &&
     (key.kind === 'mapping' || key.kind === 'sequence') &&
     key.start === root.start &&
     key.items.length === 0
-    ? key
-    : root;
+  ) {
+    return key;
+  }
+  return root;
 }
 
 interface Anchored {
@@ -200,7 +211,7 @@ function scalarSyntax(
   handles: Map<string, string>,
   cursor: number,
   limits: Limits,
-  written?: Written,
+  written?: SourceSlice,
 ): ScalarSyntax {
   const { start, end } = scalarPlace(text, event, cursor);
   if (end - start > limits.scalarLength) {
@@ -217,7 +228,7 @@ function scalarSyntax(
   return { kind: 'scalar', text: scalarText(text, event, written), tag, implicit, start, end };
 }
 
-function scalarText(text: string, event: ScalarEvent, written?: Written): string {
+function scalarText(text: string, event: ScalarEvent, written?: SourceSlice): string {
   if (event.valueStart < 0) return '';
   if (event.style === SCALAR_STYLE.DOUBLE_QUOTED) refuseEscapes(text, event);
   const read = getScalarValue(text, event);

@@ -1,5 +1,5 @@
 import { readDocument } from './document';
-import type { DocumentPlace, ManifestFile, OpenFile } from './file';
+import type { DocumentRange, ManifestFile, OpenFile } from './file';
 import { LIMITS } from './limits';
 import { offsetOf } from './locate';
 import { toValue } from './node';
@@ -17,7 +17,7 @@ const NO_LIMITS = { ...LIMITS, nodesPerDocument: Infinity, scalarLength: Infinit
 export function unreadObject(
   skimmed: Skimmed,
   file: OpenFile & Pick<ManifestFile, 'bytes'>,
-  document: DocumentPlace,
+  document: DocumentRange,
 ): WrittenObject {
   const { apiVersion, kind, name, namespace, nameStart, hasTemplate } = skimmed;
   const raw = once(() => toValue(readWhole(file, document).node) as JsonObject);
@@ -41,7 +41,7 @@ export function unreadObject(
   };
 }
 
-function readWhole(file: OpenFile, document: DocumentPlace) {
+function readWhole(file: OpenFile, document: DocumentRange) {
   const decoded = file.decodeDocument(document);
   if ('problem' in decoded) throw new Error(`what was skimmed cannot be decoded: ${decoded.problem}`);
   const { node, locate, found } = readDocument(decoded.text, file.locatorOf(document, decoded.text), NO_LIMITS);

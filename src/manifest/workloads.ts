@@ -1,7 +1,7 @@
 /** The pods of workloads of every kind. A bare Pod is its own template. */
 import { typed } from './api/typed';
 import type { Container, PersistentVolumeClaim, PodSpec, PodTemplateSpec, StringMap } from './api/types';
-import { isObject, type Json, type JsonObject } from './json';
+import { fieldAt, isObject, type Json, type JsonObject } from './json';
 import { labelsOf } from './metadata';
 import { isOwn, type Type } from './registered';
 
@@ -27,12 +27,8 @@ export function podTemplatePath(kind: Json | undefined): readonly string[] {
 
 /** The template as it is written, for code that edits it or sends it to admission. */
 export function rawPodTemplate(workload: JsonObject | undefined): JsonObject | undefined {
-  let parent = workload;
-  for (const name of podTemplatePath(workload?.kind)) {
-    const child = parent?.[name];
-    parent = isObject(child) ? child : undefined;
-  }
-  return parent;
+  const template = fieldAt(workload, podTemplatePath(workload?.kind));
+  return isObject(template) ? template : undefined;
 }
 
 /** Empty for an object without pods. */

@@ -1,15 +1,13 @@
 /** Parses YAML to exactly the values that Kubernetes reads (sigs.k8s.io/yaml 1.4), each with its offset. */
-import { decode } from './decode';
-import type { DuplicateKey } from './decode';
+import { decode, type DuplicateKey } from './decode';
 import { eventsOf } from './events';
 import { firstDocument, firstLine } from './first-document';
-import { LIMITS } from './limits';
-import type { Limits } from './limits';
-import type { Node } from './node';
+import type { Json } from './json';
+import { type Limits, LIMITS } from './limits';
+import { type Node, toValue } from './node';
 import { hasSeparators } from './separators';
 import { buildTree } from './syntax';
-import { failure, yamlProblemIn } from './yaml-problem';
-import type { YamlProblem } from './yaml-problem';
+import { failure, type YamlProblem, yamlProblemIn } from './yaml-problem';
 
 export type YamlDocument = ReadDocument | { readonly problem: YamlProblem };
 
@@ -89,4 +87,10 @@ function refusePrologue(text: string): void {
 /** For libyaml, U+0085, U+2028 and U+2029 end a line. Offsets do not change. */
 function withLibyamlBreaks(text: string): string {
   return text.replace(/[\x85\u2028\u2029]/g, '\n');
+}
+
+/** The value of one document. Undefined if it is empty, or cannot be parsed. */
+export function yamlValue(text: string): Json | undefined {
+  const document = readYaml(text);
+  return document.problem === undefined && document.node !== undefined ? toValue(document.node) : undefined;
 }

@@ -29,19 +29,22 @@ export function applyAcceptances(
   ): Consequence => {
     const ids = [consequence.rule, `${name}/${consequence.rule}`, `${namespace}/${name}/${consequence.rule}`];
     const found = consequence.fails ? acceptances.filter(({ id }) => ids.includes(id)) : [];
-    for (const each of found) used.add(each);
+    for (const acceptance of found) used.add(acceptance);
     const [first] = found;
     if (first === undefined) return consequence;
     return { ...consequence, accepted: first.reason, ...(first.where && { acceptedAt: first.where }) };
   };
   const all = {
-    sets: sets.map((set) => ({ ...set, consequences: set.consequences.map((each) => markAccepted(set, each)) })),
+    sets: sets.map((set) => ({
+      ...set,
+      consequences: set.consequences.map((consequence) => markAccepted(set, consequence)),
+    })),
     objects: objects.map((object) => {
       if (object.consequences === undefined) return object;
-      return { ...object, consequences: object.consequences.map((each) => markAccepted(object, each)) };
+      return { ...object, consequences: object.consequences.map((consequence) => markAccepted(object, consequence)) };
     }),
   };
-  const unused = acceptances.filter((each) => !used.has(each));
+  const unused = acceptances.filter((acceptance) => !used.has(acceptance));
   const misspelt = unused.find(({ where }) => where === undefined);
   if (misspelt !== undefined) throw matchesNothing(misspelt, affectedBy(all));
   return { ...all, unused: unused.map(unusedWarning) };

@@ -44,7 +44,9 @@ function replayVersion(
   scenario: string,
   { accept: _, ...cluster }: PlanOptions,
 ): Timeline | undefined {
-  const statefulSets = manifests.statefulSets.filter((each) => each.name === name && each.namespace === namespace);
+  const statefulSets = manifests.statefulSets.filter(
+    (object) => object.name === name && object.namespace === namespace,
+  );
   if (statefulSets.length === 0) return undefined;
   try {
     const input = { manifests: { ...manifests, statefulSets }, diagnostics, objects: statefulSets.length, files: 1 };

@@ -44,15 +44,15 @@ export const isDatabase = ({ manifest }: Subject): boolean =>
 
 export const isJob = ({ written }: PodTemplate): boolean => written.kind === 'Job' || written.kind === 'CronJob';
 
-function readTemplate(written: WrittenObject): PodTemplate {
-  const template = rawPodTemplate(written.raw);
+function readTemplate(object: WrittenObject): PodTemplate {
+  const template = rawPodTemplate(object.raw);
   return {
-    title: `${written.kind} ${written.name}`,
-    written,
-    path: [...podTemplatePath(written.kind), 'spec'],
+    title: `${object.kind} ${object.name}`,
+    written: object,
+    path: [...podTemplatePath(object.kind), 'spec'],
     labels: Object.fromEntries(sortedEntries(labelsOf(template))),
     annotations: Object.fromEntries(sortedEntries(annotationsOf(template))),
-    rawSpec: podSpec(written.raw),
+    rawSpec: podSpec(object.raw),
   };
 }
 

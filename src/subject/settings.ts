@@ -6,10 +6,9 @@ import { expand } from './names/expand';
 import { commandLine } from '../images/container';
 import type { Settings } from '../images/settings';
 import type { SecretProjection, Volume } from '../manifest/api/types';
-import { toValue } from '../manifest/node';
 import { type Container, isObject, type Json, type Manifests } from '../manifest/objects';
 import { perObject } from '../manifest/per-object';
-import { readYaml } from '../manifest/yaml';
+import { yamlValue } from '../manifest/yaml';
 
 type Entry = readonly [name: string, value: string];
 
@@ -36,8 +35,8 @@ function readSettings(container: Container, context: PodContext): Settings {
   const cache = cacheOf(context.manifests).lines;
   const words = command.split(/[\s;]+/);
   const texts = [...files].map(([path, file]) => settingsText(path, file, words));
-  for (const each of texts) if (!cache.has(each)) cache.set(each, parseSettings(each));
-  const lines = new Map(texts.flatMap((each) => cache.get(each)!));
+  for (const text of texts) if (!cache.has(text)) cache.set(text, parseSettings(text));
+  const lines = new Map(texts.flatMap((text) => cache.get(text)!));
   const values = new Map([...lines, ...variables, ...options]);
   const { envFrom = [] } = container;
   const isGiven = (kind: ConfigKind, name?: string): boolean => !name || valuesOfConfig(context, kind, name).size > 0;
@@ -138,8 +137,7 @@ function volumeFiles({ configMap, secret, projected }: Volume, context: PodConte
 
 /** `net.tls.mode` for nested YAML; otherwise lines such as `max_connections = 100` and `dir /data`. */
 function parseSettings(file: string): Entry[] {
-  const document = readYaml(file);
-  const value = document.problem === undefined && document.node !== undefined ? toValue(document.node) : undefined;
+  const value = yamlValue(file);
   if (isObject(value)) return leavesOf(value, '');
   return file.split('\n').flatMap((line): Entry[] => {
     const [, name, rest] = /^([\w.-]+)(?:\s*[=:]|\s)(.*)$/s.exec(line.trim()) ?? [];

@@ -68,7 +68,7 @@ export const autoscalersOf = (
   set: ManifestObject<StatefulSet>,
   manifests: Manifests,
 ): ManifestObject<HorizontalPodAutoscaler>[] =>
-  nearby(manifests, set.namespace).autoscalers.filter((each) => scales(each, set));
+  nearby(manifests, set.namespace).autoscalers.filter((autoscaler) => scales(autoscaler, set));
 
 /** The Services of its namespace, the budgets that select its pods, and the autoscaler that scales it. */
 export function surroundingsOf(set: ManifestObject<StatefulSet>, manifests: Manifests): Surroundings {

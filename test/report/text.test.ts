@@ -1,5 +1,5 @@
 import { cell, DB_SOURCE, HOSTILE, refuted, report, set, sound } from './fixture';
-import type { NotWritten } from '../../src/input/render/run-program';
+import type { ProgramFailure } from '../../src/input/render/run-program';
 import { notRendered } from '../../src/input/units/left-out';
 import type { Diagnostic } from '../../src/manifest/diagnostic';
 import { WIDTH } from '../../src/report/format/layout';
@@ -235,7 +235,7 @@ test('a suggestion to change what a failure asks to change is left out', () => {
 });
 
 test('units that are not proved for the same reason share a line', () => {
-  const chart = (folder: string, reason: string, cause?: NotWritten['cause']) =>
+  const chart = (folder: string, reason: string, cause?: ProgramFailure['cause']) =>
     notRendered(
       { kind: 'chart', name: folder, folder, values: [] },
       { reason, cause },

@@ -52,7 +52,7 @@ export function replayCommandOf(
     'replay',
     ...[
       ...(folder === undefined ? paths : [folder]),
-      ...units.flatMap(({ written }) => ['--unit', written]),
+      ...units.flatMap(({ argument }) => ['--unit', argument]),
       ...(within === undefined ? [] : ['--in', within]),
       ...(fetch ? ['--fetch'] : []),
       ...(kubernetes === undefined ? [] : ['--kubernetes', kubernetes]),

@@ -16,7 +16,7 @@ import {
   type RepositoryOptions,
 } from '../../input/repository';
 import type { Chosen } from '../../input/units/chosen';
-import { fetchedCharts } from '../../input/units/fetched-charts';
+import { fetchedCharts } from '../../input/charts/fetched-charts';
 import { notRead, notSynthesized } from '../../input/units/left-out';
 import { withSlashes } from '../../input/units/paths';
 import type { ReadUnits } from '../../input/units/read-units';

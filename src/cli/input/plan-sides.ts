@@ -30,7 +30,7 @@ export function withMerge<T>(
     return { fetches: flags.fetch ?? fetch, fetchFrom };
   };
   const read = (versions: Versions, { fetches, fetchFrom }: ReturnType<typeof fetchingIn>): T => {
-    const means = meansFor([versions.old.path, versions.new.path], {
+    const means = meansFor([versions.before.path, versions.after.path], {
       kubernetes: whereOf(where).kubernetes.version,
       renders,
       progress: terminal.progress,
@@ -45,7 +45,7 @@ export function withMerge<T>(
       );
     }
     const versions = twoFolders(first, second, finding);
-    return read(versions, fetchingIn(versions.old.disk, first));
+    return read(versions, fetchingIn(versions.before.disk, first));
   }
   const commit = commitOf(baseOf(first));
   const fetching = fetchingIn(commit.before, '.');

@@ -21,7 +21,7 @@ export function parseShard(value: string): Pick<Shard, 'number' | 'of'> {
 /** A digest of everything that the shards of one run must have in common: the files and all options. */
 export function runDigest({ paths, source, chosen }: CommandInput, { cluster, ...options }: RunOptions): string {
   const hash = createHash('sha256');
-  hash.update(JSON.stringify([TOOL_VERSION, options, cluster?.path, chosen.map(({ written }) => written)]));
+  hash.update(JSON.stringify([TOOL_VERSION, options, cluster?.path, chosen.map(({ argument }) => argument)]));
   for (const path of paths) hash.update(JSON.stringify([path, source(path)]));
   return hash.digest('hex');
 }

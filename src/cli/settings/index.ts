@@ -6,7 +6,7 @@ import type { Disk } from '../../input/disk';
 import { type InputFile, readFile, SETTINGS_FILE } from '../../input/files';
 import { isInside, realPath } from '../../input/real-path';
 import { foldersUpFrom } from '../../input/repository';
-import { CHART_FILE } from '../../input/units/charts';
+import { CHART_FILE } from '../../input/charts/files';
 import { glob } from '../../input/units/glob';
 import { joined, withSlashes } from '../../input/units/paths';
 import { UsageError } from '../../input/usage-error';

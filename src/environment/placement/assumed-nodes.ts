@@ -1,9 +1,9 @@
 import type { OwnPods } from './own-pods';
 import { hardSpreads, keepsApartBy, namesAsked, namesInTerm } from './topology';
-import { allStrings } from './usable-nodes';
 import { Cluster, ClusterNode, nodeLabels } from '..';
 import { MAX_NODES } from '../../cluster/placement';
 import type { NodeSelectorTerm, PodSpec } from '../../manifest/api/types';
+import { allStrings } from '../../manifest/json';
 import { HOSTNAME, OLD_ZONE, ZONE } from '../profile';
 
 /** Nodes per assumed zone. */

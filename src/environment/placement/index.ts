@@ -169,7 +169,7 @@ const NO_STORAGE: Omit<Storage, 'places'> = {
 function combineStorage(all: readonly Storage[], nodes: readonly ClusterNode[], notes: string[]): Storage {
   const everywhere = (1 << nodes.length) - 1;
   if (all.length === 0) return { ...NO_STORAGE, places: [everywhere] };
-  const description = [...new Set(all.map((each) => each.description))].join(', ');
+  const description = [...new Set(all.map((storage) => storage.description))].join(', ');
   const unbound = all.find(({ binding }) => binding === BINDS_NEVER);
   if (unbound !== undefined) return { ...unbound, description };
   const existing = all.filter(({ staticVolumes }) => staticVolumes);

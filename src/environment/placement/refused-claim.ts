@@ -69,7 +69,8 @@ export function refusalBy(storageClass: StorageClass, claim: PersistentVolumeCla
 
 /** The field cannot be changed (storage/validation.go:ValidateStorageClassUpdate). */
 export const waitForConsumerAdvice = (name: string): string =>
-  `write volumeBindingMode: WaitForFirstConsumer in StorageClass ${name}, which has to be deleted and made again for it; its volumes stay`;
+  `write volumeBindingMode: WaitForFirstConsumer in StorageClass ${name},` +
+  ' which has to be deleted and made again for it; its volumes stay';
 
 /**
  * The class that makes volumes before the pods have nodes, so that a volume may be in a zone that its pod cannot use.
@@ -80,5 +81,5 @@ export function immediateClass(
   if (subject.placement.binding !== BINDS_AT_ONCE || subject.placement.staticVolumes) return undefined;
   return (subject.manifest.object.spec.volumeClaimTemplates ?? [])
     .map((template) => classOf(subject, template))
-    .find((each) => each?.volumeBindingMode === 'Immediate' && each.topologyKeys.length > 0);
+    .find((storageClass) => storageClass?.volumeBindingMode === 'Immediate' && storageClass.topologyKeys.length > 0);
 }

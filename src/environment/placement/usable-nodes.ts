@@ -3,6 +3,7 @@ import type { ClusterNode, Volume } from '..';
 import { MAX_NODES } from '../../cluster/placement';
 import type { PodSpec } from '../../manifest/api/types';
 import { groupedBy } from '../../manifest/grouped';
+import { allStrings } from '../../manifest/json';
 import { HOSTNAME, ZONE } from '../profile';
 
 /**
@@ -24,10 +25,4 @@ export function usableNodes(
   const inTurn = Array.from({ length: MAX_NODES }, (_, turn) => zones.flatMap((zone) => zone[turn] ?? [])).flat();
   // If the pod can use none, keep the unusable ones, so that the counterexample shows them.
   return (usable.length === 0 ? nodes : inTurn).slice(0, MAX_NODES);
-}
-
-/** All strings in a value, at any depth. */
-export function allStrings(value: unknown): string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(allStrings) : [];
 }

@@ -1,6 +1,8 @@
 import { posix } from 'path';
-import { isObject, type JsonObject } from '../../manifest/objects';
-import { object, textIf } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import type { NpmPackage } from '../../manifest/api/types';
+import type { Json } from '../../manifest/json';
+import type { JsonObject } from '../../manifest/objects';
 import { isBelow, joined } from '../units/paths';
 import { objectsIn } from '../units/yaml-objects';
 
@@ -38,17 +40,17 @@ export function appsIn({ declarations }: Version): App[] {
   const configured = all
     .filter(({ file }) => posix.basename(file) === CONFIG)
     .flatMap(({ file, text }): App[] => {
-      const [config = {}] = objectsIn(text);
-      const command = textIf(config, 'app')?.trim();
-      return command ? [appAt(file, command, textIf(config, 'output'))] : [];
+      const config = typed(objectsIn(text)[0], 'Cdk8sConfig');
+      const command = config.app?.trim();
+      return command ? [appAt(file, command, config.output)] : [];
     });
   const folders = new Set(configured.map(({ folder }) => folder));
   const scripted = all.filter(({ file, folder }) => posix.basename(file) === PACKAGE && !folders.has(folder));
   return [
     ...configured,
     ...scripted.flatMap(({ file, text }): App[] => {
-      const written = packageIn(text);
-      const isApp = textIf(object(written, 'scripts'), 'synth') !== undefined && 'cdk8s' in dependenciesOf(written);
+      const npmPackage = packageIn(text);
+      const isApp = npmPackage.scripts?.synth !== undefined && 'cdk8s' in dependenciesOf(npmPackage);
       return isApp ? [appAt(file, 'npm run synth', undefined)] : [];
     }),
   ];
@@ -61,19 +63,21 @@ function appAt(file: string, command: string, output: string = OUTPUT): App {
   return { folder, file, command, output: isBelow('.', named) ? named : joined(folder, OUTPUT) };
 }
 
-/** The content of a package.json, empty if it cannot be read. */
-export function packageIn(text: string): JsonObject {
+/** Undefined if the text is no JSON. */
+export function parseJson(text: string): Json | undefined {
   try {
-    const written = JSON.parse(text.replace(/^\uFEFF/, ''));
-    return isObject(written) ? written : {};
+    return JSON.parse(text.replace(/^\uFEFF/, ''));
   } catch {
-    return {};
+    return undefined;
   }
 }
 
-export const dependenciesOf = (written: JsonObject): JsonObject => ({
-  ...object(written, 'devDependencies'),
-  ...object(written, 'dependencies'),
+/** The content of a package.json, empty if it cannot be read. */
+export const packageIn = (text: string): NpmPackage => typed(parseJson(text), 'NpmPackage');
+
+export const dependenciesOf = ({ devDependencies, dependencies }: NpmPackage): JsonObject => ({
+  ...devDependencies,
+  ...dependencies,
 });
 
 /** Whether the manifests of an app are among the files. An app can name another output folder in its code. */

@@ -35,7 +35,8 @@ export function checkOut({ commit, root }: Base, tree: string): void {
 /** Copies the present files into an empty folder. */
 export function copyFiles({ root }: Base, names: readonly string[], tree: string): void {
   for (const name of names) {
-    const [from, to] = [join(root, name), join(tree, name)];
+    const from = join(root, name);
+    const to = join(tree, name);
     const file = lstatSync(from, { throwIfNoEntry: false });
     mkdirSync(dirname(to), { recursive: true });
     if (file?.isSymbolicLink()) symlinkSync(readlinkSync(from), to);

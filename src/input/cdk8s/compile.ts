@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from 'fs';
 import { dirname, join, relative, sep } from 'path';
 import { type App, dependenciesOf, PACKAGE, packageIn } from './apps';
-import { object, textIf } from '../../manifest/values';
+import type { NpmPackage } from '../../manifest/api/types';
 import { isInside } from '../real-path';
 
 /** A script of a package.json that compiles the package. */
@@ -18,13 +18,12 @@ export function compilationsFor({ folder, command }: App, tree: string): Compila
   const visit = (at: string, isCompiled: boolean): void => {
     if (visited.has(at)) return;
     visited.add(at);
-    const written = packageAt(join(tree, at));
-    for (const name of Object.keys(dependenciesOf(written))) {
+    const npmPackage = packageAt(join(tree, at));
+    for (const name of Object.keys(dependenciesOf(npmPackage))) {
       const used = workspaceNamed(name, tree, at);
-      if (used !== undefined)
-        visit(used, isThere(join(tree, used), textIf(packageAt(join(tree, used)), 'main') ?? 'index'));
+      if (used !== undefined) visit(used, isThere(join(tree, used), packageAt(join(tree, used)).main ?? 'index'));
     }
-    const script = ['compile', 'build'].find((each) => textIf(object(written, 'scripts'), each) !== undefined);
+    const script = (['compile', 'build'] as const).find((name) => npmPackage.scripts?.[name] !== undefined);
     if (!isCompiled && script !== undefined) found.set(at, { folder: at, command: `npm run ${script}` });
   };
   const [, started] = /\bnode\s+(?:-\S+\s+)*([^\s-]\S*)/.exec(command) ?? [];
@@ -32,7 +31,7 @@ export function compilationsFor({ folder, command }: App, tree: string): Compila
   return [...found.values()];
 }
 
-const packageAt = (folder: string) =>
+const packageAt = (folder: string): NpmPackage =>
   existsSync(join(folder, PACKAGE)) ? packageIn(readFileSync(join(folder, PACKAGE), 'utf8')) : {};
 
 /** Whether node would find a module. */

@@ -8,7 +8,7 @@ import { type App, appsIn, hasManifests, isConcerned, PACKAGE, type Version } fr
 import { checkOut, copyFiles, versionOf } from './checkout';
 import { differentLock } from './locked';
 import { linkPackages } from './packages';
-import { refusalToRun, removeOutput, synthesize, typed } from './synthesize';
+import { refusalToRun, removeOutput, synthesize, commandInFolder } from './synthesize';
 import type { Diagnostic, Sentence } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
 import type { Base } from '../git/git';
@@ -42,7 +42,8 @@ export function withSynthesized<T>(
   { path, mayRun, needsOldApp, terminal }: VersionOptions,
   read: (synthesized: Synthesized | undefined) => T,
 ): T {
-  const [old, written] = [versionOf(listings.old), versionOf(listings.new)];
+  const old = versionOf(listings.old);
+  const written = versionOf(listings.new);
   const compared = withSlashes(relative(realPath(base.root), realPath(path))) || '.';
   const pairs = pairsToRun(old, written).filter((pair) => isConcerned(latest(pair), compared));
   if (pairs.length === 0) return read(undefined);
@@ -70,7 +71,8 @@ const latest = (pair: Pair): App => (pair.new ?? pair.old)!;
 
 /** If git has the manifests of one version only, both are synthesized, so that they are made in the same way. */
 function pairsToRun(old: Version, written: Version): Pair[] {
-  const [before, after] = [appsIn(old), appsIn(written)];
+  const before = appsIn(old);
+  const after = appsIn(written);
   const folders = new Set([...after, ...before].map(({ folder }) => folder));
   const inFolder = (apps: readonly App[], folder: string): App | undefined => apps.find((app) => app.folder === folder);
   return [...folders]
@@ -90,7 +92,7 @@ const packagesIn = ({ names }: Version): string[] => [
     .filter((folder) => folder !== '.'),
 ];
 
-interface Place {
+interface SynthesisContext {
   readonly base: Base;
   readonly trees: { readonly old: string; readonly new: string };
   readonly mayRun: boolean;
@@ -99,7 +101,10 @@ interface Place {
   readonly terminal: Progress;
 }
 
-function synthesizeBoth(pair: Pair, { base: { root, commit }, trees, mayRun, isFirst, terminal }: Place): Diagnostic[] {
+function synthesizeBoth(
+  pair: Pair,
+  { base: { root, commit }, trees, mayRun, isFirst, terminal }: SynthesisContext,
+): Diagnostic[] {
   const app = latest(pair);
   const name = app.folder === '.' ? 'this app' : app.folder;
   const revision = commit.slice(0, 10);
@@ -132,21 +137,21 @@ function synthesizeBoth(pair: Pair, { base: { root, commit }, trees, mayRun, isF
     terminal.progress?.('');
     if (failure === undefined) continue;
     const reason = `${failure.command} fails ${title}: ${failure.reason}`;
-    return version === 'old'
-      ? leftOut(reason)
-      : leftOut(reason, `correct it, and see that this works: ${typed(failure.folder, failure.command)}`);
+    if (version === 'old') return leftOut(reason);
+    return leftOut(reason, `correct it, and see that this works: ${commandInFolder(failure.folder, failure.command)}`);
   }
   terminal.error(`Synthesized ${name} with "${app.command}", at ${revision} and in the present files.\n`);
   const lock = pair.old === undefined || pair.new === undefined ? undefined : differentLock(app, trees.old, trees.new);
-  return lock === undefined
-    ? []
-    : [
-        finding(
-          `${lock} changes packages of ${name}, and both versions were synthesized with the installed ones, so effects of the packages are missing here`,
-          byHand(app),
-        ),
-      ];
+  if (lock === undefined) return [];
+  return [
+    finding(
+      `${lock} changes packages of ${name}, and both versions were synthesized with the installed ones,` +
+        ' so effects of the packages are missing here',
+      byHand(app),
+    ),
+  ];
 }
 
 const byHand = ({ output }: App): Sentence =>
-  `synthesize the old version in a checkout with its own packages, and compare the folders: npx cdk8s-stateful plan OLD/${output} ${output}`;
+  'synthesize the old version in a checkout with its own packages,' +
+  ` and compare the folders: npx cdk8s-stateful plan OLD/${output} ${output}`;

@@ -19,7 +19,7 @@ export interface Folders {
 
 /** Links the installed packages into a copy. */
 export function linkPackages(root: string, tree: string, { packages, apps }: Folders): void {
-  for (const folder of packages.filter((each) => existsSync(join(root, each, MODULES)))) {
+  for (const folder of packages.filter((candidate) => existsSync(join(root, candidate, MODULES)))) {
     linkModules(join(root, folder, MODULES), join(tree, folder, MODULES), { root: realpathSync(root), tree });
   }
   for (const folder of apps) {

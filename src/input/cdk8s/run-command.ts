@@ -8,7 +8,7 @@ import { GROUP_FILE } from '../temporary-folder';
 /** A large TypeScript app takes a minute on a slow machine. */
 const SECONDS = 300;
 
-export interface Place {
+export interface CommandContext {
   /** A copy of the repository in a temporary folder. */
   readonly tree: string;
   /** Relative to the copy. */
@@ -24,7 +24,11 @@ const OF_NPM = /^(?:INIT_CWD|npm_(?:package|lifecycle)_.*|npm_config_local_prefi
  * Runs a shell command, and returns why it has failed, if it has. The shell and all programs that it starts are a group
  * of their own, so that none of them outlives the time limit.
  */
-export function runCommand(command: string, { tree, folder, env }: Place, seconds = SECONDS): string | undefined {
+export function runCommand(
+  command: string,
+  { tree, folder, env }: CommandContext,
+  seconds = SECONDS,
+): string | undefined {
   const isPosix = process.platform !== 'win32';
   const groupFile = join(dirname(tree), GROUP_FILE);
   const inherited = Object.entries(process.env).filter(([name]) => !OF_NPM.test(name) && name !== CREDENTIALS);
@@ -46,9 +50,8 @@ export function runCommand(command: string, { tree, folder, env }: Place, second
   if (isPosix) endGroup(groupFile);
   if ((error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT') return `it took more than ${seconds} s`;
   if (error !== undefined) return error.message;
-  return status === 0
-    ? undefined
-    : (errorIn(`${stdout}\n${stderr}`, tree) ?? `it ended with ${signal ?? `exit code ${status}`}`);
+  if (status === 0) return undefined;
+  return errorIn(`${stdout}\n${stderr}`, tree) ?? `it ended with ${signal ?? `exit code ${status}`}`;
 }
 
 /** Ends what the command has left behind. */

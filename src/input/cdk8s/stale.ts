@@ -3,7 +3,7 @@ import { readFileSync, readdirSync, statSync } from 'fs';
 import { basename, posix } from 'path';
 import { type App, CONFIG, PACKAGE, appsIn } from './apps';
 import { textIn } from './checkout';
-import { typed } from './synthesize';
+import { commandInFolder } from './synthesize';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { STALE_OUTPUT } from '../../manifest/findings';
 import { groupedBy } from '../../manifest/grouped';
@@ -31,20 +31,19 @@ export function staleOutputs(paths: readonly string[]): Diagnostic[] {
     const newer = [app.file, ...sourcesIn(app.folder, app)].find(
       (file) => basename(file) !== PACKAGE && changedAt(file) > written + MOMENT_MS,
     );
-    return newer === undefined
-      ? []
-      : [
-          {
-            rule: STALE_OUTPUT,
-            severity: 'warning',
-            message:
-              `the manifests in ${app.output} are older than ${newer},` +
-              ' so the verdicts may be about an earlier version of the app',
-            advice:
-              'synthesize them again:' +
-              ` ${typed(app.folder, basename(app.file) === PACKAGE ? app.command : 'npx cdk8s synth')}`,
-          },
-        ];
+    if (newer === undefined) return [];
+    return [
+      {
+        rule: STALE_OUTPUT,
+        severity: 'warning',
+        message:
+          `the manifests in ${app.output} are older than ${newer},` +
+          ' so the verdicts may be about an earlier version of the app',
+        advice:
+          'synthesize them again:' +
+          ` ${commandInFolder(app.folder, basename(app.file) === PACKAGE ? app.command : 'npx cdk8s synth')}`,
+      },
+    ];
   });
 }
 

@@ -12,7 +12,7 @@ import { isBelow } from '../units/paths';
 const ENVIRONMENT: NodeJS.ProcessEnv = { npm_config_yes: 'false', UV_NO_SYNC: '1', GIT_OPTIONAL_LOCKS: '0' };
 
 /** A command as it is typed in the root of the repository. */
-export const typed = (folder: string, command: string): string =>
+export const commandInFolder = (folder: string, command: string): string =>
   folder === '.' ? command : `cd ${folder} && ${command}`;
 
 export interface Refusal {
@@ -26,16 +26,16 @@ export function refusalToRun({ folder }: App, root: string, mayRun: boolean): Re
   if (process.env.GITHUB_EVENT_NAME === 'pull_request_target') {
     return {
       reason:
-        'a workflow on pull_request_target has the secrets of the repository, and must not run code of the pull request',
+        'a workflow on pull_request_target has the secrets of the repository,' +
+        ' and must not run code of the pull request',
       advice: 'run it on pull_request',
     };
   }
   const isInstalled = upwardsFrom(folder).some((above) =>
     ['node_modules', '.pnp.cjs'].some((name) => existsSync(join(root, above, name))),
   );
-  return isInstalled || !existsSync(join(root, folder, PACKAGE))
-    ? undefined
-    : { reason: 'its packages are not installed', advice: `install them: ${typed(folder, 'npm ci')}` };
+  if (isInstalled || !existsSync(join(root, folder, PACKAGE))) return undefined;
+  return { reason: 'its packages are not installed', advice: `install them: ${commandInFolder(folder, 'npm ci')}` };
 }
 
 export interface Failure {

@@ -14,13 +14,14 @@ export interface Login {
 export function loginsIn(value = ''): Login[] {
   return value
     .split(/\s+/)
-    .filter((each) => each !== '')
+    .filter((candidate) => candidate !== '')
     .map((each, index) => {
       const [, scheme, user, password, host] = /^(https?):\/\/([^:]+):(.+)@([^@/]+)\/?$/.exec(each) ?? [];
       if (host === undefined || !URL.canParse(`${scheme}://${host}`)) {
         // The entry is not quoted: it has a password.
         throw new UsageError(
-          `entry ${index + 1} of ${CREDENTIALS} is not a login, so nothing is fetched: write https://USER:PASSWORD@HOST`,
+          `entry ${index + 1} of ${CREDENTIALS} is not a login,` +
+            ' so nothing is fetched: write https://USER:PASSWORD@HOST',
         );
       }
       return { origin: new URL(`${scheme}://${host}`).origin, user: decoded(user), password: decoded(password) };

@@ -6,19 +6,19 @@ import { withRelay } from './relay';
 import { type ChartSource, type Content, type Files, type GitSource, isVersion, type Source } from './source';
 import { contentsOf, filesAt } from '../git/commit';
 import type { Programs } from '../render/program';
-import { type NotWritten, runProgram, type Written } from '../render/run-program';
-import { isChartFile } from '../units/charts';
-import { isKustomizationFile } from '../units/kustomization';
+import { type ProgramFailure, type ProgramResult, runProgram } from '../render/run-program';
+import { isChartFile } from '../charts/files';
+import { isKustomizationFile } from '../kustomize/kustomization';
 import { folderOf, isInFolders, withSlashes } from '../units/paths';
 
 /** The unpacked size of a source. The largest public charts have 7 MiB. */
-export const MOST_BYTES = 64 * 1024 * 1024;
-const BOUNDS = { seconds: 120, bytes: MOST_BYTES };
+export const MAX_BYTES = 64 * 1024 * 1024;
+const BOUNDS = { seconds: 120, bytes: MAX_BYTES };
 
 /** The name of the only file of a `FileSource`. */
 export const FETCHED_FILE = 'manifests.yaml';
 
-export interface Place {
+export interface DownloadContext {
   /** The result of `addressOf`. */
   readonly address: string;
   /** An empty folder, which is also the home of the programs. */
@@ -27,10 +27,12 @@ export interface Place {
   readonly logins: readonly Login[];
 }
 
-export type Downloaded = (Content & { readonly reason?: undefined }) | NotWritten;
+export type Downloaded = (Content & { readonly reason?: undefined }) | ProgramFailure;
 
-export function download(source: Source, place: Place): Downloaded {
-  return source.kind === 'chart' ? pull(source, place) : source.kind === 'git' ? clone(source, place) : load(place);
+export function download(source: Source, context: DownloadContext): Downloaded {
+  if (source.kind === 'chart') return pull(source, context);
+  if (source.kind === 'git') return clone(source, context);
+  return load(context);
 }
 
 /** The way to the network, and the authorities that the machine trusts. */
@@ -42,9 +44,9 @@ const networkOf = (home: string): NodeJS.ProcessEnv => ({
   TMPDIR: home,
 });
 
-const TOO_LARGE: NotWritten = { cause: 'too large', reason: `it has more than ${MOST_BYTES} bytes` };
+const TOO_LARGE: ProgramFailure = { cause: 'too large', reason: `it has more than ${MAX_BYTES} bytes` };
 
-function pull(source: ChartSource, { address, folder, programs, logins }: Place): Downloaded {
+function pull(source: ChartSource, { address, folder, programs, logins }: DownloadContext): Downloaded {
   const helm = programs('helm');
   if (helm === undefined) return { cause: 'not installed', reason: 'there is no helm on this machine' };
   if (!/^\w[\w.+-]*(?:\/\w[\w.+-]*)*$/.test(source.name)) {
@@ -63,7 +65,7 @@ function pull(source: ChartSource, { address, folder, programs, logins }: Place)
   const unpacked = join(folder, UNPACKED);
   const chart = readdirSync(unpacked)
     .map((name) => join(unpacked, name))
-    .find((each) => statSync(join(each, 'Chart.yaml'), { throwIfNoEntry: false })?.isFile());
+    .find((candidate) => statSync(join(candidate, 'Chart.yaml'), { throwIfNoEntry: false })?.isFile());
   if (chart === undefined) return { reason: 'it is not a chart' };
   const files = filesIn(chart);
   const digest = /^Digest: (sha256:[0-9a-f]{64})$/m.exec(`${Buffer.from(pulled.output)}\n${pulled.log ?? ''}`)?.[1];
@@ -73,7 +75,7 @@ function pull(source: ChartSource, { address, folder, programs, logins }: Place)
 const UNPACKED = 'unpacked';
 const REGISTRY_CONFIG = 'registry.json';
 
-interface HelmCall extends Pick<Place, 'address' | 'folder'> {
+interface HelmCall extends Pick<DownloadContext, 'address' | 'folder'> {
   readonly helm: string;
   /** Present if the address is that of a relay. */
   readonly relay?: Login;
@@ -88,7 +90,7 @@ function via(relay: Login, address: string): string {
 const isPlainRegistry = ({ isInsecure }: ChartSource, address: string): boolean =>
   isInsecure === true || /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/.test(new URL(address).hostname);
 
-function runHelm({ helm, folder }: HelmCall, args: readonly string[], input?: string): Written {
+function runHelm({ helm, folder }: HelmCall, args: readonly string[], input?: string): ProgramResult {
   const environment = { ...networkOf(folder), HELM_REGISTRY_CONFIG: join(folder, REGISTRY_CONFIG) };
   return runProgram(helm, args, { input, bounds: BOUNDS, environment });
 }
@@ -98,7 +100,7 @@ function pullArguments(folder: string, version: string): string[] {
   return version === '' ? args : [...args, `--version=${version}`];
 }
 
-function pullFromRegistry(source: ChartSource, call: HelmCall): Written {
+function pullFromRegistry(source: ChartSource, call: HelmCall): ProgramResult {
   const { address, folder, relay } = call;
   const suffix = suffixOf(source);
   // Other text would become a part of the address.
@@ -112,7 +114,7 @@ function pullFromRegistry(source: ChartSource, call: HelmCall): Written {
   return runHelm(call, [...args, '--', address + suffix]);
 }
 
-function pullFromIndex({ name, version }: ChartSource, call: HelmCall): Written {
+function pullFromIndex({ name, version }: ChartSource, call: HelmCall): ProgramResult {
   const { address, folder, relay } = call;
   const login = relay === undefined ? [] : [`--username=${relay.user}`, '--password-stdin'];
   const added = runHelm(call, ['repo', 'add', ...login, '--', 'source', address], relay?.password);
@@ -132,11 +134,11 @@ function filesIn(folder: string): Files | undefined {
     .sort()
     .map((name) => ({ name, stats: statSync(join(folder, name)) }))
     .filter(({ stats }) => stats.isFile());
-  if (files.reduce((sum, { stats }) => sum + stats.size, 0) > MOST_BYTES) return undefined;
+  if (files.reduce((sum, { stats }) => sum + stats.size, 0) > MAX_BYTES) return undefined;
   return new Map(files.map(({ name }) => [withSlashes(name), readFileSync(join(folder, name))]));
 }
 
-function clone({ revision }: GitSource, { address, folder, programs, logins }: Place): Downloaded {
+function clone({ revision }: GitSource, { address, folder, programs, logins }: DownloadContext): Downloaded {
   const git = programs('git');
   if (git === undefined) return { cause: 'not installed', reason: 'there is no git on this machine' };
   if (!/^(?:\w[\w./+@-]*)?$/.test(revision)) return { reason: `${revision} is not a branch, a tag or a commit` };
@@ -174,17 +176,17 @@ function clone({ revision }: GitSource, { address, folder, programs, logins }: P
       .map(folderOf),
   );
   const files = all.filter(
-    ({ name, size }) => /\.ya?ml$/.test(name) || (size <= MOST_IN_CONFIG && isInFolders(rendered, name)),
+    ({ name, size }) => /\.ya?ml$/.test(name) || (size <= MAX_IN_CONFIG && isInFolders(rendered, name)),
   );
-  if (files.reduce((sum, { size }) => sum + size, 0) > MOST_BYTES) return TOO_LARGE;
+  if (files.reduce((sum, { size }) => sum + size, 0) > MAX_BYTES) return TOO_LARGE;
   const contents = contentsOf(files, repository);
   return { files: new Map(files.map(({ name }, at) => [name, contents[at]])) };
 }
 
 /** The limit of a ConfigMap: other files that a kustomization or a chart reads are smaller. */
-const MOST_IN_CONFIG = 1024 * 1024;
+const MAX_IN_CONFIG = 1024 * 1024;
 
-function load({ address, folder, programs }: Place): Downloaded {
+function load({ address, folder, programs }: DownloadContext): Downloaded {
   const kustomize = programs('kustomize');
   const program = kustomize ?? programs('kubectl');
   if (program === undefined) {

@@ -1,9 +1,9 @@
 /** Says why a download failed, from the error of helm, git or kustomize, and what helps. */
 import { CREDENTIALS } from './credentials';
-import { MOST_BYTES } from './download';
+import { MAX_BYTES } from './download';
 import { type NotFetched, type Source, sourceName } from './source';
 import type { Sentence } from '../../manifest/diagnostic';
-import type { NotWritten } from '../render/run-program';
+import type { ProgramFailure } from '../render/run-program';
 
 const NO_LOGIN = /unauthorized|credential not found|could not read Username|Authentication failed/i;
 const NO_ANSWER =
@@ -12,7 +12,7 @@ const NO_ANSWER =
 const NO_CONNECTION = /\bE(?:CONN\w+|TIMEDOUT|NOTFOUND|AI_AGAIN|(?:HOST|NET)UNREACH)\b/;
 const NOT_FOUND = /not found|no chart (?:name|version)|could not locate a version|find remote ref|not our ref/i;
 
-export function failureOf(source: Source, address: string, { reason, cause }: NotWritten): NotFetched {
+export function failureOf(source: Source, address: string, { reason, cause }: ProgramFailure): NotFetched {
   const { host } = new URL(address);
   const failed = (why: Sentence, advice: Sentence): NotFetched => ({
     cause: 'failed',
@@ -26,7 +26,7 @@ export function failureOf(source: Source, address: string, { reason, cause }: No
   if (cause === 'not installed') return failed(reason, 'install it');
   if (cause === 'too large' || /larger than the maximum/.test(error)) {
     return failed(
-      `it is too large (the limit is ${MOST_BYTES / 2 ** 20} MiB)`,
+      `it is too large (the limit is ${MAX_BYTES / 2 ** 20} MiB)`,
       'render both versions yourself, and compare the files: plan OLD NEW',
     );
   }

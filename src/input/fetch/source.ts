@@ -78,10 +78,10 @@ export function addressOf(source: Source): string | undefined {
 }
 
 /** git also takes `git@host:path`, and kustomize `github.com/owner/name`. */
-const gitUrl = (written: string): string =>
-  written.includes('://')
-    ? written.replace(/^git::/, '')
-    : `https://${written.replace(/^[\w.-]+@/, '').replace(/^([^/:]+):/, '$1/')}`;
+function gitUrl(written: string): string {
+  if (written.includes('://')) return written.replace(/^git::/, '');
+  return `https://${written.replace(/^[\w.-]+@/, '').replace(/^([^/:]+):/, '$1/')}`;
+}
 
 /** The source in a message, such as `oci://ghcr.io/org/charts/db 1.2.0`. */
 export function sourceName(source: Source): string {
@@ -91,12 +91,11 @@ export function sourceName(source: Source): string {
 }
 
 /** Whether the content of a source stays the same. A branch, a range and a tag such as `latest` move. */
-export const isPinned = (source: Source): boolean =>
-  source.kind === 'chart'
-    ? source.digest !== undefined || isVersion(source.version)
-    : source.kind === 'git'
-      ? isPinnedRevision(source.revision)
-      : source.url.split('/').some(isPinnedRevision);
+export function isPinned(source: Source): boolean {
+  if (source.kind === 'chart') return source.digest !== undefined || isVersion(source.version);
+  if (source.kind === 'git') return isPinnedRevision(source.revision);
+  return source.url.split('/').some(isPinnedRevision);
+}
 
 export const isVersion = (text: string): boolean => /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(text);
 

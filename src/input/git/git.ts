@@ -4,7 +4,7 @@ import { nearest } from '../../manifest/nearest';
 import { UsageError } from '../usage-error';
 
 /** The most bytes that are read of a commit: more than the manifests of one run may have. */
-export const MOST_BYTES = 2 * LIMITS.totalBytes;
+export const MAX_BYTES = 2 * LIMITS.totalBytes;
 
 /** The commit that the files are compared with. */
 export interface Base {
@@ -75,7 +75,7 @@ export function git(args: readonly string[], problem: string, { env, ...options 
     return execFileSync('git', args, {
       ...options,
       env: { ...process.env, ...env },
-      maxBuffer: MOST_BYTES,
+      maxBuffer: MAX_BYTES,
       stdio: ['pipe', 'pipe', 'pipe'],
     });
   } catch (error) {

@@ -14,10 +14,9 @@ export function namesFrom(root: string, links: ReadonlySet<string>): (path: stri
   const real = realPath(root);
   const here = withSlashes(relative(real, realPath('.')));
   const follow = (name: string): string => {
-    const link = links.size === 0 ? undefined : [name, ...foldersAbove(name)].find((each) => links.has(each));
-    return link === undefined
-      ? name
-      : posix.join(withSlashes(relative(real, realPath(join(real, link)))), name.slice(link.length));
+    const link = links.size === 0 ? undefined : [name, ...foldersAbove(name)].find((candidate) => links.has(candidate));
+    if (link === undefined) return name;
+    return posix.join(withSlashes(relative(real, realPath(join(real, link)))), name.slice(link.length));
   };
   return cached((path) => {
     const name = isAbsolute(path)
@@ -50,7 +49,9 @@ export function listedDisk(root: string, { names, bytesOf }: Listing, nameOf: (p
     kindAt: (path) => {
       const name = nameOf(path);
       if (isOutside(name)) return outside.kindAt(name) === 'file' ? 'file' : undefined;
-      return folders.has(name) ? 'folder' : files.has(name) ? 'file' : undefined;
+      if (folders.has(name)) return 'folder';
+      if (!files.has(name)) return undefined;
+      return 'file';
     },
     namesIn: (folder) => [...(folders.get(nameOf(folder)) ?? [])].sort(),
     bytesAt: (path) => (isOutside(nameOf(path)) ? outside.bytesAt(nameOf(path)) : bytesOf(nameOf(path))),

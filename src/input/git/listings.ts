@@ -23,7 +23,7 @@ export interface Listings {
 }
 
 /** Larger files are seldom the input of a unit, so they are read only if one asks for them. */
-const MOST_AT_ONCE = 1024 * 1024;
+const MAX_AT_ONCE = 1024 * 1024;
 
 /** The commit is not checked out: its unchanged files are read from the working tree. */
 export function listingsOf({ root, commit }: Base): Listings {
@@ -39,19 +39,20 @@ export function listingsOf({ root, commit }: Base): Listings {
     ...namesOf('ls-files', '-z', '--others', '--exclude-standard'),
   ]);
   const stats = new Map([...suspects].map((name) => [name, statsOf(join(root, name))]));
-  const small = [...suspects].flatMap((name) => before.get(name) ?? []).filter(({ size }) => size <= MOST_AT_ONCE);
+  const small = [...suspects].flatMap((name) => before.get(name) ?? []).filter(({ size }) => size <= MAX_AT_ONCE);
   const contents = new Map<string, Uint8Array>(contentsOf(small, root).map((bytes, at) => [small[at].name, bytes]));
   const { bytesAt } = diskFrom(root);
   const isSame = (name: string): boolean => {
-    const [old, now] = [contents.get(name), stats.get(name)];
+    const old = contents.get(name);
+    const now = stats.get(name);
     const bytes = now?.isSymbolicLink() ? Buffer.from(readlinkSync(join(root, name))) : old && now && bytesAt(name);
     return old !== undefined && bytes !== undefined && Buffer.compare(old, bytes) === 0;
   };
   const changed = new Set([...suspects].filter((name) => !isSame(name)));
-  const oldBytes = (file: CommitFile | undefined): Uint8Array | undefined =>
-    file === undefined || file.isLink || file.size > LIMITS.bytesPerFile
-      ? undefined
-      : (contents.get(file.name) ?? contentsOf([file], root)[0]);
+  const oldBytes = (file: CommitFile | undefined): Uint8Array | undefined => {
+    if (file === undefined || file.isLink || file.size > LIMITS.bytesPerFile) return undefined;
+    return contents.get(file.name) ?? contentsOf([file], root)[0];
+  };
   return {
     old: {
       names: [...before.keys()],

@@ -2,210 +2,226 @@
 import { posix } from 'path';
 import {
   applierOf,
-  branchOf,
-  type Context,
+  type DeclarationContext,
+  declarationId,
+  describeBranch,
   editsOf,
-  groupOf,
-  idOf,
-  isAtHand,
+  isLocalSource,
   isOwnRepository,
-  merged,
   pathInSource,
-  picked,
+  pickFields,
   withoutEmpty,
 } from './context';
+import { typed } from '../../manifest/api/typed';
+import type { ApplicationSpec, ArgoDirectory, ArgoHelm, ArgoKustomize, ArgoSource } from '../../manifest/api/types';
 import type { Applier } from '../../manifest/applier';
-import { isObject, type JsonObject, type WrittenObject } from '../../manifest/objects';
-import { flag, list, object, objectIf, pairs, text, textIf, texts } from '../../manifest/values';
+import { deepMerge } from '../../manifest/json';
+import type { JsonObject, WrittenObject } from '../../manifest/objects';
+import { apiGroup } from '../../manifest/registered';
 import { chartInRegistry, type ChartSource, type GitSource } from '../fetch/source';
-import { versionIn } from '../units/chart-copy';
 import { glob } from '../units/glob';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { ChartOptions, Declared, Pointer, Target } from '../units/unit';
 
-export const isArgo = (written: WrittenObject, kind: 'Application' | 'ApplicationSet'): boolean =>
-  written.kind === kind && groupOf(written) === 'argoproj.io';
+export const isArgo = (object: WrittenObject, kind: 'Application' | 'ApplicationSet'): boolean =>
+  object.kind === kind && apiGroup(object) === 'argoproj.io';
 
 /** `sources` wins over `source`. */
-export const sourcesOf = (spec: JsonObject): readonly JsonObject[] =>
-  list(spec, 'sources').length > 0 ? list(spec, 'sources') : [objectIf(spec, 'source') ?? []].flat();
+function sourcesOf({ source, sources = [] }: ApplicationSpec): readonly ArgoSource[] {
+  return sources.length > 0 || source === undefined ? sources : [source];
+}
+
+/** The sources of an Application, or those in the template of an ApplicationSet. */
+export function declaredSources(raw: JsonObject): readonly ArgoSource[] {
+  const application = raw.kind === 'ApplicationSet' ? typed(raw, 'ApplicationSet').spec?.template : raw;
+  return sourcesOf(typed(application?.spec, 'ApplicationSpec'));
+}
 
 /** The chart or the repository of a source. A registry is written without `oci://` if `chart` is there. */
-export function argoSource(source: JsonObject): ChartSource | GitSource {
-  const [url, revision] = [text(source, 'repoURL'), versionIn(source, 'targetRevision')];
-  if (text(source, 'chart') !== '') {
-    return {
-      kind: 'chart',
-      repository: url.includes('://') ? url : `oci://${url}`,
-      name: text(source, 'chart'),
-      version: revision,
-    };
+export function argoSource({ repoURL = '', targetRevision = '', chart }: ArgoSource): ChartSource | GitSource {
+  if (chart) {
+    const repository = repoURL.includes('://') ? repoURL : `oci://${repoURL}`;
+    return { kind: 'chart', repository, name: chart, version: targetRevision };
   }
-  return url.startsWith('oci://')
-    ? { ...chartInRegistry(url, revision), isTag: true }
-    : { kind: 'git', repository: url, revision };
+  if (repoURL.startsWith('oci://')) return { ...chartInRegistry(repoURL, targetRevision), isTag: true };
+  return { kind: 'git', repository: repoURL, revision: targetRevision };
+}
+
+/** The parts of an Application that all of its sources share. */
+interface ApplicationContext {
+  readonly name: string;
+  readonly sources: readonly ArgoSource[];
+  /** Its `target` is the cluster, or empty for that of Argo CD. */
+  readonly declared: Declared & Required<Pick<Declared, 'target' | 'reads'>>;
+  readonly reader: Reader;
 }
 
 /** @param generated the ApplicationSet that generates it, and the files that its generators read */
 export function argoTargets(
-  written: WrittenObject,
-  { reader, parent }: Context,
+  application: WrittenObject,
+  { reader, parent }: DeclarationContext,
   generated?: { readonly by: Applier; readonly reads: readonly string[] },
 ): Target[] {
-  const spec = object(written.raw, 'spec');
-  const destination = object(spec, 'destination');
-  const namespace = textIf(destination, 'namespace') || undefined;
-  const cluster = textIf(destination, 'name') ?? text(destination, 'server');
-  const applier = applierOf('Argo CD', written, generated?.by ?? parent.declared?.applier);
-  const all = sourcesOf(spec);
-  return all.flatMap((source): Target[] => {
-    const from = argoSource(source);
-    const path = text(source, 'path');
-    if (from.kind === 'git' && textIf(source, 'path') === undefined) return [];
-    const pointerIn = (root: string): Pointer => {
-      const folder = pathInSource(root, from.kind === 'git' ? path : '.');
-      const whole = overridesIn(folder, written.name).reduce(
-        (each, file) => merged(each, reader.objectsAt(file)[0] ?? {}),
-        source,
-      );
-      return {
-        folder,
-        applies: appliedBy(object(whole, 'directory')),
-        ...argoEdits(object(whole, 'kustomize')),
-        chart: {
-          ...helmOptions(whole, written.name),
-          ...(namespace && { namespace }),
-          ...valueFiles(whole, all, { root, folder, reader }),
-        },
-        ...(from.kind === 'chart' && { isRelease: true }),
-      };
-    };
-    const local = pointerIn(reader.repository);
-    const declared = (isLocal: boolean): Declared => ({
-      applier,
-      id: idOf(written),
-      parent,
-      ...(namespace && { namespace }),
-      target: [
-        ...(isLocal && from.kind === 'git' ? [branchOf(from)] : []),
-        ...(IN_CLUSTER.test(cluster) ? [] : [`the cluster ${cluster}`]),
-      ].join(' in '),
-      reads: [
-        ...(generated?.reads ?? []),
-        ...(isLocal ? overridesIn(local.folder, written.name) : ownValues(source, all, reader)),
-      ],
-    });
-    // Without a remote, nothing says that the root of a repository is another one's.
-    const isRoot = local.folder === joined(reader.repository, '.') && (reader.remotes?.() ?? []).length === 0;
-    if (from.kind === 'git' && (from.repository === '' || isRoot || isAtHand(from, path, reader))) {
-      return [{ ...local, declared: declared(true) }];
-    }
-    const remote: Target = { kind: 'remote', name: idOf(written), declared: declared(false), source: from, pointerIn };
-    // The files at hand become a later tag, with the same options.
-    return from.kind === 'git' && isOwnRepository(from, path, reader) ? [remote, local] : [remote];
-  });
+  const spec = typed(application.raw.spec, 'ApplicationSpec');
+  const cluster = spec.destination?.name ?? spec.destination?.server ?? '';
+  const declared = {
+    applier: applierOf('Argo CD', application, generated?.by ?? parent.declared?.applier),
+    id: declarationId(application),
+    parent,
+    namespace: spec.destination?.namespace || undefined,
+    target: IN_CLUSTER.test(cluster) ? '' : `the cluster ${cluster}`,
+    reads: generated?.reads ?? [],
+  };
+  const sources = sourcesOf(spec);
+  return sources.flatMap((source) => sourceTargets(source, { name: application.name, sources, declared, reader }));
+}
+
+function sourceTargets(source: ArgoSource, context: ApplicationContext): Target[] {
+  const { name, sources, declared, reader } = context;
+  const origin = argoSource(source);
+  const pointerIn = (root: string) => sourcePointer(source, root, context);
+  const remote = (): Target => {
+    const reads = [...declared.reads, ...localValueFiles(source, sources, reader)];
+    return { kind: 'remote', name: declared.id, declared: { ...declared, reads }, source: origin, pointerIn };
+  };
+  if (origin.kind === 'chart') return [remote()];
+  // A repository without a path only has the values of other sources.
+  if (source.path === undefined) return [];
+
+  const local = pointerIn(reader.repository);
+  // If the clone has no git remote, assume that `path: .` means this repository.
+  const isRoot = local.folder === joined(reader.repository, '.') && (reader.remotes?.() ?? []).length === 0;
+  if (origin.repository === '' || isRoot || isLocalSource(origin, source.path, reader)) {
+    const target = [describeBranch(origin), declared.target].filter(Boolean).join(' in ');
+    const reads = [...declared.reads, ...overrideFiles(local.folder, name)];
+    return [{ ...local, declared: { ...declared, target, reads } }];
+  }
+  // If it pins a tag of this repository, also plan the working tree, from which the next tag is made.
+  return isOwnRepository(origin, source.path, reader) ? [remote(), local] : [remote()];
+}
+
+/** @param root the folder with the content of the source */
+function sourcePointer(
+  source: ArgoSource,
+  root: string,
+  { name, sources, declared, reader }: ApplicationContext,
+): Pointer {
+  const isRelease = argoSource(source).kind === 'chart';
+  const folder = pathInSource(root, isRelease ? '.' : (source.path ?? ''));
+  const overrides = overrideFiles(folder, name).map((file) => reader.objectsAt(file)[0] ?? {});
+  const { directory = {}, kustomize = {}, helm = {} } = typed(overrides.reduce(deepMerge, source), 'ArgoSource');
+  const chart = {
+    ...helmOptions(helm, name),
+    namespace: declared.namespace,
+    ...valueFiles(helm, sources, { root, folder, reader }),
+  };
+  return { folder, applies: directoryFilter(directory), ...argoEdits(kustomize), chart, isRelease };
 }
 
 const IN_CLUSTER = /^(?:|in-cluster|https:\/\/kubernetes\.default\.svc\/?)$/;
 
 /** The files in which Argo CD Image Updater overrides a source (docs/user-guide/parameters.md). */
-const overridesIn = (folder: string, name: string): string[] =>
+const overrideFiles = (folder: string, name: string): string[] =>
   ['.argocd-source.yaml', `.argocd-source-${name}.yaml`].map((file) => posix.join(folder, file));
 
-/** argo-cd, docs/user-guide/directory.md. */
-function appliedBy(directory: JsonObject): (path: string) => boolean {
-  const isIncluded = glob(text(directory, 'include') || '*', true);
-  const isExcluded = glob(text(directory, 'exclude'), true);
-  return (path) => (flag(directory, 'recurse') || !path.includes('/')) && isIncluded(path) && !isExcluded(path);
+/** Tests whether a file of a plain folder is applied (argo-cd, docs/user-guide/directory.md). */
+function directoryFilter({ include, exclude = '', recurse = false }: ArgoDirectory): (path: string) => boolean {
+  const isIncluded = glob(include || '*', true);
+  const isExcluded = glob(exclude, true);
+  return (path) => (recurse || !path.includes('/')) && isIncluded(path) && !isExcluded(path);
 }
 
 /** Argo CD runs `kustomize edit` with these (util/kustomize/kustomize.go). */
-const argoEdits = (kustomize: JsonObject): Pick<Pointer, 'edits'> =>
-  editsOf({
-    ...picked(kustomize, ['namePrefix', 'nameSuffix', 'namespace', 'patches', 'components', 'commonAnnotations']),
-    images: texts(kustomize, 'images').map(imageIn),
-    replicas: list(kustomize, 'replicas').map((each) => ({ name: text(each, 'name'), count: Number(each.count) })),
-    labels:
-      pairs(kustomize, 'commonLabels').length === 0
-        ? []
-        : [
-            {
-              pairs: object(kustomize, 'commonLabels'),
-              includeSelectors: !flag(kustomize, 'labelWithoutSelector'),
-              includeTemplates: flag(kustomize, 'labelIncludeTemplates'),
-            },
-          ],
-  });
-
-/** The argument of `kustomize edit set image`: `[NAME=]IMAGE[:TAG][@DIGEST]`. */
-function imageIn(written: string): JsonObject {
-  const parts = /^(?:([^=]+)=)?([^@]+?)(?::([^:/@]+))?(?:@(.+))?$/.exec(written);
-  const [, name, image = written, newTag, digest] = parts ?? [];
-  return withoutEmpty({
-    name: name ?? image,
-    newName: name === undefined ? '' : image,
-    newTag: newTag ?? '',
-    digest: digest ?? '',
+function argoEdits(kustomize: ArgoKustomize): Pick<Pointer, 'edits'> {
+  const {
+    images = [],
+    replicas = [],
+    commonLabels = {},
+    labelWithoutSelector,
+    labelIncludeTemplates = false,
+  } = kustomize;
+  const labels = {
+    pairs: commonLabels,
+    includeSelectors: !labelWithoutSelector,
+    includeTemplates: labelIncludeTemplates,
+  };
+  return editsOf({
+    ...pickFields(kustomize, ['namePrefix', 'nameSuffix', 'namespace', 'patches', 'components', 'commonAnnotations']),
+    images: images.map(parseImage),
+    replicas: replicas.map(({ name, count }) => ({ name, count: Number(count) })),
+    labels: Object.keys(commonLabels).length === 0 ? [] : [labels],
   });
 }
 
-function helmOptions(source: JsonObject, name: string): Omit<ChartOptions, 'values'> {
-  const helm = object(source, 'helm');
-  const [setString, set] = [true, false].map((isString) =>
-    list(helm, 'parameters')
-      .filter((each) => flag(each, 'forceString') === isString)
-      .map((each) => `${text(each, 'name')}=${escaped(String(each.value ?? ''))}`),
-  );
+/** The argument of `kustomize edit set image`: `[NAME=]IMAGE[:TAG][@DIGEST]`. */
+function parseImage(argument: string): JsonObject {
+  const parts = /^(?:(?<name>[^=]+)=)?(?<image>[^@]+?)(?::(?<newTag>[^:/@]+))?(?:@(?<digest>.+))?$/.exec(argument);
+  const { name, image = argument, newTag = '', digest = '' } = parts?.groups ?? {};
+  if (name === undefined) return withoutEmpty({ name: image, newTag, digest });
+  return withoutEmpty({ name, newName: image, newTag, digest });
+}
+
+function helmOptions(helm: ArgoHelm, applicationName: string): Omit<ChartOptions, 'values'> {
+  const set: string[] = [];
+  const setString: string[] = [];
+  for (const { name, value, forceString } of helm.parameters ?? []) {
+    const target = forceString ? setString : set;
+    target.push(`${name}=${escapeCommas(String(value ?? ''))}`);
+  }
   // `valuesObject` wins over `values` (argo-cd, util/helm and reposerver). JSON is YAML too.
-  const inline = isObject(helm.valuesObject) ? JSON.stringify(helm.valuesObject) : textIf(helm, 'values');
+  const inline = helm.valuesObject === undefined ? helm.values : JSON.stringify(helm.valuesObject);
   return {
-    release: text(helm, 'releaseName') || name,
-    ...(flag(helm, 'ignoreMissingValueFiles') && { mayLackValues: true }),
-    ...(set.length > 0 && { set }),
-    ...(setString.length > 0 && { setString }),
-    ...(inline !== undefined && { inline: [inline] }),
-    ...(flag(helm, 'skipSchemaValidation') && { skipsSchema: true }),
-    ...(!flag(helm, 'skipCrds') && { crds: 'objects' }),
+    release: helm.releaseName || applicationName,
+    mayLackValues: helm.ignoreMissingValueFiles ?? false,
+    set,
+    setString,
+    inline: inline === undefined ? [] : [inline],
+    skipsSchema: helm.skipSchemaValidation ?? false,
+    crds: helm.skipCrds ? undefined : 'objects',
     isOnlyRendered: true,
   };
 }
 
 /** A comma is part of the value, except in a list such as `{a,b}` (argo-cd, util/helm/cmd.go:cleanSetParameters). */
-export const escaped = (value: string): string =>
+export const escapeCommas = (value: string): string =>
   value.startsWith('{') && value.endsWith('}') ? value : value.replace(/(?<!\\),/g, '\\,');
 
-/** The file `$name/path` of the source with that `ref`. Undefined if that source is not the files at hand. */
-function referenced(file: string, sources: readonly JsonObject[], reader: Reader): string | undefined {
+/** The file `$name/path` of the source with that `ref`. Undefined if that source is not the working tree. */
+function resolveRefFile(file: string, sources: readonly ArgoSource[], reader: Reader): string | undefined {
   const [name, ...rest] = file.slice(1).split('/');
   const path = rest.join('/');
   const source = sources.find(({ ref }) => ref === name);
   const from = source && argoSource(source);
-  const isOwn = from?.kind !== 'git' || isAtHand(from, path, reader) || isAtHand(from, posix.dirname(path), reader);
+  const isOwn =
+    from?.kind !== 'git' || isLocalSource(from, path, reader) || isLocalSource(from, posix.dirname(path), reader);
   return isOwn ? pathInSource(reader.repository, path) : undefined;
 }
 
-const ownValues = (source: JsonObject, sources: readonly JsonObject[], reader: Reader): string[] =>
-  texts(object(source, 'helm'), 'valueFiles').flatMap(
-    (file) => (file.startsWith('$') && referenced(file, sources, reader)) || [],
-  );
+/** The files of the working tree from which a fetched chart gets values. */
+function localValueFiles({ helm }: ArgoSource, sources: readonly ArgoSource[], reader: Reader): string[] {
+  const references = (helm?.valueFiles ?? []).filter((file) => file.startsWith('$'));
+  return references.flatMap((file) => resolveRefFile(file, sources, reader) ?? []);
+}
 
 /** `/path` starts at the root of the source. Files behind a URL, such as `secrets://`, are not read. */
 function valueFiles(
-  source: JsonObject,
-  sources: readonly JsonObject[],
+  helm: ArgoHelm,
+  sources: readonly ArgoSource[],
   { root, folder, reader }: { root: string; folder: string; reader: Reader },
 ): Pick<ChartOptions, 'values' | 'unknown'> {
-  const helm = object(source, 'helm');
   const pathOf = (file: string): string | undefined => {
     if (file.includes('://')) return undefined;
-    if (file.startsWith('$')) return referenced(file, sources, reader);
+    if (file.startsWith('$')) return resolveRefFile(file, sources, reader);
     return file.startsWith('/') ? pathInSource(root, file) : joined(folder, file);
   };
-  const files = texts(helm, 'valueFiles').map((file) => ({ file, path: pathOf(file) }));
-  const unknown = [
-    ...files.flatMap(({ file, path }) => (path === undefined ? file : [])),
-    ...list(helm, 'fileParameters').map((each) => text(each, 'path')),
-  ];
-  return { values: files.flatMap(({ path }) => path ?? []), ...(unknown.length > 0 && { unknown }) };
+  const values: string[] = [];
+  const unknown: string[] = [];
+  for (const file of helm.valueFiles ?? []) {
+    const path = pathOf(file);
+    if (path === undefined) unknown.push(file);
+    else values.push(path);
+  }
+  for (const { path } of helm.fileParameters ?? []) unknown.push(path);
+  return unknown.length === 0 ? { values } : { values, unknown };
 }

@@ -1,14 +1,14 @@
 /** The parts that the readers of Flux's and Argo CD's objects share. */
 import { posix } from 'path';
 import type { Applier, Tool } from '../../manifest/applier';
-import { isObject, type JsonObject, type WrittenObject } from '../../manifest/objects';
+import type { JsonObject, WrittenObject } from '../../manifest/objects';
 import { addressOf, type GitSource, isPinnedRevision } from '../fetch/source';
 import { joined } from '../units/paths';
 import type { Reader } from '../units/reader';
 import type { Declared, Pointer, Unit, UnknownUnit } from '../units/unit';
 
-/** The place of an object that applies something. */
-export interface Context {
+/** The surroundings of a Kustomization, HelmRelease or Application. */
+export interface DeclarationContext {
   readonly reader: Reader;
   /** The unit that has the object. */
   readonly parent: Unit;
@@ -16,22 +16,20 @@ export interface Context {
   readonly find: (kind: string, namespace: string, name: string) => WrittenObject | undefined;
 }
 
-export const groupOf = ({ apiVersion }: Pick<WrittenObject, 'apiVersion'>): string => apiVersion.split('/')[0];
-
-export const applierOf = (tool: Tool, written: WrittenObject, parent: Applier | undefined): Applier => ({
+export const applierOf = (tool: Tool, manifest: WrittenObject, parent: Applier | undefined): Applier => ({
   tool,
-  object: written.raw,
+  object: manifest.raw,
   // Locating an object takes longer than reading it, and most are never shown.
   get where() {
-    return written.at('metadata', 'name');
+    return manifest.at('metadata', 'name');
   },
   ...(parent && { parent }),
 });
 
-export const idOf = ({ kind, namespace, name }: Pick<WrittenObject, 'kind' | 'namespace' | 'name'>): string =>
+export const declarationId = ({ kind, namespace, name }: Pick<WrittenObject, 'kind' | 'namespace' | 'name'>): string =>
   `${kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}`;
 
-export const unknown = (declared: Declared, reason: string, advice: string): UnknownUnit => ({
+export const unknownTarget = (declared: Declared, reason: string, advice: string): UnknownUnit => ({
   kind: 'unknown',
   name: declared.id,
   declared,
@@ -58,16 +56,16 @@ export function isOwnRepository({ repository }: GitSource, path: string, reader:
   return (reader.remotes?.() ?? []).some((remote) => nameOf(remote) === nameOf(repository));
 }
 
-/** Whether the files at hand are the content of a source: a tag or a commit is not changed by a merge. */
-export const isAtHand = (source: GitSource, path: string, reader: Reader): boolean =>
+/** Whether a git source is read from the working tree. A tag or a commit is not, because no merge changes it. */
+export const isLocalSource = (source: GitSource, path: string, reader: Reader): boolean =>
   !isPinnedRevision(source.revision) && isOwnRepository(source, path, reader);
 
-/** Whether two names of a branch can mean the same one. */
-export const branchOf = ({ revision }: GitSource): string =>
+/** The branch in words. All usual names of the default branch give the same words. */
+export const describeBranch = ({ revision }: GitSource): string =>
   /^(?:|HEAD|(?:refs\/heads\/)?(?:main|master))$/.test(revision) ? 'the default branch' : `the branch ${revision}`;
 
-export const picked = (from: JsonObject, fields: readonly string[]): JsonObject =>
-  Object.fromEntries(Object.entries(from).filter(([field]) => fields.includes(field)));
+export const pickFields = <T extends JsonObject>(object: T, names: readonly (keyof T)[]): JsonObject =>
+  Object.fromEntries(Object.entries(object).filter(([name]) => names.includes(name)));
 
 export const withoutEmpty = (fields: JsonObject): JsonObject =>
   Object.fromEntries(
@@ -80,13 +78,3 @@ export function editsOf(fields: JsonObject): Pick<Pointer, 'edits'> {
   const edits = withoutEmpty(fields);
   return Object.keys(edits).length === 0 ? {} : { edits };
 }
-
-/** Merges maps at any depth. Other values of the second object replace those of the first. */
-export const merged = (first: JsonObject, second: JsonObject): JsonObject =>
-  Object.fromEntries([
-    ...Object.entries(first),
-    ...Object.entries(second).map(([field, value]) => {
-      const before = Object.hasOwn(first, field) ? first[field] : undefined;
-      return [field, isObject(before) && isObject(value) ? merged(before, value) : value];
-    }),
-  ]);

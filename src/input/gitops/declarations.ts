@@ -5,12 +5,12 @@
 import { posix } from 'path';
 import { generatedTargets } from './application-set';
 import { argoTargets, isArgo } from './argo-application';
-import { type Context, pathInSource } from './context';
+import { type DeclarationContext, pathInSource } from './context';
 import { fluxTargets, isFluxKustomization } from './flux-kustomization';
 import { lineageOf, type Lookup } from './lookup';
 import { groupedByAll } from '../../manifest/grouped';
 import type { WrittenObject } from '../../manifest/objects';
-import { CHART_FILE } from '../units/charts';
+import { CHART_FILE } from '../charts/files';
 import { guessedUnits, type Layout, rootsOf, unitAt, unreferencedIn } from '../units/layout';
 import { foldersAbove } from '../units/paths';
 import type { Reader } from '../units/reader';
@@ -22,20 +22,20 @@ export const mayDeclare = (text: string): boolean =>
   /apiVersion["']?\s*:\s*["']?(?:kustomize\.toolkit\.fluxcd\.io|argoproj\.io)\//.test(text) &&
   /kind["']?\s*:\s*["']?(?:Kustomization|Application(?:Set)?)\b/.test(text);
 
-export function targetsOf(written: WrittenObject, context: Context): Target[] {
-  const targets = allTargetsOf(written, context);
+export function targetsOf(object: WrittenObject, context: DeclarationContext): Target[] {
+  const targets = allTargetsOf(object, context);
   // A cluster manages the objects that manage it.
   const above = lineageOf(context.parent).map(({ declared }) => declared?.id);
   return targets.filter(({ declared }) => declared === undefined || !above.includes(declared.id));
 }
 
-function allTargetsOf(written: WrittenObject, context: Context): Target[] {
-  if (isFluxKustomization(written)) return fluxTargets(written, context);
-  if (isArgo(written, 'Application')) return argoTargets(written, context);
-  return isArgo(written, 'ApplicationSet') ? generatedTargets(written, context) : [];
+function allTargetsOf(object: WrittenObject, context: DeclarationContext): Target[] {
+  if (isFluxKustomization(object)) return fluxTargets(object, context);
+  if (isArgo(object, 'Application')) return argoTargets(object, context);
+  return isArgo(object, 'ApplicationSet') ? generatedTargets(object, context) : [];
 }
 
-export interface Following {
+export interface DeclarationSearch {
   readonly reader: Reader;
   /** Of all files, and of those that are no test data. */
   readonly layout: Layout;
@@ -60,30 +60,22 @@ interface Branch {
   readonly reached: readonly string[];
 }
 
-const MOST_TARGETS = 50_000;
-const MOST_DEPTH = 20;
+const MAX_TARGETS = 50_000;
+const MAX_DEPTH = 20;
 
-export function declaredTargets(following: Following): Target[] {
-  const { reader, layout, declaring, read, inputsOf, lookup } = following;
+export function declaredTargets(search: DeclarationSearch): Target[] {
+  const { reader, layout, declaring, inputsOf, lookup } = search;
   if (declaring.size === 0) return [];
   const declares = (unit: Unit): boolean => inputsOf(unit).some((path) => declaring.has(path));
   let count = 0;
   const branchesOf = (parent: Unit): Branch[] => {
-    const context: Context = { reader, parent, find: (...named) => lookup(parent, ...named) };
-    // Without kustomize or helm, the objects as they are written are the best guess.
-    const objects =
-      read(parent)?.manifests.others ??
-      (parent.kind === 'chart'
-        ? []
-        : inputsOf(parent)
-            .filter((path) => declaring.has(path))
-            .flatMap((path) => reader.parser.manifestsIn(path, reader.textAt(path)!).manifests.others));
-    return objects
-      .flatMap((written) => targetsOf(written, context))
+    const context: DeclarationContext = { reader, parent, find: (...named) => lookup(parent, ...named) };
+    return declaringObjects(parent, search)
+      .flatMap((object) => targetsOf(object, context))
       .flatMap((target): Branch[] => {
-        if (++count > MOST_TARGETS || lineageOf(parent).length > MOST_DEPTH) {
+        if (++count > MAX_TARGETS || lineageOf(parent).length > MAX_DEPTH) {
           throw new UsageError(
-            `${parent.name} applies more than ${MOST_TARGETS} units, or more than ${MOST_DEPTH} within each other:` +
+            `${parent.name} applies more than ${MAX_TARGETS} units, or more than ${MAX_DEPTH} within each other:` +
               ' name a smaller folder',
           );
         }
@@ -95,14 +87,14 @@ export function declaredTargets(following: Following): Target[] {
         const below = branchesOf(unit);
         return [
           {
-            targets: [target, ...below.flatMap((each) => each.targets)],
-            reached: [...inputsOf(unit), ...below.flatMap((each) => each.reached)],
+            targets: [target, ...below.flatMap((branch) => branch.targets)],
+            reached: [...inputsOf(unit), ...below.flatMap((branch) => branch.reached)],
           },
         ];
       });
   };
   const reached = new Set<string>();
-  const trees = entriesOf(following)
+  const trees = entriesOf(search)
     .filter(({ unit }) => declares(unit))
     .flatMap(({ unit, mark }) => {
       if (reached.has(mark)) return [];
@@ -117,7 +109,7 @@ export function declaredTargets(following: Following): Target[] {
 }
 
 /** Root kustomizations, charts and single files. Those that another seems to apply come last, to be found below it. */
-function entriesOf({ reader, applied, declaring, inputsOf }: Following): Entry[] {
+function entriesOf({ reader, applied, declaring, inputsOf }: DeclarationSearch): Entry[] {
   const pathsIn = (file: string): string[] =>
     [...reader.textAt(file)!.matchAll(/\bpath["']?: *["']?([^\s"',}#]+)/g)].map(([, path]) =>
       pathInSource(reader.repository, path),
@@ -158,4 +150,16 @@ function entriesOf({ reader, applied, declaring, inputsOf }: Following): Entry[]
     .map((entry) => ({ entry, rank: rankOf(entry) }))
     .sort((a, b) => a.rank - b.rank)
     .map(({ entry }) => entry);
+}
+
+function declaringObjects(
+  unit: Unit,
+  { read, inputsOf, declaring, reader }: DeclarationSearch,
+): readonly WrittenObject[] {
+  const rendered = read(unit);
+  if (rendered !== undefined) return rendered.manifests.others;
+  if (unit.kind === 'chart') return [];
+  // Without kustomize, the objects as they are written are the best guess.
+  const files = inputsOf(unit).filter((path) => declaring.has(path));
+  return files.flatMap((path) => reader.parser.manifestsIn(path, reader.textAt(path)!).manifests.others);
 }

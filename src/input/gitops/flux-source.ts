@@ -1,57 +1,45 @@
 /** The objects of Flux's source-controller (docs/spec/v1 of fluxcd/source-controller). */
-import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { flag, object, text, textIf } from '../../manifest/values';
+import { typed } from '../../manifest/api/typed';
+import type { HelmChartSpec } from '../../manifest/api/types';
+import type { WrittenObject } from '../../manifest/objects';
+import { isEncrypted } from '../../plan/apply/other-kinds';
 import { chartInRegistry, type ChartSource, type GitSource } from '../fetch/source';
-import { versionIn } from '../units/chart-copy';
 
 export const FLUX_SOURCES = 'source.toolkit.fluxcd.io';
 
 /** Undefined for a range of tags, which only the server can resolve. `commit` wins, then `name`, `semver` and `tag`. */
 export function gitSource({ raw }: Pick<WrittenObject, 'raw'>): GitSource | undefined {
-  const spec = object(raw, 'spec');
-  const ref = object(spec, 'ref');
-  const exact = textIf(ref, 'commit') ?? textIf(ref, 'name');
-  if (exact === undefined && textIf(ref, 'semver') !== undefined) return undefined;
-  return {
-    kind: 'git',
-    repository: text(spec, 'url'),
-    revision: exact ?? (versionIn(ref, 'tag') || text(ref, 'branch')),
-  };
+  const { url = '', ref = {} } = typed(raw.spec, 'FluxSourceSpec');
+  const exact = ref.commit ?? ref.name;
+  if (exact === undefined && ref.semver !== undefined) return undefined;
+  return { kind: 'git', repository: url, revision: exact ?? (ref.tag || ref.branch || '') };
 }
 
 /** `digest` wins over `semver`, and that over `tag`. Renovate writes a digest behind the tag. */
 export function ociChart({ raw }: Pick<WrittenObject, 'raw'>): ChartSource {
-  const spec = object(raw, 'spec');
-  const ref = object(spec, 'ref');
-  const [tag, pinned] = (versionIn(ref, 'tag') || 'latest').split('@');
-  const range = versionIn(ref, 'semver');
-  const digest = textIf(ref, 'digest') ?? pinned;
+  const { url = '', ref = {}, insecure } = typed(raw.spec, 'FluxSourceSpec');
+  const [tag, digestInTag] = (ref.tag || 'latest').split('@');
   return {
-    ...chartInRegistry(text(spec, 'url'), range || tag),
-    ...(digest !== undefined && { digest }),
-    ...(range === '' && { isTag: true }),
-    ...(flag(spec, 'insecure') && { isInsecure: true }),
+    ...chartInRegistry(url, ref.semver || tag),
+    digest: ref.digest ?? digestInTag,
+    isTag: ref.semver ? undefined : true,
+    isInsecure: insecure || undefined,
   };
 }
 
-/** @param chart the `spec` of a HelmChart */
-export function repositoryChart({ raw }: Pick<WrittenObject, 'raw'>, chart: JsonObject): ChartSource {
-  const spec = object(raw, 'spec');
-  return {
-    kind: 'chart',
-    repository: text(spec, 'url'),
-    name: text(chart, 'chart'),
-    version: versionIn(chart) || '*',
-    ...(flag(spec, 'insecure') && { isInsecure: true }),
-  };
+export function repositoryChart(
+  { raw }: Pick<WrittenObject, 'raw'>,
+  { chart = '', version }: HelmChartSpec,
+): ChartSource {
+  const { url = '', insecure } = typed(raw.spec, 'FluxSourceSpec');
+  return { kind: 'chart', repository: url, name: chart, version: version || '*', isInsecure: insecure || undefined };
 }
 
 /** The keys of a ConfigMap or a Secret. Undefined if SOPS has encrypted it. */
-export function dataOf({ kind, raw }: WrittenObject): { readonly [key: string]: string | undefined } | undefined {
-  if (raw.sops !== undefined) return undefined;
-  const decoded = (value: string): string => (kind === 'Secret' ? Buffer.from(value, 'base64').toString() : value);
-  return Object.fromEntries([
-    ...Object.entries(object(raw, 'data')).map(([key, value]) => [key, decoded(String(value))]),
-    ...Object.entries(object(raw, 'stringData')).map(([key, value]) => [key, String(value)]),
-  ]);
+export function decodedData(config: WrittenObject): ReadonlyMap<string, string> | undefined {
+  if (isEncrypted(config)) return undefined;
+  const { data = {}, stringData = {} } = typed(config.raw, 'Secret');
+  const decode = (value: string) => (config.kind === 'Secret' ? Buffer.from(value, 'base64').toString() : value);
+  const decoded = Object.entries(data).map(([key, value]) => [key, decode(value)] as const);
+  return new Map([...decoded, ...Object.entries(stringData)]);
 }

@@ -1,16 +1,19 @@
 /** The generators of an ApplicationSet that the repository alone decides (argo-cd, applicationset/generators). */
 import { posix } from 'path';
-import { isAtHand, merged, pathInSource } from './context';
-import { isObject, type Json, type JsonObject, type LabelSelector } from '../../manifest/objects';
+import { isLocalSource, pathInSource } from './context';
+import { typed } from '../../manifest/api/typed';
+import type { ArgoGitGenerator, ArgoListGenerator, ArgoMatrixGenerator } from '../../manifest/api/types';
+import { unique } from '../../manifest/grouped';
+import { deepMerge } from '../../manifest/json';
+import { isObject, type Json, type JsonObject } from '../../manifest/objects';
 import { selects } from '../../manifest/selector';
-import { flag, list, object, objectIf, text } from '../../manifest/values';
 import { glob } from '../units/glob';
 import { foldersAbove, pathIn } from '../units/paths';
 import type { Reader } from '../units/reader';
 import { documentValues } from '../units/yaml-objects';
 
 /** The parameters of one Application. */
-export interface Parameters {
+export interface ApplicationParameters {
   readonly values: JsonObject;
   /** The files that they come from. */
   readonly reads: readonly string[];
@@ -21,119 +24,109 @@ export interface Parameters {
 /** A generator whose result is not in the repository, or a template that cannot be rendered. */
 export class NotGenerated extends Error {}
 
-export interface Generating {
+export interface GeneratorContext {
   readonly reader: Reader;
   /** Fills parameters into all texts of an object, once for each set of them. */
   readonly fill: (template: JsonObject, all: readonly JsonObject[]) => JsonObject[];
 }
 
 /** The most Applications of one set. */
-const MOST = 10_000;
+const MAX_APPLICATIONS = 10_000;
 
-export function parametersOf(generator: JsonObject, generating: Generating): Parameters[] {
-  const { selector, ...kinds } = generator;
-  const [[kind, options] = ['empty', null]] = Object.entries(kinds);
-  const all = isObject(options) ? generatedBy(kind, options, generating) : undefined;
-  if (all === undefined || !isObject(options)) {
-    throw new NotGenerated(`the result of its ${kind} generator is not in the repository`);
-  }
-  const template = objectIf(options, 'template');
-  return all
-    .filter(({ values }) => !isObject(selector) || selects(selector as LabelSelector, flattened(values)))
-    .map((each) => ({ ...each, ...(template && { template }) }));
-}
-
-function generatedBy(kind: string, options: JsonObject, generating: Generating): Parameters[] | undefined {
-  switch (kind) {
-    case 'list':
-      return listed(options);
-    case 'git':
-      return ofGit(options, generating);
-    case 'matrix':
-      return matrix(options, generating);
-    default:
-      return undefined;
-  }
+export function parametersOf(raw: JsonObject, context: GeneratorContext): ApplicationParameters[] {
+  const { selector, list, git, matrix } = typed(raw, 'ArgoGenerator');
+  const select = (all: readonly ApplicationParameters[], template: JsonObject | undefined) =>
+    all
+      .filter(({ values }) => selector === undefined || selects(selector, flattened(values)))
+      .map((parameters) => ({ ...parameters, template }));
+  const kind = Object.keys(raw).find((field) => field !== 'selector') ?? 'empty';
+  if (kind === 'list' && list) return select(listParameters(list), list.template);
+  if (kind === 'git' && git) return select(gitParameters(git, context), git.template);
+  if (kind === 'matrix' && matrix) return select(matrixParameters(matrix, context), matrix.template);
+  throw new NotGenerated(`the result of its ${kind} generator is not in the repository`);
 }
 
 /** Parameters by their paths, as templates without `goTemplate` name them: `cluster.name`. */
-export const flattened = (values: Json | undefined, path = ''): { readonly [name: string]: string } =>
-  typeof values === 'object' && values !== null
-    ? Object.assign(
-        {},
-        ...Object.entries(values).map(([name, each]) => flattened(each, path === '' ? name : `${path}.${name}`)),
-      )
-    : { [path]: String(values) };
+export function flattened(values: Json | undefined, path = ''): { readonly [name: string]: string } {
+  if (typeof values === 'object' && values !== null) {
+    return Object.assign(
+      {},
+      ...Object.entries(values).map(([name, each]) => flattened(each, path === '' ? name : `${path}.${name}`)),
+    );
+  }
+  return { [path]: String(values) };
+}
 
-const listed = (options: JsonObject): Parameters[] =>
-  [...list(options, 'elements'), ...documentValues(text(options, 'elementsYaml')).flat().filter(isObject)].map(
-    (values) => ({ values, reads: [] }),
-  );
+/** The maps of a YAML text: its documents, or the items of a list. */
+const mapsIn = (yaml: string): JsonObject[] => documentValues(yaml).flat().filter(isObject);
+
+const listParameters = ({ elements = [], elementsYaml = '' }: ArgoListGenerator): ApplicationParameters[] =>
+  [...elements, ...mapsIn(elementsYaml)].map((values) => ({ values, reads: [] }));
 
 /** The second generator may use the parameters of the first, and those of the first win. */
-function matrix(options: JsonObject, generating: Generating): Parameters[] {
-  const [first = {}, second = {}] = list(options, 'generators');
-  const outer = parametersOf(first, generating);
-  const inner = generating.fill(
+function matrixParameters(
+  { generators = [] }: ArgoMatrixGenerator,
+  context: GeneratorContext,
+): ApplicationParameters[] {
+  const [first = {}, second = {}] = generators;
+  const outer = parametersOf(first, context);
+  const inner = context.fill(
     second,
     outer.map(({ values }) => values),
   );
   let count = 0;
   return outer.flatMap((one, at) =>
-    parametersOf(inner[at], generating).map((other) => {
-      if (++count > MOST) throw new NotGenerated(`it generates more than ${MOST} Applications`);
-      return { values: merged(other.values, one.values), reads: [...one.reads, ...other.reads] };
+    parametersOf(inner[at], context).map((other) => {
+      if (++count > MAX_APPLICATIONS) throw new NotGenerated(`it generates more than ${MAX_APPLICATIONS} Applications`);
+      return { values: deepMerge(other.values, one.values), reads: [...one.reads, ...other.reads] };
     }),
   );
 }
 
-function ofGit(options: JsonObject, { reader, fill }: Generating): Parameters[] {
-  const isFiles = list(options, 'files').length > 0;
-  const entries = list(options, isFiles ? 'files' : 'directories');
-  const patterns = entries.map((each) => ({
-    pattern: text(each, 'path').replace(/^\.?\//, ''),
-    isExcluded: flag(each, 'exclude'),
-  }));
-  const source = { kind: 'git', repository: text(options, 'repoURL'), revision: text(options, 'revision') } as const;
-  const starts = [...new Set(patterns.map(({ pattern }) => posix.dirname(`${pattern.replace(/[*?{[].*/s, '')}x`)))];
-  if (!starts.some((start) => isAtHand(source, start, reader)) && (reader.remotes?.() ?? []).length > 0) {
+/** The files that a git generator selects, or else its folders, from the root of the repository. */
+function selectedPaths(
+  { files = [], directories = [], repoURL = '', revision = '' }: ArgoGitGenerator,
+  reader: Reader,
+): string[] {
+  const isFiles = files.length > 0;
+  const patterns = (isFiles ? files : directories).map(({ path, exclude }) => {
+    const pattern = path.replace(/^\.?\//, '');
+    const start = posix.dirname(`${pattern.replace(/[*?{[].*/s, '')}x`);
+    // Directories are matched by path.Match, and files by git, whose star also matches a slash.
+    return { start, matches: glob(pattern, isFiles), exclude };
+  });
+  const starts = unique(patterns.map(({ start }) => start));
+  const source = { kind: 'git', repository: repoURL, revision } as const;
+  if (!starts.some((start) => isLocalSource(source, start, reader)) && (reader.remotes?.() ?? []).length > 0) {
     throw new NotGenerated('its git generator reads another repository, or a tag');
   }
-  const files = starts
+  const found = starts
     .map((start) => pathInSource(reader.repository, start))
     .filter(reader.exists)
     .flatMap(reader.filesBelow)
     .map((file) => pathIn(reader.repository, file));
-  // Directories are matched by path.Match, and files by git, whose star also matches a slash.
-  const tests = patterns.map(({ pattern, isExcluded }) => ({ matches: glob(pattern, isFiles), isExcluded }));
-  const isChosen = (path: string): boolean => {
-    const matching = tests.filter(({ matches }) => matches(path));
-    return matching.length > 0 && !matching.some(({ isExcluded }) => isExcluded);
+  const isSelected = (path: string): boolean => {
+    const matching = patterns.filter(({ matches }) => matches(path));
+    return path !== '.' && matching.length > 0 && !matching.some(({ exclude }) => exclude);
   };
-  const paths = [...new Set(isFiles ? files : files.flatMap(foldersAbove))]
-    .filter((path) => path !== '.' && isChosen(path))
-    .sort();
-  const prefix = text(options, 'pathParamPrefix');
-  const all = paths.flatMap((path): Parameters[] => {
-    const own = {
-      path: pathParameters(isFiles ? posix.dirname(path) : path, isFiles ? posix.basename(path) : undefined),
-    };
-    const ofPath = prefix === '' ? own : { [prefix]: own };
-    if (!isFiles) return [{ values: ofPath, reads: [] }];
+  const candidates = unique(isFiles ? found : found.flatMap(foldersAbove));
+  return candidates.filter(isSelected).sort();
+}
+
+function gitParameters(generator: ArgoGitGenerator, { reader, fill }: GeneratorContext): ApplicationParameters[] {
+  const { files = [], pathParamPrefix, values = {} } = generator;
+  const prefixed = (path: JsonObject): JsonObject => (pathParamPrefix ? { [pathParamPrefix]: { path } } : { path });
+  const all = selectedPaths(generator, reader).flatMap((path): ApplicationParameters[] => {
+    if (files.length === 0) return [{ values: prefixed(pathParameters(path, undefined)), reads: [] }];
+    const pathValues = prefixed(pathParameters(posix.dirname(path), posix.basename(path)));
     const file = pathInSource(reader.repository, path);
-    const contents = documentValues(reader.textAt(file) ?? '')
-      .flat()
-      .filter(isObject);
-    return (contents.length === 0 ? [{}] : contents).map((content) => ({
-      values: { ...content, ...ofPath },
-      reads: [file],
-    }));
+    const contents = mapsIn(reader.textAt(file) ?? '');
+    if (contents.length === 0) return [{ values: pathValues, reads: [file] }];
+    return contents.map((content) => ({ values: { ...content, ...pathValues }, reads: [file] }));
   });
-  const added = fill(
-    { values: object(options, 'values') },
-    all.map(({ values }) => values),
-  );
-  return all.map((each, at) => ({ ...each, values: merged(each.values, added[at]) }));
+  const data = all.map((parameters) => parameters.values);
+  const added = fill({ values }, data);
+  return all.map(({ reads }, index) => ({ values: deepMerge(data[index], added[index]), reads }));
 }
 
 /** git.go:generateParamsFromGitFile, and utils.SanitizeName. */

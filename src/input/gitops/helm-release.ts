@@ -3,59 +3,58 @@ import { createHash } from 'crypto';
 import { posix } from 'path';
 import {
   applierOf,
-  branchOf,
-  type Context,
-  groupOf,
-  idOf,
-  isAtHand,
+  type DeclarationContext,
+  declarationId,
+  describeBranch,
+  isLocalSource,
   pathInSource,
-  picked,
-  unknown,
+  pickFields,
+  unknownTarget,
   withoutEmpty,
 } from './context';
-import { olderPatches } from './flux-kustomization';
-import { dataOf, gitSource, ociChart, repositoryChart } from './flux-source';
+import { configMapTitles, olderPatches } from './flux-kustomization';
+import { decodedData, gitSource, ociChart, repositoryChart } from './flux-source';
+import { typed } from '../../manifest/api/typed';
+import type { FluxReference, HelmPostRenderer, HelmReleaseSpec } from '../../manifest/api/types';
 import type { Release } from '../../manifest/applier';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
-import { flag, list, object, objectIf, text, textIf, texts } from '../../manifest/values';
+import { apiGroup } from '../../manifest/registered';
+import { isEncrypted } from '../../plan/apply/other-kinds';
 import type { Source } from '../fetch/source';
 import type { ChartOptions, Declared, Pointer, Target } from '../units/unit';
 
-export const isHelmRelease = (written: WrittenObject): boolean =>
-  written.kind === 'HelmRelease' && groupOf(written) === 'helm.toolkit.fluxcd.io';
+export const isHelmRelease = (manifest: WrittenObject): boolean =>
+  manifest.kind === 'HelmRelease' && apiGroup(manifest) === 'helm.toolkit.fluxcd.io';
 
-export function releaseTarget(written: WrittenObject, context: Context): Target {
+export function releaseTarget(manifest: WrittenObject, context: DeclarationContext): Target {
   const { reader, parent, find } = context;
-  const spec = object(written.raw, 'spec');
-  const release = releaseOf(written);
-  const { chart, ref, namespace, sources } = chartOf(written, find);
-  const [kind, name] = [text(ref, 'kind'), text(ref, 'name')];
-  const maps = list(spec, 'valuesFrom')
-    .filter((each) => each.kind === 'ConfigMap')
-    .map((each) => `ConfigMap ${text(each, 'name')}`);
-  const applier = Object.assign(applierOf('Flux HelmRelease', written, parent.declared?.applier), { release });
+  const spec = typed(manifest.raw.spec, 'HelmReleaseSpec');
+  const release = releaseOf(manifest);
+  const { chart, ref, namespace, sources } = findChart(manifest, find);
+  const { kind = '', name = '' } = ref;
+  const applier = Object.assign(applierOf('Flux HelmRelease', manifest, parent.declared?.applier), { release });
   const declared: Declared = {
     applier,
-    id: idOf(written),
+    id: declarationId(manifest),
     parent,
     namespace: release.namespace,
-    sources: [...sources, ...maps],
+    sources: [...sources, ...configMapTitles(spec.valuesFrom)],
   };
   const options = {
-    ...valuesOf(written, find),
-    ...optionsOf(spec),
+    ...collectValues(manifest, find),
+    ...renderOptions(spec),
     release: release.name,
     namespace: release.namespace,
   };
-  const valuesFiles = texts(chart, 'valuesFiles');
+  const { chart: path = '', valuesFiles = [], ignoreMissingValuesFiles = false } = chart;
   const pointerAt = (root: string, folder: string, build?: string): Pointer => ({
     folder,
     isRelease: true,
     chart: {
       ...options,
       values: valuesFiles.map((file) => pathInSource(root, file)),
-      ...(valuesFiles.length > 0 && { replacesValues: true, mayLackValues: flag(chart, 'ignoreMissingValuesFiles') }),
-      ...(build !== undefined && { build }),
+      ...(valuesFiles.length > 0 && { replacesValues: true, mayLackValues: ignoreMissingValuesFiles }),
+      build,
     },
   });
   const remote = (source: Source, pointerIn: (folder: string, digest?: string) => Pointer): Target => ({
@@ -75,17 +74,17 @@ export function releaseTarget(written: WrittenObject, context: Context): Target 
       pointerAt(folder, folder, digest?.slice('sha256:'.length).slice(0, 12)),
     );
   }
-  const path = text(chart, 'chart');
+
   const inSource = (root: string): Pointer => pointerAt(root, pathInSource(root, path));
   const source = found && kind === 'GitRepository' ? gitSource(found) : undefined;
-  if (source !== undefined && !isAtHand(source, path, reader)) return remote(source, inSource);
+  if (source !== undefined && !isLocalSource(source, path, reader)) return remote(source, inSource);
   const local = inSource(reader.repository);
   if (kind === 'GitRepository' && reader.exists(posix.join(local.folder, 'Chart.yaml'))) {
-    return { ...local, declared: { ...declared, ...(source && { target: branchOf(source) }) } };
+    return { ...local, declared: { ...declared, target: source && describeBranch(source) } };
   }
   const [reason, advice] = whyUnknown({ kind, name }, found !== undefined, source && local.folder);
   const depends = [found?.raw.spec ?? null, [...(options.inline ?? [])], [...(options.set ?? [])]];
-  return { ...unknown(declared, reason, advice), depends };
+  return { ...unknownTarget(declared, reason, advice), depends };
 }
 
 /** @param folder the folder of this repository in which the chart should be */
@@ -104,91 +103,96 @@ function whyUnknown(
 }
 
 /** Helm's limit for the name of a release. */
-const MOST_IN_NAME = 53;
+const MAX_RELEASE_NAME_LENGTH = 53;
 
-/** helm-controller, api/v2/helmrelease_types.go:GetReleaseName and internal/release/name.go:ShortenName. */
+/** helm-controller, internal/release/name.go:ShortenName. */
+function shortenName(name: string): string {
+  if (name.length <= MAX_RELEASE_NAME_LENGTH) return name;
+  return `${name.slice(0, 40)}-${createHash('sha256').update(name).digest('hex').slice(0, 12)}`;
+}
+
+/** helm-controller, api/v2/helmrelease_types.go:GetReleaseName. */
 function releaseOf({ raw, name, namespace }: WrittenObject): Release {
-  const spec = object(raw, 'spec');
-  const target = text(spec, 'targetNamespace');
-  const whole = text(spec, 'releaseName') || (target === '' ? name : `${target}-${name}`);
+  const { releaseName, targetNamespace, storageNamespace } = typed(raw.spec, 'HelmReleaseSpec');
+  const defaultName = targetNamespace ? `${targetNamespace}-${name}` : name;
   return {
-    name:
-      whole.length <= MOST_IN_NAME
-        ? whole
-        : `${whole.slice(0, 40)}-${createHash('sha256').update(whole).digest('hex').slice(0, 12)}`,
-    namespace: target || namespace,
-    storageNamespace: text(spec, 'storageNamespace') || namespace,
-    // It is known when the chart has been read.
+    name: shortenName(releaseName || defaultName),
+    namespace: targetNamespace || namespace,
+    storageNamespace: storageNamespace || namespace,
+    // The name in Chart.yaml is known only once the chart has been read.
     chart: '',
   };
 }
 
+const referenceTitle = ({ kind = '', name = '' }: FluxReference): string => `${kind} ${name}`;
+
 /** The `spec` of the release's HelmChart, and the reference to its source. */
-function chartOf({ raw, namespace: own }: WrittenObject, find: Context['find']) {
-  const spec = object(raw, 'spec');
-  const direct = objectIf(spec, 'chartRef');
-  const named =
-    direct?.kind === 'HelmChart'
-      ? find('HelmChart', textIf(direct, 'namespace') ?? own, text(direct, 'name'))
-      : undefined;
-  const chart = named === undefined ? object(object(spec, 'chart'), 'spec') : object(named.raw, 'spec');
-  const ref = named === undefined && direct !== undefined ? direct : object(chart, 'sourceRef');
-  const sources = [ref, ...(named === undefined ? [] : [direct!])].map(
-    (each) => `${text(each, 'kind')} ${text(each, 'name')}`,
-  );
-  return { chart, ref, namespace: textIf(ref, 'namespace') ?? named?.namespace ?? own, sources };
+function findChart(release: WrittenObject, find: DeclarationContext['find']) {
+  const { chartRef, chart: template } = typed(release.raw.spec, 'HelmReleaseSpec');
+  const helmChart =
+    chartRef?.kind === 'HelmChart' && find('HelmChart', chartRef.namespace ?? release.namespace, chartRef.name ?? '');
+  if (helmChart) {
+    const chart = typed(helmChart.raw.spec, 'HelmChartSpec');
+    const ref = chart.sourceRef ?? {};
+    return {
+      chart,
+      ref,
+      namespace: ref.namespace ?? helmChart.namespace,
+      sources: [ref, chartRef].map(referenceTitle),
+    };
+  }
+  const chart = template?.spec ?? {};
+  const ref = chartRef ?? chart.sourceRef ?? {};
+  return { chart, ref, namespace: ref.namespace ?? release.namespace, sources: [referenceTitle(ref)] };
 }
 
 /** fluxcd/pkg, chartutil/values.go:ChartValuesFromReferences. */
-function valuesOf({ raw, namespace }: WrittenObject, find: Context['find']): Omit<ChartOptions, 'values'> {
-  const spec = object(raw, 'spec');
-  const [inline, set, setString, missing, hidden]: string[][] = [[], [], [], [], []];
-  for (const each of list(spec, 'valuesFrom')) {
-    const [kind, name, path] = [text(each, 'kind'), text(each, 'name'), text(each, 'targetPath')];
-    const found = find(kind, namespace, name);
-    const data = found && dataOf(found);
-    const value = data?.[textIf(each, 'valuesKey') ?? 'values.yaml'];
-    if (found !== undefined && data === undefined) hidden.push(JSON.stringify([found.raw.data, found.raw.stringData]));
+function collectValues(
+  { raw, namespace }: WrittenObject,
+  find: DeclarationContext['find'],
+): Omit<ChartOptions, 'values'> {
+  const { valuesFrom = [], values = {} } = typed(raw.spec, 'HelmReleaseSpec');
+  const inline: string[] = [];
+  const set: string[] = [];
+  const setString: string[] = [];
+  const unknown = new Set<string>();
+  const encrypted: string[] = [];
+  for (const { kind, name, targetPath, valuesKey = 'values.yaml', optional } of valuesFrom) {
+    const config = find(kind, namespace, name);
+    if (config && isEncrypted(config)) encrypted.push(JSON.stringify([config.raw.data, config.raw.stringData]));
+    const data = config && decodedData(config);
+    const value = data?.get(valuesKey);
     if (value === undefined) {
-      if (data === undefined || !flag(each, 'optional')) missing.push(`${kind} ${name}`);
+      if (data === undefined || !optional) unknown.add(`${kind} ${name}`);
       // A chart that requires the value is rendered with a stand-in, which is the same in both versions.
-      if (path !== '') setString.push(`${path}=unknown`);
-    } else if (path === '') {
+      if (targetPath) setString.push(`${targetPath}=unknown`);
+    } else if (!targetPath) {
       inline.push(value);
+    } else if (/^(["']).*\1$/s.test(value)) {
+      setString.push(`${targetPath}=${value.slice(1, -1)}`);
     } else {
-      const [, , quoted] = /^(["'])(.*)\1$/s.exec(value) ?? [];
-      (quoted === undefined ? set : setString).push(`${path}=${quoted ?? value}`);
+      set.push(`${targetPath}=${value}`);
     }
   }
-  return {
-    inline: [...inline, JSON.stringify(object(spec, 'values'))],
-    set,
-    setString,
-    ...(missing.length > 0 && { unknown: [...new Set(missing)], encrypted: hidden }),
-  };
+  inline.push(JSON.stringify(values));
+  if (unknown.size === 0) return { inline, set, setString };
+  return { inline, set, setString, unknown: [...unknown], encrypted };
 }
 
-function optionsOf(spec: JsonObject): Omit<ChartOptions, 'values'> {
-  const common = object(spec, 'commonMetadata');
-  const postRenderers = [
-    ...list(spec, 'postRenderers')
-      .map((each) => object(each, 'kustomize'))
-      .map((each) => ({
-        ...picked(each, ['images']),
-        // Flux has no `path` here, and kustomize would load it, also from a URL.
-        patches: list(each, 'patches').map((patch) => picked(patch, ['patch', 'target', 'options'])),
-        ...olderPatches(each),
-      })),
-    // internal/postrender/common.go sets these on the objects, and not on their templates.
-    { labels: objectIf(common, 'labels') ? [{ pairs: common.labels }] : [] },
-  ]
-    .map(withoutEmpty)
-    .filter((fields) => Object.keys(fields).length > 0);
-  const upgrade = object(spec, 'upgrade');
+function postRendererFields({ kustomize = {} }: HelmPostRenderer): JsonObject {
+  // Flux has no `path` here, and kustomize would load it, also from a URL.
+  const patches = (kustomize.patches ?? []).map((patch) => pickFields(patch, ['patch', 'target', 'options']));
+  return withoutEmpty({ images: kustomize.images ?? [], patches, ...olderPatches(kustomize) });
+}
+
+function renderOptions({ postRenderers = [], commonMetadata, upgrade }: HelmReleaseSpec): Omit<ChartOptions, 'values'> {
+  const kustomizations = postRenderers.map(postRendererFields).filter((fields) => Object.keys(fields).length > 0);
+  // internal/postrender/common.go sets these on the objects, and not on their templates.
+  if (commonMetadata?.labels) kustomizations.push({ labels: [{ pairs: commonMetadata.labels }] });
   return {
-    postRenderers,
+    postRenderers: kustomizations,
     crds: 'apart',
-    skipsSchema: flag(upgrade, 'disableSchemaValidation'),
-    skipsHooks: flag(upgrade, 'disableHooks'),
+    skipsSchema: upgrade?.disableSchemaValidation ?? false,
+    skipsHooks: upgrade?.disableHooks ?? false,
   };
 }

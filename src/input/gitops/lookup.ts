@@ -18,7 +18,7 @@ export const lineageOf = (unit: Unit): Unit[] => [
 /** Units of one cluster descend from the same folder or file, which somebody has applied by hand. */
 export const clusterOf = (unit: Unit): string => lineageOf(unit).at(-1)!.name;
 
-export interface Searched {
+export interface LookupScope {
   readonly reader: Reader;
   readonly layout: Layout;
   /** Undefined for a unit that cannot be read, or that is being read. */
@@ -30,7 +30,7 @@ export interface Searched {
 export type Lookup = (from: Unit, kind: string, namespace: string, name: string) => WrittenObject | undefined;
 
 /** Looks in the unit and its ancestors, then in the units whose files have such an object, and then in these files. */
-export function lookupIn({ reader, layout, read, unitsWith }: Searched): Lookup {
+export function lookupIn({ reader, layout, read, unitsWith }: LookupScope): Lookup {
   const indexOf = perObject(({ manifests }: ReadUnit) =>
     groupedByAll(manifests.others, ({ kind, name }) => [`${kind} ${name}`]),
   );
@@ -44,10 +44,10 @@ export function lookupIn({ reader, layout, read, unitsWith }: Searched): Lookup 
   });
   const generating = once(() =>
     [...layout.kustomizations.values()]
-      .filter(({ written }) => written.configMapGenerator ?? written.secretGenerator)
+      .filter(({ fields }) => fields.configMapGenerator ?? fields.secretGenerator)
       .map(({ file }) => file),
   );
-  const writtenAs = cached((key) => {
+  const findInFiles = cached((key) => {
     const [kind, name] = JSON.parse(key) as string[];
     const mentions = (path: string): boolean => reader.textAt(path)!.includes(name);
     const objects = filesOf(kind)
@@ -70,14 +70,14 @@ export function lookupIn({ reader, layout, read, unitsWith }: Searched): Lookup 
           content &&
           indexOf(content)
             .get(`${kind} ${name}`)
-            ?.find((each) => each.namespace === namespace);
+            ?.find((object) => object.namespace === namespace);
         if (found !== undefined) return found;
       }
       return undefined;
     };
     const near = among(lineageOf(from));
     if (near !== undefined) return near;
-    const { objects, files } = writtenAs(JSON.stringify([kind, name]));
+    const { objects, files } = findInFiles(JSON.stringify([kind, name]));
     const cluster = clusterOf(from);
     const units = [...new Set(files.flatMap(unitsWith))];
     const folders = [cluster, ...foldersAbove(cluster)];

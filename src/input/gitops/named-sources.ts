@@ -1,15 +1,16 @@
 /** All sources that the files of a repository name, as they are written. */
 import { posix } from 'path';
-import { argoSource, sourcesOf } from './argo-application';
+import { argoSource, declaredSources } from './argo-application';
 import { FLUX_SOURCES, gitSource, ociChart, repositoryChart } from './flux-source';
+import { typed } from '../../manifest/api/typed';
 import type { JsonObject } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
+import { apiGroup } from '../../manifest/registered';
 import type { Source } from '../fetch/source';
 import { repositorySource } from '../helmfile/releases';
-import { DEPENDENCY_FILES, dependencySource } from '../units/chart-copy';
-import { isRemote } from '../units/kustomization';
-import { chartEntries, entrySource } from '../units/kustomization-charts';
-import { remoteOf } from '../units/kustomization-remotes';
+import { DEPENDENCY_FILES, dependencySource } from '../charts/copy';
+import { isRemote } from '../kustomize/kustomization';
+import { chartEntries, entrySource } from '../kustomize/charts';
+import { remoteOf } from '../kustomize/remotes';
 import type { Layout } from '../units/layout';
 import type { Reader } from '../units/reader';
 
@@ -21,30 +22,31 @@ export function namedSources({ kustomizations, charts, helmfiles, manifests }: L
       .filter((path) => /source\.toolkit\.fluxcd\.io\/|repoURL/.test(textAt(path)!))
       .flatMap(objectsAt)
       .flatMap(sourcesIn),
-    ...[...kustomizations.values()].flatMap((each) => [
-      ...each.parts.filter(isRemote).map((reference) => remoteOf(reference).source),
-      ...chartEntries(each, reader).flatMap((entry) => entrySource(entry) ?? []),
+    ...[...kustomizations.values()].flatMap((kustomization) => [
+      ...kustomization.parts.filter(isRemote).map((reference) => remoteOf(reference).source),
+      ...chartEntries(kustomization, reader).flatMap((entry) => entrySource(entry) ?? []),
     ]),
     ...[...charts.keys()]
       .flatMap((folder) => DEPENDENCY_FILES.flatMap(([name]) => objectsAt(posix.join(folder, name))))
-      .flatMap((chart) => list(chart, 'dependencies').flatMap((each) => dependencySource(each) ?? [])),
+      .flatMap((chart) => typed(chart, 'ChartFile').dependencies ?? [])
+      .flatMap((dependency) => dependencySource(dependency) ?? []),
     // The rest of a helmfile can be a template.
     ...helmfiles
       .flatMap((path) => textAt(path)!.match(/^repositories:.*(?:\r?\n(?:[ #-].*)?)*/gm) ?? [])
       .flatMap(parser.objectsIn)
-      .flatMap((state) => list(state, 'repositories').map((each) => repositorySource(each, '', ''))),
+      .flatMap((state) => typed(state, 'Helmfile').repositories ?? [])
+      .map((repository) => repositorySource(repository, '', '')),
   ];
 }
 
 function sourcesIn(raw: JsonObject): Source[] {
-  if (text(raw, 'kind').endsWith('List')) return list(raw, 'items').flatMap(sourcesIn);
-  const group = text(raw, 'apiVersion').split('/')[0];
-  const spec = object(raw, 'spec');
-  if (group === 'argoproj.io') {
-    return [spec, object(object(spec, 'template'), 'spec')].flatMap(sourcesOf).map(argoSource);
-  }
+  const { apiVersion, kind, items = [] } = typed(raw, 'KubernetesList');
+  if (kind?.endsWith('List')) return items.flatMap(sourcesIn);
+  const group = apiGroup({ apiVersion });
+  if (group === 'argoproj.io') return declaredSources(raw).map(argoSource);
   if (group !== FLUX_SOURCES) return [];
-  if (raw.kind === 'GitRepository') return [gitSource({ raw }) ?? []].flat();
-  if (raw.kind === 'OCIRepository') return [ociChart({ raw })];
-  return raw.kind === 'HelmRepository' ? [repositoryChart({ raw }, {})] : [];
+  if (kind === 'OCIRepository') return [ociChart({ raw })];
+  if (kind === 'HelmRepository') return [repositoryChart({ raw }, {})];
+  const source = kind === 'GitRepository' ? gitSource({ raw }) : undefined;
+  return source === undefined ? [] : [source];
 }

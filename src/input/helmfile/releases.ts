@@ -2,26 +2,28 @@
 import { posix } from 'path';
 import { filesLike } from './find';
 import {
-  dataOf,
-  entriesOf,
   environmentsOf,
-  type Evaluating,
+  evaluateState,
+  type Evaluation,
+  loadValues,
   NotEvaluated,
   notRendered,
   render,
   type State,
-  stateOf,
-  valuesOf,
+  templateData,
 } from './state';
-import type { Applier } from '../../manifest/applier';
+import { typed } from '../../manifest/api/typed';
+import type { HelmfileRelease, HelmfileRepository, HelmfileValue } from '../../manifest/api/types';
+import { type Applier, helmfileRelease } from '../../manifest/applier';
+import type { Location } from '../../manifest/diagnostic';
+import { deepMerge, fieldAt } from '../../manifest/json';
 import { isObject, type Json, type JsonObject } from '../../manifest/objects';
-import { flag, list, object, text, textIf, texts } from '../../manifest/values';
 import { chartInRegistry, type ChartSource } from '../fetch/source';
-import { escaped } from '../gitops/argo-application';
-import { merged, picked, unknown, withoutEmpty } from '../gitops/context';
-import { filledIn } from '../gitops/go-templates';
-import { versionIn } from '../units/chart-copy';
-import { CHART_FILE } from '../units/charts';
+import { escapeCommas } from '../gitops/argo-application';
+import { pickFields, unknownTarget, withoutEmpty } from '../gitops/context';
+import { renderObject } from '../gitops/go-templates';
+import { readChartFile } from '../charts/copy';
+import { CHART_FILE } from '../charts/files';
 import type { Layout } from '../units/layout';
 import { notEvaluated } from '../units/left-out';
 import { joined } from '../units/paths';
@@ -30,17 +32,17 @@ import type { ChartOptions, Declared, HelmfileUnit, Target, UnitResult } from '.
 
 const COMPARE_OUTPUT = 'compare the output of helmfile template for both versions: plan OLD NEW';
 /** Fields of a release that change its objects, with programs or charts that are not run here. */
-const NOT_RUN = ['transformers', 'dependencies', 'postRenderer'];
+const NOT_RUN = ['transformers', 'dependencies', 'postRenderer'] as const;
 
 export function readHelmfile(unit: HelmfileUnit, reader: Reader, layout: Layout): UnitResult {
-  const evaluating = { reader, reads: new Set<string>() };
+  const evaluation = { reader, reads: new Set<string>() };
   try {
-    const targets = environmentsOf(unit.file, evaluating)
-      .flatMap((environment) => statesOf(unit.file, environment, {}, evaluating, []))
+    const targets = environmentsOf(unit.file, evaluation)
+      .flatMap((environment) => statesOf(unit.file, environment, {}, evaluation, []))
       .flatMap((state) =>
-        list(state.fields, 'releases').flatMap((release) => targetOf(release, state, { unit, layout, ...evaluating })),
+        (state.fields.releases ?? []).flatMap((release) => targetOf(release, state, { unit, layout, ...evaluation })),
       );
-    return { targets, reads: [...evaluating.reads] };
+    return { targets, reads: [...evaluation.reads] };
   } catch (error) {
     if (!(error instanceof NotEvaluated)) throw error;
     const advice = error.isInstalled ? COMPARE_OUTPUT : 'install helmfile and helm';
@@ -53,83 +55,73 @@ function statesOf(
   file: string,
   environment: string,
   overrides: JsonObject,
-  evaluating: Evaluating,
+  evaluation: Evaluation,
   above: readonly string[],
 ): State[] {
   if (above.includes(file)) throw new NotEvaluated(`${file} includes itself`);
-  if (above.length > 0 && environment !== 'default' && !environmentsOf(file, evaluating).includes(environment)) {
+  if (above.length > 0 && environment !== 'default' && !environmentsOf(file, evaluation).includes(environment)) {
     return [];
   }
-  const state = stateOf(file, environment, overrides, evaluating);
-  const included = entriesOf(state.fields.helmfiles).map((each) => (isObject(each) ? each : { path: each }));
-  return [
-    state,
-    ...included.flatMap((each) => {
-      const values = valuesOf(entriesOf(each.values), { ...state, values: {} }, evaluating);
-      return filesLike(joined(posix.dirname(file), text(each, 'path')), evaluating.reader).flatMap((path) =>
-        statesOf(path, environment, values, evaluating, [...above, file]),
-      );
-    }),
-  ];
+  const state = evaluateState(file, environment, overrides, evaluation);
+  const included = (state.fields.helmfiles ?? []).flatMap((entry) => {
+    const { path, values = [] } = typed(isObject(entry) ? entry : { path: entry }, 'HelmfileInclude');
+    const inherited = loadValues(values, { ...state, values: {} }, evaluation);
+    const files = filesLike(joined(posix.dirname(file), path), evaluation.reader);
+    return files.flatMap((child) => statesOf(child, environment, inherited, evaluation, [...above, file]));
+  });
+  return [state, ...included];
 }
 
-interface Place extends Evaluating {
+interface ReleaseContext extends Evaluation {
   readonly unit: HelmfileUnit;
   readonly layout: Layout;
 }
 
-function targetOf(written: JsonObject, state: State, { unit, layout, reader }: Place): Target[] {
-  const { release, data } = withTemplates(inherited(written, state), state, reader);
-  if (!isSwitchedOn(text(release, 'condition'), state)) return [];
-  const name = text(release, 'name');
-  const namespace = text(state.fields, 'namespace') || text(release, 'namespace') || 'default';
-  const nameIn = (each: string): string | undefined => /^[ -]+name: *["']?([^\s"']+)/.exec(each)?.[1];
-  const line = reader
-    .textAt(state.file)!
-    .split('\n')
-    .findIndex((each) => nameIn(each) === name);
+function locateRelease(name: string, file: string, reader: Reader): Location {
+  const lines = reader.textAt(file)!.split('\n');
+  const index = lines.findIndex((line) => /^[ -]+name: *["']?([^\s"']+)/.exec(line)?.[1] === name);
+  return { file, line: Math.max(1, index + 1), column: 1 };
+}
+
+function targetOf(entry: JsonObject, state: State, { unit, layout, reader }: ReleaseContext): Target[] {
+  const { release, data } = withTemplates(typed(withInherited(entry, state), 'HelmfileRelease'), state, reader);
+  if (!isSwitchedOn(release, state)) return [];
+  const { name = '', chart: reference = '', version = '' } = release;
+  const namespace = state.fields.namespace || release.namespace || 'default';
   const applier: Applier = {
     tool: 'Helm',
-    object: { ...object(state.fields, 'helmDefaults'), ...release },
-    where: { file: state.file, line: Math.max(1, line + 1), column: 1 },
+    object: { ...state.fields.helmDefaults, ...release },
+    where: locateRelease(name, state.file, reader),
     release: { name, namespace, storageNamespace: namespace, chart: '' },
   };
   const id = `release ${namespace}/${name}${state.environment === 'default' ? '' : ` in ${state.environment}`}`;
   const reads: string[] = [];
   const declared: Declared = { applier, id, parent: unit, namespace, reads };
   if (release.installed === false) return [{ kind: 'plain', name: id, declared, files: [] }];
-  const chart = { ...optionsOf(release, data, state, reader, reads), release: name, namespace };
-  const notRun = Object.keys(withoutEmpty(picked(applier.object, NOT_RUN)));
-  if (notRun.length > 0) {
-    const found = unknown(declared, `it has ${notRun.join(' and ')}, which only helmfile applies`, COMPARE_OUTPUT);
-    return [{ ...found, depends: [...(chart.inline ?? [])] }];
-  }
-  const reference = text(release, 'chart');
-  const folder = localChart(reference, posix.dirname(state.file), layout, reader);
-  const source = sourceOf(release, state);
+
+  const chart = { ...chartOptions(release, data, state, reader, reads), release: name, namespace };
+  const unknown = (reason: string, advice: string): Target[] => [
+    { ...unknownTarget(declared, reason, advice), depends: [...(chart.inline ?? [])] },
+  ];
+  const notRun = Object.keys(withoutEmpty(pickFields(helmfileRelease(applier), NOT_RUN)));
+  if (notRun.length > 0) return unknown(`it has ${notRun.join(' and ')}, which only helmfile applies`, COMPARE_OUTPUT);
+
+  const source = chartSource(release, state);
   if (source !== undefined) {
-    return [
-      {
-        kind: 'remote',
-        name: id,
-        declared,
-        source,
-        pointerIn: (fetched) => ({ folder: fetched, chart, isRelease: true }),
-      },
-    ];
+    const pointerIn = (fetched: string) => ({ folder: fetched, chart, isRelease: true });
+    return [{ kind: 'remote', name: id, declared, source, pointerIn }];
   }
-  const isChart = folder !== undefined && reader.exists(posix.join(folder, CHART_FILE));
-  const version = versionIn(release);
-  const present = isChart ? versionIn(reader.objectsAt(posix.join(folder, CHART_FILE))[0] ?? {}) : '';
-  // A chart that is published from this repository is the one at hand only in its present version.
-  const isOther = isChart && !/^[./]/.test(reference) && ![present, ''].includes(version);
-  if (folder !== undefined && !isOther) return [{ folder, declared, chart, isRelease: isChart }];
-  const found = unknown(
-    declared,
-    `the address of its chart ${`${reference} ${version}`.trim()} is not known`,
-    'name its repository under repositories',
-  );
-  return [{ ...found, depends: [...(chart.inline ?? [])] }];
+  const folder = localChart(reference, posix.dirname(state.file), layout, reader);
+  if (folder !== undefined) {
+    const isChart = reader.exists(posix.join(folder, CHART_FILE));
+    // Of a chart that is published from this repository, the working tree has only the present version.
+    const isPinned = isChart && !/^[./]/.test(reference) && version !== '';
+    if (!isPinned || readChartFile(folder, reader).version === version) {
+      return [{ folder, declared, chart, isRelease: isChart }];
+    }
+  }
+  const title = `${reference} ${version}`.trim();
+  return unknown(`the address of its chart ${title} is not known`, 'name its repository under repositories');
 }
 
 /** The folder of a chart. For `REPOSITORY/NAME` it is the only chart of that name: many publish their own charts. */
@@ -146,84 +138,93 @@ export function localChart(
   return named.length === 1 ? named[0].folder : undefined;
 }
 
-export function repositorySource(repository: JsonObject, name: string, version: string): ChartSource {
-  const url = text(repository, 'url');
-  const address = flag(repository, 'oci') && !url.startsWith('oci://') ? `oci://${url}` : url;
-  return {
-    kind: 'chart',
-    repository: address,
-    name,
-    version,
-    ...(flag(repository, 'plainHttp') && { isInsecure: true }),
-  };
+export function repositorySource(
+  { url, oci, plainHttp }: HelmfileRepository,
+  name: string,
+  version: string,
+): ChartSource {
+  const repository = oci && !url.startsWith('oci://') ? `oci://${url}` : url;
+  return { kind: 'chart', repository, name, version, isInsecure: plainHttp || undefined };
 }
 
-function sourceOf(release: JsonObject, { fields }: State): ChartSource | undefined {
-  const reference = text(release, 'chart');
-  if (reference.startsWith('oci://')) return chartInRegistry(reference, versionIn(release));
-  const [first, ...rest] = reference.split('/');
-  const repository = list(fields, 'repositories').find(({ name }) => name === first);
-  return repository && rest.length > 0 ? repositorySource(repository, rest.join('/'), versionIn(release)) : undefined;
+function chartSource({ chart = '', version = '' }: HelmfileRelease, { fields }: State): ChartSource | undefined {
+  if (chart.startsWith('oci://')) return chartInRegistry(chart, version);
+  const [repositoryName, ...path] = chart.split('/');
+  const repository = fields.repositories?.find(({ name }) => name === repositoryName);
+  return repository && path.length > 0 ? repositorySource(repository, path.join('/'), version) : undefined;
 }
 
 /** The release over the templates that it names in `inherit`. */
-function inherited(release: JsonObject, state: State, above: readonly string[] = []): JsonObject {
-  const templates = object(state.fields, 'templates');
-  const bases = list(release, 'inherit')
-    .filter((each) => !above.includes(text(each, 'template')))
-    .map((each) => {
-      const name = text(each, 'template');
-      const template = inherited(object(templates, name), state, [...above, name]);
-      return Object.fromEntries(Object.entries(template).filter(([field]) => !texts(each, 'except').includes(field)));
-    });
-  return [...bases, release].reduce(merged);
+function withInherited(release: JsonObject, state: State, above: readonly string[] = []): JsonObject {
+  let base: JsonObject = {};
+  for (const { template, except = [] } of typed(release, 'HelmfileRelease').inherit ?? []) {
+    if (above.includes(template)) continue;
+    const fields = withInherited(state.fields.templates?.[template] ?? {}, state, [...above, template]);
+    base = deepMerge(base, Object.fromEntries(Object.entries(fields).filter(([name]) => !except.includes(name))));
+  }
+  return deepMerge(base, release);
 }
+
+const TEMPLATED = [
+  'name',
+  'namespace',
+  'chart',
+  'version',
+  'secrets',
+  'installedTemplate',
+  'valuesTemplate',
+  'setTemplate',
+] as const;
 
 /** Renders those texts of a release that can name the release itself (pkg/state/release.go). */
-function withTemplates(written: JsonObject, state: State, reader: Reader): { release: JsonObject; data: JsonObject } {
-  const own = { Name: text(written, 'name'), Namespace: text(written, 'namespace'), Chart: text(written, 'chart') };
-  const data = { ...dataOf(state), Release: { ...own, Labels: object(written, 'labels') } };
-  const fields = picked(written, [
-    'name',
-    'namespace',
-    'chart',
-    'version',
-    'secrets',
-    'installedTemplate',
-    'valuesTemplate',
-    'setTemplate',
-  ]);
-  const files = entriesOf(written.values).filter((each) => !isObject(each));
-  const filled = filledIn({ ...fields, files }, [data], 'helmfile', reader);
-  if (filled.reason !== undefined) throw notRendered(state.file, filled);
-  const [{ installedTemplate, valuesTemplate, setTemplate, files: paths, ...rest }] = filled.objects;
-  const remaining = [...entriesOf(paths)];
-  const release = {
-    ...written,
-    ...rest,
-    values: [
-      ...entriesOf(valuesTemplate),
-      ...entriesOf(written.values).map((each) => (isObject(each) ? each : remaining.shift()!)),
-    ],
-    set: [...entriesOf(setTemplate), ...entriesOf(written.set)],
-    ...(installedTemplate !== undefined && { installed: String(installedTemplate).trim() === 'true' }),
+function withTemplates(
+  entry: HelmfileRelease,
+  state: State,
+  reader: Reader,
+): { release: HelmfileRelease; data: JsonObject } {
+  const { name = '', namespace = '', chart = '', labels = {}, values = [], set = [] } = entry;
+  const data = { ...templateData(state), Release: { Name: name, Namespace: namespace, Chart: chart, Labels: labels } };
+  // Of `values`, only the names of files are templates.
+  const templates = {
+    ...pickFields(entry, TEMPLATED),
+    values: values.map((value) => (isObject(value) ? null : value)),
   };
-  return { release, data };
+  const result = renderObject(templates, [data], 'helmfile', reader);
+  if (result.reason !== undefined) throw notRendered(state.file, result);
+  const {
+    installedTemplate,
+    valuesTemplate = [],
+    setTemplate = [],
+    ...rendered
+  } = typed(result.objects[0], 'HelmfileRelease');
+  const release = {
+    ...entry,
+    ...rendered,
+    values: [...valuesTemplate, ...values.map((value, index) => rendered.values?.[index] ?? value)],
+    set: [...setTemplate, ...set],
+    installed: installedTemplate === undefined ? entry.installed : String(installedTemplate).trim() === 'true',
+  };
+  return { release: typed(release, 'HelmfileRelease'), data };
 }
 
-const isSwitchedOn = (condition: string, { values }: State): boolean =>
-  condition === '' ||
-  condition.split('.').reduce<Json | undefined>((at, name) => (isObject(at) ? at[name] : undefined), values) === true;
+const isSwitchedOn = ({ condition }: HelmfileRelease, { values }: State): boolean =>
+  !condition || fieldAt(values, condition.split('.')) === true;
 
 /** @param reads collects the files of values */
-function optionsOf(release: JsonObject, data: JsonObject, state: State, reader: Reader, reads: string[]): ChartOptions {
+function chartOptions(
+  release: HelmfileRelease,
+  data: JsonObject,
+  state: State,
+  reader: Reader,
+  reads: string[],
+): ChartOptions {
   const folder = posix.dirname(state.file);
-  const missing = texts(release, 'secrets').map((file) => joined(folder, file));
+  const missing = (release.secrets ?? []).map((file) => joined(folder, file));
   reads.push(...missing);
-  const handler = textIf(release, 'missingFileHandler') ?? textIf(state.fields, 'missingFileHandler');
+  const handler = release.missingFileHandler ?? state.fields.missingFileHandler;
   const mayLack = handler !== undefined && handler !== 'Error';
-  const contentsOf = (field: string): string[] =>
-    entriesOf(release[field]).flatMap((entry) => {
+  const contentsOf = (entries: readonly Json[] = []): string[] =>
+    entries.flatMap((entry) => {
       if (typeof entry !== 'string') return [JSON.stringify(entry)];
       return filesLike(joined(folder, entry), reader).flatMap((path) => {
         reads.push(path);
@@ -239,29 +240,27 @@ function optionsOf(release: JsonObject, data: JsonObject, state: State, reader: 
         }
       });
     });
-  const setOf = (field: string): string[] =>
-    list(release, field).flatMap((each) => {
-      if (each.file !== undefined) missing.push(joined(folder, text(each, 'file')));
-      const value =
-        each.values === undefined ? escaped(String(each.value ?? '')) : `{${entriesOf(each.values).join()}}`;
-      return each.file === undefined ? [`${text(each, 'name')}=${value}`] : [];
+  const setArguments = (entries: readonly HelmfileValue[] = []): string[] =>
+    entries.flatMap(({ name, value, values, file }) => {
+      if (file !== undefined) {
+        missing.push(joined(folder, file));
+        return [];
+      }
+      return values === undefined ? `${name}=${escapeCommas(String(value ?? ''))}` : `${name}={${values.join()}}`;
     });
-  const patches = withoutEmpty({
-    patches: [
-      ...contentsOf('strategicMergePatches').map((patch) => ({ patch })),
-      ...contentsOf('jsonPatches')
-        .flatMap(reader.parser.objectsIn)
-        .map(({ target, patch }) => ({ target, patch: JSON.stringify(patch) })),
-    ],
-  });
+  const mergePatches = contentsOf(release.strategicMergePatches).map((patch) => ({ patch }));
+  const jsonPatches = contentsOf(release.jsonPatches)
+    .flatMap(reader.parser.objectsIn)
+    .map(({ target, patch }) => ({ target, patch: JSON.stringify(patch) }));
+  const patches = [...mergePatches, ...jsonPatches];
   return {
     values: [],
-    inline: contentsOf('values'),
-    set: setOf('set'),
-    setString: setOf('setString'),
-    postRenderers: Object.keys(patches).length === 0 ? [] : [patches],
+    inline: contentsOf(release.values),
+    set: setArguments(release.set),
+    setString: setArguments(release.setString),
+    postRenderers: patches.length === 0 ? [] : [{ patches }],
     crds: 'apart',
-    skipsSchema: flag(release, 'skipSchemaValidation'),
+    skipsSchema: release.skipSchemaValidation ?? false,
     ...(missing.length > 0 && { unknown: missing }),
   };
 }

@@ -1,9 +1,9 @@
 /** Accounts for every changed file: it has reached a unit that is judged, or is no input of any, or is not checked. */
 import { type Compared, isJudged } from './compare';
-import { declaredOf, type Group, isGuess, nameOf, type Side } from './groups';
-import { groupsIn, type Pair } from './touched';
+import { declaredOf, type Group, isGuess, objectTitle, type RepositoryVersion } from './groups';
+import { groupsIn, type UnitPair } from './pairs';
 import { fileNotChecked, unreadFile } from './unread-files';
-import { below, type Versions } from './versions';
+import { relativePath, type Versions } from './versions';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { NOT_RENDERED } from '../../manifest/findings';
 import { groupedBy } from '../../manifest/grouped';
@@ -11,26 +11,26 @@ import type { FileCoverage } from '../../plan';
 import type { NotChecked } from '../../plan/report';
 import { joined } from '../units/paths';
 
-export interface Read {
+export interface MergeReading {
   readonly versions: Versions;
   /** The new one first. */
-  readonly sides: readonly Side[];
+  readonly sides: readonly RepositoryVersion[];
   /** All touched units, and the results of those that were compared. */
-  readonly pairs: readonly Pair[];
+  readonly pairs: readonly UnitPair[];
   readonly compared: readonly Compared[];
   /** Changed files that are handed to Terraform. */
   readonly foreign: readonly string[];
 }
 
 /** Something that is not checked, with the changed files that lead to it. */
-interface Open {
+interface UncheckedPart {
   readonly entry: NotChecked;
   readonly files: readonly string[];
 }
 
 /** The diagnostics are those findings that make the plan inconclusive. */
-export function accountOf(
-  { versions, sides, pairs, compared, foreign }: Read,
+export function fileCoverage(
+  { versions, sides, pairs, compared, foreign }: MergeReading,
   isIgnored: (path: string) => boolean,
 ): { readonly account: FileCoverage; readonly diagnostics: Diagnostic[] } {
   const judged = compared.filter(isJudged);
@@ -38,9 +38,9 @@ export function accountOf(
     all.map((finding) => ({ finding, pair })),
   );
   const read = new Set(pairs.flatMap(filesRead));
-  const open: Open[] = [
+  const open: UncheckedPart[] = [
     ...leftOut.map(({ finding, pair }) => ({ entry: notCheckedOf(finding, pair), files: pair.files })),
-    ...foreign.map((name) => ({ entry: ofTerraform(joined(versions.new.path, name)), files: [name] })),
+    ...foreign.map((name) => ({ entry: terraformEntry(joined(versions.after.path, name)), files: [name] })),
     ...versions.changed
       .filter((name) => !read.has(name))
       .flatMap((name) => {
@@ -71,7 +71,7 @@ export function accountOf(
   };
 }
 
-const ofTerraform = (file: string): NotChecked =>
+const terraformEntry = (file: string): NotChecked =>
   fileNotChecked(
     file,
     'it belongs to a module of Terraform, and neither Flux nor Argo CD applies it',
@@ -81,43 +81,41 @@ const ofTerraform = (file: string): NotChecked =>
 /** A chart may refuse its own values, and those of an environment that no release has, if others show the change. */
 function withoutFailedGuesses(compared: readonly Compared[], judged: readonly Compared[]): Compared[] {
   const filesOf = (all: readonly Compared[]): ReadonlySet<string> => new Set(all.flatMap(({ pair }) => pair.files));
-  const [byAny, byReleases] = [filesOf(judged), filesOf(judged.filter(({ pair }) => !groupsIn(pair).every(isGuess)))];
-  return compared.filter((each) => {
-    const groups = groupsIn(each.pair);
+  const byAny = filesOf(judged);
+  const byReleases = filesOf(judged.filter(({ pair }) => !groupsIn(pair).every(isGuess)));
+  return compared.filter((candidate) => {
+    const groups = groupsIn(candidate.pair);
     const hasValues = groups.some(({ units: [unit] }) => unit.kind === 'chart' && unit.values.length > 0);
     return (
-      isJudged(each) ||
+      isJudged(candidate) ||
       !groups.every(isGuess) ||
-      !each.pair.files.every((file) => (hasValues ? byReleases : byAny).has(file))
+      !candidate.pair.files.every((file) => (hasValues ? byReleases : byAny).has(file))
     );
   });
 }
 
 /** The changed files that a unit is made from. A helmfile is evaluated for more files than it then reads. */
-const filesRead = (pair: Pair): string[] =>
+const filesRead = (pair: UnitPair): string[] =>
   groupsIn(pair).flatMap(({ units: [unit], side }) => {
     const reads = unit.kind === 'helmfile' ? side.units.read(unit).reads : undefined;
-    return reads === undefined ? pair.files : reads.map((path) => below(side, path));
+    return reads === undefined ? pair.files : reads.map((path) => relativePath(side, path));
   });
 
 /** The objects whose change the plan of a unit shows: its applier, the set that generates that, and its sources. */
 function objectsBehind(group: Group): string[] {
   const { applier, sources = [] } = declaredOf(group) ?? {};
   if (applier?.object.kind === undefined) return [];
-  return [
-    nameOf(applier.object),
-    ...(applier.parent?.object.kind === 'ApplicationSet' ? [nameOf(applier.parent.object)] : []),
-    ...sources,
-  ];
+  const appliers = applier.parent?.object.kind === 'ApplicationSet' ? [applier, applier.parent] : [applier];
+  return [...appliers.map(({ object }) => objectTitle(object)), ...sources];
 }
 
-function notCheckedOf({ message, advice = '', where, internal }: Diagnostic, pair: Pair): NotChecked {
+function notCheckedOf({ message, advice = '', where, internal }: Diagnostic, pair: UnitPair): NotChecked {
   const { name = message, because = '', needsFetch } = internal?.notProved ?? {};
   const group = groupsIn(pair).at(-1)!;
   const isWhole = name === declaredOf(group)?.id;
   const objects = isWhole ? objectsBehind(group) : [];
   return {
-    name: isWhole && pair.new === undefined ? `${name} (removed)` : name,
+    name: isWhole && pair.after === undefined ? `${name} (removed)` : name,
     reason: because,
     advice,
     where: where!,

@@ -1,31 +1,31 @@
 /** Reads both versions of a touched unit, and decides whether they can be compared. */
-import { declaredOf, type Group, nameIn } from './groups';
-import { groupsIn, type Pair } from './touched';
+import { declaredOf, type Group, relativeName } from './groups';
+import { groupsIn, type UnitPair } from './pairs';
 import type { Applier } from '../../manifest/applier';
 import type { Diagnostic } from '../../manifest/diagnostic';
 import { isUnreadable, LEFT_OUT, NOT_RENDERED } from '../../manifest/findings';
 import { emptyLists, mapLists } from '../../manifest/objects';
 import { readManifests } from '../../manifest/read';
-import type { PlanInput } from '../../plan';
+import type { UnitVersion } from '../../plan/units/unit';
 import { asNote, notEvaluated } from '../units/left-out';
-import { readOnly } from '../units/read-plain';
+import { readSingleUnit } from '../units/read-plain';
 import { inNamespace, manifestsAt } from '../units/read-unit';
 import type { Regenerated, Unit, UnitResult } from '../units/unit';
 
 export interface Compared {
-  readonly pair: Pair;
+  readonly pair: UnitPair;
   /** Both absent if they cannot be compared. */
-  readonly old?: PlanInput;
-  readonly new?: PlanInput;
+  readonly before?: UnitVersion;
+  readonly after?: UnitVersion;
   /** Findings about the unit, or about parts of it, that are not compared. */
   readonly leftOut: readonly Diagnostic[];
   /** Equal for units that several clusters have in the same form. */
   readonly content?: string;
 }
 
-export const isJudged = (compared: Compared): boolean => (compared.old ?? compared.new) !== undefined;
+export const isJudged = (compared: Compared): boolean => (compared.before ?? compared.after) !== undefined;
 
-export interface Comparing {
+export interface CompareOptions {
   /** Whether the new version lacks an applier of the old one. */
   readonly isRemoved: (applier: Applier) => boolean;
   /** Whether the user has named the only unit, so that all mistakes in it are reported. */
@@ -34,33 +34,34 @@ export interface Comparing {
   readonly isCommit: boolean;
 }
 
-export function compare(pair: Pair, comparing: Comparing): Compared {
-  const { old, new: written } = pair;
+export function compareUnit(pair: UnitPair, options: CompareOptions): Compared {
   const moved = otherTarget(pair);
   if (moved !== undefined) return { pair, leftOut: [moved] };
   // The old version comes first: the addresses that it asks for are allowed to the new one.
-  const [before, after] = [old, written].map((group) => group && resultOf(group, comparing));
+  const before = pair.before && readGroup(pair.before, options);
+  const after = pair.after && readGroup(pair.after, options);
   const leftOut = [...(after?.leftOut ?? []), ...(before?.leftOut ?? [])];
   const isWhole = before === undefined || (before.input !== undefined && before.refusal === undefined);
-  if (after?.refusal !== undefined && isWhole && declaredOf(written!) !== undefined) {
-    const kept: PlanInput = before?.input ?? readManifests([]);
-    const applier = applierIn(written!, after, () => false);
+  if (after?.refusal !== undefined && isWhole && declaredOf(pair.after!) !== undefined) {
+    const kept: UnitVersion = before?.input ?? readManifests([]);
+    const applier = applierIn(pair.after!, after, () => false);
     const refused = { applier, error: after.refusal };
     const unchanged = { ...kept, diagnostics: [], applier: kept.applier ?? applier, refused };
-    return { pair, old: kept, new: unchanged, leftOut: [] };
+    return { pair, before: kept, after: unchanged, leftOut: [] };
   }
-  if ([before, after].some((each) => each !== undefined && each.input === undefined)) return { pair, leftOut };
+  if ([before, after].some((groupResult) => groupResult !== undefined && groupResult.input === undefined))
+    return { pair, leftOut };
   const lacking = lackingInOne(pair, before, after);
   if (lacking !== undefined) return { pair, leftOut: [...leftOut, lacking] };
   const appliers = groupsIn(pair)
     .map(declaredOf)
     .map((declared) => [declared?.id, declared?.applier.object]);
   const isChanged = before !== undefined && before.output !== after?.output;
-  const diagnostics = isChanged && after !== undefined ? regeneratedIn(written!, after.regenerated) : [];
+  const diagnostics = isChanged && after !== undefined ? regeneratedIn(pair.after!, after.regenerated) : [];
   return {
     pair,
-    old: before?.input,
-    new: after && { ...after.input!, diagnostics: [...after.input!.diagnostics, ...diagnostics] },
+    before: before?.input,
+    after: after && { ...after.input!, diagnostics: [...after.input!.diagnostics, ...diagnostics] },
     leftOut,
     ...(groupsIn(pair).every(({ units }) => units.every(({ kind }) => kind !== 'plain')) && {
       content: JSON.stringify([before?.output, after?.output, appliers]),
@@ -70,35 +71,34 @@ export function compare(pair: Pair, comparing: Comparing): Compared {
 
 /** After a typing error in a declaration, or in the unit that lists it, a release would look removed with its data. */
 export function withoutDoubtfulRemovals(all: readonly Compared[]): readonly Compared[] {
-  const hasUnreadable = all.some((each) => each.new?.diagnostics.some(isUnreadable));
-  const unjudged = new Set(all.filter((each) => !isJudged(each)).flatMap(({ pair }) => pair.old?.units ?? []));
+  const hasUnreadable = all.some((unit) => unit.after?.diagnostics.some(isUnreadable));
+  const unjudged = new Set(all.filter((unit) => !isJudged(unit)).flatMap(({ pair }) => pair.before?.units ?? []));
   const isInDoubt = (unit: Unit | undefined): boolean =>
     hasUnreadable || (unit !== undefined && (unjudged.has(unit) || isInDoubt(unit.declared?.parent)));
   return all.map((compared) => {
     const { pair } = compared;
-    const declared = pair.new === undefined ? declaredOf(pair.old!) : undefined;
+    const declared = pair.after === undefined ? declaredOf(pair.before!) : undefined;
     if (declared === undefined || !isInDoubt(declared.parent)) return compared;
     const finding = notEvaluated(declared.id, 'input that is not read may still declare it', 'correct that input');
     return { pair, leftOut: [asNote({ ...finding, where: declared.applier.where })] };
   });
 }
 
-interface Result
+interface GroupResult
   extends
     Pick<UnitResult, 'refusal' | 'output' | 'chart'>,
     Required<Pick<UnitResult, 'leftOut' | 'gaps' | 'regenerated'>> {
   /** Absent if a unit of the group cannot be read. */
-  readonly input?: PlanInput;
+  readonly input?: UnitVersion;
 }
 
-function resultOf(group: Group, { isRemoved, isNamed, isCommit }: Comparing): Result {
+function readGroup(group: Group, { isRemoved, isNamed, isCommit }: CompareOptions): GroupResult {
   const { units, side } = group;
   const { reader, layout } = side.units;
-  const results = units.map((unit) =>
-    isNamed && unit.kind === 'plain'
-      ? readOnly(manifestsAt(unit.files, reader, layout), unit.written)
-      : side.units.read(unit),
-  );
+  const results = units.map((unit) => {
+    if (isNamed && unit.kind === 'plain') return readSingleUnit(manifestsAt(unit.files, reader, layout), unit.parsed);
+    return side.units.read(unit);
+  });
   const reads = results.flatMap(({ read }, at) =>
     read === undefined ? [] : [inNamespace(read, units[at].declared?.namespace)],
   );
@@ -121,7 +121,7 @@ function resultOf(group: Group, { isRemoved, isNamed, isCommit }: Comparing): Re
       reads.length === 1
         ? reads[0].manifests
         : mapLists(emptyLists(), (_, list) => reads.flatMap(({ manifests }) => manifests[list])),
-    diagnostics: found.filter((each) => !isLeftOut(each)),
+    diagnostics: found.filter((diagnostic) => !isLeftOut(diagnostic)),
     removed: reads.flatMap(({ removed = [] }) => removed),
     repeated: reads.flatMap(({ repeated = [] }) => repeated),
     ...(results.some(({ crds }) => crds) && { crds: results.flatMap(({ crds = [] }) => crds) }),
@@ -133,7 +133,7 @@ function resultOf(group: Group, { isRemoved, isNamed, isCommit }: Comparing): Re
 function applierIn(
   group: Group,
   { chart = '' }: Pick<UnitResult, 'chart'>,
-  isRemoved: Comparing['isRemoved'],
+  isRemoved: CompareOptions['isRemoved'],
 ): Applier {
   const marked = (applier: Applier): Applier => ({
     ...applier,
@@ -145,36 +145,36 @@ function applierIn(
 }
 
 /** Another branch has other files, and another cluster other objects. */
-function otherTarget({ old, new: written }: Pair): Diagnostic | undefined {
-  const [before, after] = [old, written].map((group) => group?.units.flatMap(({ declared }) => declared?.target || []));
+function otherTarget({ before, after }: UnitPair): Diagnostic | undefined {
   if (before === undefined || after === undefined) return undefined;
-  const [wasRemote, isRemote] = [old!, written!].map(({ units: [first] }) => first.kind === 'remote');
-  if (wasRemote !== isRemote) return undefined;
-  const added = after.find((each) => !before.includes(each));
-  const { id, applier } = declaredOf(written!) ?? {};
-  if (added === undefined || id === undefined || (before.length === 0 && !added.includes('cluster'))) return undefined;
+  const isRemote = ({ units }: Group) => units[0].kind === 'remote';
+  const declared = declaredOf(after);
+  if (declared === undefined || isRemote(before) !== isRemote(after)) return undefined;
+  const targetsOf = ({ units }: Group) => units.flatMap((unit) => unit.declared?.target || []);
+  const oldTargets = targetsOf(before);
+  const added = targetsOf(after).find((target) => !oldTargets.includes(target));
+  if (added === undefined || (oldTargets.length === 0 && !added.includes('cluster'))) return undefined;
   const reason = `it now applies ${added.startsWith('the cluster') ? 'its objects to ' : ''}${added}`;
   const advice = 'compare what runs there with what it applies: plan OLD NEW';
-  return asNote({ ...notEvaluated(id, reason, advice), where: applier!.where });
+  return asNote({ ...notEvaluated(declared.id, reason, advice), where: declared.applier.where });
+}
+
+/** Equal if two versions lack the same charts and files. Remote bases are only counted: an address has its version. */
+function missingParts({ gaps }: GroupResult): string {
+  const withObjects = gaps.filter(({ role, cause }) => role === 'objects' && cause !== 'plugin');
+  const names = withObjects.map(({ cause, reference }) => (cause === 'remote' ? cause : reference));
+  return names.sort().join();
 }
 
 /** The objects of a chart or a remote base that only one version has would look created or removed. */
 function lackingInOne(
-  { new: written }: Pair,
-  before: Result | undefined,
-  after: Result | undefined,
+  pair: UnitPair,
+  before: GroupResult | undefined,
+  after: GroupResult | undefined,
 ): Diagnostic | undefined {
   if (before === undefined || after === undefined) return undefined;
-  // The address of a remote base has its version.
-  const [old, now] = [before, after].map(({ gaps }) =>
-    gaps
-      .filter(({ role, cause }) => role === 'objects' && cause !== 'plugin')
-      .map(({ cause, reference }) => (cause === 'remote' ? cause : reference))
-      .sort()
-      .join(),
-  );
-  if (old === now) return undefined;
-  const name = nameIn(written!.side, written!.units[0]);
+  if (missingParts(before) === missingParts(after)) return undefined;
+  const name = relativeName(pair.after!.side, pair.after!.units[0]);
   const [{ file }] = [...after.gaps, ...before.gaps];
   const finding = {
     ...notEvaluated(name, 'one version lacks a part that the other has', 'see the parts that are left out'),

@@ -1,19 +1,20 @@
 /** Leaves out the touched units that no cluster gets in this form. */
-import { isGuess, type Side } from './groups';
-import { groupsIn, type Pair } from './touched';
-import { below } from './versions';
+import { isGuess, type RepositoryVersion } from './groups';
+import { groupsIn, type UnitPair } from './pairs';
+import { relativePath } from './versions';
 import { foldersAbove, isBelow, joined } from '../units/paths';
 
 /** `foreign` has the changed files of modules of Terraform. */
 export function withoutForeign(
-  pairs: readonly Pair[],
-  side: Side,
-): { readonly own: Pair[]; readonly foreign: string[] } {
-  const chartsOf = (pair: Pair) =>
+  pairs: readonly UnitPair[],
+  side: RepositoryVersion,
+): { readonly own: UnitPair[]; readonly foreign: string[] } {
+  const chartsOf = (pair: UnitPair) =>
     groupsIn(pair).flatMap((group) =>
-      group.units.flatMap((unit) =>
-        unit.kind === 'chart' ? [{ folder: below(group.side, unit.folder), hasValues: unit.values.length > 0 }] : [],
-      ),
+      group.units.flatMap((unit) => {
+        if (unit.kind !== 'chart') return [];
+        return [{ folder: relativePath(group.side, unit.folder), hasValues: unit.values.length > 0 }];
+      }),
     );
   const released = new Set(
     pairs
@@ -22,10 +23,10 @@ export function withoutForeign(
       .map(({ folder }) => folder),
   );
   // The own values of a chart count only if no release says what it gets.
-  const isReplaced = (pair: Pair): boolean =>
+  const isReplaced = (pair: UnitPair): boolean =>
     groupsIn(pair).every(isGuess) &&
     chartsOf(pair).every(({ folder, hasValues }) => !hasValues && released.has(folder));
-  const ofTerraform = (pair: Pair): readonly string[] => {
+  const ofTerraform = (pair: UnitPair): readonly string[] => {
     const isLoose = groupsIn(pair).every(({ units: [unit] }) => unit.kind === 'plain' && unit.declared === undefined);
     return isLoose && pair.files.every((file) => isInModule(file, side)) ? pair.files : [];
   };
@@ -38,7 +39,7 @@ export function withoutForeign(
 /**
  * In a repository of Flux or Argo CD, a manifest in a module of Terraform is handed to that, which has its own plan.
  */
-const isInModule = (file: string, { disk, path, units }: Side): boolean =>
+const isInModule = (file: string, { disk, path, units }: RepositoryVersion): boolean =>
   units.all.some(({ declared }) => declared !== undefined) &&
   foldersAbove(joined(path, file)).some(
     (folder) =>

@@ -1,7 +1,7 @@
 /** Names the compared units, and pairs those that were renamed. */
 import { type Compared, isJudged } from './compare';
-import { declaredOf, entryIn, type Group, nameIn } from './groups';
-import { groupsIn, type Touched } from './touched';
+import { declaredOf, type Group, relativeName, rootName } from './groups';
+import { type ClusterOf, groupsIn } from './pairs';
 import { groupedBy } from '../../manifest/grouped';
 import { byCodePoint } from '../../manifest/text';
 import { pairedUnits } from '../../plan/units/pairs';
@@ -11,43 +11,43 @@ const groupOf = ({ pair }: Compared): Group => groupsIn(pair).at(-1)!;
 
 function ownName(compared: Compared): string {
   const group = groupOf(compared);
-  return group.units.length === 1 ? nameIn(group.side, group.units[0]) : declaredOf(group)!.id;
+  return group.units.length === 1 ? relativeName(group.side, group.units[0]) : declaredOf(group)!.id;
+}
+
+/** The own name, and if other units have that too, also the applier, or else the cluster. */
+function distinctName(compared: Compared, namesakes: readonly Compared[]): string {
+  const name = ownName(compared);
+  const id = declaredOf(groupOf(compared))?.id;
+  if (namesakes.length === 1 || id === undefined) return name;
+  const withSameId = namesakes.filter((other) => declaredOf(groupOf(other))?.id === id);
+  return withSameId.length === 1 ? `${name} + ${id}` : `${name} in ${rootName(groupOf(compared))}`;
+}
+
+/** Pairs the units that only one version has, by the objects that they have in common. */
+function pairRenamed(units: readonly Partial<PlanUnit>[]): PlanUnit[] {
+  // An object that leaves one cluster and enters another is not moved: its data stay behind.
+  const clusters = new Set(units.flatMap(({ cluster }) => cluster ?? []));
+  const byCluster = groupedBy(units, ({ cluster }) => (clusters.size > 1 ? cluster : undefined));
+  return [...byCluster.values()].flatMap((group) => {
+    const removed = group.flatMap(({ name, before }) => (before ? { ...before, unit: name } : []));
+    const added = group.flatMap(({ name, after }) => (after ? { ...after, unit: name } : []));
+    return pairedUnits(removed, added).map((unit) => ({ ...unit, cluster: group[0].cluster }));
+  });
 }
 
 /** Units that several clusters have in the same form are planned once. */
-export function planUnits(compared: readonly Compared[], clusterOf: Touched['clusterOf']): PlanUnit[] {
-  const distinct = [
-    ...groupedBy<Compared, unknown>(compared.filter(isJudged), (each) => each.content ?? each).values(),
-  ];
-  const byName = groupedBy(
-    distinct.map(([first]) => first),
-    ownName,
-  );
-  const named = distinct.map(([each, ...same]) => {
-    const namesakes = byName.get(ownName(each))!.map((other) => declaredOf(groupOf(other))?.id);
-    const id = declaredOf(groupOf(each))?.id;
-    const suffix =
-      namesakes.length === 1 || id === undefined
-        ? ''
-        : namesakes.filter((other) => other === id).length === 1
-          ? ` + ${id}`
-          : ` in ${entryIn(groupOf(each))}`;
-    return { ...each, name: ownName(each) + suffix, cluster: same.length === 0 ? clusterOf(groupOf(each)) : undefined };
-  });
-  const single = named.filter(({ old, new: written }) => old === undefined || written === undefined);
-  // An object that leaves one cluster and enters another is not moved: its data stay behind.
-  const clusters = new Set(single.flatMap(({ cluster }) => cluster ?? []));
-  const byCluster = groupedBy(single, ({ cluster }) => (clusters.size > 1 ? (cluster ?? '') : ''));
-  const paired = [...byCluster.values()].flatMap((all) => {
-    const [removed, added] = (['old', 'new'] as const).map((version) =>
-      all.flatMap((each) => (each[version] === undefined ? [] : [{ ...each[version], unit: each.name }])),
-    );
-    return pairedUnits(removed, added).map((unit) => ({ ...unit, cluster: all[0].cluster }));
-  });
-  return [
-    ...named.flatMap(({ name, cluster, old, new: written }) =>
-      old && written ? [{ name, cluster, before: old, after: written }] : [],
-    ),
-    ...paired,
-  ].sort((a, b) => byCodePoint(a.name!, b.name!));
+export function planUnits(compared: readonly Compared[], clusterOf: ClusterOf): PlanUnit[] {
+  const byContent = groupedBy(compared.filter(isJudged), (unit) => unit.content ?? unit);
+  const distinct = [...byContent.values()].map(([first]) => first);
+  const byName = groupedBy(distinct, ownName);
+  const inBoth: PlanUnit[] = [];
+  const inOne: Partial<PlanUnit>[] = [];
+  for (const [unit, ...copies] of byContent.values()) {
+    const { before, after } = unit;
+    const name = distinctName(unit, byName.get(ownName(unit))!);
+    const cluster = copies.length === 0 ? clusterOf(groupOf(unit)) : undefined;
+    if (before && after) inBoth.push({ name, cluster, before, after });
+    else inOne.push({ name, cluster, before, after });
+  }
+  return [...inBoth, ...pairRenamed(inOne)].sort((a, b) => byCodePoint(a.name!, b.name!));
 }

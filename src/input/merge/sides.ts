@@ -1,8 +1,8 @@
 /** Finds the units of both versions. */
-import type { Side } from './groups';
+import type { RepositoryVersion } from './groups';
 import type { Versions } from './versions';
 import { chosenAt } from '../chosen-at';
-import { guarded, NO_FETCH } from '../fetch';
+import { type Fetch, guarded, NO_FETCH } from '../fetch';
 import { allowanceOf } from '../fetch/allowed';
 import { namedSources } from '../gitops/named-sources';
 import { type Means, surroundingsOf } from '../repository';
@@ -18,28 +18,32 @@ export interface SideOptions extends Means {
   readonly fetchFrom: readonly string[];
 }
 
-type Name = 'old' | 'new';
+type VersionName = 'before' | 'after';
 
-export function sidesOf(versions: Versions, { unit, fetchFrom, render, fetch }: SideOptions): readonly [Side, Side] {
+export function sidesOf(
+  versions: Versions,
+  { unit, fetchFrom, render, fetch }: SideOptions,
+): readonly [before: RepositoryVersion, after: RepositoryVersion] {
   const parser = newParser();
-  const allowance = allowanceOf(() => namedSources(old.units.layout, old.units.reader), fetchFrom);
-  const fetchers = fetch === NO_FETCH ? { old: fetch, new: fetch } : guarded(fetch, allowance);
   const choices = choicesIn(versions, unit);
-  const sideOf = (name: Name): Side => {
+  const open = (name: VersionName, fetcher: Fetch): RepositoryVersion => {
     const { path, files, disk, isOnDisk } = versions[name];
-    const around = { ...surroundingsOf([path], disk, choices[name]), isOnDisk, render, fetch: fetchers[name], parser };
-    return { ...versions[name], units: repositoryUnits(files, around, choices[name]) };
+    const access = { ...surroundingsOf([path], disk, choices[name]), isOnDisk, render, fetch: fetcher, parser };
+    return { ...versions[name], units: repositoryUnits(files, access, choices[name]) };
   };
-  const old = sideOf('old');
-  return [old, sideOf('new')];
+  // The new version may fetch only from the addresses that the old one names or allows.
+  const allowance = allowanceOf(() => namedSources(before.units.layout, before.units.reader), fetchFrom);
+  const fetchers = fetch === NO_FETCH ? { old: fetch, new: fetch } : guarded(fetch, allowance);
+  const before = open('before', fetchers.old);
+  return [before, open('after', fetchers.new)];
 }
 
 /** A folder of `--unit` counts in each version that has it, and is refused if neither has. */
-function choicesIn(versions: Versions, unit: readonly string[]): Record<Name, Chosen[]> {
-  const choices: Record<Name, Chosen[]> = { old: [], new: [] };
-  const paths = [...new Set([versions.old.path, versions.new.path])];
+function choicesIn(versions: Versions, unit: readonly string[]): Record<VersionName, Chosen[]> {
+  const choices: Record<VersionName, Chosen[]> = { before: [], after: [] };
+  const paths = [...new Set([versions.before.path, versions.after.path])];
   for (const each of unit) {
-    const errors = (['new', 'old'] as const).flatMap((name) => {
+    const errors = (['after', 'before'] as const).flatMap((name) => {
       const { path, disk } = versions[name];
       try {
         const chosen = chosenAt(each, paths, disk);

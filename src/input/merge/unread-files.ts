@@ -1,18 +1,18 @@
 /** Accounts for the changed files that no unit reads. */
 import { posix } from 'path';
-import type { Side } from './groups';
+import type { RepositoryVersion } from './groups';
 import type { Versions } from './versions';
 import type { Sentence } from '../../manifest/diagnostic';
 import type { NotChecked } from '../../plan/report';
 import { SETTINGS_FILE } from '../files';
-import { isBesideChart } from '../units/charts';
+import { isBesideChart } from '../charts/files';
 import { holdsObject, isYttTemplate } from '../units/file-content';
 import { foldersAbove, joined, pathIn } from '../units/paths';
 
 /** Files from which programs make manifests or values. */
 const MAY_DEPLOY = /\.(?:ya?ml|gotmpl|tpl|j2|(?:j|lib)sonnet|cue|k|nix|tf(?:vars|tpl)?|tofu|hcl)$|values[^/]*\.json$/;
 /** Settings of programs that deploy nothing. */
-const OF_OTHERS =
+const OTHER_TOOLS_FILES =
   /^(?:(?:mkdocs|taskfile|(?:docker-)?compose|pnpm-\w+|codecov|lefthook|catalog-info|cdk8s)\b.*|.*\.lock\.hcl)$/i;
 
 const NAME_IT = 'if it is applied, name it as the path to compare';
@@ -27,7 +27,7 @@ export const fileNotChecked = (file: string, reason: Sentence, advice: Sentence)
 /** Undefined for a file that is no input of any unit, such as a README or a workflow. */
 export function unreadFile(
   name: string,
-  sides: readonly Side[],
+  sides: readonly RepositoryVersion[],
   { opaque }: Versions,
   isIgnored: (path: string) => boolean,
 ): NotChecked | undefined {
@@ -38,9 +38,9 @@ export function unreadFile(
   const names = name.split('/');
   if (names.includes('node_modules') || posix.basename(file) === SETTINGS_FILE) return undefined;
   if ([file, ...foldersAbove(file)].some(isIgnored)) return undefined;
-  if (names.some((each) => each.startsWith('.') && each !== '.')) {
+  if (names.some((candidate) => candidate.startsWith('.') && candidate !== '.')) {
     // Settings of other programs have at most one of the two fields.
-    const isObject = /\.ya?ml$/.test(file) && reader.objectsAt(file).some((each) => each.apiVersion && each.kind);
+    const isObject = /\.ya?ml$/.test(file) && reader.objectsAt(file).some((object) => object.apiVersion && object.kind);
     return isObject ? entry('hidden files and folders are not searched', NAME_IT) : undefined;
   }
   if (opaque.includes(name)) {
@@ -58,7 +58,7 @@ export function unreadFile(
     return entry('no chart here uses this library', 'plan the repository of a chart that does');
   }
   if (chart !== undefined && /^(?:ci|tests)\//.test(pathIn(chart, file))) return undefined;
-  if (!isManifest && (!MAY_DEPLOY.test(file) || OF_OTHERS.test(posix.basename(file)))) return undefined;
+  if (!isManifest && (!MAY_DEPLOY.test(file) || OTHER_TOOLS_FILES.test(posix.basename(file)))) return undefined;
   if (isManifest || !/\.ya?ml$/.test(file) || isYttTemplate(text)) {
     return entry(
       'no unit reads it',

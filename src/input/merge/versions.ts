@@ -2,7 +2,7 @@
 import { mkdirSync } from 'fs';
 import { isAbsolute, join, posix, relative } from 'path';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { withSynthesized, type VersionOptions } from '../cdk8s';
+import { type VersionOptions, withSynthesized } from '../cdk8s';
 import { type Disk, diskFrom, filesOn } from '../disk';
 import { foundAmong, type InputFile, type InputFiles, NothingToRead, readFiles } from '../files';
 import type { Base } from '../git/git';
@@ -28,8 +28,8 @@ export interface Version {
 }
 
 export interface Versions {
-  readonly old: Version;
-  readonly new: Version;
+  readonly before: Version;
+  readonly after: Version;
   /** The changed files in the compared folder, by their paths in it. */
   readonly changed: readonly string[];
   /** The changed paths that are links or submodules, whose old content is not known. */
@@ -42,24 +42,24 @@ export interface Versions {
   readonly diagnostics: readonly Diagnostic[];
 }
 
-export interface Finding {
+export interface FileSearchOptions {
   readonly stdin: () => Uint8Array;
   /** Whether the settings leave out a file or folder. */
   readonly isIgnored: (path: string) => boolean;
 }
 
 /** A path seen from the folder that is compared, which is the same in both versions. */
-export const below = ({ path }: Pick<Version, 'path'>, file: string): string =>
+export const relativePath = ({ path }: Pick<Version, 'path'>, file: string): string =>
   path === '.' && !isAbsolute(file) ? file : posix.relative(path, file) || '.';
 
-export function twoFolders(first: string, second: string, { stdin, isIgnored }: Finding): Versions {
-  const [old, written] = [first, second].map((path) => ({
+export function twoFolders(oldPath: string, newPath: string, { stdin, isIgnored }: FileSearchOptions): Versions {
+  const readVersion = (path: string): FoundVersion => ({
     path: joined('.', withSlashes(path)),
     ...readFiles([path], stdin, { isIgnored }),
     disk: diskFrom(),
     isOnDisk: true,
-  }));
-  return compared(old, written, false);
+  });
+  return compareContents(readVersion(oldPath), readVersion(newPath), false);
 }
 
 /** A commit and the working tree, as git knows their files. */
@@ -80,7 +80,7 @@ export function commitOf(base: Base): Commit {
 export function withCommit<T>(
   commit: Commit,
   named: string,
-  finding: Finding,
+  search: FileSearchOptions,
   options: Omit<VersionOptions, 'path'>,
   use: (versions: Versions) => T,
 ): T {
@@ -88,14 +88,14 @@ export function withCommit<T>(
   // A relative path leads to the same file in the old version.
   const path = joined('.', withSlashes(isAbsolute(named) ? relative(realPath('.'), realPath(named)) : named));
   return withSynthesized(base, listings, { ...options, path }, (synthesized) => {
-    if (synthesized === undefined) return use(listed(path, commit, finding));
+    if (synthesized === undefined) return use(compareByGit(path, commit, search));
     const sides = [synthesized.trees.old, synthesized.trees.new].map((tree) => {
       const here = join(tree, relative(realPath(base.root), realPath('.')));
       mkdirSync(here, { recursive: true });
-      return { path, ...inFolder(here, () => ifAny(path, finding)), disk: diskFrom(here), isOnDisk: false };
+      return { path, ...inFolder(here, () => readFilesIfAny(path, search)), disk: diskFrom(here), isOnDisk: false };
     });
     if (sides.every(({ nothing }) => nothing !== undefined)) throw sides[1].nothing;
-    const versions = compared(sides[0], sides[1], true);
+    const versions = compareContents(sides[0], sides[1], true);
     return use({
       ...versions,
       isSynthesized: true,
@@ -115,7 +115,10 @@ function inFolder<T>(folder: string, read: () => T): T {
 }
 
 /** A folder that a branch adds or removes exists in one version only. */
-function ifAny(path: string, { stdin, isIgnored }: Finding): InputFiles & { readonly nothing?: NothingToRead } {
+function readFilesIfAny(
+  path: string,
+  { stdin, isIgnored }: FileSearchOptions,
+): InputFiles & { readonly nothing?: NothingToRead } {
   try {
     return readFiles([path], stdin, { isIgnored });
   } catch (error) {
@@ -124,47 +127,49 @@ function ifAny(path: string, { stdin, isIgnored }: Finding): InputFiles & { read
   }
 }
 
-type Side = Omit<Version, 'isChanged'> & Pick<InputFiles, 'unread'>;
+type FoundVersion = Omit<Version, 'isChanged'> & Pick<InputFiles, 'unread'>;
 
 /** Finds the changes by the contents of the files. */
-function compared(old: Side, written: Side, isCommit: boolean): Versions {
-  const areFolders = [old, written].every(({ disk, path }) => disk.kindAt(path) === 'folder' || isCommit);
+function compareContents(before: FoundVersion, after: FoundVersion, isCommit: boolean): Versions {
+  const areFolders = [before, after].every(({ disk, path }) => disk.kindAt(path) === 'folder' || isCommit);
   const differs = (name: string): boolean => {
-    const [before, after] = [old, written].map(({ disk, path }) => disk.bytesAt(joined(path, name)));
-    return before === undefined || after === undefined ? before !== after : Buffer.compare(before, after) !== 0;
+    const oldBytes = before.disk.bytesAt(joined(before.path, name));
+    const newBytes = after.disk.bytesAt(joined(after.path, name));
+    if (oldBytes === undefined || newBytes === undefined) return oldBytes !== newBytes;
+    return Buffer.compare(oldBytes, newBytes) !== 0;
   };
   const names = !areFolders
     ? []
-    : [old, written].flatMap((side) =>
+    : [before, after].flatMap((side) =>
         filesOn(side.disk, side.path)
           .filesBelow(side.path)
-          .map((file) => below(side, file)),
+          .map((file) => relativePath(side, file)),
       );
-  const versionOf = (side: Side): Version => ({
+  const versionOf = (side: FoundVersion): Version => ({
     ...side,
     files: withSlashedPaths(side.files),
-    isChanged: (path) => !areFolders || differs(below(side, path)),
+    isChanged: (path) => !areFolders || differs(relativePath(side, path)),
   });
   return {
-    old: versionOf(old),
-    new: versionOf(written),
+    before: versionOf(before),
+    after: versionOf(after),
     changed: [...new Set(names)].filter(differs).sort(),
     opaque: [],
     isCommit,
-    diagnostics: [...written.unread, ...old.unread].map(notRead),
+    diagnostics: [...after.unread, ...before.unread].map(notRead),
   };
 }
 
 /** Finds the changes by asking git. */
-function listed(path: string, { base, before, listings, nameOf }: Commit, finding: Finding): Versions {
-  const now = listedDisk(base.root, listings.new, nameOf);
-  const { files: found, unread, nothing } = ifAny(path, finding);
+function compareByGit(path: string, { base, before, listings, nameOf }: Commit, search: FileSearchOptions): Versions {
+  const after = listedDisk(base.root, listings.new, nameOf);
+  const { files: found, unread, nothing } = readFilesIfAny(path, search);
   const isChanged = (file: string): boolean => listings.changed.has(nameOf(file));
   const folder = nameOf(path);
   const names = [...listings.changed].filter((name) => name === folder || isBelow(folder, name)).sort();
   const pathOf = (name: string): string => joined(path, posix.relative(folder, name));
   const all = withSlashedPaths(found);
-  const files = all.filter((file) => now.kindAt(file.path) === 'file');
+  const files = all.filter((file) => after.kindAt(file.path) === 'file');
   const withOldBytes = (paths: readonly string[]): InputFile[] =>
     paths.flatMap((each) => {
       const bytes = before.kindAt(each) === 'file' ? before.bytesAt(each) : undefined;
@@ -175,29 +180,31 @@ function listed(path: string, { base, before, listings, nameOf }: Commit, findin
     ...names.filter((name) => !listings.links.has(name)).map(pathOf),
   ]);
   const changed = withOldBytes(
-    [...candidates].filter((each) => each === path || /\.(?:ya?ml|json|gotmpl)$|Kustomization$/.test(each)),
+    [...candidates].filter(
+      (candidate) => candidate === path || /\.(?:ya?ml|json|gotmpl)$|Kustomization$/.test(candidate),
+    ),
   );
   const oldFiles = [
     ...files.filter((file) => !isChanged(file.path)),
-    ...(before.kindAt(path) === 'file' ? changed : foundAmong(changed, path, finding.isIgnored, before.namesIn)),
+    ...(before.kindAt(path) === 'file' ? changed : foundAmong(changed, path, search.isIgnored, before.namesIn)),
   ].sort((a, b) => (a.path.replaceAll('/', '\0') < b.path.replaceAll('/', '\0') ? -1 : 1));
   if (nothing !== undefined && oldFiles.length === 0) throw nothing;
   // Files that git ignores have no old version, so their workloads would look created.
   const ignored = all
-    .filter((file) => now.kindAt(file.path) !== 'file')
+    .filter((file) => after.kindAt(file.path) !== 'file')
     .filter(({ bytes }) => mayHoldSet(textOf(bytes)) || /persistentVolumeClaim/i.test(textOf(bytes)));
   const known = new Set([...listings.old.names, ...listings.new.names]);
   const relativeOf = (name: string): string => posix.relative(folder, name) || '.';
   return {
-    old: { path, files: oldFiles, disk: before, isOnDisk: false, isChanged },
-    new: { path, files, disk: now, isOnDisk: false, isChanged },
+    before: { path, files: oldFiles, disk: before, isOnDisk: false, isChanged },
+    after: { path, files, disk: after, isOnDisk: false, isChanged },
     changed: names.map(relativeOf),
     opaque: names
       .filter((name) => listings.links.has(name) || (!known.has(name) && diskFrom().kindAt(pathOf(name)) === 'folder'))
       .map(relativeOf),
     isCommit: true,
     diagnostics: [
-      ...unread.filter((each) => names.some((name) => pathOf(name) === withSlashes(each.path))).map(notRead),
+      ...unread.filter((candidate) => names.some((name) => pathOf(name) === withSlashes(candidate.path))).map(notRead),
       ...ignoredFiles(ignored),
     ],
   };

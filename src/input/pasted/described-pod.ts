@@ -93,7 +93,7 @@ function tolerationsIn({ value: first, below: rest }: Field): JsonObject[] {
 }
 
 const containersIn = (fields: Fields, key: string): (readonly [name: string, fields: Fields])[] =>
-  below(fields, key).map((each) => [each.key, fieldsIn(each.below)]);
+  below(fields, key).map((field) => [field.key, fieldsIn(field.below)]);
 
 export function podSpecOf(fields: Fields): JsonObject {
   const containers = containersIn(fields, 'Containers');

@@ -2,7 +2,7 @@
 import { containerStatusOf, filled, podSpecOf, podStatusOf } from './described-pod';
 import type { Field } from './fields';
 import { fieldOf, fieldsIn, pairsIn, rowsIn, valueOf } from './fields';
-import type { Around } from './rows';
+import type { LineContext } from './rows';
 import { objectsIn } from './rows';
 import { dateField, secondsOf, timeText } from './times';
 import { UNNAMED_POD } from '../../diagnose/live/events';
@@ -37,7 +37,7 @@ function metadataOf(fields: Fields, now: number): JsonObject {
     namespace: valueOf(fields, 'Namespace'),
     ...dateField('creationTimestamp', valueOf(fields, 'CreationTimestamp')),
     labels: pairsIn(fieldOf(fields, 'Labels')),
-    annotations: Object.fromEntries(annotations.map((each) => [each.key, each.value])),
+    annotations: Object.fromEntries(annotations.map((field) => [field.key, field.value])),
     ownerReferences: name === undefined ? [] : [{ kind, name, controller: true }],
     finalizers: listIn(valueOf(fields, 'Finalizers')),
     ...deletionOf(fields, now),
@@ -122,7 +122,8 @@ const conditionsOf = (fields: Fields): JsonObject[] =>
   }));
 
 function claimOf(fields: Fields): JsonObject {
-  const [volumeName, status] = [valueOf(fields, 'Volume'), valueOf(fields, 'Status')];
+  const volumeName = valueOf(fields, 'Volume');
+  const status = valueOf(fields, 'Status');
   return {
     spec: filled({ ...storageOf(fields), volumeName }),
     status: {
@@ -197,7 +198,7 @@ export interface Described {
   /** The indexes of the lines that these objects do not cover: the events, and text that was pasted after them. */
   readonly others: readonly number[];
   /** The context of these lines. */
-  readonly around: Around;
+  readonly around: LineContext;
 }
 
 const FIELD = /^(?:\s|[A-Z][\w -]*:(?:\s|$))/;
@@ -205,7 +206,8 @@ const FIELD = /^(?:\s|[A-Z][\w -]*:(?:\s|$))/;
 const STATUS = /^Name:|^\s*(?:Message|Reason|Phase|Status|State|Health|Error):\s+\S/;
 
 function otherLines(lines: readonly string[], isOther: (line: string) => boolean = () => false): number[] {
-  let [isInEvents, isInMessage] = [false, false];
+  let isInEvents = false;
+  let isInMessage = false;
   return lines.flatMap((line, index) => {
     isInEvents ||= /^Events:|^\s*Warning\s/.test(line);
     // The further lines of a message begin in the first column.
@@ -215,7 +217,7 @@ function otherLines(lines: readonly string[], isOther: (line: string) => boolean
   });
 }
 
-export function described(written: readonly string[], around: Around): Described {
+export function described(written: readonly string[], around: LineContext): Described {
   const lines = written.filter((line) => line.trim() !== '').map((line) => line.replaceAll('\t', '    '));
   if (!lines[0].startsWith('Name:')) {
     const others = otherLines(written, (line) => objectsIn(line, around).length > 0);
@@ -237,7 +239,7 @@ export function described(written: readonly string[], around: Around): Described
 }
 
 /** The state of one container, without the pod around it. */
-function fragment(lines: readonly string[], around: Around): JsonObject {
+function fragment(lines: readonly string[], around: LineContext): JsonObject {
   const metadata = { name: around.about?.name ?? UNNAMED_POD, namespace: around.namespace };
   const status = { phase: 'Running', containerStatuses: [containerStatusOf('', fieldsIn(lines))] };
   return { apiVersion: 'v1', kind: 'Pod', metadata, status };

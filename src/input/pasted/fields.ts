@@ -23,7 +23,7 @@ const EMPTY = ['<none>', '<unset>', '<unknown>'];
 
 /** The field with this key. Its value is empty if the field is absent, or has a placeholder such as `<none>`. */
 export function fieldOf(fields: readonly Field[], key: string): Field {
-  const found = fields.find((each) => each.key === key) ?? NOTHING;
+  const found = fields.find((field) => field.key === key) ?? NOTHING;
   return EMPTY.includes(found.value) ? { ...found, value: '' } : found;
 }
 

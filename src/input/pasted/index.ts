@@ -3,18 +3,14 @@
  * in one text, with the prompts between them.
  */
 import { described } from './descriptions';
-import type { Line } from './lines';
-import { readLines } from './lines';
-import type { Around } from './rows';
-import { objectsIn } from './rows';
-import type { Segment } from './segments';
-import { isNoise, isQuoted, isStrayTrouble, linesOf, segmentsOf, unquoted } from './segments';
+import { type Line, readLines } from './lines';
+import { type LineContext, objectsIn } from './rows';
+import { isNoise, isQuoted, isStrayTrouble, linesOf, type Segment, segmentsOf, unquoted } from './segments';
 import { timeOf } from './times';
-import type { PastedLine } from '../../diagnose/messages';
-import { isKnownMessage } from '../../diagnose/messages';
+import { isKnownMessage, type PastedLine } from '../../diagnose/messages';
+import { deepMerge } from '../../manifest/json';
 import type { JsonObject } from '../../manifest/objects';
 import { decodeUtf8 } from '../../manifest/text';
-import { object } from '../../manifest/values';
 import type { InputFile } from '../files';
 
 export interface Pasted {
@@ -28,7 +24,7 @@ export interface Pasted {
   readonly takenAt?: number;
 }
 
-interface Read {
+interface SegmentedFile {
   readonly file: InputFile;
   /** Absent if the file has nothing but objects. */
   readonly segments?: readonly Segment[];
@@ -36,23 +32,23 @@ interface Read {
 
 const isKnown = (line: string): boolean => isKnownMessage(line) || objectsIn(line, { now: 0 }).length > 0;
 
-function read(file: InputFile): Read {
+function segmentFile(file: InputFile): SegmentedFile {
   const decoded = decodeUtf8(file.bytes);
   if ('problem' in decoded) return { file };
-  const written = linesOf(decoded.text);
-  const segments = segmentsOf(unquoted(written), isKnown);
+  const fileLines = linesOf(decoded.text);
+  const segments = segmentsOf(unquoted(fileLines), isKnown);
   const isForeign = ({ type, lines: [first] }: Segment): boolean =>
     type === 'description' || (type === 'line' && (isNoise(first) || isKnown(first) || isStrayTrouble(first)));
   const first = segments.findIndex(({ type }) => type === 'objects');
   const isJoined = first >= 0 && first < segments.length - 1;
-  return isJoined || segments.some(isForeign) || written.some(isQuoted) ? { file, segments } : { file };
+  return isJoined || segments.some(isForeign) || fileLines.some(isQuoted) ? { file, segments } : { file };
 }
 
 /** The objects and messages of one file, but for those in YAML or JSON. */
-function readText(path: string, segments: readonly Segment[], aroundOf: (segment: Segment) => Around) {
+function readText(path: string, segments: readonly Segment[], aroundOf: (segment: Segment) => LineContext) {
   const whole: JsonObject[] = [];
   const lines = segments.flatMap((segment): Line[] => {
-    const at = (index: number, around: Around, text = segment.lines[index]): Line => ({
+    const at = (index: number, around: LineContext, text = segment.lines[index]): Line => ({
       text,
       where: { file: path, line: segment.line + index, column: 1 },
       around,
@@ -73,20 +69,20 @@ function readText(path: string, segments: readonly Segment[], aroundOf: (segment
 
 /** @param pipedAt the time of the run, if the text comes from a pipe */
 export function readPasted(files: readonly InputFile[], pipedAt?: number): Pasted {
-  const all = files.map(read);
-  const segments = all.flatMap((each) => each.segments ?? []);
+  const all = files.map(segmentFile);
+  const segments = all.flatMap((input) => input.segments ?? []);
   if (segments.length === 0) return { files, lines: [], unread: [] };
   const texts = segments.map(({ lines }) => lines.join('\n'));
   const text = [
     ...texts,
-    ...all.filter((each) => !each.segments).map(({ file }) => new TextDecoder().decode(file.bytes)),
+    ...all.filter((input) => !input.segments).map(({ file }) => new TextDecoder().decode(file.bytes)),
   ].join('\n');
   const { now, isKnown: isDated } = timeOf(text, texts, pipedAt);
   const aroundOf = surroundings(text, now);
   const outside = all.map(({ file, segments: own = [] }) => readText(file.path, own, aroundOf));
   let events = 0;
-  const named = (each: JsonObject): JsonObject =>
-    each.kind === 'Event' ? { ...each, metadata: { ...object(each, 'metadata'), name: `pasted.${events++}` } } : each;
+  const named = (object: JsonObject): JsonObject =>
+    object.kind === 'Event' ? deepMerge(object, { metadata: { name: `pasted.${events++}` } }) : object;
   const made = outside.flatMap(({ path, objects }) => {
     const bytes = Buffer.from(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects.map(named) }));
     return objects.length === 0 ? [] : [{ path, bytes }];
@@ -130,8 +126,9 @@ const onlyMatch = (pattern: RegExp, text: string): string | undefined => {
 };
 
 /** A table does not name its namespace, nor a message its pod. The command above may, or else the rest of the text. */
-function surroundings(text: string, now: number): (segment: Segment) => Around {
-  const [anyNamespace, anyPod] = [onlyMatch(NAMESPACES, text), onlyMatch(PODS, text)];
+function surroundings(text: string, now: number): (segment: Segment) => LineContext {
+  const anyNamespace = onlyMatch(NAMESPACES, text);
+  const anyPod = onlyMatch(PODS, text);
   return ({ command }) => {
     const name = onlyMatch(PODS, command) ?? anyPod;
     return {

@@ -1,18 +1,16 @@
 /** Gives each line outside of objects a meaning: a row, an event, a known message, the rest of one, or none. */
-import type { Around } from './rows';
-import { objectsIn } from './rows';
+import { type LineContext, objectsIn } from './rows';
 import { isNoise, isRemark } from './segments';
-import type { PastedLine } from '../../diagnose/messages';
-import { isKnownMessage } from '../../diagnose/messages';
+import { isKnownMessage, type PastedLine } from '../../diagnose/messages';
+import { typed } from '../../manifest/api/typed';
 import type { Location } from '../../manifest/diagnostic';
 import type { JsonObject } from '../../manifest/objects';
-import { text as textOf } from '../../manifest/values';
 import { REFUSAL_LINE, REFUSAL_START } from '../../refusals/read';
 
 export interface Line {
   readonly text: string;
   readonly where: Location;
-  readonly around: Around;
+  readonly around: LineContext;
 }
 
 export interface ReadLines {
@@ -33,7 +31,8 @@ export function readLines(lines: readonly Line[]): ReadLines {
   let open: 'output' | 'difference' | 'steps' | undefined;
   for (const { text, where, around } of lines) {
     const pasted = { text: text.trim().replace(/\s+/g, ' '), where, namespace: around.namespace ?? 'default' };
-    const [event, message] = [objects.at(-1)!, messages.at(-1)!];
+    const event = objects.at(-1)!;
+    const message = messages.at(-1)!;
     if (open === 'steps' && REFUSAL_LINE.test(text) && (message.below ?? '').length < LONGEST_MESSAGE) {
       messages[messages.length - 1] = { ...message, below: `${message.below ?? ''}\n${text}` };
       continue;
@@ -44,13 +43,17 @@ export function readLines(lines: readonly Line[]): ReadLines {
     if (found !== undefined || isMessage) {
       if (found !== undefined) objects.push(found);
       if (isMessage) messages.push(pasted);
-      const hasOutput = WITH_OUTPUT.test(textOf(found ?? {}, 'reason'));
+      const hasOutput = WITH_OUTPUT.test(typed(found ?? {}, 'Event').reason ?? '');
       open = isMessage && text.includes(' is invalid: ') ? 'difference' : hasOutput ? 'output' : undefined;
       if (isMessage && found === undefined && REFUSAL_START.test(text)) open = 'steps';
     } else if (pasted.text === '' || isNoise(text)) {
       open = undefined;
-    } else if (open === 'output' && !isRemark(pasted.text) && textOf(event, 'message').length < LONGEST_MESSAGE) {
-      objects[objects.length - 1] = { ...event, message: `${textOf(event, 'message')} ${pasted.text}` };
+    } else if (
+      open === 'output' &&
+      !isRemark(pasted.text) &&
+      (typed(event, 'Event').message ?? '').length < LONGEST_MESSAGE
+    ) {
+      objects[objects.length - 1] = { ...event, message: `${typed(event, 'Event').message ?? ''} ${pasted.text}` };
     } else if (open === 'difference' && DIFFERENCE.test(text) && (message.below ?? '').length < LONGEST_MESSAGE) {
       messages[messages.length - 1] = { ...message, below: `${message.below ?? ''}\n${text}` };
     } else {

@@ -1,10 +1,11 @@
 /** Objects from single lines: rows of kubectl's tables, with or without their headings, and messages of events. */
 import { AGE, secondsOf, timeText } from './times';
 import { UNNAMED_POD } from '../../diagnose/live/events';
+import type { ContainerState, ObjectMeta, PodStatus } from '../../manifest/api/types';
 import type { JsonObject } from '../../manifest/objects';
 
 /** The context of a line. */
-export interface Around {
+export interface LineContext {
   /** The time that ages count back from. */
   readonly now: number;
   /** Absent if no command and no other object names it. */
@@ -14,14 +15,14 @@ export interface Around {
 }
 
 type Cells = { readonly [name: string]: string | undefined };
-type Row = readonly [pattern: RegExp, of: (cells: Cells, around: Around) => JsonObject];
+type Row = readonly [pattern: RegExp, of: (cells: Cells, around: LineContext) => JsonObject];
 
 const NAME = '[a-z\\d][a-z\\d.-]{0,252}';
 const IN = `(?:(?<namespace>${NAME}) )?`;
 const SEEN = `(?<age>${AGE})(?: \\(x\\d+ over \\S+\\))?`;
 const row = (pattern: string): RegExp => new RegExp(`^${pattern}`);
 
-function metadataOf({ name, namespace, age, status }: Cells, around: Around): JsonObject {
+function rowMetadata({ name, namespace, age, status }: Cells, around: LineContext): ObjectMeta {
   return {
     name,
     namespace: namespace ?? around.namespace,
@@ -38,7 +39,7 @@ const FAILED =
   /^(?:Evicted|OutOf\w+|Sysctl\w+|\w+A(?:dmission|ffinity)Error|NodeAffinity|(?:Node)?Shutdown|Terminated)$/;
 
 /** The reverse of printers/internalversion/printers.go:printPod. */
-function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells, now: number): JsonObject {
+function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells, now: number): PodStatus {
   const timeOf = (ago: string): string => timeText(now - secondsOf(ago));
   const isReady = status === 'Running' && ready === all;
   const conditions = [{ type: 'Ready', status: isReady ? 'True' : 'False' }];
@@ -48,18 +49,14 @@ function podStatus({ status = '', ready, all, restarts, restarted, age }: Cells,
   const reason = status.replace(/^Init:/, '');
   const restartCount = Number(restarts);
   const isOver = ENDED.includes(reason);
-  const state =
-    reason === 'Running' || /^\d/.test(reason)
-      ? { running: { startedAt: timeOf(age!) } }
-      : isOver
-        ? { terminated: { reason } }
-        : { waiting: { reason } };
+  let state: ContainerState = isOver ? { terminated: { reason } } : { waiting: { reason } };
+  if (reason === 'Running' || /^\d/.test(reason)) state = { running: { startedAt: timeOf(age!) } };
   const lastState = isReady && restarted !== undefined ? { terminated: { finishedAt: timeOf(restarted) } } : undefined;
-  const containers = [{ name: '', ready: isReady, restartCount, state, ...(lastState && { lastState }) }];
+  const containers = [{ name: '', ready: isReady, restartCount, state, lastState }];
   if (reason !== status) return { phase: 'Pending', conditions, initContainerStatuses: containers };
   const hasRun = isOver || ['Running', 'CrashLoopBackOff'].includes(reason);
-  const phase =
-    isOver && restartCount === 0 ? (reason === 'Completed' ? 'Succeeded' : 'Failed') : hasRun ? 'Running' : 'Pending';
+  let phase = hasRun ? 'Running' : 'Pending';
+  if (isOver && restartCount === 0) phase = reason === 'Completed' ? 'Succeeded' : 'Failed';
   return { phase, conditions, containerStatuses: containers };
 }
 
@@ -71,7 +68,7 @@ const pod: Row = [
   (cells, around) => ({
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: metadataOf(cells, around),
+    metadata: rowMetadata(cells, around),
     spec: { nodeName: cells.node },
     status: podStatus(cells, around.now),
   }),
@@ -85,7 +82,7 @@ const workload: Row = [
   (cells, around) => ({
     apiVersion: 'apps/v1',
     kind: cells.updated === undefined ? 'StatefulSet' : 'Deployment',
-    metadata: metadataOf(cells, around),
+    metadata: rowMetadata(cells, around),
     spec: { replicas: Number(cells.all) },
     status: { readyReplicas: Number(cells.ready), updatedReplicas: Number(cells.updated ?? cells.all) },
   }),
@@ -101,7 +98,7 @@ const claim: Row = [
   (cells, around) => ({
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    metadata: metadataOf(cells, around),
+    metadata: rowMetadata(cells, around),
     spec: { volumeName: cells.volume, storageClassName: cells.class },
     status: { phase: cells.status === 'Terminating' ? 'Bound' : cells.status },
   }),
@@ -133,7 +130,7 @@ const node: Row = [
 ];
 
 const KINDS = ['Pod', 'StatefulSet', 'ReplicaSet', 'Deployment', 'DaemonSet', 'Job', 'PersistentVolumeClaim', 'Node'];
-const OF_CLAIMS = [
+const CLAIM_REASONS = [
   'ProvisioningFailed',
   'FailedBinding',
   'ExternalProvisioning',
@@ -144,25 +141,27 @@ const OF_CLAIMS = [
 ];
 
 /** For an event that does not say what it is about. Words in capitals stand for names that the reader knows. */
-function subjectOf(reason: string, message: string, { about }: Around): { kind: string; name: string } {
+function subjectOf(reason: string, message: string, { about }: LineContext): { kind: string; name: string } {
   if (about !== undefined && about.kind !== 'Pod') return about;
-  if (OF_CLAIMS.includes(reason)) return { kind: 'PersistentVolumeClaim', name: 'CLAIM' };
+  if (CLAIM_REASONS.includes(reason)) return { kind: 'PersistentVolumeClaim', name: 'CLAIM' };
   const set = /in StatefulSet (\S+)/.exec(message)?.[1];
   if (set === undefined && !reason.endsWith('Create')) {
     const name = /(?:for|in) pod "?([a-z\d.-]+)_/.exec(message)?.[1] ?? about?.name ?? UNNAMED_POD;
     return { kind: 'Pod', name };
   }
   const replicaSet = /pods "(\S+)-\w*" is forbidden/.exec(message)?.[1];
-  return set === undefined
-    ? { kind: 'ReplicaSet', name: replicaSet ?? 'DEPLOYMENT' }
-    : { kind: 'StatefulSet', name: set };
+  if (set === undefined) return { kind: 'ReplicaSet', name: replicaSet ?? 'DEPLOYMENT' };
+  return { kind: 'StatefulSet', name: set };
 }
 
 function eventOf(
   { namespace, type = 'Warning', reason = '', age = '', message = '', kind, name }: Cells,
-  around: Around,
+  around: LineContext,
 ): JsonObject {
-  const named = kind && { kind: KINDS.find((each) => each.toLowerCase() === kind.toLowerCase()) ?? kind, name };
+  const named = kind && {
+    kind: KINDS.find((candidate) => candidate.toLowerCase() === kind.toLowerCase()) ?? kind,
+    name,
+  };
   return {
     apiVersion: 'v1',
     kind: 'Event',
@@ -220,11 +219,11 @@ const ROWS: readonly Row[] = [
 ];
 
 /** One object, or none for other lines. */
-export function objectsIn(line: string, around: Around): JsonObject[] {
+export function objectsIn(line: string, around: LineContext): JsonObject[] {
   const words = line.trim().replace(/\s+/g, ' ');
-  for (const [pattern, of] of ROWS) {
+  for (const [pattern, toObject] of ROWS) {
     const cells = pattern.exec(words)?.groups;
-    if (cells !== undefined) return [of(cells, around)];
+    if (cells !== undefined) return [toObject(cells, around)];
   }
   const [reason, pattern] = MESSAGES.find(([, each]) => each.test(words)) ?? [];
   return pattern === undefined ? [] : [eventOf({ reason, message: pattern.exec(words)![0] }, around)];

@@ -39,9 +39,9 @@ export function timeOf(text: string, descriptions: readonly string[], pipedAt: n
   const dates = [...text.matchAll(DATES)].map(([date]) => Date.parse(date) / 1000).filter(Number.isFinite);
   if (dates.length === 0) return { now: ANY_TIME, isKnown: true };
   const startedPlus = (age: RegExp): number[] =>
-    descriptions.flatMap((each) => {
-      const started = dateIn(/^Start Time: +(.*\S)/m.exec(each)?.[1] ?? '');
-      return started > 0 ? [...each.matchAll(age)].map(([, found]) => started + secondsOf(found)) : [];
+    descriptions.flatMap((description) => {
+      const started = dateIn(/^Start Time: +(.*\S)/m.exec(description)?.[1] ?? '');
+      return started > 0 ? [...description.matchAll(age)].map(([, found]) => started + secondsOf(found)) : [];
     });
   const exact = startedPlus(/^ +Normal +Scheduled +(\d\w+)/gm);
   // The kubelet has reported since the start at the earliest.

@@ -1,12 +1,12 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { dirname, join, parse, relative, resolve, sep } from 'path';
-import type { NotWritten, Written } from './run-program';
+import type { ProgramFailure, ProgramResult } from './run-program';
 import { reason } from '../reason';
 import { type Copy, SLASH } from '../units/repository-files';
 
 /** Gives a function an empty folder, which is removed at its end. */
-export function inScratchFolder<T>(use: (folder: string) => T): T | NotWritten {
+export function inScratchFolder<T>(use: (folder: string) => T): T | ProgramFailure {
   let folder: string | undefined;
   try {
     folder = realpathSync(mkdtempSync(join(tmpdir(), 'cdk8s-stateful-')));
@@ -24,7 +24,7 @@ export function inScratchFolder<T>(use: (folder: string) => T): T | NotWritten {
  *
  * @param render gets the function that leads from a path to its copy
  */
-export const inCopy = (copy: Copy, render: (copied: (path: string) => string) => Written): Written =>
+export const inCopy = (copy: Copy, render: (copied: (path: string) => string) => ProgramResult): ProgramResult =>
   inScratchFolder((root) => {
     // With the whole path, references such as ../base lead to the same files as in the repository.
     const copied = (path: string): string => join(root, resolve(path).slice(parse(resolve(path)).root.length));

@@ -3,7 +3,7 @@ import { createHash } from 'crypto';
 import { posix } from 'path';
 import { inCopy } from './copy';
 import type { Programs } from './program';
-import { BOUNDS, type Bounds, OFFLINE, runProgram, type Written } from './run-program';
+import { BOUNDS, type Bounds, OFFLINE, runProgram, type ProgramResult } from './run-program';
 import { SERVED } from '../../manifest/registered';
 import type { Progress } from '../progress';
 import type { Copy } from '../units/repository-files';
@@ -45,7 +45,7 @@ export interface HelmfileJob extends JobFiles {
   readonly program: 'helmfile';
 }
 
-export type Render = (job: Job) => Written;
+export type Render = (job: Job) => ProgramResult;
 
 export const NO_RENDER: Render = () => ({ cause: 'forbidden', reason: '--no-render forbids it' });
 
@@ -58,7 +58,7 @@ export interface RendererOptions extends Pick<Progress, 'progress'> {
 
 /** Runs equal jobs only once: between two versions of a repository, most files do not change. */
 export function rendererOn(options: RendererOptions): Render {
-  const known = new Map<string, Written>();
+  const known = new Map<string, ProgramResult>();
   return (job) => {
     if (job.program === 'kustomize' && job.isInPlace) return kustomize(job.folder, options);
     const key = keyOf(job);
@@ -80,12 +80,12 @@ function keyOf({ copy, ...rest }: Job): string {
   return hash.digest('hex');
 }
 
-const missing = (program: string): Written => ({
+const missing = (program: string): ProgramResult => ({
   cause: 'not installed',
   reason: `there is no ${program} on this machine`,
 });
 
-function run(job: Job, copied: (path: string) => string, options: RendererOptions): Written {
+function run(job: Job, copied: (path: string) => string, options: RendererOptions): ProgramResult {
   if (job.program === 'kustomize') return kustomize(copied(job.folder), options);
   const { programs, kubernetes, bounds = BOUNDS } = options;
   const helm = programs('helm');
@@ -107,7 +107,7 @@ function run(job: Job, copied: (path: string) => string, options: RendererOption
 /** helm reads `--values` as CSV, so a comma in a name would begin another path, anywhere on the machine. */
 const asOneValue = (path: string): string => (/[,"\r\n]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path);
 
-function kustomize(path: string, { programs, bounds = BOUNDS }: RendererOptions): Written {
+function kustomize(path: string, { programs, bounds = BOUNDS }: RendererOptions): ProgramResult {
   // With `./`, kustomize does not take a folder's name for an option or an address.
   const folder = /^(?:\/|[A-Za-z]:)/.test(path) ? path : `./${path}`;
   const own = programs('kustomize');

@@ -4,7 +4,7 @@ import { join, relative, resolve, sep } from 'path';
 import { LIMITS } from '../../manifest/limits';
 
 /** The output of a program, or the reason why there is none. */
-export type Written = Output | NotWritten;
+export type ProgramResult = Output | ProgramFailure;
 
 export interface Output {
   readonly output: Uint8Array;
@@ -13,7 +13,7 @@ export interface Output {
   readonly reason?: undefined;
 }
 
-export interface NotWritten {
+export interface ProgramFailure {
   readonly reason: string;
   /** Absent where the program ran and failed. */
   readonly cause?: 'forbidden' | 'not installed' | 'timeout' | 'too large' | 'no room';
@@ -52,7 +52,7 @@ export interface RunOptions {
 }
 
 /** Runs a program without a shell, and ends it when it takes too long or writes too much. */
-export function runProgram(file: string, args: readonly string[], options: RunOptions = {}): Written {
+export function runProgram(file: string, args: readonly string[], options: RunOptions = {}): ProgramResult {
   const { input = '', bounds: { seconds, bytes } = BOUNDS, environment = OFFLINE } = options;
   const env = { ...ENVIRONMENT, ...environment };
   const { stdout, stderr, status, signal, error } = spawnSync(file, args, {
@@ -68,9 +68,8 @@ export function runProgram(file: string, args: readonly string[], options: RunOp
   if (code === 'ENOBUFS') return { cause: 'too large', reason: `it wrote more than ${bytes} bytes` };
   if (error !== undefined) return { reason: error.message };
   const log = stderr.toString();
-  return status === 0
-    ? { output: stdout, log }
-    : { reason: errorIn(log) ?? `it ended with ${signal ?? `exit code ${status}`}` };
+  if (status === 0) return { output: stdout, log };
+  return { reason: errorIn(log) ?? `it ended with ${signal ?? `exit code ${status}`}` };
 }
 
 /**
@@ -87,14 +86,13 @@ function errorIn(errors: string): string | undefined {
   const all = errors.split(/\r?\n/).map((line) => line.trim().replace(STAMP, ''));
   const lines = all.filter((line) => line !== '').map(withoutLogger);
   const at = lines.findIndex((line) => /^error:/i.test(line));
-  return at < 0
-    ? lines.at(-1)
-    : causeIn(
-        lines
-          .slice(at)
-          .join(' ')
-          .replace(/^error:\s*/i, ''),
-      );
+  if (at < 0) return lines.at(-1);
+  return causeIn(
+    lines
+      .slice(at)
+      .join(' ')
+      .replace(/^error:\s*/i, ''),
+  );
 }
 
 /**
@@ -117,10 +115,9 @@ const causeIn = (error: string): string =>
 /** The kubectl of some vendors logs its error as `"command failed" err="no such \\"folder\\""`. */
 function withoutLogger(line: string): string {
   const [, quoted] = /^"command failed" err=(".*")$/.exec(line) ?? [];
-  return quoted === undefined
-    ? line
-    : quoted
-        .slice(1, -1)
-        .replace(/\\(["\\])/g, '$1')
-        .replace(/^error:\s*/i, '');
+  if (quoted === undefined) return line;
+  return quoted
+    .slice(1, -1)
+    .replace(/\\(["\\])/g, '$1')
+    .replace(/^error:\s*/i, '');
 }

@@ -1,14 +1,14 @@
 import { posix } from 'path';
-import type { Chart } from './charts';
-import { type Kustomization, pathsOf } from './kustomization';
+import type { Chart } from '../charts/files';
+import { type Kustomization, pathsOf } from '../kustomize/kustomization';
 import { isBelow, joined } from './paths';
 import type { ChartUnit, Plain, Pointer } from './unit';
 import { UsageError } from '../usage-error';
 
 /** A folder that the user declares to be one unit. */
 export interface Chosen {
-  /** As the user wrote it. */
-  readonly written: string;
+  /** The value of `--unit`. */
+  readonly argument: string;
   /** In the form that the paths of the files have. */
   readonly folder: string;
   /** Files of values for a chart, over its own. */
@@ -16,7 +16,7 @@ export interface Chosen {
 }
 
 /** The content of the files, without regard to `--unit`. */
-export interface Found {
+export interface RepositoryContent {
   readonly kustomizations: ReadonlyMap<string, Kustomization>;
   readonly charts: readonly Chart[];
   /** Files that belong neither to a chart nor are a kustomization. */
@@ -25,23 +25,23 @@ export interface Found {
 }
 
 /** `PATH` or `PATH=VALUES,...`. */
-export function chosenIn(written: string): Chosen {
-  const [folder, ...rest] = written.split('=');
+export function chosenIn(argument: string): Chosen {
+  const [folder, ...rest] = argument.split('=');
   const values = rest.length === 0 ? [] : rest.join('=').split(',');
-  if (folder === '') throw refused(written, 'it names no folder', 'write one, such as --unit deploy/prod');
+  if (folder === '') throw unitError(argument, 'it names no folder', 'write one, such as --unit deploy/prod');
   if (values.includes('')) {
     const named = values.filter((file) => file !== '').join(',');
-    throw refused(
-      written,
+    throw unitError(
+      argument,
       'the name of a values file is empty',
       `write --unit ${folder}${named === '' ? '' : `=${named}`}`,
     );
   }
-  return { written, folder: joined('.', folder), values: values.map((file) => joined('.', file)) };
+  return { argument, folder: joined('.', folder), values: values.map((file) => joined('.', file)) };
 }
 
-export const refused = (written: string, wrong: string, instead: string): UsageError =>
-  new UsageError(`--unit ${written}: ${wrong}: ${instead}`);
+export const unitError = (argument: string, wrong: string, instead: string): UsageError =>
+  new UsageError(`--unit ${argument}: ${wrong}: ${instead}`);
 
 /**
  * Replaces the pointers to chosen folders: the user's values count instead of those of Argo CD. The variables that Flux
@@ -50,11 +50,13 @@ export const refused = (written: string, wrong: string, instead: string): UsageE
 export function withChosen(pointers: readonly Pointer[], chosen: readonly Chosen[]): Pointer[] {
   const folders = new Set(chosen.map(({ folder }) => folder));
   const added = chosen.flatMap(({ folder, values }): Pointer[] => {
-    const replacing = pointers.filter((each) =>
-      each.folder === folder ? (each.variables ?? each.edits) : each.variables && isBelow(each.folder, folder),
+    const replacing = pointers.filter((pointer) =>
+      pointer.folder === folder
+        ? (pointer.variables ?? pointer.edits)
+        : pointer.variables && isBelow(pointer.folder, folder),
     );
     // The tool stays known, also where nothing else of its pointer counts.
-    const { declared } = pointers.find((each) => each.folder === folder && values.length === 0) ?? {};
+    const { declared } = pointers.find((pointer) => pointer.folder === folder && values.length === 0) ?? {};
     if (replacing.length === 0) return [{ folder, chart: { values }, ...(declared && { declared }) }];
     return replacing.map(({ variables, edits, declared: own, folder: at }) => ({
       folder,
@@ -71,21 +73,21 @@ export function withChosen(pointers: readonly Pointer[], chosen: readonly Chosen
  *
  * @throws UsageError for a folder without manifests, and for values where there is no chart
  */
-export function chosenFolders(chosen: readonly Chosen[], found: Found): Plain[] {
+export function chosenFolders(chosen: readonly Chosen[], found: RepositoryContent): Plain[] {
   const { kustomizations, charts } = found;
-  const plain = chosen.filter((each) => {
-    const isChart = charts.some(({ folder }) => folder === each.folder);
-    if (!isChart && each.values.length > 0) throw noChart(each, found);
-    return !isChart && !kustomizations.has(each.folder);
+  const plain = chosen.filter((choice) => {
+    const isChart = charts.some(({ folder }) => folder === choice.folder);
+    if (!isChart && choice.values.length > 0) throw noChart(choice, found);
+    return !isChart && !kustomizations.has(choice.folder);
   });
   const folders = [...new Set(plain.map(({ folder }) => folder))];
   const pointers = withChosen(found.pointers, plain).filter(({ folder }) => folders.includes(folder));
   const filesOf = new Map(
-    plain.map((each) => {
-      const files = manifestsIn(each.folder, found);
-      if (files.length === 0) throw noManifests(each, found);
-      const inner = folders.filter((folder) => folder !== each.folder && isBelow(each.folder, folder));
-      return [each.folder, files.filter((path) => !inner.some((folder) => isBelow(folder, path)))];
+    plain.map((choice) => {
+      const files = manifestsIn(choice.folder, found);
+      if (files.length === 0) throw noManifests(choice, found);
+      const inner = folders.filter((folder) => folder !== choice.folder && isBelow(choice.folder, folder));
+      return [choice.folder, files.filter((path) => !inner.some((folder) => isBelow(folder, path)))];
     }),
   );
   const units = pointers.map(({ folder, variables, declared }): Plain => ({
@@ -99,31 +101,39 @@ export function chosenFolders(chosen: readonly Chosen[], found: Found): Plain[] 
 }
 
 /** The plain manifests in a folder, without patches and without the resources of kustomizations in it. */
-function manifestsIn(folder: string, { kustomizations, manifests }: Found): string[] {
+function manifestsIn(folder: string, { kustomizations, manifests }: RepositoryContent): string[] {
   const used = new Set(
-    [...kustomizations.values()].flatMap((each) =>
-      pathsOf(each, [...each.changes, ...each.contents, ...(isBelow(folder, each.folder) ? each.parts : [])]),
+    [...kustomizations.values()].flatMap((kustomization) =>
+      pathsOf(kustomization, [
+        ...kustomization.changes,
+        ...kustomization.contents,
+        ...(isBelow(folder, kustomization.folder) ? kustomization.parts : []),
+      ]),
     ),
   );
   return manifests.filter((path) => isBelow(folder, path) && !used.has(path));
 }
 
-function noChart({ written, folder }: Chosen, { charts }: Found): UsageError {
+function noChart({ argument, folder }: Chosen, { charts }: RepositoryContent): UsageError {
   const chart =
-    charts.find((each) => isBelow(folder, each.folder)) ?? charts.find((each) => isBelow(each.folder, folder));
+    charts.find((candidate) => isBelow(folder, candidate.folder)) ??
+    charts.find((candidate) => isBelow(candidate.folder, folder));
   const instead =
     chart === undefined
       ? `leave them out: --unit ${folder}`
-      : `name the chart: --unit ${chart.folder}${written.slice(written.indexOf('='))}`;
-  return refused(written, `only a chart takes values, and no Chart.yaml of one is in ${folder}`, instead);
+      : `name the chart: --unit ${chart.folder}${argument.slice(argument.indexOf('='))}`;
+  return unitError(argument, `only a chart takes values, and no Chart.yaml of one is in ${folder}`, instead);
 }
 
-function noManifests({ written, folder }: Chosen, { kustomizations, charts, manifests }: Found): UsageError {
+function noManifests(
+  { argument, folder }: Chosen,
+  { kustomizations, charts, manifests }: RepositoryContent,
+): UsageError {
   const units = [...kustomizations.keys(), ...charts.map((chart) => chart.folder)];
   const inside = units.find((unit) => isBelow(folder, unit));
   if (inside !== undefined) {
-    return refused(
-      written,
+    return unitError(
+      argument,
       'all manifests in it belong to kustomizations or charts further down',
       `name one of these, such as --unit ${inside}`,
     );
@@ -131,8 +141,8 @@ function noManifests({ written, folder }: Chosen, { kustomizations, charts, mani
   const above =
     units.filter((unit) => isBelow(unit, folder)).sort((a, b) => b.length - a.length)[0] ??
     posix.dirname(manifests[0] ?? '.');
-  return refused(
-    written,
+  return unitError(
+    argument,
     'no manifest of a unit lies there, among those that are read',
     `name a folder that has some, such as --unit ${above}`,
   );

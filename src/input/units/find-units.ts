@@ -2,8 +2,8 @@ import { type Chosen, chosenFolders, withChosen } from './chosen';
 import { guessedUnits, type Layout, rootsOf, unitAt, unreferencedIn } from './layout';
 import { joined } from './paths';
 import type { ChartUnit, KustomizationUnit, Plain, Pointer, Rendered } from './unit';
+import { typed } from '../../manifest/api/typed';
 import { groupedBy } from '../../manifest/grouped';
-import { texts } from '../../manifest/values';
 
 export interface Units {
   readonly rendered: readonly Rendered[];
@@ -45,9 +45,10 @@ export function findUnits(
     .map((pointer) => unitAt(pointer, withoutOwn));
   const pointed = units.filter((unit) => unit.kind === 'plain');
   const built = units.filter((unit) => unit.kind === 'kustomization');
-  const applied = built.flatMap(({ folder, resources = ['.'], edits = {} }) =>
-    [...resources, ...texts(edits, 'components')].map((each) => joined(folder, each)),
-  );
+  const applied = built.flatMap(({ folder, resources = ['.'], edits = {} }) => {
+    const { components = [] } = typed(edits, 'KustomizationFile');
+    return [...resources, ...components].map((part) => joined(folder, part));
+  });
   const roots = rootsOf(layout, applied).map((folder): KustomizationUnit => ({
     kind: 'kustomization',
     name: folder,

@@ -9,11 +9,11 @@ export function glob(pattern: string, isStarDeep = false): (path: string) => boo
 }
 
 /** The most patterns that one stands for. Further choices are taken literally. */
-const MOST_CHOICES = 256;
+const MAX_CHOICES = 256;
 
 function choicesIn(pattern: string): string[] {
   const all = [pattern];
-  for (let at = 0; at < all.length && all.length < MOST_CHOICES;) {
+  for (let at = 0; at < all.length && all.length < MAX_CHOICES;) {
     const [, before, choices, after] = /^([^{]*)\{([^{}]*)\}([^]*)$/.exec(all[at]) ?? [];
     if (choices === undefined) at++;
     else all.splice(at, 1, ...choices.split(',').map((choice) => before + choice + after));

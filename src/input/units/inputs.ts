@@ -1,13 +1,13 @@
 /** The files of the repository that a unit is made from, found without a program and without the network. */
 import { posix } from 'path';
-import { wholeChart } from './chart-copy';
-import { CHART_FILE, isBesideChart } from './charts';
-import { type Kustomization, namedBy, reachOf } from './kustomization';
-import { chartEntries, entryFolder, entryValues } from './kustomization-charts';
-import { filesOfPlugins } from './kustomization-copy';
+import { wholeChart } from '../charts/copy';
+import { CHART_FILE, isBesideChart } from '../charts/files';
+import { type Kustomization, namedPaths, reachOf } from '../kustomize/kustomization';
+import { chartEntries, entryFolder, entryValues } from '../kustomize/charts';
+import { filesOfPlugins } from '../kustomize/copy';
 import type { Layout } from './layout';
 import { joined } from './paths';
-import { rootOf } from './read-kustomization';
+import { rootOf } from '../kustomize/read-kustomization';
 import { cached, type Reader } from './reader';
 import type { Unit } from './unit';
 import { perObject } from '../../manifest/per-object';
@@ -18,18 +18,17 @@ import { localChart } from '../helmfile/releases';
 /** The lists also have files that are named and missing: the other version may have them. */
 export function inputsIn(reader: Reader, layout: Layout): (unit: Unit) => readonly string[] {
   const offline: Reader = { ...reader, open: () => ({ failure: NOT_ASKED }) };
-  const ofChart = cached((folder) =>
-    !reader.exists(posix.join(folder, CHART_FILE))
-      ? []
-      : [...wholeChart(folder, offline).files].flatMap(([name, path]) => (isBesideChart(name) ? [] : [path])),
-  );
-  const ofKustomization = perObject((each: Kustomization): string[] => [
-    each.file,
-    ...namedBy(each),
-    ...filesOfPlugins(each, reader).map((reference) => joined(each.folder, reference)),
-    ...chartEntries(each, reader).flatMap((entry) => [
-      ...entryValues(entry, each),
-      ...ofChart(entryFolder(entry, each)),
+  const ofChart = cached((folder) => {
+    if (!reader.exists(posix.join(folder, CHART_FILE))) return [];
+    return [...wholeChart(folder, offline).files].flatMap(([name, path]) => (isBesideChart(name) ? [] : [path]));
+  });
+  const ofKustomization = perObject((kustomization: Kustomization): string[] => [
+    kustomization.file,
+    ...namedPaths(kustomization),
+    ...filesOfPlugins(kustomization, reader).map((reference) => joined(kustomization.folder, reference)),
+    ...chartEntries(kustomization, reader).flatMap((entry) => [
+      ...entryValues(entry, kustomization),
+      ...ofChart(entryFolder(entry, kustomization)),
     ]),
   ]);
   // Several units have the same kustomization: the one that is pointed at, and those that are guessed before.

@@ -1,9 +1,9 @@
 /** Sorts the files of a repository into kustomizations, charts, helmfiles and manifests. */
 import { posix } from 'path';
-import { type Chart, chartIn, isChartFile, isEnvironment, isPartOfChart } from './charts';
+import { type Chart, chartIn, isChartFile, isEnvironment, isPartOfChart } from '../charts/files';
 import { type Chosen, unitName } from './chosen';
 import { holdsObject } from './file-content';
-import { isKustomizationFile, type Kustomization, namedBy, reachOf } from './kustomization';
+import { isKustomizationFile, type Kustomization, namedPaths, reachOf } from '../kustomize/kustomization';
 import { foldersAbove, isInFolders, pathIn } from './paths';
 import type { Reader } from './reader';
 import type { ChartUnit, Plain, Pointer, Rendered } from './unit';
@@ -32,15 +32,15 @@ export function layoutOf(paths: readonly string[], reader: Reader, chosen: reado
   const { textAt, objectsAt } = reader;
   const kustomizations = new Map(
     paths.filter(isKustomizationFile).flatMap((path) => {
-      const each = reader.kustomizationAt(posix.dirname(path));
-      return each === undefined ? [] : [[each.folder, each] as const];
+      const kustomization = reader.kustomizationAt(posix.dirname(path));
+      return kustomization === undefined ? [] : [[kustomization.folder, kustomization] as const];
     }),
   );
   const all = paths.filter(isChartFile).flatMap((path) => chartIn(path, objectsAt(path)) ?? []);
   const folders = new Set(all.map(({ folder }) => folder));
   const charts = new Map(
     all
-      .filter(({ folder }) => !isPartOfChart(folders, folder) || chosen.some((each) => each.folder === folder))
+      .filter(({ folder }) => !isPartOfChart(folders, folder) || chosen.some((choice) => choice.folder === folder))
       .map((chart) => [chart.folder, chart]),
   );
   // Templates can lie anywhere in a chart (helm.sh/docs/chart_template_guide/accessing_files).
@@ -61,7 +61,7 @@ export function layoutOf(paths: readonly string[], reader: Reader, chosen: reado
     helmfiles: [...helmfiles],
     manifests,
     manifestsBelow,
-    used: new Set([...kustomizations.values()].flatMap(namedBy)),
+    used: new Set([...kustomizations.values()].flatMap(namedPaths)),
     // Not among `paths`, which have a file that a link leads to only under one of its names.
     environmentsOf: ({ folder }) =>
       reader
@@ -104,7 +104,9 @@ export function unitAt(pointer: Pointer, layout: Layout): Rendered | Plain {
  */
 function builtByFlux({ folder, applies, edits }: Pointer, layout: Layout): string[] | undefined {
   if (applies !== undefined) return undefined;
-  const inner = new Set([...layout.kustomizations.keys()].filter((each) => foldersAbove(each).includes(folder)));
+  const inner = new Set(
+    [...layout.kustomizations.keys()].filter((candidate) => foldersAbove(candidate).includes(folder)),
+  );
   if (inner.size === 0 && edits === undefined) return undefined;
   const resources = [...layout.manifestsBelow(folder), ...inner]
     .filter(
@@ -126,13 +128,13 @@ export function rootsOf({ kustomizations, used }: Layout, applied: readonly stri
   const reached = new Set<string>();
   const unreached = (folder: string): Kustomization | undefined =>
     reached.has(folder) ? undefined : kustomizations.get(folder);
-  const visit = (each: Kustomization): void =>
-    reachOf(each, unreached).kustomizations.forEach(({ folder }) => reached.add(folder));
+  const visit = (kustomization: Kustomization): void =>
+    reachOf(kustomization, unreached).kustomizations.forEach(({ folder }) => reached.add(folder));
   applied.flatMap((path) => kustomizations.get(path) ?? []).forEach(visit);
-  for (const each of [...all.filter(({ folder }) => !used.has(folder)), ...all]) {
-    if (reached.has(each.folder)) continue;
-    roots.push(each.folder);
-    visit(each);
+  for (const kustomization of [...all.filter(({ folder }) => !used.has(folder)), ...all]) {
+    if (reached.has(kustomization.folder)) continue;
+    roots.push(kustomization.folder);
+    visit(kustomization);
   }
   return roots;
 }

@@ -6,7 +6,7 @@ import type { Diagnostic, Location, NotProved } from '../../manifest/diagnostic'
 import { LEFT_OUT, NOT_RENDERED } from '../../manifest/findings';
 import { counted } from '../../report/format/layout';
 import type { NotFetched } from '../fetch/source';
-import type { NotWritten } from '../render/run-program';
+import type { ProgramFailure } from '../render/run-program';
 
 const finding = (message: string, file: string, advice: string): Diagnostic => ({
   rule: NOT_RENDERED,
@@ -25,16 +25,20 @@ const leftOut = (notProved: NotProved, file: string, advice: string, verb = 'is'
 export const asNote = (found: Diagnostic): Diagnostic => ({ ...found, rule: LEFT_OUT, severity: 'warning' });
 
 /** The command that shows the unit's objects, or the tool's error. */
-const renderCommand = (unit: Rendered): string =>
-  unit.kind === 'chart'
-    ? ['helm template', shellWord(unit.folder), ...unit.values.map((file) => `--values ${shellWord(file)}`)].join(' ')
-    : `kustomize build ${shellWord(unit.folder)}`;
+function renderCommand(unit: Rendered): string {
+  if (unit.kind === 'chart') {
+    return ['helm template', shellWord(unit.folder), ...unit.values.map((file) => `--values ${shellWord(file)}`)].join(
+      ' ',
+    );
+  }
+  return `kustomize build ${shellWord(unit.folder)}`;
+}
 
 const proveByHand = (unit: Rendered, options = ''): string =>
   `prove what comes out: ${renderCommand(unit)}${options} | npx cdk8s-stateful prove -`;
 
 /** @param where the place of the error, or the file that makes the folder a unit */
-export const notRendered = (unit: Rendered, failure: NotWritten, where: Location): Diagnostic => ({
+export const notRendered = (unit: Rendered, failure: ProgramFailure, where: Location): Diagnostic => ({
   ...leftOut(
     { name: unit.name, because: `it cannot be rendered: ${failure.reason}` },
     where.file,
@@ -43,7 +47,7 @@ export const notRendered = (unit: Rendered, failure: NotWritten, where: Location
   where,
 });
 
-function remedyFor(unit: Rendered, { cause }: NotWritten): string {
+function remedyFor(unit: Rendered, { cause }: ProgramFailure): string {
   if (cause === 'not installed') return `install ${unit.kind === 'chart' ? 'helm' : 'kustomize'}`;
   if (cause === undefined && unit.kind === 'chart' && unit.unknown !== undefined) {
     return (
@@ -85,14 +89,8 @@ export function notFetched({ name, declared }: Unit, { cause, reason, advice }: 
   return cause === 'failed' ? found : asNote(found);
 }
 
-export function unknownUnit({
-  name,
-  declared: {
-    applier: { where },
-  },
-  reason,
-  advice,
-}: UnknownUnit): Diagnostic {
+export function unknownUnit({ name, declared, reason, advice }: UnknownUnit): Diagnostic {
+  const { where } = declared.applier;
   return asNote({ ...leftOut({ name, because: reason }, where.file, advice), where });
 }
 
@@ -110,6 +108,12 @@ export function withoutValues({ declared, unknown = [] }: ChartUnit): Diagnostic
   );
 }
 
+function gapAdvice(unit: Rendered, cause: Gap['cause']): string {
+  if (cause === 'dependency') return addDependency(unit);
+  if (cause === 'missing') return 'add it, or correct its name';
+  return proveByHand(unit, cause === 'plugin' ? ' --enable-alpha-plugins --enable-exec' : '');
+}
+
 const BECAUSE: { readonly [cause in Gap['cause']]: string } = {
   remote: 'only resources and components are fetched',
   missing: 'there is no such file',
@@ -125,16 +129,11 @@ export function gapFinding(
   isOpen: boolean,
   textAt: (path: string) => string | undefined,
 ): Diagnostic {
-  const [written] = reference.trim().split('\n');
-  const name = cause === 'chart' || cause === 'dependency' ? `the chart ${written}` : written;
-  const line = (textAt(file) ?? '').split('\n').findIndex((each) => each.replace(/#.*/, '').includes(written)) + 1;
-  const advice =
-    failure?.advice ??
-    (cause === 'dependency'
-      ? addDependency(unit)
-      : cause === 'missing'
-        ? 'add it, or correct its name'
-        : proveByHand(unit, cause === 'plugin' ? ' --enable-alpha-plugins --enable-exec' : ''));
+  const [firstLine] = reference.trim().split('\n');
+  const name = cause === 'chart' || cause === 'dependency' ? `the chart ${firstLine}` : firstLine;
+  const line =
+    (textAt(file) ?? '').split('\n').findIndex((candidate) => candidate.replace(/#.*/, '').includes(firstLine)) + 1;
+  const advice = failure?.advice ?? gapAdvice(unit, cause);
   const because = failure?.reason ?? BECAUSE[cause];
   const needsFetch = failure?.cause === 'not asked' && cause !== 'remote';
   const found: Diagnostic = {
@@ -213,17 +212,18 @@ export function ignoredFiles(files: readonly { readonly path: string }[]): Diagn
     finding(
       `${named} not compared, because git ignores such files, so there is no old version`,
       path,
-      'compare two folders with plan OLD NEW. In a cdk8s project, write a cdk8s.yaml with the command that synthesizes, such as app: node main.js',
+      'compare two folders with plan OLD NEW. In a cdk8s project,' +
+        ' write a cdk8s.yaml with the command that synthesizes, such as app: node main.js',
     ),
   ];
 }
 
 /** Among several units a template is not a mistake: another tool renders it. */
-export const withoutTemplates = (found: Diagnostic): Diagnostic =>
-  found.rule !== 'manifest/template' || found.where === undefined
-    ? found
-    : leftOut(
-        { name: found.where.file, because: 'it is a template' },
-        found.where.file,
-        'render it, and prove what comes out',
-      );
+export function withoutTemplates(found: Diagnostic): Diagnostic {
+  if (found.rule !== 'manifest/template' || found.where === undefined) return found;
+  return leftOut(
+    { name: found.where.file, because: 'it is a template' },
+    found.where.file,
+    'render it, and prove what comes out',
+  );
+}

@@ -1,3 +1,4 @@
+/** Locates the fields of rendered objects in the files and templates that they were made from. */
 import type { Location } from '../../manifest/diagnostic';
 import {
   isObject,
@@ -15,11 +16,11 @@ type Path = readonly (string | number)[];
 export type FieldLocator = (object: WrittenObject) => WrittenObject['at'];
 
 /** The same manifests, whose fields are located by another function. */
-export const withPlaces = (manifests: WrittenManifests, locatorOf: FieldLocator): WrittenManifests =>
-  mapLists(manifests, (objects) => objects.map((object) => withPlace(object, locatorOf)));
+export const withLocators = (manifests: WrittenManifests, locatorOf: FieldLocator): WrittenManifests =>
+  mapLists(manifests, (objects) => objects.map((object) => withLocator(object, locatorOf)));
 
 /** Most objects are never located, so the search begins with the first field that is asked for. */
-export function withPlace(object: WrittenObject, locatorOf: FieldLocator): WrittenObject {
+export function withLocator(object: WrittenObject, locatorOf: FieldLocator): WrittenObject {
   const at = once(() => locatorOf(object));
   return withFields(object, { at: (...path) => at()(...path) });
 }
@@ -34,23 +35,23 @@ export const withFields = (object: WrittenObject, fields: Partial<WrittenObject>
 /**
  * Locates the fields of kustomize's output in the files that it was made from.
  *
- * @param written the objects in those files of the unit that may be parts of one, patches last
+ * @param candidates the objects in those files of the unit that may be parts of one, patches last
  */
-export function placesInParts(
-  written: (object: WrittenObject) => readonly WrittenObject[],
+export function kustomizeLocator(
+  candidates: (object: WrittenObject) => readonly WrittenObject[],
   otherwise: Location,
 ): FieldLocator {
   return (object) => {
     // kustomize can add a prefix and a suffix to a name.
-    const namesakes = written(object).filter(
+    const namesakes = candidates(object).filter(
       ({ kind, name }) => kind === object.kind && name !== '' && object.name.includes(name),
     );
     const longest = Math.max(...namesakes.map(({ name }) => name.length));
     const parts = namesakes.filter(({ name }) => name.length === longest);
     return (...path) => {
       const found = parts
-        .map((part) => ({ part, path: inPart(part.raw, object.raw, path) }))
-        .map(({ part, path: own }) => ({ part, own, ...reachIn(part.raw, own) }));
+        .map((part) => ({ part, path: pathInPart(part.raw, object.raw, path) }))
+        .map(({ part, path: own }) => ({ part, own, ...followPath(part.raw, own) }));
       const deepest = Math.max(...found.map(({ depth }) => depth));
       const known = found.filter(({ depth }) => depth === deepest);
       // A value is written in the last file that changes it. A missing field belongs to the first file, which defines
@@ -65,22 +66,23 @@ export function placesInParts(
 }
 
 /** Translates a path in a rendered object to one in a part of it. Items of a list are matched by name. */
-function inPart(part: JsonObject, whole: JsonObject, path: Path): Path {
-  let [inside, at]: unknown[] = [part, whole];
+function pathInPart(part: JsonObject, rendered: JsonObject, path: Path): Path {
+  const nameOf = (item: Json | undefined) => (isObject(item) ? item.name : undefined);
+  let inPart: Json | undefined = part;
+  let inRendered: Json | undefined = rendered;
   return path.map((step) => {
-    const item = field(at, step);
-    const name = field(item, 'name');
-    const same =
-      Array.isArray(inside) && name !== undefined ? inside.findIndex((each) => field(each, 'name') === name) : -1;
-    const own = same < 0 ? step : same;
-    [inside, at] = [field(inside, own), item];
-    return own;
+    inRendered = childAt(inRendered, step);
+    const name = nameOf(inRendered);
+    const index = Array.isArray(inPart) && name !== undefined ? inPart.findIndex((item) => nameOf(item) === name) : -1;
+    const ownStep = index < 0 ? step : index;
+    inPart = childAt(inPart, ownStep);
+    return ownStep;
   });
 }
 
-function field(value: unknown, step: string | number): unknown {
+function childAt(value: Json | undefined, step: string | number): Json | undefined {
   if (Array.isArray(value)) return value[Number(step)];
-  return isObject(value as JsonObject) ? (value as JsonObject)[String(step)] : undefined;
+  return isObject(value) ? value[step] : undefined;
 }
 
 /** helm writes this line above each document. */
@@ -93,7 +95,7 @@ function sourceAbove(output: readonly string[], line: number): string {
   const above = output
     .slice(0, line)
     .reverse()
-    .find((each) => SOURCE.test(each));
+    .find((candidate) => SOURCE.test(candidate));
   return SOURCE.exec(above ?? '')?.[1] ?? '';
 }
 
@@ -102,21 +104,21 @@ function sourceAbove(output: readonly string[], line: number): string {
  *
  * @param output helm's output, in which the objects are located so far
  */
-export function placesInTemplates(output: string, templates: Templates): FieldLocator {
-  const written = once(() => output.split('\n'));
+export function templateLocator(output: string, templates: Templates): FieldLocator {
+  const outputLines = once(() => output.split('\n'));
   return (object) => {
-    const { file, lines } = templates(sourceAbove(written(), object.at().line));
-    return (...path) => ({ file, ...placeIn(lines, object.kind, path) });
+    const { file, lines } = templates(sourceAbove(outputLines(), object.at().line));
+    return (...path) => ({ file, ...locateInTemplate(lines, object.kind, path) });
   };
 }
 
 /** Locates a line of helm's output at a line with the same key, as near as possible to the kind of its object. */
-export function placeInTemplates(output: string, line: number, templates: Templates): Location {
-  const written = output.split('\n');
-  const { file, lines } = templates(sourceAbove(written, line));
-  const start = written.lastIndexOf('---', line - 1);
-  const kind = written.find((each, at) => at > start && each.startsWith('kind:'))?.trim();
-  const wanted = (written[line - 1] ?? '').trim();
+export function locateOutputLine(output: string, line: number, templates: Templates): Location {
+  const outputLines = output.split('\n');
+  const { file, lines } = templates(sourceAbove(outputLines, line));
+  const start = outputLines.lastIndexOf('---', line - 1);
+  const kind = outputLines.find((outputLine, at) => at > start && outputLine.startsWith('kind:'))?.trim();
+  const wanted = (outputLines[line - 1] ?? '').trim();
   const key = wanted.slice(0, wanted.indexOf(':') + 1);
   const trimmed = lines.map((each) => each.trim());
   const distance = (at: number): number => Math.abs(at - trimmed.indexOf(kind ?? ''));
@@ -130,19 +132,19 @@ export function placeInTemplates(output: string, line: number, templates: Templa
  * The first template that an error of helm names, as in `execution error at (db/templates/set.yaml:12:3)`. The line in
  * `YAML parse error on db/templates/set.yaml: ... line 7` is one of the output, and is not taken.
  */
-export function placeOfError(error: string, templates: Templates): Location {
+export function locateError(error: string, templates: Templates): Location {
   const [, source = '', line = '1'] = /([^\s("]+\/templates\/[^\s:)"]+)(?::(\d+))?/.exec(error) ?? [];
   const { file, lines } = templates(source);
   return { file, line: Math.max(1, Math.min(Number(line), lines.length)), column: 1 };
 }
 
 /** Looks for the fields of the path one after the other, from the line with the object's kind on. */
-function placeIn(template: readonly string[], kind: string, path: Path): Pick<Location, 'line' | 'column'> {
+function locateInTemplate(template: readonly string[], kind: string, path: Path): Pick<Location, 'line' | 'column'> {
   let found = Math.max(
     0,
     template.findIndex((line) => line.trim() === `kind: ${kind}`),
   );
-  for (const step of path.filter((each) => typeof each === 'string')) {
+  for (const step of path.filter((candidate) => typeof candidate === 'string')) {
     const next = template.findIndex(
       (line, number) => number > found && line.trimStart().replace(/^- /, '').startsWith(`${step}:`),
     );
@@ -153,10 +155,10 @@ function placeIn(template: readonly string[], kind: string, path: Path): Pick<Lo
 }
 
 /** Follows a path into a value as far as it exists. Returns the number of steps and the value there. */
-function reachIn(value: Json | undefined, path: Path): { readonly depth: number; readonly value: Json | undefined } {
+function followPath(value: Json | undefined, path: Path): { readonly depth: number; readonly value: Json | undefined } {
   let at = value;
   for (const [depth, step] of path.entries()) {
-    const next = field(at, step) as Json | undefined;
+    const next = childAt(at, step);
     if (next === undefined) return { depth, value: at };
     at = next;
   }

@@ -15,10 +15,10 @@ export function joined(folder: string, reference: string): string {
 
 export const folderOf = (path: string): string => posix.dirname(path);
 
-export const isBelow = (folder: string, path: string): boolean =>
-  folder === '.'
-    ? !path.startsWith('../') && !posix.isAbsolute(path)
-    : path.startsWith(folder.endsWith('/') ? folder : `${folder}/`);
+export function isBelow(folder: string, path: string): boolean {
+  if (folder === '.') return !path.startsWith('../') && !posix.isAbsolute(path);
+  return path.startsWith(folder.endsWith('/') ? folder : `${folder}/`);
+}
 
 /** Whether a path is below one of these folders. */
 export function isInFolders(folders: ReadonlySet<string>, path: string): boolean {

@@ -24,19 +24,18 @@ export function plainUnits(files: readonly ManifestFile[], folders: Folders): Pl
   const paths = files.map(({ path }) => path);
   if (paths.length === 0) return [];
   // A single file is not split, whatever it defines.
-  const written = files.length > 1 ? readManifests(files) : undefined;
-  const isTwice = written?.diagnostics.some(({ rule }) => rule === 'manifest/duplicate-object');
+  const parsed = files.length > 1 ? readManifests(files) : undefined;
+  const isTwice = parsed?.diagnostics.some(({ rule }) => rule === 'manifest/duplicate-object');
   const units = split(paths, isTwice ? new Map(files.map((file) => [file.path, definedIn(file)])) : new Map(), folders);
-  return units.length === 1 && written !== undefined ? [{ ...units[0], written }] : units;
+  return units.length === 1 && parsed !== undefined ? [{ ...units[0], parsed }] : units;
 }
 
 function split(files: readonly string[], defined: Defined, folders: Folders): Plain[] {
   const folder = commonFolder(files);
   const isTaken = folders.taken.has(folder);
   if (!isTaken && !definesTwice(files, defined)) return [{ kind: 'plain', name: folder, files }];
-  const [direct, below] = [true, false].map((isDirect) =>
-    files.filter((file) => (posix.dirname(file) === folder) === isDirect),
-  );
+  const direct = files.filter((file) => posix.dirname(file) === folder);
+  const below = files.filter((file) => posix.dirname(file) !== folder);
   const isOne = !isTaken && (folders.named.includes(folder) || !definesTwice(direct, defined));
   const here: Plain[] =
     isOne && direct.length > 0

@@ -6,16 +6,16 @@ import { markDamagedScripts } from './script-damage';
 import type { Plain, UnitResult, Variables } from './unit';
 import { fillIn } from './variables';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import { type ManifestFile, type ReadResult, readManifests } from '../../manifest/read';
+import { type ManifestFile, readManifests, type ReadResult } from '../../manifest/read';
 import { substitutes } from '../gitops/flux-kustomization';
 
 /** Reads the whole input as one unit, which needs no name. All mistakes are reported. */
-export function readOnly(files: readonly ManifestFile[], written: ReadResult | undefined): UnitResult {
-  const { filled, missing } = filledIn(files, undefined);
+export function readSingleUnit(files: readonly ManifestFile[], parsed: ReadResult | undefined): UnitResult {
+  const { filled, missing } = fillFiles(files, undefined);
   if (filled.length === 0 && missing.length > 0) return { leftOut: missing };
-  const read = readOf(filled, files, written);
+  const read = readOf(filled, files, parsed);
   const harmless = harmlessRepetitions(read, (path) => posix.dirname(path));
-  const diagnostics = read.diagnostics.filter((each) => !harmless.has(each));
+  const diagnostics = read.diagnostics.filter((diagnostic) => !harmless.has(diagnostic));
   return { read: { files: files.length, ...read, diagnostics }, leftOut: missing };
 }
 
@@ -46,7 +46,7 @@ function harmlessRepetitions(
  * @param isAsked whether it is read also without such a file. Then mistakes are reported in all manifests.
  */
 export function readPlain(
-  { name, variables, written, declared }: Plain,
+  { name, variables, parsed, declared }: Plain,
   files: readonly ManifestFile[],
   isAsked: boolean,
 ): UnitResult {
@@ -56,12 +56,12 @@ export function readPlain(
   };
   const ofSets = new Set(files.filter(matter).map(({ path }) => path));
   if (ofSets.size === 0 && !isAsked) return {};
-  const { filled, missing } = filledIn(files, variables);
+  const { filled, missing } = fillFiles(files, variables);
   if (filled.length === 0 && missing.length > 0) return { leftOut: missing };
-  const read = readOf(filled, files, written);
+  const read = readOf(filled, files, parsed);
   const harmless = harmlessRepetitions(read, (path) => path);
-  const matters = (each: Diagnostic): boolean =>
-    each.where !== undefined && ofSets.has(each.where.file) && !harmless.has(each);
+  const matters = (diagnostic: Diagnostic): boolean =>
+    diagnostic.where !== undefined && ofSets.has(diagnostic.where.file) && !harmless.has(diagnostic);
   const diagnostics = read.diagnostics.filter(matters).map(withoutTemplates);
   const manifests = substitutes(declared, variables)
     ? markDamagedScripts(
@@ -80,12 +80,12 @@ export function readPlain(
 const readOf = (
   filled: readonly ManifestFile[],
   files: readonly ManifestFile[],
-  written: ReadResult | undefined,
+  parsed: ReadResult | undefined,
 ): ReadResult =>
-  written !== undefined && files.every((file, index) => file === filled[index]) ? written : readManifests(filled);
+  parsed !== undefined && files.every((file, index) => file === filled[index]) ? parsed : readManifests(filled);
 
 /** Fills in variables. Files without any keep their bytes, so that mistakes in their encoding are reported. */
-function filledIn(files: readonly ManifestFile[], variables: Variables | undefined) {
+function fillFiles(files: readonly ManifestFile[], variables: Variables | undefined) {
   const all = files.map((file) => {
     const text = textOf(file.bytes);
     const filled = fillIn(text, variables);

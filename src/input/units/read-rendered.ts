@@ -1,5 +1,5 @@
 import { variableWithoutValue } from './left-out';
-import { type FieldLocator, withPlace, withPlaces } from './origin';
+import { type FieldLocator, withLocator, withLocators } from './origin';
 import type { Reader } from './reader';
 import { markDamagedScripts } from './script-damage';
 import type { Rendered, UnitResult, Variables } from './unit';
@@ -15,9 +15,9 @@ export interface Origin {
   readonly variables?: Variables;
   /** Findings about parts that the unit was rendered without. */
   readonly without: readonly Diagnostic[];
-  readonly placesIn: (output: string) => FieldLocator;
+  readonly locatorFor: (output: string) => FieldLocator;
   /** The place that a line of the output comes from. */
-  readonly placeOfLine: (output: string, line: number) => Location;
+  readonly locateLine: (output: string, line: number) => Location;
 }
 
 /** Reads the objects that kustomize or helm wrote. */
@@ -27,21 +27,24 @@ export function readRendered(
   { parser }: Reader,
   origin: Origin,
 ): UnitResult {
-  const { file, files, variables, without, placesIn, placeOfLine } = origin;
+  const { file, files, variables, without, locatorFor, locateLine } = origin;
   const { text, missing } = fillIn(output, variables);
   if (missing.length > 0) return { leftOut: [variableWithoutValue(missing[0], file)] };
   const { manifests, diagnostics, removed, ...rest } = parser.manifestsIn(file, text);
   const marked = substitutes(declared, variables) ? markDamagedScripts(manifests, [output], variables) : manifests;
-  const locatorOf = placesIn(text);
-  const located = diagnostics.map((each) => ({ ...each, where: placeOfLine(text, each.where?.line ?? 1) }));
+  const locatorOf = locatorFor(text);
+  const located = diagnostics.map((diagnostic) => ({
+    ...diagnostic,
+    where: locateLine(text, diagnostic.where?.line ?? 1),
+  }));
   return {
     read: {
       unit: name,
       needsOthers: declared !== undefined || name !== folder,
       files,
       ...rest,
-      manifests: withPlaces(marked, locatorOf),
-      removed: removed?.map((each) => ({ ...each, object: withPlace(each.object, locatorOf) })),
+      manifests: withLocators(marked, locatorOf),
+      removed: removed?.map((entry) => ({ ...entry, object: withLocator(entry.object, locatorOf) })),
       diagnostics: [...without, ...located],
     },
     output: text,

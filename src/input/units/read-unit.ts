@@ -1,22 +1,23 @@
 /** Reads one unit of any kind. */
 import { isYttTemplate } from './file-content';
-import { isKustomizationFile } from './kustomization';
+import { isKustomizationFile } from '../kustomize/kustomization';
 import { type Layout, layoutOf, unitAt } from './layout';
 import { notFetched, unknownUnit } from './left-out';
-import { withFields, withPlaces } from './origin';
-import { readChart } from './read-chart';
-import { readKustomization } from './read-kustomization';
+import { withFields, withLocators } from './origin';
+import { readChart } from '../charts/read-chart';
+import { readKustomization } from '../kustomize/read-kustomization';
 import { readPlain } from './read-plain';
 import type { Reader } from './reader';
 import type { ReadUnit, RemoteUnit, Unit, UnitResult, Variables } from './unit';
 import type { Diagnostic } from '../../manifest/diagnostic';
+import { deepMerge } from '../../manifest/json';
+import { metadataOf } from '../../manifest/metadata';
 import { mapLists, type WrittenObject } from '../../manifest/objects';
 import type { ManifestFile } from '../../manifest/read';
-import { object } from '../../manifest/values';
 import { hasNamespace } from '../../plan/apply/applied';
 import { readHelmfile } from '../helmfile/releases';
 
-export interface Reading {
+export interface ReadContext {
   readonly reader: Reader;
   readonly layout: Layout;
   /** Whether the unit is read also if its files cannot hold a StatefulSet. */
@@ -25,9 +26,9 @@ export interface Reading {
   readonly variables: Variables;
 }
 
-export function readUnit(written: Unit, reading: Reading): UnitResult {
-  const { reader, layout, isAsked, variables } = reading;
-  const unit = 'variables' in written ? { ...written, variables: { ...variables, ...written.variables } } : written;
+export function readUnit(given: Unit, context: ReadContext): UnitResult {
+  const { reader, layout, isAsked, variables } = context;
+  const unit = 'variables' in given ? { ...given, variables: { ...variables, ...given.variables } } : given;
   switch (unit.kind) {
     case 'plain':
       return readPlain(unit, manifestsAt(unit.files, reader, layout), isAsked);
@@ -38,7 +39,7 @@ export function readUnit(written: Unit, reading: Reading): UnitResult {
     case 'helmfile':
       return readHelmfile(unit, reader, layout);
     case 'remote':
-      return readRemote(unit, reading);
+      return readRemote(unit, context);
     case 'unknown':
       return { leftOut: [unknownUnit(unit)] };
   }
@@ -50,8 +51,8 @@ export const isManifest = (path: string, { named, textAt }: Reader, layout: Layo
 export const manifestsAt = (paths: readonly string[], reader: Reader, layout: Layout): ManifestFile[] =>
   paths.filter((path) => isManifest(path, reader, layout)).map((path) => ({ path, bytes: reader.bytesAt(path)! }));
 
-function readRemote(unit: RemoteUnit, reading: Reading): UnitResult {
-  const { reader } = reading;
+function readRemote(unit: RemoteUnit, context: ReadContext): UnitResult {
+  const { reader } = context;
   const { name, declared } = unit;
   const opened = reader.open(unit.source);
   if (opened.failure !== undefined) return { leftOut: [notFetched(unit, opened.failure)] };
@@ -71,7 +72,7 @@ function readRemote(unit: RemoteUnit, reading: Reading): UnitResult {
     ? []
     : reader.filesBelow(pointer.folder).filter((path) => /\.ya?ml$/.test(path) || isKustomizationFile(path));
   const layout = layoutOf(files, reader);
-  const { read, leftOut, ...rest } = readUnit({ ...unitAt(pointer, layout), name }, { ...reading, layout });
+  const { read, leftOut, ...rest } = readUnit({ ...unitAt(pointer, layout), name }, { ...context, layout });
   // The user has no fetched file, so findings are at the object that names it.
   const located = (found: Diagnostic): Diagnostic =>
     found.where !== undefined && reader.isAdded(found.where.file) ? { ...found, where: declared.applier.where } : found;
@@ -81,7 +82,7 @@ function readRemote(unit: RemoteUnit, reading: Reading): UnitResult {
     ...(read && {
       read: {
         ...read,
-        manifests: withPlaces(read.manifests, () => () => declared.applier.where),
+        manifests: withLocators(read.manifests, () => () => declared.applier.where),
         diagnostics: read.diagnostics.map(located),
       },
     }),
@@ -91,13 +92,15 @@ function readRemote(unit: RemoteUnit, reading: Reading): UnitResult {
 /** Puts the objects that name no namespace into that of their release or Application, as the tools do. */
 export function inNamespace(read: ReadUnit, namespace: string | undefined): ReadUnit {
   if (namespace === undefined || namespace === 'default') return read;
-  const moved = (each: WrittenObject): WrittenObject => {
-    const isOfCluster = /^(?:Cluster.|CustomResourceDefinition)|WebhookConfiguration$/.test(each.kind);
-    if (each.namespace !== 'default' || !hasNamespace(each.kind) || isOfCluster) return each;
-    const metadata = object(each.raw, 'metadata');
-    return metadata.namespace === 'default'
-      ? each
-      : withFields(each, { namespace, source: undefined, raw: { ...each.raw, metadata: { ...metadata, namespace } } });
+  const moved = (object: WrittenObject): WrittenObject => {
+    const isOfCluster = /^(?:Cluster.|CustomResourceDefinition)|WebhookConfiguration$/.test(object.kind);
+    if (object.namespace !== 'default' || !hasNamespace(object.kind) || isOfCluster) return object;
+    if (metadataOf(object.raw).namespace === 'default') return object;
+    return withFields(object, {
+      namespace,
+      source: undefined,
+      raw: deepMerge(object.raw, { metadata: { namespace } }),
+    });
   };
   return { ...read, manifests: mapLists(read.manifests, (objects) => objects.map(moved)) };
 }

@@ -5,9 +5,9 @@ import { isYttTemplate, mayHoldSet } from './file-content';
 import { findUnits } from './find-units';
 import { layoutOf } from './layout';
 import { yttTemplate } from './left-out';
-import { readOnly, readPlain } from './read-plain';
+import { readSingleUnit, readPlain } from './read-plain';
 import { inNamespace, isManifest, manifestsAt } from './read-unit';
-import type { Surroundings } from './reader';
+import type { RepositoryAccess } from './reader';
 import { type RepositoryUnits, repositoryUnits } from './repository-units';
 import type { Plain, ReadUnit, Rendered, Unit, UnitResult } from './unit';
 import type { Diagnostic } from '../../manifest/diagnostic';
@@ -29,7 +29,7 @@ export interface ReadUnits {
 /** @param chosen the folders of `--unit` */
 export function readUnits(
   files: readonly ManifestFile[],
-  around: Surroundings,
+  around: RepositoryAccess,
   chosen: readonly Chosen[] = [],
 ): ReadUnits {
   const repository = repositoryUnits(files, around, chosen);
@@ -41,7 +41,7 @@ export function readUnits(
     pointed.length + repository.rendered.length + aside.length + unitsIn(releases).length === 0 && plain.length <= 1;
   const manifests = manifestsAt(rest, reader, layout);
   const results = isOne
-    ? [around.isWhole ? readWhole(manifests, plain[0], around.repository) : readOnly(manifests, plain[0]?.written)]
+    ? [around.isWhole ? readWhole(manifests, plain[0], around.repository) : readSingleUnit(manifests, plain[0]?.parsed)]
     : [...plain, ...distinct(pointed), ...distinct(repository.rendered)].map((unit) => repository.read(unit, false));
   const read = [...results, ...releases];
   const found = [...rest, ...pointed.flatMap((unit) => unit.files)];
@@ -72,11 +72,10 @@ function distinct<U extends Rendered | Plain>(units: readonly U[]): U[] {
 function withDistinctNames<U extends Unit>(units: readonly U[]): U[] {
   const renamed = (all: readonly U[], suffixOf: (unit: U) => string): U[] => {
     const byName = groupedBy(all, ({ name }) => name);
-    return all.map((unit) =>
-      byName.get(unit.name)!.length === 1 || unit.declared === undefined
-        ? unit
-        : { ...unit, name: `${unit.name} + ${suffixOf(unit)}` },
-    );
+    return all.map((unit) => {
+      if (byName.get(unit.name)!.length === 1 || unit.declared === undefined) return unit;
+      return { ...unit, name: `${unit.name} + ${suffixOf(unit)}` };
+    });
   };
   return renamed(
     renamed(units, (unit) => {
@@ -95,17 +94,17 @@ function withDistinctNames<U extends Unit>(units: readonly U[]): U[] {
 function readReleases({ all, reader, layout, inputsOf, read, childrenOf }: RepositoryUnits): UnitResult[] {
   const fetches = reader.fetch !== NO_FETCH;
   const charts = [...layout.charts.keys()].map((folder) => posix.basename(posix.resolve(folder)));
-  const mayRelease = (unit: Unit): boolean =>
-    unit.kind === 'remote'
-      ? fetches
-      : inputsOf(unit).some((path) => {
-          const text = reader.textAt(path) ?? '';
-          if (unit.kind === 'helmfile') return fetches || (mayHoldSet(text) && /(?:^|\/)templates\//.test(path));
-          return (
-            text.includes('helm.toolkit.fluxcd.io/') &&
-            (fetches || (text.includes('GitRepository') && charts.some((name) => text.includes(name))))
-          );
-        });
+  const mayRelease = (unit: Unit): boolean => {
+    if (unit.kind === 'remote') return fetches;
+    return inputsOf(unit).some((path) => {
+      const text = reader.textAt(path) ?? '';
+      if (unit.kind === 'helmfile') return fetches || (mayHoldSet(text) && /(?:^|\/)templates\//.test(path));
+      return (
+        text.includes('helm.toolkit.fluxcd.io/') &&
+        (fetches || (text.includes('GitRepository') && charts.some((name) => text.includes(name))))
+      );
+    });
+  };
   const parents = all.filter(mayRelease);
   const found = new Set<Unit>(fetches ? all.filter(({ kind }) => kind === 'remote' || kind === 'unknown') : []);
   for (const parent of parents) {

@@ -1,20 +1,20 @@
-/** The means with which units are read: the files of one version, with fetched content among them, and the programs. */
+/** Access to one version of a repository: its files, fetched content beside them, and the programs that render. */
 import { createHash } from 'crypto';
 import { posix } from 'path';
 import { searchableText } from './file-content';
-import { KUSTOMIZATION_FILES, type Kustomization, kustomizationIn } from './kustomization';
+import { type Kustomization, KUSTOMIZATION_FILES, kustomizationIn } from '../kustomize/kustomization';
 import { isBelow, joined } from './paths';
 import type { RepositoryFiles } from './repository-files';
 import { objectsIn } from './yaml-objects';
 import type { JsonObject } from '../../manifest/objects';
 import { perObject } from '../../manifest/per-object';
-import { type ManifestFile, type ReadResult, readManifests } from '../../manifest/read';
+import { type ManifestFile, readManifests, type ReadResult } from '../../manifest/read';
 import type { Fetch } from '../fetch';
 import type { Files, NotFetched, Source } from '../fetch/source';
 import type { Render } from '../render/render';
 
 /** One version of the files, and the ways to what they refer to. */
-export interface Surroundings extends Omit<RepositoryFiles, 'textAt'> {
+export interface RepositoryAccess extends Omit<RepositoryFiles, 'textAt'> {
   /** The paths that the user gave. A file among them is read even if it does not look like a manifest. */
   readonly named: readonly string[];
   /** The folder that the paths of Flux and Argo CD start from. */
@@ -55,17 +55,17 @@ export function cached<V>(make: (key: string) => V): (key: string) => V {
   };
 }
 
-export type Opened =
+export type OpenedSource =
   | { readonly folder: string; readonly digest?: string; readonly failure?: undefined }
   | { readonly failure: NotFetched };
 
-export interface Reader extends Surroundings, RepositoryFiles {
+export interface Reader extends RepositoryAccess, RepositoryFiles {
   readonly parser: Parser;
   /** The mappings in a file that can be parsed. */
   readonly objectsAt: (path: string) => readonly JsonObject[];
   readonly kustomizationAt: (folder: string) => Kustomization | undefined;
   /** Fetches a source, and adds its files in a folder of their own. */
-  readonly open: (source: Source) => Opened;
+  readonly open: (source: Source) => OpenedSource;
   /** Adds files that are not of the repository. Returns their folder, which is the same for the same key. */
   readonly add: (key: string, files: Files) => string;
   readonly isAdded: (path: string) => boolean;
@@ -75,14 +75,14 @@ export interface Reader extends Surroundings, RepositoryFiles {
 export const textOf = perObject(searchableText);
 
 /** @param files those that are read already */
-export function readerOf(files: readonly ManifestFile[], around: Surroundings): Reader {
-  const { parser = newParser(), repository } = around;
+export function readerOf(files: readonly ManifestFile[], access: RepositoryAccess): Reader {
+  const { parser = newParser(), repository } = access;
   const known = new Map(files.map(({ path, bytes }) => [path, bytes]));
   const elsewhere = joined(repository, '.fetched');
   const added = new Map<string, Uint8Array>();
   const folders = new Set<string>();
   const isAdded = (path: string): boolean => isBelow(elsewhere, path);
-  const ofRepository = cached((path) => known.get(path) ?? around.bytesAt(path));
+  const ofRepository = cached((path) => known.get(path) ?? access.bytesAt(path));
   const bytesAt = (path: string): Uint8Array | undefined => (isAdded(path) ? added.get(path) : ofRepository(path));
   const textAt = (path: string): string | undefined => {
     const bytes = bytesAt(path);
@@ -102,16 +102,16 @@ export function readerOf(files: readonly ManifestFile[], around: Surroundings): 
     return root;
   };
   return {
-    ...around,
+    ...access,
     parser,
     bytesAt,
     textAt,
     objectsAt,
     add,
     isAdded,
-    exists: (path) => (isAdded(path) ? added.has(path) || folders.has(path) : known.has(path) || around.exists(path)),
+    exists: (path) => (isAdded(path) ? added.has(path) || folders.has(path) : known.has(path) || access.exists(path)),
     filesBelow: cached((folder) =>
-      isAdded(folder) ? [...added.keys()].filter((path) => isBelow(folder, path)) : around.filesBelow(folder),
+      isAdded(folder) ? [...added.keys()].filter((path) => isBelow(folder, path)) : access.filesBelow(folder),
     ),
     kustomizationAt: cached((folder) => {
       const isThere = (path: string): boolean => known.has(path) || added.has(path);
@@ -120,7 +120,7 @@ export function readerOf(files: readonly ManifestFile[], around: Surroundings): 
       return file === undefined ? undefined : kustomizationIn(file, objectsAt(file));
     }),
     open: (source) => {
-      const fetched = around.fetch(source);
+      const fetched = access.fetch(source);
       if (fetched.failure !== undefined) return fetched;
       return { folder: add(JSON.stringify(source), fetched.files), ...(fetched.digest && { digest: fetched.digest }) };
     },

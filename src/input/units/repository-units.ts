@@ -6,14 +6,15 @@ import { type Layout, layoutOf, unitAt } from './layout';
 import { isBelow } from './paths';
 import { plainUnits } from './plain';
 import { manifestsAt, readUnit } from './read-unit';
-import { type Reader, readerOf, type Surroundings } from './reader';
+import { type Reader, readerOf, type RepositoryAccess } from './reader';
 import { namedAsTests, testDataIn } from './test-data';
 import { isPointer, type Plain, type ReadUnit, type Target, type Unit, type UnitResult, type Variables } from './unit';
 import { groupedByAll } from '../../manifest/grouped';
+import type { WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 import { perObject } from '../../manifest/per-object';
 import type { ManifestFile } from '../../manifest/read';
-import { unknown } from '../gitops/context';
+import { unknownTarget } from '../gitops/context';
 import { declaredTargets, mayDeclare, targetsOf } from '../gitops/declarations';
 import { variablesFrom } from '../gitops/flux-kustomization';
 import { isHelmRelease, releaseTarget } from '../gitops/helm-release';
@@ -46,21 +47,21 @@ export interface RepositoryUnits extends Pick<Units, 'rendered' | 'pointed'> {
 /** @param chosen the folders of `--unit` */
 export function repositoryUnits(
   files: readonly ManifestFile[],
-  around: Surroundings,
+  around: RepositoryAccess,
   chosen: readonly Chosen[],
 ): RepositoryUnits {
   const { named, repository, isWhole = false } = around;
   const reader = readerOf(files, around);
   const paths = files.map(({ path }) => path);
   const whole = layoutOf(paths, reader, chosen);
-  const without = (some: ReadonlySet<string>): Layout =>
-    some.size === 0
-      ? whole
-      : layoutOf(
-          paths.filter((path) => !some.has(path)),
-          reader,
-          chosen,
-        );
+  const without = (some: ReadonlySet<string>): Layout => {
+    if (some.size === 0) return whole;
+    return layoutOf(
+      paths.filter((path) => !some.has(path)),
+      reader,
+      chosen,
+    );
+  };
   const inputsOf = inputsIn(reader, whole);
   const declaring = new Set(paths.filter((path) => mayDeclare(reader.textAt(path)!)));
 
@@ -103,16 +104,18 @@ export function repositoryUnits(
     const context = { reader, parent, find: (...object: [string, string, string]) => lookup(parent, ...object) };
     const isDeclaring = isFollowed.has(parent) && inputsOf(parent).some((path) => declaring.has(path));
     const result = read(parent);
-    return (
-      result.targets ??
-      (result.read?.manifests.others ?? []).flatMap((written) =>
-        isHelmRelease(written) ? [releaseTarget(written, context)] : isDeclaring ? [] : targetsOf(written, context),
-      )
-    )
+    const declaredBy = (object: WrittenObject): Target[] => {
+      if (isHelmRelease(object)) return [releaseTarget(object, context)];
+      // The Kustomizations and Applications in the files of a unit were followed above.
+      return isDeclaring ? [] : targetsOf(object, context);
+    };
+    const children = result.targets ?? result.read?.manifests.others.flatMap(declaredBy) ?? [];
+    return children
       .flatMap((target) => (isPointer(target) && target.isRelease ? [target] : withinReach(target, reader)))
-      .flatMap((target) =>
-        !isPointer(target) ? [target] : target.declared === undefined ? [] : [unitAt(target, whole)],
-      );
+      .flatMap((target) => {
+        if (!isPointer(target)) return [target];
+        return target.declared === undefined ? [] : [unitAt(target, whole)];
+      });
   });
   const unreferenced = found.unreferenced.filter((path) => !named.includes(path));
   return {
@@ -163,17 +166,12 @@ function withinReach(target: Target, { named, exists }: Reader): Target[] {
   const { folder, declared } = target;
   const isRead = named.some((path) => path === folder || isBelow(path, folder) || isBelow(folder, path));
   if (isRead && exists(folder)) return [target];
-  return declared === undefined
-    ? []
-    : [
-        exists(folder)
-          ? unknown(declared, `its folder ${folder} is not among what is read`, 'name a folder that has both')
-          : unknown(
-              declared,
-              `there is no folder ${folder}, so its tool fails and changes nothing`,
-              'add it, or correct the path',
-            ),
-      ];
+  if (declared === undefined) return [];
+  if (exists(folder)) {
+    return [unknownTarget(declared, `its folder ${folder} is not among what is read`, 'name a folder that has both')];
+  }
+  const reason = `there is no folder ${folder}, so its tool fails and changes nothing`;
+  return [unknownTarget(declared, reason, 'add it, or correct the path')];
 }
 
 /** The helmfiles that no other one includes. */

@@ -5,11 +5,10 @@
 import { withFields } from './origin';
 import type { Variables } from './unit';
 import { fillIn } from './variables';
-import { toValue } from '../../manifest/node';
-import { isObject, mapLists } from '../../manifest/objects';
-import type { Json, JsonObject, ScriptDamage, WrittenManifests } from '../../manifest/objects';
-import { object, text } from '../../manifest/values';
-import { readYaml } from '../../manifest/yaml';
+import { allStrings } from '../../manifest/json';
+import { annotationOf, identify, labelOf } from '../../manifest/metadata';
+import { isObject, type JsonObject, mapLists, type ScriptDamage, type WrittenManifests } from '../../manifest/objects';
+import { yamlValue } from '../../manifest/yaml';
 
 const SUBSTITUTE = 'kustomize.toolkit.fluxcd.io/substitute';
 const MAY_HAVE_SCRIPTS = /kind"?: *["']?(?:ConfigMap|StatefulSet|Deployment|Job|CronJob)\b/;
@@ -48,21 +47,14 @@ export function findDamage(script: string, variables: Variables): ScriptDamage |
 }
 
 function parseObject(document: string): JsonObject {
-  const yaml = readYaml(document);
-  const value = yaml.problem === undefined && yaml.node !== undefined ? toValue(yaml.node) : null;
+  const value = yamlValue(document);
   return isObject(value) ? value : {};
-}
-
-function allStrings(value: Json | undefined): string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(allStrings) : [];
 }
 
 function findInDocument(document: string, variables: Variables): ScriptDamage | undefined {
   if (!/\$[${]/.test(document) || !MAY_HAVE_SCRIPTS.test(document)) return undefined;
   const raw = parseObject(document);
-  const metadata = object(raw, 'metadata');
-  if (['labels', 'annotations'].some((field) => object(metadata, field)[SUBSTITUTE] === 'disabled')) return undefined;
+  if (labelOf(raw, SUBSTITUTE) === 'disabled' || annotationOf(raw, SUBSTITUTE) === 'disabled') return undefined;
   return allStrings(raw)
     .map((script) => findDamage(script, variables))
     .find((damage) => damage !== undefined);
@@ -83,17 +75,14 @@ export function markDamagedScripts(
     const damage = findInDocument(document, variables);
     if (damage === undefined) continue;
     const filled = parseObject(fillIn(document, variables).text);
-    const metadata = object(filled, 'metadata');
-    damages.set(
-      `${text(filled, 'kind')} ${text(metadata, 'namespace') || 'default'} ${text(metadata, 'name')}`,
-      damage,
-    );
+    const { kind, namespace, name } = identify(filled);
+    damages.set(`${kind} ${namespace || 'default'} ${name}`, damage);
   }
   if (damages.size === 0) return manifests;
   return mapLists(manifests, (objects) =>
-    objects.map((written) => {
-      const scriptDamage = damages.get(`${written.kind} ${written.namespace} ${written.name}`);
-      return scriptDamage === undefined ? written : withFields(written, { scriptDamage });
+    objects.map((object) => {
+      const scriptDamage = damages.get(`${object.kind} ${object.namespace} ${object.name}`);
+      return scriptDamage === undefined ? object : withFields(object, { scriptDamage });
     }),
   );
 }

@@ -1,5 +1,5 @@
 import { posix } from 'path';
-import { isChartFile, isPartOfChart } from './charts';
+import { isChartFile, isPartOfChart } from '../charts/files';
 import { isBelow } from './paths';
 import { once } from '../../manifest/once';
 
@@ -34,7 +34,7 @@ function testDataAmong(paths: readonly string[], named: readonly string[]): (pat
     const folder =
       files.has(path) || !/test|e2e|fixture|golden|snapshot/i.test(path)
         ? undefined
-        : folders.find((each) => isBelow(each, path));
+        : folders.find((candidate) => isBelow(candidate, path));
     if (folder === undefined) return false;
     const names = posix.dirname(path).split('/');
     const first = folder === '.' ? 0 : folder.split('/').length;

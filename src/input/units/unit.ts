@@ -90,7 +90,7 @@ export interface Plain extends Named {
   readonly files: readonly string[];
   readonly variables?: Variables;
   /** The content of the files, if they were already read to see whether they are one unit. */
-  readonly written?: ReadResult;
+  readonly parsed?: ReadResult;
 }
 
 /** A chart or a folder from elsewhere. */

@@ -37,7 +37,7 @@ export function fillIn(text: string, variables: Variables | undefined): Filled {
   if (!text.includes('$')) return { text, missing: [] };
   const documents = text.split(/^(?=---)/m).map((document) => fillInDocument(document, variables));
   return {
-    text: documents.map((each) => each.text).join(''),
+    text: documents.map((document) => document.text).join(''),
     missing: [...new Set(documents.flatMap(({ missing }) => missing))],
   };
 }
@@ -47,9 +47,11 @@ function fillInDocument(document: string, variables: Variables | undefined): Fil
   const known =
     variables === undefined || NOT_SUBSTITUTED.test(document)
       ? document
-      : document.replace(VARIABLE, (whole, escaped: string, name: string, otherwise?: string) =>
-          escaped !== '' ? whole.slice(1) : Object.hasOwn(variables, name) ? variables[name] : (otherwise ?? whole),
-        );
+      : document.replace(VARIABLE, (whole, escaped: string, name: string, otherwise?: string) => {
+          if (escaped !== '') return whole.slice(1);
+          if (Object.hasOwn(variables, name)) return variables[name];
+          return otherwise ?? whole;
+        });
   const text = known.replace(
     WHOLE_VALUE,
     (whole, before: string, field: string, quote: string, braced?: string, otherwise?: string, bare = '') => {

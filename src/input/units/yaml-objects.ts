@@ -1,14 +1,11 @@
 import { documentsIn } from '../../manifest/file';
-import { toValue } from '../../manifest/node';
 import { isObject, type Json, type JsonObject } from '../../manifest/objects';
-import { readYaml } from '../../manifest/yaml';
+import { readYaml, yamlValue } from '../../manifest/yaml';
 
 /** The documents in a file that can be parsed. Mistakes are reported when the file is read as a manifest. */
 export function documentValues(text: string): Json[] {
-  return documentsIn(new TextEncoder().encode(text)).flatMap((document) => {
-    const read = readYaml(document.text);
-    return read.problem === undefined && read.node !== undefined ? [toValue(read.node)] : [];
-  });
+  const values = documentsIn(new TextEncoder().encode(text)).map((document) => yamlValue(document.text));
+  return values.filter((value) => value !== undefined);
 }
 
 /** The first mistake that keeps a document of the file from being parsed. */

@@ -2,7 +2,7 @@
  * The structs of objects that are read, but not admitted, in the format of admitted-structs.ts. They list only the
  * fields that the code reads: add one here, and run `npm run generate -- types`.
  *
- * Two more types exist here: `object` is a map with any content, and `version` a string that may be written as a number.
+ * Two more types exist here: `object`, a map with any content, and `version`, a string that may be written as a number.
  */
 
 const HEAD = 'apiVersion?:string kind?:string metadata?:ObjectMeta';
@@ -134,7 +134,44 @@ const ARGO_CD = `
 
 /** The files of the programs that render manifests. */
 const RENDERERS = `
-  HelmfileRelease name?:string installed?:bool force?:bool wait?:bool atomic?:bool takeOwnership?:bool
+  KustomizationFile apiVersion?:string kind?:string namespace?:string namePrefix?:any nameSuffix?:any
+    resources?:[]string bases?:[]string components?:[]string generators?:[]string transformers?:[]string
+    validators?:[]string patchesStrategicMerge?:[]string configurations?:[]string crds?:[]string
+    patches?:[]KustomizePatch patchesJson6902?:[]KustomizePatch replacements?:[]KustomizeReplacement
+    openapi?:KustomizePatch configMapGenerator?:[]KustomizeGenerator secretGenerator?:[]KustomizeGenerator
+    replicas?:[]KustomizeTarget images?:[]KustomizeTarget vars?:[]KustomizeVariable commonAnnotations?:object
+    helmGlobals?:KustomizeChart helmCharts?:[]KustomizeChart helmChartInflationGenerator?:[]KustomizeOldChart
+    buildMetadata?:any
+  KustomizePatch path?:string patch?:string target?:any
+  KustomizeReplacement path?:string source?:KustomizeTarget
+  KustomizeTarget kind?:string name?:string
+  KustomizeVariable objref?:KustomizeTarget
+  KustomizeGenerator name?:string behavior?:string files?:[]string envs?:[]string env?:string
+  KustomizePlugin path?:string paths?:[]string targetFilePath?:string replacements?:[]KustomizeReplacement
+  KustomizeChart name?:string version?:version repo?:string chartHome?:string releaseName?:string namespace?:string
+    valuesFile?:string additionalValuesFiles?:[]string valuesInline?:object valuesMerge?:string includeCRDs?:bool
+    skipHooks?:bool
+  KustomizeOldChart chartName?:string chartVersion?:version chartRepoUrl?:string releaseNamespace?:string
+    values?:string valuesLocal?:object
+  ChartFile name?:string version?:version type?:string dependencies?:[]ChartDependency
+  ChartDependency name:string version?:version repository?:string alias?:string
+  Helmfile namespace?:string bases?:[]string helmfiles?:[]any values?:[]any environments?:map[]HelmfileEnvironment
+    templates?:map[]object helmDefaults?:object releases?:[]object repositories?:[]HelmfileRepository
+    missingFileHandler?:string
+  HelmfileEnvironment values?:[]any
+  HelmfileInclude path:string values?:[]any
+  HelmfileRepository name:string url:string oci?:bool plainHttp?:bool
+  HelmfileRelease name?:string namespace?:string chart?:string version?:version labels?:object condition?:string
+    inherit?:[]HelmfileInheritance values?:[]any secrets?:[]string set?:[]HelmfileValue setString?:[]HelmfileValue
+    installedTemplate?:any valuesTemplate?:[]any setTemplate?:[]object strategicMergePatches?:[]any jsonPatches?:[]any
+    transformers?:any dependencies?:any postRenderer?:any missingFileHandler?:string skipSchemaValidation?:bool
+    installed?:bool force?:bool wait?:bool atomic?:bool takeOwnership?:bool
+  HelmfileInheritance template:string except?:[]string
+  HelmfileValue name:string value?:any values?:[]any file?:string
+  Cdk8sConfig app?:string output?:string
+  NpmPackage version?:string main?:string scripts?:NpmScripts dependencies?:object devDependencies?:object
+  NpmScripts synth?:string compile?:string build?:string
+  NpmLock packages?:object
 `;
 
 export const READ_STRUCTS = ANY_KIND + KUBERNETES + SECRET_MAKERS + FLUX + ARGO_CD + RENDERERS;

@@ -2584,13 +2584,201 @@ export type ArgoMatrixGenerator = Checked & {
   readonly template?: JsonObject;
 };
 
+export type KustomizationFile = Checked & {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly namespace?: string;
+  readonly namePrefix?: Json;
+  readonly nameSuffix?: Json;
+  readonly resources?: string[];
+  readonly bases?: string[];
+  readonly components?: string[];
+  readonly generators?: string[];
+  readonly transformers?: string[];
+  readonly validators?: string[];
+  readonly patchesStrategicMerge?: string[];
+  readonly configurations?: string[];
+  readonly crds?: string[];
+  readonly patches?: KustomizePatch[];
+  readonly patchesJson6902?: KustomizePatch[];
+  readonly replacements?: KustomizeReplacement[];
+  readonly openapi?: KustomizePatch;
+  readonly configMapGenerator?: KustomizeGenerator[];
+  readonly secretGenerator?: KustomizeGenerator[];
+  readonly replicas?: KustomizeTarget[];
+  readonly images?: KustomizeTarget[];
+  readonly vars?: KustomizeVariable[];
+  readonly commonAnnotations?: JsonObject;
+  readonly helmGlobals?: KustomizeChart;
+  readonly helmCharts?: KustomizeChart[];
+  readonly helmChartInflationGenerator?: KustomizeOldChart[];
+  readonly buildMetadata?: Json;
+};
+
+export type KustomizePatch = Checked & {
+  readonly path?: string;
+  readonly patch?: string;
+  readonly target?: Json;
+};
+
+export type KustomizeReplacement = Checked & {
+  readonly path?: string;
+  readonly source?: KustomizeTarget;
+};
+
+export type KustomizeTarget = Checked & {
+  readonly kind?: string;
+  readonly name?: string;
+};
+
+export type KustomizeVariable = Checked & {
+  readonly objref?: KustomizeTarget;
+};
+
+export type KustomizeGenerator = Checked & {
+  readonly name?: string;
+  readonly behavior?: string;
+  readonly files?: string[];
+  readonly envs?: string[];
+  readonly env?: string;
+};
+
+export type KustomizePlugin = Checked & {
+  readonly path?: string;
+  readonly paths?: string[];
+  readonly targetFilePath?: string;
+  readonly replacements?: KustomizeReplacement[];
+};
+
+export type KustomizeChart = Checked & {
+  readonly name?: string;
+  readonly version?: string;
+  readonly repo?: string;
+  readonly chartHome?: string;
+  readonly releaseName?: string;
+  readonly namespace?: string;
+  readonly valuesFile?: string;
+  readonly additionalValuesFiles?: string[];
+  readonly valuesInline?: JsonObject;
+  readonly valuesMerge?: string;
+  readonly includeCRDs?: boolean;
+  readonly skipHooks?: boolean;
+};
+
+export type KustomizeOldChart = Checked & {
+  readonly chartName?: string;
+  readonly chartVersion?: string;
+  readonly chartRepoUrl?: string;
+  readonly releaseNamespace?: string;
+  readonly values?: string;
+  readonly valuesLocal?: JsonObject;
+};
+
+export type ChartFile = Checked & {
+  readonly name?: string;
+  readonly version?: string;
+  readonly type?: string;
+  readonly dependencies?: ChartDependency[];
+};
+
+export type ChartDependency = Checked & {
+  readonly name: string;
+  readonly version?: string;
+  readonly repository?: string;
+  readonly alias?: string;
+};
+
+export type Helmfile = Checked & {
+  readonly namespace?: string;
+  readonly bases?: string[];
+  readonly helmfiles?: Json[];
+  readonly values?: Json[];
+  readonly environments?: { readonly [key: string]: HelmfileEnvironment };
+  readonly templates?: { readonly [key: string]: JsonObject };
+  readonly helmDefaults?: JsonObject;
+  readonly releases?: JsonObject[];
+  readonly repositories?: HelmfileRepository[];
+  readonly missingFileHandler?: string;
+};
+
+export type HelmfileEnvironment = Checked & {
+  readonly values?: Json[];
+};
+
+export type HelmfileInclude = Checked & {
+  readonly path: string;
+  readonly values?: Json[];
+};
+
+export type HelmfileRepository = Checked & {
+  readonly name: string;
+  readonly url: string;
+  readonly oci?: boolean;
+  readonly plainHttp?: boolean;
+};
+
 export type HelmfileRelease = Checked & {
   readonly name?: string;
+  readonly namespace?: string;
+  readonly chart?: string;
+  readonly version?: string;
+  readonly labels?: JsonObject;
+  readonly condition?: string;
+  readonly inherit?: HelmfileInheritance[];
+  readonly values?: Json[];
+  readonly secrets?: string[];
+  readonly set?: HelmfileValue[];
+  readonly setString?: HelmfileValue[];
+  readonly installedTemplate?: Json;
+  readonly valuesTemplate?: Json[];
+  readonly setTemplate?: JsonObject[];
+  readonly strategicMergePatches?: Json[];
+  readonly jsonPatches?: Json[];
+  readonly transformers?: Json;
+  readonly dependencies?: Json;
+  readonly postRenderer?: Json;
+  readonly missingFileHandler?: string;
+  readonly skipSchemaValidation?: boolean;
   readonly installed?: boolean;
   readonly force?: boolean;
   readonly wait?: boolean;
   readonly atomic?: boolean;
   readonly takeOwnership?: boolean;
+};
+
+export type HelmfileInheritance = Checked & {
+  readonly template: string;
+  readonly except?: string[];
+};
+
+export type HelmfileValue = Checked & {
+  readonly name: string;
+  readonly value?: Json;
+  readonly values?: Json[];
+  readonly file?: string;
+};
+
+export type Cdk8sConfig = Checked & {
+  readonly app?: string;
+  readonly output?: string;
+};
+
+export type NpmPackage = Checked & {
+  readonly version?: string;
+  readonly main?: string;
+  readonly scripts?: NpmScripts;
+  readonly dependencies?: JsonObject;
+  readonly devDependencies?: JsonObject;
+};
+
+export type NpmScripts = Checked & {
+  readonly synth?: string;
+  readonly compile?: string;
+  readonly build?: string;
+};
+
+export type NpmLock = Checked & {
+  readonly packages?: JsonObject;
 };
 
 export interface Structs {
@@ -2944,5 +3132,26 @@ export interface Structs {
   ArgoGitGenerator: ArgoGitGenerator;
   ArgoGitPath: ArgoGitPath;
   ArgoMatrixGenerator: ArgoMatrixGenerator;
+  KustomizationFile: KustomizationFile;
+  KustomizePatch: KustomizePatch;
+  KustomizeReplacement: KustomizeReplacement;
+  KustomizeTarget: KustomizeTarget;
+  KustomizeVariable: KustomizeVariable;
+  KustomizeGenerator: KustomizeGenerator;
+  KustomizePlugin: KustomizePlugin;
+  KustomizeChart: KustomizeChart;
+  KustomizeOldChart: KustomizeOldChart;
+  ChartFile: ChartFile;
+  ChartDependency: ChartDependency;
+  Helmfile: Helmfile;
+  HelmfileEnvironment: HelmfileEnvironment;
+  HelmfileInclude: HelmfileInclude;
+  HelmfileRepository: HelmfileRepository;
   HelmfileRelease: HelmfileRelease;
+  HelmfileInheritance: HelmfileInheritance;
+  HelmfileValue: HelmfileValue;
+  Cdk8sConfig: Cdk8sConfig;
+  NpmPackage: NpmPackage;
+  NpmScripts: NpmScripts;
+  NpmLock: NpmLock;
 }

@@ -4,7 +4,8 @@ import { skimRest, skimText } from './rest';
 import type { Source } from './rest';
 
 const PLUS = 0x2b;
-const [ONE, NINE] = [0x31, 0x39];
+const ONE = 0x31;
+const NINE = 0x39;
 
 export function skimBlock(source: Source, indicator: number, indentation: number): number {
   const { bytes } = source;

@@ -51,7 +51,9 @@ export function skip(bytes: Uint8Array, from: number, end: number, table: Meanin
  */
 function textLength(bytes: Uint8Array, at: number): number {
   const length = sequenceLength(bytes, at);
-  const [first, second, third] = [bytes[at], bytes[at + 1], bytes[at + 2]];
+  const first = bytes[at];
+  const second = bytes[at + 1];
+  const third = bytes[at + 2];
   const isControl = first === 0xc2 && second < 0xa0;
   const isSeparator = first === 0xe2 && second === 0x80 && (third === 0xa8 || third === 0xa9);
   const isMark = first === 0xef && ((second === 0xbb && third === 0xbf) || (second === 0xbf && third >= 0xbe));

@@ -9,7 +9,7 @@ import { keyTable } from './keys';
 import { DOCUMENT_COLUMN, MAX_DEPTH, SEQUENCE, skimLine } from './lines';
 import type { Lines } from './lines';
 import type { Span } from './rest';
-import type { DocumentPlace, Items } from '../file';
+import type { DocumentRange, Items } from '../file';
 import { resolveScalar } from '../scalar';
 
 export interface Skimmed {
@@ -34,12 +34,14 @@ export interface Skimmed {
 /** Returns undefined for a document that the reader has to parse. */
 export type Skim = (
   bytes: Uint8Array,
-  document: Pick<DocumentPlace, 'start' | 'column' | 'end'>,
+  document: Pick<DocumentRange, 'start' | 'column' | 'end'>,
 ) => Skimmed | undefined;
 
 /** The tables are made once for all documents. */
 export function skimmer(): Skim {
-  const [keys, columns, mappings] = [keyTable(), new Int32Array(MAX_DEPTH + 1), new Int32Array(MAX_DEPTH + 1)];
+  const keys = keyTable();
+  const columns = new Int32Array(MAX_DEPTH + 1);
+  const mappings = new Int32Array(MAX_DEPTH + 1);
   columns[0] = DOCUMENT_COLUMN;
   let lastMapping = 0;
   return (bytes, { start, column, end }) => {
@@ -91,8 +93,10 @@ function skimmed({ bytes, names, mappings, depth, isAwaited, ...found }: Lines):
   // The document is empty, or a single scalar.
   if (depth === 0) return isAwaited ? nameless('nothing', start) : undefined;
   if (mappings[1] === SEQUENCE) return nameless('sequence', start);
-  const [apiVersion, kind] = [stringIn(bytes, names.apiVersion), stringIn(bytes, names.kind)];
-  const [name, namespace] = [stringIn(bytes, names.name), stringIn(bytes, names.namespace)];
+  const apiVersion = stringIn(bytes, names.apiVersion);
+  const kind = stringIn(bytes, names.kind);
+  const name = stringIn(bytes, names.name);
+  const namespace = stringIn(bytes, names.namespace);
   if (apiVersion === undefined || kind === undefined || name === undefined || namespace === undefined) return undefined;
   return { content: 'mapping', start, apiVersion, kind, name, namespace, nameStart, hasItems, items, hasTemplate };
 }

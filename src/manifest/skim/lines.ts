@@ -135,13 +135,8 @@ function findKey({ bytes, end, key }: Lines, from: number): boolean {
 }
 
 function skimField(lines: Lines): number {
-  const {
-    bytes,
-    end,
-    key: { colon, hash },
-    names,
-    depth,
-  } = lines;
+  const { bytes, end, names, depth } = lines;
+  const { colon, hash } = lines.key;
   if (!isTextKey(lines) || !lines.keys.add(lines.mappings[depth], hash)) return UNSURE;
   const name = depth > 2 ? undefined : noteField(lines);
   const at = skipSpaces(bytes, colon + 1, end);
@@ -157,18 +152,14 @@ function skimField(lines: Lines): number {
 function isTextKey({ bytes, key: { start, end, hash, isQuoted } }: Lines): boolean {
   if (end - start > MAX_KEY || bytes[start] === COLON) return false;
   if (isQuoted) return true;
-  return bytes[start] > COLON
-    ? !WORD_HASHES.has(hash)
-    : resolveScalar('', decodeSpan(bytes, start, end)).kind === 'string';
+  if (bytes[start] > COLON) return !WORD_HASHES.has(hash);
+  return resolveScalar('', decodeSpan(bytes, start, end)).kind === 'string';
 }
 
 /** Records fields that matter. Returns the name under which the value of the last key has to be kept, if any. */
 function noteField(lines: Lines): keyof Lines['names'] | undefined {
-  const {
-    bytes,
-    depth,
-    key: { start, end, isQuoted },
-  } = lines;
+  const { bytes, depth } = lines;
+  const { start, end, isQuoted } = lines.key;
   const key = decodeSpan(bytes, start, end);
   if (depth === 1) {
     if (lines.field === 'items') lines.itemsEnd = start - (isQuoted ? 1 : 0) - lines.columns[1];

@@ -14,7 +14,7 @@ const isDefinition = ({ kind, apiVersion }: WrittenObject): boolean =>
 export const definedGroup = ({ name }: WrittenObject): string => name.slice(name.indexOf('.') + 1);
 
 /** The schema of a custom resource in its version. Undefined if no definition is among the manifests. */
-export type Schemas = (written: WrittenObject) => JsonObject | undefined;
+export type Schemas = (object: WrittenObject) => JsonObject | undefined;
 
 /** The definitions of an API group. */
 export type Definitions = (group: string) => readonly WrittenObject[];
@@ -26,7 +26,7 @@ export function definitionsIn(objects: readonly WrittenObject[], elsewhere: Defi
   return (group) => {
     const all = found.get(group) ?? [
       ...(definitions.get(group) ?? []),
-      ...elsewhere(group).filter((each) => isDefinition(each) && definedGroup(each) === group),
+      ...elsewhere(group).filter((object) => isDefinition(object) && definedGroup(object) === group),
     ];
     found.set(group, all);
     return all;

@@ -102,12 +102,12 @@ function refuseIfTooLarge(
 }
 
 /** The kind, if `admission` models the API server's answer to it completely. */
-const admittedKindOf = (written: WrittenObject): AdmittedKind | undefined =>
-  isOwn(written) && isAdmittedKind(written.kind) ? written.kind : undefined;
+const admittedKindOf = (object: WrittenObject): AdmittedKind | undefined =>
+  isOwn(object) && isAdmittedKind(object.kind) ? object.kind : undefined;
 
 /** Whether the server's answer and the effects of the object are known. */
-export const isModelled = (written: WrittenObject): boolean =>
-  admittedKindOf(written) !== undefined || (isPlainKind(written) && !isEncrypted(written));
+export const isModelled = (object: WrittenObject): boolean =>
+  admittedKindOf(object) !== undefined || (isPlainKind(object) && !isEncrypted(object));
 
 /** Kinds of which the prover reads the object with its defaults, also if it does not change. */
 const isAlwaysRead = (kind: AdmittedKind): boolean =>

@@ -5,9 +5,8 @@ import { minorOf } from '../../admission/profile';
 import { typed } from '../../manifest/api/typed';
 import { deepMerge } from '../../manifest/json';
 import { annotationOf, metadataOf } from '../../manifest/metadata';
-import { toValue } from '../../manifest/node';
 import { isObject, type JsonObject, type WrittenObject } from '../../manifest/objects';
-import { readYaml } from '../../manifest/yaml';
+import { yamlValue } from '../../manifest/yaml';
 
 /** The object that the cluster has, as far as its old manifest shows it. */
 
@@ -50,8 +49,6 @@ const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 export function lastAppliedManifest(raw: JsonObject): JsonObject {
   const copy = annotationOf(raw, LAST_APPLIED);
   if (copy === undefined) return metadataOf(raw).uid === undefined ? raw : {};
-  const document = readYaml(copy);
-  if (document.problem !== undefined || document.node === undefined) return raw;
-  const manifest = toValue(document.node);
+  const manifest = yamlValue(copy);
   return isObject(manifest) ? manifest : raw;
 }

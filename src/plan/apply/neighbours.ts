@@ -13,7 +13,7 @@ export const CUSTOM = '';
 const kindOf = (object: WrittenObject): string => (isOwn(object) ? object.kind : CUSTOM);
 
 const byKind = perObject((results: Results) =>
-  groupedBy(results, (each) => `${kindOf(latestOf(each))} ${latestOf(each).namespace}`),
+  groupedBy(results, (applied) => `${kindOf(latestOf(applied))} ${latestOf(applied).namespace}`),
 );
 
 const changedByKind = perObject((results: Results) => byKind(results.filter(({ outcome }) => outcome !== 'unchanged')));
@@ -21,11 +21,11 @@ const changedByKind = perObject((results: Results) => byKind(results.filter(({ o
 const byName = perObject(
   (results: Results) =>
     new Map(
-      results.flatMap((each) => {
-        const object = latestOf(each);
+      results.flatMap((applied) => {
+        const object = latestOf(applied);
         // The namespace in the manifest of an object without one means nothing.
         return [object.namespace, ''].map(
-          (namespace) => [`${kindOf(object)} ${namespace} ${object.name}`, each] as const,
+          (namespace) => [`${kindOf(object)} ${namespace} ${object.name}`, applied] as const,
         );
       }),
     ),

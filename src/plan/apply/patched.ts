@@ -53,7 +53,7 @@ function patchedList(live: readonly Json[], { mergeKey, items, order }: ListPatc
 
 /** Only the first item of a key is changed. */
 function patchItem(list: Json[], item: Exclude<ItemPatch, { kind: 'delete' }>, mergeKey: string): void {
-  const at = list.findIndex((each) => mergeKeyValue(each, mergeKey) === item.key);
+  const at = list.findIndex((candidate) => mergeKeyValue(candidate, mergeKey) === item.key);
   const found = list[at];
   if (item.kind === 'change') {
     // If an item occurred twice, one patch can delete and change it. Then it is created again from the change.
@@ -75,7 +75,7 @@ function inOrder(list: readonly Json[], live: readonly Json[], order: readonly J
   const key = (item: Json): Json => mergeKeyValue(item, mergeKey);
   const places = new Map(live.map((item, index) => [key(item), index]).reverse() as [Json, number][]);
   const named = order
-    .filter((each, index) => order.indexOf(each) === index)
+    .filter((item, index) => order.indexOf(item) === index)
     .flatMap((each) => list.filter((item) => key(item) === each));
   const others = list.filter((item) => !order.includes(key(item)));
   const all: Json[] = [];

@@ -7,17 +7,17 @@ import type { PlanError } from '../report';
 import { controllerOf, decide } from '../tools/table';
 
 /** apimachinery, pkg/api/validation/objectmeta.go:TotalAnnotationSizeLimitB. */
-const MOST_BYTES = 256 * 1024;
+const MAX_BYTES = 256 * 1024;
 
 /** Objects whose YAML is shorter than this do not need to be parsed: JSON escapes some characters with six. */
-const SURELY_SMALL = MOST_BYTES / 6;
+const SURELY_SMALL = MAX_BYTES / 6;
 
 function isTooLarge({ source, raw }: WrittenObject): boolean {
   if (source !== undefined && source.bytes.length < SURELY_SMALL) return false;
   const annotations = Object.entries(annotationsOf(raw)).map(([name, value]) => name + value);
   // Go escapes these characters in JSON.
   const kept = JSON.stringify(raw).replace(/[<>&]/g, '\\u0000');
-  return new TextEncoder().encode(annotations.join('') + kept).length > MOST_BYTES;
+  return new TextEncoder().encode(annotations.join('') + kept).length > MAX_BYTES;
 }
 
 /** The tool that sends the requests. */
@@ -48,7 +48,7 @@ export function sizeError(after: WrittenObject, before: WrittenObject | undefine
   return {
     field: 'metadata.annotations',
     reason: TOO_LONG,
-    message: `Too long: may not be more than ${MOST_BYTES} bytes`,
+    message: `Too long: may not be more than ${MAX_BYTES} bytes`,
   };
 }
 

@@ -44,7 +44,7 @@ const selectedLabels = perObject(
     new Set(
       results
         .map(latestOf)
-        .filter((each) => !isOwn(each))
+        .filter((object) => !isOwn(object))
         .flatMap(({ raw }) => selectedKeys(raw.spec)),
     ),
 );

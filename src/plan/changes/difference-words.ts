@@ -48,7 +48,8 @@ const WORDS: readonly Words[] = [
   {
     path: /^spec\.ordinals/,
     words: (_, difference) =>
-      `first ordinal ${fromTo({ ...difference, before: startIn(difference.before), after: startIn(difference.after) })}`,
+      'first ordinal' +
+      ` ${fromTo({ ...difference, before: startIn(difference.before), after: startIn(difference.after) })}`,
   },
   { path: /^spec\.(schedule|suspend|volumeName)$/, words: ([name], difference) => `${name} ${fromTo(difference)}` },
   { path: /^spec\.selector/, words: () => 'selector' },

@@ -72,11 +72,11 @@ function roomFor(set: Subject, explorations: Explorations): number | undefined {
 const PLACING = SCENARIOS.find(({ name }) => name === 'placement')!;
 
 /** Search budget, as for the change itself. */
-const MOST_STATES = 250_000;
+const MAX_STATES = 250_000;
 
 function refusedByScheduler(set: Subject, explorations: Explorations): Reason | undefined {
   const guarantees = ['placement/schedulable'];
-  const query = { scenarios: [], guarantees, faults: 0, maxStates: MOST_STATES, reduces: true };
+  const query = { scenarios: [], guarantees, faults: 0, maxStates: MAX_STATES, reduces: true };
   const explorer = new SetExplorer(query, set, explorations);
   for (const decision of scenarioCells(PLACING, exploreScenario(set, PLACING, explorer), set, explorer)) {
     const { verdict, diagnostic } = renderCell(set, decision, query);

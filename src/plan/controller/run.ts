@@ -69,7 +69,7 @@ export interface BadRun {
 }
 
 /** More steps than any run needs: each pod takes about ten. */
-const MOST_STEPS = 100 * f.MAX_SLOTS;
+const MAX_STEPS = 100 * f.MAX_SLOTS;
 
 export const ordinalsOf = ({ start, replicas }: Ordinals): number[] =>
   Array.from({ length: replicas }, (_, index) => start + index);
@@ -218,7 +218,7 @@ function settle(
   const created: number[] = [];
   const isPending = (label: number): boolean =>
     [SCHEDULER, KUBELET_START].includes(actorOf(label)) && unplaced.includes(model.slots[objectOf(label)]);
-  for (let steps = 0, hasFailed = false; steps < MOST_STEPS; steps++) {
+  for (let steps = 0, hasFailed = false; steps < MAX_STEPS; steps++) {
     // A sync that changes nothing has failed. It is retried once something else has changed.
     const next = nextRow(
       model,

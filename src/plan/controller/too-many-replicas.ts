@@ -5,18 +5,18 @@ import type { Diagnostic } from '../../manifest/diagnostic';
 import { declaredReplicas } from '../../manifest/workloads';
 
 /** The pods of a whole cluster (Kubernetes, "Considerations for large clusters"). */
-const MOST_REPLICAS = 150_000;
+const MAX_REPLICAS = 150_000;
 
 export function tooManyReplicas(set: Applied): Diagnostic | undefined {
   const versions = [set.storedBefore, set.requested, set.storedAfter];
   const replicas = Math.max(...versions.map((version) => declaredReplicas(version) ?? 0));
   const { name, at } = latestOf(set);
-  if (replicas <= MOST_REPLICAS) return undefined;
+  if (replicas <= MAX_REPLICAS) return undefined;
   return {
     rule: 'manifest/limit',
     severity: 'warning',
     message: `StatefulSet ${name} is not checked: it has ${thousands(replicas)} replicas`,
-    reason: `a cluster runs at most ${thousands(MOST_REPLICAS)} pods`,
+    reason: `a cluster runs at most ${thousands(MAX_REPLICAS)} pods`,
     advice: 'write fewer replicas',
     where: at('spec', 'replicas'),
   };

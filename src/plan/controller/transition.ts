@@ -30,10 +30,10 @@ import { SetExplorer } from '../../prove/verdict/set-explorer';
 import { type Subject, subjectWith } from '../../subject';
 
 /** Search budget for each scenario, about one second. */
-const MOST_STATES = 250_000;
+const MAX_STATES = 250_000;
 
 /** Larger sets are explored with this many ordinals. */
-const MOST_ORDINALS = 3;
+const MAX_ORDINALS = 3;
 
 const edit = (kind: EditKind, argument: number): Edit => ({ kind, argument });
 
@@ -62,10 +62,10 @@ function specOf({ problem }: Subject, replicas: number): Spec {
 
 /** Reduces large numbers of replicas, and keeps whether the set grows, shrinks or stays as it is. */
 function reducedReplicas(before: number, after: number): readonly [old: number, new: number] {
-  if (Math.max(before, after) <= MOST_ORDINALS) return [before, after];
-  const less = MOST_ORDINALS - 1;
-  if (before === after) return [MOST_ORDINALS, MOST_ORDINALS];
-  return before < after ? [Math.min(before, less), MOST_ORDINALS] : [MOST_ORDINALS, Math.min(after, less)];
+  if (Math.max(before, after) <= MAX_ORDINALS) return [before, after];
+  const less = MAX_ORDINALS - 1;
+  if (before === after) return [MAX_ORDINALS, MAX_ORDINALS];
+  return before < after ? [Math.min(before, less), MAX_ORDINALS] : [MAX_ORDINALS, Math.min(after, less)];
 }
 
 const CONVERGES = 'rollout/converges';
@@ -147,7 +147,7 @@ export function transitionVerdicts({ before, after, rolls, isRefused }: Sides, e
     scenarios: [],
     guarantees: promisedOf(set).flatMap(({ id }) => (kept.includes(id) ? [id] : [])),
     faults: 1,
-    maxStates: MOST_STATES,
+    maxStates: MAX_STATES,
     reduces: true,
   };
   const explorer = new SetExplorer(query, set, explorations);
@@ -160,6 +160,7 @@ export function transitionVerdicts({ before, after, rolls, isRefused }: Sides, e
     .flatMap(decide)
     .filter(isRefuted)
     .map(({ cell: { guarantee } }) => guarantee);
-  const isCausedByChange = (each: Decision): boolean => !isRefuted(each) || !brokenAnyway.includes(each.cell.guarantee);
-  return decided.filter(isCausedByChange).map((each) => renderCell(set, each, query));
+  const isCausedByChange = (decision: Decision): boolean =>
+    !isRefuted(decision) || !brokenAnyway.includes(decision.cell.guarantee);
+  return decided.filter(isCausedByChange).map((decision) => renderCell(set, decision, query));
 }

@@ -43,7 +43,9 @@ export function stepsForObject(refused: Applied, sets: readonly SetChange[], sur
   const losesNames = pods.length > 0 && isHeadless(before) && !isHeadless(after);
   const scope = hasNamespace(kind) ? after : { namespace: 'default' };
   const resource = `${kind.toLowerCase()} ${shellWord(name)}`;
-  const keep = `if anything uses the names ${listed(pods)}, stop here: keep clusterIP: None, and give clients that need one address a Service of their own`;
+  const keep =
+    `if anything uses the names ${listed(pods)}, stop here: keep clusterIP:` +
+    ' None, and give clients that need one address a Service of their own';
   const actor = sync.appliers.before ? '. The next sync' : ', which';
   return aroundMerge(sync.appliers, {
     namespace: scope.namespace,
@@ -66,7 +68,8 @@ const isHeadless = ({ raw }: WrittenObject): boolean => typed(raw, 'Service').sp
 
 /** Server-side apply keeps no copy of the manifest in an annotation. */
 const SERVER_SIDE =
-  'kubectl apply --server-side; for Argo CD, the annotation argocd.argoproj.io/sync-options: ServerSideApply=true. Flux does so anyway';
+  'kubectl apply --server-side; for Argo CD, the annotation argocd.argoproj.io/sync-options:' +
+  ' ServerSideApply=true. Flux does so anyway';
 
 /** Whether the server does not have the API version. */
 const isUnserved = ({ field, reason }: PlanError): boolean => field === 'apiVersion' && reason === 'NotFound';

@@ -24,9 +24,9 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
   if (changes.smaller.length > 0) {
     const { added, removed, larger, other } = changes;
     const hasMore =
-      [added, removed, larger, other].some((each) => each.length > 0) ||
+      [added, removed, larger, other].some((candidate) => candidate.length > 0) ||
       differences.some(({ path }) => ['selector', 'serviceName', 'podManagementPolicy'].includes(path[1]));
-    const sizes = changes.smaller.map((each) => requestedSize(each.before)).join(' and ');
+    const sizes = changes.smaller.map((template) => requestedSize(template.before)).join(' and ');
     return [
       detail(
         'instead',
@@ -37,7 +37,7 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
   const failover = failoverChange(before, after);
   if (failover === 'removed') return [];
   const stops = failover === 'added';
-  const growing = changes.larger.filter((each) => classOf(before, each.before)?.expands !== false);
+  const growing = changes.larger.filter((template) => classOf(before, template.before)?.expands !== false);
   const waiting = growing.filter((template) => growsOnlyAfterMerge(later, template));
   const afterMerge = waiting.flatMap((template) => grow(before, template));
   const atOnce = growing
@@ -45,8 +45,10 @@ export function stepsForSet({ differences }: RefusedSet, later: UpdatedSet): Det
     .flatMap((template) => grow(before, template));
   const isOnlyGrowth = changes.added.length + changes.removed.length + changes.other.length === 0;
   return [
-    ...changes.larger.filter((each) => !growing.includes(each)).flatMap((each) => keepSize(before, each)),
-    ...changes.other.flatMap((each) => keepSpec(before, each)),
+    ...changes.larger
+      .filter((template) => !growing.includes(template))
+      .flatMap((template) => keepSize(before, template)),
+    ...changes.other.flatMap((template) => keepSpec(before, template)),
     ...(isOnlyGrowth ? initialStorage(after, growing) : []),
     ...recipes(
       'instead',
@@ -68,7 +70,8 @@ function initialStorage(wanted: Subject, growing: readonly KeptTemplate[]): Deta
   return [
     detail(
       'better',
-      `add initialStorage: ${sizeCode(requestedSize(growing[0].before))} to the database, and the claims grow with the merge`,
+      `add initialStorage: ${sizeCode(requestedSize(growing[0].before))} to the database,` +
+        ' and the claims grow with the merge',
     ),
   ];
 }
@@ -115,7 +118,8 @@ function keepSpec(set: Subject, template: KeptTemplate): Detail[] {
   const effect =
     from === to
       ? 'unchanged: only later claims follow the new template'
-      : `in ${from ? `class ${from}` : 'the old class'}: only later claims get the new one. To move the data, copy them to new volumes`;
+      : `in ${from ? `class ${from}` : 'the old class'}:` +
+        ' only later claims get the new one. To move the data, copy them to new volumes';
   return detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} ${effect}`);
 }
 

@@ -126,10 +126,10 @@ export function withPreparations(all: readonly Consequence[]): Consequence[] {
     lines: [...first, ...steps.lines],
     commands: [...first.map(comment), ...steps.commands!],
   };
-  return all.map((each) => {
-    const details = each.details
+  return all.map((consequence) => {
+    const details = consequence.details
       .map((detail) => (detail === steps ? prepared : detail))
       .filter((detail) => detail === prepared || !isFirst(detail));
-    return details.length === 0 ? each : { ...each, details };
+    return details.length === 0 ? consequence : { ...consequence, details };
   });
 }

@@ -37,7 +37,7 @@ const wordsInSpecs = perObject(
     new Set(
       results
         .map(latestOf)
-        .filter((each) => !isDefinition(each))
+        .filter((object) => !isDefinition(object))
         .flatMap(({ raw }) => JSON.stringify(raw.spec ?? null).match(/[a-z\d][a-z\d.-]*/g) ?? []),
     ),
 );

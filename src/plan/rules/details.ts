@@ -11,13 +11,13 @@ export const detailIf = (isSo: boolean, label: string, ...lines: readonly string
   isSo ? [detail(label, ...lines)] : [];
 
 /** Longer lists are shortened to their first and last name. */
-const MOST_LISTED = 5;
+const MAX_LISTED = 5;
 
 export const listed = (names: readonly string[]): string =>
-  names.length <= MOST_LISTED ? names.join(', ') : `${names[0]} to ${names[names.length - 1]} (${names.length})`;
+  names.length <= MAX_LISTED ? names.join(', ') : `${names[0]} to ${names[names.length - 1]} (${names.length})`;
 
 export const listPods = (name: string, ordinals: readonly number[]): string =>
-  listed(ordinals.map((each) => `${name}-${each}`));
+  listed(ordinals.map((ordinal) => `${name}-${ordinal}`));
 
 /** The names of the pods of a set, by default of all. */
 export const podNames = (set: Subject, ordinals: readonly number[] = ordinalsOf(set)): string[] =>

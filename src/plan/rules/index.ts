@@ -182,7 +182,9 @@ const REPLACES: { readonly [Id in Consequence['rule']]?: readonly Consequence['r
 export function setConsequences(change: SetChange): Consequence[] {
   const found = findSetConsequences(change);
   if (change.kind !== 'refused' || change.afterSteps === undefined) return withoutReplaced(found);
-  const later = findSetConsequences(change.afterSteps).filter(({ rule }) => !found.some((each) => each.rule === rule));
+  const later = findSetConsequences(change.afterSteps).filter(
+    ({ rule }) => !found.some((consequence) => consequence.rule === rule),
+  );
   const all = [...found, ...later.map(markAfterSteps)];
   return withPreparations(withoutReplaced(all));
 }

@@ -7,7 +7,7 @@ import type { Deletion } from '../tools/fate';
 
 export interface Pruned {
   /** The removed Namespace of the object, which is deleted with all that is in it. */
-  readonly namespaceOf: (written: WrittenObject) => Applied | undefined;
+  readonly namespaceOf: (object: WrittenObject) => Applied | undefined;
   /** The deletion of the object's Namespace, or else of the object itself. */
   readonly deletionOf: (applied: Applied) => Deletion | undefined;
   readonly isPruned: (applied: Applied) => boolean;
@@ -16,8 +16,10 @@ export interface Pruned {
 export function prunedIn({ results, fateOf }: Sync): Pruned {
   const namespaces = new Map(
     results
-      .filter((each) => each.outcome === 'left' && isKind(each.before!, 'Namespace') && fateOf(each)!.isDeleted)
-      .map((each) => [each.before!.name, each]),
+      .filter(
+        (applied) => applied.outcome === 'left' && isKind(applied.before!, 'Namespace') && fateOf(applied)!.isDeleted,
+      )
+      .map((applied) => [applied.before!.name, applied]),
   );
   const namespaceOf = ({ namespace }: WrittenObject): Applied | undefined => namespaces.get(namespace);
   const deletionOf = (applied: Applied): Deletion | undefined => {

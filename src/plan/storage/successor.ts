@@ -16,8 +16,8 @@ function imagesOf({ raw }: WrittenObject): string {
 const createdIn = perObject((workloads: readonly Applied[]) => {
   const created = workloads.filter(({ outcome }) => outcome === 'created');
   return {
-    byName: groupedBy(created, (each) => each.after!.name),
-    byImages: groupedBy(created, (each) => imagesOf(latestOf(each))),
+    byName: groupedBy(created, (applied) => applied.after!.name),
+    byImages: groupedBy(created, (applied) => imagesOf(latestOf(applied))),
   };
 });
 
@@ -27,7 +27,7 @@ export function successorOf(workload: Applied, workloads: readonly Applied[]): A
   if (outcome !== 'left' || before === undefined) return workload;
   const { byName, byImages } = createdIn(workloads);
   const sameName = byName.get(before.name) ?? [];
-  const here = sameName.find((each) => each.after!.namespace === before.namespace);
+  const here = sameName.find((applied) => applied.after!.namespace === before.namespace);
   if (here !== undefined) return here;
   const alike = byImages.get(imagesOf(before)) ?? [];
   const namesakes = sameName.filter((candidate) => alike.includes(candidate));

@@ -9,10 +9,10 @@ import type {
   HelmRemediation,
 } from '../../manifest/api/types';
 import type { Applier, Release } from '../../manifest/applier';
+import { fieldAt } from '../../manifest/json';
 import { ARGO_OPTIONS, FLUX_MARKS, HELM_KEEP } from '../../manifest/keep-marks';
 import { annotationOf, labelOf } from '../../manifest/metadata';
 import type { JsonObject } from '../../manifest/objects';
-import { valueAt } from '../../operators/fields';
 
 export interface Situation {
   /** The object in the old manifests, which stands for the one in the cluster. */
@@ -45,8 +45,8 @@ const annotation = (object: JsonObject | undefined, key: string): string => anno
 const splitAtCommas = (list: string): string[] =>
   list
     .split(',')
-    .map((each) => each.trim())
-    .filter((each) => each !== '');
+    .map((part) => part.trim())
+    .filter((candidate) => candidate !== '');
 
 const mark = (
   spelling: string,
@@ -110,7 +110,7 @@ export function argoOption(option: string, overridden?: Side): Condition {
 export const setting = (path: SettingPath, ...values: readonly (string | boolean)[]): Condition => ({
   description: values.map((value) => `\`${path}: ${value}\``).join(' or '),
   find({ applier }) {
-    const actual = valueAt(applier?.object, path);
+    const actual = fieldAt(applier?.object, path.split('.'));
     return values.some((value) => value === actual) ? `${path.replace(/^spec\./, '')}: ${actual}` : undefined;
   },
 });
@@ -156,7 +156,7 @@ export function automatedSyncOf({ object: application }: Applier): ArgoAutomated
 export function hook(key: string, side: Side, events = /./, description = `\`${key}\``): Condition {
   return mark(description, [side], (object) => {
     const found = annotation(object, key);
-    return splitAtCommas(found).some((each) => events.test(each)) ? `annotation hook: ${found}` : undefined;
+    return splitAtCommas(found).some((candidate) => events.test(candidate)) ? `annotation hook: ${found}` : undefined;
   });
 }
 
@@ -167,6 +167,6 @@ export const deletedBetweenRuns = (...hookKeys: readonly string[]): Condition =>
   description: 'no `hook-delete-policy` that keeps it',
   find: ({ wanted }) => {
     const policies = hookKeys.flatMap((key) => splitAtCommas(annotation(wanted, `${key}-delete-policy`)));
-    return policies.length === 0 || policies.some((each) => DELETES_HOOK.includes(each)) ? '' : undefined;
+    return policies.length === 0 || policies.some((policy) => DELETES_HOOK.includes(policy)) ? '' : undefined;
   },
 });

@@ -58,8 +58,10 @@ const KEEP_FROM_ANY_TOOL =
 function fateUnderAnyTool(live: JsonObject): Fate {
   const keepers = keepersOf('dropped', live);
   if (keepers.length === 0) return { isDeleted: true, advice: [KEEP_FROM_ANY_TOOL] };
-  const others = CANDIDATES.filter((tool) => !keepers.some((each) => each.tool === tool)).map((tool) => ACTOR[tool]);
-  const because = keepers.map((each) => stayBy(each).because).join('; ');
+  const others = CANDIDATES.filter((tool) => !keepers.some((decision) => decision.tool === tool)).map(
+    (tool) => ACTOR[tool],
+  );
+  const because = keepers.map((decision) => stayBy(decision).because).join('; ');
   const unless = `${others.join(' and ')} ${others.length > 1 ? 'do' : 'does'} not read that, and would delete it`;
   return { isDeleted: false, because, ...(others.length > 0 && { unless }) };
 }

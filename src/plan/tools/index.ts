@@ -1,13 +1,14 @@
 /** The answers of table.ts for the objects of one unit. */
 import { syncOptionsOf } from './conditions';
 import { type Deletion, type Fate, fateOf } from './fate';
-import { applierChain, namedBy, ownerOf, titleOf, withReason } from './names';
+import { applierChain, ownerOf, titleOf, withReason } from './names';
 import { type Latest, type Removal, removalOf, uninstall } from './removal';
 import { controllerOf, decide, type Decision } from './table';
 import { failureOf, type ForcedRecreation, forcedRecreationOf, type Mark, markFor } from './update';
 import { type Applier, isSuspended } from '../../manifest/applier';
 import type { Sentence } from '../../manifest/diagnostic';
 import { groupedBy } from '../../manifest/grouped';
+import { identify } from '../../manifest/metadata';
 import type { WrittenObject } from '../../manifest/objects';
 import { once } from '../../manifest/once';
 import { perObject } from '../../manifest/per-object';
@@ -44,7 +45,7 @@ export interface Sync {
 export interface Repository {
   readonly latest: Latest;
   /** Whether another unit gets the object by this change. */
-  readonly isElsewhere: (written: WrittenObject) => boolean;
+  readonly isElsewhere: (object: WrittenObject) => boolean;
 }
 
 const isChanged = ({ outcome }: Applied): boolean => outcome === 'configured' || outcome === 'refused';
@@ -57,9 +58,9 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
   // The tool that has applied an object deletes it, with the settings that it has by then.
   const deleter = removal === undefined && before !== undefined && after?.tool === before.tool ? after : before;
   const isInstall = before === undefined || removal?.kind === 'uninstall';
-  const results = answers.map((each) => {
-    if (applier && each.before && isChanged(each) && markFor('drops', each, applier)) return asLeft(each);
-    return each.changesImmutable && !isSent(each) ? asAccepted(each) : each;
+  const results = answers.map((applied) => {
+    if (applier && applied.before && isChanged(applied) && markFor('drops', applied, applier)) return asLeft(applied);
+    return applied.changesImmutable && !isSent(applied) ? asAccepted(applied) : applied;
   });
   const failure =
     after && decide(isInstall && after.release ? 'install' : 'refused', controllerOf(after), { applier: after });
@@ -75,7 +76,7 @@ export function syncOf(appliers: Appliers, answers: readonly Applied[], reposito
       !syncOptionsOf(applier).includes('ApplyOutOfSyncOnly=true'),
   );
   const conflict = after && decide('reconfigured', controllerOf(after), { applier: after, former: before });
-  const shared = conflict?.effect === 'fails' ? results.find((each) => each.before && each.after) : undefined;
+  const shared = conflict?.effect === 'fails' ? results.find((applied) => applied.before && applied.after) : undefined;
 
   function isSent(applied: Applied): boolean {
     const isSkipped = markFor('skips', applied, applier) && !markFor('recreates', applied, applier);
@@ -131,15 +132,15 @@ function removalIn({ before, after }: Appliers, latest: Latest): Removal | undef
 }
 
 function fateOfLeft(
-  written: WrittenObject,
+  object: WrittenObject,
   applier: Applier | undefined,
   removal: Removal | undefined,
   { isElsewhere }: Repository,
 ): Fate {
-  const fate = fateOf(written.raw, applier, removal);
+  const fate = fateOf(object.raw, applier, removal);
   // Argo CD and Flux do not prune an object that another unit has applied first. Helm deletes it all the same.
   const isCertain = fate.isDeleted && (removal !== undefined || applier?.release !== undefined);
-  if (isCertain || !isElsewhere(written)) return fate;
+  if (isCertain || !isElsewhere(object)) return fate;
   const unless = 'if one tool prunes here before the other one applies there, it is deleted';
   return { isDeleted: false, isMoved: true, because: 'another unit has it now', ...(fate.isDeleted && { unless }) };
 }
@@ -166,7 +167,7 @@ function suspensionOf(applier: Applier | undefined): Mark | undefined {
 
 /** Finds the new version of an applier among those of all units, and among their ancestors. */
 export function latestIn(units: readonly Appliers[]): Latest {
-  const keyOf = ({ object }: Applier): string => JSON.stringify(namedBy(object));
+  const keyOf = ({ object }: Applier): string => JSON.stringify(identify(object));
   const byKey = once(() =>
     groupedBy(
       units.flatMap((unit) => (unit.after ? applierChain(unit.after) : [])),

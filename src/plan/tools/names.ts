@@ -1,8 +1,7 @@
 /** The names of tools and appliers in sentences. */
 import type { Controller } from './table';
-import { typed } from '../../manifest/api/typed';
 import type { Applier } from '../../manifest/applier';
-import type { JsonObject } from '../../manifest/objects';
+import { identify } from '../../manifest/metadata';
 
 /** The program that acts on the objects. For a HelmRelease it is Helm, whose marks count. */
 export const ACTOR: { readonly [Each in Controller]: string } = {
@@ -14,27 +13,15 @@ export const ACTOR: { readonly [Each in Controller]: string } = {
   'ApplicationSet': 'Argo CD',
 };
 
-export interface Named {
-  readonly kind: string;
-  readonly name: string;
-  /** Empty if the manifest names none. */
-  readonly namespace: string;
-}
-
-export function namedBy(manifest: JsonObject): Named {
-  const { kind = '', metadata } = typed(manifest, 'KubernetesObject');
-  return { kind, name: metadata?.name ?? '', namespace: metadata?.namespace ?? '' };
-}
-
 /** Such as `HelmRelease notes`. */
 export function titleOf(applier: Applier): string {
-  const { kind, name } = namedBy(applier.object);
+  const { kind, name } = identify(applier.object);
   return kind === '' ? ownerOf(applier) : `${kind} ${name}`;
 }
 
 /** The release of an applier, or else the applier itself. */
 export function ownerOf({ release, object: manifest }: Applier): string {
-  const { kind, name } = namedBy(manifest);
+  const { kind, name } = identify(manifest);
   return release === undefined ? `${kind} ${name}` : `release ${release.name}`;
 }
 

@@ -3,12 +3,13 @@
  * manifests. Parents come first in both: a parent resumes its child, and it brings the child's new version.
  */
 import { automatedSyncOf } from './conditions';
-import { applierChain, namedBy, titleOf } from './names';
+import { applierChain, titleOf } from './names';
 import { controllerOf } from './table';
 import { kubectl, patched, shellWord } from '../../advice/kubectl';
 import type { Step } from '../../advice/step';
 import { typed } from '../../manifest/api/typed';
 import { type Applier, isSuspended } from '../../manifest/applier';
+import { identify } from '../../manifest/metadata';
 import type { Json } from '../../manifest/objects';
 import { same } from '../../manifest/values';
 
@@ -16,15 +17,17 @@ const ANY_TOOL: Step = { words: 'pause Argo CD (automated sync off) or Flux (sus
 
 function flux(verb: string, applier: Applier): string[] {
   if (isSuspended(applier)) return [];
-  const { kind, name, namespace } = namedBy(applier.object);
+  const { kind, name, namespace } = identify(applier.object);
   return [`flux ${verb} ${kind.toLowerCase()} ${shellWord(name)}${namespace && ` -n ${shellWord(namespace)}`}`];
 }
 
 /** The full name of the resource, because other projects have an Application too. */
 function resourceOf(applier: Applier): [place: { readonly namespace: string }, resource: string, name: string] {
-  const { kind, name, namespace } = namedBy(applier.object);
+  const { kind, name, namespace } = identify(applier.object);
   const inherited =
-    applier.parent && controllerOf(applier.parent) === 'ApplicationSet' ? namedBy(applier.parent.object).namespace : '';
+    applier.parent && controllerOf(applier.parent) === 'ApplicationSet'
+      ? identify(applier.parent.object).namespace
+      : '';
   return [{ namespace: namespace || inherited || 'argocd' }, `${kind.toLowerCase()}.argoproj.io`, name];
 }
 
@@ -46,7 +49,7 @@ function pauseCommands(applier: Applier, child: Applier | undefined): string[] {
     case 'Argo CD':
       return automatedSyncOf(applier) === undefined ? [] : [automate(applier, null)];
     case 'ApplicationSet': {
-      const only = child && { name: namedBy(child.object).name };
+      const only = child && { name: identify(child.object).name };
       return [ignoreDifferences(applier, [{ ...only, jsonPointers: ['/spec/syncPolicy'] }])];
     }
     default:
@@ -62,7 +65,9 @@ export function pauseSteps(applier: Applier | undefined): Step[] {
   if (applier === undefined) return [ANY_TOOL];
   if (!isAutomatic(applier)) return [];
   const chain = applierChain(applier);
-  return chain.flatMap((each, at) => pauseCommands(each, chain[at + 1])).map((command) => ({ commands: [command] }));
+  return chain
+    .flatMap((ancestor, at) => pauseCommands(ancestor, chain[at + 1]))
+    .map((command) => ({ commands: [command] }));
 }
 
 const REFRESH = 'argocd.argoproj.io/refresh';
@@ -122,9 +127,9 @@ export function resumeSteps(paused: Applier, merged: Applier = paused): Step[] {
   if (!isAutomatic(paused)) return syncByHand(merged);
   const before = applierChain(paused);
   const chain = applierChain(merged);
-  return chain.flatMap((each, at): Step[] => {
-    if (!isAutomatic(each)) return syncByHand(each);
-    const isChanged = each.parent !== undefined && !same(each.object.spec, before[at]?.object.spec);
-    return resumeCommands(each, isChanged, chain[at + 1]).map((command) => ({ commands: [command] }));
+  return chain.flatMap((applier, at): Step[] => {
+    if (!isAutomatic(applier)) return syncByHand(applier);
+    const isChanged = applier.parent !== undefined && !same(applier.object.spec, before[at]?.object.spec);
+    return resumeCommands(applier, isChanged, chain[at + 1]).map((command) => ({ commands: [command] }));
   });
 }

@@ -265,7 +265,9 @@ const REMOVED: readonly Row<'removed'>[] = [
         'no finalizer `resources-finalizer.argocd.argoproj.io`',
         'no resources finalizer',
         (applier) =>
-          !finalizersOf(applier).some((each) => each.split('/')[0] === 'resources-finalizer.argocd.argoproj.io'),
+          !finalizersOf(applier).some(
+            (candidate) => candidate.split('/')[0] === 'resources-finalizer.argocd.argoproj.io',
+          ),
       ),
     ],
     effect: 'leaves',
@@ -603,7 +605,8 @@ export function decide<E extends Event>(event: E, tool: Controller, situation: S
   for (const row of TABLE[event]) {
     if (!row.tools.includes(tool)) continue;
     const found = row.when.map(({ find }) => find(situation));
-    if (!found.includes(undefined)) return { ...row, tool, reason: found.filter((each) => each !== '').join(' and ') };
+    if (!found.includes(undefined))
+      return { ...row, tool, reason: found.filter((candidate) => candidate !== '').join(' and ') };
   }
   return undefined;
 }

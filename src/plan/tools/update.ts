@@ -42,7 +42,7 @@ const situationOf = ({ before, after }: Applied, applier: Applier | undefined): 
 });
 
 export function markFor(effect: Deciding['effect'], applied: Applied, applier: Applier | undefined): Mark | undefined {
-  const found = decisionsOn(applied, situationOf(applied, applier)).filter((each) => each.effect === effect);
+  const found = decisionsOn(applied, situationOf(applied, applier)).filter((decision) => decision.effect === effect);
   return found[0] && { actor: found.map(({ tool }) => ACTOR[tool]).join(' or '), reason: found[0].reason };
 }
 

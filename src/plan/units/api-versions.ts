@@ -53,13 +53,14 @@ const unreadBefore = (before: readonly Diagnostic[], after: readonly Diagnostic[
   before
     .filter(
       ({ rule, message }) =>
-        UNREADABLE.includes(rule) && !after.some((each) => each.rule === rule && each.message === message),
+        UNREADABLE.includes(rule) &&
+        !after.some((diagnostic) => diagnostic.rule === rule && diagnostic.message === message),
     )
-    .map((each) => ({
-      ...each,
+    .map((diagnostic) => ({
+      ...diagnostic,
       rule: NOT_RENDERED,
       severity: 'question',
-      message: `the old manifests cannot be read, so a running set can be missing: ${each.message}`,
+      message: `the old manifests cannot be read, so a running set can be missing: ${diagnostic.message}`,
       advice: 'give them as they were applied, or as kubectl get -o yaml prints them',
     }));
 

@@ -36,7 +36,8 @@ export function nameClash({ after: object, outcome }: Applied, { before, after }
     details: [
       detail(
         'twice',
-        `the new manifests have two different objects ${object.kind} ${object.name}: one replaces the other, or is refused`,
+        `the new manifests have two different objects ${object.kind} ${object.name}:` +
+          ' one replaces the other, or is refused',
       ),
       detail('instead', 'give one of them another name, and keep the one that runs'),
     ],

@@ -1,7 +1,7 @@
 /** The rest of the repository, as one unit sees it. */
+import { identify } from '../../manifest/metadata';
 import { identityOf } from '../apply/applied';
 import { latestIn, type Repository } from '../tools';
-import { namedBy } from '../tools/names';
 import type { PlanUnit } from './unit';
 import { groupedBy, groupedByAll } from '../../manifest/grouped';
 import { allObjects, kindAndName, type WrittenObject } from '../../manifest/objects';
@@ -34,7 +34,9 @@ function indexByKind(units: readonly PlanUnit[], version: 'before' | 'after') {
 /** Such as `HelmRelease db`, for the appliers of the old units and their parents. */
 function applierTitles(units: readonly PlanUnit[]): ReadonlySet<string> {
   const appliers = units.flatMap(({ before }) => [before.applier, before.applier?.parent]);
-  return new Set(appliers.filter((applier) => applier !== undefined).map(({ object }) => kindAndName(namedBy(object))));
+  return new Set(
+    appliers.filter((applier) => applier !== undefined).map(({ object }) => kindAndName(identify(object))),
+  );
 }
 
 /** @param untouched finds the objects of the units that the change does not touch */

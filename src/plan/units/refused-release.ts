@@ -1,14 +1,14 @@
 /** A release whose chart refuses the new values: by its schema, or with `fail` or `required` in a template. */
 import type { UnitVersion } from './unit';
 import { helmfileRelease } from '../../manifest/applier';
+import { identify } from '../../manifest/metadata';
 import type { ObjectPlan } from '../report';
 import { detail, rejected } from '../rules/details';
-import { namedBy } from '../tools/names';
 
 export function refusedRelease({ refused }: UnitVersion): ObjectPlan[] {
   if (refused === undefined) return [];
   const { applier, error } = refused;
-  const { kind, name, namespace } = namedBy(applier.object);
+  const { kind, name, namespace } = identify(applier.object);
   const details = [
     detail('error', error),
     detail('effect', 'nothing of this release is applied, also no later change, until the chart accepts its values'),

@@ -44,7 +44,7 @@ const byName = perObject(
     new Map(
       others
         .filter(({ apiVersion, kind }) => apiVersion === 'v1' && (kind === 'ConfigMap' || kind === 'Secret'))
-        .map((each) => [`${each.kind}/${each.name}`, each]),
+        .map((manifest) => [`${manifest.kind}/${manifest.name}`, manifest]),
     ),
 );
 

@@ -149,7 +149,7 @@ function isKnownOtherwise(
   { set, manifests }: SetContext,
 ): boolean {
   const { hostAliases = [], dnsConfig } = set.object.spec.template.spec;
-  const service = nearby(manifests, namespace).services.find((each) => each.name === name);
+  const service = nearby(manifests, namespace).services.find((candidate) => candidate.name === name);
   const hasOwnEndpoints = Object.keys(service?.object.spec.selector ?? {}).length === 0;
   if (service !== undefined && (hasOwnEndpoints || /-\d+$/.test(name))) return true;
   if (hostAliases.some(({ hostnames }) => hostnames?.includes(name))) return true;
@@ -176,10 +176,10 @@ function serviceNameIn(
   { set, manifests }: SetContext,
 ): Pick<PodName, 'written' | 'in'> | undefined {
   const services = new Set(nearby(manifests, set.namespace).services.map(({ name }) => name));
-  for (const each of all) {
-    const hosts = [...each.text.matchAll(SERVICE_HOST)].map(([, url, plain]) => url ?? plain);
+  for (const text of all) {
+    const hosts = [...text.text.matchAll(SERVICE_HOST)].map(([, url, plain]) => url ?? plain);
     const found = hosts.find((name) => services.has(name));
-    if (found !== undefined) return { written: found, in: each };
+    if (found !== undefined) return { written: found, in: text };
   }
   return undefined;
 }

@@ -50,7 +50,7 @@ interface Need {
 function describeProbe(text: string, { matches: asks }: ProbeRow): string {
   if (text.startsWith('tcp ')) return `connects to port ${text.slice('tcp '.length)}`;
   const [all, ...captured] = asks.exec(text)!;
-  return `asks ${captured.find((each) => each !== undefined) ?? all}`;
+  return `asks ${captured.find((candidate) => candidate !== undefined) ?? all}`;
 }
 
 /** The first row that matches a probe. */

@@ -1,7 +1,7 @@
 import { allowanceOf } from '../../../src/input/fetch/allowed';
 import { loginFor, loginsIn } from '../../../src/input/fetch/credentials';
 import { addressOf, type Source } from '../../../src/input/fetch/source';
-import { remoteOf } from '../../../src/input/units/kustomization-remotes';
+import { remoteOf } from '../../../src/input/kustomize/remotes';
 
 const chart = (repository: string, name = 'db'): Source => ({ kind: 'chart', repository, name, version: '1.0.0' });
 const git = (repository: string): Source => ({ kind: 'git', repository, revision: '' });

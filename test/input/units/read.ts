@@ -3,11 +3,11 @@ import { NO_FETCH } from '../../../src/input/fetch';
 import type { Job } from '../../../src/input/render/render';
 import type { Chosen } from '../../../src/input/units/chosen';
 import { type ReadUnits, readUnits } from '../../../src/input/units/read-units';
-import type { Surroundings } from '../../../src/input/units/reader';
+import type { RepositoryAccess } from '../../../src/input/units/reader';
 
 type Files = Parameters<typeof filesOf>[0];
 
-export interface Around extends Partial<Surroundings> {
+export interface Around extends Partial<RepositoryAccess> {
   /** The output of kustomize or helm for each folder. */
   readonly outputs?: Files;
   /** Files outside of the folder that the user named. */

@@ -8,7 +8,7 @@ import { readNetwork } from './network';
 import { Relay, type RelayOptions } from './relay';
 import { Socks } from './socks';
 import { Transport } from './transport';
-import type { Written } from '../../render/run-program';
+import type { ProgramResult } from '../../render/run-program';
 import type { Login } from '../credentials';
 
 const START_TIMEOUT_MS = 30_000;
@@ -24,7 +24,7 @@ const threadCode = (): string => `
   new (${Relay})(new (${Transport})(modules, network), options).listen(modules.http);`;
 
 /** @param run gets the relay's origin, and a login for it that keeps other users of the machine out */
-export function withRelay(login: Login, isRegistry: boolean, run: (relay: Login) => Written): Written {
+export function withRelay(login: Login, isRegistry: boolean, run: (relay: Login) => ProgramResult): ProgramResult {
   const { port1: received, port2: errors } = new MessageChannel();
   const port = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   const client = { user: 'helm', password: randomUUID() };

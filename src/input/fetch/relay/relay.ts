@@ -55,15 +55,10 @@ export class Relay {
   }
 
   private async serve(request: http.IncomingMessage, response: http.ServerResponse): Promise<void> {
-    const {
-      client,
-      login: { origin },
-    } = this.options;
-    const {
-      method = 'GET',
-      url: path = '',
-      headers: { authorization, accept = '*/*', host },
-    } = request;
+    const { client } = this.options;
+    const { origin } = this.options.login;
+    const { method = 'GET', url: path = '' } = request;
+    const { authorization, accept = '*/*', host } = request.headers;
     if (authorization !== this.basic(client) || !path.startsWith('/')) {
       response.writeHead(401, { 'www-authenticate': 'Basic realm="relay"' }).end();
       return;

@@ -29,12 +29,8 @@ export class Socks {
   }
 
   private async logIn(): Promise<void> {
-    const {
-      socket,
-      version,
-      methods,
-      proxy: { username, password },
-    } = this;
+    const { socket, version, methods } = this;
+    const { username, password } = this.proxy;
     const offered = username === '' ? [methods.none] : [methods.none, methods.password];
     socket.write(Buffer.from([version, offered.length, ...offered]));
     const [, method] = await this.read(2);

@@ -24,15 +24,15 @@ const deletedText = (claims: readonly Claim[]): string =>
  * the claim.
  */
 function reportedOn({ workload, successor }: WorkloadData): Applied | undefined {
-  return [successor, workload].find((each) => each !== undefined && !isSet(each));
+  return [successor, workload].find((applied) => applied !== undefined && !isSet(applied));
 }
 
 const reportedBy = perObject(({ workloads }: Storage) => groupedBy(workloads, reportedOn));
 
 /** Another volume, or another folder, is mounted in the place of a claim. */
 export function emptied({ applied, storage }: ObjectChange): Consequence | undefined {
-  const own = (reportedBy(storage).get(applied) ?? []).filter((each) => !isOfSets(each));
-  const all = own.flatMap((each) => each.replaced);
+  const own = (reportedBy(storage).get(applied) ?? []).filter((data) => !isOfSets(data));
+  const all = own.flatMap((data) => data.replaced);
   const replaced = all.filter(({ mayBeCopy }) => !mayBeCopy);
   if (replaced.length === 0) return all.length === 0 ? undefined : otherVolume(all.map(replacementText));
   const [{ before, after }] = replaced;
@@ -77,7 +77,7 @@ export function lostClaims({ applied, storage }: ObjectChange): Consequence | un
   if (lost.length === 0) return undefined;
   const deletion = storage.pruned.deletionOf(lost[0].applied)!;
   const namespace = storage.pruned.namespaceOf(lost[0].manifest);
-  const missing = (reportedBy(storage).get(applied) ?? []).flatMap((each) => each.missing);
+  const missing = (reportedBy(storage).get(applied) ?? []).flatMap((data) => data.missing);
   return {
     rule: 'data-loss',
     headline: 'DATA LOSS',
@@ -98,8 +98,8 @@ export function missingClaims({ applied, storage }: ObjectChange): Consequence |
   const claim = storage.claimOf(applied);
   // For a StatefulSet, the claim has the row.
   const ofSets =
-    claim && storage.usersOf(claim).some((each) => reportedOn(each) === undefined && each.missing.includes(claim));
-  const missing = (ofSets ? [claim] : (reportedBy(storage).get(applied) ?? []).flatMap((each) => each.missing)).filter(
+    claim && storage.usersOf(claim).some((data) => reportedOn(data) === undefined && data.missing.includes(claim));
+  const missing = (ofSets ? [claim] : (reportedBy(storage).get(applied) ?? []).flatMap((data) => data.missing)).filter(
     ({ losesData }) => !losesData,
   );
   if (missing.length === 0) return undefined;
@@ -124,9 +124,9 @@ const lostBy = perObject((storage: Storage) =>
 function ownerOf(claim: Claim, { pruned, usersOf }: Storage): Applied | undefined {
   const workloads = usersOf(claim);
   // `emptied` reports this claim.
-  if (workloads.some((each) => each.replaced.some((replacement) => replacement.claim === claim))) return undefined;
+  if (workloads.some((data) => data.replaced.some((replacement) => replacement.claim === claim))) return undefined;
   const namespace = pruned.namespaceOf(claim.manifest);
   if (namespace !== undefined) return namespace;
   const users = workloads.filter(({ left }) => left.includes(claim));
-  return users.map(reportedOn).find((each) => each !== undefined) ?? claim.applied;
+  return users.map(reportedOn).find((applied) => applied !== undefined) ?? claim.applied;
 }

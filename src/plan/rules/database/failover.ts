@@ -15,7 +15,8 @@ export const failover = ruleFor(['updated'], ({ name, before, after, isRemade, s
       details: [
         detail(
           'primary',
-          'without Patroni, the servers keep its last settings, and any of them may be the primary: writers may find none',
+          'without Patroni, the servers keep its last settings,' +
+            ' and any of them may be the primary: writers may find none',
         ),
         detail('instead', 'restore a backup into a new database without failover'),
       ],

@@ -28,13 +28,17 @@ const titlesOf = (results: readonly Applied[]): string => listed(results.map(lat
 /** For a new Job: the workloads that wait for it. */
 export function beforeWorkloads(job: Applied, results: readonly Applied[]): Detail[] {
   if (keyWrittenBy(job.after) === '') return [];
-  const waiting = resultsOfKinds(results, job.after!.namespace, WORKLOAD_KINDS).filter((each) => waitsFor(each, job));
+  const waiting = resultsOfKinds(results, job.after!.namespace, WORKLOAD_KINDS).filter((applied) =>
+    waitsFor(applied, job),
+  );
   return waiting.length === 0 ? [] : [detail('before', `the new pods of ${titlesOf(waiting)}`)];
 }
 
 /** For a workload whose pods are replaced: the Jobs that it waits for. */
 export function afterMigrations(workload: Applied, results: readonly Applied[]): Detail[] {
-  const jobs = resultsOfKinds(results, workload.after!.namespace, ['Job']).filter((each) => waitsFor(workload, each));
+  const jobs = resultsOfKinds(results, workload.after!.namespace, ['Job']).filter((applied) =>
+    waitsFor(workload, applied),
+  );
   if (jobs.length === 0) return [];
   return [detail('after', `${titlesOf(jobs)}: until it succeeds, no new pod starts`)];
 }
@@ -70,7 +74,8 @@ export function lateMigration(job: Applied, results: readonly Applied[]): Conseq
     details: [
       detail(
         'order',
-        `the new pods of ${titlesOf(waiting)} start before the migration: its image was changed after synthesis, so they wait for a key that exists already`,
+        `the new pods of ${titlesOf(waiting)} start before the migration:` +
+          ' its image was changed after synthesis, so they wait for a key that exists already',
       ),
       detail('instead', 'write the tag in the cdk8s app, for the workloads and for addMigration, and synthesize again'),
     ],

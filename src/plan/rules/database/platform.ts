@@ -27,9 +27,9 @@ const POD_RULES = [quota, limitRange, openshiftUser, imageUser, helperNodes, ima
 
 const afterPruning = perObject(({ after, results, pruned }: Surroundings): Manifests => {
   const gone = new Set(
-    results.filter((each) => each.outcome === 'left' && pruned.isPruned(each)).map(({ before }) => before),
+    results.filter((applied) => applied.outcome === 'left' && pruned.isPruned(applied)).map(({ before }) => before),
   );
-  return gone.size === 0 ? after : { ...after, others: after.others.filter((written) => !gone.has(written)) };
+  return gone.size === 0 ? after : { ...after, others: after.others.filter((object) => !gone.has(object)) };
 });
 
 /** By role and rule, because the name of a Job changes with its pod. */
@@ -104,7 +104,9 @@ export const lostClients = ruleFor(['updated', 'unchanged'], (change): Consequen
       if (block === undefined || helpers.has(pods.written)) continue;
       if (!admitted.has(clientKey(client)) || wasBlocked(client)) continue;
       findings.push({
-        message: `${pods.title} names Service ${service}, and NetworkPolicy ${block.policies[0].name} no longer lets it through`,
+        message:
+          `${pods.title} names Service ${service},` +
+          ` and NetworkPolicy ${block.policies[0].name} no longer lets it through`,
         advice: isDatabase(change.after)
           ? adviseClient(pods, block, target)
           : `allow this ${block.direction} in a policy`,

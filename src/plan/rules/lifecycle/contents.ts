@@ -14,7 +14,7 @@ import type { Consequence, Detail } from '../../report';
 import { detail, detailIf, listed } from '../details';
 import { classRetains, isDeletedWithClaim, type StorageObjects } from '../../storage/volumes';
 
-export const isDefinition = (written: WrittenObject): boolean => isKind(written, 'CustomResourceDefinition');
+export const isDefinition = (object: WrittenObject): boolean => isKind(object, 'CustomResourceDefinition');
 
 /** Kinds that have data, or whose pods have. */
 const WITH_DATA = ['PersistentVolumeClaim', 'StatefulSet', ...new Set(RESOURCES.map(({ kind }) => kind))];
@@ -23,10 +23,10 @@ const WITH_DATA = ['PersistentVolumeClaim', 'StatefulSet', ...new Set(RESOURCES.
 function contentsOf({ applied, storage, surroundings: { sync, otherUnits } }: ObjectChange): WrittenObject[] {
   const before = applied.before!;
   // If another unit had it too, that unit and its neighbours may be in another cluster.
-  const isShared = otherUnits.before(before.kind).some((each) => identityOf(each) === identityOf(before));
-  const own = sync.results.flatMap((each) => each.before ?? []);
+  const isShared = otherUnits.before(before.kind).some((object) => identityOf(object) === identityOf(before));
+  const own = sync.results.flatMap((result) => result.before ?? []);
   const ofKind = (kind: string): WrittenObject[] => [
-    ...own.filter((each) => each.kind === kind),
+    ...own.filter((object) => object.kind === kind),
     ...(isShared ? [] : otherUnits.before(kind)),
   ];
   if (isDefinition(before)) {
@@ -34,7 +34,7 @@ function contentsOf({ applied, storage, surroundings: { sync, otherUnits } }: Ob
     return ofKind(names.kind).filter(({ apiVersion }) => apiVersion.startsWith(`${group}/`));
   }
   const reported = new Set(storage.pruned.isPruned(applied) ? own.filter(isOwn) : []);
-  return WITH_DATA.flatMap(ofKind).filter((each) => each.namespace === before.name && !reported.has(each));
+  return WITH_DATA.flatMap(ofKind).filter((object) => object.namespace === before.name && !reported.has(object));
 }
 
 /** The claims of a set's templates that lose their data with the Namespace. */
@@ -47,25 +47,25 @@ function claimsOfSet(set: WrittenObject, { storageClasses }: StorageObjects): st
     .map((template) => `${objectName(template)}-${set.name}-${range}`);
 }
 
-function lossOf(written: WrittenObject, storage: StorageObjects): string | undefined {
-  if (isKind(written, 'PersistentVolumeClaim')) {
-    const loses = isDeletedWithClaim(written, storage);
-    return loses ? `claim ${written.name} is deleted with its data` : undefined;
+function lossOf(object: WrittenObject, storage: StorageObjects): string | undefined {
+  if (isKind(object, 'PersistentVolumeClaim')) {
+    const loses = isDeletedWithClaim(object, storage);
+    return loses ? `claim ${object.name} is deleted with its data` : undefined;
   }
-  const claims = isKind(written, 'StatefulSet') ? claimsOfSet(written, storage) : [];
+  const claims = isKind(object, 'StatefulSet') ? claimsOfSet(object, storage) : [];
   const loss =
     claims.length > 0
       ? `its claims ${listed(claims)} are deleted with their data`
-      : ownedBy(written, storage.storageClasses)?.loss;
-  return loss && `${kindAndName(written)}: ${loss}`;
+      : ownedBy(object, storage.storageClasses)?.loss;
+  return loss && `${kindAndName(object)}: ${loss}`;
 }
 
 /** Further losses are only counted. */
-const MOST_LOSSES = 5;
+const MAX_LOSSES = 5;
 
 function lossDetails(losses: readonly string[]): Detail[] {
-  const lines = losses.slice(0, MOST_LOSSES);
-  if (losses.length > MOST_LOSSES) lines.push(`and those of ${losses.length - MOST_LOSSES} more objects`);
+  const lines = losses.slice(0, MAX_LOSSES);
+  if (losses.length > MAX_LOSSES) lines.push(`and those of ${losses.length - MAX_LOSSES} more objects`);
   return lines.map((line) => detail('data', line));
 }
 
@@ -113,7 +113,7 @@ export function removedWithContents(change: ObjectChange): Consequence | undefin
     persistentVolumes: [...storage.before.persistentVolumes, ...otherUnits.before('PersistentVolume')],
     storageClasses: [...storage.before.storageClasses, ...otherUnits.before('StorageClass')],
   };
-  const losses = [...new Set(contents.flatMap((each) => lossOf(each, volumes) ?? []))];
+  const losses = [...new Set(contents.flatMap((object) => lossOf(object, volumes) ?? []))];
   if (losses.length > 0) {
     const details = [...deletion.effect, ...lossDetails(losses), ...deletion.advice];
     return { rule: 'data-loss', headline: 'DATA LOSS', fails: true, details };
@@ -134,9 +134,9 @@ export function removedWithContents(change: ObjectChange): Consequence | undefin
 function stillDeclared({ surroundings: { sync, otherUnits } }: ObjectChange, all: WrittenObject[]): WrittenObject[] {
   const kinds = [...new Set(all.map(({ kind }) => kind))];
   const after = new Set(
-    [...sync.results.flatMap((each) => each.after ?? []), ...kinds.flatMap(otherUnits.after)].map(identityOf),
+    [...sync.results.flatMap((applied) => applied.after ?? []), ...kinds.flatMap(otherUnits.after)].map(identityOf),
   );
-  return all.filter((each) => after.has(identityOf(each)));
+  return all.filter((object) => after.has(identityOf(object)));
 }
 
 const APPLIERS: { readonly [type: string]: string } = {

@@ -40,10 +40,10 @@ export const keptObject = ({ because, unless }: Stay, effect: string, hasData: b
   details: [detail('effect', `${effect}: ${because}`), ...detailIf(unless !== undefined, 'but', unless!)],
 });
 
-function annotateCommand(written: WrittenObject, mark: string): string {
-  const { apiVersion, kind, name } = written;
-  const resource = isOwn(written) ? kind.toLowerCase() : `${kind.toLowerCase()}.${apiVersion.split('/')[0]}`;
-  const scope = hasNamespace(kind) && kind !== 'CustomResourceDefinition' ? written : CLUSTER;
+function annotateCommand(object: WrittenObject, mark: string): string {
+  const { apiVersion, kind, name } = object;
+  const resource = isOwn(object) ? kind.toLowerCase() : `${kind.toLowerCase()}.${apiVersion.split('/')[0]}`;
+  const scope = hasNamespace(kind) && kind !== 'CustomResourceDefinition' ? object : CLUSTER;
   return kubectl(scope, ['annotate', resource, name, mark, '--overwrite']);
 }
 
@@ -52,7 +52,7 @@ export function waysToKeep({ advice, annotate }: Deletion, objects: readonly Wri
   const ways: Step[][] = advice.map((words) => [{ words }]);
   if (annotate !== undefined) {
     ways.push([
-      ...objects.map((each) => ({ commands: [annotateCommand(each, annotate)] })),
+      ...objects.map((object) => ({ commands: [annotateCommand(object, annotate)] })),
       { words: 'merge: Helm reads the annotation on the live object, so one that comes with this upgrade is too late' },
     ]);
   }
@@ -81,5 +81,5 @@ export function recreationText(recreation: Recreation, effect: string): string {
 }
 
 /** The label `first` moves the advice to the start of the steps of a refusal (recipes/steps.ts). */
-export const againstRecreation = (recreation: Recreation, written: WrittenObject): Detail[] =>
-  recreation.kind === 'forced' ? [detail('first', recreation.advice)] : waysToKeep(recreation, [written]);
+export const againstRecreation = (recreation: Recreation, object: WrittenObject): Detail[] =>
+  recreation.kind === 'forced' ? [detail('first', recreation.advice)] : waysToKeep(recreation, [object]);

@@ -31,7 +31,7 @@ const claimTemplatesOf = (set: JsonObject | undefined): string => JSON.stringify
 /** Created and removed sets by their images without tags, which stay if a set is renamed. */
 const createdAndRemoved = perObject((results: readonly Applied[]) =>
   groupedBy(
-    results.filter((each) => isSet(each) && ['created', 'left'].includes(each.outcome)),
+    results.filter((applied) => isSet(applied) && ['created', 'left'].includes(applied.outcome)),
     ({ storedAfter }) => imagesOf(storedAfter),
   ),
 );

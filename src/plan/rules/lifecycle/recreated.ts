@@ -13,7 +13,7 @@ import type { Consequence } from '../../report';
 import { detail, detailIf } from '../details';
 import { isDeletedWithClaim, volumeOf } from '../../storage/volumes';
 
-const isClaim = (written: WrittenObject): boolean => isKind(written, 'PersistentVolumeClaim');
+const isClaim = (object: WrittenObject): boolean => isKind(object, 'PersistentVolumeClaim');
 
 /** The effect on data, if an object is deleted and created again. Undefined if it has no data, or finds them again. */
 function harmTo({ applied, storage, surroundings }: ObjectChange): { text: string; loses: boolean } | undefined {

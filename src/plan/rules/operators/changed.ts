@@ -84,7 +84,7 @@ export function changedResource(change: ObjectChange): Consequence[] {
   const update = change.applied.outcome === 'configured' ? updateOf(change.applied) : undefined;
   if (update === undefined) return [];
   const matches = update.matches.filter(
-    (each) => each.rule.effect === 'blocked' || !isHeldBack(each.change.path, update.matches),
+    (match) => match.rule.effect === 'blocked' || !isHeldBack(match.change.path, update.matches),
   );
   const known = (Object.keys(SHOWN) as (keyof typeof SHOWN)[]).flatMap((effect): Consequence[] => {
     const own = matches.filter(({ rule }) => rule.effect === effect);

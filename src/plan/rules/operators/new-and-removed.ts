@@ -18,7 +18,7 @@ const typeOf = ({ apiVersion, kind }: WrittenObject): string => `${apiVersion.sp
 const newAndLeft = perObject((results: readonly Applied[]) =>
   groupedBy(
     results.filter(({ outcome }) => outcome === 'created' || outcome === 'left'),
-    (each) => `${each.outcome} ${typeOf(latestOf(each))}`,
+    (applied) => `${applied.outcome} ${typeOf(latestOf(applied))}`,
   ),
 );
 
@@ -26,7 +26,7 @@ const newAndLeft = perObject((results: readonly Applied[]) =>
 function successorOf(before: WrittenObject, results: readonly Applied[]): WrittenObject | undefined {
   const created = newAndLeft(results).get(`${'created'} ${typeOf(before)}`) ?? [];
   const left = newAndLeft(results).get(`${'left'} ${typeOf(before)}`) ?? [];
-  const found = created.find((each) => each.after!.name === before.name);
+  const found = created.find((applied) => applied.after!.name === before.name);
   return (found ?? (created.length === 1 && left.length === 1 ? created[0] : undefined))?.after;
 }
 
@@ -91,8 +91,8 @@ const DATA_FIELD = /storage|persist|volumeClaim|pvc/i;
 const GITOPS_GROUPS = /(?:fluxcd|argoproj)\.io\//;
 
 /** A guess from the kind and the names of the fields. */
-const mayHoldData = (written: WrittenObject): boolean =>
-  !GITOPS_GROUPS.test(written.apiVersion) && (DATA_KIND.test(written.kind) || hasDataField(written.raw.spec));
+const mayHoldData = (object: WrittenObject): boolean =>
+  !GITOPS_GROUPS.test(object.apiVersion) && (DATA_KIND.test(object.kind) || hasDataField(object.raw.spec));
 
 function hasDataField(value: Json | undefined): boolean {
   if (Array.isArray(value)) return value.some(hasDataField);
@@ -107,7 +107,9 @@ export function createdResource({ applied, storage, surroundings }: ObjectChange
   if (claims.length === 0) return undefined;
   const left = newAndLeft(results).get(`left ${typeOf(after!)}`) ?? [];
   // `removedResource` reports it with the object that it replaces.
-  const replaces = left.some((each) => storage.pruned.isPruned(each) && successorOf(each.before!, results) === after);
+  const replaces = left.some(
+    (result) => storage.pruned.isPruned(result) && successorOf(result.before!, results) === after,
+  );
   if (replaces) return undefined;
   return {
     rule: 'created',

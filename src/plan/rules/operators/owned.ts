@@ -17,12 +17,12 @@ export interface Owned {
 }
 
 /** Undefined if src/operators does not know the kind. */
-export function ownedBy(written: WrittenObject, storageClasses: readonly WrittenObject[]): Owned | undefined {
-  const resource = resourceOf(written);
+export function ownedBy(object: WrittenObject, storageClasses: readonly WrittenObject[]): Owned | undefined {
+  const resource = resourceOf(object);
   if (resource === undefined) return undefined;
-  const groups = claimGroupsOf(resource, written.raw);
+  const groups = claimGroupsOf(resource, object.raw);
   const owned = claimFates(resource, groups, (group) => group.isDeletedWithObject, storageClasses);
-  const contents = resource.contents?.of(written.raw);
+  const contents = resource.contents?.of(object.raw);
   return contents === undefined ? owned : { ...owned, loss: `${contents} is deleted with its data` };
 }
 

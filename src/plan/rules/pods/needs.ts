@@ -66,7 +66,7 @@ function isGone({ results, pruned }: Surroundings, kind: string, namespace: stri
   return (
     kind !== 'Secret' ||
     !resultsOfKinds(results, namespace, [CUSTOM]).some(
-      (each) => each.after !== undefined && secretOf(each.after) === name,
+      (applied) => applied.after !== undefined && secretOf(applied.after) === name,
     )
   );
 }
@@ -91,7 +91,7 @@ function missingKeys(
   const after = valuesOf(found.after);
   const wasRequired = (key: string): boolean =>
     referencesOf(templates.before).some(
-      (each) => each.kind === kind && each.name === name && each.required?.includes(key),
+      (reference) => reference.kind === kind && reference.name === name && reference.required?.includes(key),
     );
   // Something else fills an empty object, and has added keys that pods could read although no manifest had them.
   const isMissing = (key: string): boolean =>

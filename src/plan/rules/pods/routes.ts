@@ -47,14 +47,14 @@ export function lostPods({
   const goesOn = (workload: Applied): boolean =>
     !pruned.isPruned(workload) || storage.dataOf(workload)?.successor !== undefined;
   const former = resultsOfKinds(isSame ? relabelled(results) : results, namespace, WORKLOAD_KINDS).filter(
-    (each) => !isSet(each) && isSelected(before, each.before) && goesOn(each),
+    (result) => !isSet(result) && isSelected(before, result.before) && goesOn(result),
   );
-  const selects = (each: Applied): boolean => !pruned.isPruned(each) && isSelected(after, inEffect(each));
+  const selects = (result: Applied): boolean => !pruned.isPruned(result) && isSelected(after, inEffect(result));
   if (former.length === 0 || former.some(selects) || resultsOfKinds(results, namespace, WORKLOAD_KINDS).some(selects)) {
     return undefined;
   }
   const names = listed(former.map(latestOf).map(kindAndName));
-  const isRefused = former.some((each) => each.outcome === 'refused' && isSelected(after, each.after));
+  const isRefused = former.some((result) => result.outcome === 'refused' && isSelected(after, result.after));
   return {
     rule: 'service',
     headline: 'BREAKS',
@@ -98,7 +98,7 @@ export function lostBackends({ applied, surroundings: { results, pruned } }: Obj
     const wasMissing =
       before !== undefined &&
       missingPort(backend, service.before) !== undefined &&
-      backendsOf(before).some((each) => same(each, backend));
+      backendsOf(before).some((ingressServiceBackend) => same(ingressServiceBackend, backend));
     return port === undefined || wasMissing ? [] : [`port ${port}, which Service ${name} does not have`];
   });
   if (lost.length === 0) return undefined;

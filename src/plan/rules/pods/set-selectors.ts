@@ -48,7 +48,7 @@ const changedLabels = ({ differences }: RefusedSet): string[] =>
 
 /** All sets of a namespace share its list of Services, so each index is built once. */
 const serviceIndex = perObject((services: Subject['services']) => ({
-  byName: new Map(services.map((each) => [each.name, each.object])),
+  byName: new Map(services.map((service) => [service.name, service.object])),
   selecting: selectorIndex(services, ({ object: { spec } }) => serviceSelector(spec.selector)),
 }));
 
@@ -88,7 +88,7 @@ function lostBudgets({ before, after }: Staying): Detail[] {
   const protects = (selector: LabelSelector | undefined, set: Subject): boolean => selects(selector, podLabels(set));
   const lost = before.budgets.filter(
     ({ name, object: { spec } }) =>
-      protects(spec.selector, before) && !after.budgets.some((each) => each.name === name),
+      protects(spec.selector, before) && !after.budgets.some((budget) => budget.name === name),
   );
   if (lost.length === 0) return [];
   return [

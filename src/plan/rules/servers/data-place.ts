@@ -143,7 +143,8 @@ function unmounted(change: ServerChange, { before, after }: ContainerPair): Deta
   return [
     detail(
       'data',
-      `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}: it has no lasting volume any more`,
+      `the server starts without what is in ${listed(lasting.map(({ mountPath }) => mountPath))}:` +
+        ' it has no lasting volume any more',
     ),
     ...detailIf(claims.length > 0, 'claims', `${claimsStay(claims)} behind`),
     detail('instead', 'keep the mount, or copy the data first'),

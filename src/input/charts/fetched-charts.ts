@@ -1,8 +1,11 @@
-import { fetchedElsewhere } from './left-out';
-import { objectsIn } from './yaml-objects';
+import { fetchedElsewhere } from '../units/left-out';
+import { objectsIn } from '../units/yaml-objects';
+import { typed } from '../../manifest/api/typed';
 import type { Diagnostic } from '../../manifest/diagnostic';
-import type { JsonObject } from '../../manifest/objects';
-import { list, object, text } from '../../manifest/values';
+import { identify } from '../../manifest/metadata';
+import { type JsonObject, kindAndName } from '../../manifest/objects';
+import { apiGroup } from '../../manifest/registered';
+import { declaredSources } from '../gitops/argo-application';
 import { isHelmfile } from '../helmfile/find';
 
 /** Tested before a file is parsed: most have no such object. */
@@ -18,17 +21,14 @@ export function fetchedCharts(
   const found = files.flatMap(({ path, text: content }) => {
     if (isHelmfile(path, content)) return [{ path, name: path }];
     const objects = MAY_FETCH.test(content) ? objectsIn(content).filter(fetches) : [];
-    return objects.map((each) => ({ path, name: `${text(each, 'kind')} ${text(object(each, 'metadata'), 'name')}` }));
+    return objects.map((object) => ({ path, name: kindAndName(identify(object)) }));
   });
   return found.length === 0 ? undefined : fetchedElsewhere(found[0], found.length - 1);
 }
 
 /** An Application can also apply a folder of this repository, which is read like any other. */
-function fetches(whole: JsonObject): boolean {
-  const group = text(whole, 'apiVersion').split('/')[0];
-  if (group === 'helm.toolkit.fluxcd.io') return whole.kind === 'HelmRelease';
-  if (group !== 'argoproj.io') return false;
-  const spec = object(whole, 'spec');
-  const applied = whole.kind === 'ApplicationSet' ? object(object(spec, 'template'), 'spec') : spec;
-  return [object(applied, 'source'), ...list(applied, 'sources')].some((source) => text(source, 'chart') !== '');
+function fetches(raw: JsonObject): boolean {
+  const group = apiGroup(typed(raw, 'KubernetesObject'));
+  if (group === 'helm.toolkit.fluxcd.io') return raw.kind === 'HelmRelease';
+  return group === 'argoproj.io' && declaredSources(raw).some(({ chart }) => chart);
 }

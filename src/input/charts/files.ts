@@ -1,6 +1,6 @@
 import { posix } from 'path';
+import { typed } from '../../manifest/api/typed';
 import type { JsonObject } from '../../manifest/objects';
-import { text } from '../../manifest/values';
 
 export const CHART_FILE = 'Chart.yaml';
 
@@ -17,9 +17,9 @@ export interface Chart {
 }
 
 /** Undefined for a file that has the name of a chart's file and not its content. */
-export function chartIn(file: string, [written]: readonly JsonObject[]): Chart | undefined {
-  if (written === undefined || text(written, 'name') === '') return undefined;
-  return { folder: posix.dirname(file), name: text(written, 'name'), isLibrary: text(written, 'type') === 'library' };
+export function chartIn(file: string, [document]: readonly JsonObject[]): Chart | undefined {
+  const { name, type } = typed(document, 'ChartFile');
+  return name ? { folder: posix.dirname(file), name, isLibrary: type === 'library' } : undefined;
 }
 
 /** Such as `values-prod.yaml`, `values.prod.yaml`, `prod.values.yaml` and `values/prod.yaml`. */

@@ -1,27 +1,26 @@
 import { posix } from 'path';
-import { type WholeChart, wholeChart } from './chart-copy';
-import { type ChartOutput, chartOutput } from './chart-output';
-import { CHART_FILE } from './charts';
-import { unitName } from './chosen';
-import { mayHoldSet, SET } from './file-content';
-import { asNote, gapFinding, lacksDependencies, notRendered, switchedOff, withoutValues } from './left-out';
-import { placeInTemplates, placeOfError, placesInTemplates, type Templates, withPlace } from './origin';
-import { readRendered } from './read-rendered';
-import type { Reader } from './reader';
-import type { ChartUnit, UnitResult } from './unit';
+import { readChartFile, wholeChart, type WholeChart } from './copy';
+import { chartOutput, type ChartOutput } from './output';
+import { CHART_FILE } from './files';
+import { unitName } from '../units/chosen';
+import { mayHoldSet, SET } from '../units/file-content';
+import { asNote, gapFinding, lacksDependencies, notRendered, switchedOff, withoutValues } from '../units/left-out';
+import { locateError, locateOutputLine, templateLocator, type Templates, withLocator } from '../units/origin';
+import { readRendered } from '../units/read-rendered';
+import type { Reader } from '../units/reader';
+import type { ChartUnit, UnitResult } from '../units/unit';
 import type { Diagnostic, Location } from '../../manifest/diagnostic';
 import type { WrittenObject } from '../../manifest/objects';
 import { isKind } from '../../manifest/registered';
-import { text } from '../../manifest/values';
 
 /**
  * Renders a chart, and reads the objects.
  *
  * @param isAsked whether it is rendered also if its files cannot hold a StatefulSet
  */
-export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean): UnitResult {
+export function readChart(declared: ChartUnit, reader: Reader, isAsked: boolean): UnitResult {
   const { textAt } = reader;
-  const unit = written.mayLackValues ? { ...written, values: written.values.filter(reader.exists) } : written;
+  const unit = declared.mayLackValues ? { ...declared, values: declared.values.filter(reader.exists) } : declared;
   const where = { file: posix.join(unit.folder, CHART_FILE), line: 1, column: 1 };
   const chart = wholeChart(unit.folder, reader);
   const { gaps } = chart;
@@ -45,14 +44,14 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
   const { used, rendered } = renderChart(unit, chart, wantsSet, reader);
   const about = {
     gaps,
-    chart: text(reader.objectsAt(where.file)[0] ?? {}, 'name'),
-    ...(rendered.refusal && { refusal: rendered.refusal }),
+    chart: readChartFile(unit.folder, reader).name,
+    refusal: rendered.refusal,
   };
   if (rendered.reason !== undefined) {
     const isLacking = gaps.length > 0 && rendered.cause === undefined;
     const finding = isLacking
       ? lacksDependencies(unit, gaps, where)
-      : notRendered(unit, rendered, placeOfError(rendered.reason, templates));
+      : notRendered(unit, rendered, locateError(rendered.reason, templates));
     // The values that were guessed need not be all that the chart requires.
     const isExpected =
       unit.isGuessed && rendered.cause === undefined && !gaps.some(({ failure }) => failure?.cause === 'failed');
@@ -62,16 +61,14 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
     file: where.file,
     files: chart.files.size,
     without: [...without, ...withoutValues(unit)],
-    placesIn: (output) => placesInTemplates(output, templates),
-    placeOfLine: (output, line) => placeInTemplates(output, line, templates),
+    locatorFor: (output) => templateLocator(output, templates),
+    locateLine: (output, line) => locateOutputLine(output, line, templates),
   });
   if (result.read === undefined) return result;
   const isSwitchedOff =
     wantsSet && hasOwnValues(used) && !unit.isGuessed && result.read.manifests.statefulSets.length === 0;
-  const diagnostics = [
-    ...result.read.diagnostics.map(asHelmInstalls),
-    ...(isSwitchedOff ? [switchedOff(unit, where.file)] : []),
-  ];
+  const diagnostics = result.read.diagnostics.map(asHelmInstalls);
+  if (isSwitchedOff) diagnostics.push(switchedOff(unit, where.file));
   const read = { ...result.read, diagnostics, ...(hasOwnValues(used) ? { hasChartDefaults: true as const } : {}) };
   const crds = isAsked && rendered.crds ? definitionsIn(rendered.crds, where, reader) : [];
   return { ...result, ...about, read, regenerated: rendered.regenerated, ...(crds.length > 0 && { crds }) };
@@ -80,8 +77,8 @@ export function readChart(written: ChartUnit, reader: Reader, isAsked: boolean):
 function definitionsIn(content: string, where: Location, { parser }: Reader): WrittenObject[] {
   return parser
     .manifestsIn(where.file, content)
-    .manifests.others.filter((each) => isKind(each, 'CustomResourceDefinition'))
-    .map((each) => withPlace(each, () => () => where));
+    .manifests.others.filter((object) => isKind(object, 'CustomResourceDefinition'))
+    .map((object) => withLocator(object, () => () => where));
 }
 
 /** Files of a chart that mention kinds and do not make objects of them. */
@@ -92,7 +89,7 @@ const hasOwnValues = ({ values, inline, set, setString, release }: ChartUnit): b
 
 /** The values with which chart-testing installs a chart. */
 const CI_VALUES = /^ci\/[^/]+-values\.yaml$/;
-const MOST_TRIES = 5;
+const MAX_TRIES = 5;
 
 /** A chart that refuses its own values, or has no StatefulSet with them, is tried with the values of its tests. */
 function renderChart(
@@ -101,16 +98,14 @@ function renderChart(
   wantsSet: boolean,
   reader: Reader,
 ): { readonly used: ChartUnit; readonly rendered: ChartOutput } {
-  const render = (each: ChartUnit): ChartOutput =>
-    chartOutput(unit.folder, each, chart, reader, unit.declared !== undefined);
-  const isEnough = (written: ChartOutput): boolean =>
-    written.reason === undefined && (!wantsSet || mayHoldSet(written.output));
+  const render = (variant: ChartUnit): ChartOutput =>
+    chartOutput(unit.folder, variant, chart, reader, unit.declared !== undefined);
+  const isEnough = (result: ChartOutput): boolean =>
+    result.reason === undefined && (!wantsSet || mayHoldSet(result.output));
   let best = { used: unit, rendered: render(unit) };
   if (!hasOwnValues(unit) || (best.rendered.reason !== undefined && best.rendered.cause !== undefined)) return best;
-  for (const name of [...chart.files.keys()]
-    .filter((each) => CI_VALUES.test(each))
-    .sort()
-    .slice(0, MOST_TRIES)) {
+  const testValues = [...chart.files.keys()].filter((name) => CI_VALUES.test(name)).sort();
+  for (const name of testValues.slice(0, MAX_TRIES)) {
     if (isEnough(best.rendered)) break;
     const values = [chart.files.get(name)!];
     const used = { ...unit, values, name: unitName({ folder: unit.folder, values }) };

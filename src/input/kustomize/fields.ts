@@ -32,13 +32,16 @@ const SPELLINGS = new Map(
 );
 
 /** Writes these fields as the manual does, so that no reference to a file or an address is overlooked. */
-export function respelled(written: JsonObject): JsonObject {
-  const below = (value: Json): Json =>
-    Array.isArray(value) ? value.map(below) : isObject(value) ? respelled(value) : value;
+export function respelled(raw: JsonObject): JsonObject {
+  const respellValue = (value: Json): Json => {
+    if (Array.isArray(value)) return value.map(respellValue);
+    if (isObject(value)) return respelled(value);
+    return value;
+  };
   return Object.fromEntries(
-    Object.entries(written).map(([field, value]) => {
+    Object.entries(raw).map(([field, value]) => {
       const known = SPELLINGS.get(folded(field));
-      return known === undefined ? [field, value] : [known, below(value!)];
+      return known === undefined ? [field, value] : [known, respellValue(value!)];
     }),
   );
 }

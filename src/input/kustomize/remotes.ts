@@ -1,28 +1,31 @@
 /** The remote resources and components of a kustomization. kustomize never gets their addresses, only their files. */
 import { posix } from 'path';
 import { isRemote, type Kustomization, kustomizationOf } from './kustomization';
-import { FIELDS } from './kustomization-fields';
-import { joined } from './paths';
-import type { Reader } from './reader';
-import { texts } from '../../manifest/values';
+import { FIELDS } from './fields';
+import { joined } from '../units/paths';
+import type { Reader } from '../units/reader';
 import { FETCHED_FILE } from '../fetch/download';
 import type { FileSource, GitSource, NotFetched } from '../fetch/source';
 
 /** @param failures collects the reasons for the references that stay, by reference */
-export function withRemotes(each: Kustomization, reader: Reader, failures: Map<string, NotFetched>): Kustomization {
-  if (!each.parts.some(isRemote)) return each;
+export function withRemotes(
+  kustomization: Kustomization,
+  reader: Reader,
+  failures: Map<string, NotFetched>,
+): Kustomization {
+  if (!kustomization.parts.some(isRemote)) return kustomization;
   const local = (reference: string): string => {
     if (!isRemote(reference)) return reference;
     const { source, path } = remoteOf(reference);
     const opened = reader.open(source);
-    if (opened.failure === undefined) return posix.relative(each.folder, joined(opened.folder, path));
+    if (opened.failure === undefined) return posix.relative(kustomization.folder, joined(opened.folder, path));
     failures.set(reference, opened.failure);
     return reference;
   };
   const fields = FIELDS.parts
-    .filter((field) => field in each.written)
-    .map((field) => [field, texts(each.written, field).map(local)]);
-  return kustomizationOf(each.file, { ...each.written, ...Object.fromEntries(fields) });
+    .filter((field) => field in kustomization.raw)
+    .map((field) => [field, (kustomization.fields[field] ?? []).map(local)]);
+  return kustomizationOf(kustomization.file, { ...kustomization.raw, ...Object.fromEntries(fields) });
 }
 
 /** The source of a reference, and the path in it (kustomize, api/internal/git/repospec.go). */

@@ -1,14 +1,13 @@
 import { posix } from 'path';
 import { isInline, type Kustomization } from './kustomization';
-import { FIELDS } from './kustomization-fields';
-import { documentsOf, filesOfPlugin } from './kustomization-gaps';
-import { isBelow, joined } from './paths';
-import { type Copy, type RepositoryFiles, SLASH } from './repository-files';
+import { FIELDS } from './fields';
+import { documentsOf, filesOfPlugin } from './gaps';
+import { isBelow, joined } from '../units/paths';
+import { type Copy, type RepositoryFiles, SLASH } from '../units/repository-files';
 import { isObject, type Json, type JsonObject } from '../../manifest/objects';
-import { texts } from '../../manifest/values';
 
 /** The limit of file systems is 255 bytes. */
-const MOST_IN_NAME = 80;
+const MAX_FILE_NAME_LENGTH = 80;
 
 const isPath = (reference: string): boolean => !isInline(reference) && reference.includes('../');
 
@@ -20,37 +19,33 @@ const isPath = (reference: string): boolean => !isInline(reference) && reference
  */
 export function copyOf(kustomizations: readonly Kustomization[], files: RepositoryFiles): Copy {
   const copy = new Map<string, Uint8Array | string>();
-  for (const each of kustomizations) {
-    const copied = (reference: string, isKey = false): string => {
-      const path = joined(each.folder, reference);
+  for (const kustomization of kustomizations) {
+    const copyFile = (reference: string, isKey = false): string => {
+      const path = joined(kustomization.folder, reference);
       const bytes = isInline(reference) ? undefined : files.bytesAt(path);
       // The file system drops a `..` at its root. From the copy, the same path would lead out of it.
-      if (bytes === undefined) return isPath(reference) ? posix.relative(each.folder, path) || '.' : reference;
+      if (bytes === undefined) return isPath(reference) ? posix.relative(kustomization.folder, path) || '.' : reference;
       const flat = posix.normalize(reference).replaceAll('/', SLASH);
-      const inside =
-        !isKey && flat.length <= MOST_IN_NAME
-          ? flat
-          : isBelow(each.folder, path)
-            ? reference
-            : `.outside/${copy.size}/${posix.basename(path)}`;
-      copy.set(joined(each.folder, inside), bytes);
+      const nested = isBelow(kustomization.folder, path) ? reference : `.outside/${copy.size}/${posix.basename(path)}`;
+      const inside = !isKey && flat.length <= MAX_FILE_NAME_LENGTH ? flat : nested;
+      copy.set(joined(kustomization.folder, inside), bytes);
       return inside;
     };
-    filesOfPlugins(each, files).forEach((reference) => copied(reference, true));
-    copy.set(each.file, JSON.stringify(withReferences(each.written, copied)));
+    filesOfPlugins(kustomization, files).forEach((reference) => copyFile(reference, true));
+    copy.set(kustomization.file, JSON.stringify(withReferences(kustomization.raw, copyFile)));
   }
   return copy;
 }
 
 /** The files that the built-in plugins of a kustomization read. */
-export const filesOfPlugins = (each: Kustomization, files: RepositoryFiles): string[] =>
+export const filesOfPlugins = (kustomization: Kustomization, files: RepositoryFiles): string[] =>
   FIELDS.plugins
-    .flatMap((field) => texts(each.written, field))
-    .flatMap((reference) => documentsOf(reference, each, files))
+    .flatMap((field) => kustomization.fields[field] ?? [])
+    .flatMap((reference) => documentsOf(reference, kustomization, files))
     .flatMap(filesOfPlugin);
 
 /** Replaces each name of a file. That of a generator's file is also the key of its content. */
-function withReferences(written: JsonObject, replace: (reference: string, isKey?: boolean) => string): JsonObject {
+function withReferences(raw: JsonObject, replace: (reference: string, isKey?: boolean) => string): Json {
   const name = (value: Json): Json => (typeof value === 'string' ? replace(value) : value);
   const keyed = (value: Json): Json =>
     typeof value === 'string' ? value.replace(/[^=]*$/, (file) => replace(file, true)) : value;
@@ -60,15 +55,15 @@ function withReferences(written: JsonObject, replace: (reference: string, isKey?
       Array.isArray(value) ? value.map(change) : value;
   const inFields =
     (changes: { readonly [field: string]: (value: Json) => Json }) =>
-    (value: Json): Json =>
-      !isObject(value)
-        ? value
-        : Object.fromEntries(
-            Object.entries(value).map(([field, each]) => [
-              field,
-              Object.hasOwn(changes, field) ? changes[field](each!) : each,
-            ]),
-          );
+    (value: Json): Json => {
+      if (!isObject(value)) return value;
+      return Object.fromEntries(
+        Object.entries(value).map(([field, each]) => [
+          field,
+          Object.hasOwn(changes, field) ? changes[field](each!) : each,
+        ]),
+      );
+    };
   const forAll = (fields: readonly string[], change: (value: Json) => Json) =>
     Object.fromEntries(fields.map((field) => [field, all(change)]));
   return inFields({
@@ -76,5 +71,5 @@ function withReferences(written: JsonObject, replace: (reference: string, isKey?
     ...forAll(FIELDS.paths, inFields({ path: name })),
     ...forAll(FIELDS.generators, inFields({ files: all(keyed), envs: all(name), env: name })),
     openapi: inFields({ path: name }),
-  })(written) as JsonObject;
+  })(raw);
 }

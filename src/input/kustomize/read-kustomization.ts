@@ -1,22 +1,29 @@
 import { posix } from 'path';
-import { mayHoldSet } from './file-content';
-import { edited, KUSTOMIZATION_FILES, type Kustomization, kustomizationOf, type Reach, reachOf } from './kustomization';
-import { type Charts, withCharts } from './kustomization-charts';
-import { copyOf } from './kustomization-copy';
-import { gapsIn, withoutGaps } from './kustomization-gaps';
-import { withRemotes } from './kustomization-remotes';
-import { gapFinding, notRendered } from './left-out';
-import { placesInParts } from './origin';
-import { readRendered } from './read-rendered';
-import { cached, type Reader } from './reader';
-import type { Gap } from './repository-files';
-import type { KustomizationUnit, UnitResult } from './unit';
-import { mistakeIn } from './yaml-objects';
+import { mayHoldSet } from '../units/file-content';
+import {
+  applyEdits,
+  type Kustomization,
+  KUSTOMIZATION_FILES,
+  kustomizationOf,
+  type Reach,
+  reachOf,
+} from './kustomization';
+import { type Charts, withCharts } from './charts';
+import { copyOf } from './copy';
+import { gapsIn, withoutGaps } from './gaps';
+import { withRemotes } from './remotes';
+import { gapFinding, notRendered } from '../units/left-out';
+import { kustomizeLocator } from '../units/origin';
+import { readRendered } from '../units/read-rendered';
+import { cached, type Reader } from '../units/reader';
+import type { Gap } from '../units/repository-files';
+import type { KustomizationUnit, UnitResult } from '../units/unit';
+import { mistakeIn } from '../units/yaml-objects';
 import type { WrittenObject } from '../../manifest/objects';
 import { withSuccessors } from '../../manifest/successors';
 import { same } from '../../manifest/values';
 import type { NotFetched } from '../fetch/source';
-import type { NotWritten } from '../render/run-program';
+import type { ProgramFailure } from '../render/run-program';
 
 /**
  * Renders a kustomization, and reads the objects.
@@ -25,7 +32,7 @@ import type { NotWritten } from '../render/run-program';
  */
 export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsked: boolean): UnitResult {
   const root = rootOf(unit, reader);
-  const { reach, gaps, charts } = withElsewhere(root, reader);
+  const { reach, gaps, charts } = followRemotes(root, reader);
   // An unreadable file may hold a set: kustomize reads it, or reports why it cannot.
   const unreadable = reach.files.filter((path) => reader.textAt(path) === undefined && reader.exists(path));
   const hasSet = unreadable.length > 0 || reach.files.some((path) => mayHoldSet(reader.textAt(path) ?? ''));
@@ -43,10 +50,10 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
   }
   const { kustomizations, hidesSet } = withoutGaps(reach, gaps, reader);
   const isAsWritten = kustomizations.every(
-    (each) =>
-      each === reader.kustomizationAt(each.folder) &&
-      !reader.isAdded(each.folder) &&
-      same(each.written, reader.objectsAt(each.file)[0] ?? {}),
+    (kustomization) =>
+      kustomization === reader.kustomizationAt(kustomization.folder) &&
+      !reader.isAdded(kustomization.folder) &&
+      same(kustomization.raw, reader.objectsAt(kustomization.file)[0] ?? {}),
   );
   const isInPlace = unreadable.length > 0 && isAsWritten && reader.isOnDisk === true;
   const rendered =
@@ -58,17 +65,17 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
       isInPlace,
     });
   const where = { file, line: 1, column: 1 };
-  const { refusal } = charts.outputs.find((each) => each.refusal !== undefined) ?? {};
+  const { refusal } = charts.outputs.find((output) => output.refusal !== undefined) ?? {};
   const about = {
     gaps,
     ...(refusal && { refusal }),
-    regenerated: charts.outputs.flatMap((each) => (each.reason === undefined ? each.regenerated : [])),
+    regenerated: charts.outputs.flatMap((output) => (output.reason === undefined ? output.regenerated : [])),
   };
   if (rendered.reason !== undefined) return { ...about, leftOut: [notRendered(unit, rendered, where)] };
   const textOf = (path: string): string => (reader.isAdded(path) ? '' : (reader.textAt(path) ?? ''));
-  const writtenOf = ({ kind, name }: WrittenObject): WrittenObject[] => {
+  const sourceObjects = ({ kind, name }: WrittenObject): WrittenObject[] => {
     // With a prefix, a suffix or a variable, the files have another name.
-    const isRenamed = kustomizations.some(({ written }) => written.namePrefix ?? written.nameSuffix);
+    const isRenamed = kustomizations.some(({ fields }) => fields.namePrefix ?? fields.nameSuffix);
     const ofKind = reach.files.filter((path) => textOf(path).includes(kind));
     const named = isRenamed ? [] : ofKind.filter((path) => textOf(path).includes(name));
     return (named.length > 0 ? named : ofKind).flatMap((path) =>
@@ -86,17 +93,18 @@ export function readKustomization(unit: KustomizationUnit, reader: Reader, isAsk
         ({ cause, role }) =>
           hasSet && (role === 'changes' || (role === 'objects' && (hidesSet || cause === 'missing'))),
       ),
-      placeOfLine: () => where,
-      placesIn: () => placesInParts(writtenOf, where),
+      locateLine: () => where,
+      locatorFor: () => kustomizeLocator(sourceObjects, where),
     }),
   };
 }
 
 /** kustomize does not get a file that cannot be parsed here: it might find addresses in it. */
-const unparsed = ({ kustomizations }: Reach, { textAt }: Reader): NotWritten | undefined =>
-  kustomizations
-    .filter(({ written }) => Object.keys(written).length === 0)
-    .map(({ file }) => ({ reason: `${file}: ${mistakeIn(textAt(file) ?? '') ?? 'it has no fields'}` }))[0];
+function unparsed({ kustomizations }: Reach, { textAt }: Reader): ProgramFailure | undefined {
+  const file = kustomizations.find(({ raw }) => Object.keys(raw).length === 0)?.file;
+  if (file === undefined) return undefined;
+  return { reason: `${file}: ${mistakeIn(textAt(file) ?? '') ?? 'it has no fields'}` };
+}
 
 /** The kustomization of the folder, as Flux or Argo CD builds it. */
 export function rootOf({ folder, resources, edits }: KustomizationUnit, { kustomizationAt }: Reader): Kustomization {
@@ -104,20 +112,20 @@ export function rootOf({ folder, resources, edits }: KustomizationUnit, { kustom
     resources === undefined
       ? kustomizationAt(folder)!
       : kustomizationOf(posix.join(folder, KUSTOMIZATION_FILES[0]), { resources: [...resources] });
-  return edits === undefined ? own : edited(own, edits);
+  return edits === undefined ? own : applyEdits(own, edits);
 }
 
 /** Follows a kustomization into remote bases and charts, as far as these can be had. */
-function withElsewhere(root: Kustomization, reader: Reader): { reach: Reach; gaps: Gap[]; charts: Charts } {
+function followRemotes(root: Kustomization, reader: Reader): { reach: Reach; gaps: Gap[]; charts: Charts } {
   const failures = new Map<string, NotFetched>();
   const charts: Charts = { outputs: [], gaps: [] };
   const opened = cached((folder): Kustomization | undefined => {
-    const each = folder === root.folder ? root : reader.kustomizationAt(folder);
-    return each && withCharts(withRemotes(each, reader, failures), reader, charts);
+    const kustomization = folder === root.folder ? root : reader.kustomizationAt(folder);
+    return kustomization && withCharts(withRemotes(kustomization, reader, failures), reader, charts);
   });
   const reach = reachOf(opened(root.folder)!, opened);
   const gaps = reach.kustomizations
-    .flatMap((each) => gapsIn(each, reader))
+    .flatMap((kustomization) => gapsIn(kustomization, reader))
     .map((gap): Gap => (failures.has(gap.reference) ? { ...gap, failure: failures.get(gap.reference) } : gap));
   return { reach, gaps: [...gaps, ...charts.gaps], charts };
 }

@@ -1,9 +1,10 @@
 /** Takes the random values out of a chart's output, so that they do not look like changes. */
-import type { Regenerated } from './unit';
-import { objectsIn } from './yaml-objects';
+import type { Regenerated } from '../units/unit';
+import { objectsIn } from '../units/yaml-objects';
+import { typed } from '../../manifest/api/typed';
+import { objectName } from '../../manifest/metadata';
 import { isObject, type Json, type JsonObject } from '../../manifest/objects';
 import { randomValue } from '../../manifest/random-value';
-import { object, text } from '../../manifest/values';
 
 /** Sprig's functions whose results differ from run to run (helm.sh/docs/chart_template_guide/function_list). */
 export const RANDOM =
@@ -31,11 +32,13 @@ export interface Masked {
  * release
  */
 export function withoutRandom(first: string, second: string, next: string | undefined): Masked {
-  const [documents, others] = [first, second].map((output) => output.split(/^(?=---$)/m));
+  const documents = first.split(/^(?=---$)/m);
+  const others = second.split(/^(?=---$)/m);
   const regenerated: Regenerated[] = [];
   const masked = documents.map((document, at) => {
     if (document === others[at] || documents.length !== others.length) return document;
-    const [[one], [other]] = [document, others[at]].map(objectsIn);
+    const [one] = objectsIn(document);
+    const [other] = objectsIn(others[at]);
     if (one === undefined || other === undefined) return document;
     const whole = mask(one, other, '') as JsonObject;
     const secret = one.kind === 'Secret' ? maskSecret(one, other, next, regenerated) : {};
@@ -45,7 +48,7 @@ export function withoutRandom(first: string, second: string, next: string | unde
 }
 
 function mask(one: Json | undefined, other: Json | undefined, field: string): Json | undefined {
-  if (Array.isArray(one) && Array.isArray(other)) return one.map((each, at) => mask(each, other[at], field)!);
+  if (Array.isArray(one) && Array.isArray(other)) return one.map((item, at) => mask(item, other[at], field)!);
   if (isObject(one) && isObject(other)) {
     return Object.fromEntries(Object.entries(one).map(([name, each]) => [name, mask(each, other[name], name)]));
   }
@@ -64,24 +67,27 @@ const encoded = (value: string): string => Buffer.from(value).toString('base64')
 
 /** The fields `data` and `stringData`. Certificates that a chart makes are replaced together with their users. */
 function maskSecret(
-  one: JsonObject,
-  other: JsonObject,
+  first: JsonObject,
+  second: JsonObject,
   next: string | undefined,
   regenerated: Regenerated[],
 ): JsonObject {
-  return Object.fromEntries(
-    ['data', 'stringData']
-      .filter((field) => isObject(one[field]))
-      .map((field) => {
-        const entries = Object.entries(object(one, field)).map(([key, value]) => {
-          if (value === object(other, field)[key]) return [key, value];
-          const plain = field === 'data' ? Buffer.from(String(value), 'base64').toString() : String(value);
-          const isNew = next !== undefined && !plain.includes('-----BEGIN ');
-          if (isNew) regenerated.push({ secret: text(object(one, 'metadata'), 'name'), key });
-          const word = isNew ? randomValue(next) : STABLE;
-          return [key, field === 'data' ? encoded(word) : word];
-        });
-        return [field, Object.fromEntries(entries)];
-      }),
-  );
+  const masked: { [field: string]: JsonObject } = {};
+  for (const field of ['data', 'stringData'] as const) {
+    // Equal values stay as they are written, so that admission still refuses one of a wrong type.
+    const raw = first[field];
+    if (!isObject(raw)) continue;
+    const values = new Map(Object.entries(raw));
+    const others = typed(second, 'Secret')[field];
+    for (const [key, value] of Object.entries(typed(first, 'Secret')[field] ?? {})) {
+      if (value === others?.[key]) continue;
+      const plain = field === 'data' ? Buffer.from(value, 'base64').toString() : value;
+      const isNew = next !== undefined && !plain.includes('-----BEGIN ');
+      if (isNew) regenerated.push({ secret: objectName(first), key });
+      const word = isNew ? randomValue(next) : STABLE;
+      values.set(key, field === 'data' ? encoded(word) : word);
+    }
+    masked[field] = Object.fromEntries(values);
+  }
+  return masked;
 }

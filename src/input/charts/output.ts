@@ -1,20 +1,19 @@
 /** Renders a chart as the tool that applies it would. */
 import { createHash } from 'crypto';
 import { posix } from 'path';
-import type { WholeChart } from './chart-copy';
-import { CHART_FILE } from './charts';
+import { readChartFile, type WholeChart } from './copy';
+import { CHART_FILE } from './files';
 import { CLOCK, type Masked, RANDOM, showsToday, withoutRandom } from './random-values';
-import type { Reader } from './reader';
-import type { Copy } from './repository-files';
-import type { ChartOptions } from './unit';
+import type { Reader } from '../units/reader';
+import type { Copy } from '../units/repository-files';
+import type { ChartOptions } from '../units/unit';
 import type { Sentence } from '../../manifest/diagnostic';
 import { isObject, type Json } from '../../manifest/objects';
-import { text } from '../../manifest/values';
 import type { HelmJob, Render } from '../render/render';
-import type { NotWritten, Written } from '../render/run-program';
+import type { ProgramFailure, ProgramResult } from '../render/run-program';
 
 /** `refusal` is the error of a chart that would refuse these values in a cluster, too. */
-export type ChartOutput = ((Masked & { readonly reason?: undefined }) | NotWritten) & {
+export type ChartOutput = ((Masked & { readonly reason?: undefined }) | ProgramFailure) & {
   readonly refusal?: Sentence;
   /** The content of the folders `crds`, if they are `apart`. */
   readonly crds?: string;
@@ -31,38 +30,43 @@ export function chartOutput(
   const templates = [...chart.files]
     .filter(([name]) => /(?:^|\/)(?:templates\/|values\.yaml$)/.test(name))
     .map(([, path]) => reader.textAt(path) ?? '');
-  const uses = (pattern: RegExp): boolean => templates.some((each) => pattern.test(each));
+  const uses = (pattern: RegExp): boolean => templates.some((template) => pattern.test(template));
   const checksSchema = isApplied && !options.skipsSchema && hasOfflineSchemas(chart, reader);
-  const first = { ...jobOf(folder, options, chart, reader), checksSchema };
-  const { job, written, schemaError } = firstThatRenders(first, templates, reader.render);
+  const first = { ...helmJob(folder, options, chart, reader), checksSchema };
+  const { job, result, schemaError } = firstThatRenders(first, templates, reader.render);
   const mayLookUp = !options.isOnlyRendered && uses(/\blookup\s+["($.]/);
   // Unknown values and variables, missing dependencies and objects of the cluster can be what the chart misses.
   const isCertain = (error: string): boolean =>
     isApplied && (options.unknown ?? []).length + chart.gaps.length === 0 && !error.includes('${');
-  if (written.reason !== undefined) {
-    const isRefused = written.cause === undefined && !mayLookUp && !/\bkubeVersion\b/.test(written.reason);
-    const error = schemaError ?? (isRefused ? written.reason : undefined);
-    return { ...written, ...(error !== undefined && isCertain(error) && { refusal: error }) };
+  if (result.reason !== undefined) {
+    const isRefused = result.cause === undefined && !mayLookUp && !/\bkubeVersion\b/.test(result.reason);
+    const error = schemaError ?? (isRefused ? result.reason : undefined);
+    return { ...result, ...(error !== undefined && isCertain(error) && { refusal: error }) };
   }
-  const { output, crds } = partsOf(written.output, options);
+  const { output, crds } = splitCrds(result.output, options);
   const hasPacked = [...chart.files.keys()].some(isPacked);
   const mayBeRandom = uses(RANDOM) || hasPacked;
-  const repeat = uses(CLOCK) && showsToday(output) ? 'next second' : mayBeRandom ? 'at once' : undefined;
-  const again = repeat && reader.render({ ...job, repeat });
+  const showsTime = uses(CLOCK) && showsToday(output);
+  const repeat = showsTime ? 'next second' : 'at once';
+  const again = showsTime || mayBeRandom ? reader.render({ ...job, repeat }) : undefined;
   // A packed dependency may call `lookup`.
   const isKept = mayLookUp || (!options.isOnlyRendered && hasPacked);
   const masked =
     again === undefined || again.reason !== undefined
       ? { output, regenerated: [] }
-      : withoutRandom(output, partsOf(again.output, options).output, isKept || !isApplied ? undefined : digestOf(job));
+      : withoutRandom(
+          output,
+          splitCrds(again.output, options).output,
+          isKept || !isApplied ? undefined : digestOf(job),
+        );
   const refusal = schemaError !== undefined && isCertain(schemaError) ? { refusal: schemaError } : {};
-  return { ...postRendered(masked, options, reader), ...refusal, crds };
+  return { ...postRender(masked, options, reader), ...refusal, crds };
 }
 
 /** The comment with which helm begins a file of the folder `crds`, of the chart or of a dependency. */
 const IN_CRDS = /^---\n# Source: (?:[^/\n]+\/(?:charts\/[^/\n]+\/)*)?crds\/(?!templates\/|charts\/)/;
 
-function partsOf(bytes: Uint8Array, { crds }: ChartOptions): { readonly output: string; readonly crds?: string } {
+function splitCrds(bytes: Uint8Array, { crds }: ChartOptions): { readonly output: string; readonly crds?: string } {
   const output = new TextDecoder().decode(bytes);
   if (crds !== 'apart') return { output };
   const files = output.split(/^(?=---\n# Source: )/m);
@@ -72,7 +76,7 @@ function partsOf(bytes: Uint8Array, { crds }: ChartOptions): { readonly output: 
 
 const isPacked = (name: string): boolean => name.endsWith('.tgz');
 
-function jobOf(folder: string, options: ChartOptions, chart: WholeChart, reader: Reader): HelmJob {
+function helmJob(folder: string, options: ChartOptions, chart: WholeChart, reader: Reader): HelmJob {
   const { values, inline = [], replacesValues, build, set, setString, crds, skipsHooks } = options;
   const copy = new Map(chart.copy());
   const named = values.map((file, at) => {
@@ -80,15 +84,15 @@ function jobOf(folder: string, options: ChartOptions, chart: WholeChart, reader:
     copy.set(name, reader.bytesAt(file)!);
     return name;
   });
-  const written = inline.map((content, at) => {
+  const inlineFiles = inline.map((content, at) => {
     const name = posix.join(reader.repository, '.values', `inline-${at}.yaml`);
     copy.set(name, content);
     return name;
   });
   if (replacesValues) copy.delete(posix.join(folder, 'values.yaml'));
   if (build !== undefined) {
-    const [metadata = {}] = reader.objectsAt(posix.join(folder, CHART_FILE));
-    const version = `${text(metadata, 'version').replace(/\+.*/, '')}+${build}`;
+    const metadata = readChartFile(folder, reader);
+    const version = `${(metadata.version ?? '').replace(/\+.*/, '')}+${build}`;
     copy.set(posix.join(folder, CHART_FILE), JSON.stringify({ ...metadata, version }));
   }
   const release = reader.release?.name ?? options.release;
@@ -97,7 +101,7 @@ function jobOf(folder: string, options: ChartOptions, chart: WholeChart, reader:
     program: 'helm',
     folder,
     copy,
-    values: [...named, ...written],
+    values: [...named, ...inlineFiles],
     set,
     setString,
     release,
@@ -112,30 +116,34 @@ function firstThatRenders(
   job: HelmJob,
   templates: readonly string[],
   render: Render,
-): { readonly job: HelmJob; readonly written: Written; readonly schemaError?: Sentence } {
-  const written = render(job);
-  if (written.reason === undefined || written.cause !== undefined) return { job, written };
-  if (job.checksSchema && /specifications of the schema/.test(written.reason)) {
-    return { ...firstThatRenders({ ...job, checksSchema: false }, templates, render), schemaError: written.reason };
+): { readonly job: HelmJob; readonly result: ProgramResult; readonly schemaError?: Sentence } {
+  const result = render(job);
+  if (result.reason === undefined || result.cause !== undefined) return { job, result };
+  if (job.checksSchema && /specifications of the schema/.test(result.reason)) {
+    return { ...firstThatRenders({ ...job, checksSchema: false }, templates, render), schemaError: result.reason };
   }
-  const asked = templates.flatMap((each) => [...each.matchAll(/APIVersions\.Has "([\w.-]+\.[a-z]+\/[\w/]+)"/g)]);
+  const asked = templates.flatMap((template) => [
+    ...template.matchAll(/APIVersions\.Has "([\w.-]+\.[a-z]+\/[\w/]+)"/g),
+  ]);
   const apiVersions = [...new Set(asked.map(([, version]) => version))].filter(
-    (each) => !/openshift|\.k8s\.io\/v\d[ab]/.test(each),
+    (candidate) => !/openshift|\.k8s\.io\/v\d[ab]/.test(candidate),
   );
   const served = { ...job, apiVersions };
-  const retried = apiVersions.length === 0 ? written : render(served);
-  return retried.reason === undefined ? { job: served, written: retried } : { job, written };
+  const retried = apiVersions.length === 0 ? result : render(served);
+  return retried.reason === undefined ? { job: served, result: retried } : { job, result };
 }
 
 /** Whether the chart has schemas, and helm can check them without loading a URL or a file that they name. */
 function hasOfflineSchemas({ files }: WholeChart, { textAt }: Reader): boolean {
   const schemas = [...files].filter(([name]) => /(?:^|\/)values\.schema\.json$/.test(name));
   return (
-    schemas.length > 0 && ![...files.keys()].some(isPacked) && schemas.every(([, path]) => isClosed(textAt(path) ?? ''))
+    schemas.length > 0 &&
+    ![...files.keys()].some(isPacked) &&
+    schemas.every(([, path]) => isSelfContained(textAt(path) ?? ''))
   );
 }
 
-function isClosed(schema: string): boolean {
+function isSelfContained(schema: string): boolean {
   const own = new Set(['']);
   const loaded: string[] = [];
   try {
@@ -169,11 +177,7 @@ function digestOf({ copy, set = [], setString = [] }: HelmJob): string {
 }
 
 /** helm-controller, internal/postrender/kustomize.go. */
-function postRendered(
-  masked: Masked,
-  { postRenderers = [] }: ChartOptions,
-  { render, repository }: Reader,
-): ChartOutput {
+function postRender(masked: Masked, { postRenderers = [] }: ChartOptions, { render, repository }: Reader): ChartOutput {
   let { output } = masked;
   const folder = posix.join(repository, '.post-render');
   for (const fields of postRenderers) {
@@ -181,9 +185,9 @@ function postRendered(
       [posix.join(folder, 'kustomization.yaml'), JSON.stringify({ ...fields, resources: ['chart.yaml'] })],
       [posix.join(folder, 'chart.yaml'), output],
     ]);
-    const written = render({ program: 'kustomize', folder, copy });
-    if (written.reason !== undefined) return written;
-    output = new TextDecoder().decode(written.output);
+    const result = render({ program: 'kustomize', folder, copy });
+    if (result.reason !== undefined) return result;
+    output = new TextDecoder().decode(result.output);
   }
   return { ...masked, output };
 }
