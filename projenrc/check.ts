@@ -23,7 +23,7 @@ const CHECKS: Readonly<Record<string, () => void>> = {
     }
   },
   shell() {
-    // The scripts in src are parts. test/engines/scripts.check.ts checks them as they are synthesized.
+    // The scripts in src are parts. The files scripts.check.ts in test check them as users get them.
     const scripts = repositoryFiles().filter((path) => path.endsWith('.sh') && !path.startsWith('src/'));
     run('shellcheck', ['.ci/run', ...scripts], withShellcheck());
   },

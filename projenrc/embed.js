@@ -2,7 +2,7 @@
 // They are not committed. ts-node (test/tsconfig.json), jest and each compilation run this file first.
 const { existsSync, readFileSync, writeFileSync } = require('fs');
 const { join } = require('path');
-const { scriptTexts } = require('./scripts');
+const { adoptScriptTexts, scriptTexts } = require('./scripts');
 
 const SRC = join(__dirname, '../src');
 
@@ -15,4 +15,5 @@ function writeModule(path, name, value) {
 }
 
 writeModule('constructs/engines/shared/script-code.ts', 'SCRIPT_CODE', scriptTexts());
+writeModule('adopt/steps/script-code.ts', 'SCRIPT_CODE', adoptScriptTexts());
 writeModule('export/tla/module-code.ts', 'MODULE', readFileSync(join(SRC, 'export/tla/StatefulSet.tla'), 'utf8'));

@@ -15,6 +15,8 @@ const IGNORED = [
   '**/testdata/',
   // Manifests have their text, so a new layout would restart servers. test/engines/scripts.check.ts lints them.
   'src/constructs/engines/**/*.js',
+  // For the shells of MongoDB. test/adopt/scripts.check.ts lints them.
+  'src/adopt/**/*.js',
 ];
 
 /** These folders pack states into bits. Elsewhere `&` is most likely a typing mistake for `&&`. */

@@ -1,20 +1,21 @@
-// Turns the scripts of the engines into the text that manifests have.
+// Turns the scripts of the engines and of `adopt` into the text that users get.
 const { readdirSync, readFileSync } = require('fs');
 const { join, posix } = require('path');
 
 const FOLDER = join(__dirname, '../src/constructs/engines');
+const ADOPT_FOLDER = join(__dirname, '../src/adopt');
 const INCLUDE = /^( *)#include (\S+)$/;
 /** Parts that only define functions, and that several parts of one script may include. */
 const ONCE = /^shared\/(refuse|print-refusal|may-found)\.sh$/;
 
-/** The paths of all files with code for pods, in the folder of the engines. */
-const scriptFiles = () =>
-  readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+/** The paths of all scripts and their parts in a folder. */
+const scriptFiles = (folder = FOLDER) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((path) => path.replaceAll('\\', '/'))
-    .filter((path) => /\.(sh|py|js|sql)$/.test(path))
+    .filter((path) => /\.(sh|py|js|sql|awk)$/.test(path))
     .sort();
 
-const sourceOf = (path) => readFileSync(join(FOLDER, path), 'utf8');
+const sourceOf = (path, folder = FOLDER) => readFileSync(join(folder, path), 'utf8');
 
 const resolved = (path, included) => posix.join(posix.dirname(path), included);
 
@@ -57,4 +58,17 @@ function scriptTexts() {
   return Object.fromEntries(scripts.map((path) => [path, textOf(path)]));
 }
 
-module.exports = { scriptTexts, sourceOf };
+/** Expands `#include` in a script of `adopt`. Comments stay, because users read these scripts before they run them. */
+function adoptText(path) {
+  const expand = (_line, _indent, included) => adoptText(resolved(path, included)).replace(/^#!.*\n/, '');
+  return sourceOf(path, ADOPT_FOLDER).trimEnd().replace(new RegExp(INCLUDE, 'gm'), expand);
+}
+
+/** The text of each script of `adopt`, by its path. */
+function adoptScriptTexts() {
+  const isScript = (path) => path.endsWith('.awk') || sourceOf(path, ADOPT_FOLDER).startsWith('#!');
+  const scripts = scriptFiles(ADOPT_FOLDER).filter(isScript);
+  return Object.fromEntries(scripts.map((path) => [path, adoptText(path)]));
+}
+
+module.exports = { adoptScriptTexts, scriptTexts, sourceOf };

@@ -336,7 +336,7 @@ describe('Redis', () => {
   test('without an append-only file, the new server loads the snapshot', () => {
     const objects = changed('redis-default', configuration('redis.conf', 'save 900 1\nsave 60 1000'));
     expect(argumentsOf(objects)).toContain('--appendonly no');
-    expect(adopted(objects).files['stop-writes.sh']).toContain('must "$each" save');
+    expect(adopted(objects).files['stop-writes.sh']).toMatch(/^aof_enabled=0$.*must "\$each" save/ms);
     expect(JSON.stringify(manifestOf(adopted(objects)))).toContain('save 900 1\\nsave 60 1000\\n');
   });
 });

@@ -35,12 +35,15 @@ export const referenceTo = (raw: JsonObject, namespace: string): Reference => ({
 });
 
 /** Such as `networkpolicy/db` or `servicemonitor.monitoring.coreos.com/db`. */
-export function resourceOf({ apiVersion, kind, name }: Reference): string {
+export function resourceName({ apiVersion, kind, name }: Reference): string {
   const [group, version] = apiVersion.split('/');
   const isKnown =
     version === undefined || ['apps', 'autoscaling', 'batch', 'policy'].includes(group) || group.endsWith('.k8s.io');
-  return shellWord(`${kind.toLowerCase()}${isKnown ? '' : `.${group}`}/${name}`);
+  return `${kind.toLowerCase()}${isKnown ? '' : `.${group}`}/${name}`;
 }
+
+/** The same as a word of a shell command. */
+export const resourceOf = (reference: Reference): string => shellWord(resourceName(reference));
 
 /** The spec of the pods of any workload. Empty for other objects. */
 export function podSpecOf(raw: JsonObject): JsonObject {

@@ -1,7 +1,8 @@
 /** The manifests that the steps apply, beside that of the program. */
 import { dump } from 'js-yaml';
 import { FILES, selectorOf } from './migration';
-import { movePods, runScript } from './move';
+import { movePods } from './move';
+import { scriptFile } from './script';
 import { imagesPod, networkTrial, trialPod } from './trial';
 import { KEEP_MARKS } from '../../manifest/keep-marks';
 import type { JsonObject, WrittenObject } from '../../manifest/objects';
@@ -104,7 +105,7 @@ export function podFiles(
   const image = text(list(podOf(sets[0]), 'containers')[0], 'image');
   const pods = (move: Move): string => yaml(moved.flatMap((each) => movePods(each.server, each.storage, move, image)));
   return {
-    [FILES.run]: runScript(server),
+    [FILES.run]: scriptFile('steps/run.sh', { namespace: server.namespace }),
     [FILES.images]: yaml([imagesPod(server, [...back, ...written])]),
     [FILES.trial]: yaml([trialPod(server, storage, image, steps), ...networkObjects(translation, written)]),
     ...(steps.forth.move && { [FILES.move]: pods(steps.forth.move) }),

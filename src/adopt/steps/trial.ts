@@ -1,5 +1,6 @@
 /** The pods that try, while the old servers run, what the later steps depend on. */
 import { helperPod, onVolume, ROOT } from './move';
+import { inlineScript } from './script';
 import { isMissingInLegacy } from '../../images/registries';
 import type { JsonObject } from '../../manifest/objects';
 import { list, number, object, podOf, text } from '../../manifest/values';
@@ -40,24 +41,6 @@ export function imagesPod(server: ChartWorkload, sets: readonly JsonObject[]): J
   });
 }
 
-/** A volume may refuse root, as NFS with root_squash does. */
-const volumeScript = (owners: readonly string[]): string => `fail() { echo "$*" >&2; exit 1; }
-[ -n "$(ls -A "$DATA")" ] ||
-  fail "root finds no files in $DATA. If the volume squashes root, allow root until the last step."
-own=/volume/.adopt-trial
-refused() {
-  rm -rf "$own"
-  fail 'The volume does not let root give files to another user.' \\
-    'Allow that until the last step, or copy the data to a new database.'
-}
-rm -rf "$own" "$own.moved"
-mkdir -m 700 "$own" && touch "$own/file" || refused
-for owner in ${owners.join(' ')}; do
-  chown -R "$owner" "$own" && [ "$(stat -c %u:%g "$own/file")" = "$owner" ] || refused
-done
-mv "$own" "$own.moved" && rm -r "$own.moved" || refused
-echo 'The volume lets root move files and change their owner.'`;
-
 /** Shows that the new image runs, and that the pods of the move are admitted and can work on the first claim. */
 export function trialPod(server: ChartWorkload, storage: Storage, image: string, steps: EngineSteps): JsonObject {
   const {
@@ -74,7 +57,8 @@ export function trialPod(server: ChartWorkload, storage: Storage, image: string,
       containers: [{ name: 'adopt', image, command: [...trial], securityContext, resources }],
     });
   }
-  const script = [volumeScript([move.owner, back.move!.owner]), ...(move.trial ? [move.trial.script] : [])].join('\n');
+  let script = inlineScript('steps/try-volume.sh', { new_owner: move.owner, old_owner: back.move!.owner });
+  if (move.trial) script += `\n${move.trial.script}`;
   const {
     containers: [container],
     volumes,
@@ -106,10 +90,7 @@ export function networkTrial(server: ChartWorkload, set: JsonObject, written: re
   const isApart = 'requiredDuringSchedulingIgnoredDuringExecution' in terms;
   if (number(object(set, 'spec'), 'replicas') < 2 || port === undefined || service === undefined || isApart) return [];
   const host = object(service.raw, 'spec').clusterIP === 'None' ? `${server.pods[0]}.${service.name}` : service.name;
-  const script =
-    'for try in 1 2 3 4 5; do if timeout 5 bash -c \': < "/dev/tcp/$HOST/$PORT"\'; then ' +
-    'echo "New servers can reach $HOST."; exit; fi; sleep 2; done; ' +
-    'echo "A pod with the labels of the new servers cannot reach $HOST at port $PORT. Allow that first." >&2; exit 1';
+
   const name = `${server.name}-network`;
   const pod = helperPod(
     server,
@@ -119,7 +100,7 @@ export function networkTrial(server: ChartWorkload, set: JsonObject, written: re
         {
           name: 'adopt',
           image: text(list(podOf(set), 'containers')[0], 'image'),
-          command: ['bash', '-c', script],
+          command: ['bash', '-c', inlineScript('steps/try-network.sh')],
           env: [
             { name: 'HOST', value: host },
             { name: 'PORT', value: String(port) },

@@ -101,7 +101,8 @@ test.each([
 });
 
 test('the first check does not look for the set that follows a Deployment, and the last one does', () => {
-  const [, check, kept] = adopted(rendering('mongodb-default')).files['owner.sh'].split(/^(?:check|kept)\(\)/m);
+  const script = adopted(rendering('mongodb-default')).files['owner.sh'];
+  const [, check, kept] = /^old_objects='([^']*)'\nkept_objects='([^']*)'/m.exec(script)!;
   expect([check, kept].map((each) => each.includes('statefulset/shop-mongodb'))).toEqual([false, true]);
 });
 

@@ -9,7 +9,7 @@ import { RABBITMQ } from './rabbitmq';
 import { REDIS } from './redis';
 import { ZOOKEEPER } from './zookeeper';
 
-const RELEASES: { readonly [name: string]: readonly object[] } = {
+export const RELEASES: { readonly [name: string]: readonly object[] } = {
   ...ELASTICSEARCH,
   ...ETCD,
   ...KAFKA,

@@ -56,7 +56,17 @@ export const checkPython = (text: string): string[] =>
     .map(({ code, message }: any) => `${code} ${message}`);
 
 /** https://www.mongodb.com/docs/mongodb-shell/reference/methods/ */
-const MONGOSH = { connect: false, db: true, print: false, process: false, quit: false, require: false, rs: false };
+const MONGOSH = {
+  connect: false,
+  db: true,
+  print: false,
+  process: false,
+  quit: false,
+  require: false,
+  rs: false,
+  sleep: false,
+  _getEnv: false,
+};
 
 const OXLINT = {
   categories: { correctness: 'off' },

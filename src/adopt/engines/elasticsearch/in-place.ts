@@ -8,6 +8,7 @@ import type { JsonObject } from '../../../manifest/objects';
 import { list, text, texts } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { storageIf } from '../../release/volumes';
+import { inlineScript, scriptFile, ScriptValues } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import { anyOf } from '../shared/patterns';
@@ -21,17 +22,13 @@ import {
   strategyObstacle,
   withPod,
 } from '../shared/rewritten-pod';
-import { exactVersion, requireOneVersion, requireSameServer, userOf } from '../shared/same-server';
+import { exactVersion, requireOneVersion, userOf } from '../shared/same-server';
 
 const SCRIPT = 'elasticsearch.sh';
 const HOME = '/usr/share/elasticsearch';
 
-/** A shell function that asks the local node: ask PATH. With `curl -u`, the password would be in the process list. */
-const ask = (server: ChartWorkload, password: string): string =>
-  isSecure(server)
-    ? `ask() { echo "Authorization: Basic $(printf %s "elastic:${password}" | base64 | tr -d '\\n')" | curl -H @- -fksS ` +
-      `"${urlOf(server)}/$1"; }`
-    : `ask() { curl -fsS "${urlOf(server)}/$1" < /dev/null; }`;
+/** The values of ask.sh. */
+const connectionValues = (server: ChartWorkload): ScriptValues => ({ url: urlOf(server), is_secure: isSecure(server) });
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function obstacleOf(server: ChartWorkload): string | undefined {
@@ -75,7 +72,13 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
     dataPath: DATA,
     steps: positionSteps(servers, {
       file: SCRIPT,
-      script: script(servers[0], version, servers.flatMap(({ pods }) => pods).length),
+      script: scriptFile('engines/elasticsearch/checks.sh', {
+        ...connectionValues(servers[0]),
+        version,
+        user: userOf(servers[0]).user,
+        data: DATA,
+        nodes: servers.flatMap(({ pods }) => pods).length,
+      }),
       check: 'Check that all nodes have the version, user and folder of the input, and that each shard has a primary.',
       contents: 'the ids of the cluster, its nodes and its indexes, and the sequence number of each shard',
       asksOne: true,
@@ -95,22 +98,16 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
     /^\/(?:tmp|bitnami\/elasticsearch|docker-entrypoint-initdb\.d.*)\/?$/,
     /^\/opt\/bitnami\/elasticsearch\/(?:config|config\/my_elasticsearch\.yml|tmp|logs|plugins|secrets)\/?$/,
   );
+  const start = inlineScript('engines/elasticsearch/start.sh', { home: HOME, has_password: password !== undefined });
+  const ready = inlineScript('engines/elasticsearch/ready.sh', {
+    ...connectionValues(server),
+    waits_for_shards: startsTogether(server),
+  });
   const own = {
     ...container,
     image: `docker.elastic.co/elasticsearch/elasticsearch:${version}`,
     securityContext: sameUser(server),
-    // The entry point of the image expects its own folder of settings, and the node reads certificates only below it.
-    command: [
-      'bash',
-      '-ec',
-      [
-        'rm -f /tmp/joined "$ES_PATH_CONF/elasticsearch.keystore"',
-        `for file in jvm.options log4j2.properties; do [ -e "$ES_PATH_CONF/$file" ] || cp "${HOME}/config/$file" ` +
-          '"$ES_PATH_CONF"; done',
-        ...(password ? ['echo "$PASSWORD" | elasticsearch-keystore add --force --stdin bootstrap.password'] : []),
-        'exec elasticsearch',
-      ].join('\n'),
-    ],
+    command: ['bash', '-ec', start],
     env: [
       ...list(container, 'env').filter(
         (each) => isKeptVariable(each, /ELASTICSEARCH_\w+|ES_JAVA_OPTS/) || text(each, 'name').startsWith('MY_POD_'),
@@ -131,7 +128,7 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
     ],
     startupProbe: undefined,
     livenessProbe: undefined,
-    readinessProbe: { exec: { command: ['bash', '-ec', ready(server)] }, timeoutSeconds: 10 },
+    readinessProbe: { exec: { command: ['bash', '-ec', ready] }, timeoutSeconds: 10 },
   };
   server.mark(['command'], 'replaced', 'the container starts the node itself');
   server.variables(/MY_POD_\w+/, 'taken');
@@ -159,52 +156,3 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
     ],
   });
 }
-
-/** After a start, a node is ready when the shards have recovered, so that the next may stop. Then it has to answer. */
-const ready = (server: ChartWorkload): string =>
-  [
-    ask(server, '$PASSWORD'),
-    ...(startsTogether(server)
-      ? [
-          "[ -e /tmp/joined ] || ask '_cluster/health?wait_for_events=high&wait_for_no_initializing_shards=true" +
-            "&timeout=5s'",
-          'touch /tmp/joined',
-        ]
-      : []),
-    "ask '_cluster/health?local=true'",
-  ].join('\n');
-
-const RUNNING_VERSION = "$(ask '_nodes/_local/_none?filter_path=nodes.*.version' | cut -d '\"' -f 8)";
-
-const script = (server: ChartWorkload, version: string, nodes: number): string =>
-  String.raw`# Runs in a pod of the cluster: bash -s check | positions
-set -eo pipefail
-if [ -e "$ELASTICSEARCH_PASSWORD_FILE" ]; then ELASTICSEARCH_PASSWORD=$(cat "$ELASTICSEARCH_PASSWORD_FILE"); fi
-${ask(server, '${ELASTICSEARCH_PASSWORD:-$PASSWORD}')}
-has_primaries() { ask '_cluster/health?wait_for_status=yellow&timeout=5m' > /dev/null; }
-
-check() {
-${requireSameServer(version, RUNNING_VERSION, userOf(server))}
-  if [ ! -e ${DATA}/node.lock ] && [ ! -e ${DATA}/nodes/0/node.lock ]; then
-    echo 'The data are not in ${DATA}.' >&2; exit 1
-  fi
-  has_primaries
-}
-
-positions() {
-  # A node can need a minute to find a master that has restarted. If one stays away, the comparison names it.
-  ask '_cluster/health?wait_for_nodes=ge(${nodes})&timeout=3m' > /dev/null || true
-  has_primaries
-  echo "cluster/$(ask '_cluster/state/version?filter_path=cluster_uuid' | cut -d '"' -f 4) 0"
-  ask '_cat/nodes?h=name,node.role,id&full_id=true' | while read -r name roles id; do
-    # A node without a claim gets a new id.
-    case $roles in *[mdhwcfs]*) echo "node/$name/$roles/$id 0" ;; *) echo "node/$name/$roles 0" ;; esac
-  done
-  ask '_cat/indices?h=index,uuid&expand_wildcards=all' | while read -r index id; do echo "index/$index/$id 0"; done
-  ask '_cat/shards?h=prirep,index,shard,seq_no.max' | while read -r kind index shard number; do
-    if [ "$kind" = p ]; then echo "shard/$index/$shard ${'$'}{number:--1}"; fi
-  done
-}
-
-"$1"
-`;

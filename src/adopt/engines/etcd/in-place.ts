@@ -4,13 +4,13 @@
  *
  * Source: libetcd.sh in github.com/bitnami/containers.
  */
-import { shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
 import { list, text } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { storageIf } from '../../release/volumes';
 import { exec, execFile } from '../../steps/exec';
+import { scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import { anyOf } from '../shared/patterns';
@@ -22,7 +22,7 @@ import {
   strategyObstacle,
   withPod,
 } from '../shared/rewritten-pod';
-import { exactVersion, requireSameServer, userOf } from '../shared/same-server';
+import { exactVersion, userOf } from '../shared/same-server';
 
 const SCRIPT = 'etcd.sh';
 
@@ -104,7 +104,14 @@ export function inPlace(server: ChartWorkload): AsWorkload {
       forth: { checks: [record(server.pods.map(before))], proof: proof(server.pods.map(after)) },
       back: { proof: proof(server.pods.map(before)) },
       trial: ['/usr/local/bin/etcd', '--version'],
-      files: { [SCRIPT]: script(server, version, status) },
+      files: {
+        [SCRIPT]: scriptFile('engines/etcd/checks.sh', {
+          version,
+          user: userOf(server).user,
+          data: dataPathOf(server),
+          port,
+        }),
+      },
     },
     notTried: compared(parsed(version), [3, 6]) < 0 ? 'etcd before 3.6' : undefined,
   };
@@ -132,18 +139,3 @@ const proof = (statuses: readonly string[]): Step => ({
     `test "${field('Revision')}" -ge "$(cat position.txt)"`,
   ]),
 });
-
-const script = (server: ChartWorkload, version: string, status: string): string =>
-  `# Checks a pod with Bitnami's image, and prints its status.
-set -eo pipefail
-if [ -f "$ETCD_ROOT_PASSWORD_FILE" ]; then ETCD_ROOT_PASSWORD=$(cat "$ETCD_ROOT_PASSWORD_FILE"); fi
-if [ -n "$ETCD_ROOT_PASSWORD" ]; then export ETCDCTL_USER=root ETCDCTL_PASSWORD="$ETCD_ROOT_PASSWORD"; fi
-check() {
-${requireSameServer(version, "$(etcd --version | sed -n 's/^etcd Version: //p')", userOf(server))}
-  if [ ! -d ${shellWord(dataPathOf(server))}/member/wal ]; then
-    echo 'The data are not in the folder of the input.' >&2; exit 1
-  fi
-}
-check
-${status} < /dev/null
-`;

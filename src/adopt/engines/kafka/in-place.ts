@@ -9,6 +9,7 @@ import type { JsonObject } from '../../../manifest/objects';
 import { list, text, texts } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { storageIf } from '../../release/volumes';
+import { inlineScript, scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { versionOf } from '../shared/bitnami';
 import { linesOf } from '../shared/carried-settings';
@@ -22,7 +23,7 @@ import {
   strategyObstacle,
   withPod,
 } from '../shared/rewritten-pod';
-import { exactVersion, requireOneVersion, requireSameServer, userOf } from '../shared/same-server';
+import { exactVersion, requireOneVersion, userOf } from '../shared/same-server';
 
 export const DATA = '/bitnami/kafka/data';
 const PROPERTIES = '/opt/bitnami/kafka/config/server.properties';
@@ -34,14 +35,6 @@ const OF_THE_IMAGE =
   /KAFKA_(?:CFG_\w+|INITIAL_CONTROLLERS\w*|KRAFT_\w+|CLUSTER_ID|(?:CLIENT|INTER_BROKER|CONTROLLER)_\w+)/;
 
 const LIBRARY = '. /opt/bitnami/scripts/libkafka.sh';
-
-/** The functions of that library which the chart calls. In a properties file, the last line with a key counts. */
-const FUNCTIONS = String.raw`error() { echo "$*" >&2; }
-warn() { error "$@"; }
-is_boolean_yes() { [[ $1 =~ ^(1|yes|true)$ ]]; }
-retry_while() { for _ in {1..12}; do if $1; then return; fi; sleep 5; done; return 1; }
-replace_in_file() { content=$(< "$1"); printf '%s\n' "${'$'}{content//"$2"/"$3"}" > "$1"; }
-kafka_server_conf_set() { printf '\n%s=%s\n' "$1" "$2" >> "$KAFKA_CONF_FILE"; }`;
 
 const preparationOf = ({ pod }: ChartWorkload): JsonObject | undefined =>
   list(pod, 'initContainers').find((each) => PREPARATION.test(text(each, 'name')));
@@ -88,7 +81,12 @@ export function inPlace(servers: readonly ChartWorkload[]): AsWorkload {
     steps: {
       ...positionSteps(servers, {
         file: SCRIPT,
-        script: script(servers[0], version),
+        script: scriptFile('engines/kafka/checks.sh', {
+          version,
+          user: userOf(servers[0]).user,
+          data: DATA,
+          properties: PROPERTIES,
+        }),
         check:
           'Check that all servers have the version, user and folder of the input. ' +
           'A partition with one copy is away while its server restarts.',
@@ -111,11 +109,17 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
   const ofImage = /^\/(?:shared|opt\/bitnami\/kafka\/config\/secrets)\/?$/;
   // This port opens when the server has the metadata of the cluster, which takes a majority of the controllers.
   const waitsForOthers = startsTogether(server) && list(container, 'ports').some(({ name }) => name === 'client');
+  const start = inlineScript('engines/kafka/start.sh', {
+    data: DATA,
+    can_format: cluster !== undefined,
+    format_flag: isDynamicController(server) ? '--no-initial-controllers' : '',
+    logging: loggingOption(server, version),
+  });
   const own = {
     ...container,
     image,
     securityContext,
-    command: ['bash', '-ec', start(server, version, cluster !== undefined)],
+    command: ['bash', '-ec', start],
     env: [
       ...list(container, 'env').filter((each) => isKeptVariable(each, OF_THE_IMAGE)),
       { name: 'LOG_DIR', value: '/tmp' },
@@ -145,7 +149,9 @@ function rewritten(server: ChartWorkload, version: string): JsonObject {
     'it runs the same script in the image of the server',
   );
   const dropped = server.containers(/^volume-permissions$/, 'replaced', 'the files have their owner already');
-  const args = texts(preparation, 'args').map((each) => each.replace(LIBRARY, () => FUNCTIONS));
+  const args = texts(preparation, 'args').map((each) =>
+    each.replace(LIBRARY, () => inlineScript('engines/kafka/libkafka.sh')),
+  );
   const prepared = { ...preparation, image, securityContext, args };
   return withPod(server, {
     initContainers: list(pod, 'initContainers')
@@ -162,49 +168,11 @@ const isDynamicController = (server: ChartWorkload): boolean =>
   settingOf(server, 'controller.quorum.voters') === undefined;
 
 /** The usual settings of log4j write files into the container, which nobody deletes. */
-function start(server: ChartWorkload, version: string, canFormat: boolean): string {
-  const isLog4j2 = compared(parsed(version), [4]) >= 0;
-  const file = `/opt/bitnami/kafka/config/${isLog4j2 ? 'log4j2.yaml' : 'log4j.properties'}`;
-  const logging = isLog4j2
-    ? server.mountAt(file)
-      ? `-Dlog4j2.configurationFile=${file}`
-      : '-Dlog4j2.level=INFO'
-    : `-Dlog4j.configuration=file:${server.mountAt(file) ? file : '/opt/kafka/config/tools-log4j.properties'}`;
-  return [
-    ...(canFormat
-      ? [
-          `[ -e ${DATA}/meta.properties ] || /opt/kafka/bin/kafka-storage.sh format --cluster-id="$CLUSTER_ID" --config ` +
-            `${PROPERTIES}` +
-            (isDynamicController(server) ? ' --no-initial-controllers' : ''),
-        ]
-      : []),
-    `export KAFKA_LOG4J_OPTS=\${KAFKA_LOG4J_OPTS:-${logging}} EXTRA_ARGS='-name kafkaServer'`,
-    `exec /opt/kafka/bin/kafka-server-start.sh ${PROPERTIES}`,
-  ].join('\n');
+function loggingOption(server: ChartWorkload, version: string): string {
+  if (compared(parsed(version), [4]) >= 0) {
+    const file = '/opt/bitnami/kafka/config/log4j2.yaml';
+    return server.mountAt(file) ? `-Dlog4j2.configurationFile=${file}` : '-Dlog4j2.level=INFO';
+  }
+  const file = '/opt/bitnami/kafka/config/log4j.properties';
+  return `-Dlog4j.configuration=file:${server.mountAt(file) ? file : '/opt/kafka/config/tools-log4j.properties'}`;
 }
-
-/** It reads only files, so it needs no login. A server writes its high watermarks every five seconds. */
-const script = (server: ChartWorkload, version: string): string =>
-  String.raw`# Runs in a pod of the cluster: bash -s check | positions
-set -eo pipefail
-settings() { awk -F = '/^[a-z]/ { last[$1] = $0 } END { for (key in last) print last[key] }' ${PROPERTIES}; }
-
-check() {
-${requireSameServer(version, "$(ls /opt/bitnami/kafka/libs | sed -n 's/^kafka-clients-//p')", userOf(server))}
-  if [ "$(settings | sed -nE 's/^(metadata\.)?log\.dirs?=//p' | sort -u)" != ${DATA} ]; then
-    echo 'Not all data are in ${DATA}.' >&2; exit 1
-  fi
-}
-
-positions() {
-  cd ${DATA}
-  echo "settings/$(settings | LC_ALL=C sort | md5sum | cut -c 1-6) 0"
-  grep -E '^(cluster|node)\.id=' meta.properties | sed 's/$/ 0/'
-  if [ ! -e replication-offset-checkpoint ]; then return; fi
-  tail -n +3 replication-offset-checkpoint | while read -r topic partition offset; do
-    echo "$topic-$partition/$(sed -n 's/^topic_id: //p' "$topic-$partition/partition.metadata") $offset"
-  done
-}
-
-"$1"
-`;

@@ -5,7 +5,6 @@
  * It does not become `Engine.mongodb`, whose replica set has another name, which clients have in their addresses.
  */
 import { DATA, KEY_FILE, type Options, optionsOf, SETTINGS } from './options';
-import { script, SCRIPT } from './steps';
 import { shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
 import { compared, parsed } from '../../../images/versions';
@@ -13,11 +12,13 @@ import type { JsonObject } from '../../../manifest/objects';
 import { list, number, numberIf, object, text, texts } from '../../../manifest/values';
 import { ChartWorkload } from '../../release/chart-workload';
 import { storageIf } from '../../release/volumes';
+import { scriptFile } from '../../steps/script';
 import { type Adopter, CannotAdopt, type AsWorkload } from '../adopter';
 import { Inventory } from '../shared/inventory';
 import { fromSecret, isKeptVariable, isReplacedWhileRunning, sameUser, withPod } from '../shared/rewritten-pod';
 import { exactVersion, requireOneVersion, userOf } from '../shared/same-server';
 
+const SCRIPT = 'mongodb.sh';
 const TRIED_SINCE = '7.0';
 const EXPORTER = 'percona/mongodb_exporter:0.47.2';
 
@@ -79,10 +80,23 @@ function takeOver(servers: readonly ChartWorkload[]): AsWorkload {
     steps: {
       forth: { checks: [check, inventory.record()], proof: inventory.proof(after, following(after)) },
       back: { proof: inventory.proof(before, following(before)) },
-      files: { [SCRIPT]: script({ ...options, version, user: userOf(server), root }) },
+      files: { [SCRIPT]: checksScript(server, options, version, root) },
     },
     notTried: compared(parsed(version), parsed(TRIED_SINCE)) < 0 ? `MongoDB before ${TRIED_SINCE}` : undefined,
   };
+}
+
+/** @param root the administrator, unless the server asks for no password */
+function checksScript(server: ChartWorkload, options: Options, version: string, root = ''): string {
+  const { storage, replicaSet = null, hasAuthorization } = options;
+  const expected = [storage.dbPath, storage.directoryPerDB, storage.directoryForIndexes, replicaSet, hasAuthorization];
+  return scriptFile('engines/mongodb/checks.sh', {
+    version,
+    user: userOf(server).user,
+    administrator: root,
+    client_flags: options.clientFlags,
+    expected: JSON.stringify(expected),
+  });
 }
 
 const settingsName = ({ name }: ChartWorkload): string => `${name}-mongod`;

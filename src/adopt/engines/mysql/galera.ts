@@ -6,18 +6,19 @@
  */
 import { accountFor, certificateOf, rootPassword } from '.';
 import { configurationOf, settingsOf } from './settings';
-import { checks, proof, run, script, SCRIPT } from './steps';
+import { checks, proof, run, checksScript, SCRIPT } from './steps';
 import { kubectlIn, shellWord } from '../../../advice/kubectl';
 import { call, unlessEmpty } from '../../program/code';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { storageOf } from '../../release/volumes';
+import { inlineScript } from '../../steps/script';
 import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
 import { ownerOf } from '../shared/bitnami';
 import { exactVersion, requireSince, userOf } from '../shared/same-server';
 
 const DATA = '/bitnami/mariadb/data';
 /** The user of the official image. The scripts of the engine log in as it. */
-const USER = 999;
+const OWNER = '999:999';
 /** At this port, waiting servers compare their data. */
 const POSITIONS = 4569;
 
@@ -71,23 +72,22 @@ export const galera: Adopter = {
           beforeStop: leaveFirst(server),
           move: {
             words: 'Give the files to the user of the official image.',
-            script: `chown -hR ${USER}:${USER} /volume`,
-            owner: `${USER}:${USER}`,
+            script: inlineScript('engines/mysql/galera-move.sh', { owner: OWNER }),
+            owner: OWNER,
           },
           proof: proof(server, 'mariadb', []),
         },
         back: {
           beforeStop: leaveFirst(server),
-          // The list has the addresses of the new pods, and would keep out the old ones.
           move: {
             words: 'Give the files back, and empty the list of addresses that may join.',
-            script: moveBack(server),
+            script: inlineScript('engines/mysql/galera-move-back.sh', { owner: ownerOf(server) }),
             owner: ownerOf(server),
           },
           proof: proof(server, server.containerName, []),
         },
         files: {
-          [SCRIPT]: script({ product: 'mariadb', version, user: userOf(server), dataPath: DATA, configuration }),
+          [SCRIPT]: checksScript({ product: 'mariadb', version, user: userOf(server), dataPath: DATA, configuration }),
         },
       },
       // Bitnami's image then does not start by itself in a rollback.
@@ -127,10 +127,3 @@ function leaveFirst(server: ChartWorkload): string[] {
     ? []
     : [`replicas=$(${kubectlIn(server, `get ${set} --ignore-not-found -o 'jsonpath={.spec.replicas}'`)})`, ...steps];
 }
-
-const moveBack = (server: ChartWorkload): string =>
-  `if [ -e /volume/guarded ] && [ -e "$DATA/mysql/wsrep_allowlist.frm" ]; then
-  echo 'DELETE FROM mysql.wsrep_allowlist;' | mariadbd --no-defaults --user=mysql "--datadir=$DATA" --bootstrap
-fi
-rm -f /volume/guarded
-chown -hR ${ownerOf(server)} /volume`;

@@ -5,7 +5,7 @@
  * Sources: libmariadb.sh and libmysql.sh in github.com/bitnami/containers.
  */
 import { configurationOf, type Product, type Setting, settingsOf } from './settings';
-import { checks, proof, script, SCRIPT } from './steps';
+import { checks, proof, checksScript, SCRIPT } from './steps';
 import { compared, parsed } from '../../../images/versions';
 import { call, commented, unlessEmpty } from '../../program/code';
 import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
@@ -81,7 +81,7 @@ function takeOver(product: Product, servers: readonly ChartWorkload[]): AsDataba
           secondaries.flatMap(({ pods }) => pods),
         ),
       },
-      files: { [SCRIPT]: script({ product, version, user, dataPath, configuration }) },
+      files: { [SCRIPT]: checksScript({ product, version, user, dataPath, configuration }) },
     },
     notTried: compared(parsed(version), parsed(triedSince)) < 0 ? `${title} before ${triedSince}` : undefined,
   };

@@ -4,29 +4,16 @@
  *
  * bitnami/charts, postgresql/templates; bitnami/containers, libpostgresql.sh
  */
-import { describeScript, dumpScript, restoreScript, trialRestoreScript, unrestoreScript } from './dump';
 import { parametersOf, spellings } from './settings';
-import {
-  checkScript,
-  hurry,
-  moveBackScript,
-  moveScript,
-  NEW_CONNECTION,
-  oldConnection,
-  type OldServer,
-  proofScript,
-  type Target,
-  trialScript,
-} from './steps';
+import { engineSteps, type OldServer } from './steps';
 import { kubectlIn, shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
 import { list, object, text } from '../../../manifest/values';
 import { call, commented } from '../../program/code';
 import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
-import { storageIf, storageOf } from '../../release/volumes';
-import { exec, execFile } from '../../steps/exec';
-import { type Adopter, CannotAdopt, type EngineSteps, type AsDatabase } from '../adopter';
-import { ifRunning, isYes, ownerOf, takeExporter, versionOf } from '../shared/bitnami';
+import { storageOf } from '../../release/volumes';
+import { type Adopter, CannotAdopt, type AsDatabase } from '../adopter';
+import { isYes, takeExporter, versionOf } from '../shared/bitnami';
 
 const DEBIAN: { readonly [release: string]: string } = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' };
 
@@ -38,9 +25,6 @@ const OLD_LOG_SIZES = {
   max_wal_size: commented('As before, because the size of the claim is not known.', '400MB'),
   wal_keep_size: '128MB',
 };
-
-/** The user of the official image. */
-const USER = 999;
 
 export const postgresql: Adopter = {
   images: ['postgresql'],
@@ -239,85 +223,5 @@ function certificateCheck(primary: ChartWorkload, { secret, key }: SecretKey): S
       `${get('ca.crt')} | grep -q .`,
       `${get(key)} | base64 -d | openssl x509 -noout -checkhost ${shellWord(host)} | grep 'does match'`,
     ],
-  };
-}
-
-function engineSteps(primary: ChartWorkload, old: OldServer, target: Target): EngineSteps {
-  const { within } = storageOf(primary, old.data);
-  if (within === '' || /^(?:pgdata|\d+)(?:\/|$)/.test(within) || storageIf(primary, old.volume)?.within !== '') {
-    throw new CannotAdopt(
-      `the data of ${primary.name} lie in /${within} of their mount, where the steps cannot move ` +
-        'them aside. Restore a dump to a new database',
-    );
-  }
-  // The places of the engine, which follow the official image.
-  const [mount, folder] =
-    target.major >= 18 ? ['/var/lib/postgresql', `${target.major}/docker`] : ['/var/lib/postgresql/data', 'pgdata'];
-  const check: Step = {
-    words:
-      'Check that the official image can take the data: version, password, extensions, locales, tablespaces' +
-      `${target.debian === undefined ? ', room for the dump. Then dump the schema, for the next step' : ''}.`,
-    commands: [
-      execFile(primary, 'check.sh'),
-      ...(target.debian === undefined ? [execFile(primary, 'describe.sh')] : []),
-    ],
-  };
-  const proof = (file: string, container?: string): Step => ({
-    words: 'Prove that this is the same database, and that it goes on from the last checkpoint of the stopped server.',
-    commands: [execFile(primary, file, { container })],
-  });
-  const forth = { checks: [check], proof: proof('prove.sh', 'postgresql') };
-  const files = { 'check.sh': checkScript(old, target), 'prove.sh': proofScript(NEW_CONNECTION, mount) };
-  const [owner, oldOwner] = [`${USER}:${USER}`, ownerOf(primary)];
-  if (target.debian !== undefined) {
-    return {
-      forth: {
-        ...forth,
-        whileStopping: [`{ ${exec(primary, hurry(old))} 2> /dev/null || true; }`],
-        move: {
-          words: 'Rename the data folder, and give it to the user of the official image.',
-          script: moveScript(folder, USER),
-          owner,
-          trial: { words: 'that the name of the new data folder is free', script: trialScript(folder) },
-        },
-      },
-      back: {
-        move: {
-          words: 'Rename the data folder, and give it to its old user.',
-          script: moveBackScript(folder, oldOwner),
-          owner: oldOwner,
-        },
-        proof: proof('prove-back.sh'),
-      },
-      files: { ...files, 'prove-back.sh': proofScript(oldConnection(old), old.volume) },
-    };
-  }
-  return {
-    forth: {
-      ...forth,
-      beforeStop: [ifRunning(primary, `${primary.name}-0`, execFile(primary, 'dump.sh'))],
-      move: {
-        words:
-          'No official image can use this data folder, so restore the dump of the last step into a new one. It ' +
-          'gets the settings of the old one, such as default_text_search_config and those of ALTER SYSTEM, and the ' +
-          'rights in the schema public. Compare the rows of each table, the settings and the rights. The time grows ' +
-          'with the data. dump.sql and the old folder, in before-adopt, stay on the claim until you delete them.',
-        script: restoreScript(folder, USER),
-        owner,
-        trial: {
-          words: 'that the new server can restore the schema, with the same settings and rights',
-          script: `${trialScript(folder)}\n${trialRestoreScript(USER)}`,
-        },
-      },
-    },
-    back: {
-      move: {
-        words: 'Put the old data folder back. The new one stays on the claim, in given-up-*.',
-        script: unrestoreScript(folder, oldOwner),
-        owner: oldOwner,
-      },
-    },
-    files: { ...files, 'describe.sh': describeScript(old), 'dump.sh': dumpScript(old) },
-    backLoses: 'what was written to the new servers',
   };
 }

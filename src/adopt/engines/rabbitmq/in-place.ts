@@ -3,12 +3,12 @@
  *
  * Sources: librabbitmq.sh and rabbitmq-env.sh in github.com/bitnami/containers.
  */
-import { shellWord } from '../../../advice/kubectl';
 import { compared, parsed } from '../../../images/versions';
 import type { JsonObject } from '../../../manifest/objects';
 import { list, numberIf, text } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { storageIf } from '../../release/volumes';
+import { inlineScript, scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import { Inventory } from '../shared/inventory';
@@ -22,7 +22,7 @@ import {
   strategyObstacle,
   withPod,
 } from '../shared/rewritten-pod';
-import { exactVersion, requireSameServer, userOf } from '../shared/same-server';
+import { exactVersion, userOf } from '../shared/same-server';
 
 const SCRIPT = 'rabbitmq.sh';
 const CONFIGURATION = '/bitnami/rabbitmq/conf';
@@ -81,23 +81,21 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     steps: {
       forth: { checks: [check, inventory.record()], proof },
       back: { proof },
-      files: { [SCRIPT]: script(server, version, dataPath) },
+      files: {
+        [SCRIPT]: scriptFile('engines/rabbitmq/checks.sh', { version, user: userOf(server).user, data: dataPath }),
+      },
     },
     notTried: compared(parsed(version), [4]) < 0 ? 'RabbitMQ before 4.0' : undefined,
   };
 }
 
-/**
- * After a stop of all nodes, each waits for the others, and OrderedReady starts these only when it is ready:
- * https://www.rabbitmq.com/docs/clustering#restarting-readiness-probes
- * So a node that has not booted counts as ready for as long as the last pod does not exist.
- */
+/** Under OrderedReady, a probe of the port alone would keep a stopped cluster from starting. */
 function readiness(server: ChartWorkload, port: number): JsonObject {
   if (server.replicas < 2 || startsTogether(server)) return { tcpSocket: { port } };
   const last = server.pods.at(-1)!;
-  const host = shellWord(`${last}.${text(server.spec, 'serviceName')}`);
-  const isFirst = `[ "$HOSTNAME" != ${shellWord(last)} ] && ! getent hosts ${host}`;
-  return { exec: { command: ['bash', '-c', `: <> /dev/tcp/127.0.0.1/${port} || { ${isFirst}; }`] }, timeoutSeconds: 5 };
+  const host = `${last}.${text(server.spec, 'serviceName')}`;
+  const script = inlineScript('engines/rabbitmq/ready.sh', { port, last_pod: last, last_host: host });
+  return { exec: { command: ['bash', '-c', script] }, timeoutSeconds: 5 };
 }
 
 function rewritten(server: ChartWorkload, version: string, dataPath: string): JsonObject {
@@ -176,30 +174,3 @@ function rewritten(server: ChartWorkload, version: string, dataPath: string): Js
     volumes: [],
   });
 }
-
-const script = (server: ChartWorkload, version: string, dataPath: string): string =>
-  `# Runs in a pod of the cluster: bash -s check | inventory | member
-set -eo pipefail
-ask() { rabbitmqctl --silent "$@" < /dev/null; }
-
-check() {
-${requireSameServer(version, "$(ask eval 'rabbit_misc:version().' | tr -d '\"')", userOf(server))}
-  node=$(ask eval 'atom_to_list(node()).' | tr -d '"')
-  folder=$(ask eval 'mnesia:system_info(directory).' | tr -d '"')
-  if [ "$(realpath "$folder")" != "$(realpath ${shellWord(dataPath)})/$node" ] ||
-    [ ! -e ${shellWord(dataPath)}/"$node-feature_flags" ]; then
-    echo "The data of $node are in $folder, not in ${dataPath}, or its feature flags are not there." >&2; exit 1
-  fi
-}
-
-inventory() {
-  ask eval 'Queues = [amqqueue:get_name(Each) || Each <- rabbit_amqqueue:list(), amqqueue:is_durable(Each)],
-    Flags = maps:keys(rabbit_feature_flags:list(enabled)),
-    [lists:sort(Each) || Each <- [rabbit_nodes:all_running(),
-      rabbit_plugins:active(), Flags, rabbit_auth_backend_internal:list_users(), Queues]].'
-}
-
-member() { ask await_startup; }
-
-"$1"
-`;

@@ -5,18 +5,15 @@
  * bitnami/charts, redis/templates and valkey/templates
  */
 import { type Settings, settingsOf } from './settings';
-import { checkScript, hurryScript, moveBackScript, moveScript, type OldServers, stopScript } from './steps';
+import { redisSteps, type OldServers } from './steps';
 import { list, object, text } from '../../../manifest/values';
 import { call, commented } from '../../program/code';
 import type { SecretKey, ChartWorkload } from '../../release/chart-workload';
 import { storageIf } from '../../release/volumes';
 import { type Adopter, CannotAdopt, type AsDatabase, type AsEmptyDatabase } from '../adopter';
-import { isYes, ownerOf, takeExporter, versionOf } from '../shared/bitnami';
+import { isYes, takeExporter, versionOf } from '../shared/bitnami';
 import { newCertificate } from '../shared/carried-settings';
 import { exactVersion } from '../shared/same-server';
-
-/** The user of both official images. */
-const USER = 999;
 
 /** The settings that decide what a server loads. */
 const LOADING = /^(?:append\w+|dbfilename|databases|loadmodule|rename-command|aof-\S+)(?: |$)/;
@@ -106,7 +103,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
     );
   }
   const host = `${primary.name}-0.${text(primary.spec, 'serviceName')}${sentinel?.domain ? `.${sentinel.domain}` : ''}`;
-  const owner = ownerOf(primary);
+
   const loading = [...settings.lines, ...Object.entries(settings.single).map((each) => each.join(' '))].filter((line) =>
     LOADING.test(line),
   );
@@ -123,38 +120,7 @@ function takeOver(product: 'redis' | 'valkey', servers: readonly ChartWorkload[]
       ...(sentinel && { [`${product}-sentinel`]: 26379 }),
       ...(hasMetrics && { metrics: 9121 }),
     },
-    steps: {
-      forth: {
-        checks: [
-          {
-            words: 'Check that the official image can take the data: version, password, files, modules, users.',
-            commands: ['sh check.sh'],
-          },
-        ],
-        beforeStop: ['sh stop-writes.sh'],
-        whileStopping: sentinel && ['sh shut-down.sh'],
-        move: {
-          words:
-            'Prove that the new server loads as many keys as the old one had, and give the files to the user of ' +
-            'the official image.',
-          script: moveScript(loading, host, USER),
-          owner: `${USER}:${USER}`,
-        },
-      },
-      back: {
-        beforeStop: ['sh stop-writes.sh --even-if-down'],
-        move: { words: 'Give the files to their old user.', script: moveBackScript(owner), owner },
-      },
-      files: {
-        'check.sh': checkScript(
-          primary,
-          old,
-          settings.lines.some((line) => line.startsWith('loadmodule ')),
-        ),
-        'stop-writes.sh': stopScript(primary, old),
-        ...(sentinel && { 'shut-down.sh': hurryScript(primary, old, sentinel.port) }),
-      },
-    },
+    steps: redisSteps(primary, old, loading, host),
     notTried: [
       version[0] < 7 && `Redis ${version[0]}`,
       loading.some((line) => line.startsWith('loadmodule')) && 'Redis with modules',

@@ -6,6 +6,7 @@ import { shellWord } from '../../../advice/kubectl';
 import type { Step } from '../../../advice/step';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { execFile } from '../../steps/exec';
+import { scriptFile } from '../../steps/script';
 import type { EngineSteps } from '../adopter';
 
 interface Positions {
@@ -20,18 +21,6 @@ interface Positions {
 }
 
 const COMPARE = 'at-least.awk';
-
-const AT_LEAST = `# Fails unless the input has each name of the file "recorded", with the same or a higher number.
-{ now[$1] = $2 }
-END {
-  while ((getline < recorded) > 0) {
-    count++
-    if (!($1 in now) || now[$1] + 0 < $2 + 0) { print recorded ": missing or behind: " $0; failed = 1 }
-  }
-  if (!count) print recorded " is missing or empty."
-  exit failed || !count
-}
-`;
 
 export function positionSteps(servers: readonly ChartWorkload[], positions: Positions): EngineSteps {
   const { file, script, check, contents, asksOne } = positions;
@@ -55,5 +44,9 @@ export function positionSteps(servers: readonly ChartWorkload[], positions: Posi
       'be missing.',
     commands: asked.map(({ run, record }) => `${run('positions')} | awk -v recorded=${record} -f ${COMPARE}`),
   };
-  return { forth: { checks, proof }, back: { proof }, files: { [file]: script, [COMPARE]: AT_LEAST } };
+  return {
+    forth: { checks, proof },
+    back: { proof },
+    files: { [file]: script, [COMPARE]: scriptFile('engines/shared/at-least.awk') },
+  };
 }

@@ -4,9 +4,6 @@ import { numberIf, object, text } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { CannotAdopt } from '../adopter';
 
-/** The tag has to stay, because the first step compares it with the cluster. */
-export const IN_THE_LABEL = 'into the label app.kubernetes.io/version of the set in the input';
-
 /** USER in the Dockerfiles of github.com/bitnami/containers. */
 const BITNAMI_USER = 1001;
 
@@ -26,7 +23,8 @@ export function exactVersion({ tag, set, name }: ChartWorkload): string {
   throw new CannotAdopt(
     `the image of StatefulSet ${name} does not name its exact version. A newer server would ` +
       'upgrade the data, and prevent a rollback. Ask the running server for its version, such as 8.0.41, ' +
-      `and write that ${IN_THE_LABEL}`,
+      // The tag has to stay, because the first step compares it with the cluster.
+      'and write that into the label app.kubernetes.io/version of the set in the input',
   );
 }
 
@@ -58,16 +56,6 @@ export function userOf({ pod, container, name }: ChartWorkload): User {
   }
   return { user, group: numberIf(context, 'runAsGroup'), fsGroup: numberIf(context, 'fsGroup') };
 }
-
-/** Lines of a shell function that fail with a remedy if the running server is not the one that the input describes. */
-export const requireSameServer = (version: string, running: string, { user }: User): string => `  running=${running}
-  case $running in ${version} | ${version}[!0-9]*) ;; *)
-    echo "The server has version $running, not ${version}. Write that ${IN_THE_LABEL}, and run adopt again." >&2; exit 1
-  esac
-  if [ "$(id -u)" != ${user} ]; then
-    echo "The server runs as the user $(id -u), not ${user}." \\
-      'Write that as runAsUser in the input, and run adopt again.' >&2; exit 1
-  fi`;
 
 /** @throws CannotAdopt unless all sets have the same version */
 export function requireOneVersion(versions: readonly string[], servers: readonly ChartWorkload[]): string {

@@ -10,11 +10,12 @@ import { list, text } from '../../../manifest/values';
 import type { ChartWorkload } from '../../release/chart-workload';
 import { storageIf } from '../../release/volumes';
 import { execFile } from '../../steps/exec';
+import { inlineScript, scriptFile } from '../../steps/script';
 import type { AsWorkload } from '../adopter';
 import { isYes } from '../shared/bitnami';
 import { variablesOf } from '../shared/carried-settings';
 import { isKeptVariable, isReplacedWhileRunning, sameUser, strategyObstacle, withPod } from '../shared/rewritten-pod';
-import { exactVersion, requireSameServer, userOf } from '../shared/same-server';
+import { exactVersion, userOf } from '../shared/same-server';
 
 export const DATA = '/bitnami/zookeeper/data';
 const SCRIPT = 'zookeeper.sh';
@@ -41,17 +42,6 @@ export const settingOf = (rest: string): string | undefined =>
 
 /** A server without data then waits for a leader, instead of electing one that is behind: FileTxnSnapLog.java */
 const NO_EMPTY_VOTE = '-Dzookeeper.db.autocreate=false';
-
-/**
- * A server with a new volume finds its id in its line of zoo.cfg. One that has waited for a leader has the epoch -1,
- * with which it would refuse to found an ensemble: QuorumPeer.java
- */
-const START_MEMBER = String.raw`if [ ! -s ${DATA}/myid ]; then
-  mkdir -p ${DATA}
-  sed -nE "s/^server\.([0-9]+)=$HOSTNAME[.:].*/\1/p" /conf/zoo.cfg > ${DATA}/myid
-fi
-grep -lsx -e -1 ${DATA}/version-2/*Epoch | xargs rm -f
-exec zkServer.sh start-foreground`;
 
 /** The reason why the claims cannot be taken over, if there is one. */
 export function obstacleOf(server: ChartWorkload): string | undefined {
@@ -90,7 +80,9 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     ...container,
     image: `zookeeper:${version}`,
     securityContext: sameUser(server),
-    command: isEnsemble ? ['bash', '-ec', START_MEMBER] : ['zkServer.sh', 'start-foreground'],
+    command: isEnsemble
+      ? ['bash', '-ec', inlineScript('engines/zookeeper/start.sh', { data: DATA })]
+      : ['zkServer.sh', 'start-foreground'],
     args: undefined,
     env: [
       ...list(container, 'env').filter((each) =>
@@ -135,7 +127,12 @@ export function inPlace(server: ChartWorkload): AsWorkload {
     added: [configuration],
     isRolling: isReplacedWhileRunning(server),
     dataPath: DATA,
-    steps: { ...steps(server), files: { [SCRIPT]: script(server, version, port) } },
+    steps: {
+      ...steps(server),
+      files: {
+        [SCRIPT]: scriptFile('engines/zookeeper/checks.sh', { version, user: userOf(server).user, data: DATA, port }),
+      },
+    },
     notTried: compared(parsed(version), [3, 9]) < 0 ? 'ZooKeeper before 3.9' : undefined,
   };
 }
@@ -190,28 +187,3 @@ function steps(server: ChartWorkload): Pick<AsWorkload['steps'], 'forth' | 'back
   };
   return { forth: { checks: [check], proof }, back: { proof } };
 }
-
-const script = (server: ChartWorkload, version: string, port: number): string =>
-  String.raw`# Runs in a pod of the ensemble: bash -s check | position
-set -eo pipefail
-field() { exec 3<> /dev/tcp/127.0.0.1/${port}; printf srvr >&3; sed -n "s/^$1: //p" <&3 | grep .; }
-
-check() {
-  field Mode
-${requireSameServer(version, "$(field 'Zookeeper version')", userOf(server))}
-  if ! grep -qx 'dataDir=${DATA}' /opt/bitnami/zookeeper/conf/zoo.cfg; then
-    echo 'The data are not in ${DATA}.' >&2; exit 1
-  fi
-}
-
-position() {
-  for try in $(seq 60); do
-    if found=$(field Zxid); then echo $((found)); return; fi
-    sleep 1
-  done
-  echo "$HOSTNAME has no leader." >&2
-  exit 1
-}
-
-"$1"
-`;

@@ -1,0 +1,29 @@
+#!/bin/sh
+# Checks that the new server loads all keys of the first claim, names the primary, and gives the files to the new user.
+# Runs as root, with the claim at /volume.
+# Values: settings, the lines that decide which files the server loads; primary_host; owner, as USER:GROUP.
+# Variables: ORDINAL, that of the claim.
+set -eu
+#include count-keys.sh
+
+cd /volume
+if [ -e keys-when-stopped ] && [ "$ORDINAL" = 0 ]; then
+  ask() { "$(command -v valkey-cli || command -v redis-cli)" -s /tmp/socket --raw "$@"; }
+  printf '%s\n' "$settings" 'dir /volume' 'port 0' 'unixsocket /tmp/socket' 'loglevel warning' > /tmp/server.conf
+  "$(command -v valkey-server || command -v redis-server)" /tmp/server.conf --save '' &
+  until [ "$(ask ping 2> /dev/null)" = PONG ]; do kill -0 "$!"; sleep 0.2; done
+  ask info keyspace | count_keys > /tmp/keys
+  kill "$!"
+  wait
+  if [ "$(cat /tmp/keys)" != "$(cat keys-when-stopped)" ]; then
+    echo "The new server loads these keys: $(cat /tmp/keys). The old one had: $(cat keys-when-stopped). Roll back." >&2
+    exit 1
+  fi
+  echo "The new server loads as many keys without an expiry time as the old one had: $(xargs < /tmp/keys)"
+elif [ "$ORDINAL" = 0 ]; then
+  echo 'The keys were not counted now: either that is done, or no server was ready when the set was deleted.'
+fi
+#include remove-state.sh
+echo "$primary_host" > primary
+chown -R "$owner" .
+sync -f .
